@@ -34,8 +34,9 @@ export function readScreen() {
 
 export type Screen = ReturnType<typeof readScreen>
 
-function formatStep({ time, text, repeats }): string {
-  return `    ${time.padStart(8)}  ${text}${repeats ? ` (${repeats})` : ''}`
+function formatStep({ time, text, repeats, omitted }): string {
+  const remarks = [repeats, omitted > 0 && `after ${omitted} more`].filter(Boolean).map((remark) => ` (${remark})`)
+  return `    ${time.padStart(8)}  ${text}${remarks.join('')}`
 }
 
 function formatExplanation(line): string {

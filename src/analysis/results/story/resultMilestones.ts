@@ -271,6 +271,8 @@ function missOf({ run, variant, measure, list }: Subject): Milestone[] {
   const groups = run.variants.map(({ group }) => group)
   const timed = nearestToExpiryOf(run, variant, groups[variant].periods ?? [], { ...questionOf(run, groups), measure })
   if (!timed || timed.period.end === 'running') return []
+  // What happens before the first fault says nothing about it.
+  if (timed.period.endedAt < (list.faults.at(0)?.at ?? 0)) return []
   // A period that another timeout ends has not ended in time.
   if (list.expiries.some(({ at }) => at === timed.period.endedAt)) return []
   return [{ role: 'miss', key: 'miss', at: timed.period.endedAt, row: timed.period.endRow, timed }]

@@ -36,6 +36,10 @@ export function describeRepeats(repeats: readonly Milestone[]): string | undefin
 
 const limitOf = ({ armedAt, deadline }: TimerPeriod): number => deadline - armedAt
 
+/** A step's time does not add up with its limit if the expiry is noticed this much later. Its sentence then says so. */
+const LATE_SHARE = 0.5
+const NOTABLE_DELAY_MS = 1000
+
 function sentenceOf(run: Run, variant: number, milestone: Milestone): RichText {
   const { role, row, text, effect, expiryText, timed } = milestone
   if (!timed) return [text ?? briefOf(run.model.events.causes(run.traces[variant], row, run.scenario, variant)[0])]
@@ -47,6 +51,12 @@ function sentenceOf(run: Run, variant: number, milestone: Milestone): RichText {
     return [`The kernel gives up on ${period.peer} after ${length} (`, strong(lowerFirstWord(timer.name)), ').']
   }
   const subject = capitalized(nameLimit(timed))
+  const lateMs = period.endedAt - period.deadline
+  if (lateMs > LATE_SHARE * limitOf(period) && lateMs >= NOTABLE_DELAY_MS) {
+    const delay = formatResultDuration(lateMs, isExactIn(run.scenario))
+    if (effect) return [...subject, ` is checked ${delay} late. It has expired, so ${effect}.`]
+    return [...subject, ` is checked ${delay} late, and has expired.`]
+  }
   if (effect) return [...subject, ` expires, so ${effect}.`]
   if (period.outcome) return [...subject, ` expires (${period.outcome}).`]
   if (period.peer) return [...subject, ` expires for ${period.peer}.`]

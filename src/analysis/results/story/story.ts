@@ -25,7 +25,12 @@ type Fold = {
   readonly share: number
 }
 
-export type StoryStep = ToldMilestone & Fold & { readonly repeats: string | undefined }
+export type StoryStep = ToldMilestone &
+  Fold & {
+    readonly repeats: string | undefined
+    /** The number of faults and expiries that had no room between the previous step and this one. */
+    readonly omitted: number
+  }
 
 export type Story = {
   /** In order of time. Empty if only routine events happen. */
@@ -73,13 +78,22 @@ function buildStory(run: ShownRun, variant: number, measure: string): Story {
   const isSmall = ({ alike: [first], share }: Fold, n: number): boolean =>
     n > 0 && first.role === 'change' && share < SMALL_SHARE && !result.needed.has(first)
   const told = isBrief ? folds.filter((fold, n) => !isSmall(fold, n)) : folds
-  const steps = mostTelling(told, result, maxStepsIn(run)).map((fold): StoryStep => {
-    const step = { ...tell(run, variant, fold.alike[0]), ...fold, repeats: describeRepeats(fold.alike) }
+  const kept = mostTelling(told, result, maxStepsIn(run))
+  const dropped = told.filter((fold) => !kept.includes(fold)).map(({ alike }) => alike[0])
+  const steps = kept.map((fold, n): StoryStep => {
+    const omitted = countOmitted(dropped, kept[n - 1]?.alike[0], fold.alike[0])
+    const step = { ...tell(run, variant, fold.alike[0]), ...fold, repeats: describeRepeats(fold.alike), omitted }
     if (fold.alike[0] !== outcome) return step
     return { ...step, tone: isHarm ? 'failed' : isWait && step.tone === 'plain' ? 'working' : step.tone }
   })
   const hasEnding = outcome !== undefined || steps.some(({ role, alike }) => role === 'miss' || alike[0].isFailure)
   return { steps, outcome, remark: remarkOn(run, variant, measure, hasEnding) }
+}
+
+/** Returns how many of the dropped faults and expiries lie between two steps. `previous` is undefined for the first step. */
+function countOmitted(dropped: readonly Milestone[], previous: Milestone | undefined, step: Milestone): number {
+  const isBetween = (each: Milestone): boolean => (!previous || inOrder(previous, each) < 0) && inOrder(each, step) < 0
+  return dropped.filter((each) => (each.role === 'fault' || each.role === 'expiry') && isBetween(each)).length
 }
 
 function remarkOn(run: Run, variant: number, measure: string, hasEnding: boolean): string | undefined {

@@ -55,6 +55,10 @@ export function formatInstantColumn(scenario: ScenarioTiming, instants: readonly
   const span = last - Math.min(...instants)
   const keepsMillis = isExact || (span < 1000 && instants.some((at) => at % 1000 !== 0))
   if (keepsMillis && last < 10_000) return instants.map(formatMillis)
-  const decimals = keepsMillis ? 3 : span < 20_000 && instants.some((at) => Math.round(at / 100) % 10 !== 0) ? 1 : 0
+  const hasTenths = span < 20_000 && instants.some((at) => Math.round(at / 100) % 10 !== 0)
+  // In whole seconds, a fault at 0.5 s would seem to start together with one at 1 s.
+  const hasEarlyTenths = instants.some((at) => at < 1000 && at % 100 === 0 && at > 0)
+  const usualDecimals = hasTenths || hasEarlyTenths ? 1 : 0
+  const decimals = keepsMillis ? 3 : usualDecimals
   return instants.map((at) => `${formatNumber(at / 1000, decimals)} s`)
 }
