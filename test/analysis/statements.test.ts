@@ -29,14 +29,29 @@ describe('the first statement', () => {
     ['hang-blames-minimum-session', 'removals', 'max.poll.interval.ms', /never finishes its batch/],
     ['idle-drop-blames-metadata-age', 'slowest', 'tcp_retries2', /dropped the idle connection.*kernel gives up/],
     ['burst-after-stall', 'readGap', 'max.poll.interval.ms', /does not poll within/],
-    ['stalled-follower', 'outage', 'replica.lag.time.max.ms', /the high watermark waits for broker 3/],
-    ['stalled-follower', 'failed', 'delivery.timeout.ms', /because the leader still waits for broker 3$/],
-    ['stalled-last-follower', 'failed', 'delivery.timeout.ms', /because too few replicas are in sync$/],
-    ['frozen-broker-full-buffer', 'outage', 'request.timeout.ms', /notices too late/],
+    [
+      'stalled-follower',
+      'outage',
+      'replica.lag.time.max.ms',
+      /waits for the whole ISR.*Broker 3 still sends heartbeats/,
+    ],
+    [
+      'stalled-follower',
+      'failed',
+      'delivery.timeout.ms',
+      /^A leader still waits for its follower, broker 3\. Records fail/,
+    ],
+    [
+      'stalled-last-follower',
+      'failed',
+      'delivery.timeout.ms',
+      /^Too few replicas are in sync[^.]*\.insync\.replicas=\d, so the leader rejects writes\. Records fail/,
+    ],
+    ['frozen-broker-full-buffer', 'outage', 'request.timeout.ms', /notices .* too late/],
     ['frozen-broker-full-buffer', 'blocked', 'buffer.memory', /fill buffer.memory/],
-    ['killed-during-patching', 'outage', 'min.insync.replicas', /the ISR is smaller/],
+    ['killed-during-patching', 'outage', 'min.insync.replicas', /in sync, and min.insync.replicas=2 requires more/],
     ['no-spare-consumer', 'lagGrowth', 'nodes', /cannot keep up.*7 consumers/],
-    ['two-data-centers', 'failed', 'delivery.timeout.ms', /because the controllers have no majority/],
+    ['two-data-centers', 'failed', 'delivery.timeout.ms', /The controllers have no majority/],
   ])('of %s about %s suspects %s', (name, measure, suspect, text) => {
     const [first] = statementsOf(file(name), measure)
     expect(first.suspects[0]).toBe(suspect)
@@ -45,7 +60,9 @@ describe('the first statement', () => {
 
   test('is about the whole batch if the only consumer hangs', () => {
     const [{ suspects, text }] = statementsOf(file('only-consumer-hangs'), 'readGap')
-    expect(toPlainText(text)).toBe('consumer 1 processes a batch for 360 s')
+    expect(toPlainText(text)).toBe(
+      'Consumer 1 processes a batch for 360 s, and does not poll for new records in that time.',
+    )
     expect(suspects[0]).not.toBe('max.poll.interval.ms')
   })
 
@@ -53,7 +70,9 @@ describe('the first statement', () => {
     const hangs = JSON.parse(readFileSync(new URL('cases/only-consumer-hangs.json', import.meta.url), 'utf8'))
     const faults = [...hangs.world.faults, { kind: 'crash', consumer: 1, at: '330 s', until: '340 s' }]
     const [{ text }] = statementsOf(parse({ ...hangs, world: { ...hangs.world, faults } }), 'readGap')
-    expect(toPlainText(text)).toBe('consumer 1 processes a batch for 320 s')
+    expect(toPlainText(text)).toBe(
+      'Consumer 1 processes a batch for 320 s, and does not poll for new records in that time.',
+    )
   })
 
   test('is about a dropped connection, also if a rebootstrap follows', () => {
@@ -132,7 +151,7 @@ describe('an explanation', () => {
   test('names the fault behind a count that is no problem', () =>
     expect(explain(file('expired-session-no-problem', 'untested'), {})).toMatchObject({
       fault: 'Broker 1 is offline from 10 s.',
-      text: 'No heartbeat of a broker arrives for broker.session.timeout.ms=9000.',
+      text: 'The session of a broker expires, because none of its heartbeats arrives for broker.session.timeout.ms=9000.',
     }))
 
   test.each([
@@ -156,5 +175,7 @@ test('a consumer is removed after its session, even if its heartbeats are the fi
   })
   const [{ suspects, text }] = statementsOf(scenario, 'rebalances')
   expect(suspects[0]).toBe('heartbeat.interval.ms')
-  expect(toPlainText(text)).toBe('consumer 1 is removed after session.timeout.ms=8000')
+  expect(toPlainText(text)).toBe(
+    'The coordinator removes consumer 1 after session.timeout.ms=8000 without a heartbeat.',
+  )
 })

@@ -299,8 +299,8 @@ describe('the questions', () => {
   })
 
   test.each([
-    ['broker-roll', {}, 'No record fails or is lost.'],
-    ['broker-roll', { replicas: 2, retries: 0 }, 'Records fail in the producer.'],
+    ['broker-roll', {}, 'Yes. Each broker hands over its partitions before it stops, so no record fails or is lost.'],
+    ['broker-roll', { replicas: 2, retries: 0 }, 'No. Records fail in the producer while the brokers restart.'],
     ['two-fail', {}, 'These steps lose an acknowledged record.'],
     ['two-fail', { 'min.insync.replicas': 2 }, 'Not with these steps, because no record is acknowledged.'],
     ['slow-poll', {}, 'A batch of 500 records at 700 ms each takes longer than max.poll.interval.ms, which is 300 s.'],
@@ -310,7 +310,7 @@ describe('the questions', () => {
   test('a count that is above 0 has a reason', async () => {
     const input = JSON.stringify(file('expired-session-no-problem'))
     expect((await command('run -', input)).stdout.replace(/\s+/g, ' ')).toContain(
-      'Why: Broker 1 is offline from 10 s. No heartbeat of a broker arrives for broker.session.timeout.ms=9000',
+      'Why: Broker 1 is offline from 10 s. The session of a broker expires, because none of its heartbeats arrives for broker.session.timeout.ms=9000',
     )
   })
 })

@@ -24,8 +24,9 @@ test('a killed broker fails the records that it leads, and those whose leader wa
       const run = runOf(parse({ lab: 'failover', seed, until: 20_000, world, variants }, { onWarning() {} }))
       const text = toPlainText(run.model.statements(run.traces[0], run.scenario, 'failed')[0].text)
       // The killed broker leads a third of several partitions, and follows the others.
-      const ofSeveral = /most often because the leader still waits|(?=.*still their leader)(?=.*leader still waits)/
-      expect(text).toMatch(partitions > 1 ? ofSeveral : /because the killed broker 1 is still their leader/)
+      const ofSeveral =
+        /(?=.*still the leader of its partitions)(?=.*leader still waits)|(?=.*leader still waits)(?=.*producer still waits)/
+      expect(text).toMatch(partitions > 1 ? ofSeveral : /^The killed broker 1 is still the leader of its partitions/)
       if (partitions === 1) expect(text).not.toContain('leader still waits')
     }),
     { numRuns: sampledRuns(20), endOnFailure: true },

@@ -2,7 +2,7 @@
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import type { WaitTimer } from '../../../analysis/results/waits/wait.ts'
-import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
+import { totalLengthOf } from '../../../base/core/range.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { timerOfRule } from '../../../base/core/timers.ts'
 import { hasKind, hasRule, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -17,7 +17,7 @@ import { INITIAL_DELAY } from '../../../simulation/group/trace/rules.ts'
 import { withMaximumKey } from '../../shared/client/explain/settingValue.ts'
 import { sessionSuspectsOf, suspectsOf } from '../../shared/group/explain/suspects.ts'
 import { type ConsumerPart, consumerName, isOldMemberPart, type ReadPart } from '../consumers/results/parts.ts'
-import { formatLength } from '../results/periods.ts'
+import { formatLength, longestOf } from '../results/periods.ts'
 import { failoverTimers } from '../timers.ts'
 import { brokerName } from '../trace/rows.ts'
 import type { GroupFacts, Reason } from './facts.ts'
@@ -75,22 +75,33 @@ function waitsForBroker(facts: GroupFacts, part: ConsumerPart, timer: WaitTimer)
   }
 }
 
-/** After its timeout, the consumer waits for the same broker again, and that takes a notable share of the time. */
-export function consumerReturnsToBroker(
+/** A later wait needs a word if it takes at least this share of the time of the first. */
+const NOTABLE_SHARE = 0.15
+
+/** Explains a timeout that expires, if a consumer then still waits for a broker that does not respond. */
+export function explainWithLaterWait(
   facts: GroupFacts,
   part: ConsumerPart,
   all: readonly ReadPart[],
 ): WrittenExplanation | undefined {
   const { timer } = part
-  if (part.kind !== 'response' || !timer || !hasExpired(timer)) return undefined
-  const laterWaits = all.filter(
-    ({ kind, broker, from }) => (kind === 'response' || kind === 'setup') && broker === part.broker && from >= part.to,
-  )
-  if (totalLengthOf(laterWaits) < lengthOf(part) / 5) return undefined
-  const consumer = capitalize(consumerName(facts.trace, part.consumer))
+  if (!timer || !hasExpired(timer)) return undefined
+  const laterWaits = all.filter(({ kind, from }) => (kind === 'response' || kind === 'setup') && from >= part.to)
+  const next = longestOf(laterWaits)
+  if (!next || totalLengthOf(laterWaits) < NOTABLE_SHARE * (part.to - timer.armedAt)) return undefined
+
+  const consumer = consumerName(facts.trace, part.consumer)
+  const [timeout, broker] = [facts.setting(timer.key), facts.nameOf(next.broker, next)]
+  const { timers = [] } = aboutTimer(facts, part, timer)
+  if (part.kind === 'session' && !isOldMemberPart(facts.trace, part))
+    return {
+      text: `The coordinator gives up on the failed ${consumer} only after ${timeout}. The next owner of the partition then loses more time, waiting for ${broker}.`,
+      timers,
+    }
+  if (part.kind !== 'response' || next.broker !== part.broker) return undefined
   return {
-    text: `${consumer} waits for ${facts.nameOf(part.broker, part)} until its own ${facts.setting(timer.key)} expires. Then it tries the same broker again, although another one leads.`,
-    timers: aboutTimer(facts, part, timer).timers ?? [],
+    text: `${capitalize(consumer)} waits for ${broker} until its own ${timeout} expires. Then it tries the same broker again, although another one leads.`,
+    timers,
   }
 }
 

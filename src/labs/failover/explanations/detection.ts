@@ -110,7 +110,14 @@ function sessionOfLeaderExpires(facts: PartFacts): WrittenExplanation | undefine
 
 function leaderIsBackInTime(facts: PartFacts): WrittenExplanation | undefined {
   if (!endsWithReturn(facts)) return undefined
-  const { part, setting, sessionKey, nameOf, timersOf } = facts
+  const { trace, input, part, setting, sessionKey, nameOf, timersOf } = facts
+  // A broker can be back too late for its next heartbeat to save the session.
+  const expiresAnyway = (row: number): boolean =>
+    isSessionExpiry(trace, row) &&
+    fieldOf(trace, row, 'broker') === part.broker &&
+    part.to <= timeOfRow(trace, row) &&
+    timeOfRow(trace, row) <= part.to + input.config.sessionTimeout
+  if (rowsOfKind(trace, SESSION).some(expiresAnyway)) return undefined
   return {
     text: `${capitalize(nameOf(part.broker, part))} is back before its session expires (${setting(sessionKey)}). So it stays the leader, and its clients have to wait for it.`,
     timers: timersOf(sessionKey),

@@ -16,6 +16,8 @@ import { type ProducedRecord, totalCountOf } from '../results/records.ts'
 import type { Facts, Reason } from './facts.ts'
 import { HASTY_RESTART, isHastyRestart } from './replicas.ts'
 
+type Obstacle = { readonly part: OutagePart; readonly text: string; readonly count: number }
+
 /** More obstacles than this make the text too long, so only the most frequent ones are named. */
 const MAX_OBSTACLES = 2
 
@@ -38,7 +40,7 @@ export function recordsFail(facts: Facts): Reason | undefined {
     return { text: `Records fail with ${error}, because ${setting(key)} is too small for them.`, ...tested }
   const obstacles = describeObstacles(facts, first)
   if (!key) return { text: [...obstacles, `Records fail with ${error}.`].join(' '), ...tested }
-  const text = [...obstacles, `Records wait for ${setting(key)}, and then fail with ${error}.`].join(' ')
+  const text = [...obstacles, `Records fail with ${error} after ${setting(key)}.`].join(' ')
   return { text, timers: timersOf(key), ...tested }
 }
 
@@ -53,30 +55,42 @@ function describeObstacles(facts: Facts, first: number): string[] {
   const { trace } = facts
   const rows = new Set(facts.failed.filter((row) => ruleOf(trace, row) === ruleOf(trace, first)))
   const failed = facts.records.filter(({ ended }) => rows.has(ended))
-  const counts = new Map<string, number>()
-  for (const [outage, records] of groupBy(failed, (record) => outageOfFailure(facts, record))) {
-    if (!outage) continue
-    const obstacles = facts
-      .partsOf(outage)
-      .map((part) => ({ from: part.from, text: describeObstacle(facts, part, outage.partition) }))
-      .filter(({ text }) => text)
-    // The sentence is about the time of the failure, so the latest obstacle counts.
-    const textOf = ({ ended }: ProducedRecord): string | undefined =>
-      obstacles.findLast(({ from }) => from < timeOfRow(trace, ended))?.text
-    for (const [text, own] of groupBy(records, textOf))
-      if (text) counts.set(text, (counts.get(text) ?? 0) + totalCountOf(own))
-  }
-  if (counts.size === 0 && isOvertaken(facts, failed[0]))
+  const obstacles = [...groupBy(failed, (record) => outageOfFailure(facts, record))].flatMap(([outage, records]) =>
+    outage ? obstaclesIn(facts, outage, records) : [],
+  )
+  if (obstacles.length === 0 && isOvertaken(facts, failed[0]))
     return [
       'Later batches have overtaken an earlier one, so the leader rejects its retries with OUT_OF_ORDER_SEQUENCE_NUMBER.',
     ]
-  const mostFrequentFirst = [...counts].sort(([, a], [, b]) => b - a)
-  return mostFrequentFirst.slice(0, MAX_OBSTACLES).map(([text]) => text)
+  // One sentence stands for each kind of obstacle, even if several brokers cause it.
+  const byKind = [...groupBy(obstacles, ({ part }) => part.kind).values()].map((own) => ({
+    ...own[0],
+    count: own.reduce((sum, { count }) => sum + count, 0),
+  }))
+  const mostFrequent = byKind.sort((a, b) => b.count - a.count).slice(0, MAX_OBSTACLES)
+  const inOrderOfTime = mostFrequent.sort((a, b) => a.part.from - b.part.from)
+  return [...new Set(inOrderOfTime.map(({ text }) => text))]
+}
+
+/** Returns the parts of an outage that these records last waited for, each with the number of those records. */
+function obstaclesIn(facts: Facts, outage: Outage, failed: readonly ProducedRecord[]): Obstacle[] {
+  const described = facts
+    .partsOf(outage)
+    .map((part) => ({ part, text: describeObstacle(facts, part, outage.partition) ?? '' }))
+    .filter(({ text }) => text !== '')
+  const byLatest = groupBy(failed, ({ ended }) =>
+    described.findLast(({ part }) => part.from < timeOfRow(facts.trace, ended)),
+  )
+  return described
+    .map((obstacle) => ({ ...obstacle, count: totalCountOf(byLatest.get(obstacle) ?? []) }))
+    .filter(({ count }) => count > 0)
 }
 
 /** Returns a sentence about what keeps records from being acknowledged. Undefined for the parts that are always short. */
 function describeObstacle(facts: Facts, part: OutagePart, partition: number): string | undefined {
-  const { trace, nameOf, setting } = facts
+  const { trace, input, nameOf, setting } = facts
+  if (hasOneReplica(facts) && ['leader failed', 'no leader', 'no controller'].includes(part.kind))
+    return `${capitalize(nameOf(input.assignments[partition][0], part))} has the only replica of its partitions.`
   switch (part.kind) {
     case 'leader failed':
       return `${capitalize(nameOf(part.broker, part))} is still the leader of its partitions.`
@@ -93,8 +107,6 @@ function describeObstacle(facts: Facts, part: OutagePart, partition: number): st
       if (isHastyRestart(facts, partition)) return HASTY_RESTART
       return 'No in-sync replica is available, so the partition has no leader.'
     case 'no controller':
-      if (hasOneReplica(facts))
-        return `${capitalize(nameOf(part.broker, part))} has the only replica of its partitions.`
       if (lacksMajorityIn(trace, part))
         return `The controllers have no majority, so they cannot replace ${nameOf(part.broker, part)}.`
       return `No controller is active, so nobody can replace ${nameOf(part.broker, part)}.`

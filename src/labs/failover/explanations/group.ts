@@ -1,10 +1,12 @@
 // Explains why a group loses a member, repeats or skips records, fails to commit, or falls behind.
 
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { hasKind, hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { keys as clusterKeys, REQUEST_KEY } from '../../../simulation/cluster/input/settingKeys.ts'
+import { COORDINATOR_FOUND, COORDINATOR_MOVED } from '../../../simulation/cluster/trace/consumerEvents.ts'
 import { COMMIT_RETRIES_USED } from '../../../simulation/cluster/trace/consumerRules.ts'
 import { keyInForce, settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, SESSION_LOST } from '../../../simulation/group/trace/events.ts'
@@ -119,7 +121,7 @@ function nextOwnerRepeats({ input, setting }: GroupFacts): Reason {
       ...ofAutoCommit,
     }
   return {
-    text: `The next owner of a partition repeats the records since the last successful commit. Consumers commit only every ${interval}.`,
+    text: `The next owner of a partition repeats the records since the last successful commit. Consumers commit only at intervals (${interval}).`,
     ...ofAutoCommit,
   }
 }
@@ -148,5 +150,22 @@ export function consumersAreTooSlow({ input }: GroupFacts): Reason | undefined {
     text: `Records arrive faster than ${formatCount(consumers, 'working consumer')} can process them. The busiest consumer gets ${formatNumber(Math.ceil(100 * load))} records in the time that it needs for 100.`,
     suspects: ['timePerRecord', 'consumers', 'rate', 'recordEvery'],
     about: ['faults'],
+  }
+}
+
+/** The coordinator moves while the consumers keep their partitions. */
+export function consumersFindNewCoordinator({
+  trace,
+  setting,
+  input,
+  gaps,
+}: GroupFacts): WrittenExplanation | undefined {
+  const moved = rowsOfKind(trace, COORDINATOR_MOVED).at(0)
+  if (moved === undefined || gaps.length > 0 || rowsOfKind(trace, REMOVED, SESSION_LOST).length > 0) return undefined
+  if (!rowsOfKind(trace, COORDINATOR_FOUND).some((row) => row > moved)) return undefined
+  const session = setting(keyInForce(keys.sessionTimeout, input.group.world))
+  return {
+    text: `The consumers keep reading while their coordinator is replaced. They find the new coordinator within ${session}, so they stay in the group.`,
+    timers: ['session'],
   }
 }

@@ -19,6 +19,7 @@ export const harmlessEntries: readonly ExplanationEntry<Facts>[] = [
   onlyFollowersFail,
   onlyControllersFail,
   onlyConsumersFail,
+  producerExpectsNoResponse,
 ]
 
 /** Returns the enabled faults that start before the run ends. */
@@ -74,7 +75,8 @@ function brokerHasNoReplica(facts: Facts): WrittenExplanation | undefined {
 
 function onlyFollowersFail(facts: Facts): WrittenExplanation | undefined {
   const faults = startedFaultsOf(facts)
-  const isOfFollower = (fault: Fault): boolean => isOfOneBroker(fault) && !everLeads(facts, fault.node)
+  const isOfFollower = (fault: Fault): boolean =>
+    fault.kind === 'cut replication' || (isOfOneBroker(fault) && !everLeads(facts, fault.node))
   if (faults.length === 0 || !faults.every(isOfFollower) || facts.outages.length > 0) return undefined
   if (faults.every(({ kind }) => isConnectionFault(kind)))
     return {
@@ -101,5 +103,12 @@ function onlyConsumersFail(facts: Facts): WrittenExplanation | undefined {
   if (facts.outages.length > 0) return undefined
   return {
     text: 'Only consumers are affected. The brokers and the producer do not depend on them, so writes continue as usual.',
+  }
+}
+
+function producerExpectsNoResponse({ input, outages }: Facts): WrittenExplanation | undefined {
+  if (input.producer.config.acknowledged || outages.length > 0) return undefined
+  return {
+    text: 'With acks=0, a record counts as sent as soon as the kernel has it. So the producer does not wait for a broker that is silent.',
   }
 }

@@ -27,7 +27,7 @@ export function reconnectsToOldLeader(facts: PartFacts): Reason | undefined {
   const isLast = part === parts.findLast(({ wait }) => wait?.broker === part.broker)
   if (!isLast || !keepsReconnecting(facts, parts, part.broker)) return undefined
   return {
-    text: `After ${setting(RECONNECT_KEY)}, the producer is already reconnecting to the old leader when its metadata request is due. So it never asks another broker who leads.`,
+    text: `After ${setting(RECONNECT_KEY)}, the producer is already reconnecting to the old leader when its metadata request is due. So it does not ask another broker who leads.`,
     timers: timersOf(RECONNECT_KEY),
     suspects: [RECONNECT_KEY],
     reversedAt: backoffAfterMetadata(retryBackoff),
@@ -84,13 +84,17 @@ function describeSilence(facts: PartFacts, wait: ProducerWait): string {
     return `The isolated ${broker} still acts as the leader, and waits in vain for its followers.`
   if (isConnectionFault(fault) && !hasOtherLeader(facts))
     return `Only the producer has trouble reaching ${broker}, so the leader does not move.`
-  return `${capitalize(broker)} is slow to respond to the producer, or does not respond at all.`
+  return `${capitalize(broker)} does not respond to the producer in the usual time.`
 }
 
 /** Returns the sentence about the timeout that limits the wait. */
 function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanation {
   const { trace, parts, setting, timersOf } = facts
   const { key, deadline } = timerOf(trace, wait)
+  if (deadline === Infinity)
+    return {
+      text: 'In this release, the producer has no timeout of its own for a connection attempt, so it keeps waiting.',
+    }
   const [timeout, timers] = [setting(key), timersOf(key)]
   const broker = brokerName(trace, wait.broker)
   // Another broker can end the outage while the request to the old leader is still waiting.

@@ -1,6 +1,7 @@
 // Explains why a partition has too few in-sync replicas or no leader, and the short waits after a change of its leader.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { hasOneReplica } from '../results/failoverRun.ts'
@@ -32,7 +33,7 @@ export function tooFewReplicas(facts: PartFacts): WrittenExplanation {
   if (exceedsReplicas && !input.behavior.minIsrHoldsHighWatermark)
     return { text: `The topic has only ${formatCount(replicas, 'replica')}, but ${minIsr} requires more. ${effect}` }
   if (exceedsReplicas)
-    return { text: `With ${minIsr}, all ${replicas} replicas must be in sync, and not all of them are. ${effect}` }
+    return { text: `With ${minIsr}, every replica must be in sync, and at least one is not. ${effect}` }
 
   const states = isrStatesOf(facts, partition)
   const sizes = states.filter(({ from, to }) => from < part.to && part.from < to).map(({ isr }) => isr.length)
@@ -52,10 +53,13 @@ export function onlyReplicaFails(facts: PartFacts): WrittenExplanation | undefin
 }
 
 export function noReplicaMayLead(facts: PartFacts): WrittenExplanation {
-  const { input, partition, setting } = facts
+  const { input, scenario, partition, setting } = facts
   if (isHastyRestart(facts, partition)) return { text: `${HASTY_RESTART} No in-sync replica is left to lead.` }
   if (input.config.allowsUnclean)
     return { text: 'No replica of the partition is available, so it cannot have a leader.' }
+  // Some releases do not act on the setting at once.
+  if (settingValue(scenario, 0, keys.unclean)?.value !== 'false')
+    return { text: 'No in-sync replica is available, so the partition has no leader.' }
   return {
     text: `No in-sync replica is available, so the partition has no leader. With ${setting(keys.unclean)}, a replica that may lack records cannot take over.`,
   }

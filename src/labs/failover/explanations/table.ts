@@ -12,12 +12,18 @@ import {
 import { isBad } from '../../../analysis/results/measures.ts'
 import { oldestRecordOf } from '../consumers/results/age.ts'
 import type { ReadGap } from '../consumers/results/readRun.ts'
-import { outageWithoutLeader, partsWithoutLeader } from '../results/failoverRun.ts'
+import { handoversOf, outageWithoutLeader, partsWithoutLeader } from '../results/failoverRun.ts'
 import { hasConsumers } from '../scenario/types.ts'
 import { heartbeatWaitsForController, sessionExpires, sessionIsShorterThanHeartbeat } from './controllers.ts'
 import { type Facts, factsOf, type GroupFacts, groupFactsOf } from './facts.ts'
 import { recordsFail } from './failedRecords.ts'
-import { brokerHoldsFetch, consumerCommitsTooEarly, consumersAreTooSlow, groupCountReasonsOf } from './group.ts'
+import {
+  brokerHoldsFetch,
+  consumerCommitsTooEarly,
+  consumersAreTooSlow,
+  consumersFindNewCoordinator,
+  groupCountReasonsOf,
+} from './group.ts'
 import { harmlessEntries } from './harmless.ts'
 import { explainPart } from './parts.ts'
 import {
@@ -117,7 +123,10 @@ function otherProblem(facts: DrawnFacts): WrittenExplanation | undefined {
 }
 
 function harmlessFaults(facts: DrawnFacts): WrittenExplanation | undefined {
-  return Object.values(facts.readings).some(isBad) ? undefined : findExplanation(harmlessEntries, facts)
+  if (Object.values(facts.readings).some(isBad)) return undefined
+  const isHandedOver = handoversOf(facts).length > 0
+  const ofCoordinator = facts.group && !isHandedOver ? consumersFindNewCoordinator(facts.group) : undefined
+  return ofCoordinator ?? findExplanation(harmlessEntries, facts)
 }
 
 function shortWait(facts: DrawnFacts): WrittenExplanation | undefined {

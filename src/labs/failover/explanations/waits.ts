@@ -7,7 +7,7 @@ import { byReadInfluence, isConsumerPart, type ReadPart, readPartsOf } from '../
 import type { ReadGap } from '../consumers/results/readRun.ts'
 import { byInfluence, type Outage, type OutagePart } from '../results/outages.ts'
 import { timerOf } from '../results/producerWaits.ts'
-import { consumerReturnsToBroker, explainConsumerPart } from './consumers.ts'
+import { explainConsumerPart, explainWithLaterWait } from './consumers.ts'
 import { endsWithSession } from './detection.ts'
 import type { Facts, GroupFacts, PartFacts } from './facts.ts'
 import { explainPart } from './parts.ts'
@@ -59,7 +59,7 @@ function explainReadPart(
   part: ReadPart,
   all: readonly ReadPart[],
 ): WrittenExplanation | undefined {
-  if (isConsumerPart(part)) return consumerReturnsToBroker(facts, part, all) ?? explainConsumerPart(facts, part)
+  if (isConsumerPart(part)) return explainWithLaterWait(facts, part, all) ?? explainConsumerPart(facts, part)
   const parts = all.filter((each): each is OutagePart => !isConsumerPart(each))
   const ofPart = { ...facts, part, parts, partition }
   return consumerWaitsForProducer(ofPart) ?? explainWithNextWait(ofPart)
