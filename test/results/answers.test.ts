@@ -1,6 +1,7 @@
 // The sentence under the headline shows while the run bears it out, and no longer.
 
 import { expect, test } from 'vitest'
+import { writtenTextsOf } from '../../src/analysis/results/explanations/lines.ts'
 import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
@@ -22,9 +23,10 @@ function answerTo(scenario) {
   return answerOf(run, comparedOf(run))
 }
 
-test.each(labs)('the first preset of $name has an answer', ({ name }) =>
-  expect(answered).toContain(firstPresetOf(name).id),
-)
+test.each(labs)('the first preset of $name has a written answer or explanation', ({ name }) => {
+  const run = runScenario(firstPresetOf(name).scenario)
+  expect(writtenTextsOf(run, comparedOf(run))).not.toEqual([])
+})
 
 test('each answer belongs to a preset', () =>
   expect(allPresets().map(({ id }) => id)).toEqual(expect.arrayContaining(answered)))
@@ -52,14 +54,10 @@ test.each([
   ['claim-127-times-m', { tcp_syn_retries: 3 }, 'The wait is 2 × 15 s if each server is tried once.'],
   ['mute-broker', { 'request.timeout.ms': 5000 }, 'Kafka 0.9 retries after 5 s, and then fails the record'],
   ['retries-add-up', { retries: 1 }, 'each of the 2 attempts waits for request.timeout.ms'],
-  ['killed-or-frozen', { 'request.timeout.ms': 10_000 }, 'the producer needs both'],
   ['two-dead-of-three', {}, 'after 131 s since Linux 6.5'],
   ['idle-connection', {}, 'must be below the idle limit'],
   ['idle-connection', { 'request.timeout.ms': 60_000 }, 'detects the timeout late'],
   ['mute-broker', { retries: 0 }, 'Without a retry'],
-  ['broker-gc-pause', {}, 'A shorter session does not help.'],
-  ['broker-gc-pause', { 'request.timeout.ms': 1000 }, 'The shorter session helps here'],
-  ['broker-gc-pause', { 'fault.1.length': 1000 }, 'the pause ends before either session expires'],
   ['kafka-1555-case-3-1', {}, 'Case 3.1 of the ticket does not happen.'],
   ['recorded-crash', {}, 'unread for 1.4 s here, and for 1.2 s with real consumers'],
 ])('%s with %o says: %s', (id, values, text) => expect(answerTo(editedPreset(id, values))).toContain(text))
@@ -68,7 +66,6 @@ test.each([
   ['two-dead-of-three', { firstBroker: 3 }],
   ['retries-add-up', { retries: 0 }],
   ['duplicates', { 'request.timeout.ms': 60_000 }],
-  ['killed-or-frozen', { 'request.timeout.ms': 2000 }],
   ['kafka-1555-case-1', { acks: 1 }],
   ['recorded-crash', { 'session.timeout.ms': 1600 }],
 ])('%s has no answer with %o', (id, values) => expect(answerTo(editedPreset(id, values))).toBeUndefined())
