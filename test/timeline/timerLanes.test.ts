@@ -110,8 +110,9 @@ test('a slow response gets a row, and no lane moves for it', () => {
 test('the doubled setup timeout that lets a client connect is in the label of its lane', () => {
   const scenario = scenarioOf('draft-against-shipped')
   const view = { tab: 'timeline', compared: [0, 1] }
-  expect(textsOfPicture(scenario, view).join()).toMatch(
-    /Times out after 10 s\. The next attempt has a limit of 20 s, and connects after [\d.]+ s/,
+  expect(textsOfPicture(scenario, view).join()).toMatch(/Times out after 10 s, and then connects/)
+  expect(laneOf(pictureIn(scenario, view), 1, 'setup').captions[0]).toMatch(
+    /^Times out after 10\ss\. The next attempt has a limit of 20\ss, and connects after 12\ss$/,
   )
   expectPictureLaws(scenario, view)
 })

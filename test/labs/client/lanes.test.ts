@@ -207,7 +207,7 @@ test('a connection that a load balancer drops shows its idle time and the drop',
 
 test('each attempt names its address if the host has several', () => {
   const { labels } = laneOf(lanesOf(presetScenario('three-addresses'), 1), 'broker 1')
-  expect(labels).toEqual(
+  expect(labels.map(writeLabel)).toEqual(
     expect.arrayContaining(['connecting to address 1 · no timeout in Kafka', 'connected to address 2']),
   )
 })

@@ -44,7 +44,7 @@ function captionsOfOne(slots: CaptionSlots, { armedAt, deadline, endedAt }: Time
 
 function captionsOfSeveral({ limit, formula, nodes, where }: CaptionSlots, count: number): string[] {
   const times = formatTimes(count)
-  const shorter = [`Times out ${times}, after ${limit} each`, `${count} timeouts of ${limit}`, `${limit} each`]
+  const shorter = [`Times out ${times}, after ${limit} each`, `${count} timeouts of ${limit}`, `${limit} each`, limit]
   if (count === 2 && nodes.length === 2)
     return [`Times out after ${limit}${formula} on ${nodes[0]}, and again on ${nodes[1]}`, ...shorter]
   if (count === nodes.length) return [`Times out after ${limit}${formula} on each of ${count} nodes`, ...shorter]

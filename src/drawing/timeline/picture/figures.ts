@@ -52,14 +52,22 @@ export function requestFigure(paint: DrawContext, words: LabelPlacer, shapes: Sh
 
 /** The exception of a wait that fails stands after its bar or its figure, or else on the bar. */
 export function requestError(paint: DrawContext, words: LabelPlacer, { bars, ink, y }: Shapes, error: string): void {
-  const { theme } = paint
+  const { axis, theme } = paint
   const bar = bars[bars.length - 1]
   const [after, before] = placesBeside(paint, [bar], theme.fail)
   const inside: CaptionPlace = { from: bar.left + INSET, to: bar.right - INSET, align: 'end', ink }
+  const covering: CaptionPlace = {
+    from: bar.left,
+    to: axis.width,
+    align: 'end',
+    ink: theme.fail,
+    over: true,
+    isChip: true,
+  }
   const slot = { y, rank: LABEL_RANK.inside, texts: [error], slides: true }
   words.request(
     theme.strongFont,
-    [after, inside, before].map((place) => ({ ...place, ...slot })),
+    [after, inside, before, covering].map((place) => ({ ...place, ...slot })),
   )
 }
 
