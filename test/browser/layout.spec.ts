@@ -118,6 +118,18 @@ for (const viewport of [
       await expectBandsFit(page)
     })
 
+    test('the name of a slider stays whole after an edit, and the button for a sweep is clear of it', async ({
+      page,
+    }) => {
+      await openLab(page, 'c1.endless.1')
+      const field = page.getByRole('textbox', { name: /^Max poll interval/ })
+      await field.fill('20 min')
+      await field.press('Enter')
+      const name = page.locator('.input-label', { hasText: 'Max poll interval' })
+      expect(await name.evaluate((label) => label.scrollWidth - label.clientWidth)).toBe(0)
+      expect((await boxOf(button(page, 'Sweep this value'))).bottom).toBeLessThanOrEqual((await boxOf(name)).top)
+    })
+
     test('the skip links come first and lead to each panel', async ({ page }) => {
       await openLab(page)
       await page.keyboard.press('Tab')
@@ -215,6 +227,16 @@ test.describe('on a phone', () => {
     await page.evaluate(() => scrollTo(0, 0))
     await bar.getByText('Why').tap()
     await expect(page.locator('.why')).toBeInViewport({ ratio: 0.9 })
+  })
+
+  test('all six steps of KAFKA-1555 fit, with acks and a way to add a step', async ({ page }) => {
+    await openLab(page, 'kafka-1555')
+    await expect(page.locator('.steps-heading')).toHaveCount(6)
+    expect(await page.locator('.steps-body').evaluate((body) => body.scrollWidth - body.clientWidth)).toBe(0)
+    await expect(page.getByRole('radiogroup', { name: 'acks' })).toBeInViewport({ ratio: 1 })
+    await button(page, 'Add a step').tap()
+    await button(page, 'A restarts').tap()
+    await expect(page.locator('.steps-heading')).toHaveCount(7)
   })
 
   test('long names and results fit, and a lost record is the main result', async ({ page }) => {

@@ -110,7 +110,7 @@ test('the button beside a number sweeps it, and a link holds the edited question
   const button = page.getByRole('button', { name: 'Sweep this value' })
   const earlier = page.locator('.input .earlier')
   const [icon, old] = [await button.boundingBox(), await earlier.boundingBox()]
-  expect(icon.x + icon.width).toBeLessThanOrEqual(old.x + 1)
+  expect(icon.y + icon.height).toBeLessThanOrEqual(old.y + 1)
   await page.getByRole('button', { name: /^Undo/ }).click()
   await latency.hover()
   await button.click()

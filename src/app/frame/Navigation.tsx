@@ -1,6 +1,6 @@
 // Buttons that lead to the panels: skip links for the keyboard, and the bar at the bottom of a phone.
 
-import { AddFaultButton } from '../faults/AddFaultButton.tsx'
+import { AddFaultOrStepButton } from '../scenario/inputs/AddFaultOrStepButton.tsx'
 import { goToElement, openSettings, showTab } from '../state/panels.ts'
 import { useShowsSafeRange } from '../state/sweepTab.ts'
 
@@ -32,7 +32,7 @@ export function PhoneBar() {
       <button type="button" onClick={() => showTab('why')}>
         {isSweep ? 'Safe range' : 'Why'}
       </button>
-      {!isSweep && <AddFaultButton />}
+      {!isSweep && <AddFaultOrStepButton />}
       <button type="button" onClick={openSettings}>
         Settings
       </button>

@@ -7,8 +7,7 @@ import { type CSSProperties, type ReactNode, useEffect, useMemo, useRef, useSync
 import type { StepRun } from '../../analysis/results/steps/stepRun.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { drawHeadings, drawLegend, headingBoxOf, LEGEND_SIZE } from '../../drawing/steps/draw.ts'
-import { headedColumns, isInRange, layOutSteps, type StepsChoice } from '../../drawing/steps/layout.ts'
-import { HEADINGS_HEIGHT } from '../../drawing/steps/sizes.ts'
+import { HEADINGS_NAME, headedColumns, isInRange, layOutSteps, type StepsChoice } from '../../drawing/steps/layout.ts'
 import type { TimelineViewState, ViewStateSource } from '../../drawing/timeline/content.ts'
 import { rem } from '../controls/rem.ts'
 import { palette } from '../controls/shapes.ts'
@@ -84,6 +83,7 @@ export function StepsPicture({
   const look = { palette, cursor, firstStep, isEditable: onEdit !== undefined }
   const sizes = {
     '--names-width': rem(layout.namesWidth),
+    '--names-margin': rem(layout.spacing.margin),
     '--columns-width': rem(layout.width),
     '--view-width': rem(width),
   }
@@ -99,16 +99,16 @@ export function StepsPicture({
               .join(', '),
           ))}
       >
-        <span className="steps-name">Steps</span>
+        <span className="steps-name">{HEADINGS_NAME}</span>
         <div className="steps-columns">
-          <Shapes shapes={drawHeadings(layout, look)} width={layout.width} height={HEADINGS_HEIGHT} />
+          <Shapes shapes={drawHeadings(layout, look)} width={layout.width} height={layout.headingsHeight} />
           {headedColumns(layout).map((column) => (
             <div
               key={column.step}
               className={
                 marked.to > 0 && isInRange(column.step, stepMs, marked) ? 'steps-heading in-range' : 'steps-heading'
               }
-              style={placeOf(headingBoxOf(column))}
+              style={placeOf(headingBoxOf(layout, column))}
               data-edited={(edited && edited.first <= column.step && column.step <= edited.last) || undefined}
               title={column.description}
             >

@@ -4,6 +4,7 @@ import type { EventRef } from '../../analysis/results/result.ts'
 import type { StepRun } from '../../analysis/results/steps/stepRun.ts'
 import { cellOfEvent, drawHeadings, drawLegend, drawRows, LEGEND_SIZE } from '../steps/draw.ts'
 import {
+  HEADINGS_NAME,
   isInRange,
   layOutSteps,
   type StepsChoice,
@@ -11,10 +12,10 @@ import {
   type VariantRows,
   withColumns,
 } from '../steps/layout.ts'
-import { HEADINGS_HEIGHT } from '../steps/sizes.ts'
+import { NAME_SIZE } from '../steps/sizes.ts'
 import type { Palette } from '../svg/palette.ts'
 import { rect, type Shape, shapesToXml, text } from '../svg/shapes.ts'
-import { type ImageBlock, MARGIN, moved, stack } from './block.ts'
+import { type ImageBlock, moved, stack } from './block.ts'
 
 type Options = StepsChoice & {
   readonly palette: Palette
@@ -25,12 +26,10 @@ type Options = StepsChoice & {
   readonly bandOf: (variant: number, left: number) => ImageBlock
 }
 
-const NAME_SIZE = 13
-
 export function stepsBlock(run: StepRun, options: Options): ImageBlock {
   const { palette, selected, bandOf } = options
   const layout = layOutSteps(run, options)
-  const { namesWidth } = layout
+  const { namesWidth, headingsHeight, spacing } = layout
   const cursor = options.cursor === undefined ? undefined : Math.floor(options.cursor / run.model.steps.stepMs)
   const block = (names: readonly Shape[], shapes: readonly Shape[], height: number): ImageBlock => ({
     xml: [shapesToXml(names), moved(shapesToXml(shapes), namesWidth, 0)].join('\n'),
@@ -42,13 +41,18 @@ export function stepsBlock(run: StepRun, options: Options): ImageBlock {
     const look = { class: 'selected', rx: 5, fill: 'none', stroke: palette.act, 'stroke-width': 2 }
     return [rect('selected', { x: cell.x, y: cell.y, width: cell.width, height: cell.height }, look)]
   }
-  const title = text('steps', 'Steps', { x: MARGIN, y: HEADINGS_HEIGHT / 2 }, { size: NAME_SIZE, color: palette.ink2 })
+  const title = text(
+    'steps',
+    HEADINGS_NAME,
+    { x: spacing.margin, y: headingsHeight / 2 },
+    { size: NAME_SIZE, color: palette.ink2 },
+  )
   const tables = partsOf(layout, options).flatMap((part) => [
-    block([title], drawHeadings(part, { palette, cursor }), HEADINGS_HEIGHT),
+    block([title], drawHeadings(part, { palette, cursor }), headingsHeight),
     ...part.variants.flatMap((rows) => [
       bandOf(rows.variant, namesWidth),
       block(
-        drawNames(rows, palette),
+        drawNames(rows, spacing.margin, palette),
         [...drawRows(part, rows, { palette, cursor }), ...selectionIn(part, rows)],
         rows.height,
       ),
@@ -70,9 +74,9 @@ function partsOf(layout: StepsLayout, { width, range }: StepsChoice): StepsLayou
   return parts
 }
 
-const drawNames = ({ rows }: VariantRows, palette: Palette): Shape[] =>
+const drawNames = ({ rows }: VariantRows, x: number, palette: Palette): Shape[] =>
   rows.map((row) => {
     const isBold = 'kind' in row && row.kind === 'result'
     const style = { size: NAME_SIZE, isBold, color: isBold ? palette.ink : palette.ink2 }
-    return text(row.name, row.name, { x: MARGIN, y: row.y + row.height / 2 }, style)
+    return text(row.name, row.name, { x, y: row.y + row.height / 2 }, style)
   })

@@ -7,8 +7,8 @@ import { type Point, path, type Rect, rect, type Shape, type Size, text } from '
 import { type Font, type TextStyle, textWidth } from '../svg/text.ts'
 import { colorsOf } from '../svg/tones.ts'
 import { type Column, headedColumns, type PlacedRow, type StepsLayout, type VariantRows } from './layout.ts'
-import { CHIP_GAP, chipsOf, chipsWidth, labelsOf, type RecordChip } from './logContents.ts'
-import { ARROW_WIDTH, BOLD, HEADINGS_HEIGHT, LINE_HEIGHT, PADDING, SMALL, twoLines, widthOfLines } from './sizes.ts'
+import { chipsOf, chipsWidth, labelsOf, type RecordChip } from './logContents.ts'
+import { BOLD, LINE_HEIGHT, SMALL, SPACING, type Spacing, twoLines, widthOfLines } from './sizes.ts'
 
 export type StepsLook = {
   readonly palette: Palette
@@ -30,35 +30,35 @@ export type PlacedCell = Rect & {
 const RADIUS = 5
 const LARGE: Font = { size: 14, isBold: true }
 const CHIP_HEIGHT = 18
+/** The space above the chips, if they stand above the label. */
+const CHIP_TOP = 5
 /** How much of its color a pale cell has. */
 const PALE: { readonly [tone in Tone]?: number } = { backoff: 0.4, changing: 0.3, failed: 0.13 }
 const USUAL_PALE = 0.2
 
-export const headingBoxOf = ({ x, width }: Column): Rect => ({ x, y: 6, width, height: HEADINGS_HEIGHT - 12 })
+export const headingBoxOf = ({ headingsHeight }: StepsLayout, { x, width }: Column): Rect => ({
+  x,
+  y: 6,
+  width,
+  height: headingsHeight - 12,
+})
 
 export function drawHeadings(layout: StepsLayout, { palette, cursor, isEditable }: StepsLook): Shape[] {
+  const { padding, headingFont } = layout.spacing
   return headedColumns(layout).flatMap((column) => {
-    const { step, isFailure } = column
-    const box = headingBoxOf(column)
+    const { step, isFailure, lines } = column
+    const box = headingBoxOf(layout, column)
     const color = isFailure ? palette.fail : palette.ink
     const stroke = step === cursor ? palette.act : isFailure ? palette.fail : palette.backoff
     const fill = isFailure ? palette['fail-soft'] : palette.card
-    const lines = headingLines(column, box.width - 2 * PADDING)
     const arrowY = box.y + (box.height - (lines.length - 1) * LINE_HEIGHT) / 2
-    const arrow = `M${box.x + box.width - PADDING - 7} ${arrowY - 2}h7l-3.5 4.5z`
+    const arrow = `M${box.x + box.width - padding - 7} ${arrowY - 2}h7l-3.5 4.5z`
     return [
       rect(`${step}`, inset(box, 0.5), { rx: RADIUS, fill, stroke, 'stroke-width': step === cursor ? 2 : 1 }),
-      ...drawLines(`${step}`, lines, box, { ...BOLD, color }),
+      ...drawLines(`${step}`, lines, inset(box, padding), { ...headingFont, color }),
       ...(isEditable && step > 0 ? [path(`${step} arrow`, arrow, { fill: color })] : []),
     ]
   })
-}
-
-/** A heading that needs 2 lines has its number in the first, if the rest fits into the second. */
-function headingLines({ text: whole }: Column, room: number): string[] {
-  const lines = linesIn([whole], BOLD, room - ARROW_WIDTH)
-  const [number, ...words] = whole.split(' ')
-  return lines.length > 1 && textWidth(words.join(' '), BOLD) <= room ? [number, words.join(' ')] : lines
 }
 
 /** The cells of a row that are in the layout's columns, up to `lastStep`. */
@@ -102,20 +102,20 @@ function drawSpan(
   { tone, texts }: StepSpan,
   kind: SpanRow['kind'],
   cell: PlacedCell,
-  { columns }: StepsLayout,
+  { columns, spacing: { padding } }: StepsLayout,
   { palette, firstStep }: StepsLook,
 ): Shape[] {
   const { fill, ink } = tone === 'plain' ? { fill: palette.line2, ink: palette.ink } : colorsOf(tone, palette)
   const inView = columns.find(({ step }) => step === firstStep && step > cell.first && step <= cell.last)
   const x = inView?.x ?? cell.x
   const box = { ...cell, x, width: cell.x + cell.width - x }
-  const room = box.width - 2 * PADDING
-  const isRoomy = textWidth(texts[0], LARGE) <= room - PADDING
+  const room = box.width - 2 * padding
+  const isRoomy = textWidth(texts[0], LARGE) <= room - padding
   const font = kind !== 'result' ? SMALL : isRoomy ? LARGE : BOLD
   const style = { ...font, color: kind !== 'result' && tone === 'plain' ? palette.ink2 : ink }
   return [
     rect(key, boxOf(cell), { rx: RADIUS, fill }),
-    ...drawLines(key, linesIn(texts, font, room), font === LARGE ? inset(box, PADDING) : box, style),
+    ...drawLines(key, linesIn(texts, font, room), inset(box, font === LARGE ? 2 * padding : padding), style),
   ]
 }
 
@@ -123,31 +123,42 @@ function drawLog(
   key: string,
   cells: readonly LogCell[],
   box: PlacedCell,
-  { run, columns, isStacked }: StepsLayout,
+  { run, columns, isStacked, spacing }: StepsLayout,
   { palette, firstStep = 0 }: StepsLook,
 ): Shape[] {
+  const { padding } = spacing
   const cell = cells[box.first]
-  const chips = chipsOf(cell, run.model.steps.nameRecords)
-  const room = box.width - 2 * PADDING - (isStacked || chips.length === 0 ? 0 : chipsWidth(chips) + PADDING)
+  const chips = chipsOf(cell, run.model.steps.nameRecords, spacing)
+  const room = box.width - 2 * padding - (isStacked || chips.length === 0 ? 0 : chipsWidth(chips, spacing) + padding)
   const repeatsAt = box.first === firstStep ? firstStep : columns[0].step
-  const label = labelsOf(cells, box.first, repeatsAt).find((form) => textWidth(form, SMALL) <= room)
+  const forms = labelsOf(cells, box.first, repeatsAt)
+  const inOneLine = forms.filter((form) => textWidth(form, SMALL) <= room).slice(0, 1)
+  const lines = chips.length === 0 ? linesIn(forms, SMALL, room) : inOneLine
   const color = cell.removed || cell.tone === 'failed' ? palette.fail : palette.ink2
   const middle = box.y + box.height / 2
-  const start = { x: box.x + PADDING, y: isStacked ? box.y + PADDING + CHIP_HEIGHT / 2 : middle }
-  const place = isStacked ? { x: start.x, y: box.y + box.height - 10 } : { x: box.x + box.width - PADDING, y: middle }
+  const start = { x: box.x + padding, y: isStacked ? box.y + CHIP_TOP + CHIP_HEIGHT / 2 : middle }
+  const labelX = isStacked ? start.x : box.x + box.width - padding
+  const extraHeight = (lines.length - 1) * LINE_HEIGHT
+  const firstLineY = isStacked ? box.y + box.height - 10 - extraHeight : middle - extraHeight / 2
   const style: TextStyle = { ...SMALL, color, ...(!isStacked && { anchor: 'end' }) }
   const fill = { fill: colorsOf(cell.tone, palette).fill, 'fill-opacity': PALE[cell.tone] ?? USUAL_PALE }
   return [
     rect(key, boxOf(box), { rx: RADIUS, ...fill }),
-    ...drawChips(key, chips, start, palette),
-    ...(label ? [text(`${key} label`, label, place, style)] : []),
+    ...drawChips(key, chips, start, spacing, palette),
+    ...lines.map((line, n) => text(`${key} label ${n}`, line, { x: labelX, y: firstLineY + n * LINE_HEIGHT }, style)),
   ]
 }
 
 /** `start` is the middle of the first chip's left edge. */
-function drawChips(key: string, chips: readonly RecordChip[], start: Point, palette: Palette): Shape[] {
+function drawChips(
+  key: string,
+  chips: readonly RecordChip[],
+  start: Point,
+  spacing: Spacing,
+  palette: Palette,
+): Shape[] {
   return chips.flatMap(({ text: name, width, isRemoved, endsCommitted }, n) => {
-    const x = start.x + (n === 0 ? 0 : chipsWidth(chips.slice(0, n)) + CHIP_GAP)
+    const x = start.x + (n === 0 ? 0 : chipsWidth(chips.slice(0, n), spacing) + spacing.chipGap)
     const box = { x, y: start.y - CHIP_HEIGHT / 2, width, height: CHIP_HEIGHT }
     const look = isRemoved
       ? { fill: palette.card, stroke: palette.fail, 'stroke-dasharray': '3 2' }
@@ -157,7 +168,7 @@ function drawChips(key: string, chips: readonly RecordChip[], start: Point, pale
       rect(`${key} chip ${n}`, box, { rx: 4, ...look }),
       text(`${key} record ${n}`, name, { x: x + width / 2, y: start.y }, style),
       ...(endsCommitted
-        ? [drawWatermark(`${key} watermark`, { x: x + width + CHIP_GAP / 2, y: start.y }, palette)]
+        ? [drawWatermark(`${key} watermark`, { x: x + width + spacing.chipGap / 2, y: start.y }, palette)]
         : []),
     ]
   })
@@ -174,9 +185,9 @@ export function drawLegend({ run }: StepsLayout, palette: Palette): Shape[] {
   const style = { ...SMALL, color: palette.ink2 }
   const chip = { text: run.model.steps.nameRecords([0]), width: 28, endsCommitted: false }
   return [
-    ...drawChips('held', [{ ...chip, isRemoved: false }], { x: 1, y }, palette),
+    ...drawChips('held', [{ ...chip, isRemoved: false }], { x: 1, y }, SPACING.wide, palette),
     text('held', 'in the log', { x: 35, y }, style),
-    ...drawChips('removed', [{ ...chip, isRemoved: true }], { x: 112, y }, palette),
+    ...drawChips('removed', [{ ...chip, isRemoved: true }], { x: 112, y }, SPACING.wide, palette),
     text('removed', 'removed', { x: 146, y }, style),
     drawWatermark('mark', { x: 220, y }, palette),
     text('watermark', 'high watermark', { x: 228, y }, style),
@@ -192,7 +203,7 @@ function linesIn(forms: readonly string[], font: Font, room: number): string[] {
 const drawLines = (key: string, lines: readonly string[], box: Rect, style: TextStyle): Shape[] =>
   lines.map((line, n) => {
     const y = box.y + box.height / 2 + (n - (lines.length - 1) / 2) * LINE_HEIGHT
-    return text(`${key} line ${n}`, line, { x: box.x + PADDING, y }, style)
+    return text(`${key} line ${n}`, line, { x: box.x, y }, style)
   })
 
 const boxOf = ({ x, y, width, height }: Rect): Rect => ({ x, y, width, height })

@@ -3,6 +3,7 @@
 // Each column gets the width that its contents need in their shortest form, so no text is cut. The width that is left
 // goes to the narrowest columns, until all are equal. 5 steps in 900 px have 180 px each, and a log's records stand
 // beside its role. 30 steps have about 90 px each and scroll, and the records stand above the role.
+// A narrow table has less space around its contents, and a heading can have more than two lines.
 
 import { shownUntilOf } from '../../analysis/results/picture/shownUntil.ts'
 import { type StepRun, stepTableIn } from '../../analysis/results/steps/stepRun.ts'
@@ -11,7 +12,19 @@ import type { Range } from '../../base/core/range.ts'
 import { sum } from '../../base/core/sum.ts'
 import { textWidth } from '../svg/text.ts'
 import { chipsOf, chipsWidth, labelsOf } from './logContents.ts'
-import { ARROW_WIDTH, BOLD, GAP, PADDING, SMALL, twoLineWidth } from './sizes.ts'
+import {
+  ARROW_WIDTH,
+  BOLD,
+  GAP,
+  headingLinesOf,
+  LINE_HEIGHT,
+  NAME_SIZE,
+  SMALL,
+  SPACING,
+  type Spacing,
+  twoLineWidth,
+  widthOfLines,
+} from './sizes.ts'
 
 export type StepsChoice = {
   /** The indexes of the drawn variants. */
@@ -29,7 +42,13 @@ export type StepsChoice = {
 }
 
 /** `x` counts from the first column. */
-export type Column = StepHeading & { readonly step: number; readonly x: number; readonly width: number }
+export type Column = StepHeading & {
+  readonly step: number
+  readonly x: number
+  readonly width: number
+  /** The lines of the heading. */
+  readonly lines: readonly string[]
+}
 
 /** `y` counts from the variant's first row. */
 export type PlacedRow = (SpanRow | LogRow) & { readonly name: string; readonly y: number; readonly height: number }
@@ -44,7 +63,9 @@ export type VariantRows = {
 
 export type StepsLayout = {
   readonly run: StepRun
+  readonly spacing: Spacing
   readonly namesWidth: number
+  readonly headingsHeight: number
   readonly columns: readonly Column[]
   /** The last step whose heading is shown. */
   readonly lastHeading: number
@@ -55,48 +76,68 @@ export type StepsLayout = {
   readonly variants: readonly VariantRows[]
 }
 
-/** `least` holds the longest role. */
-const COLUMN_WIDTH = { least: 88, most: 240 }
-const NAMES_WIDTH = { narrow: 76, wide: 144 }
+/** In a wide table, a column holds the longest role in one line. In a narrow one, a finger must still hit its heading. */
+const LEAST_COLUMN_WIDTH = { wide: 88, narrow: 42 }
+const MOST_COLUMN_WIDTH = 240
+const WIDE_NAMES_WIDTH = 144
 const NARROW_BELOW = 640
-const RIGHT_MARGIN = 12
+const RIGHT_MARGIN = { wide: 12, narrow: 0 }
+/** The space above and below the lines of a heading, inside and outside of its box. */
+const HEADING_SPACE = 20
 const HEIGHT = { result: 34, note: 24, detail: 34, log: 32, stackedLog: 42 }
 /** The space around the rows of a variant, and above its logs. */
 const SPACE = 8
+
+export const HEADINGS_NAME = 'Steps'
 
 const START: StepHeading = { text: 'Start', description: 'The state before the first step', isFailure: false }
 
 export function layOutSteps(run: StepRun, choice: StepsChoice): StepsLayout {
   const { steps } = run.model
   const isNarrow = choice.width < NARROW_BELOW
-  const namesWidth = NAMES_WIDTH[isNarrow ? 'narrow' : 'wide']
+  const size = isNarrow ? 'narrow' : 'wide'
+  const spacing = SPACING[size]
+  const { padding, headingFont } = spacing
   const numbered = steps.headingsOf(run).map((each, n) => ({ ...each, text: `${n + 1}. ${each.text}`, step: n + 1 }))
   const headings = numbered.length > 0 ? numbered : [{ ...START, step: 0 }]
   const tables = choice.variants.map((variant) => stepTableIn(run, variant))
   const isDrawn = ({ kind }: SpanRow): boolean => kind !== 'detail' || choice.hasDetails === true
-  const spans = tables.flatMap(({ spanRows }) => spanRows.filter(isDrawn).flatMap((row) => row.spans))
+  const drawnSpanRows = tables.flatMap(({ spanRows }) => spanRows.filter(isDrawn))
+  const spans = drawnSpanRows.flatMap((row) => row.spans)
   const logs = tables.flatMap((table) => table.logs)
+  const namesWidth = isNarrow ? narrowNamesWidthOf([...drawnSpanRows, ...logs]) : WIDE_NAMES_WIDTH
 
   const contentsAt = (step: number) =>
-    logs.map(({ cells }) => ({
-      chips: chipsWidth(chipsOf(cells[step], steps.nameRecords)),
-      label: textWidth(labelsOf(cells, step, headings[0].step).at(-1) ?? '', SMALL),
-    }))
+    logs.map(({ cells }) => {
+      const chips = chipsWidth(chipsOf(cells[step], steps.nameRecords, spacing), spacing)
+      const label = labelsOf(cells, step, headings[0].step).at(-1) ?? ''
+      // The label of an empty log can take the line of the records too.
+      return { chips, label: chips === 0 ? twoLineWidth(label, SMALL) : textWidth(label, SMALL) }
+    })
   const needed = headings.map(({ text, step }) => {
     const begun = spans.filter(({ first, last }) => step === Math.max(first, headings[0].step) && step <= last)
     const widths = [
-      twoLineWidth(text, BOLD) + ARROW_WIDTH,
+      isNarrow ? widthOfLines(text.split(' '), headingFont) : twoLineWidth(text, headingFont) + ARROW_WIDTH,
       ...begun.map(leastWidthOf),
       ...contentsAt(step).flatMap(({ chips, label }) => [chips, label]),
     ]
-    return Math.max(Math.ceil(Math.max(...widths)) + 2 * PADDING + GAP, COLUMN_WIDTH.least)
+    return Math.max(Math.ceil(Math.max(...widths)) + 2 * padding + GAP, LEAST_COLUMN_WIDTH[size])
   })
   const inRange = headings.flatMap(({ step }, n) => (isInRange(step, steps.stepMs, choice.range) ? needed[n] : []))
-  const even = evenWidth(inRange.length > 0 ? inRange : needed, choice.width - namesWidth - RIGHT_MARGIN)
+  const even = evenWidth(inRange.length > 0 ? inRange : needed, choice.width - namesWidth - RIGHT_MARGIN[size])
   const widths = needed.map((width) => Math.max(width, even))
-  const columns = headings.map((heading, n) => ({ ...heading, x: sum(widths.slice(0, n)), width: widths[n] - GAP }))
+  const columns = headings.map((heading, n): Column => {
+    const width = widths[n] - GAP
+    return {
+      ...heading,
+      x: sum(widths.slice(0, n)),
+      width,
+      lines: headingLinesOf(heading.text, headingFont, width - 2 * padding),
+    }
+  })
+  const headingsHeight = Math.max(2, ...columns.map(({ lines }) => lines.length)) * LINE_HEIGHT + HEADING_SPACE
   const isStacked = columns.some(({ step, width }) =>
-    contentsAt(step).some(({ chips, label }) => chips + label + 3 * PADDING > width),
+    contentsAt(step).some(({ chips, label }) => chips + label + 3 * padding > width),
   )
 
   const variants = choice.variants.map((variant, n): VariantRows => {
@@ -107,7 +148,7 @@ export function layOutSteps(run: StepRun, choice: StepsChoice): StepsLayout {
     return { variant, lastStep, ...placeRows([...spanRows, ...tables[n].logs], { isNarrow, isStacked }) }
   })
   const lastHeading = choice.showsAllSteps ? numbered.length : Math.max(...variants.map(({ lastStep }) => lastStep))
-  return { run, namesWidth, columns, lastHeading, width: sum(widths), isStacked, variants }
+  return { run, spacing, namesWidth, headingsHeight, columns, lastHeading, width: sum(widths), isStacked, variants }
 }
 
 export const headedColumns = ({ columns, lastHeading }: StepsLayout): Column[] =>
@@ -117,13 +158,19 @@ export const headedColumns = ({ columns, lastHeading }: StepsLayout): Column[] =
 export const isInRange = (step: number, stepMs: number, range: Range | undefined): boolean =>
   !range || ((step + 1) * stepMs > range.from && step * stepMs < range.to)
 
+/** Returns the width that the short names of the rows need, and the title of the headings above them. */
+function narrowNamesWidthOf(rows: readonly (SpanRow | LogRow)[]): number {
+  const names = [HEADINGS_NAME, ...rows.map((row) => row.names[row.names.length - 1])]
+  return SPACING.narrow.margin + Math.ceil(widthOfLines(names, { size: NAME_SIZE, isBold: true }))
+}
+
 const leastWidthOf = ({ texts }: StepSpan): number => twoLineWidth(texts[texts.length - 1], BOLD)
 
 /** The width to which the narrower columns grow, so that all together fill `room`. */
 function evenWidth(needed: readonly number[], room: number): number {
   const widest = needed.toSorted((a, b) => b - a)
   const shares = widest.map((_, n) => (room - sum(widest.slice(0, n))) / (widest.length - n))
-  return Math.min(Math.floor(shares.find((share, n) => share >= widest[n]) ?? 0), COLUMN_WIDTH.most)
+  return Math.min(Math.floor(shares.find((share, n) => share >= widest[n]) ?? 0), MOST_COLUMN_WIDTH)
 }
 
 function placeRows(

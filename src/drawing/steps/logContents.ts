@@ -3,7 +3,7 @@
 import type { LogCell, StepsModel } from '../../analysis/results/steps/stepTable.ts'
 import { sum } from '../../base/core/sum.ts'
 import { textWidth } from '../svg/text.ts'
-import { BOLD } from './sizes.ts'
+import { BOLD, type Spacing } from './sizes.ts'
 
 export type RecordChip = {
   readonly text: string
@@ -14,10 +14,6 @@ export type RecordChip = {
   readonly endsCommitted: boolean
 }
 
-/** The space after a chip in pixels. It holds the mark of the high watermark. */
-export const CHIP_GAP = 6
-const CHIP_PADDING = 3
-
 /** Fewer consecutive records are as narrow as their range. */
 const MIN_RANGE = 3
 
@@ -25,12 +21,13 @@ const MIN_RANGE = 3
 export function chipsOf(
   { records, highWatermark, removed }: LogCell,
   nameRecords: StepsModel['nameRecords'],
+  { chipPadding }: Spacing,
 ): RecordChip[] {
   const parts = [records.slice(0, highWatermark), records.slice(highWatermark), removed?.records ?? []]
   return parts.flatMap((ids, part) =>
     rangesIn(ids).map((range, n, all) => {
       const text = nameRecords(range)
-      const width = Math.ceil(textWidth(text, BOLD)) + 2 * CHIP_PADDING
+      const width = Math.ceil(textWidth(text, BOLD)) + 2 * chipPadding
       return { text, width, isRemoved: part === 2, endsCommitted: part === 0 && n === all.length - 1 }
     }),
   )
@@ -45,8 +42,8 @@ function rangesIn(ids: readonly number[]): number[][] {
   return ranges.flatMap((range) => (range.length < MIN_RANGE ? range.map((id) => [id]) : [range]))
 }
 
-export const chipsWidth = (chips: readonly RecordChip[]): number =>
-  Math.max(sum(chips.map(({ width }) => width + CHIP_GAP)) - CHIP_GAP, 0)
+export const chipsWidth = (chips: readonly RecordChip[], { chipGap }: Spacing): number =>
+  Math.max(sum(chips.map(({ width }) => width + chipGap)) - chipGap, 0)
 
 /** The forms of a cell's label, the longest first. A role is named where it changes, and at `firstStep`. */
 export function labelsOf(cells: readonly LogCell[], step: number, firstStep: number): string[] {

@@ -69,10 +69,10 @@ class ProducerLanePass implements RowPass {
         this.change(row, { lost: false })
         break
       case kind.SKIPPED:
-        if (ruleOf(trace, row).id === 'no-leader-found') this.begin('failed', 'no leader', row, at + STEP_MS)
+        if (ruleOf(trace, row).id === 'no-leader-found') this.begin('collateral', 'no leader', row, at + STEP_MS)
         break
       case kind.WRITE_REFUSED:
-        this.begin('failed', 'rejected', row, at + STEP_MS)
+        this.begin('collateral', 'rejected', row, at + STEP_MS)
         break
     }
   }

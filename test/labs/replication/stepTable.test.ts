@@ -85,8 +85,8 @@ function checkLogs(scenario, layout): void {
       expect(drawn(palette.fail)).toEqual(expect.arrayContaining(before.filter((id) => !held.includes(id))))
       expect(before).toEqual(expect.arrayContaining(drawn(palette.fail)))
       expect(cell.content.highWatermark).toBe(highWatermarks[broker])
-      role =
-        texts.map(({ text }) => /^(leader|in sync|out of sync|eligible|down)/.exec(text)?.[0]).find(Boolean) ?? role
+      const said = texts.map(({ text }) => text).join(' ')
+      role = /leader|in sync|out of sync|eligible|down/.exec(said)?.[0] ?? role
       const member = isr.includes(name) ? 'in sync' : elr.includes(name) ? 'eligible' : 'out of sync'
       expect(role).toBe(!up.includes(name) ? 'down' : leader === name ? 'leader' : member)
     }
@@ -165,6 +165,13 @@ describe('the rows above the logs', () => {
       'Controller: 0-7 epoch 0, ISR [A, B, C] | 8-8 epoch 1, ISR [B, C] | 9-9 epoch 2, ISR [C]',
     ],
   ])('%s, variant %i has "%s"', (id, variant, row) => expect(rowsOf(presetScenario(id), variant)).toContain(row))
+
+  test('a rejected write has a milder color than a lost record', () => {
+    const run = runOf(presetScenario('before-and-after-min-isr'))
+    const spans = run.traces.flatMap((_, variant) => stepTableIn(run, variant).spanRows.flatMap((row) => row.spans))
+    const tones = Object.fromEntries(spans.map(({ texts, tone }) => [texts[0], tone]))
+    expect(tones).toMatchObject({ lost: 'failed', rejected: 'collateral' })
+  })
 
   test('equal records are a range, which names only those that are written', () =>
     expect(rowsOf(scenarioOf('p; p; p; c A; d A', '4.0', { acks: '1' }))[0]).toBe(

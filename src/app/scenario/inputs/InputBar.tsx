@@ -1,18 +1,16 @@
 // The bar with the sliders of a scenario, and the buttons that lead to its other values.
 
 import { useMemo } from 'react'
-import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import { AfterDrag } from '../../controls/AfterDrag.tsx'
 import { FieldError } from '../../controls/FieldError.tsx'
 import { Lazy } from '../../controls/Lazy.tsx'
 import { Menu } from '../../controls/Menu.tsx'
 import { useWidth } from '../../controls/useSize.ts'
-import { AddFaultButton } from '../../faults/AddFaultButton.tsx'
 import { useScreenSize } from '../../frame/screenSize.ts'
 import { closeSettings, openSettings, usePanels } from '../../state/panels.ts'
 import { comparedIn } from '../../state/results.ts'
 import { useAppState } from '../../state/state.ts'
-import { AddStepButton } from '../../steps/AddStepButton.tsx'
+import { AddFaultOrStepButton } from './AddFaultOrStepButton.tsx'
 import { barFieldsOf, fieldKeyOf, hasRoomForActions } from './barFields.ts'
 import { OtherChanges } from './Changes.tsx'
 import { InputSlider } from './InputSlider.tsx'
@@ -80,11 +78,10 @@ export function InputBar({ hasActions = true, first }: Props) {
 }
 
 function Actions() {
-  const hasSteps = useAppState(({ draft }) => isStepBased(draft.scenario))
   const hasSettings = usePanels((state) => state.hasSettings)
   return (
     <div className="input-actions">
-      {hasSteps ? <AddStepButton /> : <AddFaultButton />}
+      <AddFaultOrStepButton />
       <Lazy>
         <Menu isLazy label="Compare" button="Compare">
           {(close) => <CompareChoices close={close} />}

@@ -46,7 +46,7 @@ const isChoice = ({ input, variants, isSplit }: BarField, scenario: Scenario): b
   !isSplit && !sliderRangeOf(input) && input.keyIn?.(scenario, variants[0]) !== undefined
 
 /**
- * The fields of the drawn variants that fit into the bar, and at least one. The latency is always there. It comes last,
+ * The fields of the drawn variants that fit into the bar, and at least two. The latency is always there. It comes last,
  * unless it is among `leading`, which are the ids of the inputs that come before those of the example.
  */
 export function barFieldsOf(
@@ -76,6 +76,7 @@ export function barFieldsOf(
         }),
     )
   const latency = fields.filter(({ input }) => input.id === 'latency')
+  const leastOthers = latency.length > 0 ? 1 : 2
   let left = barWidth - MARGINS + GAP - widthOf(latency)
   const others = fields
     .filter((field) => !latency.includes(field))
@@ -83,7 +84,9 @@ export function barFieldsOf(
       left -= width + GAP
       // Settings with choices, such as a protocol and an instance ID, are alternatives. So 2 of them stay together.
       const isPair = n > 0 && isChoice(all[n - 1], scenario) && isChoice(all[n], scenario)
-      return n === 0 || (left >= 0 && (n < MAX_FIELDS - (isPair ? 0 : latency.length) || first.includes(input.id)))
+      return (
+        n < leastOthers || (left >= 0 && (n < MAX_FIELDS - (isPair ? 0 : latency.length) || first.includes(input.id)))
+      )
     })
   return leading.includes('latency')
     ? fields.filter((field) => others.includes(field) || latency.includes(field))

@@ -54,7 +54,7 @@ export function spanRowsOf(trace: Trace, lastStep: number, config: PartitionConf
 const rowOfStep = (trace: Trace, rows: readonly number[], step: number): number | undefined =>
   rows.find((row) => stepAt(trace, row) === step)
 
-/** Undefined while the record waits. */
+/** Undefined while the record waits. Only a silent loss has the strong color, because the producer can act on an error. */
 function recordState({ acked, failed, unknown, lost, unseen }: RecordOutcome, acks: number): State | undefined {
   if (lost !== undefined) return { tone: 'failed', texts: ['lost'], row: lost }
   if (acked !== undefined && acks === 0)
@@ -64,7 +64,7 @@ function recordState({ acked, failed, unknown, lost, unseen }: RecordOutcome, ac
     const texts = failed === undefined ? ['lost, but never acknowledged', 'lost, not acked'] : ['failed, and lost']
     return { tone: 'collateral', texts, row: unseen }
   }
-  if (failed !== undefined) return { tone: 'failed', texts: ['failed after the append', 'failed'], row: failed }
+  if (failed !== undefined) return { tone: 'collateral', texts: ['failed after the append', 'failed'], row: failed }
   return unknown === undefined ? undefined : { tone: 'plain', texts: ['never acknowledged', 'not acked'], row: unknown }
 }
 
@@ -97,8 +97,8 @@ function writeState(
   step: number,
 ): State | undefined {
   const [rejected, withoutLeader] = [rowOfStep(trace, refused, step), rowOfStep(trace, leaderless, step)]
-  if (rejected !== undefined) return { tone: 'failed', texts: ['rejected'], row: rejected }
-  if (withoutLeader !== undefined) return { tone: 'failed', texts: ['no leader'], row: withoutLeader }
+  if (rejected !== undefined) return { tone: 'collateral', texts: ['rejected'], row: rejected }
+  if (withoutLeader !== undefined) return { tone: 'collateral', texts: ['no leader'], row: withoutLeader }
   return blocked === undefined ? undefined : { tone: 'collateral', texts: ['blocked'], row: blocked }
 }
 
