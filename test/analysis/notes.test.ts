@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { badOutcomeOf } from '../../src/analysis/causes/chance.ts'
 import { sometimesOf } from '../../src/analysis/causes/sometimes.ts'
 import { reportOf } from '../../src/analysis/export/report.ts'
+import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
 import { textsOf } from '../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'
@@ -35,7 +36,6 @@ const oneDeadBroker = withFault('client', { kind: 'black hole' }, { variants: [{
 const formats = ['text', 'json', 'csv', 'svg', 'md']
 
 test.each([
-  ['odds', () => tested(oneDeadBroker)],
   ['status', () => quick(withFault('failover', { kind: 'kill', node: 3, at: 5000 }))],
   ['scenario', () => quick(withFault('client', { kind: 'pause', until: 30 }))],
   ['lab', () => quick(withFault('quorum', { kind: 'stop', node: 1, at: 1000 }))],
@@ -49,6 +49,14 @@ test.each([
     const output = letters(await write(result, format))
     for (const text of textsOf(warnings)) expect(output, format).toContain(letters(text))
   }
+})
+
+test('each output says that other runs have a problem', async () => {
+  const result = tested(oneDeadBroker)
+  const headline = headlineText(headlineOf(result, comparedOf(result)))
+  expect(headline).toMatch(/\d+ of \d+ runs/)
+  for (const format of [...formats, 'mermaid'])
+    expect(letters(await write(result, format)), format).toContain(letters(headline))
 })
 
 test('each output says what no recording covers', async () => {
@@ -163,7 +171,7 @@ test('a record that is never acknowledged does not read as lost', () => {
   const { headline, headlineNotes } = run(withWorld(example, { workload: { ...example.world.workload, order: 'ACB' } }))
   expect([headline, headlineNotes]).toMatchInlineSnapshot(`
     [
-      "Kafka 0.8.1: In both variants, the partition loses no acknowledged records",
+      "Kafka 0.8.1: In both variants, no write succeeds",
       [
         "The partition keeps 1 acknowledged record with acks=2, and has no acknowledged records with acks=all.",
       ],

@@ -247,15 +247,11 @@ describe('a setting that is not simulated', () => {
 
 describe('a lucky run', () => {
   test.each([
-    [
-      'dead-bootstrap-server',
-      /^This run is lucky. In 3\d of 100 runs, the client waits \d+ s for its producer ID/,
-      'producerId',
-    ],
-    ['scale-out-in-backlog', /In \d of \d+ runs, nobody reads \d+ partitions for \d+ s/, 'unread'],
+    ['dead-bootstrap-server', /[Ii]n 3\d of 100 runs,? the client waits \d+ s for its producer ID/, 'producerId'],
+    ['scale-out-in-backlog', /[Ii]n \d of \d+ runs,? reading stops for \d+ s on \d+ partitions/, 'unread'],
   ])('%s gets a warning, and links to a run with the problem', (name, warning, measure) => {
     const report = tested(file(name))
-    expect(report.caveats[0]).toMatch(warning)
+    expect(report.headline).toMatch(warning)
     expect(run(fromLink(report.variants[0].sometimes.link)).variants[0].measures[measure].value).toBeGreaterThan(5000)
   })
 

@@ -53,9 +53,9 @@ const onlyBrokerStops = {
 }
 
 test('a run that succeeds only without jitter says that most others fail, and offers one', () => {
-  const { variants, caveats, reason } = answerTo(onlyBrokerStops)
+  const { variants, headline, reason } = answerTo(onlyBrokerStops)
   expect(variants[0].measures.failed).toMatchObject({ value: 0, range: { median: 1 } })
-  expect(caveats[0]).toMatch(/^This run is lucky. In 4\d of 50 runs/)
+  expect(headline).toMatch(/, but in 4\d of 50 runs/)
   expect(reason).toContain('rebootstrap')
   expect(run(fromLink(variants[0].sometimes.link)).variants[0].measures.failed.value).toBe(1)
 })
@@ -76,8 +76,8 @@ test('a run that fails where most others succeed says so, and offers one', () =>
   })
   const blockedIn = (input) => run(input).variants[0].measures.blocked.value
   const seed = [...Array(20).keys()].find((each) => blockedIn(file(each)) === 60_000)
-  const { variants, caveats } = answerTo(file(seed))
-  expect(caveats[0]).toMatch(/^This run is unlucky. Its failure occurs in \d+ of \d+ runs/)
+  const { variants, headline } = answerTo(file(seed))
+  expect(headline).toMatch(/(only in|In only) \d+ of \d+ runs/)
   expect(blockedIn(fromLink(variants[0].sometimes.usualLink))).toBeLessThan(1000)
 })
 

@@ -106,7 +106,7 @@ test('an edited variant stays in view, in a run of the same length', async () =>
   await openPage('c1.kip1236.1')
   const [{ until }, pair] = [currentScenario(), comparedIn(shown(), appState().view.chosen.compared)]
   const edited = pair.find((n) => inputOf(currentScenario(), FETCH_TIMEOUT).get(currentScenario(), n) === 700)
-  expect(headline()).toHaveTextContent(/elections.* in a run of 4 s/)
+  expect(headline()).toHaveTextContent(/[Ww]ithin 4 s/)
   act(() => edit((before) => setSetting(before, edited, FETCH_TIMEOUT, 800)))
   expect(shown().until).toBe(until)
   expect(comparedIn(shown(), appState().view.chosen.compared)).toEqual(pair)

@@ -76,14 +76,14 @@ test.each([
   ['producer/offline/4.4', 'The record fails after 120 s, when the delivery timeout expires'],
   ['producer/offline/4.4?delivery.timeout.ms=45000', 'The record fails after 45 s, when the delivery timeout expires'],
   ['producer/offline-at-start/4.4', 'The record fails after 60 s, when max.block.ms expires'],
-  ['producer/freezes/0.8.2', 'The record never completes'],
+  ['producer/freezes/0.8.2', 'The record waits forever'],
   ['producer/offline/librdkafka', 'The record fails after 300 s, when the message timeout expires'],
   ['producer/offline-at-start/librdkafka', 'The record fails after 300 s, when the message timeout expires'],
   [
     'producer/offline/librdkafka?message.timeout.ms=45000',
     'The record fails after 45 s, when the message timeout expires',
   ],
-  ['consumer/crashes/4.4', 'Nobody reads 2 partitions for 47 s. Most of that is the session timeout'],
+  ['consumer/crashes/4.4', 'Reading stops for 47 s on 2 partitions. Most of that is the session timeout'],
 ])('%s: %s', (address, expected) => {
   const { state } = figureAt(`learn/${address}`)
   const { run, all } = pictureIn(editedFigure(state).scenario)

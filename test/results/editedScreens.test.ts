@@ -66,7 +66,9 @@ test('a setup timer that does not cover the handshake says what stops it', () =>
 
 test('a count of 0 does not hide a failure', () => {
   const { run, variants } = edited('min-isr-rejects', { acks: '1' })
-  expect(headlineText(headlineOf(run, variants))).toMatch(/rejects no\swrites, but .* blocks further writes$/)
+  expect(headlineText(headlineOf(run, variants))).toMatch(
+    /no\swrites? (are rejected, but|succeeds\.) .* blocks further writes$/,
+  )
 })
 
 test.each([7000, 10_000])('the bar and a lag timer of %i ms have the same late check', (lag) => {

@@ -70,7 +70,7 @@ test('all variants are compared on the most serious measure, unless the user cho
 test('the headline names the variant whose outcome differs, even if 2 others are open', () => {
   expect(chooseCompared(runOf(pause))).toEqual([0, 1])
   expect(headlineTextsOf(pause, [0, 2]).sentence).toBe(
-    'The quorum holds 1 election with fetch timeout 700 ms, and none with fetch timeout 2000 ms',
+    'The quorum holds 1 election with fetch timeout 700 ms, but no elections with fetch timeout 2000 ms',
   )
 })
 

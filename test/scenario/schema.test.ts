@@ -120,11 +120,11 @@ describe('docs/scenario.md', () => {
       [
         "Writes stop for 10 s",
         "The client waits 20 s for metadata in “Defaults”, and 2.3 s in “Short timeout”",
-        "The producer fails to send 4 records (TimeoutException) in “Fail fast”, and none in “Defaults”",
+        "The producer fails to send 4 records (TimeoutException) in “Fail fast”, but no records fail in “Defaults”",
         "Reads stop for 12 s in “Defaults”, and for 6.3 s in “Short timeouts”",
-        "The quorum holds 2 elections in “Defaults”, and none in “Long timeout”",
-        "The partition loses 1 acknowledged record with acks=1, and none with acks=all",
-        "Nobody reads 2 partitions for 47 s in “Defaults”, and for 11 s in “Short session”",
+        "The quorum holds 2 elections in “Defaults”, but no elections in “Long timeout”",
+        "The partition loses 1 acknowledged record with acks=1, but does not lose any with acks=all",
+        "Reading stops for 47 s in “Defaults”, and for 11 s in “Short session”",
       ]
     `)
   })

@@ -24,6 +24,12 @@ export const callWordings = {
     clause: ({ name, amount }) => say`${name} blocks for ${amount}`,
     figure: ({ name, amount }) => say`${name} blocks for ${amount}`,
     pair: (a, b) => say`${a.name} blocks for ${a.amount} ${a.variant}, and for ${b.amount} ${b.variant}`,
+    pairWith: {
+      'call returns': (a, b) =>
+        say`${a.name} blocks for ${a.amount} ${a.variant}, and returns after ${b.amount} ${b.variant}`,
+      'call fails': (a, b) =>
+        say`${a.name} blocks for ${a.amount} ${a.variant}, and fails after ${b.amount} ${b.variant}`,
+    },
   },
   'call fails': {
     clause: ({ name, amount }) => say`${name} fails after ${amount}`,

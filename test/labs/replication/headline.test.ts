@@ -37,7 +37,7 @@ test('an empty schedule acknowledges nothing', () => {
 
 test('a smaller difference does not hide a loss in both variants', () => {
   expect(texts(presetScenario('acks-three-two-crashes'), [0, 1])[0]).toMatch(
-    /loses 1 acknowledged record with acks=3 and with acks=all\. The partition blocks further writes with acks=3/,
+    /With acks=3 and with acks=all, the partition loses 1 acknowledged record\. The partition blocks further writes with acks=3/,
   )
 })
 

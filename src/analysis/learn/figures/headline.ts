@@ -37,9 +37,10 @@ function timerClauseOf(run: Run, periods: readonly TimerPeriod[], measure: strin
 
 /** `periods` are those of the run's only variant. */
 export function headlineOfFigure(run: Run, periods: readonly TimerPeriod[], { measure }: Situation): Headline {
-  const { sentence } = headlineOf(run, [0])
-  // A clause about the wait can only follow its length directly. The length is the only part that is not a string.
-  const words = sentence.filter((part) => part !== '')
-  const endsWithWait = words.findIndex((part) => typeof part !== 'string') === words.length - 1
+  const { sentence, linkedWords } = headlineOf(run, [0])
+  // A clause about the wait can only follow its length, which is the only highlight, or a detail of it: `on 2 partitions`.
+  const wordsAfterWait = sentence.length - 1 - sentence.findIndex((part) => typeof part !== 'string')
+  const hasDetail = run.readings[0][measure]?.detail !== undefined
+  const endsWithWait = !linkedWords && wordsAfterWait <= (hasDetail ? 1 : 0)
   return { sentence: endsWithWait ? [...sentence, timerClauseOf(run, periods, measure)] : sentence }
 }

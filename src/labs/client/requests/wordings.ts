@@ -76,6 +76,8 @@ const recordWordings = {
         say`${a.name} ${a.mark('waits forever')} ${a.variant}, and fails after ${b.amount} ${b.variant}`,
       'record delivered': (a, b) =>
         say`${a.name} ${a.mark('waits forever')} ${a.variant}, and is delivered after ${b.amount} ${b.variant}`,
+      'record pending': (a, b) =>
+        say`${a.name} ${a.mark('waits forever')} ${a.variant}, and is pending for ${b.amount} ${b.variant}`,
     }),
     commonName: SLOWEST_RECORD,
   },
