@@ -143,7 +143,7 @@ test('a shorter time that only sends the record before the fault starts is neith
     ],
   })
   const text = transcript(analyzed(runScenario(scenario)))
-  expect(text).toContain('delivery.timeout.ms=15000 ends the wait')
+  expect(text).toContain('delivery.timeout.ms=15000 expires')
   expect(text).not.toMatch(/linger.ms .*→/)
 })
 

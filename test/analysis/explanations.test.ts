@@ -33,7 +33,7 @@ test.each([
     'pending-record-wrong-timeout',
     0,
     'request.timeout.ms',
-    /request.timeout.ms=5000 expires, and retries=0.*A longer run shows this/,
+    /times out after request.timeout.ms=5000.*retries=0.*A longer run shows this/,
   ],
   [
     'min-isr-above-replicas',
@@ -70,7 +70,7 @@ test.each([
 test('an error of the broker comes before the limit at which the record fails', () => {
   const { reason, variants } = analyze(scenarioOf('not-enough-replicas'))
   expect(variants[0].cause).toEqual({ kind: 'fault', inputs: ['fault.1.length', 'delivery.timeout.ms'] })
-  expect(reason).toMatch(/The broker keeps rejecting the batch with NOT_ENOUGH_REPLICAS until delivery.timeout.ms/)
+  expect(reason).toMatch(/The broker rejects the record with NOT_ENOUGH_REPLICAS. The producer keeps trying until delivery.timeout.ms/)
 })
 
 test('the spread is that of plain runs with the seeds 1 to 100, all but the first with jitter', () => {

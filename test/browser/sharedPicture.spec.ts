@@ -19,7 +19,7 @@ const pictureOn = async (page) => ({
 
 for (const [link, name, value, width, height] of sampledInputs([
   ['c1.frozen.1', 'Request timeout', '10 s', 1440, 900],
-  ['c1.offline.1', 'Offline servers', '1', 1366, 650],
+  ['c1.offline.1', 'Offline brokers', '1', 1366, 650],
   ['c1.cutoff.3', 'Latency', '20 ms', 390, 844],
 ]))
   test(`${link} at ${width} px: a new profile and an embed show the edited picture`, async ({ page, browser }) => {

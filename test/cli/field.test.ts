@@ -98,7 +98,7 @@ test('without a leader, position() and endOffsets() throw after default.api.time
 test('the reason names the error with which the broker rejects every attempt', async () => {
   const { variants, reason } = await reportOf('not-enough-replicas')
   expect(secondsOf(variants[0].measures.slowest)).toBe(120)
-  expect(reason).toContain('keeps rejecting the batch with NOT_ENOUGH_REPLICAS')
+  expect(reason).toContain('rejects the record with NOT_ENOUGH_REPLICAS')
 })
 
 test('if variants try different servers first, the reason says that chance decides', async () => {

@@ -48,24 +48,13 @@ test.each(answered)('%s has an answer, which stays when its sliders are moved ba
 })
 
 test.each([
-  ['two-dead-of-three', { 'socket.connection.setup.timeout.ms': 3000 }, 'Now a setting does.'],
-  ['two-dead-of-three', { tcp_syn_retries: 1 }, 'The kernel ends the attempts in both releases'],
-  ['claim-127-times-m', {}, 'The wait is 2 × 127 s if each server is tried once.'],
-  ['claim-127-times-m', { tcp_syn_retries: 3 }, 'The wait is 2 × 15 s if each server is tried once.'],
-  ['mute-broker', { 'request.timeout.ms': 5000 }, 'Kafka 0.9 retries after 5 s, and then fails the record'],
-  ['retries-add-up', { retries: 1 }, 'each of the 2 attempts waits for request.timeout.ms'],
-  ['two-dead-of-three', {}, 'after 131 s since Linux 6.5'],
-  ['idle-connection', {}, 'must be below the idle limit'],
-  ['idle-connection', { 'request.timeout.ms': 60_000 }, 'detects the timeout late'],
-  ['mute-broker', { retries: 0 }, 'Without a retry'],
+  ['claim-127-times-m', {}, 'The wait is 2 × 127 s if the client tries each broker once.'],
+  ['claim-127-times-m', { tcp_syn_retries: 3 }, 'The wait is 2 × 15 s if the client tries each broker once.'],
   ['kafka-1555-case-3-1', {}, 'Case 3.1 of the ticket does not happen.'],
   ['recorded-crash', {}, 'unread for 1.4 s here, and for 1.2 s with real consumers'],
 ])('%s with %o says: %s', (id, values, text) => expect(answerTo(editedPreset(id, values))).toContain(text))
 
 test.each([
-  ['two-dead-of-three', { firstBroker: 3 }],
-  ['retries-add-up', { retries: 0 }],
-  ['duplicates', { 'request.timeout.ms': 60_000 }],
   ['kafka-1555-case-1', { acks: 1 }],
   ['recorded-crash', { 'session.timeout.ms': 1600 }],
 ])('%s has no answer with %o', (id, values) => expect(answerTo(editedPreset(id, values))).toBeUndefined())

@@ -172,8 +172,6 @@ test.each<[id: string, words: RegExp, edits: Edit[]]>([
 
 // biome-ignore format: a case is one line.
 test.each<[id: string, words: string, edits: Edit[]]>([
-  ['retries-add-up', 'With retries=2, each of the 3 attempts', [set('retries', 2, [0])]],
-  ['refused-or-silent', 'the kernel’s next SYN', [set('fault.2.length', 3600)]],
 ])('the answer of %s follows an edit: %s', (id, words, edits) => expect(answerOf(example(id, ...edits), [0, 1])).toContain(words))
 
 test('a wait that fails has the color of what ends it', () => {

@@ -104,7 +104,7 @@ expect(gap(scenario)).toBe(description)
       ],
       asking,
     )
-    expect(gap(scenario)).toContain('request.timeout.ms=1000, counted after linger.ms=500, expires the queued batch')
+    expect(gap(scenario)).toContain('still unsent after linger.ms=500 plus request.timeout.ms=1000')
   })
 })
 

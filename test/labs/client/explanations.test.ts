@@ -1,0 +1,55 @@
+// The entries of the two clients' tables of explanations that no first edit of an example reaches.
+
+import { expect, test } from 'vitest'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { measureOf } from '../../../src/analysis/results/measures.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
+import { editedPreset } from '../../support/run.ts'
+
+const SETUP = 'socket.connection.setup.timeout.ms'
+const REQUEST = 'request.timeout.ms'
+
+// biome-ignore format: a case is one line.
+const cases: [preset: string, variant: number, values: object, words: string, measure?: string][] = [
+  ['two-dead-of-three', 0, {}, 'gives up after 131 s. The client can then pick the same broker again.'],
+  ['two-dead-of-three', 1, { [SETUP]: 3000 }, 'If a broker does not answer within 3 s, the client tries the next one.'],
+  ['two-dead-of-three', 1, { tcp_syn_retries: 1 }, 'before the client’s setup timeout of 10 s can expire'],
+  ['two-dead-of-three', 1, { firstBroker: 3 }, 'The client tries broker 3 first, which responds.'],
+  ['two-dead-of-three', 0, {}, 'send() waits for metadata until max.block.ms=60000 expires', 'blocked'],
+  ['two-dead-of-three', 1, { firstBroker: 3, latency: 2000 }, 'It spends the time on round trips of 4 s each.'],
+  ['refused-or-silent', 1, { 'fault.2.length': 3600 }, 'The broker is back at 3.6 s, and the kernel’s next retry connects at 4 s.'],
+  ['rolling-restart', 0, {}, 'gets through after the fault ends at 15 s'],
+  ['rolling-restart', 3, {}, 'Only TCP keepalive finds out', 'leader'],
+  ['backoff-growth', 0, {}, 'The reconnect backoff stays at 50 ms', 'attempts'],
+  ['tls-stall', 0, {}, 'the TLS or SASL handshake never completes'],
+  ['rebootstrap', 0, {}, 'never returns to its bootstrap servers'],
+  ['rebootstrap', 3, {}, 'returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000)'],
+  ['draft-against-shipped', 0, {}, 'the client gives up on a broker that would answer'],
+  ['draft-against-shipped', 1, {}, 'The client doubles that timeout after each failure'],
+  ['starved', 0, {}, 'The client picks broker 1 for every attempt'],
+  ['fan-out', 0, {}, 'It also connects to other brokers'],
+  ['unanswered-request', 1, { latency: 500 }, 'The broker fails before the connection is open, so no request is sent.'],
+  ['mute-broker', 1, { [REQUEST]: 5000 }, 'Each of the 2 attempts waits for a response'],
+  ['mute-broker', 1, { retries: 0 }, 'The producer has its own limit.'],
+  ['retries-add-up', 0, { retries: 2 }, 'Each of the 3 attempts waits for a response'],
+  ['duplicates', 0, { [REQUEST]: 60_000 }, 'The response arrives after 39 s, within the 60 s timeout, so the producer does not retry.'],
+  ['idle-connection', 0, { [REQUEST]: 60_000 }, 'late, when its network poll returns'],
+  ['broker-closes-idle', 0, {}, 'The broker closes the idle connection'],
+  ['wrong-advertised-address', 0, {}, 'a wrong address (advertised.listeners)'],
+  ['tls-mismatch', 0, {}, 'Only one side uses TLS'],
+  ['fast-producer', 0, {}, 'Records arrive faster than the broker answers'],
+  ['broker-new-address', 0, {}, 'keeps trying the old one'],
+  ['broker-new-address', 1, {}, 'The producer looks up its name again'],
+  ['late-answer', 2, {}, 'the other requests on that connection fail too'],
+  ['leader-moves', 2, {}, 'rejects the record with NOT_LEADER_OR_FOLLOWER. The producer sends the record again'],
+  ['until-tcp-gives-up', 0, {}, 'The producer relies on TCP to notice a failure.'],
+  ['close-in-flight', 3, {}, 'When the timeout of close() expires', 'blocked'],
+  ['no-coordinator', 0, {}, 'The group has no coordinator'],
+]
+
+test.each(cases)('%s explains variant %i with %o: %s', (preset, variant, values, words, measure) => {
+  const scenario = editedPreset(preset, values)
+  const run = runScenario(variantAlone(scenario, variant))
+  expect(writtenExplanationOf(run, 0, measure ?? measureOf(run))?.text).toContain(words)
+})
