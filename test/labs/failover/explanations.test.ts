@@ -70,6 +70,7 @@ test.each([
   ['The active controller has failed too.', 'outage', { faults: [kill], workload: { combinedNodes: true, electionTime: 20_000 } }],
   ['more than the connection can carry', 'outage', saturated],
   ['more than the connection can carry', 'failed', saturated],
+  ['is already reconnecting to the old leader', 'outage', { until: 200_000, faults: [fault('shut down', 0, 5000), fault('pause', 1, 5000)] }],
   ['has the only replica', 'outage', { faults: [kill], workload: { replicas: 1 } }],
   ['a replica that may lack records cannot take over', 'outage', { faults: [fault('kill', 1, 1000, 25_000), fault('kill', 0, 15_000)], workload: { replicas: 2 } }],
   ['although it lacks the newest records', 'lost', { faults: [fault('kill', 1, 1000, 25_000), fault('kill', 0, 15_000)], workload: { replicas: 2 }, config: { 'unclean.leader.election.enable': true } }],

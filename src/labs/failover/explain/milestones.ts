@@ -17,24 +17,41 @@ import { eventBehindWrites } from '../results/periods.ts'
 import { brokerName, isElection, lacksMajority } from '../trace/rows.ts'
 import { partitionAt } from './sentences.ts'
 
-/** The events with which a leader starts to reject writes. A removal for lagging is left out, because it is told as an expiry. */
-const rejectionStartsIn = memoize((trace: Trace): ReadonlySet<number> => {
-  const rejections = rowsOfKind(trace, kind.WRITES).filter((row) => wordAt(trace, row, 'state') === 'too few replicas')
-  return new Set(
-    rejections.map((row) => eventBehindWrites(trace, row)).filter((row) => !hasRule(trace, row, rule.FOLLOWER_LAGS)),
-  )
+const REJECTION_STARTS: LabMilestone = {
+  role: 'harm',
+  text: 'Fewer replicas are in sync than min.insync.replicas requires, so the leader rejects writes.',
+}
+const REJECTION_ENDS: LabMilestone = {
+  role: 'change',
+  text: 'Enough replicas are in sync again for min.insync.replicas, so the leader stops rejecting writes.',
+}
+
+/** Returns by row the events with which a leader starts or stops rejecting writes. */
+const rejectionsIn = memoize((trace: Trace): ReadonlyMap<number, LabMilestone> => {
+  const milestones = new Map<number, LabMilestone>()
+  const rejecting = new Set<number>()
+  for (const row of rowsOfKind(trace, kind.WRITES)) {
+    const [partition, event] = [fieldOf(trace, row, 'partition'), eventBehindWrites(trace, row)]
+    const wasRejecting = rejecting.delete(partition)
+    if (wasRejecting && hasRule(trace, event, rule.FOLLOWER_JOINS) && wordAt(trace, row, 'state') === 'writable')
+      milestones.set(event, REJECTION_ENDS)
+    if (wordAt(trace, row, 'state') !== 'too few replicas') continue
+    rejecting.add(partition)
+    // A removal for lagging is told as the expiry of its timer.
+    if (!hasRule(trace, event, rule.FOLLOWER_LAGS)) milestones.set(event, REJECTION_STARTS)
+  }
+  return milestones
 })
 
 export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   const has = (why: number): boolean => hasRule(trace, row, why)
   const broker = (field: string): string => brokerName(trace, fieldOf(trace, row, field))
-  if (rejectionStartsIn(trace).has(row))
-    return {
-      role: 'harm',
-      text: 'Fewer replicas are in sync than min.insync.replicas requires, so the leader rejects writes.',
-    }
+  const rejection = rejectionsIn(trace).get(row)
+  if (rejection) return rejection
   switch (kindOf(trace, row)) {
     case kind.SESSION:
+      // The start of the shutdown and the new leader already tell this.
+      if (wordAt(trace, row, 'state') === 'stopping') return undefined
       if (has(rule.SESSION_EXPIRED)) return { role: 'expiry', effect: `the controller fences ${broker('broker')}` }
       return has(rule.ZOOKEEPER_SESSION_EXPIRED)
         ? { role: 'expiry', effect: `ZooKeeper removes ${broker('broker')}` }

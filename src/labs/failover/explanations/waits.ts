@@ -11,7 +11,7 @@ import { explainConsumerPart, explainWithLaterWait } from './consumers.ts'
 import { endsWithSession } from './detection.ts'
 import type { Facts, GroupFacts, PartFacts } from './facts.ts'
 import { explainPart } from './parts.ts'
-import { waitsForSessionAndRequest } from './producer.ts'
+import { reconnectsToOldLeader, waitsForSessionAndRequest } from './producer.ts'
 
 /** These parts last until a fault ends. If the run ends in one, it matters more than any timeout before it. */
 const lastingKinds: readonly ReadPart['kind'][] = [
@@ -27,7 +27,9 @@ export function explainOutage(facts: Facts, outage: Outage): WrittenExplanation 
   const parts = facts.partsOf(outage)
   const isOver = outage.next !== undefined
   const part = findDecidingPart(parts, byInfluence(parts), isOver)
-  const explanation = part && explainWithNextWait({ ...facts, part, parts, partition: outage.partition })
+  if (!part) return undefined
+  const ofPart = { ...facts, part, parts, partition: outage.partition }
+  const explanation = explainRepeatedWaits(ofPart) ?? explainWithNextWait(ofPart)
   return isOver ? explanation : withoutEnd(explanation)
 }
 
@@ -62,7 +64,14 @@ function explainReadPart(
   if (isConsumerPart(part)) return explainWithLaterWait(facts, part, all) ?? explainConsumerPart(facts, part)
   const parts = all.filter((each): each is OutagePart => !isConsumerPart(each))
   const ofPart = { ...facts, part, parts, partition }
-  return consumerWaitsForProducer(ofPart) ?? explainWithNextWait(ofPart)
+  return explainRepeatedWaits(ofPart) ?? consumerWaitsForProducer(ofPart) ?? explainWithNextWait(ofPart)
+}
+
+/** If the producer waits for the same broker again and again, the length of one wait does not explain the whole. */
+function explainRepeatedWaits(facts: PartFacts): WrittenExplanation | undefined {
+  const { part, parts } = facts
+  const last = part.wait && parts.findLast(({ wait }) => wait?.broker === part.broker)
+  return last && reconnectsToOldLeader({ ...facts, part: last })
 }
 
 function explainWithNextWait(facts: PartFacts): WrittenExplanation | undefined {
