@@ -2,7 +2,6 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { toneOf } from '../../src/analysis/results/headline/resultTone.ts'
 import { statedMeasures } from '../../src/analysis/results/headline/topics.ts'
@@ -169,10 +168,6 @@ test.each<[id: string, words: RegExp, edits: Edit[]]>([
   ['idle-connection', /with idle timeout 540 s, .* with a short idle timeout$/, [set('request.timeout.ms', 5000)]],
   ['zookeeper-or-kraft', /with ZooKeeper.* with KRaft/, [set('request.timeout.ms', 10_000)]],
 ])('a name of %s stays while it is true: %s', (id, words, edits) => expect(headline(example(id, ...edits))).toMatch(words))
-
-// biome-ignore format: a case is one line.
-test.each<[id: string, words: string, edits: Edit[]]>([
-])('the answer of %s follows an edit: %s', (id, words, edits) => expect(answerOf(example(id, ...edits), [0, 1])).toContain(words))
 
 test('a wait that fails has the color of what ends it', () => {
   const { sentence } = headlineOf(example('unanswered-request'), [0, 1])
