@@ -170,12 +170,12 @@ describe('differences', () => {
     [
       'the kernel ends the attempt in both',
       leader(140_000, ['0.8.2'], ['0.9']),
-      'Broker 1 is offline. The kernel (tcp_syn_retries=6) ends the attempt.',
+      'Broker 1 is offline. The kernel gives up on the attempt to connect (tcp_syn_retries=6).',
     ],
     [
       'the first update of 0.9 is held back, that of 2.6 is not',
       clientScenario(1, 1_000, [['0.9'], ['2.6']]),
-      '0.9: retry.backoff.ms=100 delays the request. 2.6: The client tries broker 1 first, which responds.',
+      '0.9: The client waits for retry.backoff.ms=100 before it asks again. 2.6: The client tries broker 1 first, which responds.',
     ],
   ])('%s', (_, scenario, says) => {
     expect(headlineTextsOf(scenario).reason).toBe(says)

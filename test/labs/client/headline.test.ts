@@ -51,7 +51,7 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'Kafka 3.9 (rebootstrap): retry.backoff.max.ms=1000 delays the request. Kafka 4.0 (SYN loss): metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. Since KIP-1102; reconnect.backoff.max.ms makes the difference.',
+    'Kafka 3.9 (rebootstrap): The client waits for retry.backoff.max.ms=1000 before it asks again. Kafka 4.0 (SYN loss): The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). Since KIP-1102; reconnect.backoff.max.ms makes the difference.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -97,7 +97,7 @@ describe('edited scenarios', () => {
     [
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
-      'In both variants, the client waits 7 s for metadata. send() succeeds after 7 s with Kafka 2.6, and returns a failed future after 1 s with Kafka 3.9 (max block time 1 s)',
+      'In both variants, the client waits 7 s for metadata. send() returns a failed future after 1 s with Kafka 3.9 (max block time 1 s), and succeeds after 7 s with Kafka 2.6',
       'Broker 1 is offline from 0 s to 5.5 s. The result depends on the length of the fault.',
     ],
     [
@@ -108,13 +108,13 @@ describe('edited scenarios', () => {
         ['3.9', { 'request.timeout.ms': 5000 }],
       ),
       'The client waits 2.4 s for metadata with Kafka 0.9 (request timeout 2 s), and 5.1 s with Kafka 3.9 (request timeout 5 s)',
-      'Broker 1 stops responding from 0 s to 500 ms. Kafka 0.9 (request timeout 2 s): request.timeout.ms=2000 ends the wait. Kafka 3.9 (request timeout 5 s): request.timeout.ms=5000 ends the attempt.',
+      'Broker 1 stops responding from 0 s to 500 ms. Kafka 0.9 (request timeout 2 s): The client waits until request.timeout.ms=2000 expires. Kafka 3.9 (request timeout 5 s): The client gives up on the attempt after request.timeout.ms=5000.',
     ],
     [
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
-      'The client has no connection to its leader for at least 20 s with Kafka 2.6, and detects the failed connection after 10 s with Kafka 3.9',
-      'Broker 1 is offline. Kafka 2.6: The kernel (tcp_syn_retries=6) ends the attempt. A longer run shows this. Kafka 3.9: socket.connection.setup.timeout.ms=10000 ends the attempt. Since KIP-601.',
+      'The client has no connection to its leader for at least 20 s with Kafka 2.6, and the client detects the failed connection after 10 s with Kafka 3.9',
+      'Broker 1 is offline. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). A longer run shows this. Kafka 3.9: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. Since KIP-601.',
     ],
     [
       'a leader that never returns',

@@ -102,7 +102,7 @@ test('the results say that the ID never arrives', () => {
   expect(texts(convertToLab(presetScenario('no-producer-id'), 'client'))).toMatchInlineSnapshot(`
     [
       "In all 3 variants, the client waits 6 ms for metadata",
-      "Broker 1 stops responding (except to API_VERSIONS and METADATA). Kafka 3.9: With enable.idempotence=true, no timeout ends the wait for the producer ID. Kafka 3.9 without idempotence: The client tries broker 1 first, which responds.",
+      "Broker 1 stops responding (except to API_VERSIONS and METADATA). Kafka 3.9: With enable.idempotence=true, the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit. Kafka 3.9 without idempotence: The client tries broker 1 first, which responds.",
       "6 ms",
       "6 ms",
       "6 ms",

@@ -87,7 +87,7 @@ describe('a broker that does not respond to InitProducerId', () => {
 
   test('the record of a running producer expires', () => {
     expect(headlineLine(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
-      `"In all 3 variants, the record fails after 120 s | Broker 1 stops responding (except to API_VERSIONS and METADATA). delivery.timeout.ms=120000 ends the wait."`,
+      `"In all 3 variants, the record fails after 120 s | Broker 1 stops responding (except to API_VERSIONS and METADATA). The producer keeps trying until delivery.timeout.ms=120000 expires, and then the record fails."`,
     )
   })
 

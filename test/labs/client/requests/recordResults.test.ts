@@ -77,17 +77,17 @@ describe('the reason names what ends each record', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string]>([
     ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. 0.8.2: No setting limits the wait. Slowest record: no timeout in this release. 0.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. Since KIP-19.'],
+      'Broker 1 stops responding from 50 ms. 0.8.2: This release has no setting that limits how long a record waits. Pending: broker 1 stops responding; no request.timeout.ms in this release. 0.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. Since KIP-19.'],
     ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }),
-      'Broker 1 is offline. kip-19-draft: No setting limits the wait in the accumulator. 0.9: request.timeout.ms=1000 expires the queued batch.'],
+      'Broker 1 is offline. kip-19-draft: This release has no setting that limits how long an unsent record waits. 0.9: The record cannot be sent within request.timeout.ms=1000, so it fails.'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. kip-19-draft: request.timeout.ms=1000 expires, and retries=1 allows no further retry. 0.9: request.timeout.ms=1000 expires, and retries=0 allows no retry.'],
+      'Broker 1 stops responding from 50 ms. kip-19-draft: The request times out after request.timeout.ms=1000. The producer has no retry left (retries=1), so the record fails. 0.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails.'],
     ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }),
-      'Broker 1 is offline. 2.0: request.timeout.ms=1000 expires the queued batch. 2.1: delivery.timeout.ms=3500 ends the wait. Since KIP-91.'],
+      'Broker 1 is offline. 2.0: The record cannot be sent within request.timeout.ms=1000, so it fails. 2.1: The record is never sent, and fails when delivery.timeout.ms=3500 expires. Since KIP-91.'],
     ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. 3.4: request.timeout.ms=1000 expires, and retries=0 allows no retry. 3.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. Changed by KAFKA-14317.'],
+      'Broker 1 stops responding from 50 ms. 3.4: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. Changed by KAFKA-14317.'],
     ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }),
-      'Broker 1 stops responding from 50 ms to 2.5 s. 3.4: request.timeout.ms=1000 expires, and retries=0 allows no retry. 3.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. Changed by KAFKA-14317.'],
+      'Broker 1 stops responding from 50 ms to 2.5 s. 3.4: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. Changed by KAFKA-14317.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]),
       'The client tries broker 1 first, which responds.'],
   ])('%s', (_, scenario, description) => {
@@ -125,7 +125,7 @@ describe('why', () => {
       '0 happened: Batch 0 waits for the connection to broker 1. [The connection is CONNECTING.]',
       '0 armed: The client opens a connection to broker 1. [The Sender needs this broker.]',
       '0 armed: Batch 0 of partition 0 is created. [Its deadline is 3500 ms.]',
-      '0 happened: Fault: broker 1 is offline.',
+      '0 happened: Fault: broker 1 is offline. [It drops all packets.]',
     ])
   })
 
