@@ -53,10 +53,9 @@ test.each([
 
 test('each output says that other runs have a problem', async () => {
   const result = tested(oneDeadBroker)
-  const headline = headlineText(headlineOf(result, comparedOf(result)))
-  expect(headline).toMatch(/\d+ of \d+ runs/)
+  const [odds] = headlineText(headlineOf(result, comparedOf(result))).match(/\d+ of \d+ runs.*/)
   for (const format of [...formats, 'mermaid'])
-    expect(letters(await write(result, format)), format).toContain(letters(headline))
+    expect(letters(await write(result, format)), format).toContain(letters(odds))
 })
 
 test('each output says what no recording covers', async () => {
@@ -171,9 +170,9 @@ test('a record that is never acknowledged does not read as lost', () => {
   const { headline, headlineNotes } = run(withWorld(example, { workload: { ...example.world.workload, order: 'ACB' } }))
   expect([headline, headlineNotes]).toMatchInlineSnapshot(`
     [
-      "Kafka 0.8.1: In both variants, no write succeeds",
+      "Kafka 0.8.1: In both variants, no acknowledged records are lost",
       [
-        "The partition keeps 1 acknowledged record with acks=2, and has no acknowledged records with acks=all.",
+        "The partition keeps 1 acknowledged record with acks=2, and no write succeeds with acks=all.",
       ],
     ]
   `)

@@ -15,6 +15,7 @@ import { variantName } from '../results/headline/variantNames.ts'
 import { comparedOf, isProblem, measureOf, shortResultsOf } from '../results/measures.ts'
 import { isCaveatOrCoverage, isMethod, isOfHeadline, type Note, textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'
+import { headlineOddsNotesOf } from '../results/notes/oddsNote.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import { endsTooEarly, isOutcomeKnown } from '../results/notes/runLength.ts'
 import { describeIdleFault, untestedIn, withOpenCounts } from '../results/notes/untested.ts'
@@ -34,7 +35,7 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
   const { scenario, traces, model, longer } = run
   const details = run.analysis?.tested
   const compared = comparedOf(run)
-  const notes = notesOf(run, compared)
+  const notes = [...headlineOddsNotesOf(run, compared), ...notesOf(run, compared)]
   const select = (isWanted: (note: Note) => boolean): string[] => textsOf(notes.filter(isWanted)).map(normalizeSpaces)
   const caveats = select(isCaveatOrCoverage)
   const odds = select((each) => each.id === 'odds' && isMethod(each))

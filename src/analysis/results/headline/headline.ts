@@ -54,7 +54,7 @@ function describeShownRun(run: Run, compared: Compared, variants: readonly Named
     const verdict = describeUntested(run, untested, variants.length)
     // Above a picture, the headline always starts with the measure that is drawn.
     const start = run.question ? [...withTones(run, words, indexes), '. '] : []
-    return { headline: { sentence: [...start, ...verdict] }, isOneClause: false }
+    return { headline: { sentence: [...start, ...verdict] }, isOneClause: true }
   }
 
   const headline = { sentence: [...sentence, describeScope(run, indexes, id)].filter((part) => part !== '') }

@@ -42,6 +42,16 @@ export const showOtherRun = ({ usual, example }: Sometimes): Extract<NoteAction,
   isUsual: usual !== undefined,
 })
 
+/** Returns what the headline adds as a note, for the caveats of a report, which scripts and CSV files have without the headline. */
+export function headlineOddsNotesOf(run: Run, compared: Compared): Note[] {
+  const odds = headlineOddsOf(run, headlineVariantsOf(run, compared))
+  if (!odds) return []
+  const label = compared.length > 1 ? labelOf(odds) : ''
+  const share = odds.isShown ? `only ${odds.share}` : odds.share
+  const text = `${label}In ${share}, ${stateOdds(run, odds)}.`
+  return [{ id: 'odds', level: 'warning', variants: [odds.index], text: [text], action: showOtherRun(odds) }]
+}
+
 /** Returns the note for an example whose failure most other runs lack, or no note. */
 export function oddsNotesOf(run: Run, compared: Compared): Note[] {
   const odds = sometimesIn(run.analysis?.answers ?? [], headlineVariantsOf(run, compared))

@@ -37,6 +37,7 @@ import type { LabEvents } from '../labModel.ts'
 import { comparedOf, measureOf } from '../measures.ts'
 import { actionIn, isCaveat, isMethod, isOfHeadline, type Note, textsOf } from '../notes/note.ts'
 import { notesOf } from '../notes/notes.ts'
+import { headlineOddsNotesOf } from '../notes/oddsNote.ts'
 import { describeReleaseBasis } from '../notes/releaseBasis.ts'
 import { formatRunLength } from '../notes/runLength.ts'
 import type { VariantResult } from '../result.ts'
@@ -116,7 +117,7 @@ function answerLines(
   const paragraph = (text: string, style?: TerminalStyle): string[] =>
     wrapIndented(text, screen.columns).map((line) => styled(line, style, screen))
   const caveats = notes.filter(isCaveat)
-  const other = actionIn(caveats, 'case')
+  const other = actionIn(headlineOddsNotesOf(run, compared), 'case')
   const example = other && {
     label: `A run ${other.isUsual ? 'without this problem' : 'with the problem of other runs'}`,
     url: `#${encode(inCase(scenario, other.show))}`,

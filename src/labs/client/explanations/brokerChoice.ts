@@ -39,7 +39,7 @@ export const describeNextAddress = (scenario: Scenario): RichText => [
 ]
 
 export const describeOnlyAddress = (scenario: Scenario): RichText => [
-  'The name has several addresses, but the client only ever tries the first one (',
+  'The name has several addresses, but the client tries only the first one (',
   settingCode(scenario, 0, LOOKUP),
   ').',
 ]
