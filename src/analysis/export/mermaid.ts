@@ -9,6 +9,7 @@ import { variantName } from '../results/headline/variantNames.ts'
 import { measureOf, shortResultsOf } from '../results/measures.ts'
 import { textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'
+import { headlineOddsNotesOf } from '../results/notes/oddsNote.ts'
 import { textOfLink } from '../results/result.ts'
 import type { Sequence, SequenceMessage } from '../results/sequence.ts'
 import { isReply, textOfMessage } from '../results/sequence.ts'
@@ -44,6 +45,7 @@ export function toMermaid(snapshot: Snapshot): string {
   const lines = [
     ...participants.map((id) => `participant p${id} as ${escapeText(snapshot.traces[0].subjects[id].name)}`),
     ...(title.trim() ? [banner(title)] : []),
+    ...textsOf(headlineOddsNotesOf(snapshot, snapshot.compared)).map(banner),
     ...textsOf(notesOf(snapshot, snapshot.compared).filter(({ level }) => level === 'warning')).map(banner),
     ...shown.flatMap((section) => {
       const [{ name, cells }, { figure }] = [rows[section.variant], results[section.variant]]

@@ -42,7 +42,7 @@ export const showOtherRun = ({ usual, example }: Sometimes): Extract<NoteAction,
   isUsual: usual !== undefined,
 })
 
-/** Returns what the headline adds as a note, for the caveats of a report, which scripts and CSV files have without the headline. */
+/** Returns what the headline adds as a note, for outputs without the headline: a report's caveats, and a diagram. */
 export function headlineOddsNotesOf(run: Run, compared: Compared): Note[] {
   const odds = headlineOddsOf(run, headlineVariantsOf(run, compared))
   if (!odds) return []
