@@ -1,4 +1,4 @@
-// The reading, the lane and the words for the records that a group skips, in any lab.
+// The reading and the lane for the records that a group skips, in any lab.
 
 import { dotsLane } from '../../../base/core/lanes/dotsLane.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
@@ -17,6 +17,3 @@ export function skippedLanesOf(trace: Trace): Lane[] {
     ? [dotsLane(trace, about, RECORD_SKIPPED, 'failed', () => 'record skipped')]
     : []
 }
-
-/** A clause. */
-export const WHY_SKIPPED = 'a consumer commits a record while it still works on it, and never finishes it'
