@@ -13,7 +13,10 @@ function explain(scenario, measure: string): string | undefined {
 }
 
 const groupWith = (faults, variant = {}, world = {}, until = 120_000) =>
-  parse({ lab: 'groups', until, world: { nodes: 3, faults, ...world }, variants: [{ kafka: '4.4', ...variant }] }, { onWarning() {} })
+  parse(
+    { lab: 'groups', until, world: { nodes: 3, faults, ...world }, variants: [{ kafka: '4.4', ...variant }] },
+    { onWarning() {} },
+  )
 
 const fault = (kind: string, at: number, until?: number, node = 1) => ({ kind, node, at, until })
 const STATIC = { config: { 'group.instance.id': 'per-consumer' } }

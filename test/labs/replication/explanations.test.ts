@@ -33,7 +33,13 @@ test.each([
   ['4.4', {}, 'c A; c B; c C', 'blocked', 'All three brokers are down'],
   ['4.4', {}, 'f B', 'lost', 'does not send a record'],
   ['4.4', { 'min.insync.replicas': 3 }, 'c B', 'blocked', 'a write needs 3 in-sync replicas'],
-  ['2.1', { ...ALL, 'min.insync.replicas': 2, 'unclean.leader.election.enable': 'true' }, 'p; s B; s C; c A; d A', 'visible', 'Consumers could already read m0'],
+  [
+    '2.1',
+    { ...ALL, 'min.insync.replicas': 2, 'unclean.leader.election.enable': 'true' },
+    'p; s B; s C; c A; d A',
+    'visible',
+    'Consumers could already read m0',
+  ],
   ['0.8.1', OLD_ALL, 'p; f B; f C; f B; f C', 'rejected', 'This release does not have min.insync.replicas'],
   ['4.4', {}, 'c A; d A; r A; f A; f A; p; pl A', 'lost', 'The leader changes while the write waits'],
   ['0.8.1', { 'request.required.acks': 3 }, 'c B', 'blocked', 'With acks=3, a write needs 3 in-sync replicas'],
@@ -61,13 +67,30 @@ test.each([
 
 test('any schedule has an explanation in whole sentences for each measure', () => {
   const variant = fc.constantFrom(...lab.presets.flatMap(({ scenario }) => scenario.variants))
-  const steps = ['p', 'p; f @; f @', 'f @', 'fl @', 'p; s @', 'm @', 'c @', 'c @; d @', 'c @[k=0]; d @; r @', 'r @', 'pl @']
+  const steps = [
+    'p',
+    'p; f @; f @',
+    'f @',
+    'fl @',
+    'p; s @',
+    'm @',
+    'c @',
+    'c @; d @',
+    'c @[k=0]; d @; r @',
+    'r @',
+    'pl @',
+  ]
   const step = fc.constantFrom(...steps.flatMap((text) => [...'ABC'].map((broker) => text.replaceAll('@', broker))))
   const measure = fc.constantFrom(...Object.keys(partitionMeasures))
-  const property = fc.property(variant, fc.array(step, { maxLength: 12, size: 'max' }), measure, (each, schedule, id) => {
-    const text = explain(scenarioOf(each, schedule.join('; ')), id)
-    expect(text).toMatch(/\S\.$/)
-    expect(text).not.toMatch(/undefined|NaN/)
-  })
+  const property = fc.property(
+    variant,
+    fc.array(step, { maxLength: 12, size: 'max' }),
+    measure,
+    (each, schedule, id) => {
+      const text = explain(scenarioOf(each, schedule.join('; ')), id)
+      expect(text).toMatch(/\S\.$/)
+      expect(text).not.toMatch(/undefined|NaN/)
+    },
+  )
   fc.assert(property, { numRuns: sampledRuns(600) })
 })

@@ -8,7 +8,14 @@ import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts
 import * as rule from '../../../simulation/group/trace/rules.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
 import { keepsRebalancing } from '../results/lag.ts'
-import { type EventEntry, type EventFacts, findOwnFault, findRunningBatch, formatPollLimit, hasStaticMembers } from './facts.ts'
+import {
+  type EventEntry,
+  type EventFacts,
+  findOwnFault,
+  findRunningBatch,
+  formatPollLimit,
+  hasStaticMembers,
+} from './facts.ts'
 import { sessionTimesOut } from './sessionTimeouts.ts'
 
 const pollDoesNotRestartTimer: EventEntry = ({ trace, row, world, title }) => {

@@ -43,7 +43,9 @@ const writesStayBlocked: PartitionEntry = (facts) =>
   facts.blocked === undefined ? undefined : findExplanation(blockedWrites, facts)
 
 const noWriteSucceeds: PartitionEntry = (facts) =>
-  ackedRecords(facts.trace).length > 0 ? undefined : findExplanation([...unansweredWrites, failed.writeFindsNoLeader], facts)
+  ackedRecords(facts.trace).length > 0
+    ? undefined
+    : findExplanation([...unansweredWrites, failed.writeFindsNoLeader], facts)
 
 const entriesByMeasure: { readonly [measure: string]: readonly PartitionEntry[] | undefined } = {
   blocked: [writesStayBlocked],

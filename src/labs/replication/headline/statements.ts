@@ -116,7 +116,8 @@ function* aboutProtections(facts: PartitionFacts): Generator<Statement> {
   yield* fromEntries(facts, [ELR, 'eligibleLeaders'], kept.eligibleReplicaIsElected)
   yield* fromEntries(facts, ['join'], kept.followerMustReachEpoch)
   yield* fromEntries(facts, ['truncation'], kept.followersTruncateByEpoch)
-  if (facts.behavior.watermarkNeedsMinIsr) yield { suspects: ['watermarkNeedsMinIsr'], text: [kept.WATERMARK_NEEDS_MIN_ISR] }
+  if (facts.behavior.watermarkNeedsMinIsr)
+    yield { suspects: ['watermarkNeedsMinIsr'], text: [kept.WATERMARK_NEEDS_MIN_ISR] }
 }
 
 /** Returns why no acknowledged record is lost, if the steps decide that and not the settings. */
