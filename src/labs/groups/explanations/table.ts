@@ -87,7 +87,11 @@ const withoutGap =
   (run) =>
     run.longestGap ? undefined : entry(run)
 
+const nobodyReads: GroupEntry = (run) => (run.longestGap?.endRow === -1 ? open.noConsumerIsLeft(run) : undefined)
+
+/** What happens if no timeout removes a consumer. */
 const toleratedFaults: readonly GroupEntry[] = [
+  nobodyReads,
   members.staticMemberReturns,
   members.heartbeatsContinueInBatch,
   members.silenceEndsInTime,

@@ -15,7 +15,7 @@ export const MIN_ISR = 'min.insync.replicas'
 export const UNCLEAN = 'unclean.leader.election.enable'
 
 /** An acknowledged record that a new leader lacks. */
-export type Loss = {
+type Loss = {
   readonly id: number
   readonly ackedRow: number
   readonly electionRow: number

@@ -44,6 +44,10 @@ export const tooFewReplicasRemain: PartitionEntry = ({ trace, config, blockedRow
     }
   const needed = fieldOf(trace, row, 'minIsr')
   if (needed > REPLICAS) return { text: describeImpossibleMinIsr(needed) }
+  if (needed < config[MIN_ISR])
+    return {
+      text: `min.insync.replicas=${config[MIN_ISR]} is more than the partition has, so a write needs all ${needed} replicas in sync. The ISR can have only ${remaining} now, so writes cannot succeed.`,
+    }
   return {
     text: `With min.insync.replicas=${config[MIN_ISR]}, a write needs ${needed} in-sync replicas. The ISR can have only ${remaining} now, so writes cannot succeed.`,
   }
