@@ -6,7 +6,7 @@ import { formatMillis, formatResultDuration } from '../../base/core/text/duratio
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber, toSignificant } from '../../base/core/text/number.ts'
 import type { RunEndReason } from '../../base/core/trace/trace.ts'
-import { joinWords, type Words } from '../../base/core/wording.ts'
+import { joinWords, type ResultWords } from '../../base/core/wording.ts'
 import { differsFromPreset, keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -120,7 +120,7 @@ export function amountOf({ scenario, readings }: Results, id: string, variant: n
 }
 
 /** Returns a measure in a few words, with its amount as a highlight. They are empty if it does not apply to the variant. */
-export function figureWordsOf(results: Results, id: string, variant: number): Words {
+export function figureWordsOf(results: Results, id: string, variant: number): ResultWords {
   const reading = results.readings[variant][id]
   return reading ? writeFigure(results.scenario, reading, amountOf(results, id, variant)) : []
 }

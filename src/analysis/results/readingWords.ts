@@ -2,7 +2,7 @@
 // because a headline rounds it and a sweep does not.
 
 import type { Reading } from '../../base/core/measure.ts'
-import { joinWords, type PairSlots, type Slots, type Wording, type Words } from '../../base/core/wording.ts'
+import { joinWords, type PairSlots, type ResultWords, type Slots, type Wording } from '../../base/core/wording.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 
@@ -29,7 +29,7 @@ function slotsOf({ name = '', detail = '' }: Reading, amount: string, isOfSecond
 const withBound = ({ isUpperBound }: Reading, amount: string): string => (isUpperBound ? `up to ${amount}` : amount)
 
 /** Returns the clause about one reading: `the client waits 20 s for metadata`. */
-export function writeClause(scenario: Scenario, reading: Reading, amount: string): Words {
+export function writeClause(scenario: Scenario, reading: Reading, amount: string): ResultWords {
   const { clause, clauseIfZero = clause } = wordingOf(scenario, reading)
   const slots = slotsOf(reading, withBound(reading, amount))
   return reading.value === 0 ? clauseIfZero(slots) : clause(slots)
@@ -48,7 +48,7 @@ export const hasAmount = (scenario: Scenario, reading: Reading): boolean =>
   writeClause(scenario, reading, '').some((piece) => typeof piece !== 'string' && piece.isAmount)
 
 /** Returns a few words that stand alone: `600 ms margin`. */
-export function writeFigure(scenario: Scenario, reading: Reading, amount: string): Words {
+export function writeFigure(scenario: Scenario, reading: Reading, amount: string): ResultWords {
   if (reading.hasNoFigure) return []
   const slots = slotsOf(reading, amount)
   return wordingOf(scenario, reading).figure?.(slots) ?? [slots.amount]
@@ -66,7 +66,7 @@ export type PairHalf = {
 }
 
 /** Returns the sentence that the lab has written for two readings in this order, or undefined if it has none. */
-export function writePair(scenario: Scenario, first: PairHalf, second: PairHalf): Words | undefined {
+export function writePair(scenario: Scenario, first: PairHalf, second: PairHalf): ResultWords | undefined {
   const [a, b] = [first.reading, second.reading]
   const wording = wordingOf(scenario, a)
   const haveSameName = a.name === b.name

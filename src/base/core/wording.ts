@@ -16,7 +16,7 @@ export type Highlight = {
   readonly isOfSecond: boolean
 }
 
-export type Words = readonly (string | Highlight)[]
+export type ResultWords = readonly (string | Highlight)[]
 
 /** What a sentence can insert about one reading. */
 export type Slots = {
@@ -32,8 +32,8 @@ export type Slots = {
 /** `variant` is how a sentence refers to the variant: `with Kafka 2.6`, `in “Prod, EU”`. */
 export type PairSlots = Slots & { readonly variant: string }
 
-type Clause = (slots: Slots) => Words
-type PairClause = (a: PairSlots, b: PairSlots) => Words
+type Clause = (slots: Slots) => ResultWords
+type PairClause = (a: PairSlots, b: PairSlots) => ResultWords
 
 /** The sentences for one way in which a measure can turn out. Two variants without a pair get their clauses side by side. */
 export type Wording = {
@@ -57,7 +57,7 @@ export type Wording = {
 export type Wordings = { readonly [id: string]: Wording }
 
 /** Returns the text and the slots of a template as words. Each highlight stays a piece of its own. */
-export function say(texts: TemplateStringsArray, ...slots: readonly (string | Highlight)[]): Words {
+export function say(texts: TemplateStringsArray, ...slots: readonly (string | Highlight)[]): ResultWords {
   const words: (string | Highlight)[] = []
   let plain = texts[0]
   for (const [index, slot] of slots.entries()) {

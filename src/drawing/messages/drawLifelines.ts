@@ -10,7 +10,7 @@ import { type Excerpt, isFailure } from './excerpt.ts'
 import { type DiagramFrame, HEAD, targetOf } from './frame.ts'
 import type { Period } from './history.ts'
 import type { Layer } from './labels.ts'
-import { beside, far, type Label } from './labels.ts'
+import { beside, type DiagramLabel, far } from './labels.ts'
 
 /** In pixels. */
 const HOLD_WIDTH = 12
@@ -106,7 +106,7 @@ function lifeline(node: string, states: readonly Period[], side: number, frame: 
 }
 
 /** It starts where the state does. A short state that comes again and again is named once. */
-function stateLabel(state: Period, side: number, frame: DiagramFrame): Label {
+function stateLabel(state: Period, side: number, frame: DiagramFrame): DiagramLabel {
   const { node, from, to, label } = state
   const [x, top, bottom] = [frame.x(node), frame.y(from), frame.y(to)]
   const isLong = bottom - top >= 60

@@ -10,7 +10,7 @@ import { clearOf, drawnHoldsOf, sideOf } from './drawLifelines.ts'
 import type { Excerpt } from './excerpt.ts'
 import { type DiagramFrame, isInRange, targetOf } from './frame.ts'
 import type { Layer } from './labels.ts'
-import { beside, far, type Label } from './labels.ts'
+import { beside, type DiagramLabel, far } from './labels.ts'
 import type { DrawnTimer } from './timers.ts'
 
 /** A timer with its place. `side` is 1 to the right of its lifeline, and -1 to the left. */
@@ -79,8 +79,8 @@ export function drawTimer(bar: LifelineBar, excerpt: Excerpt, frame: DiagramFram
     part: string,
     texts: string[],
     ys: number[],
-    rest: Pick<Label, 'color' | 'rank' | 'topic' | 'isBold' | 'isMinor'>,
-  ): Label => ({
+    rest: Pick<DiagramLabel, 'color' | 'rank' | 'topic' | 'isBold' | 'isMinor'>,
+  ): DiagramLabel => ({
     key: `${key} ${part}`,
     texts,
     widths: [190, 120, 104, 88, 72, 56],

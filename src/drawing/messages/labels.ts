@@ -5,7 +5,7 @@ import { type Point, type Rect, rect, type Shape, type Size, text } from '../svg
 import { textWidth, wrap } from '../svg/text.ts'
 import type { DiagramFrame, PickedMessage } from './frame.ts'
 
-export type Label = {
+export type DiagramLabel = {
   readonly key: string
   /** The longest first. */
   readonly texts: readonly string[]
@@ -26,7 +26,7 @@ export type Label = {
 /** A part of a diagram, before its labels have their places. */
 export type Layer = {
   readonly shapes: readonly Shape<PickedMessage>[]
-  readonly labels: readonly Label[]
+  readonly labels: readonly DiagramLabel[]
   /** What a label should not cover. */
   readonly lines: readonly (readonly [Point, Point])[]
   /** The x of its lifeline, if it has one. */
@@ -70,7 +70,7 @@ const splitsWord = (lines: readonly string[], words: string): boolean =>
     (line, n) => n > 0 && /[a-z]$/.test(lines[n - 1]) && /^[a-z]/.test(line) && words.includes(lines[n - 1] + line),
   )
 
-function optionsOf({ texts, widths, isBold = false, places }: Label): Option[] {
+function optionsOf({ texts, widths, isBold = false, places }: DiagramLabel): Option[] {
   const font = { ...FONT, isBold }
   return [...new Set(texts)].flatMap((words, shortened) =>
     widths.flatMap((most, nth) => {

@@ -8,7 +8,7 @@ import { type Font, type TextStyle, textWidth } from '../svg/text.ts'
 import { colorsOf } from '../svg/tones.ts'
 import { type Column, headedColumns, type PlacedRow, type StepsLayout, type VariantRows } from './layout.ts'
 import { chipsOf, chipsWidth, labelsOf, type RecordChip } from './logContents.ts'
-import { BOLD, LINE_HEIGHT, SMALL, SPACING, type Spacing, twoLines, widthOfLines } from './sizes.ts'
+import { BOLD, LINE_HEIGHT, SMALL, SPACING, type StepSpacing, twoLines, widthOfLines } from './sizes.ts'
 
 export type StepsLook = {
   readonly palette: Palette
@@ -154,7 +154,7 @@ function drawChips(
   key: string,
   chips: readonly RecordChip[],
   start: Point,
-  spacing: Spacing,
+  spacing: StepSpacing,
   palette: Palette,
 ): Shape[] {
   return chips.flatMap(({ text: name, width, isRemoved, endsCommitted }, n) => {

@@ -21,7 +21,7 @@ import {
   NAME_SIZE,
   SMALL,
   SPACING,
-  type Spacing,
+  type StepSpacing,
   twoLineWidth,
   widthOfLines,
 } from './sizes.ts'
@@ -63,7 +63,7 @@ export type VariantRows = {
 
 export type StepsLayout = {
   readonly run: StepRun
-  readonly spacing: Spacing
+  readonly spacing: StepSpacing
   readonly namesWidth: number
   readonly headingsHeight: number
   readonly columns: readonly Column[]

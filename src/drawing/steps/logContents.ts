@@ -3,7 +3,7 @@
 import type { LogCell, StepsModel } from '../../analysis/results/steps/stepTable.ts'
 import { sum } from '../../base/core/sum.ts'
 import { textWidth } from '../svg/text.ts'
-import { BOLD, type Spacing } from './sizes.ts'
+import { BOLD, type StepSpacing } from './sizes.ts'
 
 export type RecordChip = {
   readonly text: string
@@ -21,7 +21,7 @@ const MIN_RANGE = 3
 export function chipsOf(
   { records, highWatermark, removed }: LogCell,
   nameRecords: StepsModel['nameRecords'],
-  { chipPadding }: Spacing,
+  { chipPadding }: StepSpacing,
 ): RecordChip[] {
   const parts = [records.slice(0, highWatermark), records.slice(highWatermark), removed?.records ?? []]
   return parts.flatMap((ids, part) =>
@@ -42,7 +42,7 @@ function rangesIn(ids: readonly number[]): number[][] {
   return ranges.flatMap((range) => (range.length < MIN_RANGE ? range.map((id) => [id]) : [range]))
 }
 
-export const chipsWidth = (chips: readonly RecordChip[], { chipGap }: Spacing): number =>
+export const chipsWidth = (chips: readonly RecordChip[], { chipGap }: StepSpacing): number =>
   Math.max(sum(chips.map(({ width }) => width + chipGap)) - chipGap, 0)
 
 /** The forms of a cell's label, the longest first. A role is named where it changes, and at `firstStep`. */

@@ -11,7 +11,7 @@ export const NAME_SIZE = 13
 /** The space between cells. */
 export const GAP = 3
 
-export type Spacing = {
+export type StepSpacing = {
   /** The space between a cell's edge and its contents. */
   readonly padding: number
   /** The same for the chip of a record. */
@@ -24,7 +24,7 @@ export type Spacing = {
 }
 
 /** A narrow table is tight, so that a phone shows six steps at once. */
-export const SPACING: { readonly [width in 'wide' | 'narrow']: Spacing } = {
+export const SPACING: { readonly [width in 'wide' | 'narrow']: StepSpacing } = {
   wide: { padding: 5, chipPadding: 3, chipGap: 6, margin: 16, headingFont: BOLD },
   narrow: { padding: 2, chipPadding: 1, chipGap: 4, margin: 4, headingFont: SMALL },
 }

@@ -1,10 +1,17 @@
 // The sentences that state the results of a consumer group. results/readings.ts chooses among them.
 
-import { type PairSlots, say, shortWording, type Wording, type Wordings, type Words } from '../../base/core/wording.ts'
+import {
+  type PairSlots,
+  type ResultWords,
+  say,
+  shortWording,
+  type Wording,
+  type Wordings,
+} from '../../base/core/wording.ts'
 import { sharedGroupWordings } from '../shared/group/wordings.ts'
 
 /** Compares the times. If those read the same, the variants differ in the number of partitions, so it compares that. */
-function compareGaps(a: PairSlots, b: PairSlots): Words {
+function compareGaps(a: PairSlots, b: PairSlots): ResultWords {
   if (a.amount.text === b.amount.text)
     return say`reading stops for ${a.amount} on ${a.detail} ${a.variant}, and on ${b.detail} ${b.variant}`
   return say`reading stops for ${a.amount} ${a.variant}, and for ${b.amount} ${b.variant}`
@@ -22,7 +29,7 @@ const readingStops: Wording = {
   },
 }
 
-const neverResumesOrStops = (a: PairSlots, b: PairSlots): Words =>
+const neverResumesOrStops = (a: PairSlots, b: PairSlots): ResultWords =>
   say`reading ${a.mark('never resumes')} on ${a.detail} ${a.variant}, and stops for ${b.amount} ${b.variant}`
 
 export const groupWordings = {

@@ -3,7 +3,7 @@
 import type { MessageRow } from '../clients/rows.ts'
 
 /** `words` are keywords by client, separated by `|`. Those of `kafka` are from Errors.java, which other clients copy. */
-export type Wording = {
+export type LogWording = {
   readonly event: MessageRow[0]
   /** Names in the protocol, separated by spaces. Each also counts as the name of a class, such as `NotCoordinatorError`. */
   readonly codes?: string
@@ -26,7 +26,7 @@ const ofTransaction: MessageRow[3] = {
 const A_TIME = /imeout|nterval|[wW]ait|ackoff|[._]ms\b/
 
 // biome-ignore format: a row is one line.
-export const brokerErrors: readonly Wording[] = [
+export const brokerErrors: readonly LogWording[] = [
   { event: 'throttled', codes: 'THROTTLING_QUOTA_EXCEEDED', words: { all: 'hrottling quota has been exceeded', 'kafka-go': '[89] Throttling Quota Exceeded' } },
   { event: 'setting-rejected', options: { pattern: A_TIME, unless: /Setting it to/ }, phrase: /(?:timeout|interval|heartbeat)(?: ms)?(?: \d+)? (?:must|should) be (?:set )?(?:equal to or )?(?:larger|greater|lower) than/, words: {
     java: 'should be equal to or larger than|.ms should be greater than|Heartbeat must be set lower than|ConfigException: Invalid value|.ms should always be',

@@ -2,7 +2,7 @@
 
 import { defineClient, type MessageRow } from '../clients/rows.ts'
 import type { KnownMessage, LoggingClient } from '../types.ts'
-import { brokerErrors, type Wording } from './brokerErrors.ts'
+import { brokerErrors, type LogWording } from './brokerErrors.ts'
 import { namesOf } from './codes.ts'
 import { withRunOfError } from './simulatedErrors.ts'
 
@@ -20,7 +20,7 @@ function timersOf({ id, messages }: LoggingClient, event: MessageRow[0]): readon
 
 export function messageFor(
   client: LoggingClient,
-  { event, options }: Wording,
+  { event, options }: LogWording,
   keyword: string,
   form?: RegExp,
 ): KnownMessage {

@@ -1,6 +1,6 @@
 // The words by which people quote a message, as in the title of a report. They show no value, and seldom the client.
 
-import type { Wording } from './brokerErrors.ts'
+import type { LogWording } from './brokerErrors.ts'
 
 const EXPIRY =
   'In the Java producer, the timer is delivery.timeout.ms, or request.timeout.ms before Kafka 2.1. In librdkafka, it is message.timeout.ms.'
@@ -12,7 +12,7 @@ const REQUEST =
 
 /** The first that fits counts. */
 // biome-ignore format: a row is one line.
-export const phrases: readonly Wording[] = [
+export const phrases: readonly LogWording[] = [
   { event: 'record-timeout', phrase: /batch (?:has )?expired|expiring (?:\w+ )?records?\b|passed since (?:batch creation|last append)|\bmsg timed out/, options: { timerNote: EXPIRY, causes: ['advertised', 'too-fast', 'broker-down', 'no-leader', 'broker-paused', 'firewall', 'idle-dropped'] } },
   { event: 'metadata-timeout', phrase: /not present in metadata|failed to update metadata/, options: { timerNote: BLOCK, causes: ['bootstrap', 'no-topic', 'advertised', 'tls', 'firewall'] } },
   { event: 'buffer-full', phrase: /max blocking time|buffer exhausted exception/, options: { timerNote: BLOCK } },

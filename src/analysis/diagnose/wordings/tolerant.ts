@@ -8,7 +8,7 @@ import { authenticationErrors } from '../clients/authentication.ts'
 import { transactionErrors } from '../clients/transactions.ts'
 import { type Found, keywordsIn } from '../log/keywords.ts'
 import { clientOf, clients, messages } from '../messages.ts'
-import { brokerErrors, type Wording } from './brokerErrors.ts'
+import { brokerErrors, type LogWording } from './brokerErrors.ts'
 import { CONFIG_OR_CODE, messageFor } from './fallbacks.ts'
 import { phrases } from './phrases.ts'
 
@@ -38,7 +38,7 @@ const hasCode = (words: string, code: string): boolean => ` ${words} `.includes(
 
 const sharedCodes = [...transactionErrors, ...authenticationErrors].flatMap(({ codes = [] }) => codes)
 
-const hasWording = ({ codes, phrase, isExact, options }: Wording, line: string, words: string): boolean =>
+const hasWording = ({ codes, phrase, isExact, options }: LogWording, line: string, words: string): boolean =>
   options?.pattern?.test(line) !== false &&
   (phrase?.test(words) || (!isExact && (codes?.split(' ') ?? []).some((code) => hasCode(words, code))))
 

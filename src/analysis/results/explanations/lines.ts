@@ -5,6 +5,7 @@ import { type RichText, strong, toPlainText } from '../../../base/core/text/rich
 import { variantAlone } from '../../../base/scenario/variantWorld.ts'
 import { labelOf } from '../headline/comparedNames.ts'
 import { headlineVariantsOf } from '../headline/worstVariant.ts'
+import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
 import { storyMeasureOf } from '../story/story.ts'
@@ -60,11 +61,17 @@ function joinEqualLines(lines: readonly ExplanationLine[]): ExplanationLine[] {
   return isShared ? [{ ...first, variant: undefined }] : [...lines]
 }
 
+/** A note below the lines has Kafka's own reason. */
+const REJECTED: WrittenExplanation = {
+  text: 'Kafka rejects these settings, so a real client would fail before anything in the picture could happen.',
+}
+
 /** The explanations of a run by measure. The lanes, the page and its images all ask for them. */
 const cacheOf = memoize((_: Run['readings'][number]) => new Map<string, WrittenExplanation | undefined>())
 
 /** Returns the entry of the lab's table for one variant. A run that has stopped early has no result to explain. */
 export function writtenExplanationOf(run: Run, variant: number, measure: string): WrittenExplanation | undefined {
+  if (rejectedClientOf(run.scenario, variant)) return REJECTED
   if (isStopped(run, variant)) return undefined
   const readings = run.readings[variant]
   const cache = cacheOf(readings)

@@ -13,7 +13,7 @@ import type { Headline } from '../result.ts'
 import type { Run } from '../run.ts'
 import { boundingClauseOf, capitalized, clauseOf, pairOf, type Sentence } from './clauses.ts'
 import type { NamedVariant } from './comparedNames.ts'
-import type { Harm } from './harm.ts'
+import type { HeadlineHarm } from './harm.ts'
 
 /** `joint` stands between the earlier words and these: a period, or "but". */
 export type Addition = { readonly joint: string; readonly words: Headline['sentence'] }
@@ -21,7 +21,7 @@ export type Addition = { readonly joint: string; readonly words: Headline['sente
 /** Returns the words about harm. `followsOneClause` says that the headline is still short enough for a "but". */
 export function describeHarm(
   run: Run,
-  harm: Harm,
+  harm: HeadlineHarm,
   variants: readonly NamedVariant[],
   followsOneClause: boolean,
 ): Addition {

@@ -6,7 +6,7 @@
 import type { Reading } from '../../../base/core/measure.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
-import type { Words } from '../../../base/core/wording.ts'
+import type { ResultWords } from '../../../base/core/wording.ts'
 import { amountOf, formatCounted, isExactIn, type Results } from '../measures.ts'
 import { type PairHalf, writeClause, writePair } from '../readingWords.ts'
 import type { NamedVariant } from './comparedNames.ts'
@@ -73,7 +73,7 @@ export function capitalized([start, ...rest]: Sentence): Sentence {
 
 const readingOf = ({ readings }: Results, id: string, variant: number): Reading => readings[variant][id] as Reading
 
-function toSentence(words: Words, id: string, first: number, second = first): Sentence {
+function toSentence(words: ResultWords, id: string, first: number, second = first): Sentence {
   return words.map((piece) => {
     if (typeof piece === 'string') return piece
     return { text: piece.text, id, variant: piece.isOfSecond ? second : first }

@@ -16,10 +16,10 @@ import type { Run } from '../run.ts'
 import { addedLossOf } from './losses.ts'
 
 /** The id of a measure, and the indexes of the compared variants in which it is a problem. */
-export type Harm = { readonly id: string; readonly variants: readonly number[] }
+export type HeadlineHarm = { readonly id: string; readonly variants: readonly number[] }
 
 /** Returns the most serious harm that the main measure does not show, or undefined if there is none. */
-export function findHarm(run: Run, compared: Compared): Harm | undefined {
+export function findHarm(run: Run, compared: Compared): HeadlineHarm | undefined {
   const main = measureOf(run)
   const indexes = compared.filter((each) => each !== undefined)
   const id = measuresBySeverity(run, indexes).find((each) =>

@@ -1,6 +1,6 @@
 // What the head of a variant says beside its result: the other problems that occur, or that there are none.
 
-import { joinWords, type Words } from '../../../base/core/wording.ts'
+import { joinWords, type ResultWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountOf, figureOf, figureWordsOf, isProblem, measureOf, measuresBySeverity } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
@@ -55,7 +55,7 @@ function wordsOf(run: Run, variant: number, id: string): OutcomeText['words'] {
 }
 
 /** Returns the words before the highlight, the highlight, and the rest. Without a highlight, the first has them all. */
-function divideAtHighlight(words: Words): OutcomeText['words'] {
+function divideAtHighlight(words: ResultWords): OutcomeText['words'] {
   const at = words.findIndex((piece) => typeof piece !== 'string')
   if (at < 0) return [joinWords(words), '', '']
   return [joinWords(words.slice(0, at)), joinWords([words[at]]), joinWords(words.slice(at + 1))]

@@ -12,6 +12,7 @@ import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
 import { UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
 import { faultKindOf, faultSubject } from '../../../base/scenario/faultFields.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
+import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { formatInputValue } from '../../../base/scenario/inputs/input.ts'
@@ -164,9 +165,11 @@ function shortFaultName(scenario: Scenario, fault: Fault, all: readonly Fault[],
   }
   const withHost = (each: Fault): string => `${nounOf(each)} (${faultSubject(each, world.nodes, lab)})`
   const withStart = (each: Fault): string => `${withHost(each)} at ${formatPreciseDuration(each.at)}`
+  const describe = (each: Fault): string => describeFault(each, world.nodes, lab)
+  const others = all.filter((other) => describe(other) !== describe(fault))
   const forms = needsHost ? [withHost, withStart] : [nounOf, withHost, withStart]
   for (const nameOf of forms) {
-    const isUnique = all.every((other) => other === fault || nameOf(other) !== nameOf(fault))
+    const isUnique = others.every((other) => nameOf(other) !== nameOf(fault))
     if (isUnique) return nameOf(fault)
   }
   if (fault.until === undefined) return `${withHost(fault)} that never ends`

@@ -7,10 +7,12 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
+import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { variantAlone } from '../../../base/scenario/variantWorld.ts'
+import { clauseOf } from '../headline/clauses.ts'
 import { topicsOf } from '../headline/topics.ts'
-import { figureOf, isProblem, measureOf } from '../measures.ts'
+import { isProblem, measureOf } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import type { ShownRun } from '../view.ts'
@@ -100,8 +102,8 @@ function remarkOn(run: Run, variant: number, measure: string, hasEnding: boolean
   const { atLeast } = run.readings[variant][measure] ?? {}
   const isCount = labOf(run.scenario).measures[measure].unit === 'count'
   if (!isCount && atLeast) return remarkOnOpenWait(run, variant, measure)
-  const figure = figureOf(run, measure, variant)
-  return !hasEnding && figure !== '' ? `In the whole run: ${figure}.` : undefined
+  if (hasEnding || !run.readings[variant][measure]) return undefined
+  return `In the whole run, ${joinWords(clauseOf(run, measure, variant))}.`
 }
 
 function remarkOnOpenWait(run: Run, variant: number, measure: string): string {
@@ -142,8 +144,9 @@ function withRepeats(told: readonly Milestone[], others: readonly Milestone[]): 
   return kept
 }
 
+/** A fault outranks the other steps, unless those end more than half of the wait. The user may have just added it. */
 const ranks: { readonly [role in Milestone['role']]?: number } = {
-  fault: 3,
+  fault: 7,
   expiry: 2,
   repair: 2,
   election: 2,

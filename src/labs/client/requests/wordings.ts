@@ -1,6 +1,6 @@
 // The sentences that state the results of the Requests lab. headline/readings.ts chooses among them.
 
-import { say, shortWording, type Wording, type Wordings, type Words } from '../../../base/core/wording.ts'
+import { type ResultWords, say, shortWording, type Wording, type Wordings } from '../../../base/core/wording.ts'
 import { timeoutWordings } from '../../shared/client/wordings.ts'
 import { callWordings } from '../callWordings.ts'
 
@@ -9,7 +9,7 @@ export const THE_RECORD = 'the record'
 export const SLOWEST_RECORD = 'the slowest record'
 
 /** Returns the figure of a record, and says so if that is only the slowest of several. */
-const recordFigure = (name: string, figure: Words): Words =>
+const recordFigure = (name: string, figure: ResultWords): ResultWords =>
   name === SLOWEST_RECORD ? ['slowest ', ...figure] : figure
 
 /** Returns the name of an exception in parentheses. It is empty if the records fail with different ones. */
