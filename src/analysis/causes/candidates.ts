@@ -28,7 +28,7 @@ export type Candidates = {
     readonly fraction: number
   }
   /**
-   * The settings that the lab's statements name, and any other input that they name before those. Then come the timeouts
+   * The settings and choices that the lab's statements name, and any other input that they name before those. Then come the timeouts
    * that expire within a large part of the wait.
    */
   readonly suspects: readonly Input[]
@@ -91,7 +91,9 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
     value === undefined ? [] : inputsNamed([key]).map((input) => ({ input, value })),
   )
   const named = inputsNamed(statements.flatMap((each) => each.suspects))
-  const leading = named.filter((input, n) => isLimit(input) || !named.slice(0, n).some(isLimit))
+  // An operator can choose how a restart works just like a setting, but not the latency or the load.
+  const isChosen = (input: Input): boolean => isLimit(input) || input.choices !== undefined
+  const leading = named.filter((input, n) => isChosen(input) || !named.slice(0, n).some(isLimit))
   const expiring = inputsNamed(spans.flatMap((part) => timeoutsIn(trace, context.timers, part, large)))
   const suspects = [...new Set([...leading, ...expiring])]
   const expired = [...expiring, ...inputsNamed(timersOf(shares))]
