@@ -211,15 +211,6 @@ test('a saved file restores the scenario', async () => {
 })
 
 test.each([
-  ['without a run length runs until its outcome is known', '{ "lab": "quorum" }', 'auto'],
-  ['keeps its own run length, even if that is the default', '{ "lab": "quorum", "until": "6 s" }', 6000],
-])('a file %s, also in its link', async (_, text, until) => {
-  await act(() => openFile(new File([text], 'question.json')))
-  expect(currentScenario().until).toBe(until)
-  expect(decode(await linkOf(appState())).scenario.until).toBe(until)
-})
-
-test.each([
   ['no JSON', 'hello'],
   ['another shape', '{"v":1,"variants":7}'],
   ['a newer version', '{"v":9}'],
@@ -289,4 +280,13 @@ test.each([
 ])('a new scenario of the lab %s has the first broker %s', async (lab, firstBroker) => {
   await act(() => openNewScenario(lab))
   expect([currentScenario().lab, currentScenario().world.firstBroker]).toEqual([lab, firstBroker])
+})
+
+test.each([
+  ['without a run length runs until its outcome is known', '{ "lab": "quorum" }', 'auto'],
+  ['keeps its own run length, even if that is the default', '{ "lab": "quorum", "until": "6 s" }', 6000],
+])('a file %s, also in its link', async (_, text, until) => {
+  await act(() => openFile(new File([text], 'question.json')))
+  expect(currentScenario().until).toBe(until)
+  expect(decode(await linkOf(appState())).scenario.until).toBe(until)
 })
