@@ -165,8 +165,8 @@ function shortFaultName(scenario: Scenario, fault: Fault, all: readonly Fault[],
   }
   const withHost = (each: Fault): string => `${nounOf(each)} (${faultSubject(each, world.nodes, lab)})`
   const withStart = (each: Fault): string => `${withHost(each)} at ${formatPreciseDuration(each.at)}`
-  const describe = (each: Fault): string => describeFault(each, world.nodes, lab)
-  const others = all.filter((other) => describe(other) !== describe(fault))
+  const inFull = (each: Fault): string => describeFault(each, world.nodes, lab)
+  const others = all.filter((other) => inFull(other) !== inFull(fault))
   const forms = needsHost ? [withHost, withStart] : [nounOf, withHost, withStart]
   for (const nameOf of forms) {
     const isUnique = others.every((other) => nameOf(other) !== nameOf(fault))
