@@ -63,7 +63,7 @@ test.each(compared)('the timeline of $id has the figures of its headline', ({ sc
   // A table of steps has its figures in the heads.
   const labelsOfHeads = () =>
     run.compared.flatMap((variant) => headContentOf(run, variant, {}).figures.map(({ words }) => words.join('')))
-  const labels = (hasSteps(run) ? labelsOfHeads() : labelsOfLanes()).join(' | ')
+  const labels = (hasSteps(run) ? labelsOfHeads() : labelsOfLanes()).join(' | ').toLowerCase()
   // A variant has 1 result lane. A second result is in its head.
   const { main } = topicsOf(run, run.compared)
   expect(columnIdsOf(run)).toEqual(expect.arrayContaining(statedMeasures(run, run.compared)))

@@ -67,7 +67,7 @@ function missingIn(band: { text: string }, sentence: string): string[] {
   const counts = [...sentence.matchAll(COUNT)].filter(
     ([, count, noun]) =>
       !new RegExp(
-        `\\b${count} (unnecessary |acknowledged )?${noun.split(/s? /)[0]}|(Lost|expires|Failed) ${count}\\b`,
+        `\\b${count} (unnecessary |acknowledged )?${noun.split(/s? /)[0]}|(Lost|Times out|Failed) ${count}\\b`,
       ).test(band.text),
   )
   return [...times, ...counts.map(([phrase]) => phrase)]

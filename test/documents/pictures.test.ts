@@ -23,7 +23,7 @@ const claims = documents.flatMap(({ number, claims: own }) =>
 const rounded = (ms: number): number => (ms < 10_000 ? Math.round(ms) : 1000 * Math.round(ms / 1000))
 
 const figuresIn = (text: string): string[] =>
-  [...text.replace(/\bno\b/g, '0').matchAll(/\b(\d[\d.]*)(?:\s(m?s)\b)?/g)].map(([, number, unit]) =>
+  [...text.replace(/\bno\b/gi, '0').matchAll(/\b(\d[\d.]*)(?:\s(m?s)\b)?/g)].map(([, number, unit]) =>
     unit ? `${rounded(Number(number) * (unit === 's' ? 1000 : 1))} ms` : number,
   )
 

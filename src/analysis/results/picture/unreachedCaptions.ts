@@ -10,7 +10,8 @@ export function unreachedCaptionsOf(slots: CaptionSlots, shown: ShownTimer, cont
   const { limit, formula, nodes } = slots
   // If none of several nodes reaches the limit, their names add nothing.
   const where = nodes.length > 1 ? '' : slots.where
-  const { deadline, endedAt } = shown.periods[shown.periods.length - 1]
+  const last = shown.periods[shown.periods.length - 1]
+  const { deadline, endedAt } = last
   if (deadline < endedAt)
     return [
       `Limit of ${limit}${where} has passed, but is not checked in time`,
@@ -21,6 +22,18 @@ export function unreachedCaptionsOf(slots: CaptionSlots, shown: ShownTimer, cont
   const reason = reasonOf(slots, shown, context)
   const shortest = [`Limit of ${limit} not reached`, `${limit} limit`]
   if (!reason) return [`Limit of ${limit}${formula}${where} not reached`, ...shortest]
+
+  // For a timer that restarts all the time, the time that is left says how close it comes to expiring.
+  const hasMargin = shown.periods.length === 1 && last.end === 'reset' && isUsed(last)
+  if (hasMargin) {
+    const left = formatResultDuration(deadline - endedAt, slots.isExact)
+    return [
+      `Limit of ${limit}${formula}${where} not reached: ${reason}, with ${left} left`,
+      `Limit of ${limit} not reached: ${left} left`,
+      `${limit} limit, ${left} left`,
+      `${limit} limit`,
+    ]
+  }
   return [
     `Limit of ${limit}${formula}${where} not reached: ${reason}`,
     `Limit of ${limit} not reached: ${reason}`,
