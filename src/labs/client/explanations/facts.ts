@@ -3,6 +3,7 @@
 import type { DrawnRun } from '../../../analysis/results/explanations/table.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import { settingInForce } from '../../shared/client/explain/settingValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
 import type { ConnectionPart } from '../../shared/client/results/waits.ts'
 import { analyzeRun, type ConnectionAnalysis } from '../results/analysis.ts'
@@ -47,5 +48,8 @@ export function connectionFactsOf(drawn: DrawnRun): ConnectionFacts {
 export function endingInputOf({ scenario, measure, readings }: DrawnRun, key: string | undefined): string | undefined {
   const reading = readings[measure]
   const isEndedWait = reading !== undefined && !reading.atLeast && reading.noun === undefined
-  return isEndedWait && key && inputOf(scenario, key) ? key : undefined
+  if (!isEndedWait || key === undefined) return undefined
+  // Kafka can derive another value than the one that is set, as for a delivery timeout below the request timeout.
+  const setValue = inputOf(scenario, key)?.get(scenario, 0)
+  return setValue !== undefined && String(setValue) === settingInForce(scenario, 0, key)?.value ? key : undefined
 }

@@ -8,6 +8,7 @@ import { timerOfRule } from '../../../base/core/timers.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { KEEPALIVE_GAVE_UP, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
 import { settingCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
@@ -126,7 +127,8 @@ export function setupTimeoutIsTooShort({ setback, attempts }: ConnectionFacts): 
 export function setupTimeoutIsCapped(facts: ConnectionFacts): Explanation {
   const { scenario, setback } = facts
   if (setback?.end !== 'setup timeout') return undefined
-  const [setMs, maximumMs] = [SETUP, SETUP_MAX].map((key) => Number(settingInForce(scenario, 0, key)?.value))
+  const setMs = Number(inputOf(scenario, SETUP)?.get(scenario, 0))
+  const maximumMs = Number(settingInForce(scenario, 0, SETUP_MAX)?.value)
   const longestMs = scenario.world.jitter ? (1 + JITTER) * maximumMs : maximumMs
   const isCapped = setMs > maximumMs && setback.attempt.setupTimeout <= longestMs
   if (!isCapped) return undefined
