@@ -286,7 +286,7 @@ describe('the questions', () => {
   test.each([60_000, 240_000, 350_000, 500_000])('an idle limit of %i ms is tested', (limit) => {
     const { variants, answer } = run(editedPreset('idle-connection', { 'fault.1.idleFor': limit }))
     expect(variants[0].measures.slowest.value).toBeGreaterThan(29_000)
-    expect(answer).toContain('connections.max.idle.ms (540 s) must be below the idle limit')
+    expect(answer).toContain('the producer keeps it for 540 s (connections.max.idle.ms)')
   })
 
   test.each(['broker-dies', 'zone-fails'])('%s has hosts that reset connections and hosts that drop packets', (id) => {

@@ -131,7 +131,7 @@ test.each([
 test('a record that fails instead of being duplicated has its exception and its write', () => {
   const steps = stepsIn('twice', 0, { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 30_000 })
   expect(steps.slice(-3).map(({ text }) => text)).toEqual([
-    'Record 1 fails with a TimeoutException.',
+    'The record fails with a TimeoutException.',
     'Broker 1 resumes.',
     'Broker 1 still writes batch 1.',
   ])
