@@ -17,7 +17,8 @@ export function expiryCaptionsOf(slots: CaptionSlots, shown: ShownTimer): string
   const [longest] = forms
   const brief = isOnce ? `Times out after ${slots.limit}` : `Times out ${formatTimes(count)}`
 
-  if (next?.end === 'stopped') return [...captionsWithNext(longest, brief, next, slots), ...forms]
+  const briefForms = isOnce ? [brief] : [`${brief}, after ${slots.limit} each`, brief]
+  if (next?.end === 'stopped') return [...captionsWithNext(longest, briefForms, next, slots), ...forms]
   // The result's lane already has this exception.
   if (!outcome || (error !== undefined && error === resultError)) return forms
   return [`${longest}: ${outcome}`, `${brief}: ${error ?? outcome}`, ...forms]
@@ -56,17 +57,25 @@ function captionsOfSeveral({ limit, formula, nodes, where }: CaptionSlots, count
   ]
 }
 
-/** `longest` and `brief` describe the expiries, and `next` is the period after them, which ends in time. */
-function captionsWithNext(longest: string, brief: string, next: TimerPeriod, { isExact }: CaptionSlots): string[] {
+/** `longest` and `briefForms` describe the expiries, and `next` is the period after them, which ends in time. */
+function captionsWithNext(
+  longest: string,
+  briefForms: readonly string[],
+  next: TimerPeriod,
+  { isExact }: CaptionSlots,
+): string[] {
   const { armedAt, endedAt, deadline, nominal = deadline - armedAt, stoppedBy } = next
   const used = formatResultDuration(endedAt - armedAt, isExact)
   if (stoppedBy === 'connection' || stoppedBy === 'TCP connection')
     return [
       `${longest}. The next attempt has a limit of ${formatDuration(nominal)}, and connects after ${used}`,
       `${longest}. The next attempt connects after ${used}`,
-      `${brief}, and then connects`,
+      ...briefForms.map((brief) => `${brief}, and then connects`),
     ]
   if (stoppedBy === 'response')
-    return [`${longest}. The next request gets its response after ${used}`, `${brief}, and then gets a response`]
+    return [
+      `${longest}. The next request gets its response after ${used}`,
+      ...briefForms.map((brief) => `${brief}, and then gets a response`),
+    ]
   return [`${longest}. The next wait ends after ${used}, before its limit`]
 }
