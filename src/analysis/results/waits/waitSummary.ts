@@ -103,10 +103,10 @@ export const waitSentenceOf = (summary: WaitSummary | undefined): RichText =>
   summary?.parts.length ? ['The wait is ', ...describeWait(summary, summary.parts.length, linkedNumber), '.'] : []
 
 /** The words that follow the time of a share: `request timeout`, `until the fault ends`. */
-export function nameOfShare(share: Share<EndedPart>, context: WaitContext, beforeCount = 'in '): string {
+export function nameOfShare(share: Share<EndedPart>, context: WaitContext): string {
   const { end, label, error, isLate, workFrom } = share
   const timer = timerOfPart(context.timers, share)
-  if (timer && isTimed(share)) return nameOfExpiries(share, timer, context, beforeCount)
+  if (timer && isTimed(share)) return nameOfExpiries(share, timer, context)
   switch (end) {
     case 'fault':
       return workFrom === undefined ? 'until the fault ends' : `for ${label}`
@@ -121,12 +121,12 @@ export function nameOfShare(share: Share<EndedPart>, context: WaitContext, befor
   }
 }
 
-function nameOfExpiries(share: Share<EndedPart>, timer: Timer, context: WaitContext, beforeCount: string): string {
+function nameOfExpiries(share: Share<EndedPart>, timer: Timer, context: WaitContext): string {
   const { owner, isInterval, sends } = timer
   if (owner === 'kernel' && isInterval) return 'until the kernel tries again'
   if (sends) return share.count > 1 ? `for ${sends}s` : `until the next ${sends}`
   const term = termOf(timer)
-  if (share.count > 1) return beforeCount + formatCount(share.count, term)
+  if (share.count > 1) return `in ${formatCount(share.count, term)}`
   return owner === 'kernel' || isInterval || isWholePeriod(share, timer, context) ? term : `until the ${term}`
 }
 
