@@ -44,7 +44,7 @@ const cases: [preset: string, variant: number, values: object, words: string, me
   ['late-answer', 2, {}, 'the other requests on that connection fail too'],
   ['leader-moves', 2, {}, 'rejects the record with NOT_LEADER_OR_FOLLOWER. The producer sends the record again'],
   ['until-tcp-gives-up', 0, {}, 'The producer relies on TCP to notice a failure.'],
-  ['close-in-flight', 3, {}, 'When the timeout of close() expires', 'blocked'],
+  ['close-in-flight', 2, {}, 'When the timeout of close() expires', 'blocked'],
   ['no-coordinator', 0, {}, 'The group has no coordinator'],
 ]
 
