@@ -188,7 +188,7 @@ function gap(scenario: Scenario, first = 0) {
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, number, string]>([
-  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 is offline. The same happens to broker 2. Kafka 2.6: The kernel (tcp_syn_retries=6) ends the attempt. Chance: a failure in 36 of 50 runs. Kafka 2.7: socket.connection.setup.timeout.ms=10000 ends 2 attempts. Since KIP-601; chance: a long wait in 69 of 100 runs. Chance decides the difference.'],
+  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 is offline. The same happens to broker 2. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). Chance: a failure in 36 of 50 runs. Kafka 2.7: The client gives up on 2 attempts after socket.connection.setup.timeout.ms=10000. Since KIP-601; chance: a long wait in 69 of 100 runs. Chance decides the difference.'],
   ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | Broker 1 is offline.'],
   ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 is offline. The same happens to broker 2 and broker 3.'],
   ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | Broker 1 is offline. The kernel gives up on the attempt to connect (tcp_syn_retries=6).'],

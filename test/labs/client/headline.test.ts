@@ -33,13 +33,13 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'fewer SYN retries do not explain a longer attempt',
     'old-kernel-new-kernel',
     [0, 1],
-    'Broker 1 is offline. Linux before 3.1: The kernel (tcp_syn_retries=5) ends the attempt. Chance: a failure in 22 of 50 runs. Linux 3.7 to 6.4: The kernel (tcp_syn_retries=6) ends the attempt. Chance: a failure in 22 of 50 runs. The variants differ in 8 of 50 runs.',
+    'Broker 1 is offline. Linux before 3.1: The kernel gives up on the attempt to connect (tcp_syn_retries=5). Chance: a failure in 22 of 50 runs. Linux 3.7 to 6.4: The kernel gives up on the attempt to connect (tcp_syn_retries=6). Chance: a failure in 22 of 50 runs. The variants differ in 8 of 50 runs.',
   ],
   [
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Kafka 2.6: The kernel (tcp_syn_retries=6) ends 2 attempts. Chance: a failure in 32 of 43 runs. Kafka 2.6 (another seed): The kernel (tcp_syn_retries=6) ends 5 attempts. Chance: a failure in 32 of 43 runs. Chance decides the difference, because the variants have different seeds.',
+    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The kernel gives up on 2 attempts to connect (tcp_syn_retries=6). Chance: a failure in 32 of 43 runs. Kafka 2.6 (another seed): The kernel gives up on 5 attempts to connect (tcp_syn_retries=6). Chance: a failure in 32 of 43 runs. Chance decides the difference, because the variants have different seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',

@@ -85,9 +85,9 @@ describe('the reason names what ends each record', () => {
     ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }),
       'Broker 1 is offline. 2.0: The record cannot be sent within request.timeout.ms=1000, so it fails. 2.1: The record is never sent, and fails when delivery.timeout.ms=3500 expires. Since KIP-91.'],
     ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. 3.4: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. Changed by KAFKA-14317.'],
+      'Broker 1 stops responding from 50 ms. The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: Changed by KAFKA-14317.'],
     ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }),
-      'Broker 1 stops responding from 50 ms to 2.5 s. 3.4: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. Changed by KAFKA-14317.'],
+      'Broker 1 stops responding from 50 ms to 2.5 s. The request times out after request.timeout.ms=1000. The producer does not retry (retries=0), so the record fails. 3.9: Changed by KAFKA-14317.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]),
       'The client tries broker 1 first, which responds.'],
   ])('%s', (_, scenario, description) => {
