@@ -111,8 +111,11 @@ test.each(sampledInputs(exampleIds.map(presetOf)))(
       if (!edits.some(({ canRename }) => canRename))
         expect.soft(variantNamesOf(run.scenario), about).toEqual(variantNamesOf(scenario))
       if (labOf(scenario).measures[picture.measure].unit === 'ms')
-        for (const variant of run.readings.keys())
-          expect.soft(['kernel', 'setting', 'plain'], about).toContain(toneOf(run, picture.measure, variant))
+        for (const variant of run.readings.keys()) {
+          // Only a wait that never ends has the color of a failure.
+          const tones = run.readings[variant][picture.measure]?.isEndless ? ['bad'] : ['kernel', 'setting', 'plain']
+          expect.soft(tones, about).toContain(toneOf(run, picture.measure, variant))
+        }
     }
   },
 )
@@ -121,7 +124,7 @@ describe('the question', () => {
   test('stays where a command chooses the most serious measure', () => {
     const run = example('killed-or-frozen', set('request.timeout.ms', 2000), set('delivery.timeout.ms', 3000))
     expect([measureOf(run), measureOf({ ...run, question: undefined })]).toEqual(['outage', 'failed'])
-    const losses = (of) => notesOf(of, [0, 1]).filter(({ action }) => action?.kind === 'measure')
+    const losses = (of) => headlineOf(of, [0, 1]).linkedWords ?? []
     expect(losses(run)).toMatchObject([{ action: { measure: 'failed' } }])
     expect(textsOf(notesOf(run, [0, 1])).filter((text) => text.includes('fails to send'))).toEqual([])
     const picked = edited(run, (scenario) => setMeasure(scenario, 'failed'))

@@ -123,7 +123,7 @@ describe('docs/scenario.md', () => {
         "The producer fails to send 4 records (TimeoutException) in “Fail fast”, but no records fail in “Defaults”",
         "Reads stop for 12 s in “Defaults”, and for 6.3 s in “Short timeouts”",
         "The quorum holds 2 elections in “Defaults”, but no elections in “Long timeout”",
-        "The partition loses 1 acknowledged record with acks=1, but does not lose any with acks=all",
+        "The partition loses 1 acknowledged record with acks=1, and does not acknowledge any with acks=all",
         "Reading stops for 47 s in “Defaults”, and for 11 s in “Short session”",
       ]
     `)

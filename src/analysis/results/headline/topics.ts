@@ -46,9 +46,12 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
   if (common.length === 0) return undefined
 
   const main = chooseMain(pair, common)
-  // What does not end matters more than any detail.
+  // What does not end matters more than any detail. Records that fail or are lost in only one variant are no detail.
   const isOpenInBoth = ofA[main]?.atLeast && ofB[main]?.atLeast
-  const others = isOpenInBoth ? [] : common.filter((id) => id !== main)
+  const { measures } = labOf(results.scenario)
+  const isLossOfOne = (id: string): boolean =>
+    Boolean(measures[id].isLoss) && differenceOf(ofA[id], ofB[id]) === IN_KIND
+  const others = common.filter((id) => id !== main && (!isOpenInBoth || isLossOfOne(id)))
   const isSame = haveSameAmount(pair, main)
   const different = others.filter((id) => differ(pair, id) && isWorthStating(pair, id, main))
   const differentInKind = different.find((id) => differenceOf(ofA[id], ofB[id]) === IN_KIND)

@@ -71,7 +71,7 @@ describe('the difference names the setting that limits send()', () => {
 
   // biome-ignore format: a case is one line.
   test.each<[string, string[], string, string]>([
-    ['blocking and non-blocking', both(['0.8.2'], ['0.8.2', { 'block.on.buffer.full': 'false' }]), 'Kafka 0.8.2: In both variants, the slowest record waits forever',
+    ['blocking and non-blocking', both(['0.8.2'], ['0.8.2', { 'block.on.buffer.full': 'false' }]), 'Kafka 0.8.2: In both variants, the slowest record waits forever. The producer fails to send 2 records (BufferExhaustedException) with block.on.buffer.full=false, but no records fail with block.on.buffer.full=true',
       'Broker 1 stops responding from 50 ms. This release has no setting that limits how long a record waits. block.on.buffer.full=true: Caller blocks: buffer.memory=2000; pending: broker 1 stops responding. block.on.buffer.full=false: Failed: broker 1 stops responding.'],
     ['different timeouts', both(['3.9', short], ['3.9', { 'max.block.ms': 900 }]), 'In both variants, the producer fails to send 2 records (BufferExhaustedException). send() returns a failed future after 400 ms with max block time 400 ms, and after 900 ms with max block time 900 ms',
       'Broker 1 stops responding from 50 ms. Max block time 400 ms: The buffer is full (buffer.memory=2000), so send() blocks and gives up after max.block.ms=400. Slowest record: broker 1 stops responding. Max block time 900 ms: The buffer is full (buffer.memory=2000), so send() blocks and gives up after max.block.ms=900. Slowest record: broker 1 stops responding.'],
