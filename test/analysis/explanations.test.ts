@@ -70,7 +70,9 @@ test.each([
 test('an error of the broker comes before the limit at which the record fails', () => {
   const { reason, variants } = analyze(scenarioOf('not-enough-replicas'))
   expect(variants[0].cause).toEqual({ kind: 'fault', inputs: ['fault.1.length', 'delivery.timeout.ms'] })
-  expect(reason).toMatch(/The broker rejects the record with NOT_ENOUGH_REPLICAS. The producer keeps trying until delivery.timeout.ms/)
+  expect(reason).toMatch(
+    /The broker rejects the record with NOT_ENOUGH_REPLICAS. The producer keeps trying until delivery.timeout.ms/,
+  )
 })
 
 test('the spread is that of plain runs with the seeds 1 to 100, all but the first with jitter', () => {

@@ -21,7 +21,7 @@ test('the change that avoids an election becomes a variant, which a link keeps',
     .getByRole('listitem', { name: /Fetch timeout/ })
     .getByRole('button', { name: 'Compare' })
     .click()
-  await expect(headline(page)).toContainText(/1\sunnecessary election.*none.*fetch timeout 5/)
+  await expect(headline(page)).toContainText(/1\sunnecessary election.*no elections.*fetch timeout 5/)
   const text = await headline(page).textContent()
   await page.waitForURL(/fetch|c1\.z/)
   await reopen(page)

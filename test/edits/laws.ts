@@ -49,7 +49,7 @@ function misleadingHeadline(screen: Screen): string[] {
   const { measures } = labOf(run.scenario)
   const isAllClear = drawn.every((readings) => !isBad(readings[measure]))
   const isBroken = drawn.some((readings) =>
-    Object.keys(readings).some((id) => isBad(readings[id]) && !measures[id].isHarmless),
+    Object.keys(readings).some((id) => isBad(readings[id]) && !measures[id].isHarmless && !readings[id].isHealthy),
   )
   if (!isAllClear || !isBroken) return []
   const { sentence, linkedWords } = headlineOf(run, compared)

@@ -68,10 +68,13 @@ describe('a headline', () => {
   })
 })
 
-test.each(sampled(allPresets()).map(({ id }) => id))('trials do not change the headline of %s', (id) => {
+test.each(sampled(allPresets()).map(({ id }) => id))('trials only add other seeds to the headline of %s', (id) => {
   const run = analyzedPreset(latestScenario(id))
-  const text = headlineText(headlineOf(run, comparedOf(run)))
-  expect(headlineText(headlineOf({ ...run, analysis: undefined }, comparedOf(run)))).toBe(text)
+  const { sentence, linkedWords } = headlineOf(run, comparedOf(run))
+  const odds = linkedWords?.find(({ action }) => action.kind === 'case')
+  const aboutDrawnRun = odds ? sentence.slice(0, odds.from - 1) : sentence
+  const untested = headlineOf({ ...run, analysis: undefined }, comparedOf(run))
+  expect(headlineText({ sentence: aboutDrawnRun })).toBe(headlineText(untested))
 })
 
 test('a headline does not credit the protocol if a timeout differs too', () => {

@@ -122,7 +122,7 @@ function stepsIn(link: string, variant: number, values = {}) {
 
 test.each([
   ['short-fetch', /^The response arrives after 700 ms, within n2’s fetch timeout of 1 s/],
-  ['restart', /session timeout of 45 s.* with 35 s left/],
+  ['restart', /session timeout of 45 s.* after 10 s/],
   ['acks2', /^m0 is not acknowledged/],
 ])('the second variant of %s tells why it has no problem', (link, sentence) =>
   expect(stepsIn(link, 1).map(({ text }) => text)).toContainEqual(expect.stringMatching(sentence)),

@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { Analysis } from '../../analysis/results/analysis.ts'
 import { isMethod } from '../../analysis/results/notes/note.ts'
 import { notesOf } from '../../analysis/results/notes/notes.ts'
+import { headlineOddsNotesOf } from '../../analysis/results/notes/oddsNote.ts'
 import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
 import { nearestToExpiryOf } from '../../analysis/results/picture/shownPeriods.ts'
 import type { Compared } from '../../analysis/results/result.ts'
@@ -21,6 +22,8 @@ type Props = {
   readonly isEditable: boolean
   /** Only those that the run itself shows, or only those that need many runs and so arrive later. */
   readonly only?: 'run' | 'trials' | undefined
+  /** A claim has replaced the run's headline, which would have said that other seeds disagree. */
+  readonly statesOdds?: boolean
 }
 
 /** If the drawn run has more than this multiple of the worst run's margin, its lane does not show the risk. */
@@ -43,7 +46,7 @@ function withoutDrawnMisses(run: StoredRun, analysis: Analysis, compared: Compar
 }
 
 /** What changes the meaning of the result, such as an outcome that is open when the run ends. */
-export function Caveats({ run, isEditable, only }: Props) {
+export function Caveats({ run, isEditable, only, statesOdds }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const analysis = useAnalysis((state) => (only === 'run' ? undefined : state.analysis))
   const was = useAppState((state) => state.before)
@@ -51,7 +54,8 @@ export function Caveats({ run, isEditable, only }: Props) {
     () => notesOf({ ...run, was, analysis: analysis && withoutDrawnMisses(run, analysis, compared) }, compared),
     [run, was, analysis, compared],
   )
-  const notes = all.filter((note) => !isMethod(note) && (only !== 'trials' || note.needsTrials))
+  const odds = statesOdds ? headlineOddsNotesOf({ ...run, analysis }, compared) : []
+  const notes = [...odds, ...all].filter((note) => !isMethod(note) && (only !== 'trials' || note.needsTrials))
   if (notes.length === 0) return null
   return (
     <p className={notes.some(({ level }) => level === 'warning') ? 'run-note' : 'headline-notes'}>

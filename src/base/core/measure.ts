@@ -63,8 +63,8 @@ export type Reading<WordingId extends string = string> = {
   readonly isInFuture?: true
   /** Tells apart other ways to end, such as the name of an exception. */
   readonly outcome?: string | undefined
-  /** A count above 0 that a healthy run has too, such as the lag of a group that keeps up. */
-  readonly isHealthy?: true
+  /** A value above 0 that a healthy run has too, such as the lag of a group that keeps up. */
+  readonly isHealthy?: true | undefined
   /** It is 0 only because there is nothing to count, as when no write succeeds that could be lost. */
   readonly hasNothingToCount?: boolean
   /** It would be a failure, but only the end of the run keeps it from completing. */

@@ -15,7 +15,7 @@ export type FaultKindRecord = {
   /** What the names of its inputs call it: `freeze` in `Freeze length`. Without one, they say `fault`. */
   readonly noun?: string | undefined
   /** The name of a variant that differs from the others in this fault: `an offline broker`. By default, it is `noun` with an article. */
-  readonly asVariant?: string
+  readonly asVariant?: string | undefined
   /** A sentence about what to correct, if it is a mistake in a configuration that no timeout makes up for. */
   readonly correction?: string
   /** Its effect, for the form. */

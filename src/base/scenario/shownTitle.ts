@@ -55,7 +55,7 @@ function hasOtherSteps({ scenario: original }: Preset, scenario: Scenario): bool
 
 const MAX_NAMED_GROUPS = 3
 
-/** Returns a title such as `Brokers 1 and 2 are killed`, or `Broker 1 is killed or freezes` if the variants differ. */
+/** Returns a title such as `Brokers 1 and 2 are killed`, or `Broker 1 either is killed or freezes` if the variants differ. */
 function titleOfFaults(scenario: Scenario): string {
   const enabled = enabledFaultsOf(scenario)
   if (enabled.length === 0) return 'The system runs without a fault'
@@ -108,8 +108,10 @@ function haveOneHost({ world, lab }: Scenario, faults: readonly Fault[]): boolea
   return kinds.size > 1 && faults.every(startsWithHost)
 }
 
-/** Returns a name such as `broker 1 is killed or freezes`. */
+/** Returns a name such as `broker 1 either is killed or freezes`. */
 function nameOnOneHost(scenario: Scenario, faults: readonly Fault[], conjunction: 'and' | 'or'): string {
   const labels = new Set(faults.map(({ kind }) => faultKindOf(scenario, kind).label))
-  return `${faultSubject(faults[0], scenario.world.nodes, scenario.lab)} ${[...labels].join(` ${conjunction} `)}`
+  const host = faultSubject(faults[0], scenario.world.nodes, scenario.lab)
+  if (conjunction === 'and') return `${host} ${[...labels].join(' and ')}`
+  return `${host} either ${[...labels].join(' or ')}`
 }

@@ -23,8 +23,15 @@ const rollingFields = {
 }
 
 /** Returns what the menu and the texts call a fault of the client labs, which has the same names here. */
-function namesOf({ label, formerLabel, plural, usual, noun }: FaultKindRecord): Omit<FaultKindRecord, 'help'> {
-  return { label, formerLabel, plural, usual, noun }
+function namesOf({
+  label,
+  formerLabel,
+  plural,
+  usual,
+  noun,
+  asVariant,
+}: FaultKindRecord): Omit<FaultKindRecord, 'help'> {
+  return { label, formerLabel, plural, usual, noun, asVariant }
 }
 
 const clusterFaults = {

@@ -39,6 +39,7 @@ function isBesideMain(run: Run, variant: number, id: string): boolean {
   const mainId = measureOf(run)
   const { [mainId]: main, [id]: other } = run.readings[variant]
   if (id === mainId || !other || !isBad(other) || measures[id].isHarmless) return false
+  if (other.isHealthy) return false
   if (!main || !isBad(main)) return true
   if (measures[id].partOf === mainId || measures[mainId].partOf === id) return false
   // What else waits or fails during a wait without an end is its consequence.

@@ -8,6 +8,7 @@
 //
 // comparedNames.ts says how they refer to the variants.
 
+import { joinWords } from '../../../base/core/wording.ts'
 import { isFailure } from '../compare.ts'
 import { amountOf, differenceOf, measureOf, type Results, rankOf } from '../measures.ts'
 import { wordingIdOf } from '../readingWords.ts'
@@ -53,7 +54,12 @@ export function secondStatementOf(results: Results, compared: Compared): Stateme
   if (!topics) return undefined
   const { main, contrasted } = topics
   if (contrasted === undefined) return stateFailure(results, topics, chooseStated(results, main, variants))
-  if (contrasted !== main) return { id: contrasted, sentence: capitalized(pairOf(results, contrasted, a, b)) }
+  if (contrasted !== main) {
+    // Two counts that never stop growing differ in their values, but not in their words.
+    const [ofA, ofB] = [a, b].map(({ index }) => joinWords(clauseOf(results, contrasted, index)))
+    if (ofA === ofB) return undefined
+    return { id: contrasted, sentence: capitalized(pairOf(results, contrasted, a, b)) }
+  }
 
   const drawback = findDrawback(results, topics, indexesOf(variants))
   if (!drawback) return undefined

@@ -266,11 +266,17 @@ function counterpartOf({ run, measure, trace, list }: Subject, outcome: Mileston
   return []
 }
 
+/** A timer that starts again within this share of its limit, as with each heartbeat, is not worth a step. */
+const ROUTINE_SHARE = 0.1
+
 /** The end of the drawn period that comes closest to its deadline without expiring. */
 function missOf({ run, variant, measure, list }: Subject): Milestone[] {
   const groups = run.variants.map(({ group }) => group)
   const timed = nearestToExpiryOf(run, variant, groups[variant].periods ?? [], { ...questionOf(run, groups), measure })
   if (!timed || timed.period.end === 'running') return []
+  const { end, armedAt, endedAt, deadline } = timed.period
+  const isRoutineReset = end === 'reset' && endedAt - armedAt < ROUTINE_SHARE * (deadline - armedAt)
+  if (isRoutineReset && !timed.timer.racesWith) return []
   // What happens before the first fault says nothing about it.
   if (timed.period.endedAt < (list.faults.at(0)?.at ?? 0)) return []
   // A period that another timeout ends has not ended in time.

@@ -92,8 +92,7 @@ export function connectionRecovers({ trace, setback }: ConnectionFacts): Explana
   }
 }
 
-export const describeFirstBroker = (broker: string): string =>
-  `The client tries ${broker} first, which responds.`
+export const describeFirstBroker = (broker: string): string => `The client tries ${broker} first, which responds.`
 
 export function nothingGoesWrong({
   trace,
@@ -124,7 +123,8 @@ export function nothingGoesWrong({
     return {
       text: 'The connection opens before the fault begins. The client gets no error on it afterwards, so it does not notice the fault.',
     }
-  if (analysis.goal === 'metadata' && earlyFaults.length > 0) return { text: `${describeFirstBroker(first.name)} So it does not have to wait for any other broker.` }
+  if (analysis.goal === 'metadata' && earlyFaults.length > 0)
+    return { text: `${describeFirstBroker(first.name)} So it does not have to wait for any other broker.` }
   if (earlyFaults.length === 0 && scenario.world.faults.some(({ on, at }) => on && at >= wait.to))
     return {
       text: `${capitalize(first.name)} has answered before the fault begins, so the fault does not delay the client.`,

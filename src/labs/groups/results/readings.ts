@@ -26,6 +26,9 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupW
   const isEndless = keepsRebalancing(run)
   const { partitions, isExact } = describeUnread(run)
   const isOpen = gap?.endRow === -1
+  const rebalances = rebalancesOf(run, isEndless)
+  // A new group reads nothing until its first rebalance is over.
+  const isStartup = gap && !isOpen && rebalances.isHealthy && gap.from <= timeOfRow(run.trace, rebalances.row)
   return {
     lagGrowth: {
       value: growth,
@@ -45,6 +48,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupW
           endlessWording: 'reading never resumes',
           detail: partitions,
           isUpperBound: !isExact,
+          isHealthy: isStartup ? true : undefined,
         }
       : { value: 0, row: -1, severity: 'none', wording: 'always read' },
     removals: removalsOf(run, isEndless),
@@ -52,7 +56,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupW
       ...countReading(run.repeats, 'problem', 'processed twice', 'record'),
       value: processedTwice,
     },
-    rebalances: rebalancesOf(run, isEndless),
+    rebalances,
     stopped: {
       value: stoodStill,
       atLeast: longestStop?.endRow === -1,
