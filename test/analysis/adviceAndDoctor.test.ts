@@ -57,10 +57,13 @@ test.each(sampledInputs(allPresets()))('no entry for $id adds a broken or risky 
       const bounds = applied
         .flatMap(({ lines }) => lines.map((line) => line.split('=')))
         .filter(([key]) => /^group\.consumer\.(min|max)\./.test(key))
-      const after = await objectionsTo(apply(scenario, variant), variant, keys, bounds)
+      const changed = apply(scenario, variant)
+      const after = await objectionsTo(changed, variant, keys, bounds)
       if (after.length === 0) continue
       // An old release is risky by default, which the check cannot show for a value that it does not simulate.
-      const defaults = { ...scenario, variants: [{ ...scenario.variants[variant], config: {} }] }
+      // That also goes for the first release with a setting, which an upgrade offers.
+      const { kafka } = changed.variants[variant]
+      const defaults = { ...scenario, variants: [{ ...scenario.variants[variant], kafka, config: {} }] }
       const before = [...(await objectionsTo(scenario, variant, keys)), ...(await objectionsTo(defaults, 0, keys))]
       added.push(...after.filter((each) => !before.includes(each)).map((each) => `${id} ${variant}, ${label}: ${each}`))
     }
