@@ -21,8 +21,11 @@ export function reasonOf(run: Run, compared: Compared): string {
   const causes = run.analysis ? describeAllCauses(run, variants) : ['The cause was not tested.']
   const caveats = notesOf(run, compared).filter((note) => isCaveat(note) && !['odds', 'length'].includes(note.id))
   const texts = [...causes, run.analysis?.difference, ...textsOf(caveats)].filter(Boolean).join(' ')
-  const faults = capitalize(describeFaults(run.scenario, sharedFaultsOf(run, variants)))
-  return texts.includes(faults) ? texts : `${faults}. ${texts}`.trimEnd()
+  const faults = sharedFaultsOf(run, variants)
+  const sentenceAbout = (some: readonly number[]): string => capitalize(describeFaults(run.scenario, some))
+  const namesFault = faults.some((fault) => texts.includes(sentenceAbout([fault])))
+  if (faults.length === 0 || namesFault) return texts
+  return `${sentenceAbout(faults)}. ${texts}`.trimEnd()
 }
 
 /** Returns the indexes of the faults that have an effect in all these variants. */
