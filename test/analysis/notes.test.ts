@@ -151,7 +151,7 @@ test('a wait that never ends is a known outcome', () => {
   expect([headline, note]).toMatchInlineSnapshot(`
     [
       "In both variants, writes never resume",
-      "The simulation stops at 38 s, and more goes wrong within 180 s. The producer fails to send 651 records in “a crash”, and 605 in “a freeze”.",
+      "The picture ends at 38 s. A run of 180 s shows a further problem. The producer fails to send 651 records in “a crash”, and 605 in “a freeze”.",
     ]
   `)
   // Released reports have a lower bound here. The page's head names no count of 0.

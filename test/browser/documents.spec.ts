@@ -39,7 +39,7 @@ test('the claims of a KIP are 2 clicks from the first screen, and each shows its
 
 test('an entry opens on its example, and stays beside an edited run', async ({ page }) => {
   await openLab(page, 'kafka-1555')
-  await expect(page.locator('.answer-sentence')).toContainText('Since KAFKA-1555')
+  await expect(page.locator('.answer-sentence')).toContainText('So the leader rejects the write')
   await page.getByRole('link', { name: /^Case 3\.1/ }).click()
   await expect(page.locator('.answer-sentence')).toContainText('C stays out of the ISR')
   await openLab(page, 'kip-19')

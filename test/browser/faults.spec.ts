@@ -60,11 +60,11 @@ for (const link of sampledInputs(TIMED_LINKS)) {
   test(`${link}: Add a fault and a double click open the menu, and the keys edit the fault`, async ({ page }) => {
     await openLab(page, link)
     const count = await labels(page).count()
-    const playhead = Number(await page.getByRole('slider', { name: 'Playhead' }).getAttribute('aria-valuenow'))
     await page.getByRole('button', { name: 'Add a fault' }).click()
+    const shownStart = await menu(page).getByRole('textbox', { name: 'Starts at' }).inputValue()
     await choose(page, /^Freeze it/)
     await expect.poll(() => faultsOf(page).length).toBe(original.length + 1)
-    expect([playhead, playhead + 1]).toContain(faultsOf(page).at(-1).at)
+    expect(`${faultsOf(page).at(-1).at / 1000} s`).toBe(shownStart)
     expect(await page.evaluate(() => scrollY)).toBe(0)
     await labels(page).last().press('Delete')
     await expect(labels(page)).toHaveCount(count)

@@ -1,5 +1,6 @@
 // The headline, its sentence and the title stay true after edits.
 
+import { describeUnequalLengths } from '../../src/analysis/results/notes/faultLengths.ts'
 import { expect, test } from 'vitest'
 import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { headlineOf, headlineText, secondResultOf } from '../../src/analysis/results/headline/headline.ts'
@@ -8,6 +9,7 @@ import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { shownTitle } from '../../src/base/scenario/shownTitle.ts'
 import { parse } from '../../src/entry/library/index.ts'
+import { editedPreset } from '../support/run.ts'
 import scaleOut from './cases/scale-out.json'
 
 function edited(link: string, values: object) {
@@ -34,3 +36,10 @@ test('the title of a system has its size', () =>
 
 test('equally long waits are followed by the problem that only one variant has', () =>
   expect(secondResultOf(runScenario(parse(scaleOut)), [0, 1])).toMatch(/^Other consumers stop for 79\ss .*never stop/))
+
+test('a note says so if the user makes one of two compared faults longer', () => {
+  const scenario = editedPreset('close-without-leaving', { 'fault.1.length': 60_000 })
+  expect(describeUnequalLengths(scenario, [0, 1])).toMatch(/differ in the length of their faults: 60\ss and 10\ss/)
+  expect(describeUnequalLengths(editedPreset('close-without-leaving', {}), [0, 1])).toBeUndefined()
+  expect(shownTitle(scenario)).toBe('Consumer 2 either closes without leaving or closes')
+})

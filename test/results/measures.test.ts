@@ -109,7 +109,8 @@ test('a preset’s text is hidden when an edit removes its premise, and exports 
   const healthy = removeFault(removeFault(preset.scenario, 0), 0)
   expect(keepsPremise(preset, setWorld(preset.scenario, { latency: 5 }))).toBe(true)
   expect(keepsPremise(preset, healthy)).toBe(false)
-  expect(transcript(runOf(healthy))).toContain(`${preset.title} (edited)`)
+  expect(transcript(runOf(setWorld(preset.scenario, { latency: 5 })))).toContain(`${preset.title} (edited)`)
+  expect(transcript(runOf(healthy))).toContain('The system runs without a fault')
 })
 
 test.each([

@@ -38,7 +38,9 @@ test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_,
     expect(events.map(({ at }) => at)).toEqual(rows.map((row) => timeOfRow(trace, row)))
     for (const { text, row } of steps) {
       expect(text).toMatch(/^\S.+\.$/)
-      if (rows.includes(row) && row !== run.readings[variant][measure]?.row)
+      // A request is no routine if the lab tells what a fault does to it.
+      const isTold = rows.includes(row) && run.model.events.milestoneOf(trace, row)?.text !== undefined
+      if (rows.includes(row) && !isTold && row !== run.readings[variant][measure]?.row)
         expect(ROUTINE, text).not.toContain(declarationOf(trace, row).name)
     }
     const column = formatInstantColumn(scenario, times, isExactIn(scenario))
@@ -112,7 +114,7 @@ test.each([
 ])('the story of %s tells why no response comes', (link, line) => expect(opening(link).lines).toContain(line))
 
 test('the last step leaves the length of a record’s wait to the headline', () =>
-  expect(opening('unanswered').lines.at(-1)).toMatch(/Record \d fails with an? \w+\.$/))
+  expect(opening('unanswered').lines.at(-1)).toBe('failed: The record fails, because retries=0.'))
 
 function stepsIn(link: string, variant: number, values = {}) {
   const { id, picture } = allPresets().find((preset) => preset.link === link)

@@ -14,7 +14,7 @@ import { isFaultEnabledIn } from './variantWorld.ts'
 
 /**
  * Returns the title to show. The user's own title stays. That of an example gives way to the names of the faults once the
- * user has changed what fails. Any other edit only marks it as edited, unless `marksEdits` is false.
+ * user has changed what fails, or for how long. Any other edit only marks it as edited, unless `marksEdits` is false.
  */
 export function shownTitle(scenario: Scenario, { marksEdits = true } = {}): string {
   const presets = relatedPresets(scenario).filter(({ title }) => title === scenario.title)
@@ -41,11 +41,11 @@ function hasOtherFaults(preset: Preset, scenario: Scenario): boolean {
   // The title of a question or of a system to break stays true when faults are added.
   if (preset.place || preset.invitation) return replacesFaults(preset.scenario, scenario)
   if (enabledFaultsOf(scenario).length === 0) return enabledFaultsOf(preset.scenario).length > 0
-  const kindsIn = (of: Scenario): string[] =>
+  const kindsAndLengthsIn = (of: Scenario): string[] =>
     enabledFaultsOf(of)
-      .map(({ kind }) => kind)
+      .map(({ kind, at, until = Infinity }) => `${kind} ${until - at}`)
       .sort()
-  return !isEqual(kindsIn(resizedPreset(preset, scenario)), kindsIn(scenario))
+  return !isEqual(kindsAndLengthsIn(resizedPreset(preset, scenario)), kindsAndLengthsIn(scenario))
 }
 
 function hasOtherSteps({ scenario: original }: Preset, scenario: Scenario): boolean {

@@ -53,10 +53,10 @@ export const partitionWordings = {
       say`the partition fails ${a.amount} after the append ${a.variant}, but ${b.mark('not')} ${b.variant}`,
   },
   'writes find no leader': {
-    clause: ({ amount }) => say`the partition has no leader for ${amount}`,
+    clause: ({ amount }) => say`the partition has no leader to take ${amount}`,
     clauseIfZero: ({ mark }) => say`the partition ${mark('has a leader for every write')}`,
     figure: ({ amount }) => say`${amount} without a leader`,
-    pair: (a, b) => say`the partition has no leader for ${a.amount} ${a.variant}, and for ${b.amount} ${b.variant}`,
+    pair: (a, b) => say`the partition has no leader to take ${a.amount} ${a.variant}, and ${b.amount} ${b.variant}`,
   },
 
   'writes stay blocked': {

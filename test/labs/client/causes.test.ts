@@ -14,7 +14,7 @@ import { causesOf, sentence } from '../../support/results.ts'
 import { presetScenario, run, runInputsOf, traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
-const FAULT = '0 happened: Fault: broker 1 is offline.'
+const FAULT = '0 happened: Fault: broker 1 is offline. [It drops all packets.]'
 
 describe('why', () => {
   test('a setup timeout leads to the poll, the SYNs, the attempt and the fault', () => {

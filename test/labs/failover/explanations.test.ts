@@ -101,7 +101,7 @@ test('a partition with too few in-sync replicas has a row for its ISR', () => {
   )
   const { state } = withLanes(run).variants[0].group
   expect(state.tracks.map(({ name }) => name)).toEqual(['leader', 'ISR'])
-  expect(state.labels).toContain('1 in sync · min.insync.replicas=2')
+  expect(state.labels).toContainEqual({ name: '1 in sync', details: ['min.insync.replicas=2'] })
 })
 
 test.each(seeds(sampledRuns(40)))('each measure of random scenario %i has whole sentences, or none', (seed) => {

@@ -75,7 +75,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 29 s/],
   ['slow-batch', 'a second fault', (scenario) => withFault(scenario, { kind: 'close', node: 2, at: 1000, on: true }), /Consumer 2 needs 5 s for one batch, and does not call poll.*leaves the group/],
   ['slow-batch', 'a crash during the gap', (scenario) => withFault(scenario, { kind: 'crash', node: 1, at: 8500, on: true }), /Consumer 2 needs 5 s for one batch at 6 s. Consumer 2 is killed at 8.5 s.*session.timeout.ms=1500/],
-  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 1.2 s\n.*Consumer 2 does not poll while it waits in commitSync\(\)/],
+  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 1.2 s on 2 partitions\n.*Consumer 2 does not poll while it waits in commitSync\(\)/],
   ['slow-batch', 'a slightly slow link', changeFault({ kind: 'slow link', slower: 100 }), /the group keeps up\n/],
   ['slow-batch', 'the limits of a broker', withSessionLimits, /Reading never resumes.*every join fails with INVALID_SESSION_TIMEOUT. The result depends on session.timeout.ms=1500/s],
   ['kip-62', 'one variant', (scenario) => edit.removeVariant(scenario, 1), /^Reading stops .* 1 consumer removed/s],

@@ -96,7 +96,7 @@ export const connecting: Lesson = {
       at: 'syn + 50 ms',
       messages: ['SYN'],
       text: 'Now broker 1 [drops all packets|fault], as a firewall can. Not even an error returns.',
-      shows: ['Broker 1: drops all packets'],
+      shows: ['Broker 1: offline'],
     },
     {
       scene: fault,

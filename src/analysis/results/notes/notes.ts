@@ -17,6 +17,7 @@ import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
 import { formatStop } from '../text/instants.ts'
 import { idempotenceNotesOf, scenarioCaveatsOf } from './assumptions.ts'
+import { describeUnequalLengths } from './faultLengths.ts'
 import { joinNotes } from './joinNotes.ts'
 import { lossNotesOf } from './lossNotes.ts'
 import { asNotes, isMethod, type LabNote, type Note } from './note.ts'
@@ -52,6 +53,7 @@ export function notesOf(run: Run, compared: Compared): Note[] {
     ...shared({ id: 'headline', level: 'fact' }, stated, [
       secondResultOf(run, compared, lossesBeside(run, compared)),
       differences,
+      describeUnequalLengths(scenario, compared),
     ]),
     ...shared(chance, stated, [analysis?.tested?.chance, analysis?.difference]),
     ...byVariant(chance, all, (variant) => {

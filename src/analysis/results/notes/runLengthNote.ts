@@ -51,7 +51,7 @@ export function runLengthNote(run: Run, compared: Compared): string | undefined 
   const later = laterIn(scenario)
   if (isEndless(run)) return `This does not settle within ${length}${stillOngoing ? `: ${stillOngoing}` : ''}.`
   if (isKnownToNeverEnd(run) && measure)
-    return `The simulation stops at ${end}, and more goes wrong within ${length}. ${laterIn({ ...scenario, measure })}.`
+    return `The picture ends at ${end}. A run of ${length} shows a further problem. ${laterIn({ ...scenario, measure })}.`
   if (!stillOngoing) return `${start} A run of ${length} shows it. ${later}.`
   return `${start} A run of ${length} does not settle either: ${stillOngoing}.${measure ? ` ${later}.` : ''}`
 }

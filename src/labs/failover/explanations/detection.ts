@@ -146,7 +146,7 @@ function removalLeavesTooFew(facts: PartFacts): WrittenExplanation | undefined {
   if (!staysStopped || !(hasLagged || endsWithSession(facts))) return undefined
   const key = hasLagged ? keys.lagTime : sessionKey
   return {
-    text: `The leader waits for ${nameOf(part.broker, part)} until ${setting(key)} removes it from the ISR. After that, too few replicas are in sync for ${setting(keys.minIsr)}.`,
+    text: `The leader waits for ${nameOf(part.broker, part)} until ${setting(key)} removes it from the ISR. Too few replicas are then in sync for ${setting(keys.minIsr)}, so writes fail until a follower is back in sync.`,
     timers: timersOf(key),
   }
 }

@@ -82,6 +82,8 @@ const gapLeavesLag: GroupEntry = (run) => {
 
 const lagGrows: GroupEntry = (run) => (lagGrowthOf(run) > 0 ? records.groupIsOverloaded(run) : undefined)
 
+const lagGrowsInStableGroup: GroupEntry = (run) => (keepsRebalancing(run) ? undefined : lagGrows(run))
+
 const withoutGap =
   (entry: GroupEntry): GroupEntry =>
   (run) =>
@@ -113,6 +115,9 @@ const entriesByMeasure: { readonly [measure in GroupMeasure]: readonly GroupEntr
   stopped: [consumersStop, consumersKeepReading],
   removals: [timeoutRemovesConsumer, ...toleratedFaults, members.noTimeoutExpires],
   rebalances: [
+    // The headline adds these two problems, and a count of rebalances would not explain them.
+    nobodyReads,
+    lagGrowsInStableGroup,
     timeoutsCauseRebalances,
     members.membersLeaveAndJoin,
     members.lateConsumersRebalanceAgain,

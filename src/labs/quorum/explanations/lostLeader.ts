@@ -18,7 +18,7 @@ export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections
   const isReplaced = elections.some(({ row, old }) => row > won.row && old === won)
   if (!isReplaced) return undefined
   return {
-    text: `The voters replace ${nameOf(leader)}, but the new leader does not last either. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
+    text: `The voters replace ${nameOf(leader)}, but the new leader does not last either, so the elections repeat. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
     timers: ['fetch'],
   }
 }

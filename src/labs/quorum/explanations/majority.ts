@@ -38,6 +38,9 @@ export const majorityIsGone: Entry = ({
     return { text: `${lack} Without pre-vote, each attempt is another election that fails.` }
   if (measure === 'elections' && hasPreVote && elections.length === 0 && timeouts.length > 0)
     return { text: `${lack} Every pre-vote fails, so no election even starts.` }
+  const lastWinner = elections.findLast(({ at, won }) => won && at >= gap.from)?.won
+  if (lastWinner)
+    return { text: `${nameOf(lastWinner.node)} still wins an election, but then loses its majority. ${lack}` }
   const resigned = history.states.find(({ at, row }) => at >= gap.from && expiredTimerOf(trace, row) === 'check-quorum')
   if (!resigned) return { text: `${lack} So nothing can be committed, and no timeout can change that.` }
   const text = `${lack} So ${nameOf(resigned.node)} resigns at its check-quorum timeout, and nobody can replace it.`

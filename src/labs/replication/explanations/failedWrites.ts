@@ -105,7 +105,7 @@ export const writeWaitsForReplicas: PartitionEntry = (facts) => {
     }
   if (ruleOf(trace, unknown).id === 'leader-gone')
     return {
-      text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The leader crashes while the write waits, so the producer can retry.`,
+      text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The leader crashes before the followers have fetched and confirmed it, so the producer can retry.`,
     }
   return {
     text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The leader changes while the write waits, so the producer can retry.`,

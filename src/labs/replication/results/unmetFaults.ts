@@ -25,5 +25,5 @@ export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
   )
   if (crashed < 0 || isDetected || lastOf(RESTARTED) > crashed) return []
   const change = `Add the step "mark ${leader} as failed".`
-  return [{ fault: SCHEDULE, ...noEffect(`no step replaces the crashed leader ${leader}`, change, 'ends too early') }]
+  return [{ fault: SCHEDULE, ...noEffect(`no step replaces the crashed leader ${leader}`, change, 'is incomplete') }]
 }
