@@ -16,7 +16,7 @@ async function reportOf(name: string) {
 test('a quorum without a majority has no leader and no margin, in every format', async () => {
   const { variants, reason, measure } = await reportOf('majority-lost')
   expect(measure).toBe('leaderless')
-  expect(reason).toMatch(/1 of 3 voters.*majority/)
+  expect(reason).toMatch(/needs 2 of the 3 voters, but only one is running/)
   for (const { result, measures } of variants) {
     expect(result).toMatchObject({ value: 25_000, unit: 'ms' })
     expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })
@@ -52,7 +52,7 @@ test('a slow broker serves 1 request at a time, so the last records expire', asy
   // A real producer fails 81 records if only PRODUCE is slow. Here, API_VERSIONS also takes 1 s.
   expect(variants[0].measures.failed.value).toBe(82)
   expect(Math.round(variants[0].measures.slowest.value / 1000)).toBe(120)
-  expect(reason).toMatch(/1 request at a time.*delivery.timeout.ms=120000/)
+  expect(reason).toMatch(/one request at a time.*delivery.timeout.ms=120000/)
 })
 
 test('without a coordinator, a consumer before 2.5 stops reading, and commitSync() throws after 60 s', async () => {
@@ -61,7 +61,7 @@ test('without a coordinator, a consumer before 2.5 stops reading, and commitSync
   expect(old.measures.unread.value).toBeLessThanOrEqual(153_000)
   expect(current.measures.unread.value).toBe(0)
   expect(sync.measures.unread.value).toBe(60_000)
-  expect((await runFile('no-coordinator')).stdout).toContain('throws a TimeoutException')
+  expect((await runFile('no-coordinator')).stdout).toMatch(/throws\s+a\s+TimeoutException/)
 })
 
 const secondsOf = ({ value }: { readonly value: number }): number => Math.round(value / 1000)

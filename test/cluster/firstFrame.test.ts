@@ -6,6 +6,7 @@ import { headContentOf } from '../../src/analysis/results/headline/heads.ts'
 import { statedMeasures, topicsOf } from '../../src/analysis/results/headline/topics.ts'
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { faultLaneOf } from '../../src/analysis/results/picture/faultLane.ts'
+import { hasAmount } from '../../src/analysis/results/readingWords.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { hasSteps } from '../../src/analysis/results/steps/stepRun.ts'
 import { columnIdsOf } from '../../src/analysis/results/table.ts'
@@ -69,9 +70,12 @@ test.each(compared)('the timeline of $id has the figures of its headline', ({ sc
   expect(columnIdsOf(run)).toEqual(expect.arrayContaining(statedMeasures(run, run.compared)))
   const missing = [main].flatMap((id) =>
     run.compared.flatMap((variant) => {
-      const { value, predicate, noun, isEndless } = run.readings[variant][id]
+      const reading = run.readings[variant][id]
+      const { value, noun, isEndless } = reading
       const figure = noun ? formatNumber(value) : amountOf(run, id, variant)
-      return value > 0 && predicate.includes('#') && !isEndless && !labels.includes(figure) ? `${id}: ${figure}` : []
+      return value > 0 && hasAmount(run.scenario, reading) && !isEndless && !labels.includes(figure)
+        ? `${id}: ${figure}`
+        : []
     }),
   )
   expect(missing).toEqual([])

@@ -88,7 +88,7 @@ test.each([5000, 70_000])('each step keeps its place with a request timeout of %
 test.each([
   ['twice', 0, /writes batch 1\..*for the 2nd time/],
   ['twice', 1, /writes batch 1\..*without writing it again/],
-  ['offline', 0, /max.block.ms.* of 60 s expires, so the record fails/],
+  ['offline', 0, /max.block.ms \(60 s\) expires, so the record fails/],
   ['idle', 1, /idle timeout of 180 s expires.*Record [345] succeeds/],
 ])('%s tells variant %i without a gap', (link, variant, story) => {
   const own = presented(scenarioOf(link)).steps.filter((step) => step.variant === variant)

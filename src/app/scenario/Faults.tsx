@@ -1,5 +1,5 @@
 import { lazy, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import { formatVariants } from '../../analysis/results/headline/variantNames.ts'
+import { composedNamesOf, formatVariants } from '../../analysis/results/headline/variantNames.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import type { Node } from '../../base/scenario/declared/nodes.ts'
 import { copyFault, removeFault } from '../../base/scenario/edit/edit.ts'
@@ -142,9 +142,10 @@ const FaultLine = memo(function FaultLine({ fault, index, nodes, variants, lab: 
   const enabledIn = variants.flatMap((variant, i) => (isFaultEnabledIn(variant, index, fault) ? [i] : []))
   const names = useAppState(({ draft }) => formatVariants(draft.scenario, enabledIn))
   // A variant can be named after this fault.
-  const scope = names.toLowerCase().includes(text.toLowerCase())
-    ? `${enabledIn.length} of ${variants.length} variants`
-    : names
+  const hasGeneratedName = useAppState(({ draft }) =>
+    enabledIn.some((variant) => composedNamesOf(draft.scenario)[variant]?.added.length > 0),
+  )
+  const scope = hasGeneratedName ? `${enabledIn.length} of ${variants.length} variants` : names
   const turn = (on: boolean) => edit((scenario) => setFaultInAllVariants(scenario, index, on))
   return (
     <div className={open ? 'fault open' : 'fault'}>

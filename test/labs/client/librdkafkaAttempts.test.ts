@@ -68,7 +68,7 @@ test('a record without metadata fails after message.timeout.ms, and no measure s
     const [[id]] = read.filter(([each]) => run.readings[0][each].fails)
     expect(Math.abs(run.readings[0][id].value - limit)).toBeLessThanOrEqual(1000)
     const [{ text }] = run.model.statements(run.traces[0], run.scenario, id)
-    expect(toPlainText(text)).toContain(`record fails after message.timeout.ms=${limit}`)
+    expect(toPlainText(text)).toContain(`until message.timeout.ms=${limit} expires, and then fails`)
   }))
 
 test('the lane of state shows the healthy broker as ready, however many spare attempts go on', () =>
@@ -93,7 +93,7 @@ test('the story, the cause and the parts of the wait say so if, and only if, an 
     const overtakes = rowsOfKind(trace, CONNECT).filter((row) => timeOfRow(trace, row) < value).length > 1
     const statements = run.model.statements(trace, scenario, 'metadata')
     const cause = statements.find(({ suspects }) => suspects.includes('reconnect.backoff.ms'))
-    expect(toPlainText(cause?.text ?? []).includes('without waiting')).toBe(overtakes)
+    expect(toPlainText(cause?.text ?? []).includes('does not wait for a broker')).toBe(overtakes)
     expect(JSON.stringify(storyOf(run, 0, 'metadata').steps).includes('without waiting')).toBe(overtakes)
     // With an interval of 1 s, the client always wants the next attempt before it may start it.
     const { parts } = waitsIn(run, 0).find(({ measure }) => measure === 'metadata')

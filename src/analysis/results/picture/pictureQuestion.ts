@@ -80,8 +80,9 @@ export function questionAfterEdit(
   groups: readonly LaneGroup[],
 ): PictureQuestion {
   const declared = declaredQuestionOf(run)
-  // An example that started healthy gets its own question back as soon as it is healthy again.
-  if (declared?.isProvisional && !last.question?.moments) return declared
+  // An example gets its own timers back, and one that started healthy also its measure. A claim has its own question.
+  const fitsExample = declared?.isProvisional || declared?.measure === last.question?.measure
+  if (declared && fitsExample && !last.question?.moments) return declared
 
   const hasUserChosen = last.scenario.measure !== run.scenario.measure
   const hasFirstProblem = last.question?.isProvisional && hasProblem(run)

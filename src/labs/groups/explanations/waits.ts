@@ -83,7 +83,7 @@ const faultEnds: EventEntry = (facts) => {
 const commitBlocks: EventEntry = ({ trace, row, world, title }) => {
   if (hasRule(trace, row, rule.COMMIT_TIMEOUT))
     return {
-      text: `${title} does not poll while it waits in commitSync(). The coordinator does not answer, so the call ends only after default.api.timeout.ms=${world.config.commitTimeout}.`,
+      text: `${title} does not poll while it waits in commitSync(). The coordinator does not answer, so the call throws a TimeoutException after default.api.timeout.ms=${world.config.commitTimeout}.`,
       timers: ['commit'],
     }
   if (!hasRule(trace, row, rule.SLOW_COMMIT)) return undefined
