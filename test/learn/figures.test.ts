@@ -8,6 +8,7 @@ import { figures } from '../../src/analysis/learn/figures/figures.ts'
 import { headlineOfFigure } from '../../src/analysis/learn/figures/headline.ts'
 import { editedFigure } from '../../src/analysis/learn/figures/state.ts'
 import { headlineText } from '../../src/analysis/results/headline/headline.ts'
+import { hasAmount } from '../../src/analysis/results/headline/readingWords.ts'
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { timelineLanesOf } from '../../src/analysis/results/picture/timelineLanes.ts'
 import { termOf } from '../../src/base/core/timers.ts'
@@ -63,8 +64,9 @@ describe.each(figures)('$id', (figure) => {
 /** It has the figure of the run, and names only a timer that has expired. */
 function expectHeadline(run, [group], situation): void {
   const text = headlineText(headlineOfFigure(run, group.periods, situation))
-  const { predicate, severity } = run.readings[0][situation.measure]
-  if (predicate.includes('#') && severity !== 'none') expect(text).toContain(amountOf(run, situation.measure, 0))
+  const reading = run.readings[0][situation.measure]
+  if (hasAmount(run.scenario, reading) && reading.severity !== 'none')
+    expect(text).toContain(amountOf(run, situation.measure, 0))
   const named = run.model.timers(run.scenario, 0).filter((timer) => text.includes(` ${termOf(timer)}`))
   const expired = group.periods.filter(({ end }) => end === 'expired').map(({ timer }) => timer)
   expect(named.length === 0 || named.some(({ id }) => expired.includes(id)), text).toBe(true)

@@ -21,7 +21,7 @@ function repeatsOf(to: number, between: Tone) {
 
 test('attempts that are too small to tell apart are one bar with their number', () => {
   expect(repeatsOf(200_000, 'backoff')).toEqual([
-    { first: 0, end: 200, tone: tones.indexOf('failed'), text: '100 attempts · refused' },
+    { first: 0, end: 200, tone: tones.indexOf('failed'), label: { name: '100 attempts', details: ['refused'] } },
   ])
 })
 

@@ -1,9 +1,9 @@
 // The measured cost of a fix as a sentence. A report has no table whose columns it could name.
 
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
+import { hasAmount, stateReading } from '../results/headline/readingWords.ts'
 import { amountOf } from '../results/measures.ts'
 import { formatRunLength } from '../results/notes/runLength.ts'
-import { hasAmount, stateReading } from '../results/readingWords.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
 
 /** `If the leader stops, the quorum has no leader for 6 s instead of 2 s.` */

@@ -1,9 +1,9 @@
 // Describes the effect of the user's edits: the earlier results, whether anything changed, and which faults had no effect.
 
+import { wordingIdOf } from '../../analysis/results/headline/readingWords.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { figureOf, measureOf } from '../../analysis/results/measures.ts'
 import { sameEvents, wasFaultEncountered } from '../../analysis/results/notes/faultEffect.ts'
-import { wordingIdOf } from '../../analysis/results/readingWords.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { accessibleFaultLabel } from '../../base/scenario/faultTexts.ts'
 import { bandResultsOf } from '../state/results.ts'

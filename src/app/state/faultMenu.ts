@@ -1,7 +1,7 @@
 // Whether the fault menu is open, where, and for what.
 
 import { create } from 'zustand'
-import { suggestFaultStart } from '../../analysis/results/faultStart.ts'
+import { suggestFaultStart } from '../../analysis/results/waits/faultStart.ts'
 import { firstRowFrom } from '../../base/core/trace/trace.ts'
 import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
 import { faultSubjectsOf } from '../../base/scenario/faultSubjects.ts'

@@ -1,7 +1,7 @@
 // A client's run on one line, for tables of cases.
 
+import { stateReading } from '../../../src/analysis/results/headline/readingWords.ts'
 import { amountOf } from '../../../src/analysis/results/measures.ts'
-import { stateReading } from '../../../src/analysis/results/readingWords.ts'
 import { columnIdsOf } from '../../../src/analysis/results/table.ts'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
 import { capitalize } from '../../../src/base/core/text/grammar.ts'

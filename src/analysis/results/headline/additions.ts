@@ -8,12 +8,12 @@ import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { isBad, measureOf } from '../measures.ts'
 import { type Odds, stateOdds } from '../notes/oddsNote.ts'
-import { wordingIdOf } from '../readingWords.ts'
 import type { Headline } from '../result.ts'
 import type { Run } from '../run.ts'
 import { boundingClauseOf, capitalized, clauseOf, pairOf, type Sentence } from './clauses.ts'
 import type { NamedVariant } from './comparedNames.ts'
 import type { HeadlineHarm } from './harm.ts'
+import { wordingIdOf } from './readingWords.ts'
 
 /** `joint` stands between the earlier words and these: a period, or "but". */
 export type Addition = { readonly joint: string; readonly words: Headline['sentence'] }

@@ -10,10 +10,10 @@ import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
 import { isBad, measureOf, measuresBySeverity, seriousnessOf } from '../measures.ts'
-import { neverEnds } from '../readingWords.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import { addedLossOf } from './losses.ts'
+import { neverEnds } from './readingWords.ts'
 
 /** The id of a measure, and the indexes of the compared variants in which it is a problem. */
 export type HeadlineHarm = { readonly id: string; readonly variants: readonly number[] }

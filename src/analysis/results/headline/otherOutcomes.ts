@@ -6,8 +6,8 @@ import { amountOf, figureOf, figureWordsOf, isProblem, measureOf, measuresBySeve
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
 import { isOpenCount, isTested } from '../notes/untested.ts'
-import { neverEnds, writeClause } from '../readingWords.ts'
 import { isStopped, type Run } from '../run.ts'
+import { neverEnds, writeClause } from './readingWords.ts'
 
 /** A measure in a few words, divided at its amount: `record failed after `, `60 s`, and nothing. */
 export type OutcomeText = {

@@ -2,13 +2,13 @@
 
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { neverEnds } from '../readingWords.ts'
 import type { ResultTone } from '../result.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { shownPartsOf } from '../waits/faultTime.ts'
 import type { Wait } from '../waits/wait.ts'
 import { waitContextOf } from '../waits/waitContext.ts'
 import { ownerOfPart } from '../waits/waitEnds.ts'
+import { neverEnds } from './readingWords.ts'
 
 /**
  * A wait has the color of what ends it, however long it is, and is bad if nothing does. A count or a margin is good or

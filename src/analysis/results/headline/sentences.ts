@@ -11,10 +11,10 @@
 import { joinWords } from '../../../base/core/wording.ts'
 import { isFailure } from '../compare.ts'
 import { amountOf, differenceOf, measureOf, type Results, rankOf } from '../measures.ts'
-import { wordingIdOf } from '../readingWords.ts'
 import type { Compared } from '../result.ts'
 import { boundingClauseOf, capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
 import { labelOf, type NamedVariant, nameCompared } from './comparedNames.ts'
+import { wordingIdOf } from './readingWords.ts'
 import { findDrawback, type Topics, topicsOf } from './topics.ts'
 
 /** A sentence, and the id of the measure that it is about. */

@@ -13,8 +13,8 @@ import {
   type Results,
   rankOf,
 } from '../measures.ts'
-import { hasAmount, neverEnds, wordingIdOf } from '../readingWords.ts'
 import type { Compared } from '../result.ts'
+import { hasAmount, neverEnds, wordingIdOf } from './readingWords.ts'
 
 const [NONE, ORDINARY, PROBLEM] = severities.keys()
 

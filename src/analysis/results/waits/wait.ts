@@ -36,6 +36,8 @@ export type WaitPart = {
   readonly isRest?: boolean
   /** It ends before its backoff or timeout does, as when the partition gets another leader. */
   readonly isCutShort?: boolean
+  /** It is only the travel time of messages, even if a fault happens to end just before it does. */
+  readonly isRoundTrip?: boolean
   /** The error with which a broker rejects the attempts of this time. */
   readonly error?: string | undefined
   /** It waits for work that is ahead of it. */

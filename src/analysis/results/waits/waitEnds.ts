@@ -54,6 +54,7 @@ export function endedPartsOf(wait: Wait, { faults, until, timers }: WaitContext)
     const timer = timerOfRule(timers, rule)
     if (n === parts.length - 1 && to >= until) return [{ ...part, end: 'other', timerId: timer?.id }]
     if (isBackoff(part) && to <= retriedUntil) return [{ ...part, rule: rules[INJECTED_FAULT], end: 'fault' }]
+    if (part.isRoundTrip) return endedBy('other')
     if (part.isCutShort || (timer && part.timer && to < part.timer.deadline)) return endedBy('other')
     if (timer) return [{ ...part, end: timer.owner, timerId: timer.id }]
     const last = faultEnds.find((end) => end <= to && to - end <= RECOVERY_SHARE * (to - from))

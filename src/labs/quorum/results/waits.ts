@@ -71,7 +71,7 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
   const idleByEnd = new Map(idleLeaders.map((idle) => [idle.to, idle]))
   const parts: WaitPart[] = []
   for (const gap of withoutWorkingLeader(trace, world)) {
-    const add = (to: number, row: number, own: Pick<WaitPart, 'label' | 'rule' | 'isRest'>): void => {
+    const add = (to: number, row: number, own: Pick<WaitPart, 'label' | 'rule' | 'isRest' | 'isRoundTrip'>): void => {
       const last = parts.at(-1)
       const from = Math.max(gap.from, last?.to ?? 0)
       if (to <= from) return
@@ -83,7 +83,7 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
       else parts.push({ ...words, from, to, row })
     }
     const other = { label: 'a leader', rule: ruleByNumber(NO_RULE) }
-    const votes = { label: 'votes', rule: ruleByNumber(LATENCY) }
+    const votes = { label: 'votes', rule: ruleByNumber(LATENCY), isRoundTrip: true }
     const lastResponse = { label: 'the last response', rule: ruleByNumber(LATENCY) }
     const won = wins.get(gap.to)
     const own = ends.slice(upTo(gap.from), upTo(gap.to))

@@ -1,10 +1,10 @@
 // Suggests when a new fault should start. The playhead rests on the result, and a fault that starts there changes nothing.
 
-import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
-import type { Compared } from './result.ts'
-import { type Run, waitsIn } from './run.ts'
-import { storyMeasureOf } from './story/story.ts'
-import { partsOf } from './waits/wait.ts'
+import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
+import type { Compared } from '../result.ts'
+import { type Run, waitsIn } from '../run.ts'
+import { storyMeasureOf } from '../story/story.ts'
+import { partsOf } from './wait.ts'
 
 /** The fault starts in this first share of the run, which leaves the rest for its consequences. */
 const LATEST_SHARE = 0.25

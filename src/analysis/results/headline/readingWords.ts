@@ -1,10 +1,10 @@
 // Fills in the sentences that a lab has written for a reading (base/core/wording.ts). The caller formats the amount,
 // because a headline rounds it and a sweep does not.
 
-import type { Reading } from '../../base/core/measure.ts'
-import { joinWords, type PairSlots, type ResultWords, type Slots, type Wording } from '../../base/core/wording.ts'
-import { labOf } from '../../base/scenario/labs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Reading } from '../../../base/core/measure.ts'
+import { joinWords, type PairSlots, type ResultWords, type Slots, type Wording } from '../../../base/core/wording.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 
 /** Whether the sentences of a reading say that it never ends, in place of its amount. */
 export const neverEnds = (reading: Reading | undefined): boolean =>
