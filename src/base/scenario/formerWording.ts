@@ -88,7 +88,6 @@ const rows: readonly (readonly string[])[] = [
   'zombie dipl u3hq l43u bovh x836',
   'far-apart iziz',
   'break-send emkh',
-  'offline pi5u',
 ].map((row) => row.split(' '))
 
 /** The link name of the preset that once had this title. */

@@ -41,7 +41,7 @@ export const connectionPresets: readonly Preset[] = [
     lab: 'client',
     id: 'offline-servers',
     link: 'offline',
-    title: 'A client starts while brokers are offline',
+    title: 'A client starts while bootstrap servers are offline',
     question: 'The client tries each offline broker once. How long does it wait, before and since KIP-601?',
     picture: { measure: 'metadata', timers: ['max-block', 'setup', 'syn-retries'] },
     sliders: [SETUP, 'tcp_syn_retries', 'offlineServers'],
