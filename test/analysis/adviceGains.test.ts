@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { writtenTextsOf } from '../../src/analysis/results/explanations/lines.ts'
 import { measureOf } from '../../src/analysis/results/measures.ts'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
 import { cellOf, columnIdsOf } from '../../src/analysis/results/table.ts'
@@ -64,9 +64,9 @@ test('without records, the result is the time of the call', () =>
   expect(measureOf(runScenario(read('only-partitions-for')))).toBe('blocked'))
 
 test.each([
-  ['leader-crash', 'min.insync.replicas', 3, /^acks=all loses no record, but writes stay blocked/],
-  ['half-the-fetch-timeout', FETCH, 1450, /^After half the fetch timeout/],
+  ['leader-crash', 'min.insync.replicas', 3, /acks=all: .*fewer than min.insync.replicas=3/],
+  ['half-the-fetch-timeout', FETCH, 1450, /has not fetched for half the fetch timeout \(725 ms\)/],
 ])('the answer of %s holds with %s=%i', (id, key, value, sentence) => {
   const edited = withSourcePreset(presetScenario(id), setSetting(presetScenario(id), 1, key, value))
-  expect(answerOf(runScenario(edited), [0, 1])).toMatch(sentence)
+  expect(writtenTextsOf(runScenario(edited), [0, 1]).join(' ')).toMatch(sentence)
 })

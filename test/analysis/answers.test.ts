@@ -65,7 +65,7 @@ test.each([
   ['tls-stall', false],
 ])('%s says "never" in place of a warning: %s', (id, isEndless) => {
   const run = runScenario(latestScenario(id))
-  expect(reportOf(run).headline.includes('never')).toBe(isEndless)
+  expect(/never|forever/.test(reportOf(run).headline)).toBe(isEndless)
   expect(lengthWarningOf(run, comparedOf(run)) === undefined).toBe(isEndless)
 })
 

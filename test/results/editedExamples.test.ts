@@ -76,8 +76,8 @@ test('an inserted step is counted and marked, and a record waits until a followe
 test('Present tells one restart with its reason, and then counts the others', () => {
   const texts = automaticStepsOf(runOf('c1.restart.2'), { compared: [0, 1] }).map(({ text }) => text)
   expect(texts[2]).toContain('starts again. The second rebalance starts.')
-  expect(texts[3]).toBe('The fault repeats 5 more times.')
-  expect(texts[6]).toContain('has not left the group')
+  expect(texts[4]).toContain('The fault repeats 5 more times.')
+  expect(texts[7]).toContain('has not left the group')
 })
 
 test.each([

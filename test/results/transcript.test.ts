@@ -26,10 +26,14 @@ test('repeated polls are collapsed, even with network events between them', () =
 
 test('the headline and its picture come before the details', () => {
   const scenario = presetScenario('two-dead-of-three')
-  expect(linesOf(runOf(scenario)).slice(0, 9)).toEqual([
+  expect(linesOf(runOf(scenario)).slice(0, 13)).toEqual([
     scenario.title,
     '',
     expect.stringMatching(/131 s.*2\.6.* 20 s.*2\.7/),
+    expect.stringMatching(/^Kafka 2.6: The client has no connection timeout of its own/),
+    'Linux gives up, which takes 131 s.',
+    expect.stringMatching(/^Kafka 2.7: .* has its own connection timeout/),
+    expect.stringMatching(/the client tries the next one.$/),
     '',
     expect.stringMatching(/^ +0 +20 s +40 s/),
     expect.stringMatching(/^Faults +░ Brokers 1 and 2 are offline ░░░░░░+$/),

@@ -54,7 +54,7 @@ test.each([
 
 test.each([60, -1])('a TTL of %i is the cause and the advice', (dnsCacheTtl) => {
   const report = JSON.stringify(analyze(scenarioOf('24 s', [{ kafka: '3.9' }], { dnsCacheTtl })))
-  expect(report).toContain(`keeps the old address of broker 1 in its cache (${KEY}=${dnsCacheTtl})`)
+  expect(report).toContain(`the JVM keeps the old one in its cache (${KEY}=${dnsCacheTtl})`)
   expect(report).toMatch(/"JVM".*java\.security.*networkaddress\.cache\.ttl=1"/)
   expect(report).not.toContain('the kernel (network')
 })

@@ -16,7 +16,7 @@ test('with acks=0, a slow link loses no record', () =>
 test('a later loss of the majority does not explain an election', () => {
   const faults = [fault('kill', 0, 5000, 60_000), fault('pause', 1, 80_000, 80_100), fault('pause', 2, 80_000, 80_100)]
   const result = run({ until: 100_000, workload: { combinedNodes: true, electionTime: 20_000 }, faults })
-  expect(explained(result, 'outage')).toContain('the election takes')
+  expect(explained(result, 'outage')).toContain('until the controllers have elected a new one')
 })
 
 test('a longer outage with a leader does not explain the time without one', () => {
