@@ -1,9 +1,9 @@
 // The headline, its sentence and the title stay true after edits.
 
-import { describeUnequalLengths } from '../../src/analysis/results/notes/faultLengths.ts'
 import { expect, test } from 'vitest'
 import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { headlineOf, headlineText, secondResultOf } from '../../src/analysis/results/headline/headline.ts'
+import { describeUnequalLengths } from '../../src/analysis/results/notes/faultLengths.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
