@@ -45,7 +45,7 @@ test('the cause has the error of most failed records', () => {
     },
     variants: [{ kafka: '3.6', config: { retries: 5, 'retry.backoff.ms': 500 } }],
   })
-  expect(causeIn(scenario)).toContain('returns NOT_ENOUGH_REPLICAS, and retries=5')
+  expect(causeIn(scenario)).toContain('NOT_ENOUGH_REPLICAS. The producer has no retry left (retries=5)')
 })
 
 test('a socket timeout that is shorter than a response is the first change', () => {

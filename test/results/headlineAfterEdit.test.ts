@@ -1,7 +1,7 @@
 // The headline, its sentence and the title stay true after edits.
 
 import { expect, test } from 'vitest'
-import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { writtenTextsOf } from '../../src/analysis/results/explanations/lines.ts'
 import { headlineOf, headlineText, secondResultOf } from '../../src/analysis/results/headline/headline.ts'
 import { describeUnequalLengths } from '../../src/analysis/results/notes/faultLengths.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
@@ -26,10 +26,10 @@ test.each([
   expect(headlineText(headlineOf(run, [0, 1]))).toMatch(expected)
 })
 
-test('the answer names pre-vote also with 5 voters', () =>
-  expect(answerOf(edited('enough', { 'controller.quorum.fetch.timeout.ms': 2000, nodes: 5 }), [0, 1])).toMatch(
-    /Pre-vote/,
-  ))
+test('the explanation names pre-vote also with 5 voters', () => {
+  const run = edited('enough', { 'controller.quorum.fetch.timeout.ms': 2000, nodes: 5 })
+  expect(writtenTextsOf(run, [0, 1]).join(' ')).toMatch(/pre-vote/i)
+})
 
 test('the title of a system has its size', () =>
   expect(shownTitle(edited('break-kraft', { nodes: 5 }).scenario)).toContain('a quorum of 5 controllers'))

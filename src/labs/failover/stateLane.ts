@@ -1,5 +1,5 @@
 // The lane of state: who leads the partition behind the result. The bar of a rolling restart does not say when each
-// broker is down, so a small cluster then has a row for each broker. If too few replicas are in sync, the ISR has a row.
+// broker is down, so a small cluster then has a row for each broker. If several replicas fail, the ISR has a row.
 
 import { Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import { detailed, labelText } from '../../base/core/lanes/label.ts'
@@ -27,9 +27,15 @@ export function stateLane(run: FailoverRun): Lane {
       'Leader',
       input.brokers.map((broker) => brokerTrack(run, broker, labels)),
     )
-  const lacksReplicas = run.periods[partition].some(({ state }) => state === 'too few replicas')
-  if (!lacksReplicas) return laneOf('Leader', [leaderTrack(run, labels)])
+  if (!failsSeveralReplicas(input, partition)) return laneOf('Leader', [leaderTrack(run, labels)])
   return laneOf('Partition', [{ ...leaderTrack(run, labels), name: 'leader' }, isrTrack(run, labels)])
+}
+
+/** The faults decide this, and not the run, so that the lane keeps its height while a slider moves. */
+function failsSeveralReplicas(input: FailoverInput, partition: number): boolean {
+  if (hasRollingRestart(input)) return false
+  const hasFault = (replica: number): boolean => input.faults.some(({ broker }) => broker === replica)
+  return input.assignments[partition].filter(hasFault).length > 1
 }
 
 function isrTrack(run: FailoverRun, labels: Labels): Track {

@@ -94,7 +94,7 @@ test.each([
   expect(writtenExplanationOf(runOf(scenario), 0, measure)?.text).toContain(words)
 })
 
-test('a partition with too few in-sync replicas has a row for its ISR', () => {
+test('a partition with several failed replicas has a row for its ISR', () => {
   const world = { faults: [fault('kill', 1, 5000), fault('kill', 2, 5000)] }
   const run = runOf(
     parse({ lab: 'failover', until: 30_000, world, variants: [{ config: minIsr(2) }] }, { onWarning() {} }),
