@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { defineKindsFrom, FAULT } from '../../src/base/core/trace/eventKinds.ts'
 import { defineRulesFrom, LIMIT_REACHED } from '../../src/base/core/trace/rules.ts'
 import { buffersOf, fieldOf, rowsOfKind, wordAt } from '../../src/base/core/trace/trace.ts'
-import { presetScenario, traceOf } from '../support/run.ts'
+import { presetScenario, run, runInputOf, traceOf } from '../support/run.ts'
 
 test('a number cannot belong to 2 rules or 2 event kinds', () => {
   expect(() => defineRulesFrom(LIMIT_REACHED)('other', 'world')).toThrow('the rules limit and other have the number 74')
@@ -17,10 +17,11 @@ test('fields are read by name, and a name that the event lacks is an error', () 
 })
 
 test('the digest is the same if it is first read after another run, or in a transferred copy', () => {
-  const run = () => traceOf(presetScenario('consumer-crash'))
-  const { digest } = run()
-  const [kept, sent] = [run(), run()]
-  traceOf(presetScenario('leader-pause'))
+  // Other tests share the run of a preset, and a transfer would empty it.
+  const newTrace = (id) => run(runInputOf(presetScenario(id), 0)).trace
+  const { digest } = newTrace('consumer-crash')
+  const [kept, sent] = [newTrace('consumer-crash'), newTrace('consumer-crash')]
+  newTrace('leader-pause')
   expect(kept.digest).toBe(digest)
   expect(structuredClone(sent, { transfer: buffersOf(sent) }).digest).toBe(digest)
 })
