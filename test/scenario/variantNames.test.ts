@@ -22,7 +22,8 @@ const FETCH = 'controller.quorum.fetch.timeout.ms'
 // biome-ignore format: a case is one line.
 test.each<readonly [link: string, variant: number, name: string, edits: Edit[]]>([
   ['k1555-1', 0, 'Kafka 0.8.1, acks=all', [setting('request.required.acks', -1)]],
-  ['k1555-1', 0, 'Kafka 4.1, acks=all', [release('4.1')]],
+  ['k1555-1', 0, 'Kafka 4.1, acks=0', [release('4.1')]],
+  ['k1555-1', 0, 'Kafka 4.1, acks=all', [setting('request.required.acks', -1), release('4.1')]],
   ['elr', 3, 'Kafka 4.1, no ELR', [setting('eligible.leader.replicas.version', '0')]],
   ['unclean', 0, 'Kafka 2.1, clean election', [release('2.1')]],
   ['edge', 0, 'Kafka 4.0, 200 ms latency', [(scenario) => setWorld(scenario, { latency: 200 }), release('4.0')]],
