@@ -18,7 +18,7 @@ describe('causes', () => {
   test.each(['auto', '600 s'])('a producer that keeps reconnecting to its old leader, in a run of %s', (until) => {
     const { reason, variants } = analyze({ ...read('reconnect-race'), until, requirements: [] })
     expect(variants[0].cause.inputs[0]).toBe('reconnect.backoff.ms')
-    expect(reason).toContain('before its metadata request is due')
+    expect(reason).toContain('already reconnecting to the old leader when its metadata request is due')
     expect(variants[0].changes[0]).toMatchObject({
       set: { 'reconnect.backoff.ms': 250 },
       result: expect.stringContaining('→ 32 s'),
