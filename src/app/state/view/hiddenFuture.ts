@@ -19,3 +19,9 @@ export const followsPlayhead = (state: AppState): boolean =>
 /** The time in ms up to which the pictures show a variant. Infinity if that is its whole run. */
 export const shownUntilIn = ({ run, view }: Pick<AppState, 'run' | 'view'>, variant: number): number =>
   run ? shownUntilOf(run, view.fitted.shownUntil, variant) : Infinity
+
+/** Returns the time in ms after which the pictures and Why are pale, because playback has not come that far. Infinity if nothing is pale. */
+export function paleAfterIn(state: AppState): number {
+  if (!followsPlayhead(state) || hidesFuture(state)) return Infinity
+  return state.view.chosen.playhead ?? Infinity
+}
