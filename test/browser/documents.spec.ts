@@ -15,19 +15,21 @@ test('the claims of a KIP are 2 clicks from the first screen, and each shows its
   await page.getByRole('link', { name: 'Claim by claim: KIP-1236' }).click()
   await expect(verdicts(page)).toHaveText([
     'Holds',
-    'Holds only if',
+    'Holds in part',
     'Holds',
     'Does not hold',
-    'Holds only if',
-    'Holds only if',
-    'Holds only if',
+    'Holds in part',
+    'Holds in part',
+    'Holds in part',
+    'Holds',
   ])
   await expect(headline(page)).toContainText('3 unnecessary elections')
   await expect(page).toHaveURL(/#kip-1236$/)
   await inBothThemes(page, () => expectAccessible(page, '.side'))
 
-  await page.getByRole('link', { name: /at least twice/ }).click()
-  await expect(headline(page)).toContainText(/at least twice.*Holds only if/)
+  await page.getByRole('link', { name: /must be twice/ }).click()
+  await expect(headline(page)).toContainText('at least twice')
+  await expect(page.locator('.answer-sentence')).toContainText('This holds only if the round trip is counted too.')
   await page.goBack()
   await expect(headline(page)).toContainText('3 unnecessary elections')
   await page.goBack()
@@ -77,7 +79,7 @@ test('an example starts at the top of the page, although Learn was scrolled', as
 })
 
 test('the open claim is in view, and its verdict follows an edit', async ({ page }) => {
-  const open = page.locator('.claims > [aria-current] .claim-reason')
+  const open = page.locator('.claims > [aria-current]')
   await openLab(page, 'kip-19/5')
   await expect(open).toBeInViewport({ ratio: 1 })
   await expect(headline(page)).toContainText('The timeout does not cover')
@@ -91,7 +93,8 @@ test('on a phone, a claim is the heading and leads to the next one', async ({ pa
   await openLab(page, 'kip-601/2')
   await expect(headline(page)).toContainText('Each offline bootstrap server')
   await page.getByRole('link', { name: 'Next claim' }).click()
-  await expect(headline(page)).toContainText(/largest index.*Does not hold/)
+  await expect(headline(page)).toContainText('largest index')
+  await expect(page.locator('.answer-sentence')).toContainText('This does not hold.')
   await expect(page.getByRole('region', { name: 'Choices of a node' })).toBeVisible()
   await inBothThemes(page, () => expectAccessible(page, 'main'))
 })

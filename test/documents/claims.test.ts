@@ -79,6 +79,7 @@ test('the formula of KIP-601 holds for up to 6 retries', () => {
   expect(judgmentOf('KIP-601', 1, { tcp_syn_retries: 3 }).reason).toContain('takes 15 s here')
   expect(judgmentOf('KIP-601', 1, { tcp_syn_retries: 8 })).toEqual({
     verdict: 'does not hold',
+    conclusion: 'This does not hold.',
     reason: expect.stringContaining('up to 6 retries'),
   })
 })
@@ -97,6 +98,16 @@ test.each([
 describe.each(documents)('$number', ({ number, example, lesson, claims }) => {
   test('has these verdicts', () =>
     expect(claims.map((_, n) => judgmentOf(number, n + 1)?.verdict)).toEqual(verdicts[number]))
+
+  test('states each claim, verdict and reason in whole sentences', () => {
+    for (const { text, findings } of claims) {
+      const conclusions = findings.filter(({ verdict }) => verdict === 'holds only if').map((each) => each.conclusion)
+      for (const conclusion of conclusions) expect(conclusion).toMatch(/^This holds only .+\.$/)
+      // A sentence may also begin with the name of a setting, a call or a voter.
+      for (const sentence of [text, ...findings.map((each) => each.text)])
+        expect(sentence).toMatch(/^([A-Z]|\w+[.=(]|n\d ).+\.$/)
+    }
+  })
 
   test('has an address and a lesson', () => {
     expect(isDocumentAddress(addressOfDocument(number))).toBe(true)
@@ -121,9 +132,10 @@ test.each([
   ['KIP-1236', 7, /at 800 ms/],
   ['KIP-1236', 6, /below 250 ms.* At 249 ms, a margin of 2 ms/],
   ['KAFKA-1555', 1, /acks=all loses 2/],
-])('the reason of %s, claim %i, has the figures of the run', (number, claim, figures) =>
-  expect(judgmentOf(number, claim).reason).toMatch(figures),
-)
+])('the reason of %s, claim %i, has the figures of the run', (number, claim, figures) => {
+  const { conclusion, reason } = judgmentOf(number, claim)
+  expect(`${conclusion} ${reason}`).toMatch(figures)
+})
 
 test.each([
   ['KIP-1236', 1, { nodes: 2 }, 'does not hold'],

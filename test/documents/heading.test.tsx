@@ -47,11 +47,10 @@ async function openClaim(address): Promise<void> {
 }
 
 test.each(claims)('$address is the heading until an edit, and again after Undo', async ({ claim, address }) => {
-  const { verdict, reason } = claimResults[address]
+  const { conclusion, reason } = claimResults[address]
   const expectClaim = (): void => {
-    expect(textOf(headline())).toContain(claim.text)
-    expect(textOf(headline()).toLowerCase()).toContain(verdict)
-    expect(textOf(document.querySelector('.answer-sentence'))).toBe(reason.replace(/\s/g, ' '))
+    expect(textOf(headline())).toBe(claim.text)
+    expect(textOf(document.querySelector('.answer-sentence'))).toBe(`${conclusion} ${reason}`.replace(/\s/g, ' '))
   }
   const labels = (): string[] => claim.inputs.map((id) => inputOf(currentScenario(), id).label)
   // An input can have a field for each variant.
@@ -76,6 +75,19 @@ test('a verdict is not the heading of other variants than its own', async () => 
   await screen.findByRole('heading', { level: 1, name: /It is retried/ })
   await act(async () => includeInCompared(1))
   expect(textOf(headline())).toContain('Kafka 0.9')
+})
+
+test('the list has titles and verdicts, and the page states the open claim and its reason once', async () => {
+  const [claim, other] = [documents[2].claims[1], documents[2].claims[0]]
+  const timesShown = (text: string): number => textOf(document.body).split(text.replace(/\s/g, ' ')).length - 1
+  await openPage('kip-1236/2')
+  const rows = within(await screen.findByRole('list', { name: 'Claims' })).getAllByRole('listitem')
+  expect(textOf(rows[0])).toBe(`${other.title}Holds`)
+  expect([claim.text, claimResults['kip-1236/2'].reason].map(timesShown)).toEqual([1, 1])
+
+  await act(async () => edit((before) => inputOf(before, 'latency').set(before, [0, 1], 90)))
+  expect(timesShown(claim.text)).toBe(1)
+  expect(textOf(rows[1])).toMatch(/With your edits: This holds only if the round trip is counted too\. .* 90 ms/)
 })
 
 test('the address of a whole document keeps the headline of its example', async () => {

@@ -8,7 +8,15 @@ import type { SidesKey } from '../sweep/sides/sides.ts'
 export type ClaimOutcome = 'holds' | 'shipped differently' | 'holds only if' | 'does not hold'
 
 /** It applies if its conditions are true for the run. Its text is the reason, with figures from the run. */
-export type ClaimFinding = PresetAnswer & { readonly verdict: ClaimOutcome }
+export type ClaimFinding = PresetAnswer & (PlainVerdict | ConditionalVerdict)
+
+type PlainVerdict = { readonly verdict: Exclude<ClaimOutcome, 'holds only if'> }
+
+type ConditionalVerdict = {
+  readonly verdict: 'holds only if'
+  /** A whole sentence that names the condition: `This holds only if retries is above 0.` */
+  readonly conclusion: string
+}
 
 /** What the page shows of a claim's run. Events are patterns, as in `Moments` of results/values.ts, without `after`. */
 type ClaimPicture = Pick<PictureQuestion, 'measure' | 'timers'> & {
@@ -29,6 +37,8 @@ type ClaimPicture = Pick<PictureQuestion, 'measure' | 'timers'> & {
 }
 
 export type Claim = {
+  /** A few words that stand for the claim in the list of claims. */
+  readonly title: string
   /** What the document says, in our own words. */
   readonly text: string
   /** The id of the preset that has the document's own numbers. Its run is the evidence, and the claim links to it. */

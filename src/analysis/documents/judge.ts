@@ -6,14 +6,33 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { firstSupported } from '../results/explanations/presetAnswer.ts'
 import type { Run } from '../results/run.ts'
 import { presetOfClaim } from './claimScenario.ts'
-import type { Claim, ClaimOutcome, KafkaDocument } from './document.ts'
+import type { Claim, ClaimFinding, ClaimOutcome, KafkaDocument } from './document.ts'
 
-export type ClaimJudgment = { readonly verdict: ClaimOutcome; readonly reason: string }
+export type ClaimJudgment = {
+  readonly verdict: ClaimOutcome
+  /** The verdict as a whole sentence. */
+  readonly conclusion: string
+  readonly reason: string
+}
 
-/** `run` is a run of the claim's preset. Undefined if it supports none of the claim's findings. */
+/** Returns what a run of the claim's preset says about the claim. Undefined if the run supports none of its findings. */
 export function judge({ findings }: Claim, run: Run): ClaimJudgment | undefined {
   const finding = firstSupported(findings, run)
-  return finding && { verdict: finding.verdict, reason: finding.text }
+  if (!finding) return undefined
+  return { verdict: finding.verdict, conclusion: conclusionOf(finding), reason: finding.text }
+}
+
+function conclusionOf(finding: ClaimFinding): string {
+  switch (finding.verdict) {
+    case 'holds':
+      return 'This holds.'
+    case 'does not hold':
+      return 'This does not hold.'
+    case 'shipped differently':
+      return 'This holds for the proposal, but Kafka shipped something else.'
+    case 'holds only if':
+      return finding.conclusion
+  }
 }
 
 /**

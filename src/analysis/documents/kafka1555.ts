@@ -15,7 +15,8 @@ export const kafka1555: KafkaDocument = {
   fixedInputs: ['acks', 'min.insync.replicas', 'unclean.leader.election.enable'],
   claims: [
     {
-      text: '3 brokers should lose nothing and not block with 1 down, and lose nothing with 2 down. In Kafka 0.8.1, no value of acks achieves both.',
+      title: 'No value of acks is both safe and available',
+      text: 'Three brokers should keep working if one is down, and lose nothing if two are. In Kafka 0.8.1, no value of acks achieves both.',
       preset: 'kafka-1555-requirements',
       inputs: ['acks'],
       picture: { compared: [2, 3], measure: 'lost', timers: [], moment: 'v4, ELECTED' },
@@ -23,7 +24,7 @@ export const kafka1555: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.lost > 0', 'v2.lost > 0', 'v3.blocked = 1', 'v4.lost > 0'],
-          text: 'If the followers fall behind, 1 crash is enough. acks=3 blocks writes, and even acks=all loses {v4.lost} acknowledged records.',
+          text: 'If the followers fall behind, one crash is enough. acks=3 blocks writes, and even acks=all loses {v4.lost} acknowledged records.',
         },
       ],
       shipped: {
@@ -32,7 +33,8 @@ export const kafka1555: KafkaDocument = {
       },
     },
     {
-      text: 'Case 1: acks=0, acks=1 and acks=3 each fail when 1 broker is down.',
+      title: 'Case 1: acks=0, 1 and 3 all fail',
+      text: 'Case 1: acks=0, acks=1 and acks=3 each fail when one broker is down.',
       preset: 'kafka-1555-case-1',
       inputs: ['acks'],
       picture: { compared: [1, 2], measure: 'lost', timers: [], moment: 'v2, ELECTED', allVariants: true },
@@ -40,12 +42,13 @@ export const kafka1555: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.lost > 0', 'v2.lost > 0', 'v3.blocked = 1', 'v4.lost = 0', 'v4.blocked = 0'],
-          text: 'acks=0 and acks=1 lose a record that only the leader had, and acks=3 blocks writes. With acks=all and min.insync.replicas=2, Kafka 4.4 does neither.',
+          text: 'acks=0 and acks=1 lose a record that only the leader had, and acks=3 blocks writes. With acks=all and min.insync.replicas=2, Kafka 4.4 keeps the record and goes on accepting writes.',
         },
       ],
       shipped: { text: 'acks=all is the default since Kafka 3.0.', source: 'KIP-679' },
     },
     {
+      title: 'Case 2: acks=2 can lose a record',
       text: 'Case 2: With acks=2, a follower that lacks an acknowledged record stays in the ISR, and can become the leader.',
       preset: 'kafka-1555-case-2',
       inputs: ['acks'],
@@ -55,7 +58,7 @@ export const kafka1555: KafkaDocument = {
           verdict: 'holds',
           when: ['v1.lost > 0', 'elected > 0', 'v3.acked = 0'],
           moments: { elected: 'v1, ELECTED, B' },
-          text: 'B is still in the ISR and is elected, so the record is lost. With acks=all and min.insync.replicas=2, it is not acknowledged before B has it.',
+          text: 'B is still in the ISR and is elected, so the record is lost. With acks=all and min.insync.replicas=2, the leader does not acknowledge the record before B has it.',
         },
         {
           verdict: 'does not hold',
@@ -66,6 +69,7 @@ export const kafka1555: KafkaDocument = {
       shipped: { text: 'Kafka 0.9 removed the values of acks above 1 (KAFKA-1697).', source: 'KAFKA-1697' },
     },
     {
+      title: 'Case 3.1: a lagging follower joins the ISR',
       text: 'Case 3.1: With acks=all, a restarted follower joins the ISR while it lags by up to replica.lag.max.messages. If it is elected, records are lost.',
       preset: 'kafka-1555-case-3-1',
       inputs: [LAG_MAX],
@@ -80,6 +84,7 @@ export const kafka1555: KafkaDocument = {
       ],
     },
     {
+      title: 'Case 3.2: both followers leave the ISR',
       text: 'Case 3.2: With acks=all and replica.lag.max.messages=0, both followers leave the ISR. A crash of the leader then loses records or blocks writes.',
       preset: 'kafka-1555-case-3-2',
       fixedInputs: [LAG_MAX],
@@ -89,7 +94,7 @@ export const kafka1555: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.lost > 0', 'v2.blocked = 1'],
-          text: 'An unclean election loses {v1.lost} acknowledged records, and without one, writes are blocked.',
+          text: 'An unclean election loses {v1.lost} acknowledged records. If unclean elections are off, writes are blocked instead.',
         },
       ],
       shipped: {
@@ -99,7 +104,8 @@ export const kafka1555: KafkaDocument = {
     },
     {
       isOurs: true,
-      text: 'With 2 brokers down, acks=all acknowledges a record that only the leader has, and can lose it.',
+      title: 'acks=all can mean the leader alone',
+      text: 'With two brokers down, acks=all acknowledges a record that only the leader has, and can lose it.',
       preset: 'kafka-1555-two-failures',
       inputs: ['min.insync.replicas'],
       picture: { compared: [0, 3], measure: 'lost', timers: [], moment: 'v1, ELECTED' },
@@ -113,6 +119,7 @@ export const kafka1555: KafkaDocument = {
     },
     {
       isOurs: true,
+      title: 'A new leader lets a follower join too early',
       text: 'A loss like that of case 3.1 does happen right after a change of the leader.',
       preset: 'stale-watermark-join',
       inputs: ['min.insync.replicas'],
@@ -121,7 +128,7 @@ export const kafka1555: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.lost > 0', 'v2.lost = 0'],
-          text: 'The high watermark of a new leader is out of date, so a follower joins the ISR too early. Kafka 0.11 loses {v1.lost} acknowledged record, and Kafka 2.1 none (KAFKA-7128).',
+          text: 'The high watermark of a new leader is out of date, so a follower joins the ISR too early. Kafka 0.11 loses {v1.lost} acknowledged record, and Kafka 2.1 keeps it (KAFKA-7128).',
         },
       ],
     },

@@ -7,7 +7,11 @@ const EXAMPLE = 'short-fetch-timeout'
 
 /** The first variant has twice the wait of a Fetch, but not twice the round trip on top. */
 const repeatsWithinRoundTrip = [`v1.${FETCH} > 999 ms`, `v1.${FETCH} < 1001 ms + 4 × v1.latency`, 'v1.repeats > 0']
-const ROUND_TRIP_COUNTS = `the round trip is counted too. The leader repeats BeginQuorumEpoch to a voter that has not fetched for half the fetch timeout. With {v1.latency} latency, the number of repeats is {v1.repeats} at {v1.${FETCH}}, and {v2.repeats} at {v2.${FETCH}}.`
+const roundTripCounts = {
+  verdict: 'holds only if',
+  conclusion: 'This holds only if the round trip is counted too.',
+} as const
+const REPEATS = `The leader repeats BeginQuorumEpoch to a follower that has not fetched for half of the fetch timeout. With a latency of {v1.latency}, the number of repeats is {v1.repeats} at {v1.${FETCH}}, and {v2.repeats} at {v2.${FETCH}}.`
 
 export const kip1236: KafkaDocument = {
   number: 'KIP-1236',
@@ -20,6 +24,7 @@ export const kip1236: KafkaDocument = {
     'The KIP is about Kafka after KAFKA-16926, which is 4.2. We take the 500 ms fetch timer of its example as the fetch timeout, with 3 voters and a new leader. Nothing is written. The lost messages have the proposed 1000 ms, because at 500 ms the follower times out without any loss.',
   claims: [
     {
+      title: 'A short timeout causes elections',
       text: 'With a short fetch timeout, a follower starts an election although the leader works.',
       preset: EXAMPLE,
       inputs: [FETCH],
@@ -38,7 +43,8 @@ export const kip1236: KafkaDocument = {
       ],
     },
     {
-      text: 'The fetch timeout must be at least twice the 500 ms that a Fetch can wait. That avoids unnecessary retries.',
+      title: 'The timeout must be twice the wait of a Fetch',
+      text: 'To avoid unnecessary retries, the fetch timeout must be at least twice the 500 ms that a Fetch can wait.',
       preset: 'half-the-fetch-timeout',
       inputs: [FETCH, 'latency'],
       picture: {
@@ -49,21 +55,21 @@ export const kip1236: KafkaDocument = {
       },
       findings: [
         {
-          verdict: 'holds only if',
+          ...roundTripCounts,
           when: [...repeatsWithinRoundTrip, 'v2.repeats = 0'],
-          text: `${ROUND_TRIP_COUNTS} A repeat causes no election.`,
+          text: `${REPEATS} The repeats are harmless.`,
         },
         {
-          verdict: 'holds only if',
+          ...roundTripCounts,
           when: [
             ...repeatsWithinRoundTrip,
             `v2.${FETCH} > 1000 ms + 4 × v2.latency`,
             'repeated - updated < 3 × v2.latency + 1 ms',
           ],
           moments: { updated: 'v2, SENT, UpdateRaftVoter', repeated: 'v2, SENT, BeginQuorumEpoch, after updated' },
-          text: `${ROUND_TRIP_COUNTS} The longer timeout allows for 1 round trip. But a follower also sends UpdateRaftVoter, which delays its next Fetch by another one.`,
+          text: `${REPEATS} The longer timeout allows for one round trip. But a follower also sends UpdateRaftVoter, which delays its next Fetch by another one.`,
         },
-        { verdict: 'holds only if', when: repeatsWithinRoundTrip, text: ROUND_TRIP_COUNTS },
+        { ...roundTripCounts, when: repeatsWithinRoundTrip, text: REPEATS },
       ],
       shipped: {
         text: 'Since Kafka 4.2, the leader repeats it only to voters that have not fetched for half the fetch timeout.',
@@ -71,6 +77,7 @@ export const kip1236: KafkaDocument = {
       },
     },
     {
+      title: 'The follower fetches at 100 ms',
       text: 'With 100 ms latency, the leader sends BeginQuorumEpoch at 0 ms, and the follower fetches at 100 ms.',
       preset: EXAMPLE,
       inputs: ['latency'],
@@ -97,6 +104,7 @@ export const kip1236: KafkaDocument = {
       ],
     },
     {
+      title: 'The leader repeats itself at 600 ms',
       text: 'The leader has seen no Fetch by 600 ms, so it repeats BeginQuorumEpoch then.',
       preset: EXAMPLE,
       inputs: [FETCH, 'latency'],
@@ -117,17 +125,18 @@ export const kip1236: KafkaDocument = {
             held: 'PARKED, n1',
             repeated: 'SENT, n1, BeginQuorumEpoch, after seen',
           },
-          text: 'The first Fetch reaches the leader at {seen}. Without a lost message, it repeats BeginQuorumEpoch only at {repeated}, after it has held a Fetch.',
+          text: 'The first Fetch reaches the leader at {seen}. If no message is lost, the leader repeats BeginQuorumEpoch only at {repeated}, after it has held a Fetch.',
         },
         {
           verdict: 'does not hold',
           when: ['seen < 600 ms', 'v1.repeats = 0'],
           moments: { seen: 'ARRIVED, n1, Fetch' },
-          text: 'The first Fetch reaches the leader at {seen}, and it does not repeat BeginQuorumEpoch.',
+          text: 'The first Fetch reaches the leader at {seen}, so the leader does not repeat BeginQuorumEpoch.',
         },
       ],
     },
     {
+      title: 'The fetch timer expires at 800 ms',
       text: 'The fetch timer of the follower expires at 800 ms.',
       preset: EXAMPLE,
       inputs: [FETCH, 'latency'],
@@ -142,6 +151,7 @@ export const kip1236: KafkaDocument = {
       findings: [
         {
           verdict: 'holds only if',
+          conclusion: 'This holds only if the timer is last reset at 300 ms.',
           when: [
             `v1.${FETCH} = 500 ms`,
             'v1.latency = 100 ms',
@@ -150,19 +160,19 @@ export const kip1236: KafkaDocument = {
             'expires - reset = 500 ms',
           ],
           moments: { reset: 'FETCH_TIMER, n2, #3', expires: 'ROLE, n2, Prospective', responds: 'UNPARKED, n1' },
-          text: 'its last reset is at 300 ms. In Kafka 4.2, a response resets it at {reset}, so it expires at {expires}. The leader holds the next Fetch until {responds}.',
+          text: 'In Kafka 4.2, a response resets it at {reset}, so it expires at {expires}. The leader holds the next Fetch until {responds}.',
         },
         {
           verdict: 'does not hold',
           when: ['expires ≠ 800 ms'],
           moments: { expires: 'fetch-timed-out, n2' },
-          text: 'It does expire, but at {expires}.',
+          text: 'The timer does expire, but at {expires}.',
         },
         {
           verdict: 'holds',
           when: ['expires = 800 ms'],
           moments: { expires: 'fetch-timed-out, n2' },
-          text: `With a fetch timeout of {v1.${FETCH}}, it expires at {expires}.`,
+          text: `With a fetch timeout of {v1.${FETCH}}, the timer expires at {expires}.`,
         },
         {
           verdict: 'does not hold',
@@ -172,6 +182,7 @@ export const kip1236: KafkaDocument = {
       ],
     },
     {
+      title: 'A minimum of 1000 ms is enough',
       text: 'A minimum of 1000 ms for the fetch timeout prevents premature timeouts.',
       preset: 'minimum-fetch-timeout',
       inputs: [FETCH, 'latency'],
@@ -179,6 +190,7 @@ export const kip1236: KafkaDocument = {
       findings: [
         {
           verdict: 'holds only if',
+          conclusion: 'This holds only if the latency is below 250 ms, and no message is lost or delayed.',
           when: [
             `v1.${FETCH} = 1000 ms`,
             `v2.${FETCH} = 1000 ms`,
@@ -187,7 +199,7 @@ export const kip1236: KafkaDocument = {
             'v1.latency < 250 ms',
             'v2.latency > 249 ms',
           ],
-          text: 'the latency is below 250 ms, and nothing is lost or delayed. A round trip comes on top of the wait. At {v1.latency}, a margin of {v1.margin} is left. At {v2.latency}, the follower times out.',
+          text: 'A round trip comes on top of the 500 ms that the leader holds a Fetch. At {v1.latency}, a margin of {v1.margin} is left. At {v2.latency}, the follower times out.',
         },
         {
           verdict: 'holds',
@@ -199,7 +211,8 @@ export const kip1236: KafkaDocument = {
     },
     {
       isOurs: true,
-      text: 'With only 2 voters and the KIP’s latency, pre-vote prevents the election.',
+      title: 'Pre-vote protects a quorum of two',
+      text: 'With only two voters and the KIP’s latency, pre-vote prevents the election.',
       preset: 'kip-1236-readings',
       inputs: [FETCH, 'latency'],
       picture: {
@@ -220,6 +233,7 @@ export const kip1236: KafkaDocument = {
       ],
     },
     {
+      title: 'A lost message can stop a voter',
       text: 'A lost BeginQuorumEpoch may stop the leader from working, and a lost Fetch may stop the follower.',
       preset: 'kip-1236-lost-messages',
       inputs: [FETCH, 'latency'],
@@ -234,6 +248,7 @@ export const kip1236: KafkaDocument = {
       findings: [
         {
           verdict: 'holds only if',
+          conclusion: 'This holds only for the lost Fetch.',
           when: [
             'announcement > 0',
             'v1.timeouts = 0',
@@ -248,7 +263,7 @@ export const kip1236: KafkaDocument = {
             expires: 'v2, ROLE, n2, Prospective',
             rejected: 'v2, pre-votes-rejected',
           },
-          text: 'the Fetch is lost. n2 then times out at {expires}, but its pre-vote is rejected, so the leader stays. A lost BeginQuorumEpoch causes no timeout and no election.',
+          text: 'After that loss, n2 times out at {expires}, but its pre-vote is rejected, so the leader stays. A lost BeginQuorumEpoch does not cause a timeout or an election.',
         },
       ],
     },

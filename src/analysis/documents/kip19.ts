@@ -12,6 +12,7 @@ export const kip19: KafkaDocument = {
     'The proposal is the first draft of the KIP, which was never released. Kafka 0.8.2 is the client that it describes, and Kafka 0.9 is what shipped.',
   claims: [
     {
+      title: 'A request waits until TCP gives up',
       text: 'A request without a response waits until the connection ends, and TCP can take very long to time out.',
       preset: 'unanswered-request',
       inputs: ['tcp_retries2'],
@@ -21,7 +22,7 @@ export const kip19: KafkaDocument = {
           verdict: 'holds',
           when: ['failure ~ tcp', 'v1.failed > 0'],
           moments: { tcp: 'v1, data-gave-up', failure: 'v1, CALLBACK, NetworkException' },
-          text: 'The broker drops all packets, and Kafka 0.8.2 fails the record only when the kernel stops retrying, after {v1.slowest}.',
+          text: 'The broker is offline, and Kafka 0.8.2 fails the record only when the kernel stops retrying, after {v1.slowest}.',
         },
         {
           verdict: 'does not hold',
@@ -32,6 +33,7 @@ export const kip19: KafkaDocument = {
       ],
     },
     {
+      title: 'flush() and close() have no limit',
       text: 'Without a request timeout, flush() and close() have no limit of their own.',
       preset: 'until-tcp-gives-up',
       inputs: ['tcp_retries2'],
@@ -48,7 +50,7 @@ export const kip19: KafkaDocument = {
             flush: 'v2, ASKED, flush',
             flushed: 'v2, FLUSHED',
           },
-          text: 'close() returns after {closed - close}, when the kernel stops retrying. Kafka 0.8.2 has no flush() yet. With that call added, it waits as long.',
+          text: 'close() returns after {closed - close}, when the kernel stops retrying. Kafka 0.8.2 has no flush() yet. If we add flush(), that call waits just as long.',
         },
         {
           verdict: 'does not hold',
@@ -63,6 +65,7 @@ export const kip19: KafkaDocument = {
       },
     },
     {
+      title: 'A request times out and is retried',
       text: 'With request.timeout.ms, the request times out. It is retried if a retry is left.',
       preset: 'mute-broker',
       inputs: ['request.timeout.ms', 'retries'],
@@ -83,8 +86,9 @@ export const kip19: KafkaDocument = {
         },
         {
           verdict: 'holds only if',
+          conclusion: 'This holds only if retries is above 0.',
           when: ['v3.retries = 0', 'v3.failed > 0', 'v3.slowest ~ v3.request.timeout.ms'],
-          text: 'retries is above 0. Without a retry, the proposal fails the record after {v3.slowest}.',
+          text: 'Without a retry, the proposal fails the record after {v3.slowest}.',
         },
       ],
       shipped: {
@@ -93,6 +97,7 @@ export const kip19: KafkaDocument = {
       },
     },
     {
+      title: 'The record fails with TimeoutException',
       text: 'When no retry is left, the record fails with TimeoutException.',
       preset: 'mute-broker',
       inputs: ['retries', 'request.timeout.ms'],
@@ -106,7 +111,7 @@ export const kip19: KafkaDocument = {
             shipped: 'v2, CALLBACK, NetworkException',
             draft: 'v3, CALLBACK, TimeoutException',
           },
-          text: 'The proposal fails the record with TimeoutException after {v3.slowest}. Kafka 0.9 gives NetworkException.',
+          text: 'The proposal fails the record with TimeoutException after {v3.slowest}. Kafka 0.9 fails it with NetworkException.',
         },
         {
           verdict: 'holds',
@@ -121,6 +126,7 @@ export const kip19: KafkaDocument = {
       },
     },
     {
+      title: 'Unsent batches do not time out',
       text: 'The timeout does not cover batches that were not sent yet.',
       preset: 'unsent-batch',
       inputs: ['request.timeout.ms'],

@@ -14,6 +14,7 @@ const DOUBLED_RETRIES = 6
 
 const formulaHoldsWith = (retries: number): ClaimFinding => ({
   verdict: 'holds only if',
+  conclusion: 'This holds only if each retry doubles the wait.',
   when: [
     `v2.tcp_syn_retries = ${retries}`,
     `v3.tcp_syn_retries = ${retries}`,
@@ -21,7 +22,7 @@ const formulaHoldsWith = (retries: number): ClaimFinding => ({
     'new > old',
   ],
   moments: kernelTimeouts,
-  text: `each retry doubles the wait. Linux 3.7 to 6.4 does that for up to ${DOUBLED_RETRIES} retries, and takes {v2.attempt} here. Since 6.5, the first waits do not double, and an attempt takes {v3.attempt}.`,
+  text: `Linux 3.7 to 6.4 doubles it for up to ${DOUBLED_RETRIES} retries, so an attempt takes {v2.attempt} here. Since Linux 6.5, the first waits do not double, and an attempt takes {v3.attempt}.`,
 })
 
 /** The events of Kafka 2.6 in `stale-connecting-node`. */
@@ -45,6 +46,7 @@ export const kip601: KafkaDocument = {
     'The proposal is the first draft of the KIP, which was never released. Kafka 2.6 is the client that it describes, and Kafka 2.7 is what shipped.',
   claims: [
     {
+      title: 'The kernel gives up after 127 s',
       text: 'The kernel ends a connection attempt after 2^(tcp_syn_retries+1) − 1 s, which is 127 s.',
       preset: 'old-kernel-new-kernel',
       inputs: ['tcp_syn_retries'],
@@ -54,11 +56,12 @@ export const kip601: KafkaDocument = {
         {
           verdict: 'does not hold',
           when: [`v2.tcp_syn_retries > ${DOUBLED_RETRIES}`, 'v2.metadata > 127 s'],
-          text: `The formula holds for up to ${DOUBLED_RETRIES} retries, because the kernel waits at most 120 s between 2 SYNs. With {v2.tcp_syn_retries} retries, an attempt is shorter than it says.`,
+          text: `The formula holds for up to ${DOUBLED_RETRIES} retries, because the kernel waits at most 120 s between two SYNs. With {v2.tcp_syn_retries} retries, an attempt is shorter than the formula says.`,
         },
       ],
     },
     {
+      title: 'Each offline server costs 127 s',
       text: 'Each offline bootstrap server can cost 127 s.',
       preset: 'claim-127-times-m',
       inputs: ['offlineServers', 'tcp_syn_retries'],
@@ -72,7 +75,7 @@ export const kip601: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.attempts = v1.offlineServers', 'v1.metadata ~ v1.offlineServers × 127 s'],
-          text: 'Kafka 2.6 waits {v1.offlineServers} × {v1.attempt} = {v1.offlineServers × v1.attempt} if it tries each once. It picks servers at random, so the wait can also be shorter or longer.',
+          text: 'Kafka 2.6 waits {v1.offlineServers} × {v1.attempt} = {v1.offlineServers × v1.attempt} if it tries each offline server once. It picks servers at random, so the wait can also be shorter or longer.',
         },
         {
           verdict: 'does not hold',
@@ -83,6 +86,7 @@ export const kip601: KafkaDocument = {
       ],
     },
     {
+      title: 'The last node in the list is chosen',
       text: 'Among equal nodes, the client chooses the one with the largest index in its list.',
       preset: 'two-dead-of-three',
       inputs: ['nodes'],
@@ -103,6 +107,7 @@ export const kip601: KafkaDocument = {
       ],
     },
     {
+      title: 'A connecting node is chosen again',
       text: 'A node that is still connecting is chosen again and again.',
       preset: 'stale-connecting-node',
       inputs: ['tcp_syn_retries'],
@@ -132,6 +137,7 @@ export const kip601: KafkaDocument = {
       },
     },
     {
+      title: 'A setup timeout ends the long waits',
       text: 'A setup timeout of 10 s, and choosing the node with the fewest failures, end these long waits.',
       preset: 'claim-127-times-m',
       inputs: [DRAFT_KEY, 'offlineServers'],
@@ -152,7 +158,7 @@ export const kip601: KafkaDocument = {
             'v2.metadata < v1.metadata',
           ],
           moments: { timeout: 'v2, setup-timed-out-lazily', choice: 'v2, chosen-fewest-failures, after timeout' },
-          text: 'The proposal leaves each offline server after {v2.attempt}, and has its metadata after {v2.metadata} instead of {v1.metadata}.',
+          text: 'The proposed client gives up on each offline server after {v2.attempt}, and has its metadata after {v2.metadata} instead of {v1.metadata}.',
         },
         {
           verdict: 'does not hold',
@@ -166,6 +172,7 @@ export const kip601: KafkaDocument = {
       },
     },
     {
+      title: 'The timeout is checked only when a node is chosen',
       text: 'The client checks the timeout only when it chooses a node. A connection to a given node is left to the layer above.',
       preset: 'dead-leader',
       inputs: [SETUP],
@@ -175,7 +182,7 @@ export const kip601: KafkaDocument = {
           verdict: 'shipped differently',
           when: ['kernel > v2.connections.setup.timeout.ms', 'v2.leader ~ kernel', 'shipped < kernel'],
           moments: { kernel: 'v2, KERNEL_TIMEOUT', shipped: 'v3, setup-timed-out' },
-          text: 'This producer connects to a given node, its leader. So the proposal does not check its timeout, and waits {v2.leader}. Kafka 2.7 ends the attempt with its setup timeout.',
+          text: 'This producer connects to a given node, which is its leader. So the proposed client never checks the timeout, and waits {v2.leader}. Kafka 2.7 ends the attempt with its setup timeout.',
         },
       ],
       shipped: {
@@ -185,6 +192,7 @@ export const kip601: KafkaDocument = {
     },
     {
       isOurs: true,
+      title: 'A producer still waits for its leader',
       text: 'The proposal does not help a producer that connects to its leader.',
       preset: 'dead-leader',
       inputs: ['tcp_syn_retries', SETUP],
@@ -194,7 +202,7 @@ export const kip601: KafkaDocument = {
           verdict: 'holds',
           when: ['kernel > v2.connections.setup.timeout.ms', 'v2.leader ~ kernel'],
           moments: { kernel: 'v2, KERNEL_TIMEOUT' },
-          text: 'The KIP leaves this case out. A producer with fresh metadata chooses no node. The proposal then waits {v2.leader} for its leader, until the kernel (Linux 6.5 or later) stops retrying.',
+          text: 'The KIP leaves this case out. A producer with fresh metadata does not choose a node, so nothing checks the timeout. It waits {v2.leader} for its leader, until the kernel (Linux 6.5 or later) stops retrying.',
         },
         {
           verdict: 'does not hold',
@@ -206,6 +214,7 @@ export const kip601: KafkaDocument = {
     },
     {
       isOurs: true,
+      title: 'A very slow connection never opens',
       text: 'With one fixed timeout, a very slow connection never opens.',
       preset: 'draft-against-shipped',
       inputs: [DRAFT_KEY, 'fault.1.slower'],
@@ -215,7 +224,7 @@ export const kip601: KafkaDocument = {
           verdict: 'holds',
           when: ['again > 0', 'v1.attempt ~ v1.connections.setup.timeout.ms', 'v1.metadata > arrival'],
           moments: { again: 'v1, setup-timed-out-lazily, #2', arrival: 'v2, update-arrived' },
-          text: 'A connection must open within {v1.connections.setup.timeout.ms}. Here the link adds {v1.fault.1.slower} each way, so the proposal ends attempt after attempt. Kafka 2.7 has its metadata after {arrival}.',
+          text: 'A connection must open within {v1.connections.setup.timeout.ms}. Here the link adds {v1.fault.1.slower} each way, so the proposed client gives up on every attempt. Kafka 2.7 has its metadata after {arrival}.',
         },
         {
           verdict: 'does not hold',
@@ -230,6 +239,7 @@ export const kip601: KafkaDocument = {
       },
     },
     {
+      title: 'The request timeout cannot do this job',
       text: 'request.timeout.ms cannot serve as the setup timeout. It limits requests, and a connection attempt should end sooner.',
       preset: 'setup-or-request-timeout',
       inputs: [DRAFT_KEY, 'offlineServers'],

@@ -1,12 +1,10 @@
-import { type ReactNode, useEffect, useRef } from 'react'
-import { documents, type ListedClaim, listedClaimsOf } from '../../analysis/documents/documents.ts'
+import type { ReactNode } from 'react'
+import { documents, listedClaimsOf } from '../../analysis/documents/documents.ts'
 import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
 import { presetOf } from '../../base/scenario/findPreset.ts'
 import { encode } from '../../base/scenario/link/link.ts'
-import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { usePanels } from '../state/panels.ts'
-import { useAppState } from '../state/state.ts'
-import { ClaimVerdict } from './ClaimVerdict.tsx'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { ClaimRow } from './ClaimRow.tsx'
 import './documentEntry.css'
 
 /** A KIP or a ticket, claim by claim. Its lab must be loaded. */
@@ -16,9 +14,9 @@ export default function DocumentEntry({ number }: { readonly number: string | un
   const { title, lesson, reading, claims, tradeOff } = entry
   const example = presetOf(entry.example)?.scenario
   const rowsOf = (isOurs: boolean): ReactNode[] =>
-    listedClaimsOf(entry).flatMap((listed) =>
-      Boolean(listed.claim.isOurs) === isOurs ? <ClaimRow key={listed.address} {...listed} /> : [],
-    )
+    listedClaimsOf(entry)
+      .filter(({ claim }) => Boolean(claim.isOurs) === isOurs)
+      .map((listed) => <ClaimRow key={listed.address} {...listed} />)
   return (
     <div className="document-entry">
       <h2>
@@ -30,7 +28,7 @@ export default function DocumentEntry({ number }: { readonly number: string | un
           <a href={`#${encode(withBothSides(example, tradeOff.sides))}`}>See both sides</a>
         </p>
       )}
-      <p>The claims are in our own words. Each verdict comes from a run. Choose a claim to see that run.</p>
+      <p>Each verdict comes from a run. Choose a claim to see that run and the reason.</p>
       <ol className="claims" aria-label="Claims">
         {rowsOf(false)}
       </ol>
@@ -49,44 +47,5 @@ export default function DocumentEntry({ number }: { readonly number: string | un
       )}
       <a href={`#learn/${lesson}`}>Take the lesson</a>
     </div>
-  )
-}
-
-/** Scrolls only the side column, so that the picture stays in view. */
-function scrollToRow(row: HTMLElement): void {
-  const column = row.closest('.side-column')
-  if (!column) return
-  const { top, bottom } = row.getBoundingClientRect()
-  const start = column.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0
-  if (top < start || bottom > Math.min(innerHeight, column.getBoundingClientRect().bottom))
-    column.scrollTop += top - start
-}
-
-function ClaimRow({ entry, claim, address }: ListedClaim) {
-  const row = useRef<HTMLLIElement>(null)
-  const isOpen = usePanels((state) => state.claim?.address === address)
-  // The answer of a run can move the column.
-  const hasRun = useAppState(({ run, openings }) => run?.openings === openings)
-  useEffect(() => {
-    if (isOpen && hasRun && row.current) scrollToRow(row.current)
-  }, [isOpen, hasRun])
-  return (
-    <li ref={row} aria-current={isOpen || undefined}>
-      <h3>
-        {/* On a phone, the picture is above the claims. */}
-        <a href={`#${address}`} onClick={() => scrollTo(0, 0)}>
-          {withNonBreakingSpaces(claim.text)}
-        </a>
-      </h3>
-      <ClaimVerdict {...{ entry, claim, address, isOpen }} />
-      {claim.shipped && (
-        <p className="claim-shipped">
-          <strong>What shipped:</strong> {withNonBreakingSpaces(claim.shipped.text)}{' '}
-          <small>
-            <DottedName text={claim.shipped.source} />
-          </small>
-        </p>
-      )}
-    </li>
   )
 }

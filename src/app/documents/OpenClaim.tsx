@@ -11,14 +11,15 @@ import type { Compared, Headline } from '../../analysis/results/result.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { showTab } from '../state/panels.ts'
-import { verdicts } from './ClaimVerdict.tsx'
+import { VerdictAndReason } from './ClaimVerdict.tsx'
 import { NodeChoices } from './NodeChoices.tsx'
 import './openClaim.css'
 
 export type ClaimHeading = Headline & {
   /** Who makes the claim: `KIP-601 says`. */
   readonly source: string
-  readonly reason: string
+  /** The verdict as a sentence, and its reason. */
+  readonly answer: ReactNode
   readonly links: ReactNode
 }
 
@@ -54,14 +55,12 @@ export function openClaimOf(address: DocumentAddress, { preset, isEdited, compar
 }
 
 function headingOf({ entry, claim, address }: ListedClaim): ClaimHeading {
-  const { verdict, reason } = claimResults[address]
-  const [text, tone] = verdicts[verdict]
   const all = listedClaimsOf(entry)
   const next = all.at(all.findIndex((each) => each.address === address) + 1)
   return {
     source: claim.isOurs ? `Our own finding on ${entry.number}` : `${entry.number} says, in our words`,
-    sentence: [`${claim.text} `, { text, tone }],
-    reason,
+    sentence: [claim.text],
+    answer: <VerdictAndReason {...claimResults[address]} />,
     links: (
       <span className="claim-links">
         <button type="button" className="link" onClick={() => showTab('claims')}>
