@@ -74,6 +74,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
     limit: deadline,
     fault,
     sentence,
+    describedFaults: isOfFaults ? faults : [],
     conclusion: isUnbounded || !finding.rule ? undefined : conclusionOf(scenario, faults),
   }
 }
@@ -126,6 +127,7 @@ function withoutCause(
     decidingInputs: [],
     fault: faults.length > 0 ? faultSentence(scenario, faults) : undefined,
     sentence: joinSentences(subject, sentences),
+    describedFaults: [],
     conclusion: undefined,
   })
   // A lab with a schedule has no faults that could be the cause.

@@ -5,7 +5,7 @@ import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
 import { asSentence, toPlainText } from '../../base/core/text/richText.ts'
 import { describeFaults } from '../../base/scenario/faultTexts.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
-import { nameOf } from '../results/analysis.ts'
+import { type Explanation, nameOf } from '../results/analysis.ts'
 import { headlineVariantsOf } from '../results/headline/worstVariant.ts'
 import { measureOf } from '../results/measures.ts'
 import { isCaveat, textsOf } from '../results/notes/note.ts'
@@ -22,10 +22,19 @@ export function reasonOf(run: Run, compared: Compared): string {
   const caveats = notesOf(run, compared).filter((note) => isCaveat(note) && !['odds', 'length'].includes(note.id))
   const texts = [...causes, run.analysis?.difference, ...textsOf(caveats)].filter(Boolean).join(' ')
   const faults = sharedFaultsOf(run, variants)
-  const sentenceAbout = (some: readonly number[]): string => capitalize(describeFaults(run.scenario, some))
-  const namesFault = faults.some((fault) => texts.includes(sentenceAbout([fault])))
-  if (faults.length === 0 || namesFault) return texts
-  return `${sentenceAbout(faults)}. ${texts}`.trimEnd()
+  const describedFaults = variants.flatMap(({ index }) => mainExplanationOf(run, index)?.describedFaults ?? [])
+  const isDescribed = faults.some((fault) => describedFaults.includes(fault))
+  if (faults.length === 0 || isDescribed) return texts
+  return `${capitalize(describeFaults(run.scenario, faults))}. ${texts}`.trimEnd()
+}
+
+function mainExplanationOf(run: Run, variant: number): Explanation | undefined {
+  return Object.values(run.analysis?.answers[variant]?.explanations ?? {}).at(0)
+}
+
+/** Returns whether the explanation's sentence names the setting with this key. It names each that decides, and the limit. */
+function namesSetting({ decidingInputs, limit }: Explanation, key: string | undefined): boolean {
+  return key !== undefined && [...decidingInputs, limit].some((input) => input?.key === key)
 }
 
 /** Returns the indexes of the faults that have an effect in all these variants. */
@@ -53,13 +62,14 @@ type CauseTexts = { readonly main: string; readonly rest: string }
 
 function describeCauses(run: Run, variant: number): CauseTexts {
   const { explanations = {}, notes = [], badShare } = run.analysis?.answers[variant] ?? {}
-  const main = Object.values(explanations).at(0)
+  const main = mainExplanationOf(run, variant)
   const sentence = main ? toPlainText(main.sentence) : ''
   const others: string[] = []
   // A cause is named only once: in the sentence, or for its first problem.
   const byName = groupBy(problemCausesOf(run, variant), ({ decider }) => toPlainText(nameOf(decider)))
   for (const [name, [{ id, decider, problem }]] of byName) {
-    if (explanations[id] === main || sentence.includes(`${decider.key}=`)) continue
+    if (explanations[id] === main) continue
+    if (main && namesSetting(main, decider.key)) continue
     others.push(id === measureOf(run) ? `decided by ${name}` : `${lowerFirst(problem)}: ${name}`)
   }
   others.push(...notes.map(toPlainText))

@@ -76,6 +76,8 @@ export type Explanation = {
   /** A sentence about the faults that the result needs, unless `sentence` is about them. */
   readonly fault: string | undefined
   readonly sentence: RichText
+  /** The indexes of the faults that `sentence` describes, with their times. */
+  readonly describedFaults: readonly number[]
   /** `sentence` only says that the result does not occur, which a headline already does. */
   readonly isRestatement?: boolean
   /** A sentence about what the run without the faults shows. */
