@@ -9,6 +9,7 @@ import { MAX_CHIPS } from '../../../drawing/cluster/card.ts'
 import { faultWords } from '../../../drawing/cluster/faults.ts'
 import { NOTABLE_MS } from '../../../simulation/group/consumer/process.ts'
 import type { ConsumerActivity } from '../../../simulation/group/trace/events.ts'
+import { NO_OWNER } from './history.ts'
 import { faultsOf, type GroupSource } from './source.ts'
 
 const STATUSES: { readonly [activity in ConsumerActivity]: readonly [Words, Tone] } = {
@@ -36,13 +37,22 @@ function holdingsOf({ history }: GroupSource, consumer: number, at: number): Hol
   })
 }
 
+/** Returns what has become of a partition that the consumer still believes to own, in words for a wide and a narrow chip. */
+function describeNewOwner({ history, names }: GroupSource, partition: number, at: number): string[] {
+  const { owner } = history.partitions[partition].at(at)
+  const withoutOwner = ['was taken away', 'taken away']
+  if (owner === NO_OWNER) return withoutOwner
+  return [`moved to ${names[owner]}`, ...withoutOwner]
+}
+
 /** The holdings have the same standing. */
-function chipOf({ history }: GroupSource, holdings: readonly Holding[], at: number): Chip {
+function chipOf(source: GroupSource, holdings: readonly Holding[], at: number): Chip {
+  const { history } = source
   const [{ partition, standing }] = holdings
   const isOne = holdings.length === 1
   const name = isOne ? `p${partition}` : formatNumber(holdings.length)
   if (standing === 'lost') {
-    const text = [isOne ? 'thinks it owns it' : 'that it thinks it owns', 'old owner']
+    const text = isOne ? describeNewOwner(source, partition, at) : ['were taken away', 'taken away']
     return { name, text, tone: 'healthy', isOutdated: true }
   }
   const lag = `lag ${formatNumber(
