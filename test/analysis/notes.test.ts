@@ -161,7 +161,7 @@ test('a wait that never ends is a known outcome', () => {
 test('a near miss has the margin of its run', () =>
   expect(reportOf(tested(latestScenario('minimum-fetch-timeout'))).caveats).toMatchInlineSnapshot(`
     [
-      "249 ms latency: Near miss: controller.quorum.fetch.timeout.ms (1 s) has only 2 ms left in the worst run before the quorum holds an election.",
+      "249 ms latency: Near miss: controller.quorum.fetch.timeout.ms (1 s) is only just enough. If it is 2 ms lower, the quorum holds an election in the worst run.",
     ]
   `))
 

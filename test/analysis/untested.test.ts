@@ -278,7 +278,9 @@ describe('a near miss', () => {
     const slow = withFaults('groups', [{ kind: 'slow batch', node: 0, at: 5000, length: 280_000 }])
     const { holds, variants } = verify(slow, { requirements: ['removals = 0'] })
     expect(holds).toBe(true)
-    expect(variants[0].remarks.join(' ')).toMatch(/max.poll.interval.ms \(300 s\) has only about 2\d s left/)
+    expect(variants[0].remarks.join(' ')).toMatch(
+      /max.poll.interval.ms \(300 s\) is only just enough. If it is about 2\d s lower/,
+    )
   })
 })
 

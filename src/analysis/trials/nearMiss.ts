@@ -92,7 +92,12 @@ export function* nearMissesOf(
     const key = librdkafkaClientOf(scenario, ownerOf(scenario, input.id))
       ? (input.keyIn?.(scenario, 0) ?? input.id)
       : input.id
-    const text = `Near miss: ${key} (${now}) has only ${safe - harmful > 1 && !isTimeLeft ? 'about ' : ''}${room} left in the worst run before ${measures[measure].harm}.`
+    const { harm } = measures[measure]
+    const amount = safe - harmful > 1 ? `about ${room}` : room
+    // The trials show only what a lower value does. The timer itself may already expire with the user's value.
+    const text = isTimeLeft
+      ? `Near miss: ${key} (${now}) has only ${room} left in the worst run before ${harm}.`
+      : `Near miss: ${key} (${now}) is only just enough. If it is ${amount} lower, ${harm} in the worst run.`
     return [{ key, margin, measure, text }]
   }
 
