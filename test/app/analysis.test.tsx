@@ -180,7 +180,7 @@ test('playback stops the trials, and they go on after it', async () => {
     }),
   )
   act(() => changeView({ playing: true }))
-  await screen.findAllByRole('list', { name: 'Story so far' })
+  await screen.findAllByRole('list', { name: 'Story' })
   expect([signal.aborted, runTrials.mock.calls.length]).toEqual([true, 1])
   act(() => changeView({ playing: false }))
   await tested()

@@ -6,6 +6,7 @@ const paths = {
   remove: 'M4 4l8 8M12 4l-8 8',
   copy: 'M6 6h7v7H6zM10 6V3H3v7h3',
   play: 'M5 3l8 5-8 5z',
+  stop: 'M4 4h8v8H4z',
   pause: 'M5 3v10M11 3v10',
   next: 'M5 3l5 5-5 5M12 3v10',
   zoomIn: 'M7 2.500a4.500 4.500 0 1 0 0 9 4.500 4.500 0 0 0 0-9M10.500 10.500 14 14M7 5v4M5 7h4',

@@ -28,6 +28,7 @@ const timelineKeys: readonly KeyGroup[] = [
   [
     'Time',
     [['Space'], 'Play or pause. A marked range repeats.'],
+    [['Esc'], 'End playback, and show the whole run'],
     [['.', ','], 'Next or previous event of any variant'],
     [['Shift', '. ,'], 'Next or previous event in the same lane'],
     [['Enter'], 'Next event, or previous with Shift'],

@@ -6,7 +6,7 @@ import { askForFault } from '../state/faultMenu.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { appState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'
-import { playOrPause } from '../state/view/playback.ts'
+import { isPlaybackUnfinished, playOrPause, showWholeRun } from '../state/view/playback.ts'
 import { toggleAxis } from '../state/view/view.ts'
 import { stepBy } from '../timeline/cursor/stepping.ts'
 import { centerSelection, fitAll, panBy, zoomIn, zoomOut } from '../timeline/zoom.ts'
@@ -107,6 +107,7 @@ function actionFor(event: KeyboardEvent, help: () => void): KeyAction | undefine
   if (event.key === '?') return help
   const own = Object.hasOwn(registeredShortcuts, event.key) ? registeredShortcuts[event.key] : undefined
   if (own?.when()) return own.act
+  if (event.key === 'Escape') return isPlaybackUnfinished(appState()) ? showWholeRun : undefined
   const letter = appState().letters ? letterShortcuts[event.key.toLowerCase()] : undefined
   return letter ?? (Object.hasOwn(nonLetterShortcuts, event.key) ? nonLetterShortcuts[event.key] : undefined)
 }

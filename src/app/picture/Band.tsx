@@ -23,6 +23,8 @@ type BandOptions = {
   readonly isLine?: boolean | undefined
   /** The color of the words after the name, if they are a verdict. */
   readonly tone?: 'bad' | 'good' | 'plain' | undefined
+  /** Playback has not reached the end of the run, which the figures sum up. */
+  readonly isResultPale?: boolean | undefined
   /** Makes the name a control. */
   readonly Title?: ComponentType<TitleProps> | undefined
   /** Makes the figures buttons. `id` is that of a measure. */
@@ -42,7 +44,7 @@ export const bandContentOf = (
  * an edit never changes its height.
  */
 export const Band = memo(function Texts(props: BandOptions & HeadContent) {
-  const { figures, remark, onExplain, ...title } = props
+  const { figures, remark, onExplain, isResultPale, ...title } = props
   const line = useRef<HTMLDivElement>(null)
   const fitting = countThatFits(props, useWidth(line))
   const [isOpen, setIsOpen] = useState(false)
@@ -52,7 +54,7 @@ export const Band = memo(function Texts(props: BandOptions & HeadContent) {
   return (
     <div className={title.isLine ? 'band line' : 'band'}>
       <BandName {...title} />
-      <div className="band-cells" ref={line} {...toolbar}>
+      <div className={isResultPale ? 'band-cells later' : 'band-cells'} ref={line} {...toolbar}>
         {figures.slice(0, isOpen ? undefined : fitting).map((figure, n) => (
           <Figure
             key={figure.id}

@@ -4,6 +4,7 @@ import type { AutomaticStep } from '../../analysis/present/automaticSteps.ts'
 import { comparedIn } from '../state/results.ts'
 import { appState } from '../state/state.ts'
 import { changeView, restoreView } from '../state/view/changeView.ts'
+import { showWholeRun } from '../state/view/playback.ts'
 import { initialView } from '../state/view/viewState.ts'
 import { beginSteps } from './showStep.ts'
 
@@ -26,7 +27,8 @@ export function showAutomaticStep(step: AutomaticStep, { holdsAxis }: { readonly
   if (!run) return
   const { variant = comparedIn(run, view.chosen.compared)[0], row = 0 } = step
   const selected = shownUntil && { variant, row }
-  changeView({ tab, playhead, shownUntil, selected, playing: false, ...(!holdsAxis && { range, opens: range }) })
+  showWholeRun()
+  changeView({ tab, playhead, shownUntil, selected, ...(!holdsAxis && { range, opens: range }) })
 }
 
 /** Where the picture scrolls, as on a phone, the variant that is told comes into view. */

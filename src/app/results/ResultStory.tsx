@@ -2,6 +2,7 @@ import { asHeading, variantName } from '../../analysis/results/headline/variantN
 import { type TimedStep, whyOf } from '../../analysis/results/story/why.ts'
 import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
+import { paleAfterIn } from '../state/view/hiddenFuture.ts'
 import { showStory } from '../state/view/view.ts'
 import { Steps } from './Steps.tsx'
 
@@ -18,8 +19,12 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
   const { beginning, stories } = whyOf(run, compared, chosen)
   const allSteps = [...beginning, ...stories.flatMap(({ steps }) => steps)]
   const timeLength = Math.max(0, ...allSteps.map(({ time }) => time.length))
+  // This changes only when playback passes a step.
+  const paleFrom = useAppState((state) => firstAfter(allSteps, paleAfterIn(state)))
+  // A remark is about the whole run, such as a wait that never ends.
+  const isPlayed = useAppState((state) => paleAfterIn(state) < Infinity)
   const list = (label: string, variant: number, steps: readonly TimedStep[]) => (
-    <Steps {...{ label, run, variant, steps, timeLength }} onRow={(row) => onEvent(variant, row)} />
+    <Steps {...{ label, run, variant, steps, timeLength, paleFrom }} onRow={(row) => onEvent(variant, row)} />
   )
   return (
     <>
@@ -49,10 +54,16 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
               )}
             </p>
             {steps.length > 0 && list('Story', variant, steps)}
-            {(remark || steps.length === 0) && <p>{remark ?? 'Select an event in the timeline.'}</p>}
+            {(remark || steps.length === 0) && (
+              <p className={isPlayed ? 'later' : undefined}>{remark ?? 'Select an event in the timeline.'}</p>
+            )}
           </div>
         )
       })}
     </>
   )
 }
+
+/** Returns the time in ms of the earliest step after `instant`, or Infinity if there is none. */
+const firstAfter = (steps: readonly TimedStep[], instant: number): number =>
+  Math.min(...steps.map(({ at }) => at).filter((at) => at > instant))

@@ -28,11 +28,14 @@ type Props = {
   readonly timeLength?: number
   /** The row of the event that is explained. */
   readonly current?: number | undefined
+  /** The steps from this time in ms on are pale, because playback has not reached them. */
+  readonly paleFrom?: number
   readonly onRow: (row: number) => void
 }
 
 /** Events in order, each with a dot, its sentence and its time. */
-export function Steps({ run: { scenario, traces }, variant, label, steps, timeLength, current, onRow }: Props) {
+export function Steps({ run, variant, label, steps, timeLength, current, paleFrom = Infinity, onRow }: Props) {
+  const { scenario, traces } = run
   const instants = steps.map(({ at, row }) => at ?? (row === undefined ? undefined : timeOfRow(traces[variant], row)))
   const known = instants.filter((at) => at !== undefined)
   const times = formatInstantColumn(scenario, known, isExactIn(scenario))
@@ -42,6 +45,7 @@ export function Steps({ run: { scenario, traces }, variant, label, steps, timeLe
     <ol className="chain timed" aria-label={label} style={{ '--time-length': longest } as CSSProperties}>
       {steps.map(({ role, tone, text, sentence = [text], row = -1, omitted = 0, repeats, time }, index) => {
         const at = instants[index]
+        const isLater = at !== undefined && at >= paleFrom
         const words = (
           <>
             <span>
@@ -58,7 +62,12 @@ export function Steps({ run: { scenario, traces }, variant, label, steps, timeLe
           </>
         )
         return (
-          <li key={index} className={`dot-${tone}`} data-role={role} aria-current={row === current || undefined}>
+          <li
+            key={index}
+            className={isLater ? `dot-${tone} later` : `dot-${tone}`}
+            data-role={role}
+            aria-current={row === current || undefined}
+          >
             {row < 0 ? (
               words
             ) : (

@@ -6,7 +6,7 @@ import { WithLive } from '../live/WithLive.tsx'
 import { useAnalysis } from '../state/analysis.ts'
 import { measureAt, useClickedMeasure } from '../state/explained.ts'
 import type { StoredRun } from '../state/state.ts'
-import { followsPlayhead, hidesFuture } from '../state/view/hiddenFuture.ts'
+import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import { ResultStory } from './ResultStory.tsx'
 import { Steps } from './Steps.tsx'
 import './why.css'
@@ -18,7 +18,7 @@ import { timeOfRow } from '../../base/core/trace/trace.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAppState } from '../state/state.ts'
-import { selectEvent, selectedEvent, showStory, showsStory } from '../state/view/view.ts'
+import { outlinedEvent, selectEvent, selectedEvent, showStory } from '../state/view/view.ts'
 
 const FirstDifferenceNote = lazy(() =>
   import('./FirstDifference.tsx').then((module) => ({ default: module.FirstDifferenceNote })),
@@ -26,9 +26,9 @@ const FirstDifferenceNote = lazy(() =>
 
 const TryThis = lazy(() => import('../sections/TryThis.tsx'))
 
-/** The Why panel: the story so far, that of the result, or the causes of the event that the user has selected. */
+/** The Why panel: the story of the result, that of a system to break so far, or the causes of the event that the user has selected. */
 export function Why() {
-  const isSoFar = useAppState(followsPlayhead)
+  const isSoFar = useAppState(hidesFuture)
   const panel = useRef<HTMLDivElement>(null)
   // The button that was pressed goes away, so the panel takes the focus.
   const onEvent = (variant: number, row?: number): void => {
@@ -48,51 +48,38 @@ type ContentProps = { readonly onEvent: (variant: number, row?: number) => void 
 
 function UpToPlayhead({ onEvent }: ContentProps) {
   const run = useAppState((state) => state.run)
-  const variant = useAppState((state) => selectedEvent(state)?.variant ?? 0)
-  const offersResult = useAppState((state) => !state.playing && !hidesFuture(state))
-  return (
-    <>
-      <WithLive show={({ LiveStory }) => run && <LiveStory {...{ run, onEvent }} />} />
-      {offersResult && (
-        <button type="button" className="link" onClick={() => onEvent(variant)}>
-          Story of the result&nbsp;›
-        </button>
-      )}
-    </>
-  )
+  return <WithLive show={({ LiveStory }) => run && <LiveStory {...{ run, onEvent }} />} />
 }
 
 function OfWholeRun({ onEvent }: ContentProps) {
   // Deferred so that the timeline renders first.
   const latest = useAppState((state) => state.run)
   const run = useDeferredValue(latest)
-  const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
-  const isStory = useDeferredValue(useAppState(showsStory))
-  const trace = place && run?.traces[place.variant]
-  if (!run || !place || !trace || place.row >= trace.rows) return <p>Select an event in the timeline.</p>
-
-  const { variant } = place
-  const show = (row?: number): void => onEvent(variant, row)
-  return (
-    <>
-      {isStory ? (
-        <div key={run.openings} className={run === latest ? 'stories' : 'stories stale'}>
-          <ResultStory {...{ run, onEvent }} chosen={variant} />
-        </div>
-      ) : (
-        <EventCauses {...{ run, place, show }} />
-      )}
-      {isStory ? (
-        <div className="after-story">
-          <Lazy>
-            <TryThis />
-          </Lazy>
-        </div>
-      ) : (
+  const variant = useDeferredValue(useAppState((state) => selectedEvent(state)?.variant))
+  // Playback selects each event in turn, which must not render the story again.
+  const place = useDeferredValue(useAppState(outlinedEvent))
+  const trace = run?.traces[place?.variant ?? variant ?? -1]
+  const hasEvent = trace !== undefined && (place?.row ?? 0) < trace.rows
+  if (!run || variant === undefined || !hasEvent) return <p>Select an event in the timeline.</p>
+  if (place)
+    return (
+      <>
+        <EventCauses {...{ run, place }} show={(row) => onEvent(place.variant, row)} />
         <Lazy>
           <FirstDifferenceNote run={run} place={place} />
         </Lazy>
-      )}
+      </>
+    )
+  return (
+    <>
+      <div key={run.openings} className={run === latest ? 'stories' : 'stories stale'}>
+        <ResultStory {...{ run, onEvent }} chosen={variant} />
+      </div>
+      <div className="after-story">
+        <Lazy>
+          <TryThis />
+        </Lazy>
+      </div>
     </>
   )
 }

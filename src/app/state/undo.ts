@@ -30,6 +30,7 @@ export function commitDraft(
       opened ??
       changedView(view, {
         was: wasAfterEdit(view.chosen.was ?? before.scenario, before.scenario, draft.scenario),
+        palesFuture: false,
         ...(setsLength && { hasOwnLength: true }),
       }),
     past: remembered,
@@ -63,7 +64,7 @@ export function returnTo(step: UndoStep, history: Pick<AppState, 'past' | 'futur
     ...history,
     draft: step.draft,
     gesture: undefined,
-    view: isOther ? step.view : changedView(view, { was: step.view.chosen.was }),
+    view: changedView(isOther ? step.view : view, { was: step.view.chosen.was, palesFuture: false }),
     ...(isOther && { openings: openings + 1, playing: false }),
   })
   if (isOther || step.draft.scenario !== draft.scenario) requestRun('undone', step.view)

@@ -60,6 +60,7 @@ export function StepsPicture({
   const stepOf = (at: number | undefined): number | undefined =>
     at === undefined ? undefined : Math.floor(Math.min(at, run.until - 1) / stepMs)
   const cursor = useLive(live, (state) => stepOf(state.cursor))
+  const playedStep = useLive(live, ({ paleAfter = Infinity }) => (paleAfter < Infinity ? stepOf(paleAfter) : undefined))
   const from = useLive(live, ({ view }) => view.from) ?? 0
   const to = useLive(live, ({ view }) => view.to) ?? run.until
   const marked = {
@@ -80,6 +81,10 @@ export function StepsPicture({
   // biome-ignore lint/correctness/useExhaustiveDependencies: each run is reported once
   useEffect(() => onDrawn?.(), [run])
   const edited = was && run.model.steps.editedSteps(run.scenario, was)
+  const firstPaleColumn = layout.columns.find(({ step }) => step > (playedStep ?? Infinity))
+  const veil = firstPaleColumn && (
+    <div className="steps-veil" style={{ width: rem(layout.width - firstPaleColumn.x) }} />
+  )
   const look = { palette, cursor, firstStep, isEditable: onEdit !== undefined }
   const sizes = {
     '--names-width': rem(layout.namesWidth),
@@ -115,6 +120,7 @@ export function StepsPicture({
               {onEdit && column.step > 0 && <StepMenu {...{ run, column, onEdit }} />}
             </div>
           ))}
+          {veil}
         </div>
       </div>
       <div className="steps-body" ref={body} {...(lastDrawnStep < 1 && scrolledByKeys('Variants'))}>
@@ -122,7 +128,7 @@ export function StepsPicture({
           <div key={rows.variant} className="steps-variant">
             <div className="steps-band">{head(rows.variant)}</div>
             <VariantTable
-              {...{ layout, rows, look, onSelect }}
+              {...{ layout, rows, look, veil, onSelect }}
               selected={selectedVariant === rows.variant ? selectedRow : undefined}
             />
           </div>

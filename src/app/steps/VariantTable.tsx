@@ -3,7 +3,7 @@
 // biome-ignore-all lint/a11y/useSemanticElements: the cells lie over a drawing, so a table cannot place them
 // biome-ignore-all lint/a11y/useFocusableInteractive: only the cells of the grid take the focus
 
-import { type KeyboardEvent, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { cellOfEvent, cellsOf, drawRows, type PlacedCell, type StepsLook } from '../../drawing/steps/draw.ts'
 import type { StepsLayout, VariantRows } from '../../drawing/steps/layout.ts'
@@ -14,6 +14,8 @@ type Props = {
   readonly layout: StepsLayout
   readonly rows: VariantRows
   readonly look: StepsLook
+  /** The element that makes the steps pale that playback has not reached. */
+  readonly veil: ReactNode
   /** The row of the selected event in this variant's trace. */
   readonly selected: number | undefined
   readonly onSelect: ((variant: number, row: number) => void) | undefined
@@ -22,7 +24,7 @@ type Props = {
 /** A row of the grid, and a step. */
 type Place = readonly [row: number, step: number]
 
-export function VariantTable({ layout, rows, look, selected, onSelect }: Props) {
+export function VariantTable({ layout, rows, look, veil, selected, onSelect }: Props) {
   const cells = rows.rows.map((row) => cellsOf(layout, row, rows.lastStep))
   const [[focusedRow, focusedStep], setFocused] = useState<Place>([0, 0])
   const tabStop = nearest(cells[focusedRow] ?? [], focusedStep) ?? cells.flat()[0]
@@ -45,6 +47,7 @@ export function VariantTable({ layout, rows, look, selected, onSelect }: Props) 
   return (
     <div className="steps-rows" style={{ height: rem(rows.height) }}>
       <Shapes shapes={drawRows(layout, rows, look)} width={layout.width} height={rows.height} />
+      {veil}
       <div className="steps-names" />
       <div role="grid" aria-readonly aria-label={`${variantName(layout.run.scenario, rows.variant)}, after each step`}>
         {rows.rows.map((row, n) => (

@@ -1,4 +1,4 @@
-import { lazy } from 'react'
+import { lazy, useRef } from 'react'
 import { isExactIn } from '../../analysis/results/measures.ts'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
@@ -10,7 +10,7 @@ import { Tabs } from '../controls/Tabs.tsx'
 import { useFoundDifference, usePanels } from '../state/panels.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { changeView } from '../state/view/changeView.ts'
-import { playOrPause } from '../state/view/playback.ts'
+import { isPlaybackUnfinished, playOrPause, showWholeRun } from '../state/view/playback.ts'
 import { showPicture } from '../state/view/view.ts'
 import { formatPlayedInstant } from './cursor/playedInstant.ts'
 import { useCursor } from './cursor/useCursor.ts'
@@ -48,10 +48,17 @@ export function Toolbar() {
 function RunControls({ run }: { readonly run: StoredRun }) {
   const playing = useAppState((state) => state.playing)
   const play = useAppState((state) => (state.view.chosen.brush ? 'Play the marked range in a loop' : 'Play'))
+  const isUnfinished = useAppState(isPlaybackUnfinished)
   const foundDifference = useFoundDifference()
+  const playback = useRef<HTMLSpanElement>(null)
+  // The button that was pressed goes away, so Play takes the focus.
+  const stop = (): void => {
+    playback.current?.querySelector('button')?.focus()
+    showWholeRun()
+  }
   return (
     <>
-      <span className="playback">
+      <span className="playback" ref={playback}>
         <IconButton
           icon={playing ? 'pause' : 'play'}
           label={playing ? 'Pause' : play}
@@ -60,6 +67,7 @@ function RunControls({ run }: { readonly run: StoredRun }) {
         />
         <Clock run={run} />
         <Pace run={run} />
+        {isUnfinished && <IconButton icon="stop" label="Show the whole run" shortcut="Esc" onClick={stop} />}
       </span>
       <RealRunSwitch run={run} />
       <span className="timelines-zoom">

@@ -10,7 +10,7 @@ import { useAnalysis } from '../state/analysis.ts'
 import { explainCell } from '../state/explained.ts'
 import { appState, type StoredRun, useAppState } from '../state/state.ts'
 import { includeInCompared } from '../state/view/compared.ts'
-import { shownUntilIn } from '../state/view/hiddenFuture.ts'
+import { paleAfterIn, shownUntilIn } from '../state/view/hiddenFuture.ts'
 
 type Props = {
   readonly run: StoredRun
@@ -24,9 +24,12 @@ export function VariantHead({ run, isEditable, hasResultLane, at, ...form }: Pro
   const analysis = useAnalysis((state) => (isStepBased(run.scenario) ? state.analysis : undefined))
   const was = useAppState((state) => state.before)
   const hidesResult = useAppState((state) => shownUntilIn(state, form.variant) < Infinity)
+  // The figures sum up the whole run, unless the head is for one instant, as in Cluster.
+  const isResultPale = useAppState((state) => at === undefined && paleAfterIn(state) < Infinity)
   return (
     <Band
       {...form}
+      isResultPale={isResultPale}
       {...bandContentOf(analysis ? { ...run, analysis } : run, form.variant, { hasResultLane, at, was, hidesResult })}
       Title={form.isLine ? DrawButton : isEditable ? MenuButton : undefined}
       onExplain={explain}

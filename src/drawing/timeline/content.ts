@@ -13,6 +13,8 @@ export type TimelineViewState = MessageChoice & {
   readonly cursor: number
   /** Nobody has played, moved the playhead or selected an event yet. Its line is then not drawn. */
   readonly isCursorUnused?: boolean
+  /** What happens after this time in ms is pale, because playback has not come that far. By default, nothing is. */
+  readonly paleAfter?: number
   readonly selected: SelectedRow | undefined
   /** The range that the user has marked, to measure it or zoom into it. */
   readonly marked?: AxisView | undefined

@@ -16,6 +16,7 @@ import type { LayerFactory, LayerHost, TimelineLayer } from './overlay/layer.ts'
 import { findParts, renderAxis } from './overlay/overlay.ts'
 import { placePlayhead, playheadGapsOf } from './overlay/playhead.ts'
 import { ZoomLayer } from './overlay/zoomLayer.ts'
+import { PaleFuture } from './playback/paleFuture.ts'
 import { type DrawnLabel, drawScene } from './scene.ts'
 import { withShownMessages } from './shownMessages.ts'
 import { onThemeChange } from './themeChanges.ts'
@@ -41,6 +42,7 @@ export class TimelineRenderer {
   private readonly live: ViewStateSource
   private readonly surface: CanvasSurface
   private readonly highlighter: MarkHighlighter
+  private readonly paleFuture: PaleFuture
   private readonly input: TimelineInput
   private readonly transition = new AxisTransition()
   private readonly abortController = new AbortController()
@@ -66,6 +68,7 @@ export class TimelineRenderer {
     this.content = content
     this.surface = new CanvasSurface(this.parts.marks as HTMLCanvasElement)
     this.highlighter = new MarkHighlighter(this.parts)
+    this.paleFuture = new PaleFuture(this.parts.marks)
     this.foldedLayout = foldedLayoutOf(content)
     this.linearLayout = axisLayoutOf([], content.until)
     this.draw = this.draw.bind(this)
@@ -108,6 +111,7 @@ export class TimelineRenderer {
     cancelAnimationFrame(this.frame)
     for (const layer of this.layers) layer.leave()
     this.layers.clear()
+    this.paleFuture.remove()
     this.abortController.abort()
   }
 
@@ -196,7 +200,7 @@ export class TimelineRenderer {
   private draw(now: number): void {
     this.frame = 0
     const { layout, until, spoken } = this.content
-    const { cursor, selected, isCursorUnused = false } = this.live.get()
+    const { cursor, selected, isCursorUnused = false, paleAfter = Infinity } = this.live.get()
     this.width ??= this.parts.body.clientWidth
     const range = this.rangeToDraw()
     const spare = this.surface.height - layout.height
@@ -205,11 +209,12 @@ export class TimelineRenderer {
     if (this.transition.step(this.targetLinearity(), now)) this.schedule()
     const axis = this.axis()
     const shown = this.selectableContent(axis)
-    this.paint(axis, shown, range)
+    this.paint(axis, shown, range, paleAfter < Infinity)
+    this.paleFuture.show(paleAfter, { axis, layout, labels: this.labels, marks: this.surface })
     placePlayhead(this.parts, cursor, axis, { until, spoken, left: layout.left })
     this.parts.line.classList.toggle('unused', isCursorUnused)
     this.highlighter.show(shown, axis, selected)
-    for (const layer of this.layers) layer.place(axis, layout)
+    for (const layer of this.layers) layer.place(axis, layout, paleAfter)
     if (!this.hasNewRun || !this.surface.isAvailable) return
     this.hasNewRun = false
     this.content.onDrawn?.()
@@ -234,14 +239,19 @@ export class TimelineRenderer {
   }
 
   /** Draws the canvas and the axis, unless they would look the same as before. */
-  private paint(axis: Axis, { groups, layout }: SelectableContent, { top, bottom }: VerticalRange): void {
+  private paint(
+    axis: Axis,
+    { groups, layout }: SelectableContent,
+    { top, bottom }: VerticalRange,
+    omitsLabels: boolean,
+  ): void {
     const { surface } = this
 
     const covered = [...this.layers].flatMap((layer) => layer.covers?.(axis, layout) ?? [])
     const obstacles = [...this.layers].flatMap((layer) => layer.obstacles?.(axis, layout) ?? [])
     const geometry = JSON.stringify([axis.pieces, covered, obstacles, top, bottom])
     const omitsFaults = [...this.layers].some((layer) => layer.drawsFaults)
-    const inputs = [groups, layout, surface.theme, geometry, omitsFaults]
+    const inputs = [groups, layout, surface.theme, geometry, omitsFaults, omitsLabels]
     if (areSame(inputs, this.painted)) return
     this.painted = inputs
     const widthOf = (text: string, font = surface.theme?.quietFont ?? '') => surface.widthOf(text, font)
@@ -254,7 +264,7 @@ export class TimelineRenderer {
     surface.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }, (paint) => {
       this.labels = drawScene(
         { ...paint, axis },
-        { groups, layout, marking, obstacles, omitsFaults, runEnd: this.content.runEnd, top, bottom },
+        { groups, layout, marking, obstacles, omitsFaults, omitsLabels, runEnd: this.content.runEnd, top, bottom },
         widthOf,
       )
     })

@@ -25,6 +25,8 @@ export type TimelineScene = {
   readonly obstacles?: readonly Obstacle[]
   /** Controls over the canvas take the place of the faults' bars. */
   readonly omitsFaults?: boolean
+  /** The labels are placed but not drawn, because another canvas takes them. */
+  readonly omitsLabels?: boolean
   /** The end of the run in ms. After an edit, the axis can be longer. */
   readonly runEnd?: number | undefined
   /** The vertical range to draw. */
@@ -53,7 +55,11 @@ const UNDER_ARROWS = ['band', 'curve'] as const
 const OVER_ARROWS = ['density', 'span', 'message', 'dot'] as const
 
 /** `y` is the center of the label. A click on it zooms to `zoom`. */
-export type DrawnLabel = Pick<PlacedLabel, 'text' | 'x' | 'y' | 'zoom'> & { readonly width: number }
+export type DrawnLabel = PlacedLabel & {
+  readonly width: number
+  readonly lane: Lane
+  readonly laneBox: LaneBox
+}
 
 /** Draws the scene on a cleared canvas whose origin is at the left edge of the plot. */
 export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: WidthOf): DrawnLabel[] {
@@ -84,11 +90,10 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
         requestText(paint, labels, ['end of the run'], labels.rows.span, paint.axis.x(scene.runEnd))
       if (lane.placeholder) requestText(paint, labels, lane.captions ?? [lane.placeholder], labels.rows.span)
       if (lane.note) requestText(paint, labels, [lane.note], labels.rows.words as number)
-      for (const label of labels.words.placeAll(widthOf)) {
-        const { text, x, y, zoom } = label
-        const width = widthOf(text, label.font)
-        drawLabel(paint, label, width, LINE_HEIGHT * scale)
-        drawn.push({ text, x, y, width, zoom })
+      for (const placed of labels.words.placeAll(widthOf)) {
+        const label = { ...placed, width: widthOf(placed.text, placed.font), lane, laneBox: box.lanes[l] }
+        if (!scene.omitsLabels) drawLabel(paint, label, scale)
+        drawn.push(label)
       }
     }
   return drawn
@@ -163,8 +168,15 @@ function requestText(
   words.request(theme.quietFont, [{ ...range, rank: LABEL_RANK.inside, ink: theme.ink3, texts }])
 }
 
-function drawLabel({ canvas, theme }: DrawContext, label: PlacedLabel, width: number, height: number): void {
-  const { text, x, y } = label
+/** Draws a label. Its chip or halo stays opaque, whatever the opacity of its text. */
+export function drawLabel(
+  { canvas, theme }: Pick<DrawContext, 'canvas' | 'theme'>,
+  label: DrawnLabel,
+  scale: number,
+  opacity = 1,
+): void {
+  const { text, x, y, width } = label
+  const height = LINE_HEIGHT * scale
   canvas.textBaseline = 'middle'
   canvas.font = label.font
   if (label.isChip) {
@@ -179,5 +191,7 @@ function drawLabel({ canvas, theme }: DrawContext, label: PlacedLabel, width: nu
     canvas.strokeText(text, x, y + 0.5)
   }
   canvas.fillStyle = label.ink
+  canvas.globalAlpha = opacity
   canvas.fillText(text, x, y + 0.5)
+  canvas.globalAlpha = 1
 }

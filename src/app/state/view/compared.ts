@@ -21,6 +21,7 @@ function comparing(state: AppState, kept: number, added: number): ViewAction {
     selected: undefined,
     playhead: undefined,
     playing: false,
+    palesFuture: false,
     ...(range === opens && { range: initial, opens: initial }),
   }
 }

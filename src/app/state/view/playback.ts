@@ -11,7 +11,7 @@ import { loadWithLabs } from '../loadPage.ts'
 import { type AppState, appState, cannotRun, isDrag, type Range, type StoredRun, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'
 import { changeView, type ViewAction } from './changeView.ts'
-import { isLiveRun } from './hiddenFuture.ts'
+import { hidesFuture, isLiveRun } from './hiddenFuture.ts'
 import { cursorTime, markedRange, seek, withoutSweep } from './view.ts'
 
 /** The selectable paces, in real milliseconds per simulated second. */
@@ -50,10 +50,19 @@ export function playOrPause(): void {
 
 /** Plays from `at` ms, with a further change of the view. */
 export function playFrom(at: number, change?: ViewAction): void {
-  changeView((state) => ({ ...change, playing: true, playhead: at, playedTo: at, ...withoutSweep(state) }))
+  const playing = { playing: true, playedTo: at, playhead: at, palesFuture: true, isSelectionAutomatic: true }
+  changeView((state) => ({ ...change, ...playing, ...withoutSweep(state) }))
   const playback = ++lastPlayback
   requestAnimationFrame((now) => playFrame(playback, now, now))
 }
+
+/** Whether playback runs, or has left a part of the picture pale. A system to break keeps its future hidden. */
+export function isPlaybackUnfinished(state: AppState): boolean {
+  return !hidesFuture(state) && (state.playing || state.view.fitted.palesFuture)
+}
+
+/** Ends playback, so that nothing is pale. The playhead stays. */
+export const showWholeRun = (): void => changeView({ playing: false, palesFuture: false })
 
 /** Starts a healthy system that is there to be broken, if it is at its start. With reduced motion, it waits for Play. */
 export function playIfLive(): void {
@@ -92,7 +101,7 @@ const advanceOnceLoaded: Advance = (state, range, at, elapsed) => {
         advanceAutomatically = loaded.advanceAutomatically
       },
       (error) => {
-        setAppState({ playing: false })
+        showWholeRun()
         reportLoadError(error)
       },
     )
@@ -117,7 +126,8 @@ function playFrame(playback: number, before: number, now: number): void {
   const isOver = next >= range.to && markedRange(state) === undefined
   const at = next < range.to ? next : isOver ? range.to : range.from + ((next - range.to) % (range.to - range.from))
   seek(isOver ? at : shownAt(run, at, range), { isPlayback: true })
-  setAppState({ playedTo: at, playing: !isOver })
+  setAppState({ playedTo: at })
+  if (isOver) return showWholeRun()
   requestAnimationFrame((later) => playFrame(playback, now, later))
 }
 

@@ -68,7 +68,7 @@ function goTo(run: StoredRun, variant: number, earliest: number, { at, row }: St
   const following = { isSelectionAutomatic: true, node: undefined }
   if (!state.playing) {
     const selected = row < 0 ? lastEventRef(run, at, variant) : { variant, row }
-    return changeView({ ...following, ...withoutSweep(state), selected, playhead: at, playedTo: at })
+    return changeView({ ...following, ...withoutSweep(state), selected, playhead: at, palesFuture: true })
   }
   const speed = fixedSpeedOf(state)
   const start = speed ? at - speed * LEAD_MS : advanceAutomatically(state, rangeToPlay(state, run), at, -LEAD_MS)

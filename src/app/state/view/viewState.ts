@@ -89,6 +89,8 @@ export type FittedView = {
   readonly clicked: EventRef | undefined
   /** Whether playback has made the selection. Why does not explain that event, and a link leaves it out. */
   readonly isSelectionAutomatic: boolean
+  /** Whether what follows the playhead is pale. That holds from Play until the end of the run, Esc or an edit, also in a pause. */
+  readonly palesFuture: boolean
   /** For each variant, the time in ms up to which the pictures show its run: -1 for nothing, Infinity for all. */
   readonly shownUntil: readonly number[] | undefined
   /** Whether the faults are drawn beyond that time. */
@@ -138,6 +140,7 @@ export const initialView: ViewState = {
     minimap: undefined,
     clicked: undefined,
     isSelectionAutomatic: false,
+    palesFuture: false,
     shownUntil: undefined,
     showsAllFaults: false,
   },

@@ -49,6 +49,16 @@ export class FaultBarControl {
     return faultExtentOf(this.bar, this.fault, axis, this.shownUntil)
   }
 
+  /** Makes the bar pale after `paleAfter` ms. Its label is pale until the fault begins. */
+  showPlayedPart(axis: Axis, paleAfter: number): void {
+    const { classList, style } = this.element
+    classList.toggle('later', this.fault.at > paleAfter)
+    const extent = paleAfter < Infinity ? this.extent(axis) : undefined
+    const x = extent ? Math.round(axis.x(paleAfter)) : 0
+    const isPartlyPlayed = extent !== undefined && this.fault.at <= paleAfter && x < extent.right
+    style.backgroundSize = isPartlyPlayed ? `${Math.max(x - extent.left, 0)}px 100%` : ''
+  }
+
   /** `free` is the part of the row that no other bar takes. The label is in the bar, or else where it has most room. */
   place(axis: Axis, layout: Layout, row: Box, free: Extent): void {
     const { element, button, bar } = this

@@ -50,7 +50,7 @@ export class FaultLayer implements TimelineLayer {
     this.container.remove()
   }
 
-  place(axis: Axis, layout: Layout): void {
+  place(axis: Axis, layout: Layout, paleAfter = Infinity): void {
     const before = this.controls
     this.controls = new Map()
     for (const { group, lane, box } of placedLanes(this.timeline)) {
@@ -71,6 +71,7 @@ export class FaultLayer implements TimelineLayer {
           // The room after a bar belongs to its label, so only the first in view can have its label before it.
           const left = row[n - 1]?.extent(axis) ? axis.width : 0
           control.place(axis, layout, box.tracks[track], { left, right: row[n + 1]?.extent(axis)?.left ?? axis.width })
+          control.showPlayedPart(axis, paleAfter)
         }
     }
     for (const [key, { element }] of before) {

@@ -41,8 +41,8 @@ export type TimelineLayer = {
   readonly covers?: (axis: Axis, layout: Layout) => readonly CoveredRange[]
   /** The places in the lanes that the layer's elements cover. No label is placed there. Called once per frame, before `place`. */
   readonly obstacles?: (axis: Axis, layout: Layout) => readonly Obstacle[]
-  /** Positions the layer's elements for the current axis. Called once per frame. */
-  readonly place: (axis: Axis, layout: Layout) => void
+  /** Positions the layer's elements for the current axis. Called once per frame. What happens after `paleAfter` ms is pale. */
+  readonly place: (axis: Axis, layout: Layout, paleAfter?: number) => void
   readonly leave: () => void
 }
 
