@@ -58,8 +58,6 @@ export type LessonStep = {
   readonly at?: string
   /** One idea in at most 25 words, with the prompt of its prediction. */
   readonly text: string
-  /** The node whose state machine is shown. */
-  readonly machine?: string
   /** The ids of the timers that are emphasized. */
   readonly timers?: readonly string[]
   /** The ids of the timers that have a lane below the cluster. */
@@ -90,9 +88,9 @@ export type Lesson = {
 }
 
 /** A figure, a comparison, a task or a summary is about how long things take. At the end of its run, the cluster shows none of that. */
-export const isAboutWholeRun = ({ scene, at, machine, timers, shows, prediction, figure }: LessonStep): boolean =>
+export const isAboutWholeRun = ({ scene, at, timers, shows, prediction, figure }: LessonStep): boolean =>
   figure !== undefined ||
-  ([machine, timers, shows, prediction].every((part) => part === undefined) &&
+  ([timers, shows, prediction].every((part) => part === undefined) &&
     (at === undefined || scenarioOfScene(scene).variants.length > 1))
 
 /** Whether a step asks a question, or sets the scene of one. Its picture must then not give the answer. */

@@ -15,6 +15,7 @@ import type { Compared } from '../results/result.ts'
 import { storyMeasureOf } from '../results/story/story.ts'
 import { formatInstantColumn } from '../results/text/instantText.ts'
 import { initialRangeOf, type ShownRun } from '../results/view.ts'
+import { machineStepOf } from './machineStep.ts'
 import { lastHealthyInstantOf, openingQuestionOf, situationOf } from './situation.ts'
 import { type ToldEvent, toldEventsOf } from './toldEvents.ts'
 
@@ -22,8 +23,8 @@ type Tab = Exclude<View['tab'], 'review'>
 
 /** Times are in ms. */
 export type AutomaticStep = {
-  /** `live` is the situation of a system to break, which can be played. `result` shows the whole run of a variant. */
-  readonly kind: 'situation' | 'live' | 'event' | 'result' | 'answer'
+  /** `live` is the situation of a system to break, which can be played. `result` shows the whole run of a variant, and `machine` the state machines of both. */
+  readonly kind: 'situation' | 'live' | 'event' | 'result' | 'machine' | 'answer'
   /** The line above the text: the situation, or the variant and the time. */
   readonly caption: string
   readonly text: string
@@ -85,7 +86,9 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
     })),
   )
   const whole = { tab: opened === 'cluster' ? undefined : opened, range, playhead: undefined, shownUntil: undefined }
-  return [first, ...told, { ...situation, ...whole, kind: 'answer' }]
+  const machine = machineStepOf(run, compared)
+  const comparison: AutomaticStep[] = machine ? [{ ...whole, ...machine, kind: 'machine', tab: 'cluster' }] : []
+  return [first, ...told, ...comparison, { ...situation, ...whole, kind: 'answer' }]
 }
 
 type Moment = Pick<AutomaticStep, 'kind' | 'caption' | 'text' | 'row' | 'milestones'> & { readonly playhead: number }

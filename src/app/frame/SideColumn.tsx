@@ -1,4 +1,5 @@
 import { Activity, lazy, useState } from 'react'
+import { hasMachinesInCluster } from '../../analysis/results/contrastMoment.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
@@ -41,6 +42,8 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   const help = useOnDemand(timerColumn, timer !== undefined)
   const hasTimer = timer && help && !isPrinting && !isSweep
   const shown = hasTimer ? 'timer' : current
+  const comparesMachines = useAppState(({ run }) => run !== undefined && hasMachinesInCluster(run))
+  const hasMachine = !isSweep && (shown === 'why' || (shown === 'claims' && comparesMachines))
   // Once opened, the event list keeps its search and filters while another tab is shown.
   const [hasEvents, setHasEvents] = useState(false)
   if (current === 'events' && !hasEvents) setHasEvents(true)
@@ -82,7 +85,7 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
             </Activity>
           )}
         </div>
-        {!isSweep && shown === 'why' && <StateMachine />}
+        {hasMachine && <StateMachine />}
       </div>
     </div>
   )

@@ -1,7 +1,6 @@
 // What the picture of a step shows.
 
 import { isAboutWholeRun, type Lesson, type LessonStep } from '../../analysis/learn/lesson.ts'
-import type { Machine } from '../../analysis/results/machine.ts'
 import { measureOf } from '../../analysis/results/measures.ts'
 import { nameOfMessage } from '../../analysis/results/sequence.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
@@ -85,21 +84,15 @@ export const isAmong = (message: ClusterMessage, names: LessonStep['messages'] =
   names.some((name) => nameOfMessage(message).toLowerCase().includes(name.toLowerCase()))
 
 /** Without `ids`, all timers go. The place of a timer stays, so that the card keeps its size. */
-function withoutTimers({ node, card, strong }: ShownNode, ids?: readonly string[]): ShownNode {
+function withoutTimers({ node, card, strong, machine }: ShownNode, ids?: readonly string[]): ShownNode {
   const isHidden = (id = ''): boolean => ids?.includes(id) ?? true
   const shown = (row: CardRow): CardRow =>
     row.kind === 'timer' && isHidden(row.running?.id ?? row.about)
       ? { ...row, running: undefined, label: undefined, instead: undefined }
       : row
   const sections = card.sections.map((section) => ({ ...section, rows: section.rows.map(shown) }))
-  return { node, card: { ...card, sections, facts: [] }, strong: strong.filter(({ id }) => !isHidden(id)) }
+  return { node, machine, card: { ...card, sections, facts: [] }, strong: strong.filter(({ id }) => !isHidden(id)) }
 }
-
-/** An arrow that the run never takes can name a hidden timer. The other arrows come from the steps of the machine. */
-const withoutUnusedArrows = (machine: Machine): Machine => ({
-  ...machine,
-  diagram: Object.fromEntries(Object.keys(machine.diagram).map((state) => [state, {}])),
-})
 
 /** The state of the cluster at an instant in ms, without the timers with the ids `hidden`. While a question is open, it has none. */
 export function shownState(
@@ -109,16 +102,14 @@ export function shownState(
   hidesAnswer: boolean,
   hidden: readonly string[] = [],
 ): ClusterState {
-  const { machine, timers, messages } = step
+  const { timers, messages } = step
   const state = stateAt(at, {
-    machine: machine === undefined ? undefined : { node: machine },
     timers,
     messages: (message) => isAmong(message, messages),
   })
   if (!hidesAnswer && hidden.length === 0) return state
   return {
     ...state,
-    machine: state.machine && withoutUnusedArrows(state.machine),
     nodes: state.nodes.map((node) => withoutTimers(node, hidesAnswer ? undefined : hidden)),
   }
 }

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
+import { hasMachinesInCluster } from '../../analysis/results/contrastMoment.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { describeMachine, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
 import { drawMachine, machineHeight } from '../../drawing/machine/drawMachine.ts'
@@ -10,15 +11,17 @@ import { liveParts } from '../live/WithLive.tsx'
 import { usePanels } from '../state/panels.ts'
 import { type AppState, type StoredRun, useAppState } from '../state/state.ts'
 import { followsPlayhead } from '../state/view/hiddenFuture.ts'
-import { selectedEvent, shownMachine, shownStep } from '../state/view/view.ts'
+import { selectedEvent, shownMachine, shownStep, showPicture } from '../state/view/view.ts'
 import { useCutsOffStory } from './useCutsOffStory.ts'
 import './machine.css'
 
 const NAME = 'State machine'
 
-/** The state machine of the node in Why's story, or of the selected node, lane or event. */
+/** The state machine of the node in Why's story, or of the selected node, lane or event. It gives way to those in Cluster. */
 export function StateMachine() {
   const run = useAppState((state) => state.run)
+  const isInCluster = useAppState((state) => state.view.chosen.tab === 'cluster')
+  if (run && isInCluster && hasMachinesInCluster(run)) return null
   return (
     <section className="state-machine" aria-label={NAME}>
       {run && <Shown run={run} />}
@@ -45,6 +48,12 @@ function roomFor(run: StoredRun): { height: number; longest: string } {
   }
 }
 
+/** The button disappears, so the tab gets the focus. */
+function openCluster(): void {
+  showPicture('cluster')
+  document.getElementById('tab-cluster')?.focus()
+}
+
 function Shown({ run }: { readonly run: StoredRun }) {
   const variant = useAppState((state) => variantIn(run, state))
   const live = useOnDemand(liveParts, useAppState(followsPlayhead))
@@ -54,9 +63,10 @@ function Shown({ run }: { readonly run: StoredRun }) {
   const heading = useRef<HTMLHeadingElement>(null)
   const picture = useRef<SVGSVGElement>(null)
   const width = useWidth(heading)
-  // machine.css hides the picture while the title's button is not expanded.
   const cutsOffStory = useCutsOffStory(picture)
   const isAsked = usePanels((panels) => panels.isMachineAsked === true)
+  const isPresenting = usePanels((panels) => panels.isPresenting === true)
+  const opensCluster = hasMachinesInCluster(run) && !isPresenting
   const title = headingOf(run, variant, titleAt(machine, step))
   useLayoutEffect(() => {
     if (picture.current) joinShapes(picture.current, drawMachine(machine, step, { x: 0, y: 0, width, height }, palette))
@@ -65,7 +75,12 @@ function Shown({ run }: { readonly run: StoredRun }) {
     <>
       <h2 ref={heading} data-longest={longest}>
         <span>
-          {cutsOffStory ? (
+          {opensCluster && (
+            <button type="button" title="Show the state machines in Cluster" onClick={openCluster}>
+              {title}
+            </button>
+          )}
+          {!opensCluster && cutsOffStory && (
             <button
               type="button"
               aria-expanded={isAsked}
@@ -73,14 +88,14 @@ function Shown({ run }: { readonly run: StoredRun }) {
             >
               {title}
             </button>
-          ) : (
-            title
           )}
+          {!opensCluster && !cutsOffStory && title}
         </span>
       </h2>
       <svg
         ref={picture}
         role="img"
+        data-folded={cutsOffStory && !isAsked}
         aria-label={describeMachine(machine, step)}
         viewBox={`0 0 ${width} ${height}`}
         style={{ height: rem(height) }}

@@ -6,7 +6,7 @@ import { loadWithLabs } from '../state/loadPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { goToFirst, openDialog, showSection, usePanels } from '../state/panels.ts'
 import { changeView } from '../state/view/changeView.ts'
-import { withoutSweep } from '../state/view/view.ts'
+import { showPicture, withoutSweep } from '../state/view/view.ts'
 
 const general: readonly PageSection[] = [
   {
@@ -66,7 +66,7 @@ export const visibleDestinations: readonly Destination[] = [
 ]
 
 function showCluster(): void {
-  changeView({ tab: 'cluster' })
+  showPicture('cluster')
   // The lab is rendered first.
   setTimeout(() => document.getElementById('tab-cluster')?.focus())
 }

@@ -4,6 +4,7 @@
 // instant, so it keeps its size during playback. For example, a voter always has a row for its votes, which is empty
 // while there is no election.
 
+import type { Diagram } from '../../analysis/results/machine.ts'
 import type { Tone } from '../../base/core/lanes/lane.ts'
 import type { Timer, TimerPeriod } from '../../base/core/timers.ts'
 
@@ -27,10 +28,21 @@ export type Card = {
 
 export type CardSection = {
   /** `Linux kernel`. */
-  readonly heading?: string | undefined
+  readonly heading?: Words | undefined
   /** The name of the node that it is about. It stands level with that card where it can. */
   readonly peer?: string | undefined
+  /** The id of a state machine of its node. The section then draws that machine, with its rows beside the arrows. */
+  readonly machineId?: number
   readonly rows: readonly CardRow[]
+}
+
+/** A state machine at an instant. Its first state is the one to which a timeout leads. */
+export type CardMachine = {
+  readonly diagram: Diagram
+  /** Undefined if the machine no longer runs. */
+  readonly state: string | undefined
+  /** The state from which it has returned to the first one, if it is still there or has returned at this instant. */
+  readonly returnedFrom: string | undefined
 }
 
 export type CardRow = (TextRow | RecordsRow | TimerRow | ChipsRow | CardLogRow) & {
@@ -61,11 +73,13 @@ export type TimerRow = {
   readonly running: RunningTimer | undefined
   /** The period has ended with its expiry, and only stays on the card. */
   readonly hasEnded?: true
+  /** The state to which the section's machine goes when the timer expires. */
+  readonly leadsTo?: string | undefined
   /** By default, the name of the running timer. */
   readonly label?: Words | undefined
   /** The id of the timer that `label` and `instead` describe while none runs. */
   readonly about?: string
-  /** What stands here while none runs: `No timeout in this release`, `fenced at 18 s`. */
+  /** What stands here while none runs: `No request timeout in this release`, `fenced at 18 s`. */
   readonly instead?: Words | undefined
 }
 

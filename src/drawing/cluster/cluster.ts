@@ -7,7 +7,7 @@ import type { Tone } from '../../base/core/lanes/lane.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Card, RunningTimer, Words } from './card.ts'
+import type { Card, CardMachine, RunningTimer, Words } from './card.ts'
 import type { TimerInRun } from './periods.ts'
 
 /** Exported as `clusterOf` by each lab's `cluster.ts`. */
@@ -97,6 +97,8 @@ export type ClusterNode = {
   readonly withTimersOf?: readonly string[]
   /** `timers` has the ids of those that a lesson is about. A card may give them the place of another timer. */
   cardAt(at: number, timers?: readonly string[]): Card
+  /** The state machine that a section of its card names. */
+  machineAt?(id: number, at: number): CardMachine
   /** The event that began its state. */
   rowAt(at: number): number
   /** What the fault menu offers here. */

@@ -70,11 +70,9 @@ export const titleOf = ({ node: { name, title = name } }: ShownNode): string =>
 /** All that a card says at an instant in ms, with its further facts. */
 export function describeNode(shown: ShownNode, at: number, separator = '; '): string {
   const { fault, status, sections, facts = [] } = shown.card
-  const parts = sections.map(({ heading, rows }) => {
-    const content = joined(
-      rows.map((row) => describeRow(row, at)),
-      ', ',
-    )
+  const parts = sections.map(({ heading, machineId, rows }) => {
+    const machineState = machineId === undefined ? undefined : shown.machine?.state
+    const content = joined([machineState, ...rows.map((row) => describeRow(row, at))], ', ')
     return content && joined([heading, content], ': ')
   })
   const state = joined([fault ?? status, shown.node.note], ', ')

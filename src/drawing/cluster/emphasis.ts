@@ -31,7 +31,15 @@ export function nextTimeout(card: Card, at: number, { awaited, isUnreachable }: 
       at - armedAt > Math.min(ROUTINE.share * (deadline - armedAt), awaited.length > 0 ? ROUTINE.time : Infinity)
     return !isInterval && (isLate || card.fault !== undefined || (peer !== undefined && isUnreachable(peer)))
   }
-  return timersOn(card).filter(matters).slice(0, 1)
+  // The timers on the arrow of a state machine are the subject of their card. Another one competes only when it is late.
+  const onArrows = card.sections.flatMap(({ rows }) =>
+    rows.map((row) => row.kind === 'timer' && row.leadsTo && row.running),
+  )
+  const canCompete = (timer: RunningTimer): boolean =>
+    !onArrows.some(Boolean) ||
+    onArrows.includes(timer) ||
+    at - timer.armedAt > ROUTINE.share * (timer.deadline - timer.armedAt)
+  return timersOn(card).filter(matters).filter(canCompete).slice(0, 1)
 }
 
 /** The next to expire of each of these timers. */

@@ -1,4 +1,4 @@
-// The picture of one variant: its cards, links and messages. A lesson or an image adds a state machine.
+// The picture of one variant: its cards, links and messages. An image adds a state machine if no card has one.
 
 import type { Machine } from '../../analysis/results/machine.ts'
 import { describeMachine, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'

@@ -5,13 +5,13 @@ import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import type { Card, RunningTimer } from './card.ts'
+import type { Card, CardMachine, RunningTimer } from './card.ts'
 import type { ClusterHistory, ClusterLink, ClusterMessage, ClusterNode, LinkState } from './cluster.ts'
 import { chosenTimers, nextTimeout } from './emphasis.ts'
 import { withExpiry } from './withExpiry.ts'
 
 export type ClusterChoice = {
-  /** Selects a state machine to draw. By default, there is none. */
+  /** Selects a state machine to draw beside the cards, unless a card has its own. By default, there is none. */
   readonly machine?: MachineChoice | undefined
   /** The ids of the timers to emphasize. By default, it is the timeout that expires next on each card. */
   readonly timers?: readonly string[] | undefined
@@ -20,8 +20,14 @@ export type ClusterChoice = {
   readonly hideRoutine?: boolean | undefined
 }
 
-/** `strong` has the timers of its card that are emphasized. */
-export type ShownNode = { readonly node: ClusterNode; readonly card: Card; readonly strong: readonly RunningTimer[] }
+export type ShownNode = {
+  readonly node: ClusterNode
+  readonly card: Card
+  /** The timers of its card that are emphasized. */
+  readonly strong: readonly RunningTimer[]
+  /** The state machine on its card. */
+  readonly machine?: CardMachine | undefined
+}
 
 export type ShownMessage = {
   readonly message: ClusterMessage
@@ -73,8 +79,10 @@ export function stateReader(cluster: ClusterHistory): (at: number, choice: Clust
       })
       return { ...state, link, messages }
     })
-    const machine = choice.machine && cluster.machineAt(at, choice.machine)
-    return { at, nodes: nodesAt(cluster, at, links, choice), links, hasInnerLinks, machine }
+    const nodes = nodesAt(cluster, at, links, choice)
+    const hasOwnMachine = nodes.some((shown) => shown.machine)
+    const machine = choice.machine && !hasOwnMachine ? cluster.machineAt(at, choice.machine) : undefined
+    return { at, nodes, links, hasInnerLinks, machine }
   }
 }
 
@@ -103,7 +111,8 @@ function nodesAt(cluster: ClusterHistory, at: number, links: readonly ShownLink[
       return tone === 'failed' || (tone !== 'healthy' && failedNodes.includes(peer))
     }
     const strong = timers ? chosenTimers(card, timers) : nextTimeout(card, at, { awaited, isUnreachable })
-    return { node, card, strong }
+    const machineId = card.sections.find((section) => section.machineId !== undefined)?.machineId
+    return { node, card, strong, machine: machineId === undefined ? undefined : node.machineAt?.(machineId, at) }
   })
 }
 

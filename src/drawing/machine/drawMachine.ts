@@ -20,14 +20,16 @@ const RAIL_GAP = 6
 /** Half the distance between the 2 lines of a state. */
 const PORT = 4
 const HEAD = 4
+/** A machine with more states than this is drawn densely. */
+const FEW_STATES = 5
 
 const countOf = ({ diagram }: Machine): number => Object.keys(diagram).length
-const boxHeightOf = (machine: Machine): number => (countOf(machine) > 5 ? 20 : 26)
+const boxHeightOf = (machine: Machine): number => (countOf(machine) > FEW_STATES ? 20 : 26)
 
 /** The least height. */
 export function machineHeight(machine: Machine): number {
   const count = countOf(machine)
-  return 2 * MARGIN + count * boxHeightOf(machine) + (count - 1) * (count > 5 ? 18 : 21)
+  return 2 * MARGIN + count * boxHeightOf(machine) + (count - 1) * (count > FEW_STATES ? 18 : 21)
 }
 
 /** It has room for each state and for each label that can be between the boxes. */
@@ -96,13 +98,15 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
       .flatMap((arc) => {
         const [start, side] = [yOf(arc.start), Math.sign(arc.start - arc.from)]
         const lines = linesOf(arc.label, innerRail - right - 6)
-        // A label is on the free side of its line. With both sides free, its second line is below.
-        const first = side > 0 ? start + 8 : start - 8 - (side < 0 ? (lines.length - 1) * LINE : 0)
+        // A label is on the free side of its line. Only in a dense machine does the line run between its 2 lines.
+        const isSplit = side === 0 && states.length > FEW_STATES
+        const above = start - 8 - (isSplit ? 0 : (lines.length - 1) * LINE)
+        const first = side > 0 ? start + 8 : above
         const head = `m${HEAD} ${-HEAD}l${-HEAD} ${HEAD}l${HEAD} ${HEAD}`
         return [
           line(arc, `M${right} ${start}H${innerRail + RAIL_GAP * arc.rail}V${yOf(arc.end)}H${right + 2}${head}`),
           ...lines.map((words, n) =>
-            label(arc, words, { x: right + 6, y: first + n * (side === 0 ? LINE + 4 : LINE) }, innerRail - 2, n),
+            label(arc, words, { x: right + 6, y: first + n * (isSplit ? LINE + 4 : LINE) }, innerRail - 2, n),
           ),
         ]
       }),

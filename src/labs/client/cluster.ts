@@ -13,6 +13,7 @@ import { sequencesOf } from './cards/brokerLogs.ts'
 import { Brokers } from './cards/brokers.ts'
 import { CLIENT, Client } from './cards/client.ts'
 import { clientCard } from './cards/clientCard.ts'
+import { connectionMachineAt } from './cards/connectionSection.ts'
 
 export const clusterOf: ClusterBuilder = (source) => {
   const client = new Client(source)
@@ -28,6 +29,7 @@ export const clusterOf: ClusterBuilder = (source) => {
     title: source.scenario.lab === 'requests' ? client.role : undefined,
     place: 'left',
     cardAt: (at) => clientCard(client, at),
+    machineAt: (id, at) => connectionMachineAt(client, id, at),
     rowAt(at) {
       const { connection } = client.waitAt(at)
       return connection?.requestRow ?? connection?.row ?? client.calls.at(at).row
@@ -70,7 +72,7 @@ function messagesOf(client: Client, brokers: readonly Brokers[]): ClusterMessage
     const isProduce = kindOf(trace, row) === kind.SEND && wordAt(trace, row, 'api') === 'PRODUCE'
     const sequence = isProduce && row < lastRow ? numbers.at(restFieldsOf(trace, row)[0]) : undefined
     return {
-      label: sequence === undefined ? undefined : `Produce, seq ${sequence}`,
+      label: sequence === undefined ? undefined : [`Produce, seq ${sequence}`, `seq ${sequence}`],
       ...each,
       from: cards[from],
       to: cards[to],

@@ -62,7 +62,6 @@ export const connecting: Lesson = {
     {
       scene: healthy,
       at: 'syn + 75 ms',
-      machine: 'broker 1',
       messages: ['SYN'],
       text: 'The client keeps a state for each connection. Until the response arrives, it is CONNECTING.',
       shows: ['CONNECTING'],
@@ -70,7 +69,6 @@ export const connecting: Lesson = {
     {
       scene: healthy,
       at: 'connected + 25 ms',
-      machine: 'broker 1',
       messages: ['ApiVersions'],
       text: 'TCP is up. The client asks which versions of the protocol the broker supports.',
       shows: ['CHECKING_API_VERSIONS'],
@@ -78,7 +76,6 @@ export const connecting: Lesson = {
     {
       scene: healthy,
       at: 'ready + 25 ms',
-      machine: 'broker 1',
       messages: ['Metadata'],
       text: 'The [connection|healthy] is READY, so the client requests the metadata.',
       shows: ['Metadata'],
@@ -86,7 +83,6 @@ export const connecting: Lesson = {
     {
       scene: healthy,
       at: 'metadata',
-      machine: 'broker 1',
       messages: ['Metadata'],
       text: 'The metadata arrives after {metadata}. That is the healthy case.',
       shows: ['send() returned'],

@@ -19,7 +19,7 @@ import { comparedIn } from '../results.ts'
 import { type AppState, isReview, type Range, setAppState } from '../state.ts'
 import { withShownCurve } from '../sweepTab.ts'
 import { writeQuestion } from './question.ts'
-import { isSelectionAutomatic, rangeWithin, visibleRange } from './view.ts'
+import { isSelectionAutomatic, pickedMoment, rangeWithin, visibleRange } from './view.ts'
 import { type ChosenView, changedView, initialView, type ViewChange, type ViewState } from './viewState.ts'
 import { wasIn } from './was.ts'
 
@@ -38,7 +38,8 @@ function rangeForLink(range: Range | undefined, opens: Range | undefined, until:
 
 /** The view to store in a link. It has only what the user chose and what is valid for the scenario. */
 export function viewOf(state: AppState): View | undefined {
-  const { range, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages } = state.view.chosen
+  const { range, brush, selected, axis, overlay, only, opened, allLanes, allMessages } = state.view.chosen
+  const playhead = state.view.chosen.playhead ?? pickedMoment(state)
   const { opens } = state.view.fitted
   const { draft } = state
   const { tab, node, hideRoutine, realRun, allVariants, allTimers, eachNode } = state.view.chosen

@@ -73,6 +73,8 @@ export type FittedView = {
   readonly given: Range | undefined
   /** Whether the first run of a scenario chooses the range. It does not if the scenario came with a view. */
   readonly picksRange: boolean
+  /** Whether Cluster chooses its own moment. It does once the user has opened that tab, so a link keeps the moment of the story. */
+  readonly picksMoment: boolean
   /** The zoom history: nested ranges, outermost first. */
   readonly trail: readonly Range[]
   /** What an edit keeps of the picture. Undefined until the first edit of a scenario. */
@@ -132,6 +134,7 @@ export const initialView: ViewState = {
     opens: undefined,
     given: undefined,
     picksRange: false,
+    picksMoment: false,
     trail: [],
     kept: undefined,
     hasOwnLength: false,

@@ -5,11 +5,13 @@ import { path, rect } from '../../svg/shapes.ts'
 import type { CardRow } from '../card.ts'
 import { describeNode } from '../describe.ts'
 import type { PlacedCard } from '../layout/arrangement.ts'
-import { BOLD, type ClusterShape, FONT, hitArea, LINE_HEIGHT, SPACE, textLines } from '../shapes.ts'
+import { MACHINE_MARGIN } from '../layout/cardPlan.ts'
+import { BOLD, bottomOf, type ClusterShape, FONT, hitArea, LINE_HEIGHT, SPACE, textLines } from '../shapes.ts'
 import type { ShownNode } from '../state.ts'
 import { fitted, fitting, widthOf } from '../words.ts'
 import { drawChips } from './chips.ts'
 import { drawLog } from './log.ts'
+import { drawCardMachine } from './machine.ts'
 import type { RowFrame } from './row.ts'
 import { drawRecords, drawText } from './text.ts'
 import { drawTimer } from './timer.ts'
@@ -55,8 +57,30 @@ function drawHead(key: string, { shown, head, box, padding, font }: PlacedCard, 
   ]
 }
 
-export function drawCard(card: PlacedCard, at: number, palette: Palette, isChosen: boolean): ClusterShape[] {
+/** Returns the shapes of a section below its heading. */
+function drawSection(key: string, card: PlacedCard, index: number, at: number, palette: Palette): ClusterShape[] {
   const { shown, box, tops, padding, font } = card
+  const { rows, machineTop } = card.sections[index]
+  if (machineTop !== undefined && shown.machine) {
+    const y = tops[index] + machineTop
+    const bottom = (tops[index + 1] ?? bottomOf(box)) - MACHINE_MARGIN
+    const area = { x: box.x + padding, y, width: box.width - 2 * padding, height: bottom - y }
+    const ownRows = rows.map(({ row }) => row)
+    return drawCardMachine(
+      shown.machine,
+      ownRows,
+      { at, strong: shown.strong },
+      { key: `${key} machine`, box: area, font, palette },
+    )
+  }
+  return rows.flatMap(({ row, box: own }, n) => {
+    const place = { ...own, x: box.x + own.x, y: tops[index] + own.y }
+    return drawRow(row, shown, at, { key: `${key} ${row.kind} ${index}.${n}`, box: place, font, palette })
+  })
+}
+
+export function drawCard(card: PlacedCard, at: number, palette: Palette, isChosen: boolean): ClusterShape[] {
+  const { shown, box, tops, padding } = card
   const key = `card ${shown.node.name}:`
   const accent = accentOf(shown, palette)
   const look = {
@@ -69,17 +93,14 @@ export function drawCard(card: PlacedCard, at: number, palette: Palette, isChose
     rect(key, box, { rx: 10, ...look, 'stroke-width': isChosen ? 2 : 1 }),
     path(`${key} dividers`, dividers.join(''), { stroke: palette.line }),
     ...drawHead(key, card, palette),
-    ...card.sections.flatMap(({ heading, inset, rows }, n) => [
+    ...card.sections.flatMap(({ heading, inset }, n) => [
       ...textLines(
         `${key} heading ${n}`,
         fitted(heading, BOLD, [box.width - 2 * padding]),
         { x: box.x + padding, y: tops[n] + inset },
         { ...BOLD, color: palette.ink3 },
       ),
-      ...rows.flatMap(({ row, box: own }, m) => {
-        const place = { ...own, x: box.x + own.x, y: tops[n] + own.y }
-        return drawRow(row, shown, at, { key: `${key} ${row.kind} ${n}.${m}`, box: place, font, palette })
-      }),
+      ...drawSection(key, card, n, at, palette),
     ]),
     hitArea(key, box, { node: shown }, describeNode(shown, at)),
   ]

@@ -1,5 +1,6 @@
 // Draws a timer as a bar that is solid for the time used and hollow for the time left.
 
+import type { Palette } from '../../svg/palette.ts'
 import { type Rect, rect } from '../../svg/shapes.ts'
 import type { RunningTimer, TimerRow } from '../card.ts'
 import { timeLeft, unnoticedExpiry } from '../describe.ts'
@@ -14,9 +15,20 @@ const TIME_WIDTH = 60
 /** The least room for the time beside a label. */
 const SHORT_TIME_WIDTH = 54
 
-function drawBar(timer: RunningTimer, at: number, isStrong: boolean, { key, box, palette }: RowFrame): ClusterShape[] {
-  const { armedAt, deadline, owner, isInterval } = timer
-  const color = palette[owner === 'kernel' ? 'kernel' : isInterval ? 'changing' : 'config']
+/** Returns the color of a timer: amber for the kernel's, gray for an interval, and else blue. */
+export function timerColorOf({ owner, isInterval }: RunningTimer, palette: Palette): string {
+  if (owner === 'kernel') return palette.kernel
+  return isInterval ? palette.changing : palette.config
+}
+
+export function drawBar(
+  timer: RunningTimer,
+  at: number,
+  isStrong: boolean,
+  { key, box, palette }: RowFrame,
+): ClusterShape[] {
+  const { armedAt, deadline, isInterval } = timer
+  const color = timerColorOf(timer, palette)
   const height = BAR_HEIGHT[isStrong ? 'strong' : 'calm']
   const bar = { ...box, y: box.y + (box.height - height) / 2, height }
   const used = at >= deadline ? 1 : clamp((at - armedAt) / (deadline - armedAt), 0, 1)

@@ -26,13 +26,15 @@ export type CardArrangement = {
 export const tallest = (plans: readonly { readonly height: number }[]): number =>
   Math.max(0, ...plans.map(({ height }) => height))
 
-/** The sections share the height that the card has beyond its least. */
+/** The sections share the height that the card has beyond its least. A state machine takes all of it. */
 export function placeCard(plan: CardPlan, { x, y }: Point, height: number): PlacedCard {
-  const extra = (height - plan.height) / plan.sections.length
+  const machines = plan.sections.filter(({ machineId }) => machineId !== undefined)
+  const growing = machines.length > 0 ? machines : plan.sections
+  const extra = (height - plan.height) / growing.length
   let next = y + plan.head.height
   const tops = plan.sections.map((section) => {
     const top = next
-    next += section.height + extra
+    next += section.height + (growing.includes(section) ? extra : 0)
     return Math.round(top)
   })
   return { ...plan, tops, box: { x: Math.round(x), y: Math.round(y), width: plan.width, height: Math.floor(height) } }

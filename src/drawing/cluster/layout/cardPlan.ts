@@ -21,6 +21,8 @@ export type PlannedSection = Omit<CardSection, 'rows'> & {
   readonly rows: readonly PlannedRow[]
   /** The space above its first line. */
   readonly inset: number
+  /** Where its state machine starts, if it has one. The machine fills the rest of the section, and places the rows. */
+  readonly machineTop?: number
   readonly height: number
 }
 
@@ -64,6 +66,10 @@ export const LOG_LINE_HEIGHT = 32
 const FLAT_AIR = 2
 const STATUS_WIDTH = 72
 const TIMER_GAP = 12
+/** The height of a state machine is the same in each release, so that 2 cards side by side have the same layout. */
+const MACHINE_HEIGHT = { least: 126, perAir: 14 }
+/** The space below a state machine. */
+export const MACHINE_MARGIN = 7
 /** Timers stand side by side in a card that is at least this wide. */
 const WIDE_CARD = 350
 
@@ -95,8 +101,14 @@ function linesOf(rows: readonly CardRow[], most: number): CardRow[][] {
   return lines
 }
 
+/** Returns the space at the sides of a card. A state machine needs most of a small card's width. */
+function paddingOf({ machine }: ShownNode, width: number): number {
+  if (width < (machine ? 300 : 150)) return 6
+  return width < 220 ? 10 : 14
+}
+
 export function planCard(shown: ShownNode, width: number, { air, hasDetails }: Density): CardPlan {
-  const padding = width < 150 ? 6 : width < 220 ? 10 : 14
+  const padding = paddingOf(shown, width)
   const inner = width - 2 * padding
   const nameFont = { size: width < 150 ? 13 : 15, isBold: true }
   const title = titleOf(shown)
@@ -104,7 +116,7 @@ export function planCard(shown: ShownNode, width: number, { air, hasDetails }: D
   const isStatusBelow = widthOf(title, nameFont) + STATUS_WIDTH > inner
   const top = 5 + air
   const headHeight = top + (name.length + Number(isStatusBelow)) * LINE_HEIGHT + 2
-  const isWide = width >= WIDE_CARD || shown.node.place === 'top'
+  const isWide = width >= WIDE_CARD || shown.node.place === 'top' || shown.machine !== undefined
   const timersInLine = isWide ? Math.floor((inner + TIMER_GAP) / (ROW_WIDTH.timerLabel + TIMER_GAP)) : 1
 
   const sections = shown.card.sections
@@ -113,6 +125,11 @@ export function planCard(shown: ShownNode, width: number, { air, hasDetails }: D
     .map((section, n): PlannedSection => {
       const inset = air + (n === 0 ? 1 : 3)
       let y = inset + (section.heading ? LINE_HEIGHT + air : 0)
+      if (section.machineId !== undefined) {
+        const box = { x: padding, y, width: inner, height: MACHINE_HEIGHT.least + MACHINE_HEIGHT.perAir * air }
+        const rows = section.rows.map((row) => ({ row, box }))
+        return { ...section, rows, inset, machineTop: y + 1, height: y + box.height + MACHINE_MARGIN }
+      }
       const lines = linesOf(section.rows, timersInLine)
       const columns = Math.max(...lines.map(({ length }) => length))
       const rows = lines.flatMap((line) => {

@@ -20,6 +20,16 @@ const ROWS: { readonly [kind in CardRow['kind']]: Widths } = {
   log: [0, 124, 196, 220, 400],
 }
 
+/** A card with a state machine takes most of the width. Its servers are narrow, unless they have a timer. */
+const WITH_MACHINE = {
+  client: [0, 236, 280, 346, 480],
+  gap: [0, 12, 50, 84, 150],
+  servers: [0, 84, 84, 92, 220],
+  serversWithTimer: [0, 112, 120, 130, 240],
+}
+
+const hasMachine = ({ nodes }: ClusterState): boolean => nodes.some(({ machine }) => machine)
+
 export const nodesIn = ({ nodes }: ClusterState, place: ClusterNode['place']): ShownNode[] =>
   nodes.filter(({ node }) => node.place === place)
 
@@ -34,7 +44,16 @@ function widthsOf(nodes: readonly ShownNode[]): Widths {
   return ROWS.text.map((least, n) => Math.max(least, ...rows.map(({ kind }) => ROWS[kind][n])))
 }
 
+function partsWithMachine(state: ClusterState): Widths[] {
+  const { client, gap, servers, serversWithTimer } = WITH_MACHINE
+  const hasTimer = nodesIn(state, 'middle').some(({ card }) =>
+    card.sections.some(({ rows }) => rows.some(({ kind }) => kind === 'timer')),
+  )
+  return [client, gap, hasTimer ? serversWithTimer : servers, NONE, NONE]
+}
+
 function partsOf(state: ClusterState): Widths[] {
+  if (hasMachine(state)) return partsWithMachine(state)
   const [left, middle, right] = (['left', 'middle', 'right'] as const).map((place) => widthsOf(nodesIn(state, place)))
   return [left, left === NONE ? NONE : GAP, middle, right === NONE && !state.hasInnerLinks ? NONE : GAP, right]
 }
@@ -44,6 +63,8 @@ const totalsOf = (parts: readonly Widths[]): Widths => NONE.map((_, n) => sum(pa
 /** The width from which the columns are easy to read. */
 export function widthOfColumns(state: ClusterState): number {
   const totals = totalsOf(partsOf(state))
+  // State machines are there to be compared, so they stand side by side wherever they can.
+  if (hasMachine(state)) return totals[PHONE]
   return (totals[PHONE] + totals[SMALL]) / 2
 }
 

@@ -4,6 +4,7 @@
 // overdue. With a latency of 50 ms, a request of 6 s and its timer appear at 6.3 s. A client with only a few calls
 // shows each wait from its start, because it is played slowly.
 
+import type { Diagram } from '../../../analysis/results/machine.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { RunningTimer } from '../../../drawing/cluster/card.ts'
@@ -46,11 +47,14 @@ export class Client {
   readonly calls: History<Calls>
   readonly queues: readonly History<Queue>[]
   readonly connections: readonly History<Connection>[]
+  /** The states of a connection in this release. */
+  readonly diagram: Diagram
   private readonly drops: FaultTarget
 
   constructor(readonly source: ClusterSource) {
     const { scenario, variant, trace } = source
-    const { world } = partOf(scenario.lab, 'model').compile(scenario, variant) as ClientInput
+    const model = partOf(scenario.lab, 'model')
+    const { world } = model.compile(scenario, variant) as ClientInput
     const { workload } = worldOf(scenario, variant)
     const calls: readonly { what: string; count?: number }[] = ('calls' in workload && workload.calls) || []
     this.world = world
@@ -64,6 +68,7 @@ export class Client {
     this.calls = callHistory(trace)
     this.queues = queueHistories(trace, world)
     this.connections = connectionHistories(trace, world)
+    this.diagram = model.machines(trace, scenario, variant)[0].diagram
     this.drops = new FaultTarget(source, ({ kind }) => DROPPING.includes(kind))
   }
 
@@ -75,6 +80,11 @@ export class Client {
   /** Whether records wait for a broker that no longer leads their partition. */
   hasOldLeader({ host, partition }: Queue, at: number): boolean {
     return host >= 0 && this.leadersAt(at)?.leaders[partition] !== this.world.hosts[host].broker
+  }
+
+  /** Whether its release does not have a timer. */
+  lacks(timer: ClientTimerId): boolean {
+    return this.source.timers.some(({ id, absence }) => id === timer && absence)
   }
 
   /** Whether its attempts fail at once. They and their backoffs are then one state. */

@@ -1,28 +1,19 @@
-// The card of a client: its application, the Kafka client and the kernel, each with its wait and its timers.
+// The card of a client: its application, the state machine of its connection, and the kernel.
 
-import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { sysctlNames } from '../../../base/kafka/kernel/sysctls.ts'
 import { errorPhrase, isError } from '../../../base/kafka/vocabulary.ts'
-import type { Card, CardRow, RunningTimer, TextRow, TimerRow, Words } from '../../../drawing/cluster/card.ts'
-import { messageOf } from '../../shared/client/explain/messageType.ts'
+import type { Card, CardRow, TextRow, Words } from '../../../drawing/cluster/card.ts'
 import { QUEUED_RECORD } from '../../shared/client/results/blockedCall.ts'
 import type { Queue } from './applicationHistory.ts'
 import { type Client, type ClientWait, RETRY_WITHIN_MS } from './client.ts'
-import type { Connection } from './connectionHistory.ts'
-import { type Expiry, type Layer, lastExpiry } from './expiries.ts'
-
-/** The idle timeout is shown after this many ms without traffic. */
-const IDLE_AFTER_MS = 5000
+import { connectionSection } from './connectionSection.ts'
+import { lastExpiry, orLastExpiry } from './expiries.ts'
 
 const text = (words: Words): TextRow => ({ kind: 'text', text: words })
 
 const total = (queues: readonly Queue[], key: 'waiting' | 'succeeded' | 'failed'): number =>
   queues.reduce((sum, queue) => sum + queue[key], 0)
-
-const lacks = ({ source }: Client, timer: string): boolean =>
-  source.timers.some(({ id, absence }) => id === timer && absence)
 
 export function clientCard(client: Client, at: number): Card {
   const wait = client.waitAt(at)
@@ -30,48 +21,37 @@ export function clientCard(client: Client, at: number): Card {
   const [waiting, succeeded, failed] = (['waiting', 'succeeded', 'failed'] as const).map((key) => total(queues, key))
   const { producer, apiCall, caller } = client.world
   const { call, records } = wait.timers
-  const place = (layer: Layer, row: TimerRow): TimerRow => withExpiry(row, lastExpiry(client, layer, at))
   const application: CardRow[] = [applicationRow(client, wait, queues, at)]
-  const network = networkTimerRow(client, wait, at)
-  const kafka: CardRow[] = [text(networkWords(client, wait, at)), place('network', network)]
-  if (producer || apiCall || caller.maxBlock !== undefined)
-    application.push(
-      place('call', { kind: 'timer', running: call, instead: wait.call && ['This call has no timeout', 'No timeout'] }),
-    )
   if (producer) {
     const label = waiting > 0 && client.calls.at(at).sending === waiting ? 'in send()' : 'pending'
-    application.push({ kind: 'records', count: waiting, tone: 'pending', label })
-    const neverExpire = wait.queues.length > 0 && !network.instead && lacks(client, 'delivery')
+    application.push({ kind: 'records', count: waiting, tone: 'pending', label, isDetail: true })
+    const neverExpire = wait.queues.length > 0 && client.lacks('delivery') && !client.lacks('request')
     const instead = neverExpire ? ['Records have no timeout', 'No record expires'] : undefined
-    kafka.push(place('records', { kind: 'timer', running: records, instead }))
+    application.push(orLastExpiry({ kind: 'timer', running: records, instead }, client, 'records', at))
+  }
+  if (producer || apiCall || caller.maxBlock !== undefined) {
+    const instead = wait.call && ['This call has no timeout', 'No timeout']
+    application.push(orLastExpiry({ kind: 'timer', running: call, instead }, client, 'call', at))
   }
   return {
-    status: failed > 0 ? [`${formatCount(failed, 'record')} failed`, `${formatNumber(failed)} failed`] : undefined,
+    status: statusWords(client, { waiting, succeeded, failed }),
     summary: wait.call ? blocksText(wait.call.name) : wait.queues.length > 0 ? 'records wait' : undefined,
     tone: wait.call || wait.queues.length > 0 ? 'pending' : undefined,
     sections: [
       { heading: 'Application', rows: application },
-      { heading: 'Kafka client', rows: kafka },
-      {
-        heading: 'Linux kernel',
-        rows: [
-          text(kernelWords(client, wait, at)),
-          place('kernel', kernelTimerRow(wait.timers.kernel, wait.connection)),
-        ],
-      },
+      connectionSection(client, wait, at),
+      { heading: 'Linux kernel', rows: [{ ...text(kernelWords(client, wait, at)), isDetail: true }] },
     ],
     facts: producer && [`${formatCount(succeeded, 'record')} succeeded`, `${formatCount(failed, 'record')} failed`],
   }
 }
 
-function withExpiry(row: TimerRow, expiry: Expiry | undefined): TimerRow {
-  if (row.running || row.instead || !expiry) return row
-  const { name, peer, endedAt } = expiry
-  return {
-    ...row,
-    label: peer ? [`${name}, ${peer}`, name] : name,
-    instead: `expired at ${formatResultDuration(endedAt)}`,
-  }
+/** Returns the outcome of earlier records. One that succeeded is in the broker's log, and could be taken for one that waits. */
+function statusWords(client: Client, counts: Record<'waiting' | 'succeeded' | 'failed', number>): Words | undefined {
+  const { waiting, succeeded, failed } = counts
+  if (failed > 0) return [`${formatCount(failed, 'record')} failed`, `${formatNumber(failed)} failed`]
+  if (client.keepsSending || waiting === 0 || succeeded === 0) return undefined
+  return [`${formatCount(succeeded, 'earlier record')} succeeded`, `${formatNumber(succeeded)} succeeded`]
 }
 
 /** It follows `wait for`. */
@@ -122,59 +102,6 @@ function outcomeWords({ calls, keepsSending, world }: Client, queues: readonly Q
   return keepsSending && total(queues, 'waiting') > 0 ? 'Sends records' : 'Makes no call'
 }
 
-function networkWords(client: Client, { connection, call, queues, timers }: ClientWait, at: number): Words {
-  if (connection && client.isFailing(connection, at))
-    return [`Cannot connect to ${connection.broker}`, 'Cannot connect']
-  if (connection && connection.since <= at) return connectionWords(client, connection, at)
-  if (client.calls.at(at).isClosed) return 'Closed'
-  if (timers.network?.id === 'linger') return ['Waits for more records', 'Fills the batch']
-  if (queues.at(0)?.obstacle) return [`Waits for ${queues[0].obstacle}`, 'Cannot send']
-  const left = lastExpiry(client, 'network', at, RETRY_WITHIN_MS)?.peer
-  if (left && (call || queues.length > 0)) return [`Gave up on ${left}`, 'Gave up']
-  if (call || queues.length > 0) return ['Waits for its next attempt', 'Waits to try again']
-  const open = client.connections.map((each) => each.at(at)).filter(({ phase }) => phase === 'open')
-  const { size } = new Set(open.map(({ host }) => host))
-  return size === 0 ? 'Not connected' : [`Connected to ${size === 1 ? open[0].broker : `${size} brokers`}`, 'Connected']
-}
-
-function connectionWords(
-  client: Client,
-  { broker, phase, requests, requestRow, since }: Connection,
-  at: number,
-): Words {
-  if (phase === 'syn') return [`Connects to ${broker}`, `Tries ${broker}`, 'Connects']
-  if (requestRow === undefined)
-    return [`Waits for the handshake with ${broker}`, `Handshake with ${broker}`, 'In the handshake']
-  const api = messageOf(client.source.trace, requestRow, false).api || 'A'
-  const subject = requests > 1 ? `${requests} requests` : `${api} request`
-  if (at < since + client.overdueAfter)
-    return [`${subject} sent to ${broker}`, `${subject} sent`, `${requests} in flight`]
-  const lack = `${formatCount(requests, 'request has', 'requests have')} no response`
-  return [`${subject} to ${broker}: no response`, requests > 1 ? lack : `No response from ${broker}`, 'No response']
-}
-
-/** A timer names its broker if the text above it is about another one. */
-function labelOf({ peer }: RunningTimer, names: readonly string[], connection: Connection | undefined): Words {
-  return connection && peer && peer !== connection.broker
-    ? [...names.map((name) => `${name}, ${peer}`), ...names.slice(-1)]
-    : names
-}
-
-function networkTimerRow(client: Client, { connection, timers, call, queues }: ClientWait, at: number): TimerRow {
-  const isIdle =
-    !connection && !call && queues.length === 0 && client.world.producer && !lastExpiry(client, 'network', at)
-  const idle = isIdle ? client.running(at, ['idle']).find(({ armedAt }) => at >= armedAt + IDLE_AFTER_MS) : undefined
-  const running = timers.network ?? idle
-  if (running) return { kind: 'timer', running, label: labelOf(running, [running.name], connection) }
-  if (!connection || connection.since > at || client.isFailing(connection, at)) return { kind: 'timer', running }
-  const lacksIt = lacks(client, connection.requests > 0 ? 'request' : 'setup')
-  return {
-    kind: 'timer',
-    running,
-    instead: [lacksIt ? 'No timeout in this release' : 'No timeout for this wait', 'No timeout'],
-  }
-}
-
 const errorWords = {
   refused: ['The connection is refused', 'Connection refused'],
   unreachable: ['The host is unreachable', 'Host unreachable'],
@@ -192,15 +119,3 @@ function kernelWords(client: Client, { connection, timers }: ClientWait, at: num
   const [what, times] = [phase === 'syn' ? 'SYN' : 'data', formatCount(retransmissions, 'time')]
   return [`Has sent the ${what} again ${times}`, `${capitalize(what)} resent ${times}`, `Resent ${times}`]
 }
-
-const kernelLabels: { readonly [id: string]: readonly string[] | undefined } = {
-  'syn-retries': [`Gives up (${sysctlNames.synRetries})`, 'Gives up'],
-  'tcp-retries': [`Gives up (${sysctlNames.dataRetries})`, 'Gives up'],
-  retransmission: ['Next retransmission', 'Sends again'],
-}
-
-const kernelTimerRow = (running: RunningTimer | undefined, connection: Connection | undefined): TimerRow => ({
-  kind: 'timer',
-  running,
-  label: running && labelOf(running, kernelLabels[running.id] ?? [running.name], connection),
-})

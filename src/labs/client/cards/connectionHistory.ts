@@ -15,6 +15,7 @@ import { History } from '../../../drawing/cluster/history.ts'
 import type { ClientWorld } from '../../../simulation/client/input/world.ts'
 import * as kind from '../../../simulation/client/trace/events.ts'
 import { CLOSED } from '../../../simulation/client/trace/producerEvents.ts'
+import { isOpenState } from '../../shared/client/explain/machines.ts'
 import { endOf } from '../../shared/client/results/connectionAttempts.ts'
 import { type ConnectionStep, connectionsOf } from '../../shared/client/results/connectionHistory.ts'
 
@@ -24,6 +25,8 @@ export type Connection = {
   readonly state: Word
   /** The row of its latest change of state, or -1. */
   readonly row: number
+  /** The state in which it was last closed, and when. */
+  readonly lastClose?: { readonly from: Word; readonly at: number } | undefined
   readonly phase: 'closed' | 'syn' | 'handshake' | 'open'
   /** The start of its attempt, or the time of its oldest request in flight. Infinity if it waits for nothing. */
   readonly since: number
@@ -92,11 +95,14 @@ function changeBy(trace: Trace, step: ConnectionStep, before: Connection): Parti
   return end && { error: end === 'refused' || end === 'unreachable' || end === 'rejected' ? end : undefined }
 }
 
-function changeOfState(trace: Trace, step: ConnectionStep, { error }: Connection): Partial<Connection> {
+function changeOfState(trace: Trace, step: ConnectionStep, before: Connection): Partial<Connection> {
+  const { error } = before
   const { name: state, row, at, stage, until } = step.state
   if (stage === 'opening') return { state, row }
-  if (stage === 'closed')
-    return { state, row, ...unused, backoffEndsAt: Math.max(at, Number.isFinite(until) ? until : 0) }
+  if (stage === 'closed') {
+    const lastClose = isOpenState(before.state) ? { from: before.state, at } : before.lastClose
+    return { state, row, ...unused, lastClose, backoffEndsAt: Math.max(at, Number.isFinite(until) ? until : 0) }
+  }
   // An old client is CONNECTED before the handshake, which can be rejected again.
   const recovery = error !== 'rejected' && { error: undefined, unusableSince: undefined }
   return { state, row, ...requestsAt(trace, step), ...recovery }

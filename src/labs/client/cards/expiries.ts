@@ -2,10 +2,12 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
+import type { TimerRow } from '../../../drawing/cluster/card.ts'
 import { CLIENT, type Client } from './client.ts'
 
-export type Expiry = Pick<TimerPeriod, 'peer' | 'endedAt'> & { readonly name: string }
+type Expiry = Pick<TimerPeriod, 'peer' | 'endedAt'> & { readonly name: string }
 
 const layers = {
   call: ['max-block', 'api', 'close'],
@@ -14,7 +16,7 @@ const layers = {
   kernel: ['syn-retries', 'tcp-retries', 'keepalive', 'arp'],
 }
 
-export type Layer = keyof typeof layers
+type Layer = keyof typeof layers
 
 const expiriesOf = memoize(({ source: { timers } }: Client): Record<Layer, Expiry[]> => {
   const of = (layer: Layer): Expiry[] =>
@@ -34,4 +36,17 @@ export function lastExpiry(client: Client, layer: Layer, at: number, within = In
   const all = expiriesOf(client)[layer]
   const last: Expiry | undefined = all[countUpTo(all, at, ({ endedAt }) => endedAt) - 1]
   return last && at - last.endedAt < within ? last : undefined
+}
+
+/** Returns the row, or the latest expiry of a layer if the row is empty. */
+export function orLastExpiry(row: TimerRow, client: Client, layer: Layer, at: number): TimerRow {
+  const expiry = row.running || row.instead ? undefined : lastExpiry(client, layer, at)
+  if (!expiry) return row
+  const { name, peer, endedAt } = expiry
+  const time = formatResultDuration(endedAt)
+  return {
+    ...row,
+    label: name,
+    instead: peer ? [`expired at ${time} for ${peer}`, `expired at ${time}`] : `expired at ${time}`,
+  }
 }

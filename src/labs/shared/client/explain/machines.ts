@@ -62,8 +62,10 @@ const endingsIn = (trace: Trace): { readonly [rule: string]: string | undefined 
   'rebootstrap-required': 'rebootstrap',
 })
 
-const isOpenIn = (trace: Trace, row: number): boolean =>
-  !['ABSENT', CLOSED, 'AUTHENTICATION_FAILED'].includes(wordAt(trace, row, 'to'))
+/** The diagram has one state for all those in which there is no connection. */
+export const isOpenState = (state: string): boolean => !['ABSENT', CLOSED, 'AUTHENTICATION_FAILED'].includes(state)
+
+const isOpenIn = (trace: Trace, row: number): boolean => isOpenState(wordAt(trace, row, 'to'))
 
 /** The connection with the broker's own id takes the place of the bootstrap connection while it is open. */
 function shownRows(trace: Trace, rows: readonly number[]): number[] {

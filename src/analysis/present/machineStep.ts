@@ -1,0 +1,33 @@
+// The words of the step that shows the old and the new state machine side by side.
+
+import { contrastMomentOf } from '../results/contrastMoment.ts'
+import { variantName } from '../results/headline/variantNames.ts'
+import type { Compared } from '../results/result.ts'
+import { storyMomentOf } from '../results/shownMachine.ts'
+import { formatClockInstant } from '../results/text/instantText.ts'
+import type { ShownRun } from '../results/view.ts'
+
+type MachineStepWords = { readonly caption: string; readonly text: string; readonly playhead: number }
+
+/** Returns the step's words and its time in ms. Undefined unless 2 different timeouts take the variants out of the same state. */
+export function machineStepOf(run: ShownRun, compared: Compared): MachineStepWords | undefined {
+  const playhead = contrastMomentOf(run, compared)
+  if (playhead === undefined || compared[1] === undefined) return undefined
+  const [first, second] = [compared[0], compared[1]].map((variant) => exitOf(run, compared, variant))
+  if (!first || !second || first.state !== second.state || first.timeout === second.timeout) return undefined
+  return {
+    caption: `The connection’s state machine · at ${formatClockInstant(run.scenario, playhead)}`,
+    text: `The ${first.timeout} ends the state ${first.state} with ${first.name}, and the ${second.timeout} ends it with ${second.name}.`,
+    playhead,
+  }
+}
+
+type Exit = { readonly name: string; readonly state: string; readonly timeout: string }
+
+/** Returns the state that a variant leaves in its story. Undefined unless it leaves by the timeout that its diagram names. */
+function exitOf(run: ShownRun, compared: Compared, variant: number): Exit | undefined {
+  const { machine, step } = storyMomentOf(run, compared, variant) ?? {}
+  if (!machine || !step?.from || !step.isFailure) return undefined
+  const timeout = machine.diagram[step.from][step.state]
+  return timeout === step.label ? { name: variantName(run.scenario, variant), state: step.from, timeout } : undefined
+}
