@@ -9,7 +9,7 @@ import { appState } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
 import { linkOf } from '../../src/app/state/view/storedView.ts'
-import { seek, selectLane } from '../../src/app/state/view/view.ts'
+import { cursorTime, seek, selectLane } from '../../src/app/state/view/view.ts'
 import { Timelines } from '../../src/app/timeline/Timelines.tsx'
 import { fromLink } from '../../src/entry/library/index.ts'
 import { stubCanvas } from '../support/canvas.ts'
@@ -53,7 +53,7 @@ test('every part has its state as its name, and follows the cursor', async () =>
   )
   expect(labels()).toContain('Setup timeout: 5.0 s left')
   act(() => seek(25_000))
-  await waitFor(() => expect(labels()).toMatch(/send\(\) returned.*Connected to broker 3/s))
+  await waitFor(() => expect(labels()).toMatch(/send\(\) returned.*connection to broker 3: READY/s))
 })
 
 test('the head of a variant counts up with the cursor', () => {
@@ -65,6 +65,8 @@ test('the head of a variant counts up with the cursor', () => {
 
 test('the state machine follows the cursor, the variant and the selected lane, and keeps its height', () => {
   render(<StateMachine />)
+  expect(screen.queryByRole('region', { name: 'State machine' })).toBeNull()
+  act(() => changeView({ tab: undefined }))
   const machine = within(screen.getByRole('region', { name: 'State machine' }))
   const { height } = machine.getByRole('img').style
   expect(machine.getByRole('heading')).toHaveTextContent('State machine · Kafka 2.6, broker 2')
@@ -83,6 +85,19 @@ test('the state machine follows the cursor, the variant and the selected lane, a
   expect(machine.getByRole('img').style.height).toBe(height)
 })
 
+test('the small state machine opens Cluster where the releases differ, and a link keeps its own moment', async () => {
+  act(() => changeView({ tab: undefined, playhead: undefined, selected: undefined }))
+  const ofStory = cursorTime(appState())
+  render(<StateMachine />)
+  fireEvent.click(screen.getByRole('button', { name: /^State machine ·/ }))
+  expect([appState().view.chosen.tab, cursorTime(appState())]).toEqual(['cluster', 8000])
+  const linked = fromLink(linkOf(appState()))
+  expect(linked.view.playhead).toBe(8000)
+  // Earlier releases wrote no playhead into such a link.
+  await act(() => navigateToScenario({ ...linked, view: { tab: 'cluster' } }))
+  await waitFor(() => expect(cursorTime(appState())).toBe(ofStory))
+})
+
 test('the keyboard adds a fault from the cursor on, and undo removes it', () => {
   const before = currentScenario()
   fireEvent.keyDown(variant('Kafka 2.7').getByRole('button', { name: /^Broker 3/ }), { key: 'Enter' })
@@ -96,7 +111,7 @@ test('the keyboard adds a fault from the cursor on, and undo removes it', () => 
 
 test('the link and the image have the view', async () => {
   act(() => changeView({ node: 'broker 2', hideRoutine: true }))
-  expect(currentImage().text).toMatch(/The state at 5.*State machine · broker 2/s)
+  expect(currentImage().text).toMatch(/The state at 5.*its connection to broker 2.*CONNECTING.*Linux gives up/s)
   const linked = fromLink(linkOf(appState()))
   act(() => changeView({ tab: undefined, node: undefined, hideRoutine: false, playhead: 0 }))
   await act(() => navigateToScenario(linked))

@@ -81,23 +81,20 @@ for (const [width, height] of [
   [1440, 900],
   [1280, 720],
 ])
-  test(`at ${width}x${height}, both variants and the state machine are on the first screen, at one moment`, async ({
-    page,
-  }) => {
+  test(`at ${width}x${height}, the small state machine opens both large ones on the first screen`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await openLab(page, 'c1.two-dead.3')
-    const moment = await page.locator('.clock').textContent()
-    await page.getByRole('tab', { name: 'Cluster' }).click()
-    await expect(cluster(page, 'Kafka 4.4').getByRole('button', { name: /Connected to broker 3/ })).toBeVisible()
-    await expect(page.locator('.clock')).toHaveText(moment)
-    const machine = page.getByRole('region', { name: 'State machine', exact: true })
-    for (const part of [cluster(page, 'Kafka 2.6'), cluster(page, 'Kafka 4.4'), machine])
-      await expect(part).toBeInViewport({ ratio: 0.99 })
-    await cluster(page, 'Kafka 4.4')
-      .getByRole('button', { name: /^Broker 3/ })
-      .click()
-    await expect(machine.getByRole('heading')).toHaveText('State machine · Kafka 4.4, broker 3')
-    await expectAccessible(page, '.state-machine')
+    await page.locator('.state-machine').click()
+    await expect(page.getByRole('tab', { name: 'Cluster', selected: true })).toBeFocused()
+    for (const [name, timeout] of [
+      ['Kafka 2.6', /CONNECTING, No connection timeout/],
+      ['Kafka 4.4', /CONNECTING, Setup timeout/],
+    ]) {
+      await expect(cluster(page, name).getByRole('button', { name: timeout })).toBeVisible()
+      await expect(cluster(page, name)).toBeInViewport({ ratio: 0.99 })
+    }
+    await expect(page.locator('.state-machine')).toHaveCount(0)
+    await expectAccessible(page, '.cluster')
   })
 
 test('on a phone, a switch shows the other variant and keeps the focus', async ({ page }) => {

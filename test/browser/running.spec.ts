@@ -42,7 +42,7 @@ test('4 skips after the producer is broken, the kernel gives up', async ({ page 
 
   await expect(page.getByRole('button', { name: 'Pause' })).toHaveCount(0)
   for (const newest of await page.locator('.chain li:last-child').all()) await expect(newest).toBeInViewport()
-  await expect(page.locator('.state-machine')).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.cluster')).toBeInViewport({ ratio: 0.99 })
   await expectAccessible(page, '.answer', '.timelines-toolbar', '.cluster-footer', '.why')
   const { x } = await playhead(page).boundingBox()
   const ends = await page

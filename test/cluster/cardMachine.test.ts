@@ -1,13 +1,14 @@
 // The state machine on a client's card, and the moment at which Cluster compares two of them. Times are in ms.
 
 import { describe, expect, test } from 'vitest'
+import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
 import { machineStepOf } from '../../src/analysis/present/machineStep.ts'
 import { contrastMomentOf } from '../../src/analysis/results/contrastMoment.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
 import { arrayOf } from '../../src/base/core/arrays.ts'
 import { rowsOfKind, subjectAt, subjectOf, timeOfRow, wordAt } from '../../src/base/core/trace/trace.ts'
 import { stateNameFor } from '../../src/base/kafka/vocabulary.ts'
-import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { allPresets, isLive } from '../../src/base/scenario/findPreset.ts'
 import { describeNode } from '../../src/drawing/cluster/describe.ts'
 import { drawCluster } from '../../src/drawing/cluster/picture.ts'
 import { stateReader } from '../../src/drawing/cluster/state.ts'
@@ -76,13 +77,15 @@ describe.each(sampledInputs(presets))('$id', ({ id, scenario }) => {
     }
   })
 
-  test('the two sides differ at the moment that Cluster picks', () => {
+  test('the two sides differ at the moment at which Cluster opens', () => {
     const run = withLanes(runOf(scenario))
     const compared = comparedOf(run)
-    const at = contrastMomentOf(run, compared)
-    if (at === undefined || compared[1] === undefined) return
-    const [first, second] = compared.map((variant) => stateReader(clusterIn(scenario, variant))(at, {}).nodes[0])
-    expect(describeNode(first, at)).not.toBe(describeNode(second, at))
+    if (compared[1] === undefined || isLive(scenario)) return
+    const at = contrastMomentOf(run, compared) ?? snapshotOf(run, { url: undefined, date: '' }).cursor
+    const [first, second] = compared.map((variant) =>
+      stateReader(clusterIn(scenario, variant))(at, {}).nodes.map((node) => describeNode(node, at)),
+    )
+    expect(first, `at ${at} ms`).not.toEqual(second)
   })
 })
 
@@ -99,5 +102,7 @@ test.each([
     [palette.kernel, palette.config].map((color) => ({ from, to: 'DISCONNECTED', color, names: { length: count } })),
   )
   expect(describeNode(states[0].nodes[0], at)).toContain(lack)
-  expect(machineStepOf(run, comparedOf(run)).text).toMatch(new RegExp(`^The kernel timeout .* ${from} .* ${timeout} `))
+  expect(machineStepOf(run, comparedOf(run)).text).toMatch(
+    new RegExp(`leaves ${from} after the kernel timeout .* ${timeout} `),
+  )
 })

@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { stepAt } from '../../src/analysis/results/shownMachine.ts'
 import { detailsOf } from '../../src/app/cluster/details.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { addFault, setNodeCount } from '../../src/base/scenario/edit/edit.ts'
@@ -79,7 +78,9 @@ describe('a client that tries a broker that drops all packets', () => {
   test('shows its wait and the lost SYN, and emphasizes the timeout that expires next', () => {
     const state = stateAt(5000)
     expect(statesOf(state)).toMatchObject({ 'broker 1': 'offline', 'broker 3': '' })
-    expect(describeNode(state.nodes[0], 5000)).toMatch(/waits for metadata.*5\.0 s left.*Linux kernel.*126 s left/)
+    expect(describeNode(state.nodes[0], 5000)).toMatch(
+      /waits for metadata.*CONNECTING.*5\.0 s left.*Linux gives up.*126 s left/,
+    )
     expect(state.links).toMatchObject([{ tone: 'failed', messages: [{ message: { isLost: true } }] }])
     expect(state.nodes.flatMap(({ strong }) => strong)).toMatchObject([{ id: 'setup', deadline: 10_000 }])
   })
@@ -98,11 +99,16 @@ describe('a client that tries a broker that drops all packets', () => {
     expect(fitStage({ width, height: 420, head: 46, maxScale: 1 }, [stateAt(0), stateAt(0)]).columns).toBe(columns),
   )
 
-  test('has a state machine only on request', () => {
-    expect(stateAt(15_000).machine).toBeUndefined()
-    expect(stateAt(15_000, { machine: {} }).machine.title).toBe('broker 3')
-    expect(stateAt(15_000, { machine: { node: 'broker 1' } }).machine.title).toBe('broker 1')
+  test('has its state machine on the card, and no second one', () => {
+    const { nodes, machine } = stateAt(15_000, { machine: {} })
+    expect([nodes[0].machine.state, machine]).toEqual(['READY', undefined])
   })
+})
+
+test('a quorum has a state machine only on request', () => {
+  const { stateAt } = clusterOf(preset('break-quorum'))
+  expect(stateAt(1000).machine).toBeUndefined()
+  expect(stateAt(1000, { machine: { node: 'n2' } }).machine.title).toBe('n2')
 })
 
 test.each(['break-producer', 'break-quorum', 'break-cluster', 'break-group'])(
@@ -212,7 +218,7 @@ describe('edits in the picture', () => {
     const scenario = { ...blank('client'), world: { ...blank('client').world, firstBroker: 0 } }
     const { cluster, stateAt } = clusterOf(scenario)
     const dark = clusterOf(breakAt(scenario, cluster.nodes[1].site, 'black hole', 3))
-    const connectionAt = (read, at) => stepAt(read(at, { machine: { node: 'broker 1' } }).machine, at).state
+    const connectionAt = (read, at) => read(at).nodes[0].machine.state
     expect(connectionAt(dark.stateAt, 100)).toBe(connectionAt(stateAt, 2))
   })
 

@@ -21,7 +21,6 @@ import { axisEndOf, figureOfStep, questionOfStep, shownState, stripAt } from '..
 import { stateReaderIn } from '../../src/app/state/clusters.ts'
 import { tones } from '../../src/base/core/lanes/lane.ts'
 import { describeNode } from '../../src/drawing/cluster/describe.ts'
-import { layOutArrows } from '../../src/drawing/machine/arrows.ts'
 import { flawsOfLanes } from '../support/pictureFlaws.ts'
 import { expectPictureLaws, pictureIn, textsOfPicture } from '../support/pictureLaws.ts'
 import { variantsOf } from '../support/pictures.ts'
@@ -90,19 +89,17 @@ describe.each(lessons)('$id', (lesson) => {
     for (const step of lesson.steps.filter((each) => timersHiddenIn(lesson, each).length > 0)) {
       const [source, hidden] = [sourceOf(lesson, step), timersHiddenIn(lesson, step)]
       const at = instantOf(step.prediction?.showsAt ?? step.at, source)
-      const { nodes, machine } = shownState(stateReaderIn(source.run, 0), at, step, false, hidden)
+      const { nodes } = shownState(stateReaderIn(source.run, 0), at, step, false, hidden)
       const rows = nodes.flatMap(({ card }) => card.sections.flatMap((section) => section.rows))
       const shown = [...rows.map(({ running }) => running?.id), ...source.run.question.timers, ...(step.timers ?? [])]
       expect(shown.filter((id) => hidden.includes(id))).toEqual([])
       // A timer that does not run can still have its name and its limit on a card.
       const named = pictureIn(source.run.scenario, { question: { ...source.run.question, timers: hidden } })
       const cards = nodes.map((node) => describeNode(node, at)).join()
-      const arrows = JSON.stringify(machine ? layOutArrows(machine, machine.steps[0]) : [])
       for (const { name } of named.groups[0].lanes.filter(
         ({ id, timer }) => timer && hidden.some((each) => id.includes(each)),
       )) {
         expect(cards).not.toContain(name)
-        expect(arrows).not.toContain(name.toLowerCase())
       }
     }
   })

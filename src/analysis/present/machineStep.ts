@@ -3,7 +3,7 @@
 import { contrastMomentOf } from '../results/contrastMoment.ts'
 import { variantName } from '../results/headline/variantNames.ts'
 import type { Compared } from '../results/result.ts'
-import { storyMomentOf } from '../results/shownMachine.ts'
+import { machinesIn, stepAt, storyMomentOf } from '../results/shownMachine.ts'
 import { formatClockInstant } from '../results/text/instantText.ts'
 import type { ShownRun } from '../results/view.ts'
 
@@ -13,21 +13,25 @@ type MachineStepWords = { readonly caption: string; readonly text: string; reado
 export function machineStepOf(run: ShownRun, compared: Compared): MachineStepWords | undefined {
   const playhead = contrastMomentOf(run, compared)
   if (playhead === undefined || compared[1] === undefined) return undefined
-  const [first, second] = [compared[0], compared[1]].map((variant) => exitOf(run, compared, variant))
+  const [first, second] = [compared[0], compared[1]].map((variant) => exitOf(run, compared, variant, playhead))
   if (!first || !second || first.state !== second.state || first.timeout === second.timeout) return undefined
   return {
     caption: `The connection’s state machine · at ${formatClockInstant(run.scenario, playhead)}`,
-    text: `The ${first.timeout} ends the state ${first.state} with ${first.name}, and the ${second.timeout} ends it with ${second.name}.`,
+    text: `The client leaves ${first.state} after the ${first.timeout} with ${first.name}, and after the ${second.timeout} with ${second.name}.`,
     playhead,
   }
 }
 
 type Exit = { readonly name: string; readonly state: string; readonly timeout: string }
 
-/** Returns the state that a variant leaves in its story. Undefined unless it leaves by the timeout that its diagram names. */
-function exitOf(run: ShownRun, compared: Compared, variant: number): Exit | undefined {
+/**
+ * Returns the state that a variant leaves in its story. Undefined unless a connection is in that state at a time in ms,
+ * and it is left by the timeout that the diagram names.
+ */
+function exitOf(run: ShownRun, compared: Compared, variant: number, at: number): Exit | undefined {
   const { machine, step } = storyMomentOf(run, compared, variant) ?? {}
   if (!machine || !step?.from || !step.isFailure) return undefined
+  if (!machinesIn(run, variant).some((each) => stepAt(each, at).state === step.from)) return undefined
   const timeout = machine.diagram[step.from][step.state]
   return timeout === step.label ? { name: variantName(run.scenario, variant), state: step.from, timeout } : undefined
 }
