@@ -90,9 +90,9 @@ test('the small state machine opens Cluster where the releases differ, and a lin
   const ofStory = cursorTime(appState())
   render(<StateMachine />)
   fireEvent.click(screen.getByRole('button', { name: /^State machine ·/ }))
-  expect([appState().view.chosen.tab, cursorTime(appState())]).toEqual(['cluster', 8000])
+  expect([appState().view.chosen.tab, cursorTime(appState())]).toEqual(['cluster', 18_148])
   const linked = fromLink(linkOf(appState()))
-  expect(linked.view.playhead).toBe(8000)
+  expect(linked.view.playhead).toBe(18_148)
   // Earlier releases wrote no playhead into such a link.
   await act(() => navigateToScenario({ ...linked, view: { tab: 'cluster' } }))
   await waitFor(() => expect(cursorTime(appState())).toBe(ofStory))

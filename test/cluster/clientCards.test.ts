@@ -82,7 +82,7 @@ describe('a broker of the running producer drops all packets', () => {
   test('the old release waits for the kernel, and the new one for its request timeout', () => {
     expect(timersAt(old, 28_000).map(({ id }) => id)).toEqual(['tcp-retries'])
     expect(textsAt(old, 28_000)).toContain('No request timeout in this release')
-    expect(timersAt(recent, 28_000).map(({ id }) => id)).toEqual(['request', 'delivery', 'tcp-retries'])
+    expect(timersAt(recent, 28_000).map(({ id }) => id)).toEqual(['delivery', 'request', 'tcp-retries'])
     expect([old, recent].map((each) => activityAt(each, 28_000).tone)).toEqual(['kernel', 'setting'])
     expect(old.links[0].stateAt(28_000)).toEqual({ state: 'no response', tone: 'failed', isDashed: true })
     expect(old.nodes.map((node) => !!node.cardAt(28_000).fault)).toEqual([false, true, false, false])

@@ -36,12 +36,14 @@ test.each(cases)('$name is told in order, with no result before its step', ({ sc
   linkFailuresTo(scenario)
   const { run, compared, steps } = presented(scenario, tab)
   const measure = storyMeasureOf(run, compared)
-  const told = steps.slice(1, -1)
+  const told = steps.slice(1, -1).filter(({ kind }) => kind !== 'machine')
   expect(steps[0]).toMatchObject({ kind: 'situation', text: expect.stringMatching(/\?$/) })
   expect(steps[0].shownUntil.toSpliced(compared[0], 1)).toEqual(run.traces.slice(1).map(() => -1))
   for (const { playhead } of told) expect(steps[0].shownUntil[compared[0]]).toBeLessThan(playhead)
   expect(steps.at(-1)).toMatchObject({ kind: 'answer', shownUntil: undefined })
   expect(steps.at(-1).tab === 'sweep').toBe(tab === 'sweep')
+  // The state machines show both variants, so they come after both stories.
+  expect(steps.slice(0, -2).map(({ kind }) => kind)).not.toContain('machine')
   expect(told).toEqual(told.toSorted((a, b) => a.variant - b.variant || a.playhead - b.playhead))
   for (const variant of compared) {
     const own = told.filter((step) => step.variant === variant)
@@ -57,7 +59,7 @@ test.each(cases)('$name is told in order, with no result before its step', ({ sc
           expect(shownUntil[other]).toBe(other < variant && compared.includes(other) ? Infinity : -1)
     }
     const end = partsOf(waitsIn(run, variant), measure).at(-1)?.to ?? 0
-    for (const { shownUntil } of steps.slice(0, -1).filter((step) => step.shownUntil[variant] < 0.9 * end)) {
+    for (const { shownUntil } of [steps[0], ...told].filter((step) => step.shownUntil[variant] < 0.9 * end)) {
       const lane = pictureIn(scenario, { shownUntil }).groups[variant].lanes.find(({ kind }) => kind === 'result')
       expect(lane?.captions ?? []).not.toContain(capitalize(amountOf(run, measure, variant)))
     }

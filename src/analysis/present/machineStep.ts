@@ -4,7 +4,7 @@ import { contrastMomentOf } from '../results/contrastMoment.ts'
 import { variantName } from '../results/headline/variantNames.ts'
 import type { Compared } from '../results/result.ts'
 import { machinesIn, stepAt, storyMomentOf } from '../results/shownMachine.ts'
-import { formatClockInstant } from '../results/text/instantText.ts'
+import { formatShortInstant } from '../results/text/instantText.ts'
 import type { ShownRun } from '../results/view.ts'
 
 type MachineStepWords = { readonly caption: string; readonly text: string; readonly playhead: number }
@@ -16,7 +16,7 @@ export function machineStepOf(run: ShownRun, compared: Compared): MachineStepWor
   const [first, second] = [compared[0], compared[1]].map((variant) => exitOf(run, compared, variant, playhead))
   if (!first || !second || first.state !== second.state || first.timeout === second.timeout) return undefined
   return {
-    caption: `The connection’s state machine · at ${formatClockInstant(run.scenario, playhead)}`,
+    caption: `The connection’s state machine · at ${formatShortInstant(run.scenario, playhead)}`,
     text: `The client leaves ${first.state} after the ${first.timeout} with ${first.name}, and after the ${second.timeout} with ${second.name}.`,
     playhead,
   }

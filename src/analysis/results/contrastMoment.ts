@@ -6,9 +6,10 @@
 
 import { memoize } from '../../base/core/memoize.ts'
 import type { Range } from '../../base/core/range.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import type { Compared } from './result.ts'
 import { machinesIn } from './shownMachine.ts'
-import { storyIn } from './story/story.ts'
+import { storyIn, storyMeasureOf } from './story/story.ts'
 import type { ShownRun } from './view.ts'
 
 /** The share of its limit that the timeout has used at that moment. */
@@ -24,7 +25,7 @@ export function hasMachinesInCluster(run: ShownRun): boolean {
 
 /**
  * Returns a moment shortly before the last timeout of the story that gets there first. Timeouts that both stories have do
- * not count. Undefined if there is no other, or if Cluster draws no state machines.
+ * not count. Without such a timeout, it is between the outcomes of the stories. Undefined if Cluster draws no state machines.
  */
 export const contrastMomentOf = (run: ShownRun, compared: Compared): number | undefined => momentsOf(run)(compared)
 
@@ -40,7 +41,15 @@ function findMoment(run: ShownRun, compared: Compared): number | undefined {
     })
     .filter((timeout) => timeout !== undefined)
   const first = lastOwnTimeouts.sort((a, b) => a.to - b.to).at(0)
-  return first && Math.floor(first.from + USED_SHARE * (first.to - first.from))
+  return first ? Math.floor(first.from + USED_SHARE * (first.to - first.from)) : betweenOutcomes(run, compared)
+}
+
+/** Returns a moment at which one client is done and the other still waits. Undefined for a count, which shows at the end. */
+function betweenOutcomes(run: ShownRun, compared: Compared): number | undefined {
+  const isCount = labOf(run.scenario).measures[storyMeasureOf(run, compared)].unit === 'count'
+  if (isCount || compared[1] === undefined) return undefined
+  const [first, second] = [compared[0], compared[1]].map((each) => storyIn(run, compared, each).outcome?.at ?? run.until)
+  return first === second ? undefined : Math.floor((first + second) / 2)
 }
 
 const isSameTimeout = (a: Range, b: Range): boolean => Math.abs(a.to - b.to) <= SAME_SHARE * (a.to - a.from)

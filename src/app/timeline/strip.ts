@@ -3,6 +3,8 @@
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { asOneRow } from '../../analysis/results/picture/shownLanes.ts'
 import { type TimelineChoice, timelineLanesOf } from '../../analysis/results/picture/timelineLanes.ts'
+import { hasSteps } from '../../analysis/results/steps/stepRun.ts'
+import { stepsLaneOf } from '../../analysis/results/steps/stepsLane.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import type { TimelineProps } from '../../drawing/timeline/Timeline.tsx'
@@ -23,8 +25,10 @@ export function stripOf(
   const all = run.variants.map(({ group }) => group)
   const eachNode = isStepBased(run.scenario)
   const { groups, faults } = timelineLanesOf(run, all, { ...choice, eachNode })
+  // The names of later steps would tell what comes.
+  const stepsLane = hasSteps(run) && !choice.shownUntil ? stepsLaneOf(run) : undefined
   return {
-    faults: eachNode ? undefined : faults,
+    faults: eachNode ? stepsLane : faults,
     groups: groups.map((group, variant) => {
       const name = variantName(run.scenario, variant)
       const nameOf = (lane: Lane): string =>

@@ -1,5 +1,6 @@
 // The cards of the producer, the controller and the replicas after a step.
 
+import { arrayOf } from '../../base/core/arrays.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { Card, CardRow, TextRow } from '../../drawing/cluster/card.ts'
 import { BROKER_NAMES } from '../../simulation/replication/brokerSet.ts'
@@ -9,6 +10,14 @@ import { roleOf } from './results/machines.ts'
 import { idsOf, type PartitionOutcomes, type RecordOutcome } from './results/recordOutcomes.ts'
 
 const BLANK: TextRow = { kind: 'text', text: '' }
+
+/** The producer's card has room for all of its lines, so that it keeps its size. */
+const PRODUCER_ROWS = 6
+
+function rejectionWords(count: number, isForSmallIsr: boolean): string[] {
+  const rejected = `${formatCount(count, 'write')} rejected`
+  return isForSmallIsr ? [`${rejected}: the ISR was too small`, `${rejected}, ISR too small`, rejected] : [rejected]
+}
 
 function recordsLine(label: string, records: readonly RecordOutcome[]): TextRow {
   return { kind: 'text', text: [`${label}: ${recordLabel(idsOf(records)) || 'none'}`, `${label}: ${records.length}`] }
@@ -21,18 +30,15 @@ export function producerCard({ records, refused, leaderless }: PartitionOutcomes
   const failed = open.filter((record) => record.failed !== undefined)
   const unknown = open.filter((record) => record.failed === undefined && record.unknown !== undefined)
   const lost = idsOf(acked.filter((record) => record.lost !== undefined))
+  const waiting = open.filter((record) => (record.failed ?? record.unknown) === undefined)
   const rejected = refused.length + leaderless.length
-  const rows: CardRow[] = [
-    recordsLine(
-      'Waiting',
-      open.filter((record) => (record.failed ?? record.unknown) === undefined),
-    ),
-    recordsLine(acks === 0 ? 'Sent' : 'Acknowledged', acked),
-    { ...BLANK, outdated: lost.length > 0 ? [`${recordLabel(lost)} lost`, `${lost.length} lost`] : undefined },
-    failed.length > 0 ? recordsLine('Failed', failed) : BLANK,
-    unknown.length > 0 ? recordsLine('Outcome unknown', unknown) : BLANK,
-    { kind: 'text', text: rejected > 0 ? `${formatCount(rejected, 'write')} rejected` : '' },
-  ]
+  const lines: TextRow[] = [recordsLine(acks === 0 ? 'Sent' : 'Acknowledged', acked)]
+  if (lost.length > 0) lines.push({ ...BLANK, outdated: [`${recordLabel(lost)} lost`, `${lost.length} lost`] })
+  if (rejected > 0) lines.push({ kind: 'text', text: rejectionWords(rejected, leaderless.length === 0) })
+  if (waiting.length > 0) lines.push(recordsLine('Waiting', waiting))
+  if (failed.length > 0) lines.push(recordsLine('Failed', failed))
+  if (unknown.length > 0) lines.push(recordsLine('Outcome unknown', unknown))
+  const rows = arrayOf(PRODUCER_ROWS, (n) => lines.at(n) ?? BLANK)
   return { status: `acks=${acks < 0 ? 'all' : acks}`, sections: [{ rows }] }
 }
 
