@@ -48,7 +48,9 @@ function findMoment(run: ShownRun, compared: Compared): number | undefined {
 function betweenOutcomes(run: ShownRun, compared: Compared): number | undefined {
   const isCount = labOf(run.scenario).measures[storyMeasureOf(run, compared)].unit === 'count'
   if (isCount || compared[1] === undefined) return undefined
-  const [first, second] = [compared[0], compared[1]].map((each) => storyIn(run, compared, each).outcome?.at ?? run.until)
+  const [first, second] = [compared[0], compared[1]].map(
+    (each) => storyIn(run, compared, each).outcome?.at ?? run.until,
+  )
   return first === second ? undefined : Math.floor((first + second) / 2)
 }
 

@@ -36,6 +36,14 @@ const BREAK = /(?<!\d) | (?!(?:ms|s|min|h)\b)/
 /** Fills lines of the given widths. The last line takes all that is left, and may be too long. */
 function flow(text: string, font: Font, rooms: readonly number[]): string[] {
   if (rooms.length === 1 || widthOf(text, font) <= rooms[0]) return [text]
+  // A list stays together if it fits below its label.
+  const [label, list] = text.split(/(?<=:) /)
+  if (
+    rooms.length === 2 &&
+    text === `${label} ${list}` &&
+    [label, list].every((line, n) => widthOf(line, font) <= rooms[n])
+  )
+    return [label, list]
   const words = text.split(BREAK)
   const count = words.findIndex((_, n) => n > 0 && widthOf(words.slice(0, n + 1).join(' '), font) > rooms[0])
   if (count < 0) return [text]

@@ -46,7 +46,8 @@ const columnWidthFor = (lane: Lane): number =>
 const keyColumnWidthFor = (lane: Lane): number =>
   Math.max(KEY_COLUMN_WIDTH, columnWidthFor(lane) + (lane.outline?.within ? INDENT : 0))
 
-const fitsInColumn = (lane: Lane): boolean => !lane.inside && columnWidthFor(lane) <= MAX_COLUMN_WIDTH
+const fitsInColumn = (lane: Lane): boolean =>
+  !lane.inside && columnWidthFor(lane) <= (lane.isBrief ? PICTURE_COLUMN_WIDTH : MAX_COLUMN_WIDTH)
 
 /** The width of the column of names to the left of the plot. */
 export const nameColumnWidth = (groups: readonly LaneGroup[]): number =>

@@ -1,6 +1,7 @@
 // The cards of the producer, the controller and the replicas after a step.
 
 import { arrayOf } from '../../base/core/arrays.ts'
+import type { Tone } from '../../base/core/lanes/lane.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { Card, CardRow, TextRow } from '../../drawing/cluster/card.ts'
 import { BROKER_NAMES } from '../../simulation/replication/brokerSet.ts'
@@ -19,6 +20,10 @@ function rejectionWords(count: number, isForSmallIsr: boolean): string[] {
   return isForSmallIsr ? [`${rejected}: the ISR was too small`, `${rejected}, ISR too small`, rejected] : [rejected]
 }
 
+/** Returns the ids of the records that were acknowledged and are lost. */
+const lostIdsOf = (records: readonly RecordOutcome[]): number[] =>
+  idsOf(records.filter(({ acked, lost }) => acked !== undefined && lost !== undefined))
+
 function recordsLine(label: string, records: readonly RecordOutcome[]): TextRow {
   return { kind: 'text', text: [`${label}: ${recordLabel(idsOf(records)) || 'none'}`, `${label}: ${records.length}`] }
 }
@@ -29,7 +34,7 @@ export function producerCard({ records, refused, leaderless }: PartitionOutcomes
   const open = records.filter((record) => record.acked === undefined)
   const failed = open.filter((record) => record.failed !== undefined)
   const unknown = open.filter((record) => record.failed === undefined && record.unknown !== undefined)
-  const lost = idsOf(acked.filter((record) => record.lost !== undefined))
+  const lost = lostIdsOf(records)
   const waiting = open.filter((record) => (record.failed ?? record.unknown) === undefined)
   const rejected = refused.length + leaderless.length
   const lines: TextRow[] = [recordsLine(acks === 0 ? 'Sent' : 'Acknowledged', acked)]
@@ -55,8 +60,8 @@ export function controllerCard({ leader, epoch, isr, elr, live, up }: PlainState
   }
 }
 
-/** A broker that is down keeps the role that the controller has for it. */
-export function replicaCard(state: PlainState, broker: number): Card {
+/** A broker that is down keeps the role that the controller has for it. A lost record is red in a log that still has it. */
+export function replicaCard(state: PlainState, outcomes: PartitionOutcomes, broker: number): Card {
   const name = BROKER_NAMES[broker]
   const highWatermark = state.highWatermarks[broker]
   const isUp = state.up.includes(name)
@@ -69,11 +74,16 @@ export function replicaCard(state: PlainState, broker: number): Card {
   const isOutdated = !isUp && state.isr.includes(name)
   const text = isOutdated ? [state.leader === name ? 'still the leader' : 'still in the ISR', role] : role
   const log = state.logs[broker]
+  const lost = lostIdsOf(outcomes.records)
+  const toneOf = (id: number, offset: number): Tone => {
+    if (lost.includes(id)) return 'failed'
+    return offset < highWatermark ? 'healthy' : 'pending'
+  }
   const rows: CardRow[] = [
     { kind: 'chips', chips: [{ name: '', text, tone, isOutdated }] },
     {
       kind: 'log',
-      cells: log.map(({ id }, offset) => ({ label: `m${id}`, tone: offset < highWatermark ? 'healthy' : 'pending' })),
+      cells: log.map(({ id }, offset) => ({ label: `m${id}`, tone: toneOf(id, offset) })),
       highWatermark,
     },
   ]

@@ -66,7 +66,7 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
   const controller = node('controller', 'top', (step) => controllerCard(snapshots[step].state))
   const replicas = BROKER_NAMES.map(
     (name, broker): ClusterNode => ({
-      ...node(name, 'middle', (step) => replicaCard(snapshots[step].state, broker)),
+      ...node(name, 'middle', (step) => replicaCard(snapshots[step].state, outcomesAt(trace, step), broker)),
       actionsAt: (at) => [...stepNames].flatMap(([kind, label]) => offer(label, stepOf(kind, broker), at)),
     }),
   )

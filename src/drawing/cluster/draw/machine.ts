@@ -25,6 +25,8 @@ const BOX_SHARE = 0.42
 /** The distances of the arrows between the boxes, and of their labels, from the left. */
 const SPINE = { arrow: 16, label: 26 }
 const HEAD = 4
+/** A long name stays on one line if the timers keep this width. */
+const NOTES_WIDTH = 136
 
 type PlacedState = { readonly name: string; readonly lines: readonly string[]; readonly box: Rect }
 
@@ -76,7 +78,9 @@ function markedArrow(machine: CardMachine, timer: TimerRow | undefined, palette:
 
 /** Returns the boxes, spread over the height. A name that is too long breaks after its first underscore. */
 function placeStates(names: readonly string[], area: Rect): PlacedState[] {
-  const width = Math.round(clamp(BOX_SHARE * area.width, BOX.leastWidth, BOX.mostWidth))
+  const usualWidth = clamp(BOX_SHARE * area.width, BOX.leastWidth, BOX.mostWidth)
+  const unbrokenWidth = Math.max(usualWidth, ...names.map((name) => widthOf(name, BOLD) + BOX.padding))
+  const width = Math.ceil(unbrokenWidth + RAIL.wide + NOTES_WIDTH <= area.width ? unbrokenWidth : usualWidth)
   const usualHeight = Math.round(clamp(area.height / 7, BOX.leastHeight, BOX.mostHeight))
   const sized = names.map((name) => {
     const lines = widthOf(name, BOLD) + BOX.padding <= width ? [name] : name.replace('_', '_ ').split(' ')

@@ -51,7 +51,7 @@ function statusWords(client: Client, counts: Record<'waiting' | 'succeeded' | 'f
   const { waiting, succeeded, failed } = counts
   if (failed > 0) return [`${formatCount(failed, 'record')} failed`, `${formatNumber(failed)} failed`]
   if (client.keepsSending || waiting === 0 || succeeded === 0) return undefined
-  return [`${formatCount(succeeded, 'earlier record')} succeeded`, `${formatNumber(succeeded)} succeeded`]
+  return [`${formatCount(succeeded, 'earlier record')} succeeded`, '']
 }
 
 /** It follows `wait for`. */

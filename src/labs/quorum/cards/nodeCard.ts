@@ -1,5 +1,6 @@
 // The card of a voter or an observer: its epoch and leader, its votes, the timer of its role, and one more timer.
 
+import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, restFieldsOf, wordAt } from '../../../base/core/trace/trace.ts'
@@ -88,6 +89,15 @@ function waitRow(quorum: PresentQuorum, belief: Belief, at: number): TextRow {
   const others = quorum.majority - 1
   if (asksForVotes(belief)) return votesRow(quorum, belief, at)
   if (role === 'Follower') return line(`Fetches from ${quorum.nameOf(leader)}`)
+  if (role === 'Leader' && others > 0 && isLongPollRisky(quorum)) {
+    const time = formatDuration(quorum.world.config.maxFetchWait)
+    return line([
+      `Holds each Fetch for up to ${time}`,
+      `Holds a Fetch up to ${time}`,
+      `Holds Fetches ${time}`,
+      'Holds Fetches',
+    ])
+  }
   if (role === 'Leader') {
     const followers = formatCount(others, 'follower')
     return line(others === 0 ? 'The only voter' : [`Needs Fetches from ${followers}`, `Needs ${followers}`])
@@ -96,6 +106,11 @@ function waitRow(quorum: PresentQuorum, belief: Belief, at: number): TextRow {
   if (quorum.world.observers.includes(node)) return line(['Asks the voters for the leader', 'Asks the voters'])
   const vote = quorum.voteOf(belief, at)
   return line(vote === undefined ? 'Has not voted' : `Voted for ${quorum.nameOf(vote)}`)
+}
+
+/** Returns whether a Fetch without new records takes more than half of the fetch timeout. The leader's card then says why. */
+function isLongPollRisky({ world: { config, latency } }: PresentQuorum): boolean {
+  return config.maxFetchWait + 2 * latency > config.fetchTimeout / 2
 }
 
 function votesRow(quorum: PresentQuorum, { node, role }: Belief, at: number): TextRow {
