@@ -84,7 +84,9 @@ function* flawsOfLane(groups, { labels, layout, axis, grips }, g: number, l: num
   const y = layout.groups[g].lanes[l].rows.span
   const own = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT)
   if (result?.form === 'count' && own.length > 0) yield* flawsOfCount(tracks[0], own[0], axis, y)
-  if (own.length < (result?.was ? 2 : 1)) yield `${id} lacks a label`
+  // The verdicts of a timer that checks something are below its bar, and its name has its length.
+  const needsLabel = kind !== 'events' && !timer?.checks
+  if (needsLabel && own.length < (result?.was ? 2 : 1)) yield `${id} lacks a label`
   if (timer) yield* flawsOfLimit(timer, captions)
   const { armedAt, deadline } = timer?.periods.at(-1) ?? {}
   const needsGrip = timer?.input && deadline > armedAt && deadline >= axis.view.from && deadline <= axis.view.to

@@ -31,7 +31,9 @@ test.each(sampledInputs(timedExamples))('$id keeps its lanes, its sums and its l
   const first = pictureFor(preset.scenario)
   const { until } = first.run
   for (const variant of first.variants)
-    expect(first.groups[variant].lanes.map(({ kind }) => kind).join(' ')).toMatch(/^result( timer){1,3} state$/)
+    expect(first.groups[variant].lanes.map(({ kind }) => kind).join(' ')).toMatch(
+      /^result(( events)? timer){1,3} state$/,
+    )
   const flaws = [...flawsOf(first, until), ...flawsOf(first, until / 2)]
   for (const [name, scenario] of editsOf(preset, until)) {
     const edited = pictureFor(scenario, first)

@@ -60,6 +60,8 @@ export type Timer = {
   readonly racesWith?: { readonly request: string; readonly peer: string }
   /** The message that an interval sends each time: `heartbeat`. */
   readonly sends?: string
+  /** The name of the lane with the events that it checks at each expiry (timerChecks.ts). A lab has at most one such timer. */
+  readonly checks?: string
 }
 
 /** Why a variant lacks a timer. A list of values shows these words in place of the value, and a lane has a sentence for each. */

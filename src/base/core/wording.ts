@@ -22,6 +22,8 @@ export type ResultWords = readonly (string | Highlight)[]
 export type Slots = {
   /** `20 s`, `3 elections`, `no records`. In the second half of a pair, a count does not repeat its noun. */
   readonly amount: Highlight
+  /** A count as a frequency: `twice`, `3 times`. */
+  readonly times: Highlight
   /** The reading's `name` and `detail`, or else empty. */
   readonly name: string
   readonly detail: string

@@ -80,8 +80,11 @@ export function pictureRowsOf({ kind, tracks, timer }: Lane, top: number, { scal
     result: [padding / 2 + 3, span + padding, padding / 2 + 3],
     // The space below has the resets and losses, and the second line of the name.
     timer: [padding / 2 + 4, Math.min(smallSpan, 20), padding / 2 + 9],
+    // The space above has the labels of the gaps.
+    events: [padding + 14, 10, padding / 2 + 4],
     state: [padding / 2 + 1, count > 1 ? words + 1 : span - 2, padding / 2 + 1],
   }
+  if (timer?.checks) sizes.timer = [padding / 2 + 2, Math.min(smallSpan, 20), padding + VERDICT_HEIGHT]
   const [above, height, below] = sizes[kind ?? 'state'].map((size) => Math.round(size * scale))
   const rows = Array.from({ length: count }, (_, n) => ({ top: top + above + n * (height + ROW_GAP), height }))
   const plain = {
@@ -104,6 +107,8 @@ export function pictureRowsOf({ kind, tracks, timer }: Lane, top: number, { scal
 /** A tighter spacing has no height to spare for the request. */
 const MIN_PADDING_FOR_RACE = 4
 const RACE_HEIGHT = 16
+/** The row of the verdicts below a timer that checks something. */
+const VERDICT_HEIGHT = 15
 const LOW_RACE_HEIGHT = 13
 
 /** A slow response comes and goes during a drag. Its row takes the space around the timer, so that no other lane moves. */

@@ -13,6 +13,7 @@ import { drawDots } from './marks/dot.ts'
 import { type DrawContext, type DrawMark, type LaneLabels, snapToPixel } from './marks/mark.ts'
 import { drawMessages } from './marks/message.ts'
 import { drawSpans } from './marks/span.ts'
+import { drawCheckedEvents } from './picture/checks.ts'
 import { drawResult } from './picture/result.ts'
 import { drawState } from './picture/state.ts'
 import { drawTimer } from './picture/timer.ts'
@@ -43,7 +44,7 @@ const drawByMark = {
   density: drawDensity,
 } satisfies Partial<Record<Mark, DrawMark>>
 
-const drawByKind = { result: drawResult, timer: drawTimer, state: drawState }
+const drawByKind = { result: drawResult, timer: drawTimer, events: drawCheckedEvents, state: drawState }
 
 /** The space around the text of a chip, and before a placeholder. */
 const PADDING = 4

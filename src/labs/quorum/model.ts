@@ -8,6 +8,7 @@ import { hasRule, kindOf, restFieldsOf, subjectAt, type Trace, timeOfRow } from 
 import type { QuorumInput } from '../../simulation/quorum/input/world.ts'
 import { HAPPENED, SPIN } from '../../simulation/quorum/trace/events.ts'
 import { AT_START, ROLE_AT_START } from '../../simulation/quorum/trace/rules.ts'
+import { checksOf } from './announcements/checks.ts'
 import { answers } from './answers.ts'
 import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
@@ -90,6 +91,7 @@ export const model: LabModel = {
   verification,
   machines: (trace, scenario, variant) => quorumMachines(trace, quorumWorldOf(scenario, variant).behavior),
   timers: (scenario, variant) => timersOf(quorumWorldOf(scenario, variant)),
+  checksOf: (trace, scenario, variant) => checksOf(trace, quorumWorldOf(scenario, variant)),
   exchangeOf: quorumExchangeOf,
   waits: (trace, scenario, variant) => waitsOf(trace, quorumWorldOf(scenario, variant)),
   keyRow: (trace, scenario, variant, measure) =>

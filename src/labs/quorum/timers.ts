@@ -59,6 +59,7 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
       runBy: 'leader',
       ...interval,
       input: FETCH,
+      checks: 'Arriving Fetches',
       formula: `half of ${fetch}`,
       absence: lacks(behavior.beginQuorumEpoch === 'until acknowledged'),
     },

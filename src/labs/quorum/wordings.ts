@@ -70,11 +70,11 @@ export const quorumWordings = {
     figure: () => say`no busy loop`,
   },
   repeats: {
-    clause: ({ amount }) => say`the leader makes ${amount} of BeginQuorumEpoch`,
+    clause: ({ times }) => say`the leader repeats BeginQuorumEpoch ${times}`,
     clauseIfZero: ({ mark }) => say`the leader ${mark('does not repeat')} BeginQuorumEpoch`,
-    pair: (a, b) => say`the leader makes ${a.amount} of BeginQuorumEpoch ${a.variant}, and ${b.amount} ${b.variant}`,
+    pair: (a, b) => say`the leader repeats BeginQuorumEpoch ${a.times} ${a.variant}, and ${b.times} ${b.variant}`,
     pairWithZero: (a, b) =>
-      say`the leader makes ${a.amount} of BeginQuorumEpoch ${a.variant}, but ${b.mark('does not repeat it')} ${b.variant}`,
+      say`the leader repeats BeginQuorumEpoch ${a.times} ${a.variant}, and ${b.mark('never')} ${b.variant}`,
   },
   'observer follows': {
     clause: ({ amount }) => say`an observer finds the new leader at ${amount}`,

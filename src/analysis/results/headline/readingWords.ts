@@ -2,6 +2,7 @@
 // because a headline rounds it and a sweep does not.
 
 import type { Reading } from '../../../base/core/measure.ts'
+import { formatTimes } from '../../../base/core/text/grammar.ts'
 import { joinWords, type PairSlots, type ResultWords, type Slots, type Wording } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -17,9 +18,11 @@ export const wordingIdOf = (reading: Reading | undefined): string | undefined =>
 const wordingOf = (scenario: Scenario, reading: Reading): Wording =>
   labOf(scenario).wordings[wordingIdOf(reading) ?? reading.wording]
 
-function slotsOf({ name = '', detail = '' }: Reading, amount: string, isOfSecond = false): Slots {
+function slotsOf(reading: Reading, amount: string, isOfSecond = false): Slots {
+  const { value, name = '', detail = '' } = reading
   return {
     amount: { text: amount, isAmount: true, isOfSecond },
+    times: { text: withBound(reading, formatTimes(value)), isAmount: true, isOfSecond },
     name,
     detail,
     mark: (text) => ({ text, isAmount: false, isOfSecond }),

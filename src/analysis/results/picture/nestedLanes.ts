@@ -18,6 +18,7 @@ import { raisedValueOf } from '../../../base/scenario/inputs/raisedValue.ts'
 import { settingInput } from '../../../base/scenario/inputs/settings.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Run } from '../run.ts'
+import { checkLaneOf, checksIn } from './checkLanes.ts'
 import { failedNodeOf } from './failedNode.ts'
 import { nestedCaptionsOf } from './nestedCaptions.ts'
 import { ordinaryPeriodOf, playsPart } from './ordinaryPeriod.ts'
@@ -74,7 +75,8 @@ export function nestedLanesOf(
     const shown = { timer, all: usual.all, variantPeriods: periods, periods: drawn, failure }
     const isOvertaken =
       timer.owner === 'kernel' && drawn.at(0)?.stoppedBy === 'other timeout' && !drawn.some(hasExpired)
-    const lane = timerLaneOf(run, variant, usual, new Set(isOvertaken ? [] : drawn), at, shown)
+    const checkLane = checkLaneOf(timer, checksIn(run, variant, timer)?.periods ?? [], at)
+    const lane = checkLane ?? timerLaneOf(run, variant, usual, new Set(isOvertaken ? [] : drawn), at, shown)
     const { captions, periodCaptions } = nestedCaptionsOf(shown, {
       run,
       variant,
@@ -89,7 +91,7 @@ export function nestedLanesOf(
       ...lane,
       name: timer.title ?? timer.name,
       about: [timer.count?.key ?? [], key ?? []].flat().join(', ') || timer.formula || 'no setting',
-      captions,
+      captions: checkLane?.captions ?? captions,
       hasKey: true,
       ...(lane.timer && {
         timer: { ...lane.timer, group: capitalize(group), periodCaptions, race: timer.racesWith && lane.timer.race },

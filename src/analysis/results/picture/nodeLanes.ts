@@ -11,6 +11,7 @@ import { selectLanes } from '../../../base/core/lanes/selectLanes.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
 import type { Run } from '../run.ts'
 import { withWaitColors } from '../waits/waitColors.ts'
+import { checkLaneOf, checksIn } from './checkLanes.ts'
 import { involvementOf } from './involvement.ts'
 import { resultMarksOf } from './resultMarks.ts'
 import { hasFailed, shownPeriodsOf } from './shownPeriods.ts'
@@ -72,7 +73,10 @@ function nodeTimerLanesOf(
       const all = node === undefined ? undefined : byNode.get(node)
       if (!all) return []
       const shown = shownPeriodsOf(timer, all, result, failures)
-      const lane = timerLaneOf(run, variant, { timer, all, variantPeriods: periods, ...shown }, new Set(), at)
+      const checks = checksIn(run, variant, timer)?.all.filter((period) => period.node === node)
+      const lane =
+        checkLaneOf(timer, checks ?? [], at) ??
+        timerLaneOf(run, variant, { timer, all, variantPeriods: periods, ...shown }, new Set(), at)
       return {
         ...lane,
         id: `${id} ${lane.id}`,

@@ -4,9 +4,10 @@
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { inOutlineOrder } from '../../../base/core/timerOutline.ts'
-import { termOf } from '../../../base/core/timers.ts'
+import { type TimerPeriod, termOf } from '../../../base/core/timers.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Run } from '../run.ts'
+import { checkedLanesOf, checkLaneOf, checksIn } from './checkLanes.ts'
 import { involvementOf } from './involvement.ts'
 import { nestedLanesOf } from './nestedLanes.ts'
 import { withOutlineMarks } from './outlineLanes.ts'
@@ -68,12 +69,18 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
   const strong = strongAmong(shown)
   const strongOfAll = rest.length > 0 ? strongAmong([...shown, ...rest]) : strong
   const resultError = whole.result?.error
-  const asked = shown.map((timer) => timerLaneOf(run, variant, { ...timer, resultError }, strong, at))
+  const laneOfTimer = (each: ShownTimer, highlighted: ReadonlySet<TimerPeriod>): Lane =>
+    checkLaneOf(each.timer, checksIn(run, variant, each.timer)?.periods ?? [], at) ??
+    timerLaneOf(run, variant, each, highlighted, at)
+  const asked = shown.flatMap((each) => [
+    ...checkedLanesOf(each.timer, { run, variant, at }),
+    laneOfTimer({ ...each, resultError }, strong),
+  ])
   // A picture that stops at `at` must not reveal which timers will run later.
   const idle = at === Infinity ? rest.filter(({ all }) => all.length === 0) : []
   const added = rest
     .filter((timer) => !idle.includes(timer))
-    .map((timer): Lane => ({ ...timerLaneOf(run, variant, timer, strongOfAll, at), isUnfolded: true }))
+    .map((timer): Lane => ({ ...laneOfTimer(timer, strongOfAll), isUnfolded: true }))
   return [
     resultSoFar(whole, result, { run, variant, id: question.measure, at }),
     ...asked,

@@ -13,6 +13,7 @@ import { addedLossOf } from '../headline/losses.ts'
 import type { OutlineStep } from '../labModel.ts'
 import { isBad, isProblem, measuresBySeverity } from '../measures.ts'
 import { isIdleIn } from '../notes/untested.ts'
+import { checksIn } from '../picture/checkLanes.ts'
 import { questionOf } from '../picture/pictureQuestion.ts'
 import { nearestToExpiryOf } from '../picture/shownPeriods.ts'
 import { waitEndingOf } from '../picture/waitEnding.ts'
@@ -52,6 +53,23 @@ const LARGE_SHARE = 0.3
 const MAX_UNLINKED = 12
 
 export function resultMilestonesOf(run: ShownRun, variant: number, measure: string): ResultMilestones {
+  const result = milestonesOfMeasure(run, variant, measure)
+  const action = firstActionOf(run, variant)
+  const isNew = action && result.all.every(({ row }) => row !== action.row)
+  if (!isNew || action.at > (result.outcome?.at ?? Infinity)) return result
+  return { ...result, all: [...result.all, action].sort(inOrder) }
+}
+
+/** Returns the first expiry at which a timer that checks something acts, if the question has a lane for that timer. */
+function firstActionOf(run: ShownRun, variant: number): Milestone | undefined {
+  const timer = run.model.timers?.(run.scenario, variant).find(({ checks }) => checks)
+  const groups = run.variants.map(({ group }) => group)
+  if (!timer || !questionOf(run, groups).timers.includes(timer.id)) return undefined
+  const action = checksIn(run, variant, timer)?.firstAction
+  return action && { ...eventAt(run.traces[variant], action.row), role: 'change', text: action.text }
+}
+
+function milestonesOfMeasure(run: ShownRun, variant: number, measure: string): ResultMilestones {
   const parts = waitsIn(run, variant).find((wait) => wait.measure === measure)?.parts ?? []
   const subject = { run, variant, measure, trace: run.traces[variant], list: milestonesIn(run, variant), parts }
   const outline = run.model.outlineOf?.(subject.trace, run.scenario, variant, measure)
@@ -95,7 +113,7 @@ function outlinedMilestonesOf(subject: Subject, outline: readonly OutlineStep[])
   })
   const { value = 0, atLeast } = run.readings[variant][measure] ?? {}
   const isOpenWait = atLeast && labOf(run.scenario).measures[measure].unit !== 'count'
-  const outcome = value > 0 && !isOpenWait ? steps.at(-1) : undefined
+  const outcome = value > 0 && !isOpenWait ? steps.findLast((_, n) => !outline[n].isMinor) : undefined
   const all = [...new Set([...relevantFaultsOf(subject, [], outcome?.at ?? Infinity), ...steps])].sort(inOrder)
   const needed = new Set(steps.filter((step, n) => step === outcome || !(step.timed || outline[n].isMinor)))
   const explained = steps.find(({ role }) => role === 'election') ?? outcome

@@ -84,10 +84,24 @@ export type Track = {
   readonly arrival?: Int32Array
 }
 
+/** What a node does when a timer expires that checks something (timerChecks.ts). */
+export type CheckVerdict = {
+  /** Its forms from long to short: `Sent again to n3`, `Sent again`. */
+  readonly texts: readonly string[]
+  /** The color of what the node does. Absent if it does nothing. */
+  readonly tone?: Tone
+}
+
+/** A period has a verdict if it expires. */
+export type CheckPeriod = TimerPeriod & { readonly verdict?: CheckVerdict | undefined }
+
+/** A time without any of the events that a timer checks, if it is worth a label. Its forms are from long to short. */
+export type CheckedGap = Range & { readonly texts: readonly string[] }
+
 /** What the lane of a timer draws. Times are in ms. */
 export type TimerMarks = Timer & {
   /** One for each mark of the lane's track. A pale one has nothing to do with the result. */
-  readonly periods: readonly (TimerPeriod & { readonly isPale?: true })[]
+  readonly periods: readonly (CheckPeriod & { readonly isPale?: true })[]
   /** The forms of a label for each period, which replace the lane's label if all have room. Empty for many periods. */
   readonly periodLabels: readonly (readonly string[])[]
   /** In a nested picture: the forms of each period's own label, if they differ. */
@@ -108,10 +122,12 @@ export type Race = Range & {
 
 export type Lane = {
   /** Absent in the lanes by node. Each kind has its own drawing, and a height that does not depend on the run. */
-  readonly kind?: 'result' | 'timer' | 'state'
+  readonly kind?: 'result' | 'timer' | 'events' | 'state'
   /** The forms of the lane's label or placeholder, from long to short. The first also serves a screen reader. */
   readonly captions?: readonly string[]
   readonly timer?: TimerMarks
+  /** In the lane of the events that a timer checks: the gaps that have a label. */
+  readonly gaps?: readonly CheckedGap[]
   readonly result?: {
     readonly form: 'wait' | 'margin' | 'count'
     /** The times at which a wait passes from one timer to another of the same color. */

@@ -93,7 +93,8 @@ export const subjectOf = (trace: Trace, row: number): number => chunkOf(trace, r
 export const kindOf = (trace: Trace, row: number): number => chunkOf(trace, row).kind[row & SLOT_MASK]
 export const causeOf = (trace: Trace, row: number): number => chunkOf(trace, row).cause[row & SLOT_MASK]
 export const armedByOf = (trace: Trace, row: number): number => chunkOf(trace, row).armedBy[row & SLOT_MASK]
-export const ruleOf = (trace: Trace, row: number): Rule => rules[chunkOf(trace, row).rule[row & SLOT_MASK] as number]
+export const ruleNumberOf = (trace: Trace, row: number): number => chunkOf(trace, row).rule[row & SLOT_MASK] as number
+export const ruleOf = (trace: Trace, row: number): Rule => rules[ruleNumberOf(trace, row)]
 export const hasRule = (trace: Trace, row: number, rule: number): boolean =>
   row >= 0 && ruleOf(trace, row) === rules[rule]
 

@@ -31,8 +31,17 @@ export function drawRace(paint: DrawContext, race: Race, box: Box, words: LabelP
   for (const step of race.steps.filter((each) => isInView(paint, each))) {
     const edges = barEdgesOf(paint, step, 1)
     fillPaleBar(paint, edges, box, theme.looks[tones.indexOf('pending')], step.isTrip ? OPACITY.trip : OPACITY.atPeer)
-    const place = { from: edges.left + 2, to: edges.right - END_RADIUS, align: 'middle', slides: true } as const
-    words.request(theme.quietFont, [{ ...slot, ...place, ink: theme.ink, texts: step.labels }])
+    const place = { ...slot, align: 'middle', slides: true, ink: theme.ink } as const
+    // The way back ends at the dot of the response, so only its shortest label may fill it.
+    words.request(theme.quietFont, [
+      { ...place, from: edges.left + INSET, to: edges.right - INSET, texts: step.labels },
+      {
+        ...place,
+        from: edges.left + 2,
+        to: edges.right - END_RADIUS,
+        texts: step.isTrip ? step.labels.slice(-1) : step.labels,
+      },
+    ])
   }
   if (!whole.isCut) drawEnd(paint, race, whole.right, slot.y)
 }

@@ -23,6 +23,7 @@ import {
 } from './bars.ts'
 import { drawBounds } from './bounds.ts'
 import { type CaptionPlace, INSET, placesBeside, requestCaption, requestLoneCaption } from './captions.ts'
+import { drawVerdicts } from './checks.ts'
 import { drawRace } from './race.ts'
 
 /** A label keeps this far from the end of a timer, where its grip can be. */
@@ -94,8 +95,9 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   }
   const pale = lane.hasKey && timer.owner === 'kernel' ? PALE_KERNEL : PALE
   drawBars(paint, bars, box, theme.looks[tones.indexOf(timer.owner)], pale)
-  if (lane.hasKey) drawGaps(paint, bars, box)
-  drawLateTimes(paint, bars, box, words)
+  if (lane.hasKey || timer.checks) drawGaps(paint, bars, box)
+  drawLateTimes(paint, timer.checks ? bars : bars.filter(({ isPale }) => !isPale), box, words)
+  if (timer.checks) return drawVerdicts(paint, timer, box, words, widthOf)
   const expired = expiredOf(timer)
   for (const isPale of [true, undefined]) {
     const instants = expired.flatMap((period) => (period.isPale === isPale ? period.endedAt : []))
@@ -249,8 +251,8 @@ function drawGaps({ canvas, theme }: DrawContext, bars: readonly Bar[], { top, h
 /** A process can detect an expiry late. That time is gray, because it is no part of the limit. */
 function drawLateTimes(paint: DrawContext, bars: readonly Bar[], box: Box, words: LabelPlacer): void {
   const { looks, quietFont, barInk } = paint.theme
-  for (const { limit: left, right, isCut, isPale } of bars) {
-    if (isPale || right - left < MIN_DISTANCE) continue
+  for (const { limit: left, right, isCut } of bars) {
+    if (right - left < MIN_DISTANCE) continue
     fillBar(paint, { left, right, isCut }, box, looks[tones.indexOf('pending')])
     const place = { ...within({ left, right }, barInk, INSET), y: centerY(box), rank: LABEL_RANK.beside }
     if (bars.length > 1 && right - left > 2 * GRIP_GAP)

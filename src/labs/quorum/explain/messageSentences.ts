@@ -13,7 +13,6 @@ import {
   restFieldsOf,
   ruleOf,
   subjectAt,
-  subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
@@ -23,7 +22,8 @@ import { REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import { isResponse, isVoteResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../../../simulation/quorum/trace/rules.ts'
-import { isSent, nodeNames, numberedMessage, type QuorumEventText, raftNodeName } from '../trace/rows.ts'
+import { dueVotersOf, recipientsOf } from '../announcements/ticks.ts'
+import { nodeNames, numberedMessage, type QuorumEventText, raftNodeName } from '../trace/rows.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { isGranted, rejectionReason } from './votes.ts'
 
@@ -194,28 +194,18 @@ export function describeCompletedFetch(trace: Trace, row: number): QuorumEventTe
 export function describeTick(trace: Trace, row: number): QuorumEventText {
   const leader = subjectAt(trace, row).name
   const next = `The timer expires again at ${formatMillis(fieldOf(trace, row, 'deadline'))}.`
-  const targets = restFieldsOf(trace, row)
+  const targets = dueVotersOf(trace, row)
   if (targets.length === 0)
     return [
       `${leader} does not need to send BeginQuorumEpoch.`,
       'Every voter has fetched within half the fetch timeout.',
       next,
     ]
-  const recipients = new Set(tickRecipients(trace, row))
+  const recipients = new Set(recipientsOf(trace, row))
   const busy = targets.filter((node) => !recipients.has(node))
   return [
     `${leader}’s BeginQuorumEpoch is due for ${nodeNames(trace, targets)}.`,
     busy.length > 0 ? `It skips ${nodeNames(trace, busy)} because an earlier request is in flight.` : '',
     next,
   ]
-}
-
-/** The voters that were sent BeginQuorumEpoch in a tick. The SENT rows precede the TICK row. */
-function tickRecipients(trace: Trace, row: number): number[] {
-  const found: number[] = []
-  for (let r = row - 1; r >= 0 && timeOfRow(trace, r) === timeOfRow(trace, row); r--) {
-    if (isSent(trace, r, 'BeginQuorumEpoch') && subjectOf(trace, r) === subjectOf(trace, row))
-      found.push(fieldOf(trace, r, 'to'))
-  }
-  return found
 }

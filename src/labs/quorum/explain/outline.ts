@@ -17,6 +17,7 @@ import {
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED, PARKED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { CHECK_QUORUM_EXPIRED, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
+import { tellRepeats } from '../announcements/story.ts'
 import {
   campaignStartOf,
   type Election,
@@ -44,6 +45,7 @@ type Contest = readonly Election[]
 
 /** Returns undefined for other measures, and if nothing times out. The story then shows the timer that comes closest. */
 export function outlineOf(trace: Trace, world: QuorumWorld, measure: string): OutlineStep[] | undefined {
+  if (measure === 'repeats') return tellRepeats(trace, world)
   if (measure !== 'elections' && measure !== 'leaderless') return undefined
   const elections = electionsOf(trace, world)
   const keepsLeader = withoutWorkingLeader(trace, world).length === 0

@@ -23,10 +23,10 @@ export function describeMissingMajority(world: QuorumWorld, running: number): st
 }
 
 export const describeIdleFetch = ({ maxFetchWait }: QuorumConfig, roundTripMs: number): string =>
-  `Without new records, the leader waits ${formatDuration(maxFetchWait)} before it answers a Fetch, and the network adds ${formatDuration(roundTripMs)}.`
+  `Without new records, the leader holds a Fetch for ${formatDuration(maxFetchWait)}, and the network adds ${formatDuration(roundTripMs)}.`
 
 export const describeTooSlowForFetchTimeout = ({ fetchTimeout }: QuorumConfig): string =>
-  `A follower with a fetch timeout of ${formatDuration(fetchTimeout)} gives up first.`
+  `The fetch timeout of ${formatDuration(fetchTimeout)} expires first.`
 
 export const describeTooSlowForRequestTimeout = ({ requestTimeout }: QuorumConfig): string =>
   `A follower with a request timeout of ${formatDuration(requestTimeout)} ignores such a late response.`

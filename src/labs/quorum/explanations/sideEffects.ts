@@ -3,7 +3,9 @@
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { rowsOfKind } from '../../../base/core/trace/trace.ts'
 import { REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
+import { checkIntervalOf } from '../announcements/story.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
+import { roundTripAt } from '../results/formula.ts'
 import { observerRecovery } from '../results/history.ts'
 import { nodeOf } from '../trace/rows.ts'
 import type { Entry } from './facts.ts'
@@ -34,13 +36,20 @@ export const threadSleeps: Entry = ({ measure }) => {
   return { text: 'While a request is in flight, each Raft thread sleeps until a message arrives or a timer expires.' }
 }
 
-export const leaderRepeatsAnnouncement: Entry = ({ measure, readings, config }) => {
+export const leaderRepeatsAnnouncement: Entry = ({ measure, readings, world }) => {
   const { repeats } = readings
   if (measure !== 'repeats' || !repeats) return undefined
-  const half = formatDuration(Math.floor(config.fetchTimeout / 2))
-  const text =
-    repeats.value > 0
-      ? `The leader repeats BeginQuorumEpoch to a voter that has not fetched for half the fetch timeout (${half}). Healthy voters can be silent for that long while their Fetch waits.`
-      : `Whenever the leader checks, each voter has fetched within half the fetch timeout (${half}). So the leader does not repeat BeginQuorumEpoch.`
-  return { text, timers: ['begin-epoch', 'fetch'] }
+  const timers = ['begin-epoch', 'fetch']
+  const intervalMs = checkIntervalOf(world)
+  const half = formatDuration(intervalMs)
+  if (repeats.value === 0) {
+    const text = `Whenever the leader checks, each voter has fetched within half the fetch timeout (${half}), so the leader does not repeat the request.`
+    return { text, timers }
+  }
+  const rule = `The leader announces itself again if a voter has not fetched for half the fetch timeout (${half}).`
+  const [leader, ...followers] = world.voters
+  const cycleMs = world.config.maxFetchWait + Math.max(...followers.map((each) => roundTripAt(world, leader, each, 0)))
+  if (cycleMs >= intervalMs)
+    return { text: `${rule} An idle voter fetches only every ${formatDuration(cycleMs)}.`, timers }
+  return { text: `${rule} Even a healthy voter can be that late with a Fetch.`, timers }
 }

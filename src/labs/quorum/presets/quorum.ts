@@ -53,6 +53,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'short-fetch-timeout',
     link: 'short-fetch',
+    revision: 2,
     title: 'A healthy quorum has a short fetch timeout',
     question: 'Do the followers replace a healthy leader, and does the minimum of KIP-1236 prevent that?',
     picture: { measure: 'elections', timers: ['fetch', 'begin-epoch'] },
@@ -64,12 +65,13 @@ export const quorumPresets: readonly Preset[] = [
       release('4.2', { [FETCH]: 500 }, '500 ms timeout'),
       release('4.2', { [FETCH]: 1000 }, '1000 ms timeout'),
     ],
-    view: { from: 0, to: 1600, tab: 'messages' },
+    view: { range: [0, 1800] },
   }),
   quorumPreset({
     id: 'half-the-fetch-timeout',
     link: 'half-fetch',
-    title: 'A leader takes a waiting voter for an absent one',
+    revision: 2,
+    title: 'The leader announces itself again',
     question:
       'A voter counts as absent after half the fetch timeout. Is twice the wait of a Fetch enough to avoid that?',
     measure: 'repeats',
@@ -82,7 +84,7 @@ export const quorumPresets: readonly Preset[] = [
       release('4.2', { [FETCH]: 1000 }, '1000 ms timeout'),
       release('4.2', { [FETCH]: 1500 }, '1500 ms timeout'),
     ],
-    view: { from: 0, to: 3000 },
+    view: { range: [0, 4000] },
   }),
   quorumPreset({
     id: 'minimum-fetch-timeout',

@@ -1,0 +1,141 @@
+// The lane of the BeginQuorumEpoch timer and the Fetches above it, compared with the trace.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { storyOf } from '../../../src/analysis/results/story/story.ts'
+import {
+  fieldOf,
+  hasKind,
+  restFieldsOf,
+  rowsOfKind,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../src/base/core/trace/trace.ts'
+import { fromLink, parse } from '../../../src/entry/library/index.ts'
+import { quorumWorldOf } from '../../../src/labs/quorum/results/variantWorlds.ts'
+import { isSent } from '../../../src/labs/quorum/trace/rows.ts'
+import { ROLE, SENT, TICK } from '../../../src/simulation/quorum/trace/events.ts'
+import { flawsOfLanes } from '../../support/pictureFlaws.ts'
+import { pictureIn, textsOfPicture } from '../../support/pictureLaws.ts'
+import { sampledRuns } from '../../support/sample.ts'
+
+const FETCH = 'controller.quorum.fetch.timeout.ms'
+const UNTIL = 6000
+const question = { measure: 'elections', timers: ['begin-epoch'] }
+
+const anyFault = fc
+  .record({
+    kind: fc.constantFrom('pause', 'cut link', 'stop'),
+    node: fc.nat({ max: 1 }),
+    at: fc.nat({ max: 4000 }),
+    length: fc.integer({ min: 1, max: 3000 }),
+  })
+  .map(({ length, ...fault }) => ({ ...fault, until: fault.at + length }))
+
+const anyScenario = fc
+  .record({
+    kafka: fc.constantFrom('3.7', '3.8', '3.9.0', '3.9.1', '4.0', '4.1', '4.2', '4.2', '4.3', '4.4', '4.4'),
+    timeout: fc.integer({ min: 60, max: 3000 }),
+    nodes: fc.integer({ min: 2, max: 5 }),
+    latency: fc.constantFrom(1, 10, 50, 100, 250, 400),
+    start: fc.constantFrom('steady', 'elected'),
+    faults: fc.array(anyFault, { maxLength: 2 }),
+    seed: fc.nat({ max: 100 }),
+  })
+  .map(({ kafka, timeout, nodes, latency, start, faults, seed }) =>
+    parse({
+      lab: 'quorum',
+      seed,
+      until: UNTIL,
+      world: { nodes, latency, faults, workload: { kind: 'quorum', start } },
+      variants: [{ kafka, config: { [FETCH]: timeout } }],
+    }),
+  )
+
+/** Returns each expiry at the node that was elected last, with the verdict that its requests call for. */
+function expiriesOf(trace: Trace, start: string) {
+  const expiries = []
+  let [leader, isNew, requests] = ['', false, []]
+  for (const row of rowsOfKind(trace, ROLE, SENT, TICK)) {
+    const [{ name }, at] = [subjectAt(trace, row), timeOfRow(trace, row)]
+    if (hasKind(trace, row, ROLE) && wordAt(trace, row, 'to') === 'Leader')
+      [leader, isNew] = [name, at > 0 || start === 'elected']
+    if (name !== leader) continue
+    if (isSent(trace, row, 'BeginQuorumEpoch')) requests.push(fieldOf(trace, row, 'to'))
+    if (!hasKind(trace, row, TICK)) continue
+    const idle = restFieldsOf(trace, row).length > 0 ? 'Skipped' : 'Not needed'
+    // A new leader announces itself at once, and only then starts the timer.
+    if (!isNew) expiries.push({ row, at, verdict: requests.length > 0 ? 'Sent again' : idle })
+    ;[isNew, requests] = [false, []]
+  }
+  return expiries
+}
+
+function lanesOf(scenario, view = {}) {
+  const picture = pictureIn(scenario, { question, ...view })
+  const [, fetches, timer] = picture.groups[0].lanes
+  return { ...picture, fetches, periods: timer.timer.periods }
+}
+
+const verdictsOf = (periods) =>
+  periods
+    .filter(({ end }) => end === 'expired')
+    .map(({ endRow, endedAt, verdict }) => ({ row: endRow, at: endedAt, verdict: verdict.texts.at(-1) }))
+
+test('the drawn periods are the expiries of the trace, and their verdicts follow the rule of the release', () => {
+  const law = fc.property(anyScenario, fc.nat({ max: UNTIL }), (scenario, playhead) => {
+    const { run, groups, fetches, periods } = lanesOf(scenario)
+    const [trace] = run.traces
+    const { start, behavior, config } = quorumWorldOf(scenario, 0)
+    const expiries = expiriesOf(trace, start)
+    expect(verdictsOf(periods)).toEqual(expiries)
+    expect(periods.filter(({ armedAt }, n) => armedAt < periods[n - 1]?.endedAt)).toEqual([])
+    expect(flawsOfLanes(groups, { from: 0, to: UNTIL })).toEqual([])
+
+    const soFar = lanesOf(scenario, { shownUntil: [playhead] })
+    expect(verdictsOf(soFar.periods)).toEqual(expiries.filter(({ at }) => at <= playhead))
+    expect(soFar.fetches.gaps.filter(({ to }) => to > playhead)).toEqual([])
+
+    const dots = [...fetches.tracks[0].row]
+    if (behavior.beginQuorumEpoch !== 'stale voters') {
+      expect(dots).toEqual([])
+      expect(expiries.filter(({ verdict }) => verdict === 'Not needed')).toEqual([])
+      return
+    }
+    const half = Math.trunc(config.fetchTimeout / 2)
+    for (const { row, at, verdict } of expiries) {
+      const last = dots.findLast((dot) => dot < row && subjectAt(trace, dot) === subjectAt(trace, row))
+      const isRecent = last !== undefined && at - timeOfRow(trace, last) < half
+      if (verdict === 'Not needed') expect(isRecent, `a Fetch before ${at} ms`).toBe(true)
+      if (isRecent) expect(restFieldsOf(trace, row)).not.toContain(fieldOf(trace, last, 'from'))
+    }
+  })
+  fc.assert(law, { numRuns: sampledRuns(150) })
+})
+
+test('the example of repeats has each verdict, the gaps that cause them, and its story', () => {
+  const scenario = fromLink('#c1.half-fetch.2')
+  const texts = textsOfPicture(scenario, { range: { from: 0, to: 4000 } })
+  expect(texts.filter((text) => text.startsWith('Sent'))).toEqual(['Sent again', 'Sent again', 'Sent again to n3'])
+  expect(texts).toEqual(expect.arrayContaining(['No Fetch for 900 ms', '700 ms apart', 'Not needed']))
+  expect(storyOf(pictureIn(scenario).run, 0, 'repeats').steps.map(({ at, text }) => [at, text])).toEqual([
+    [0, 'n1 is the new leader, and announces that with BeginQuorumEpoch.'],
+    [1500, expect.stringMatching(/^n1 has not had a Fetch from n2 and n3 in the last 500.ms, so it sends/)],
+    [1600, 'n2 already knows its leader, so nothing changes.'],
+  ])
+})
+
+test('dense periods share a label that counts them', () => {
+  const variants = [{ kafka: '4.1' }]
+  const scenario = parse({ lab: 'quorum', until: 60_500, world: { nodes: 3, latency: 10 }, variants })
+  expect(textsOfPicture(scenario, { question, range: { from: 0, to: 60_500 } })).toContain('Sent again 60 times')
+})
+
+test('the example of KIP-1236 opens on the Timeline, and an old link keeps Messages', () => {
+  expect(['#c1.short-fetch.1', '#c1.short-fetch.2'].map((link) => fromLink(link).view.tab)).toEqual([
+    'messages',
+    undefined,
+  ])
+})
