@@ -122,8 +122,12 @@ test('the example of repeats has each verdict, the gaps that cause them, and its
   expect(texts).toEqual(expect.arrayContaining(['No Fetch for 900 ms', '700 ms apart', 'Not needed']))
   expect(storyOf(pictureIn(scenario).run, 0, 'repeats').steps.map(({ at, text }) => [at, text])).toEqual([
     [0, 'n1 is the new leader, and announces that with BeginQuorumEpoch.'],
-    [1500, expect.stringMatching(/^n1 has not had a Fetch from n2 and n3 in the last 500.ms, so it sends/)],
-    [1600, 'n2 already knows its leader, so nothing changes.'],
+    [
+      1500,
+      expect.stringMatching(
+        /^n1 has not had a Fetch from n2 and n3 in the last 500.ms, so it sends.* That changes nothing/,
+      ),
+    ],
   ])
 })
 

@@ -25,7 +25,7 @@ test.each([
   ['observer', {}, 2, 'observer', 'waits for a whole request timeout'],
   ['spinning-follower', {}, 1, 'busyLoop', 'keeps polling'],
   ['spinning-follower', {}, 2, 'busyLoop', 'sleeps'],
-  ['half-the-fetch-timeout', {}, 0, 'repeats', 'repeats BeginQuorumEpoch to a voter'],
+  ['half-the-fetch-timeout', {}, 0, 'repeats', 'announces itself again if a voter'],
   ['half-the-fetch-timeout', {}, 1, 'repeats', 'does not repeat'],
   ['leader-pause', {}, 0, 'elections', 'n1 is back before the fetch timeout'],
   ['leader-pause', {}, 1, 'elections', 'already waiting when it began'],

@@ -113,7 +113,7 @@ function outlinedMilestonesOf(subject: Subject, outline: readonly OutlineStep[])
   })
   const { value = 0, atLeast } = run.readings[variant][measure] ?? {}
   const isOpenWait = atLeast && labOf(run.scenario).measures[measure].unit !== 'count'
-  const outcome = value > 0 && !isOpenWait ? steps.findLast((_, n) => !outline[n].isMinor) : undefined
+  const outcome = value > 0 && !isOpenWait ? steps.at(-1) : undefined
   const all = [...new Set([...relevantFaultsOf(subject, [], outcome?.at ?? Infinity), ...steps])].sort(inOrder)
   const needed = new Set(steps.filter((step, n) => step === outcome || !(step.timed || outline[n].isMinor)))
   const explained = steps.find(({ role }) => role === 'election') ?? outcome

@@ -2,12 +2,12 @@
 
 import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { causeOf, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { rowsOfKind, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { ARRIVED, TICK } from '../../../simulation/quorum/trace/events.ts'
+import { TICK } from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import { healthyTicksOf, isRepeat } from '../results/repeats.ts'
-import { nodeNames, nodeOf } from '../trace/rows.ts'
+import { nodeNames } from '../trace/rows.ts'
 import { dueVotersOf, recipientsOf } from './ticks.ts'
 
 /** Returns the length of the timer in ms. */
@@ -30,7 +30,7 @@ export function tellRepeats(trace: Trace, world: QuorumWorld): OutlineStep[] | u
   const start = tellStart(trace, world)
   const repeat = ticks.find((tick) => isRepeat(trace, tick))
   if (repeat === undefined) return [...start, ...tellIdleCheck(trace, world, ticks)]
-  return [...start, { row: repeat, text: describeRepeat(trace, world, repeat) }, ...tellArrival(trace, repeat)]
+  return [...start, tellRepeat(trace, world, repeat)]
 }
 
 function tellStart(trace: Trace, { start }: QuorumWorld): OutlineStep[] {
@@ -48,13 +48,10 @@ function tellIdleCheck(trace: Trace, world: QuorumWorld, ticks: readonly number[
   return [{ row, text }]
 }
 
-/** Returns the arrival of a repeated request, if its receiver is already a follower. */
-function tellArrival(trace: Trace, tick: number): OutlineStep[] {
-  const isOfTick = (sent: number): boolean => timeOfRow(trace, sent) === timeOfRow(trace, tick)
-  const row = rowsOfKind(trace, ARRIVED).find(
-    (each) => wordAt(trace, each, 'message') === 'BeginQuorumEpoch' && isOfTick(causeOf(trace, each)),
-  )
-  if (row === undefined) return []
-  if (stateBefore(quorumHistory(trace), nodeOf(trace, row), row)?.role !== 'Follower') return []
-  return [{ row, text: `${subjectAt(trace, row).name} already knows its leader, so nothing changes.`, isMinor: true }]
+/** Returns the step of a repeat, which says so if all of its receivers are already followers. */
+function tellRepeat(trace: Trace, world: QuorumWorld, row: number): OutlineStep {
+  const text = describeRepeat(trace, world, row)
+  const follows = (voter: number): boolean => stateBefore(quorumHistory(trace), voter, row)?.role === 'Follower'
+  if (!recipientsOf(trace, row).every(follows)) return { row, text }
+  return { row, text: `${text} That changes nothing, because a follower already knows its leader.` }
 }
