@@ -7,7 +7,6 @@ import { firstSupported } from '../../src/analysis/results/explanations/presetAn
 import { headlineOf } from '../../src/analysis/results/headline/headline.ts'
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { questionAfterEdit, readQuestion } from '../../src/analysis/results/picture/pictureQuestion.ts'
-import { nameOfMessage } from '../../src/analysis/results/sequence.ts'
 import { isStepBased } from '../../src/analysis/results/text/instantText.ts'
 import { amountIn, askedRowsOf } from '../../src/analysis/results/values.ts'
 import { timeOfRow } from '../../src/base/core/trace/trace.ts'
@@ -114,14 +113,14 @@ describe.each(claims)('$address', ({ claim, address }) => {
 
   if (messages)
     test('has no held request between a timer and its name', () => {
-      for (const { excerpt, bars, labels, frame } of diagramsIn(picture))
-        for (const { timer, x, side } of bars) {
-          const { node, from, to } = timer
-          if (!excerpt.holds.some((hold) => hold.node === node && hold.from <= from && to <= hold.to)) continue
-          for (const { key } of labels.filter(
-            ({ key, text }) => text && key.startsWith(`${node} timer ${x} ${from} name`),
-          ))
-            expect(key.includes('name end'), `${key} at ${frame.width} px`).toBe(side < 0)
+      for (const { excerpt, rows, frame } of diagramsIn(picture))
+        for (const { entry, text } of rows.filter((each) => each.entry.kind === 'start' && each.entry.bar.timer)) {
+          const { node, from } = entry.bar
+          if (!excerpt.bars.some((bar) => !bar.timer && bar.node === node && bar.from <= from && from < bar.to))
+            continue
+          expect(text.align === 'end', `${entry.bar.timer} at ${frame.width} px`).toBe(
+            frame.columns.get(entry.bar).side < 0,
+          )
         }
     })
 
@@ -129,17 +128,12 @@ describe.each(claims)('$address', ({ claim, address }) => {
     test('labels its messages', () => {
       const [variant] = scenario.view.selected
       expect(askedRowsOf(run, variant)).toHaveLength(messages.length + 1)
-      for (const { excerpt, labels, frame } of diagramsIn(picture).filter(
-        (each) => each.excerpt.trace === run.traces[variant],
-      )) {
-        const asked = excerpt.messages.filter((message) => excerpt.chain.has(message))
-        expect(asked.length).toBeGreaterThanOrEqual(messages.length)
-        for (const message of asked) {
-          const own = labels.filter(({ key }) => key.startsWith(`message ${message.row} `)).map(({ text }) => text)
-          expect
-            .soft(own.join('').replace(/\s/g, ''), `${message.sentAt} ms at ${frame.width} px`)
-            .toContain(nameOfMessage(message).replace(/\s/g, ''))
-        }
+      for (const { rows, frame } of diagramsIn(picture).filter((each) => each.excerpt.trace === run.traces[variant])) {
+        const arrows = rows.filter(({ line }) => line)
+        expect(arrows.length).toBeGreaterThanOrEqual(messages.length)
+        const labels = arrows.map(({ text }) => text.lines.map((line) => line.text).join('')).join()
+        // A response has the name of its API only if its request is not drawn.
+        for (const { entry } of arrows) expect.soft(labels, `at ${frame.width} px`).toContain(entry.arrow.message.api)
       }
     })
 })

@@ -1,11 +1,8 @@
-// Finds what does not add up, overlaps or is cut in Timeline and Messages.
+// Finds what does not add up, overlaps or is cut in the timeline.
 
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { extentOf } from '../../src/analysis/results/waits/extent.ts'
 import { capitalize } from '../../src/base/core/text/grammar.ts'
-import { overlap } from '../../src/drawing/cluster/shapes.ts'
-import { shapesWithCursor } from '../../src/drawing/messages/cursor.ts'
-import { textWidth } from '../../src/drawing/svg/text.ts'
 import { hitTest } from '../../src/drawing/timeline/hitTest.ts'
 import { LINE_HEIGHT } from '../../src/drawing/timeline/labels.ts'
 import { SPACINGS } from '../../src/drawing/timeline/laneRows.ts'
@@ -106,27 +103,3 @@ export const flawsOfLanes = (groups, range): string[] =>
     const ofLanes = groups.flatMap(({ lanes }, g) => lanes.flatMap((_, l) => [...flawsOfLane(groups, drawn, g, l)]))
     return [...flawsOfLabels(drawn), ...ofLanes].map((flaw) => `${width} px: ${flaw}`)
   })
-
-export function flawsOfDiagram(diagram): string[] {
-  const shapes = shapesWithCursor(diagram, { at: 0, row: undefined, marked: undefined })
-  const boxes = shapes.flatMap(({ text, attributes }) => {
-    if (!text) return []
-    const width = textWidth(text, { size: attributes['font-size'], isBold: attributes['font-weight'] === 'bold' })
-    const x = attributes.x - width * ({ middle: 0.5, end: 1 }[attributes['text-anchor']] ?? 0)
-    return { text, x, y: attributes.y - 10, width, height: 12 }
-  })
-  const { width, height } = diagram.frame
-  return [
-    ...boxes.flatMap((a, n) => boxes.slice(0, n).flatMap((b) => (overlap(a, b) ? `${a.text} overlaps ${b.text}` : []))),
-    ...boxes.flatMap((box) =>
-      box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height ? `${box.text} is cut` : [],
-    ),
-    ...shapes.flatMap(({ key, attributes }) =>
-      /NaN|Infinity/.test(Object.values(attributes).join()) ? `${key} has no place` : [],
-    ),
-    ...shapes.flatMap(({ key, text, label }) =>
-      /,\s*$/.test(label ?? (key.endsWith(' name') ? text : '')) ? `${key} ends in a comma` : [],
-    ),
-    ...(new Set(shapes.map(({ key }) => key)).size < shapes.length ? ['2 shapes have the same key'] : []),
-  ]
-}

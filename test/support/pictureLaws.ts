@@ -8,21 +8,17 @@ import { shownTab } from '../../src/analysis/results/picture/shownTab.ts'
 import { timelineLanesOf } from '../../src/analysis/results/picture/timelineLanes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { isStepBased } from '../../src/analysis/results/text/instantText.ts'
-import { initialRangeOf } from '../../src/analysis/results/view.ts'
+import { initialRange } from '../../src/analysis/results/view.ts'
 import { memoize } from '../../src/base/core/memoize.ts'
 import type { Range } from '../../src/base/core/range.ts'
 import type { PictureQuestion } from '../../src/base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
 import { stateReader } from '../../src/drawing/cluster/state.ts'
-import { drawDiagram } from '../../src/drawing/messages/diagram.ts'
-import { excerptsOf } from '../../src/drawing/messages/excerpt.ts'
-import { AXIS_WIDTH, arrange } from '../../src/drawing/messages/frame.ts'
-import { historyOf } from '../../src/drawing/messages/history.ts'
-import { palettes } from '../../src/drawing/svg/palette.ts'
 import { flawsOf, picturesOf } from './cardPictures.ts'
+import { diagramsOf, flawsOfDiagram, shapesOf } from './diagrams.ts'
 import { drawPicture } from './drawnPicture.ts'
-import { flawsOfDiagram, flawsOfLanes, flawsOfResults, windows } from './pictureFlaws.ts'
+import { flawsOfLanes, flawsOfResults, windows } from './pictureFlaws.ts'
 import { variantsOf } from './pictures.ts'
 import { brokenTimerLaws } from './timerLaws.ts'
 
@@ -61,7 +57,7 @@ export function pictureIn(scenario: Scenario, view: PictureView = {}) {
   const { compared = comparedOf(run), shownUntil, allTimers, eachNode, playhead } = view
   const tab = shownTab(scenario, view.tab ?? scenario.view?.tab)
   const variants = compared.filter((variant) => variant !== undefined).sort()
-  const range = view.range ?? initialRangeOf(tab, run, compared) ?? { from: 0, to: run.until }
+  const range = view.range ?? initialRange(run, compared) ?? { from: 0, to: run.until }
   const choice = {
     open: variants,
     showsAllFaults: view.showsAllFaults,
@@ -71,20 +67,23 @@ export function pictureIn(scenario: Scenario, view: PictureView = {}) {
     shownUntil,
     extraTimers: extraTimersOf(run, compared),
   }
-  return { run, all, question, tab, variants, range, shownUntil, playhead, ...timelineLanesOf(run, all, choice) }
+  return {
+    run,
+    all,
+    compared,
+    question,
+    tab,
+    variants,
+    range,
+    shownUntil,
+    playhead,
+    ...timelineLanesOf(run, all, choice),
+  }
 }
 
 /** `rooms` are widths of the whole picture in pixels. */
-export function diagramsIn({ run, all, variants, range, shownUntil }, rooms = windows.map(([width]) => width)) {
-  const histories = variants.map((variant) => historyOf(run, variant, all[variant]))
-  return rooms.flatMap((room) => {
-    const { width, lifelines } = arrange(variants.length, room)
-    const options = { width: AXIS_WIDTH + width, height: 520, range, palette: palettes.light, hasAxis: true }
-    return excerptsOf(histories, range, lifelines).map((excerpt, n) =>
-      drawDiagram(excerpt, { ...options, shownUntil: shownUntil?.[variants[n]] }),
-    )
-  })
-}
+export const diagramsIn = ({ run, all, compared, variants }, rooms = windows.map(([width]) => width)) =>
+  rooms.flatMap((width) => diagramsOf({ ...run, groups: all, compared, drawn: variants }, { width }))
 
 const statesIn = ({ run, all, variants, shownUntil, playhead = run.until }) =>
   variants.map((variant) =>
@@ -95,7 +94,7 @@ const statesIn = ({ run, all, variants, shownUntil, playhead = run.until }) =>
   )
 
 function flawsOfTab(picture): string[] {
-  if (picture.tab === 'messages') return diagramsIn(picture).flatMap(flawsOfDiagram)
+  if (picture.tab === 'messages') return diagramsIn(picture).flatMap((diagram) => flawsOfDiagram(diagram))
   return picture.tab === 'cluster' ? flawsOf(statesIn(picture)) : flawsOfLanes(picture.groups, picture.range)
 }
 
@@ -125,7 +124,10 @@ export function textsOfPicture(
 function shapesIn(picture, size: number): { text?: string }[] {
   const { tab, groups, faults, range, variants } = picture
   const [width, options] = windows[size]
-  if (tab === 'messages') return diagramsIn(picture, [width]).flatMap(({ labels }) => labels)
+  if (tab === 'messages')
+    return diagramsIn(picture, [width]).flatMap((diagram, n) =>
+      shapesOf(diagram, { shownUntil: picture.shownUntil?.[variants[n]] ?? Infinity }),
+    )
   if (tab === 'cluster') {
     // The stages of cards begin with the phone.
     const first = (SIZES.length - 1 - size) * variants.length

@@ -6,8 +6,9 @@ import { uniform } from '../../src/base/core/random.ts'
 import { timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { presetOf, questionsOf } from '../../src/base/scenario/findPreset.ts'
 import { layoutOf } from '../../src/drawing/timeline/layout.ts'
+import { flawsOfDiagram, shapesOf } from '../support/diagrams.ts'
 import { labs } from '../support/labs.ts'
-import { flawsOfDiagram, windows } from '../support/pictureFlaws.ts'
+import { windows } from '../support/pictureFlaws.ts'
 import { diagramsIn, expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
 import { SEED } from '../support/propertySeed.ts'
 import { sampledInputs } from '../support/sample.ts'
@@ -43,10 +44,15 @@ function* laterOutcomes({ timer, result, captions }, whole, at: number) {
     yield `"${captions[0]}" tells the result`
 }
 
-function* laterMessages({ excerpt: { trace, messages, holds, states }, bars, targets }, at: number) {
-  if (messages.some(({ sentAt, endsAt, isLost }) => sentAt > at || (isLost && endsAt > at))) yield 'a later message'
-  if ([...holds, ...states.flat(), ...bars.map(({ timer }) => timer)].some(({ to }) => to > at)) yield 'a later end'
-  if (targets.some(({ target }) => target.at > at || isLater(trace, target.row, at))) yield 'a later event'
+function* laterMessages(diagram, at: number) {
+  const shapes = shapesOf(diagram, { shownUntil: at })
+  for (const { target } of shapes.filter((shape) => shape.target)) {
+    if (target.message?.sentAt > at || (target.message?.isLost && target.message.endsAt > at)) yield 'a later message'
+    if (target.row !== undefined && isLater(diagram.excerpt.trace, target.row, at)) yield 'a later event'
+  }
+  const laterEnds = diagram.rows.filter(({ entry }) => entry.kind === 'end' && entry.at > at)
+  const bars = shapes.filter(({ key }) => key.startsWith('bar ')).map(({ attributes }) => attributes)
+  if (bars.some(({ y, height }) => laterEnds.some((row) => y + height >= row.y))) yield 'a later end'
 }
 
 describe.each(examples)('$id', ({ id, scenario }) => {
@@ -77,19 +83,14 @@ describe.each(examples)('$id', ({ id, scenario }) => {
   })
 
   if (!isStepBased(scenario))
-    test('has no lifeline that moves or shows a later event', () => {
+    test('has no sequence diagram that shows a later event', () => {
       const whole = pictureIn(scenario, { tab: 'messages' })
-      const placesIn = (diagrams) =>
-        diagrams.map(({ excerpt, frame }) => excerpt.nodes.map(({ name }) => [name, frame.x(name)]))
-      const places = placesIn(diagramsIn(whole, [1104]))
-      for (const at of instantsOf(id, whole).slice(0, 4)) {
-        const diagrams = diagramsIn(viewAt(at, whole), [1104])
+      const diagrams = diagramsIn(whole, [1104])
+      for (const at of instantsOf(id, whole).slice(0, 4))
         expect(
-          diagrams.flatMap((each) => [...laterMessages(each, at), ...flawsOfDiagram(each)]),
+          diagrams.flatMap((each) => [...laterMessages(each, at), ...flawsOfDiagram(each, { shownUntil: at })]),
           `at ${at}`,
         ).toEqual([])
-        expect(placesIn(diagrams)).toEqual(places)
-      }
     })
 })
 

@@ -11,7 +11,7 @@ import { storyMomentOf } from '../results/shownMachine.ts'
 import { selectsOtherStory } from '../results/story/defaultSelection.ts'
 import { isStepBased } from '../results/text/instantText.ts'
 import type { ShownRun } from '../results/view.ts'
-import { detailsOf, initialEvent, initialRangeOf, leavesRangeOpen, showsRealRun } from '../results/view.ts'
+import { detailsOf, initialEvent, initialRange, leavesRangeOpen, showsRealRun } from '../results/view.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** The run with the question of its view, or else with the one that the page chooses for it. */
@@ -67,7 +67,7 @@ export function snapshotOf(
   const selectedAt = atCursor ? timeOfRow(traces[atCursor.variant], atCursor.row) : 0
   const kept = view.range && { from: view.range[0], to: view.range[1] }
   const stored = view.from === undefined || view.to === undefined ? kept : { from: view.from, to: view.to }
-  const range = leavesRangeOpen(scenario.view) ? initialRangeOf(view.tab, run, compared) : stored
+  const range = leavesRangeOpen(scenario.view) ? initialRange(run, compared) : stored
   // An edit that shortens the run keeps the axis.
   const axisEnd = Math.max(until, kept?.to ?? 0)
   return {

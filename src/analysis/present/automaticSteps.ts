@@ -14,7 +14,7 @@ import { isExactIn } from '../results/measures.ts'
 import type { Compared } from '../results/result.ts'
 import { storyMeasureOf } from '../results/story/story.ts'
 import { formatInstantColumn } from '../results/text/instantText.ts'
-import { initialRangeOf, type ShownRun } from '../results/view.ts'
+import { initialRange, type ShownRun } from '../results/view.ts'
 import { machineStepOf } from './machineStep.ts'
 import { lastHealthyInstantOf, openingQuestionOf, situationOf } from './situation.ts'
 import { type ToldEvent, toldEventsOf } from './toldEvents.ts'
@@ -49,10 +49,10 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
   const variants = compared.filter((variant) => variant !== undefined)
   const measure = storyMeasureOf(run, compared)
   const tab = opened === 'sweep' ? undefined : opened
-  const usual = kept ?? initialRangeOf(tab, run, compared) ?? { from: 0, to: run.until }
+  const usual = kept ?? initialRange(run, compared) ?? { from: 0, to: run.until }
   const events = variants.map((variant) => toldEventsOf(run, variant, measure, usual.to))
   const times = events.flat().map(({ at }) => at)
-  const range = tab === 'messages' ? usual : times.reduce((wide, at) => widenedTo(wide, at, run.until), usual)
+  const range = times.reduce((wide, at) => widenedTo(wide, at, run.until), usual)
   const healthyAt = lastHealthyInstantOf(run, variants[0], measure, times)
   const situation: AutomaticStep = {
     kind: 'situation',
@@ -122,7 +122,7 @@ const widenedTo = ({ from, to }: Range, at: number, until: number): Range => ({
   to: at > to ? Math.min(Math.ceil(at + MARGIN * (at - from)), until) : to,
 })
 
-/** A sequence diagram has room for few messages. So its range keeps its length, and moves to an event outside it. */
+/** Returns a range of the same length that has the instant `at`. */
 function movedTo(range: Range, at: number, until: number): Range {
   if (range.from <= at && at <= range.to) return range
   const length = Math.ceil(lengthOf(range))

@@ -3,7 +3,7 @@
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
 import { clipRange, lengthOf, spanning } from '../../base/core/range.ts'
-import { armedByOf, timeOfRow } from '../../base/core/trace/trace.ts'
+import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
@@ -13,7 +13,7 @@ import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { topicsOf } from './headline/topics.ts'
 import { differenceOf, isBad, measureOf, rankOf } from './measures.ts'
 import type { ExpandedLane } from './picture/shownLanes.ts'
-import { shownTab } from './picture/shownTab.ts'
+
 import type { Compared, EventRef } from './result.ts'
 import type { Run } from './run.ts'
 import { waitsIn } from './run.ts'
@@ -87,27 +87,6 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
   const range = clipRange({ from: from - margin, to: Math.ceil(to) + margin }, until)
   return range && lengthOf(range) < MAX_INITIAL_FRACTION * until ? range : undefined
 }
-
-/**
- * The initial range of a tab. A sequence diagram has room for few messages. So if the headline counts events, and a timer
- * has caused the initial one, the Messages tab shows only that timer and what follows it: 0 to 1.3 s for a timer from
- * 300 ms to 1 s.
- */
-export function initialRangeOf(tab: View['tab'], run: ShownRun, compared: Compared): Range | undefined {
-  const range = initialRange(run, compared)
-  const { variant, row } = initialEvent(run, compared)
-  const trace = run.traces[variant]
-  const isCount = labOf(run.scenario).measures[measureOf(run)]?.unit === 'count'
-  if (shownTab(run.scenario, tab) !== 'messages' || !isCount || row >= trace.rows || armedByOf(trace, row) < 0)
-    return range
-  const [from, to] = [armedByOf(trace, row), row].map((each) => timeOfRow(trace, each))
-  const margin = Math.ceil(TIMER_MARGIN * (to - from))
-  const own = margin > 0 ? clipRange({ from: from - margin, to: to + margin }, run.until) : undefined
-  return own && lengthOf(own) < lengthOf(range ?? { from: 0, to: run.until }) ? own : range
-}
-
-/** The time before and after a timer, as a fraction of its length. */
-const TIMER_MARGIN = 0.45
 
 /** Whether a link gets the initial range: its view has no more than the Messages tab, a question and a "was". */
 export function leavesRangeOpen({ tab = 'messages', ...others }: View = {}): boolean {

@@ -1,80 +1,139 @@
-// Shows the diagram of a variant. The playhead and the selection are drawn without a React render.
+// Shows the diagram of a variant. Playback and the selection are drawn without a React render.
 
-import { type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react'
-import { formatPreciseDuration } from '../../base/core/text/duration.ts'
+import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useRef } from 'react'
+import { countUpTo } from '../../base/core/binarySearch.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
-import { shapesWithCursor } from '../../drawing/messages/cursor.ts'
+import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { MessageDiagram } from '../../drawing/messages/diagram.ts'
-import type { DiagramFrame } from '../../drawing/messages/frame.ts'
-import { instantAfterKey } from '../../drawing/timeline/axis/sliderKeys.ts'
+import { drawLines, instantAt, yAt } from '../../drawing/messages/drawLines.ts'
+import { type DiagramTarget, drawRows } from '../../drawing/messages/drawRows.ts'
+import { drawHeads } from '../../drawing/messages/heads.ts'
 import { messageDetailsOf } from '../cluster/details.ts'
 import { rem } from '../controls/rem.ts'
-import { joinShapes } from '../controls/shapes.ts'
+import { joinShapes, palette } from '../controls/shapes.ts'
 import { anchorOf, openFaultMenu } from '../state/faultMenu.ts'
 import { usePanels } from '../state/panels.ts'
-import { appState, useAppState } from '../state/state.ts'
-import { cursorTime, markedRange, outlinedEvent, seek, selectEvent } from '../state/view/view.ts'
+import { type AppState, appState, useAppState } from '../state/state.ts'
+import { paleAfterIn, shownUntilIn } from '../state/view/hiddenFuture.ts'
+import { selectTimer } from '../state/view/selectedTimer.ts'
+import { outlinedEvent, seek, selectEvent } from '../state/view/view.ts'
 import { describeCursor } from '../timeline/cursor/cursorText.ts'
 import { useCursor } from '../timeline/cursor/useCursor.ts'
-import { Grips } from './Grips.tsx'
-import { currentAxis, downwardKey, listenForGestures } from './gestures.ts'
 
-type Props = { readonly variant: number; readonly diagram: MessageDiagram; readonly isEditable: boolean }
+type Props = {
+  readonly variant: number
+  readonly diagram: MessageDiagram
+  /** In pixels. A diagram that is higher scrolls. */
+  readonly maxHeight: number | undefined
+  /** Whether a message can be lost. */
+  readonly isEditable: boolean
+  /** Whether the page has the column in which a timer's value opens. */
+  readonly opensTimers: boolean
+}
 
-export function DiagramPicture({ variant, diagram, isEditable }: Props) {
+/** Returns the row of the event that the user has selected, if that is in this variant. */
+function selectedRowIn(state: AppState, variant: number): number | undefined {
+  const selected = outlinedEvent(state)
+  return selected?.variant === variant ? selected.row : undefined
+}
+
+export function DiagramPicture({ variant, diagram, maxHeight, isEditable, opensTimers }: Props) {
   const box = useRef<HTMLDivElement>(null)
-  const picture = useRef<SVGSVGElement>(null)
-  const { frame, excerpt } = diagram
-  const latest = useRef(frame)
-  useEffect(() => (box.current ? listenForGestures(box.current, () => latest.current) : undefined), [])
+  const headLayer = useRef<SVGSVGElement>(null)
+  const lineLayer = useRef<SVGSVGElement>(null)
+  const rowLayer = useRef<SVGSVGElement>(null)
   useLayoutEffect(() => {
-    const svg = picture.current
-    if (!svg) return undefined
-    latest.current = diagram.frame
+    const [scroller, heads, lines, rows] = [
+      box.current,
+      headLayer.current,
+      lineLayer.current,
+      rowLayer.current,
+    ] as const
+    if (!scroller || !heads || !lines || !rows) return undefined
+    joinShapes(heads, drawHeads(diagram.heads, palette))
     let request = 0
+    let drawnRows = ''
+    let followedAt: number | undefined
     const draw = (): void => {
       request = 0
       const state = appState()
-      const selected = outlinedEvent(state)
-      const row = selected?.variant === variant ? selected.row : undefined
-      const shapes = shapesWithCursor(diagram, { at: cursorTime(state), row, marked: markedRange(state) }, true)
-      joinShapes(svg, shapes, (target, event) => pick({ variant, diagram, isEditable }, target.row, event))
+      const { playhead } = state.view.chosen
+      const [shownUntil, paleAfter] = [shownUntilIn(state, variant), paleAfterIn(state)]
+      const options = { palette, shownUntil, paleAfter, selectedRow: selectedRowIn(state, variant) }
+      // A picture that ends at the playhead needs no line there.
+      joinShapes(lines, drawLines(diagram, options, shownUntil === Infinity ? playhead : undefined))
+      if (playhead !== undefined && playhead !== followedAt) scrollTo(scroller, diagram, playhead)
+      followedAt = playhead
+      // The rows change only when playback passes one.
+      const wantedRows = [
+        countUpTo(diagram.rows, paleAfter, ({ entry }) => entry.at),
+        shownUntil,
+        options.selectedRow,
+      ].join()
+      if (wantedRows === drawnRows) return
+      drawnRows = wantedRows
+      const shapes = drawRows(diagram, options).filter(({ target }) => opensTimers || !target || !('timer' in target))
+      joinShapes(rows, shapes, (target, event) => pick(variant, target, event, isEditable))
     }
     const unsubscribe = useAppState.subscribe(() => {
       request ||= requestAnimationFrame(draw)
     })
     draw()
+    const selectedAt = selectedTimeIn(appState(), variant)
+    if (selectedAt !== undefined) scrollTo(scroller, diagram, selectedAt)
     return () => {
       unsubscribe()
       cancelAnimationFrame(request)
     }
-  }, [variant, diagram, isEditable])
-  const [from, to] = [frame.range.from, frame.range.to].map((at) => formatPreciseDuration(Math.round(at)))
-  const names = formatList(excerpt.nodes.map(({ name }) => name))
+  }, [variant, diagram, isEditable, opensTimers])
+  const { frame, excerpt, height, headHeight } = diagram
   return (
-    <div className="messages-diagram" ref={box}>
-      {frame.hasAxis && <Playhead frame={frame} />}
-      {/* biome-ignore lint/a11y/useSemanticElements: an SVG has no fieldset. */}
-      <svg
-        className="messages-picture"
-        role="group"
-        aria-label={`Sequence diagram of ${names}, from ${from} to ${to}`}
-        viewBox={`0 0 ${frame.width} ${frame.height}`}
-        style={{ height: rem(frame.height) }}
-        ref={picture}
-      />
-      {isEditable && <Grips {...{ variant, diagram }} />}
+    <div className="messages-diagram" ref={box} style={{ maxHeight: maxHeight && rem(maxHeight) }}>
+      <svg className="messages-heads" aria-hidden="true" viewBox={`0 0 ${frame.width} ${headHeight}`} ref={headLayer} />
+      <div className="messages-rows">
+        <Playhead diagram={diagram} />
+        {/* biome-ignore lint/a11y/useSemanticElements: an SVG has no fieldset. */}
+        <svg
+          className="messages-picture"
+          role="group"
+          aria-label={`Sequence diagram of ${formatList(excerpt.nodes.map(({ name }) => name))}`}
+          viewBox={`0 0 ${frame.width} ${height}`}
+        >
+          <svg aria-hidden="true" ref={lineLayer} />
+          <svg role="none" ref={rowLayer} />
+        </svg>
+      </div>
     </div>
   )
 }
 
-/** Selects an event. A message that can be lost also opens its menu, as in Cluster. A claim then stays beside the picture. */
-function pick({ variant, diagram, isEditable }: Props, row: number, event: Event): void {
+function selectedTimeIn(state: AppState, variant: number): number | undefined {
+  const [row, trace] = [selectedRowIn(state, variant), state.run?.traces[variant]]
+  return row !== undefined && trace && row < trace.rows ? timeOfRow(trace, row) : undefined
+}
+
+/** The room that stays in view below the playhead, in pixels. */
+const SCROLL_MARGIN = 48
+
+/** Scrolls a diagram to an instant in ms, unless that is in view. */
+function scrollTo(scroller: HTMLElement, diagram: MessageDiagram, at: number): void {
+  const { scrollTop, scrollHeight, clientHeight } = scroller
+  const scale = scrollHeight / (diagram.headHeight + diagram.height)
+  const y = scale * yAt(diagram, at)
+  const visibleHeight = clientHeight - scale * diagram.headHeight
+  if (y < scrollTop || y > scrollTop + visibleHeight - SCROLL_MARGIN) scroller.scrollTop = y - visibleHeight / 3
+}
+
+/** Opens a timer, or selects an event. A message that can be lost also opens its menu, and a claim then stays beside the picture. */
+function pick(variant: number, target: DiagramTarget, event: Event, isEditable: boolean): void {
+  if ('timer' in target) selectTimer(target.timer, variant)
+  if ('row' in target) selectEvent(variant, target.row)
+  if (!('message' in target)) return
+  const { message } = target
   const { run } = appState()
   const { tab } = usePanels.getState()
-  const message = diagram.excerpt.messages.find((each) => each.row === row)
-  selectEvent(variant, row)
-  if (!run || !isEditable || !message?.lose) return
+  if (message.row >= 0) selectEvent(variant, message.row)
+  if (!run || !isEditable || !message.lose) return
   if (tab === 'claims') usePanels.setState({ tab })
   openFaultMenu({
     anchor: anchorOf(event),
@@ -83,20 +142,27 @@ function pick({ variant, diagram, isEditable }: Props, row: number, event: Event
   })
 }
 
-/** The axis is the slider of the playhead. */
-function Playhead({ frame }: { readonly frame: DiagramFrame }) {
+/** The column of times is a slider. It moves the playhead from row to row. */
+function Playhead({ diagram }: Pick<Props, 'diagram'>) {
   const at = useCursor()
   const until = useAppState((state) => state.run?.until ?? 0)
   const onKeyDown = (event: KeyboardEvent): void => {
-    const next = instantAfterKey(currentAxis(frame.plot.height), at, downwardKey(event.key), until)
+    const instants = diagram.rows.map(({ entry }) => entry.at)
+    const [earlier, later] = [instants.findLast((each) => each < at), instants.find((each) => each > at)]
+    const next = { ArrowUp: earlier, ArrowDown: later, Home: instants.at(0), End: instants.at(-1) }[event.key]
     if (next === undefined) return
     event.preventDefault()
     seek(next)
   }
+  const onClick = ({ currentTarget, clientY }: MouseEvent): void => {
+    const { top, height } = currentTarget.getBoundingClientRect()
+    const clicked = instantAt(diagram, ((clientY - top) / height) * diagram.height)
+    if (clicked !== undefined) seek(clicked)
+  }
   return (
     <div
       className="messages-axis"
-      style={{ width: rem(frame.plot.x) }}
+      style={{ width: rem(diagram.frame.plot.left) }}
       role="slider"
       tabIndex={0}
       aria-label="Playhead"
@@ -105,7 +171,7 @@ function Playhead({ frame }: { readonly frame: DiagramFrame }) {
       aria-valuemax={until}
       aria-valuenow={at}
       aria-valuetext={describeCursor(at)}
-      onKeyDown={onKeyDown}
+      {...{ onKeyDown, onClick }}
     />
   )
 }

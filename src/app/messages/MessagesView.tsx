@@ -1,27 +1,27 @@
-import { useEffect, useMemo, useRef } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { shownUntilOf } from '../../analysis/results/picture/shownUntil.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import { drawDiagram } from '../../drawing/messages/diagram.ts'
-import { excerptsOf } from '../../drawing/messages/excerpt.ts'
-import { AXIS_WIDTH, arrange, plotHeightOf } from '../../drawing/messages/frame.ts'
+import { describeRows, layOutDiagrams } from '../../drawing/messages/diagram.ts'
+import { excerptOf } from '../../drawing/messages/excerpt.ts'
+import { arrange } from '../../drawing/messages/frame.ts'
 import { historyOf, type MessageHistory } from '../../drawing/messages/history.ts'
-import { palette } from '../controls/shapes.ts'
+import { axisLayoutOf, axisOf } from '../../drawing/timeline/axis/axis.ts'
 import { useWidth } from '../controls/useSize.ts'
-import { allLanesOf } from '../state/results.ts'
+import { allLanesOf, comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
-import { isDrag, type StoredRun, useAppState } from '../state/state.ts'
-import { rangeWithin } from '../state/view/view.ts'
+import { appState, type StoredRun, useAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
+import { shownUntilIn } from '../state/view/hiddenFuture.ts'
+import { outlinedEvent, rangeWithin, visibleRange } from '../state/view/view.ts'
 import { drawnVariantsIn } from '../state/view/visibleLanes.ts'
 import { connect } from '../timeline/connect.ts'
 import { OtherVariants } from '../timeline/OtherVariants.tsx'
 import { VariantHead } from '../timeline/VariantHead.tsx'
 import { DiagramPicture } from './DiagramPicture.tsx'
-import { currentAxis } from './gestures.ts'
 import { useDiagramHeight } from './useDiagramHeight.ts'
 import './messages.css'
 
-type Props = { readonly run: StoredRun; readonly isEditable: boolean }
+type Props = { readonly run: StoredRun; readonly isEditable: boolean; readonly isEmbedded: boolean }
 
 const built = memoize(() => new Map<number, MessageHistory>())
 
@@ -31,63 +31,89 @@ function historyIn(run: StoredRun, variant: number): MessageHistory {
   return history
 }
 
-/** The drawn variants as sequence diagrams of the visible range. */
-export default function MessagesView({ run, isEditable }: Props) {
+/** The drawn variants as sequence diagrams. A picture with room for only one has a button for each. */
+export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   const root = useRef<HTMLDivElement>(null)
-  const drawn = useAppState((state) => drawnVariantsIn(run, state).join())
-  const variants = useMemo(() => drawn.split(',').map(Number), [drawn])
-  const chosenRange = useAppState((state) => state.view.chosen.range)
-  const { columns, width, lifelines } = arrange(variants.length, useWidth(root))
-  const height = useDiagramHeight(root)
-  // No lifeline comes or goes during a drag.
-  const isDragging = useAppState((state) => isDrag(state.gesture))
-  const names = useRef<readonly string[]>(undefined)
-  const range = useMemo(() => rangeWithin(chosenRange, run.until), [chosenRange, run])
-  const excerpts = useMemo(() => {
-    const histories = variants.map((variant) => historyIn(run, variant))
-    return excerptsOf(histories, range, lifelines, isDragging ? names.current : undefined)
-  }, [run, variants, range, lifelines, isDragging])
-  const times = useAppState((state) => state.view.fitted.shownUntil)
-  const diagrams = useMemo(
-    () =>
-      excerpts.map((excerpt, n) => {
-        const hasAxis = n % columns === 0
-        const shownUntil = shownUntilOf(run, times, variants[n])
-        return drawDiagram(excerpt, {
-          width: width + (hasAxis ? AXIS_WIDTH : 0),
-          height,
-          range,
-          palette,
-          hasAxis,
-          shownUntil,
-        })
-      }),
-    [run, variants, excerpts, range, times, columns, width, height],
-  )
-  useEffect(() => {
-    names.current = diagrams.flatMap(({ excerpt }) => excerpt.nodes.map(({ name }) => name))
-    reportDrawn(run)
-  }, [run, diagrams])
+  const drawnKey = useAppState((state) => drawnVariantsIn(run, state).join())
+  const drawn = useMemo(() => drawnKey.split(',').map(Number), [drawnKey])
+  const { columns, width, maxLifelines } = arrange(drawn.length, useWidth(root))
+  const [onlyVariant, setOnlyVariant] = useOnlyVariant(drawn)
+  const showsOne = columns === 1 && drawn.length > 1
+  const variants = useMemo(() => (showsOne ? [onlyVariant] : drawn), [showsOne, onlyVariant, drawn])
+  const { height, isFixed } = useDiagramHeight(root)
+  const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
+  const showsAll = useAppState((state) => state.view.chosen.allMessages)
+  // The story does not depend on the range, which playback can move in each frame.
+  const range = useAppState((state) => (showsAll ? state.view.chosen.range : undefined))
+  const selected = useAppState(outlinedEvent)
+  const diagrams = useMemo(() => {
+    const allWithin = showsAll ? rangeWithin(range, run.until) : undefined
+    const excerpts = variants.map((variant) => {
+      const selectedRow = selected?.variant === variant ? selected.row : undefined
+      return excerptOf(run, historyIn(run, variant), { compared, maxLifelines, allWithin, selectedRow })
+    })
+    return layOutDiagrams(excerpts, width, height)
+  }, [run, variants, compared, maxLifelines, showsAll, range, selected, width, height])
+  useEffect(() => reportDrawn(run), [run])
   useEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector)
     return connect({
-      axis: () => currentAxis(plotHeightOf(height)),
+      axis: () => axisOf(axisLayoutOf([], appState().run?.until ?? 1), visibleRange(appState()), width),
       reveal: () => requestAnimationFrame(() => find('.selected')?.scrollIntoView({ block: 'nearest' })),
       focus: () => find('.messages-axis')?.focus(),
     })
-  }, [height])
-  const gridTemplateColumns = `${AXIS_WIDTH + width}fr ${`${width}fr `.repeat(columns - 1)}`
+  }, [width])
+  const maxHeight = isFixed || showsAll ? height : undefined
   return (
     <>
-      <div className="messages" ref={root} style={{ gridTemplateColumns }}>
+      {showsOne && (
+        <div className="messages-variants">
+          {drawn.map((variant) => (
+            <button
+              key={variant}
+              type="button"
+              aria-pressed={variant === onlyVariant}
+              onClick={() => setOnlyVariant(variant)}
+            >
+              {variantName(run.scenario, variant)}
+            </button>
+          ))}
+        </div>
+      )}
+      <div className="messages" ref={root} style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}>
         {variants.map((variant, n) => (
           <section key={variant} aria-label={variantName(run.scenario, variant)}>
             <VariantHead {...{ run, variant, isEditable }} />
-            <DiagramPicture {...{ variant, isEditable }} diagram={diagrams[n]} />
+            <DiagramPicture {...{ variant, isEditable, maxHeight }} diagram={diagrams[n]} opensTimers={!isEmbedded} />
           </section>
         ))}
       </div>
+      <p className="messages-footer">
+        {describeRows(showsAll)}
+        {!isEmbedded && (
+          <button type="button" className="link" onClick={() => changeView({ allMessages: !showsAll })}>
+            {showsAll ? 'Show only the story' : 'Show all messages'}
+          </button>
+        )}
+      </p>
       <OtherVariants run={run} />
     </>
   )
+}
+
+/**
+ * Returns the variant to show if there is room for only one, and a function that chooses it. It follows the variant of a
+ * selected event, and the one that a presentation is telling.
+ */
+function useOnlyVariant(drawn: readonly number[]): [number, (variant: number) => void] {
+  const followed = useAppState((state) => {
+    const isPresented = state.view.fitted.shownUntil !== undefined
+    if (isPresented) return drawn.findLast((variant) => shownUntilIn(state, variant) >= 0)
+    return outlinedEvent(state)?.variant
+  })
+  const [chosen, setChosen] = useState(followed)
+  useEffect(() => {
+    if (followed !== undefined) setChosen(followed)
+  }, [followed])
+  return [drawn.find((variant) => variant === chosen) ?? drawn[0], setChosen]
 }

@@ -60,7 +60,7 @@ const useHasGrips = (isEmbedded = false): boolean =>
 
 export const Messages = ({ run, isEmbedded }: Props) => (
   <Lazy>
-    <MessagesView run={run} isEditable={useHasGrips(isEmbedded)} />
+    <MessagesView run={run} isEditable={useHasGrips(isEmbedded)} isEmbedded={isEmbedded ?? false} />
   </Lazy>
 )
 

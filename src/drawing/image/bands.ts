@@ -4,6 +4,7 @@
 import type { HeadContent } from '../../analysis/results/headline/heads.ts'
 import type { TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { widthInImage } from '../svg/interWidths.ts'
 import { axisLayoutOf, axisOf } from '../timeline/axis/axis.ts'
 import { axisLabelsOf } from '../timeline/axis/ticks.ts'
 import { wholeRunView } from '../timeline/axis/view.ts'
@@ -15,7 +16,6 @@ import { faultBars } from './faultBars.ts'
 import { headBlock, onBand, tallest } from './heads.ts'
 import { laneName } from './laneNames.ts'
 import type { Sheet } from './sheet.ts'
-import { widthInImage } from './textWidth.ts'
 import { AXIS_FONT, AXIS_HEIGHT, axisLabels, drawLanes } from './timeline.ts'
 
 export type Bands = TimelineLanes & {

@@ -4,13 +4,13 @@ import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { version } from '../../analysis/export/version.ts'
 import { type LegendSample, legendOf } from '../../analysis/results/picture/legend.ts'
 import { tones } from '../../base/core/lanes/lane.ts'
+import { widthInImage } from '../svg/interWidths.ts'
 import { textElement } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
 import { paleOpacityOf } from '../timeline/theme.ts'
 import { type ImageBlock, MARGIN, moved, paragraph, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
 import { spansBlock } from './spans.ts'
-import { widthInImage } from './textWidth.ts'
 
 const LEGEND_ROW_HEIGHT = 22
 /** Nobody would type a longer link from a picture. */

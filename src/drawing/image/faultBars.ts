@@ -4,13 +4,13 @@ import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
+import { widthInImage } from '../svg/interWidths.ts'
 import { textElement } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
 import type { Axis } from '../timeline/axis/axis.ts'
 import { type Extent, faultExtentOf, faultLabelOf } from '../timeline/faultBar.ts'
 import type { LaneBox } from '../timeline/layout.ts'
 import type { Sheet } from './sheet.ts'
-import { widthInImage } from './textWidth.ts'
 
 /** The space between a label and the end of its bar, in pixels. */
 const PADDING = 8

@@ -2,48 +2,59 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { headContentOf } from '../../analysis/results/headline/heads.ts'
-import { shapesWithCursor } from '../messages/cursor.ts'
-import { drawDiagram } from '../messages/diagram.ts'
-import { excerptsOf } from '../messages/excerpt.ts'
-import { AXIS_WIDTH, arrange } from '../messages/frame.ts'
+import { describeRows, layOutDiagrams } from '../messages/diagram.ts'
+import { drawLines } from '../messages/drawLines.ts'
+import { drawRows } from '../messages/drawRows.ts'
+import { excerptOf } from '../messages/excerpt.ts'
+import { arrange } from '../messages/frame.ts'
+import { drawHeads } from '../messages/heads.ts'
 import { historyOf } from '../messages/history.ts'
 import { shapesToXml } from '../svg/shapes.ts'
-import { type ImageBlock, MARGIN, moved } from './block.ts'
+import { gap, type ImageBlock, moved, paragraph, stack } from './block.ts'
 import { headBlock, onBand, tallest } from './heads.ts'
 import type { Sheet } from './sheet.ts'
 
-/** In pixels. */
+/** In pixels: the height that the diagrams try to fill, and the room between two of them. */
 const HEIGHT = 600
+const GUTTER = 4
 
 export function messagesBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
-  const { scenario, groups, range, cursor, selected, was, drawn: variants } = snapshot
+  const { scenario, groups, range, compared, was, allMessages, selected, drawn: variants } = snapshot
   const { palette } = sheet
-  const { columns, width, lifelines } = arrange(variants.length, sheet.width - MARGIN)
-  const histories = variants.map((variant) => historyOf(snapshot, variant, groups[variant]))
-  const brush = scenario.view?.brush
-  const band = { ...sheet, width: width - 8 }
+  const { columns, width, maxLifelines } = arrange(variants.length, sheet.width)
+  // A snapshot always has a selected event, but only one that the user has chosen is marked.
+  const selectedRowIn = (variant: number): number | undefined =>
+    scenario.view?.selected && selected?.variant === variant ? selected.row : undefined
+  const excerpts = variants.map((variant) =>
+    excerptOf(snapshot, historyOf(snapshot, variant, groups[variant]), {
+      compared,
+      maxLifelines,
+      allWithin: allMessages ? range : undefined,
+      selectedRow: selectedRowIn(variant),
+    }),
+  )
+  const diagrams = layOutDiagrams(excerpts, width, HEIGHT)
+  const band = { ...sheet, width: width - GUTTER }
   const heads = variants.map((variant) => headBlock(headContentOf(snapshot, variant, { was }), band))
-  const header = tallest(heads)
-  const parts = excerptsOf(histories, range, lifelines).map((excerpt, n) => {
-    const column = n % columns
-    const left = column === 0 ? AXIS_WIDTH : 0
-    const shapes = shapesWithCursor(
-      drawDiagram(excerpt, {
-        width: left + width,
-        height: HEIGHT,
-        range,
-        palette,
-        hasAxis: column === 0,
-        isImage: true,
-      }),
-      {
-        at: cursor,
-        row: selected?.variant === variants[n] ? selected.row : undefined,
-        marked: brush && { from: brush[0], to: brush[1] },
-      },
-    )
-    const content = [moved(onBand(heads[n], header, band), left, 0), moved(shapesToXml(shapes), 0, header)]
-    return moved(content.join('\n'), AXIS_WIDTH + column * width - left, Math.floor(n / columns) * (header + HEIGHT))
+  const bandHeight = tallest(heads)
+  const blocks = diagrams.map((diagram, n) => {
+    const options = { palette, shownUntil: Infinity, paleAfter: Infinity, selectedRow: selectedRowIn(variants[n]) }
+    const shapes = [...drawLines(diagram, options, scenario.view?.playhead), ...drawRows(diagram, options)]
+    return stack([
+      { xml: onBand(heads[n], bandHeight, band), height: bandHeight },
+      { xml: shapesToXml(drawHeads(diagram.heads, palette)), height: diagram.headHeight },
+      { xml: shapesToXml(shapes), height: diagram.height },
+    ])
   })
-  return { xml: parts.join('\n'), height: Math.ceil(variants.length / columns) * (header + HEIGHT) }
+  const lines: ImageBlock[] = []
+  for (let first = 0; first < blocks.length; first += columns) {
+    const line = blocks.slice(first, first + columns)
+    lines.push({ xml: line.map(({ xml }, n) => moved(xml, n * width, 0)).join('\n'), height: tallest(line) })
+  }
+  return stack([
+    ...lines,
+    gap(8),
+    paragraph(describeRows(allMessages), { size: 12, color: palette.ink3 }, sheet),
+    gap(8),
+  ])
 }

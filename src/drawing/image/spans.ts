@@ -1,9 +1,9 @@
 // Sets a text whose parts have different styles, such as a headline with its results, and wraps it. Sizes are in pixels.
 
+import { widthInImage } from '../svg/interWidths.ts'
 import { type TextStyle, textAttributes, wrap } from '../svg/text.ts'
 import { element, escapeXml } from '../svg/xml.ts'
 import { type ImageBlock, stack } from './block.ts'
-import { widthInImage } from './textWidth.ts'
 
 export type TextSpan = TextStyle & {
   readonly text: string

@@ -2,11 +2,11 @@
 // code hosts remove or ignore style sheets.
 
 import { assert } from '../../base/core/assert.ts'
+import { widthInImage } from '../svg/interWidths.ts'
 import { fontOf, textElement } from '../svg/text.ts'
 import { type Attributes, element, rounded } from '../svg/xml.ts'
 import type { CanvasApi } from '../timeline/canvasApi.ts'
 import { SvgPath } from './svgPath.ts'
-import { widthInImage } from './textWidth.ts'
 
 /** Unlike a canvas, it applies the transform when a path is painted, and always centers text vertically. */
 export class SvgCanvas extends SvgPath implements CanvasApi {

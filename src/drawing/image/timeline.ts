@@ -5,6 +5,7 @@ import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { headContentOf } from '../../analysis/results/headline/heads.ts'
 import { chainOf } from '../../analysis/results/view.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { widthInImage } from '../svg/interWidths.ts'
 import { fontOf, textElement } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
 import { type Axis, axisLayoutOf, axisOf } from '../timeline/axis/axis.ts'
@@ -25,7 +26,6 @@ import type { Sheet } from './sheet.ts'
 import { SvgCanvas } from './svgCanvas.ts'
 import { SvgPath } from './svgPath.ts'
 import { SvgPixelColumns } from './svgPixelColumns.ts'
-import { widthInImage } from './textWidth.ts'
 
 export const AXIS_HEIGHT = 32
 export const AXIS_FONT = { size: 12 }

@@ -1,116 +1,95 @@
-// Draws the sequence diagram of one variant, for the page and for an image. Time runs down, to scale.
+// Lays out the sequence diagrams of some variants, for the page and for an image. Sizes are in pixels.
+//
+// Each moment of a story has a row, so time is not to scale, and each diagram has its own times.
 
-import { formatMillis } from '../../base/core/text/duration.ts'
-import { formatList } from '../../base/core/text/grammar.ts'
-import { formatDecimal } from '../../base/core/text/number.ts'
-import { FONT } from '../cluster/shapes.ts'
-import { path, type Shape, text } from '../svg/shapes.ts'
-import { drawArrow } from './drawArrows.ts'
-import { drawLifelines } from './drawLifelines.ts'
-import { barsOf, drawTimer, isResetBy, type LifelineBar } from './drawTimers.ts'
+import { countUpTo } from '../../base/core/binarySearch.ts'
+import { entriesOf } from './entries.ts'
 import type { Excerpt } from './excerpt.ts'
-import { excerptSoFar } from './excerptSoFar.ts'
-import { foldMessages } from './fold.ts'
-import { type DiagramFrame, type DiagramOptions, frameOf, isInRange, type PickedMessage } from './frame.ts'
-import type { Layer } from './labels.ts'
-import { placeLabels } from './labels.ts'
+import { type DiagramFrame, frameOf } from './frame.ts'
+import { headsOf, type LifelineHead } from './heads.ts'
+import { type DiagramRow, layOut } from './layout.ts'
+import { type LifelineStretch, stretchesOf } from './lifelines.ts'
+import { blockOf, measure, type PlacedText } from './textBlock.ts'
 
 export type MessageDiagram = {
   readonly excerpt: Excerpt
   readonly frame: DiagramFrame
-  readonly bars: readonly LifelineBar[]
-  /** What is behind the playhead and the selection. */
-  readonly marks: readonly Shape<PickedMessage>[]
-  readonly labels: readonly Shape[]
-  /** The targets of clicks, in the order of their times. Their labels are the diagram as text. */
-  readonly targets: readonly Shape<PickedMessage>[]
+  readonly heads: readonly LifelineHead[]
+  readonly headHeight: number
+  /** In the order of their events. Their y starts below the heads. */
+  readonly rows: readonly DiagramRow[]
+  readonly stretches: readonly LifelineStretch[]
+  /** The y at which the lifelines end. */
+  readonly bottom: number
+  readonly remark: PlacedText
+  /** The height below the heads. */
+  readonly height: number
 }
 
-/** In pixels. */
-const TICK_DISTANCE = 56
-const TICK_HEIGHT = 16
+export const TIME_FONT = { size: 12 } as const
+/** The room to the left and the right of the times. */
+export const TIME_PADDING = 8
+const REMARK_PADDING = 8
+/** The rooms that can be added between two rows, the most generous first. */
+const SPACINGS = [40, 32, 25, 19, 14, 10, 7, 4, 2, 0]
+/** A diagram that has the room keeps this spacing, even if the one beside it needs less. */
+const COMFORTABLE_SPACING = 10
+/** A list of all messages scrolls at any spacing. */
+const LIST_SPACING = 4
 
-export function drawDiagram(whole: Excerpt, options: DiagramOptions): MessageDiagram {
-  const excerpt = excerptSoFar(whole, options.shownUntil ?? Infinity)
-  const frame = frameOf(excerpt, options)
-  const bars = barsOf(excerpt, frame)
-  // A range that is away from the result has no messages to prefer.
-  const hasChain = whole.messages.some((message) => whole.chain.has(message))
-  const resets = excerpt.messages.filter((message) => bars.some((bar) => isResetBy(bar, message)))
-  const arrows = (isFaint: boolean): Layer[] =>
-    foldMessages(
-      excerpt.messages.filter(
-        (message) => !resets.includes(message) && (hasChain && !excerpt.chain.has(message)) === isFaint,
-      ),
-      frame,
-    ).map((arrow) => drawArrow(arrow, frame, isFaint))
-  const layers = [
-    ...arrows(true),
-    ...drawLifelines(
-      excerpt,
-      frame,
-      bars.map(({ timer }) => timer),
-    ),
-    // The dot at the end of a timer lies on top of the next one.
-    ...bars.toSorted((a, b) => b.timer.from - a.timer.from).map((bar) => drawTimer(bar, excerpt, frame)),
-    ...arrows(false),
-    ...resets.flatMap((message) => foldMessages([message], frame)).map((arrow) => drawArrow(arrow, frame, false)),
-  ]
-  const moments = momentsIn(excerpt, frame)
-  const shapes = layers.flatMap((layer) => layer.shapes)
-  return {
-    excerpt,
-    frame,
-    bars,
-    marks: [...axis(frame, moments), ...shapes.filter(({ target }) => !target)],
-    labels: [...placeLabels(layers, frame), ...momentLabels(frame, moments), ...remark(whole, frame)],
-    targets: shapes.filter(({ target }) => target).sort((a, b) => (a.target?.at ?? 0) - (b.target?.at ?? 0)),
+/** Returns a diagram for each excerpt. They are higher than `height` only if they must be. */
+export function layOutDiagrams(excerpts: readonly Excerpt[], width: number, height: number): MessageDiagram[] {
+  const layouts = excerpts.map((excerpt) => prepare(excerpt, width))
+  if (excerpts.some(({ hasAllMessages }) => hasAllMessages)) return layouts.map((layout) => layout(LIST_SPACING))
+  const fitting = layouts.map((layout) => fittingSpacingOf(layout, height))
+  // With one spacing, what the variants have in common is at the same height.
+  const shared = Math.max(Math.min(...fitting), COMFORTABLE_SPACING)
+  return layouts.map((layout, n) => layout(Math.min(fitting[n], shared)))
+}
+
+/** Returns the largest spacing with which a diagram fits a height, or else the smallest. */
+function fittingSpacingOf(layout: (spacing: number) => MessageDiagram, height: number): number {
+  const roomLeftAt = (spacing: number): number => {
+    const diagram = layout(spacing)
+    return height - diagram.headHeight - diagram.height
+  }
+  // The room that is left grows along the list, so a binary search finds the first spacing that leaves any.
+  const tooLarge = countUpTo(SPACINGS, -1, roomLeftAt)
+  return SPACINGS[Math.min(tooLarge, SPACINGS.length - 1)]
+}
+
+/** Does the work that does not depend on the spacing. Returns a function that does the rest. */
+function prepare(excerpt: Excerpt, width: number): (spacing: number) => MessageDiagram {
+  const instants = instantsOf(excerpt)
+  const times = new Map(excerpt.formatTimes(instants).map((time, n) => [instants[n], time]))
+  const timeOf = (at: number): string => times.get(at) ?? ''
+  const timeWidth = Math.max(0, ...[...times.values()].map((time) => measure(time, TIME_FONT)))
+  const frame = frameOf(excerpt, width, Math.ceil(timeWidth) + 2 * TIME_PADDING)
+  const entries = entriesOf(excerpt, frame)
+  const heads = headsOf(excerpt, frame, entries.at(0)?.at ?? 0)
+  const headHeight = Math.max(...heads.map(({ y, height }) => y + height))
+  const phrases = excerpt.remarks.map((text) => ({ text, color: 'ink2' }) as const)
+  const block = blockOf(phrases, frame.plot.right - frame.plot.left)
+  const remarkX = (frame.plot.left + frame.plot.right - block.width) / 2
+  const stretchesFor = stretchesOf(excerpt, entries)
+  return (spacing) => {
+    const { rows, height: bottom } = layOut(entries, frame, { timeOf, spacing, tellsArrivals: !excerpt.hasAllMessages })
+    const remark = { ...block, x: remarkX, y: bottom + REMARK_PADDING, align: 'middle' } as const
+    const height = block.height > 0 ? remark.y + remark.height + REMARK_PADDING / 2 : bottom
+    return { excerpt, frame, heads, headHeight, rows, stretches: stretchesFor(rows, bottom), bottom, remark, height }
   }
 }
 
-/** The times of the question's events that have room on the axis. */
-function momentsIn({ moments }: Excerpt, frame: DiagramFrame): number[] {
-  const shown = moments.filter((at) => isInRange(frame, at) && at <= (frame.shownUntil ?? Infinity))
-  return shown.filter((at, n) => isApart(at, shown.slice(0, n), frame))
-}
+const instantsOf = ({ arrows, bars, notes }: Excerpt): number[] => [
+  ...new Set([
+    ...arrows.flatMap(({ message }) => [message.sentAt, message.endsAt]),
+    ...bars.flatMap(({ from, to }) => [from, to]),
+    ...notes.map(({ at }) => at),
+  ]),
+]
 
-const isApart = (at: number, others: readonly number[], { scale }: DiagramFrame): boolean =>
-  others.every((other) => Math.abs(other - at) * scale >= TICK_HEIGHT)
-
-const formatTick = (at: number, { range }: DiagramFrame): string =>
-  range.to < 10_000 && range.to - range.from <= 2500 ? formatMillis(at) : `${formatDecimal(at / 1000)} s`
-
-function momentLabels(frame: DiagramFrame, moments: readonly number[]): Shape[] {
-  const { plot, y, palette, hasAxis } = frame
-  const style = { ...FONT, color: palette.ink, anchor: 'end', isBold: true } as const
-  return hasAxis
-    ? moments.map((at) => text(`moment ${at}`, formatTick(at, frame), { x: plot.x - 4, y: y(at) }, style))
-    : []
-}
-
-function axis(frame: DiagramFrame, moments: readonly number[]): Shape[] {
-  const { y, plot, palette, hasAxis } = frame
-  const ticks = y.ticks(plot.height / TICK_DISTANCE).filter((at) => Number.isInteger(at) && isApart(at, moments, frame))
-  const style = { ...FONT, color: palette.ink3, anchor: 'end' } as const
-  return [
-    path(
-      'grid',
-      [...ticks, ...moments].map((at) => `M${plot.x} ${Math.round(y(at)) + 0.5}h${plot.width - 8}`).join(''),
-      {
-        stroke: palette.line2,
-      },
-    ),
-    ...(hasAxis
-      ? ticks.map((at) => text(`tick ${at}`, formatTick(at, frame), { x: plot.x - 4, y: y(at) }, style))
-      : []),
-  ]
-}
-
-/** Says what the reader could miss. */
-function remark({ omitted, messages }: Excerpt, { plot, height, palette }: DiagramFrame): Shape[] {
-  const others = omitted.length > 2 ? `${omitted.length} more participants` : formatList(omitted)
-  const words = omitted.length > 0 ? `Not shown: ${others}` : messages.length === 0 && 'No messages in this range'
-  return words
-    ? [text('remark', words, { x: plot.x + 8, y: height - 10 }, { ...FONT, color: palette.ink3 }, plot.width - 16)]
-    : []
-}
+/** Returns what a reader must know about the rows of the diagrams. */
+export const describeRows = (hasAllMessages: boolean): string =>
+  hasAllMessages
+    ? 'Rows are not to scale. Each message in the timeline’s visible range has the row of the time when it is sent.'
+    : 'Rows are not to scale. Only the messages that explain the result are drawn.'

@@ -1,46 +1,42 @@
-// Finds the states of a participant in a range.
-//
-// A lab only says which state a node has at an instant. So the range is sampled, and each change between two samples is
-// found to the millisecond by bisection. For example, a range of 10 s has a sample every 64 ms. A state that begins and
-// ends between two equal samples is missed, but would be less than 6 pixels high. The samples are multiples of a power of
-// 2, so that they stay the same while the view pans.
+// Reads the states of the participants from their cards. Times are in ms.
 
-import { memoize, memoizeByValue } from '../../base/core/memoize.ts'
-import type { Range } from '../../base/core/range.ts'
-import type { Card } from '../cluster/card.ts'
+import type { Tone } from '../../base/core/lanes/lane.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import type { ClusterNode } from '../cluster/cluster.ts'
 import { longest } from '../cluster/words.ts'
-import type { Period } from './history.ts'
+import type { Arrow, DiagramNote, LifelineBar } from './parts.ts'
 
-/** A range has between this many samples and twice as many. */
-const SAMPLES = 128
+export type LifelineState = { readonly label: string; readonly tone: Tone }
 
-function stateOf({ fault, status, summary, tone = 'plain' }: Card): Pick<Period, 'label' | 'tone'> {
+export function stateOf(node: ClusterNode, at: number): LifelineState {
+  const { fault, status, summary, tone = 'plain' } = node.cardAt(Math.max(at, 0))
   return fault ? { label: longest(fault), tone: 'fault' } : { label: summary ?? longest(status), tone }
 }
 
-const readerOf = memoize((node: ClusterNode) => memoizeByValue((at: number) => stateOf(node.cardAt(at))))
-
-/** In order, and without gaps. */
-export function statesOf(node: ClusterNode, { from, to }: Range): Period[] {
-  const stateAt = readerOf(node)
-  const isSame = (a: number, b: number): boolean =>
-    stateAt(a).label === stateAt(b).label && stateAt(a).tone === stateAt(b).tone
-  const changesIn = (a: number, b: number): number[] => {
-    if (isSame(a, b)) return []
-    const middle = Math.floor((a + b) / 2)
-    return middle === a ? [b] : [...changesIn(a, middle), ...changesIn(middle, b)]
-  }
-  const step = 2 ** Math.max(Math.floor(Math.log2((to - from) / SAMPLES)), 0)
-  const [first, last] = [Math.floor(from), Math.ceil(to) - 1]
-  const starts = [first]
-  for (let at = first; at < last; ) {
-    const next = Math.min((Math.floor(at / step) + 1) * step, last)
-    starts.push(...changesIn(at, next))
-    at = next
-  }
-  return starts.map((at, n) => {
-    const { label, tone } = stateAt(at)
-    return { node: node.name, from: Math.max(at, from), to: starts[n + 1] ?? to, label, tone, row: node.rowAt(at) }
-  })
+type Parts = {
+  readonly arrows: readonly Arrow[]
+  readonly bars: readonly LifelineBar[]
+  readonly notes: readonly DiagramNote[]
 }
+
+/**
+ * Returns a note for each state that a response of the story starts on the way to the outcome, such as `Candidate`.
+ * A moment that already has words at that node gets none.
+ */
+export function stateNotesOf(nodes: readonly ClusterNode[], { arrows, bars, notes }: Parts): DiagramNote[] {
+  const added: DiagramNote[] = []
+  for (const { message, isExtra } of arrows) {
+    const { to, endsAt: at, kind, isLost } = message
+    const node = nodes.find(({ name }) => name === to)
+    if (!node || isExtra || isLost || kind !== 'response') continue
+    const hasNote = [...notes, ...added].some((note) => note.node === to && note.at === at)
+    if (hasNote || bars.some((bar) => bar.node === to && bar.to === at)) continue
+    const { label, tone } = stateOf(node, at)
+    if (tone !== 'changing' || label === stateOf(node, at - 1).label) continue
+    added.push({ node: to, at, row: -1, phrases: [{ text: capitalize(label), color: 'ink', isBold: true }] })
+  }
+  return added
+}
+
+/** Whether a state has its own color on a lifeline. Only a leader and a fault do, so that they stand out. */
+export const isMarked = ({ tone }: LifelineState): boolean => tone === 'leads' || tone === 'fault'

@@ -35,15 +35,15 @@ const BREAK = /(?<!\d) | (?!(?:ms|s|min|h|\d{3})\b)/
 const WITHIN_NAME = /(?<=[._=])|(?<=[a-z])(?=[A-Z])/
 
 /** Breaks a text into lines of at most `width` pixels: at spaces, and within a word that is longer than a line. */
-export function wrap(text: string, font: Font, width: number): string[] {
+export function wrap(text: string, font: Font, width: number, measure = textWidth): string[] {
   const lines: string[] = []
   const append = (part: string, separator: string): void => {
     const joined = `${lines.at(-1)}${separator}${part}`
-    if (lines.length > 0 && textWidth(joined, font) <= width) lines[lines.length - 1] = joined
+    if (lines.length > 0 && measure(joined, font) <= width) lines[lines.length - 1] = joined
     else lines.push(part)
   }
   for (const word of text ? text.split(BREAK) : []) {
-    const fits = (part: string): boolean => textWidth(part, font) <= width
+    const fits = (part: string): boolean => measure(part, font) <= width
     const parts = fits(word) ? [word] : word.split(WITHIN_NAME).flatMap((part) => (fits(part) ? part : [...part]))
     for (const [i, part] of parts.entries()) append(part, i === 0 ? ' ' : '')
   }

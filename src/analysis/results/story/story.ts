@@ -102,7 +102,12 @@ function remarkOn(run: Run, variant: number, measure: string, hasEnding: boolean
   const { atLeast } = run.readings[variant][measure] ?? {}
   const isCount = labOf(run.scenario).measures[measure].unit === 'count'
   if (!isCount && atLeast) return remarkOnOpenWait(run, variant, measure)
-  if (hasEnding || !run.readings[variant][measure]) return undefined
+  return hasEnding ? undefined : remarkOnWholeRun(run, variant, measure)
+}
+
+/** Returns a sentence with the value of a measure. Undefined if the variant has none. */
+export function remarkOnWholeRun(run: Run, variant: number, measure: string): string | undefined {
+  if (!run.readings[variant][measure]) return undefined
   return `In the whole run, ${joinWords(clauseOf(run, measure, variant))}.`
 }
 

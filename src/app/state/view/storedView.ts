@@ -4,7 +4,7 @@ import { readQuestion } from '../../../analysis/results/picture/pictureQuestion.
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import {
   detailsOf,
-  initialRangeOf,
+  initialRange,
   leavesRangeOpen,
   showsEachNode,
   showsRealRun,
@@ -89,11 +89,11 @@ function editKeysOf(state: AppState): View {
 /** The key for an axis that edits have kept. Undefined if the run would choose it too, or for a zoom within `until` ms. */
 function keptRangeOf(state: AppState, until: number): View | undefined {
   const { run, view } = state
-  const { range, tab, compared } = view.chosen
+  const { range, compared } = view.chosen
   const { kept, opens } = view.fitted
   if (run?.openings !== state.openings || isStepBased(run.scenario) || !(kept || opens)) return undefined
   const shown = visibleRange(state)
-  const automatic = rangeWithin(initialRangeOf(tab, run, comparedIn(run, compared)), run.until)
+  const automatic = rangeWithin(initialRange(run, comparedIn(run, compared)), run.until)
   // A recipient takes `from` and `to` for a zoom, and shows the minimap.
   const isKept = range === opens ? !sameRange(shown, automatic) || wasIn(state) : shown.to > until && run.until <= until
   return isKept ? { range: [Math.floor(shown.from), Math.ceil(shown.to)] } : undefined

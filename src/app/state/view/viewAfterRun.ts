@@ -5,7 +5,7 @@
 // stay, so the bar is a third as long. Undo returns to the picture that the scenario had.
 
 import type { EventRef } from '../../../analysis/results/result.ts'
-import { initialEvent, initialRangeOf } from '../../../analysis/results/view.ts'
+import { initialEvent, initialRange } from '../../../analysis/results/view.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { sameRange } from '../../../base/core/range.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
@@ -92,8 +92,8 @@ export const isSameExample = ({ scenario: a }: StoredRun, { scenario: b }: Pick<
   a.lab === b.lab && a.world.workload.kind === b.world.workload.kind && sourcePresetOf(a)?.id === sourcePresetOf(b)?.id
 
 function automaticRange({ view }: AppState, run: StoredRun): ViewAction {
-  const { tab, compared } = view.chosen
-  const range = initialRangeOf(tab, run, comparedIn(run, compared))
+  const { compared } = view.chosen
+  const range = initialRange(run, comparedIn(run, compared))
   return { range, opens: range }
 }
 

@@ -3,7 +3,7 @@
 import { memoize } from '../../../base/core/memoize.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { TimerSetting } from '../../../drawing/timeline/grips/actions.ts'
-import { type Grips, gripActionsOf } from '../../picture/grips.ts'
+import type { Grips } from '../../picture/grips.ts'
 import { capOf } from '../../scenario/inputs/cap.ts'
 import { variantsSharing } from '../../scenario/inputs/shownInputs.ts'
 import { cancelGesture, edit, endGesture } from '../../state/edits.ts'
@@ -34,9 +34,3 @@ export const labGrips: Grips = {
   end: endGesture,
   cancel: cancelGesture,
 }
-
-/** The same grips for the Messages view. */
-export const gripActions = gripActionsOf(() => ({
-  grips: labGrips,
-  drawn: (appState().run ?? appState().draft).scenario,
-}))

@@ -96,7 +96,7 @@ const viewFields = {
   }),
   compared: twoVariants('The variants that the headline compares. An overlay takes priority.'),
   allLanes: flag({ help: 'Whether the timeline shows the detail lanes.' }),
-  allMessages: flag({ help: 'Whether the timeline shows all messages.' }),
+  allMessages: flag({ help: 'Whether the timeline and Messages show all messages.' }),
   realRun: flag({ help: 'Whether the timeline shows the recording of a real cluster.' }),
   tab: choice(viewTabs, { help: 'What is shown instead of the timeline.' }),
   node: text(limits.nameLength, { help: 'The name of the selected node, whose state machine is shown.' }),

@@ -29,7 +29,7 @@ export type TimerEnd = {
   readonly statesTop: number
 }
 
-/** Identifies a grip: that of a timer's lane, or that of a setting in Messages. */
+/** Identifies the grip of a timer's lane. */
 export const gripKeyOf = ({ group, setting, timerName = '' }: Candidate): string => `${group} ${setting} ${timerName}`
 
 type Place = Pick<TimerEnd, 'group' | 'lane' | 'statesTop'>
@@ -73,7 +73,6 @@ export function movedWithLane(end: TimerEnd, groups: readonly LaneGroup[], layou
   return { ...end, statesTop, y: end.y + statesTop - end.statesTop }
 }
 
-/** In the Messages view, where time runs down, `y` is the distance from the left. */
 type Candidate = Pick<TimerEnd, 'group' | 'setting' | 'deadline' | 'stoppedAt' | 'y'> & { readonly timerName?: string }
 
 const timeLeftOn = ({ deadline, stoppedAt }: Candidate): number => Math.max(deadline - stoppedAt, 0)

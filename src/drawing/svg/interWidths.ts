@@ -1,6 +1,6 @@
-// The width of a text in the font of an image. With it, the timeline chooses the same labels as in the page.
+// The width of a text in Inter, the font of the page and its images. With it, both choose the same labels.
 
-import type { Font } from '../svg/text.ts'
+import type { Font } from './text.ts'
 
 const LETTERS = `${String.fromCharCode(...Array.from({ length: 95 }, (_, n) => 32 + n))}·’`
 
