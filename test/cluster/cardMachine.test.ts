@@ -20,6 +20,7 @@ import { STATE } from '../../src/simulation/client/trace/events.ts'
 import { CLOSED } from '../../src/simulation/client/trace/producerEvents.ts'
 import { caseOf, clusterIn } from '../support/cardLaws.ts'
 import { flawsOf } from '../support/cardPictures.ts'
+import { scenarioWith } from '../support/client/librdkafkaCases.ts'
 import { latestScenario, runOf, withLanes } from '../support/run.ts'
 import { sampledInputs, sampledRuns } from '../support/sample.ts'
 
@@ -61,7 +62,21 @@ function expectStateOfTrace(trace, state) {
   if (color) expect(color === palette.fail ? statesInTrace(trace, broker, at - 1) : current, where).toContain(from)
 }
 
-describe.each(sampledInputs(presets))('$id', ({ id, scenario }) => {
+const withLibrdkafka = (id, lab, workload) => ({ id, scenario: scenarioWith(lab, 1, 60_000, { workload }) })
+const ofLibrdkafka = [
+  withLibrdkafka('librdkafka connects', 'client', { kind: 'send' }),
+  withLibrdkafka('librdkafka sends', 'requests', latestScenario('break-producer').world.workload),
+]
+
+test('librdkafka has its own states', () =>
+  expect(drawnIn(stateReader(clusterIn(ofLibrdkafka[0].scenario))(0, {})).names).toEqual([
+    'DOWN',
+    'CONNECT',
+    'APIVERSION_QUERY',
+    'UP',
+  ]))
+
+describe.each([...sampledInputs(presets), ...ofLibrdkafka])('$id', ({ id, scenario }) => {
   test('with any faults, the state that is drawn is that of the trace, and nothing overlaps', () => {
     for (const each of arrayOf(sampledRuns(2), (n) => caseOf(scenario, id, n, { kinds }))) {
       const [trace, stateAt] = [runOf(each.scenario).traces[0], stateReader(each.cluster)]

@@ -110,7 +110,10 @@ function nodesAt(cluster: ClusterHistory, at: number, links: readonly ShownLink[
       const tone = linkTones.get(keyOf([node.name, peer]))
       return tone === 'failed' || (tone !== 'healthy' && failedNodes.includes(peer))
     }
-    const strong = timers ? chosenTimers(card, timers) : nextTimeout(card, at, { awaited, isUnreachable })
+    // While the timeout of one of several equals expires, the timers of the others do not compete with it.
+    const isBystander = node.place === 'around' && expired?.every((period) => period.node !== node.name) === true
+    const next = isBystander ? [] : nextTimeout(card, at, { awaited, isUnreachable })
+    const strong = timers ? chosenTimers(card, timers) : next
     const machineId = card.sections.find((section) => section.machineId !== undefined)?.machineId
     return { node, card, strong, machine: machineId === undefined ? undefined : node.machineAt?.(machineId, at) }
   })

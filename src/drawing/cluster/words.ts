@@ -30,8 +30,8 @@ export const formsOf = (words: Words = ''): readonly string[] =>
 
 export const longest = (words: Words | undefined): string => formsOf(words)[0]
 
-/** A space, except between a number and its unit. */
-const BREAK = /(?<!\d) | (?!(?:ms|s|min|h)\b)/
+/** A space, except between a number and its unit, and in `broker 1`. */
+const BREAK = /(?<!\d|broker) |(?<=\d) (?!(?:ms|s|min|h)\b)|(?<=broker) (?!\d)/
 
 /** Fills lines of the given widths. The last line takes all that is left, and may be too long. */
 function flow(text: string, font: Font, rooms: readonly number[]): string[] {

@@ -9,6 +9,8 @@ const ABOUT_SIZE = 12
 const MARGINS = 22
 const MIN_COLUMN_WIDTH = 112
 const MAX_COLUMN_WIDTH = 152
+/** In the strip of a lab with steps, a lane has the name of its variant. */
+const STRIP_COLUMN_WIDTH = 216
 /** The column has one width for all results and timers, so that another lane does not move the axis. */
 const PICTURE_COLUMN_WIDTH = 176
 /** The column with keys has room for socket.connection.setup.timeout.ms, so that another release does not move the axis. */
@@ -47,7 +49,7 @@ const keyColumnWidthFor = (lane: Lane): number =>
   Math.max(KEY_COLUMN_WIDTH, columnWidthFor(lane) + (lane.outline?.within ? INDENT : 0))
 
 const fitsInColumn = (lane: Lane): boolean =>
-  !lane.inside && columnWidthFor(lane) <= (lane.isBrief ? PICTURE_COLUMN_WIDTH : MAX_COLUMN_WIDTH)
+  !lane.inside && columnWidthFor(lane) <= (lane.isBrief ? STRIP_COLUMN_WIDTH : MAX_COLUMN_WIDTH)
 
 /** The width of the column of names to the left of the plot. */
 export const nameColumnWidth = (groups: readonly LaneGroup[]): number =>

@@ -65,7 +65,8 @@ export function headFiguresOf(run: Run, variant: number, { hasResultLane, at, wa
     const { value, tone } = (at === undefined ? undefined : cellAt(run, variant, id, at)) ?? cellOf(run, variant, id)
     const { column } = labOf(run.scenario).measures[id]
     // "future fails after 60 s" has its own subject, so it cannot continue the name of the measure.
-    const separator = run.readings[variant][id]?.isInFuture ? ': ' : ' '
+    const hasEnded = at === undefined || at >= (extentOf(run, variant, id)?.to ?? 0)
+    const separator = hasEnded && run.readings[variant][id]?.isInFuture ? ': ' : ' '
     return { id, words: [column + separator, value, ''], isFailure: tone === 'bad' }
   }
   const main = { ...figureOf(measureOf(run)), isMain: true } as const

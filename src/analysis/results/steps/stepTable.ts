@@ -18,6 +18,8 @@ export type TextForms = readonly string[]
 export type StepHeading = {
   /** A few words, without the number: `A crashes`. */
   readonly text: string
+  /** What stands for a long text where that has no room. */
+  readonly short?: string | undefined
   /** A sentence without its period. */
   readonly description: string
   readonly isFailure: boolean

@@ -9,7 +9,13 @@ export function stepsLaneOf(run: StepRun): Lane {
   const { stepMs, headingsOf } = run.model.steps
   const labels = new Labels()
   const track = new TrackColumns('span', labels)
-  for (const [index, { text, isFailure }] of headingsOf(run).entries())
-    track.push((index + 1) * stepMs, (index + 2) * stepMs, isFailure ? 'fault' : 'plain', text, -1)
+  for (const [index, { text, short = text, isFailure }] of headingsOf(run).entries())
+    track.push(
+      (index + 1) * stepMs,
+      (index + 2) * stepMs,
+      isFailure ? 'fault' : 'plain',
+      { name: text, details: [], short },
+      -1,
+    )
   return { id: 'steps', name: 'Steps', about: '', labels: labels.all, tracks: finishTracks([track], run.until) }
 }

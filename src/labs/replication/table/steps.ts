@@ -5,6 +5,7 @@ import { fieldOf, rowsOfKind, type Trace } from '../../../base/core/trace/trace.
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import {
   CRASH,
+  DETECT,
   DROP_BEHIND,
   DROP_SLOW,
   FETCH,
@@ -51,6 +52,7 @@ function headingsOf({
     const fetch = kindOf(step) === FETCH && fetches.length === 1 ? fetches[0] : undefined
     return {
       text: ids.length === 1 ? `${recordRange(ids)} is sent` : (fetch ?? stepHeading(step)),
+      short: kindOf(step) === DETECT ? 'Crash detected' : undefined,
       description: describeStep(step),
       isFailure: failures.includes(kindOf(step)),
     }
