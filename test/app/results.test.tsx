@@ -10,6 +10,7 @@ import Results from '../../src/app/sections/Results.tsx'
 import { edit } from '../../src/app/state/edits.ts'
 import { explainCell } from '../../src/app/state/explained.ts'
 import { appState } from '../../src/app/state/state.ts'
+import { playOrPause } from '../../src/app/state/view/playback.ts'
 import { viewOf } from '../../src/app/state/view/storedView.ts'
 import { cursorTime, seek } from '../../src/app/state/view/view.ts'
 import { addVariant, setUntil, setWorld } from '../../src/base/scenario/edit/edit.ts'
@@ -158,7 +159,11 @@ test('Why tells the steps that both variants have once', () => {
 
 test('a link has no selection that playback has made, and Why does not explain it', () => {
   render(<Why />)
-  act(() => seek(10_047, { isPlayback: true }))
+  act(() => {
+    playOrPause()
+    playOrPause()
+    seek(10_047)
+  })
   expect(viewOf(appState())).not.toHaveProperty('selected')
   expect(screen.getAllByRole('list', { name: 'Story' })).toHaveLength(2)
 })

@@ -12,7 +12,7 @@ import { type AppState, appState, cannotRun, isDrag, type Range, type StoredRun,
 import type { Advance } from './automaticPace.ts'
 import { changeView, type ViewAction } from './changeView.ts'
 import { hidesFuture, isLiveRun } from './hiddenFuture.ts'
-import { cursorTime, markedRange, seek, withoutSweep } from './view.ts'
+import { cursorTime, markedRange, seek, withoutSweep, withPlayheadAt } from './view.ts'
 
 /** The selectable paces, in real milliseconds per simulated second. */
 export const paces: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000]
@@ -44,7 +44,7 @@ export function playOrPause(): void {
   if (playing) return setAppState({ playing: false })
   const { from, to } = rangeToPlay(appState(), run)
   const cursor = cursorTime(appState())
-  if (isCursorUnmoved(appState()) || cursor < from || cursor >= to) seek(from, { isPlayback: true })
+  if (isCursorUnmoved(appState()) || cursor < from || cursor >= to) seek(from)
   playFrom(cursorTime(appState()))
 }
 
@@ -125,8 +125,9 @@ function playFrame(playback: number, before: number, now: number): void {
   const next = speed ? from + (now - before) * speed : advanceOnceLoaded(state, range, from, now - before)
   const isOver = next >= range.to && markedRange(state) === undefined
   const at = next < range.to ? next : isOver ? range.to : range.from + ((next - range.to) % (range.to - range.from))
-  seek(isOver ? at : shownAt(run, at, range), { isPlayback: true })
-  setAppState({ playedTo: at })
+  // Each change of the store runs the selectors of the whole page, so a frame makes only one.
+  const moved = withPlayheadAt(state, isOver ? at : shownAt(run, at, range))
+  changeView({ ...moved, isSelectionAutomatic: true, playedTo: at })
   if (isOver) return showWholeRun()
   requestAnimationFrame((later) => playFrame(playback, now, later))
 }
