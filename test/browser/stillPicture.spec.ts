@@ -135,6 +135,8 @@ test('steps are edited in place and share an axis, and an edit in Present lasts 
   const texts = () => page.locator('.timeline-tick:visible').allTextContents()
   // Both variants have their grip in view once the first step is drawn on the shared axis.
   const grips = page.getByRole('slider', { name: 'request.timeout.ms timer' })
+  await expect(grips).toHaveCount(0)
+  await page.getByRole('button', { name: 'Sliders' }).click()
   await expect(grips).toHaveCount(2)
   const before = await texts()
   await drag(page, page.getByRole('slider', { name: 'request.timeout.ms timer, a freeze' }), -100)
@@ -143,7 +145,6 @@ test('steps are edited in place and share an axis, and an edit in Present lasts 
   await expect(result(page, 'a freeze')).toContainText('60 s')
   await settled(page)
   expect(await texts()).toEqual(before)
-  await page.getByRole('button', { name: 'Sliders' }).click()
   await enter(page, 'Request timeout', '20 s')
   await page.getByRole('button', { name: 'Exit' }).click()
   await expect(headline(page)).toContainText('60 s')

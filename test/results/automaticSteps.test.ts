@@ -4,10 +4,13 @@ import { amountOf } from '../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../src/analysis/results/run.ts'
 import { storyMeasureOf, storyOf } from '../../src/analysis/results/story/story.ts'
 import { partsOf } from '../../src/analysis/results/waits/wait.ts'
+import { inCloseUp } from '../../src/app/present/closeUp.ts'
+import { lengthOf } from '../../src/base/core/range.ts'
 import { capitalize } from '../../src/base/core/text/grammar.ts'
 import { allPresets, questionsOf } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { allOf } from '../../src/base/scenario/labs.ts'
+import { drawPicture } from '../support/drawnPicture.ts'
 import { ordinaryCases } from '../support/ordinaryScenarios.ts'
 import { expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
 import { linkFailuresTo } from '../support/reproduction.ts'
@@ -127,4 +130,15 @@ test('2 failures of a quorum have their own steps, and the cause names its gap',
   )
   const [{ text }] = run.model.statements(run.traces[0], scenario, 'leaderless')
   expect(text[0]).toMatch(/^One gap of 12 s starts at 18 s.*only one is running/)
+})
+
+test('the slide of an election shows the new leader, in the close-up that the example opens with', () => {
+  const scenario = scenarioOf('short-fetch')
+  const closeUp = { from: 0, to: 1800 }
+  const steps = presented(scenario).steps.map((step) => inCloseUp(step, closeUp))
+  const { shownUntil, range } = steps.find(({ text }) => /n2 .*leader/.test(text) && !text.includes('Fetch'))
+  const { labels, axis } = drawPicture(pictureIn(scenario, { shownUntil }).groups, closeUp, 1100)
+  expect(labels.find(({ text, x }) => text === 'leader' && x > axis.x(shownUntil[0]))).toBeDefined()
+  expect(lengthOf(range)).toBeLessThanOrEqual(lengthOf(closeUp))
+  for (const { playhead = 0, range } of steps) expect(playhead).toBeLessThanOrEqual(range.to)
 })

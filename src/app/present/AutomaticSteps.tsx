@@ -6,6 +6,7 @@ import { keepOverReload, keptValue } from '../state/reload.ts'
 import { comparedIn } from '../state/results.ts'
 import { appState, isDrag, type StoredRun, useAppState } from '../state/state.ts'
 import { visibleRange } from '../state/view/view.ts'
+import { inCloseUp } from './closeUp.ts'
 import { Given } from './Given.tsx'
 import { Slide } from './Slide.tsx'
 import { beginAutomaticSteps, scrollToVariant, showAutomaticStep } from './showAutomaticStep.ts'
@@ -15,12 +16,14 @@ const KEPT_STEP = 'automatic step'
 /** The steps of the current run. An edit lasts until the presentation ends, and the steps follow it. */
 export function AutomaticSteps({ run }: { readonly run: StoredRun }) {
   const [tab] = useState(() => appState().view.chosen.tab)
+  const [given] = useState(() => (tab === undefined ? appState().view.fitted.given : undefined))
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const isDragging = useAppState((state) => isDrag(state.gesture))
   const steps = useMemo(() => {
     const isKept = appState().view.fitted.kept && tab !== 'cluster'
-    return automaticStepsOf(run, { compared, tab, range: isKept ? visibleRange(appState()) : undefined })
-  }, [run, compared, tab])
+    if (isKept) return automaticStepsOf(run, { compared, tab, range: visibleRange(appState()) })
+    return automaticStepsOf(run, { compared, tab }).map((step) => inCloseUp(step, given))
+  }, [run, compared, tab, given])
   const [place, setPlace] = useState(steps[keptValue<number>(KEPT_STEP) ?? 0] ?? steps[0])
   const index = indexOfPlace(steps, place)
   useEffect(() => keepOverReload(KEPT_STEP, () => index), [index])

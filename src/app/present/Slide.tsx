@@ -1,6 +1,7 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { formatClockInstant } from '../../analysis/results/text/instantText.ts'
 import { InputBar } from '../scenario/inputs/InputBar.tsx'
+import { usePanels } from '../state/panels.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import { playOrPause } from '../state/view/playback.ts'
@@ -22,7 +23,8 @@ type Props = {
 
 /** The screen of one step: its words, the picture, and the buttons. */
 export function Slide({ run, index, count, canPlay, children, aside, onStep }: Props) {
-  const [hasSliders, setHasSliders] = useState(false)
+  const hasSliders = usePanels((state) => state.isEditingSlide ?? false)
+  useEffect(() => () => usePanels.setState({ isEditingSlide: false }), [])
   const playing = useAppState((state) => state.playing)
   const isLive = useAppState(hidesFuture)
   const main = useRef<HTMLElement>(null)
@@ -52,7 +54,11 @@ export function Slide({ run, index, count, canPlay, children, aside, onStep }: P
           </button>
         )}
         {canPlay && isLive && <Pace run={run} />}
-        <button type="button" aria-pressed={hasSliders} onClick={() => setHasSliders(!hasSliders)}>
+        <button
+          type="button"
+          aria-pressed={hasSliders}
+          onClick={() => usePanels.setState({ isEditingSlide: !hasSliders })}
+        >
           Sliders
         </button>
         <span>

@@ -40,6 +40,8 @@ export type OpenPanels = {
   readonly learn?: string | undefined
   /** A lesson or the scenario fills the screen. */
   readonly isPresenting?: boolean
+  /** The presenter has asked for the sliders and the grips, to answer a question. */
+  readonly isEditingSlide?: boolean
 }
 
 export const usePanels = create<OpenPanels>()(() => ({

@@ -21,7 +21,7 @@ import { openSettings, showTab, usePanels } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
-import { isLiveRun } from '../state/view/hiddenFuture.ts'
+import { hidesFuture, isLiveRun } from '../state/view/hiddenFuture.ts'
 import { selectTimer, useSelectedTimer } from '../state/view/selectedTimer.ts'
 import { activeOverlay, axisEnd, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
 import { drawnVariantsIn, hasNodeLanes, visibleLanes } from '../state/view/visibleLanes.ts'
@@ -54,9 +54,11 @@ const legend = (
   </AfterDrag>
 )
 
-/** Whether timers can be dragged. They can in a presentation too, so that a teacher can answer a question. */
-const useHasGrips = (isEmbedded = false): boolean =>
-  usePanels(({ isPresenting = false }) => isPresenting || !isEmbedded)
+/** Whether timers and faults can be edited. A slide has no grips until the presenter asks for them, unless it is there to be broken. */
+function useHasGrips(isEmbedded = false): boolean {
+  const isLive = useAppState(hidesFuture)
+  return usePanels(({ isPresenting, isEditingSlide }) => (isPresenting ? isEditingSlide || isLive : !isEmbedded))
+}
 
 export const Messages = ({ run, isEmbedded }: Props) => (
   <Lazy>
