@@ -11,7 +11,8 @@ import { chartsOf } from '../../drawing/chart/charts.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { fontScaleOf, palette } from '../controls/shapes.ts'
 import { useLabPart } from '../controls/useLabPart.ts'
-import { useWidth } from '../controls/useSize.ts'
+import { useHeight, useWidth } from '../controls/useSize.ts'
+import { useScreenSize } from '../frame/screenSize.ts'
 import { useExperiment } from '../frame/useExperiment.ts'
 import { reportDrawn } from '../state/run.ts'
 import type { StoredRun } from '../state/state.ts'
@@ -28,6 +29,7 @@ export default function LessonSides({
 }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useWidth(box)
+  const height = useHeight(box)
   const isDeclared = useLabPart(scenario.lab, 'tradeOffs') !== undefined
   const start = useMemo(() => {
     if (!isDeclared) return undefined
@@ -42,20 +44,33 @@ export default function LessonSides({
   return (
     <div className="sweep" aria-busy={!sweep?.isComplete && !error}>
       <div ref={box}>
-        {sweep ? <Choice {...{ sweep, width }} /> : <p>{error ? `The test failed: ${error}` : 'Testing values…'}</p>}
+        {sweep ? (
+          <Choice {...{ sweep, width, height }} />
+        ) : (
+          <p>{error ? `The test failed: ${error}` : 'Testing values…'}</p>
+        )}
       </div>
     </div>
   )
 }
 
-function Choice({ sweep, width }: { readonly sweep: Sweep; readonly width: number }) {
+/** In pixels: what the title and the verdict take, and the least height of the charts. */
+const [WORDS_HEIGHT, MIN_HEIGHT] = [140, 340]
+
+/** `width` and `height` are those of the stage, in pixels at the usual font size. */
+type ChoiceProps = { readonly sweep: Sweep; readonly width: number; readonly height: number }
+
+function Choice({ sweep, width, height }: ChoiceProps) {
   const {
     scenario,
     axes: [{ input }],
   } = sweep.question
   const [at, setAt] = useState(Number(input.get(scenario, 0)))
   const scale = fontScaleOf(document.documentElement)
-  const charts = chartsOf(sweep, { width, palette }, { hasGrips: true, scenario: input.set(scenario, [0], at) })
+  const isNarrow = useScreenSize() === 'narrow'
+  const chartsHeight = isNarrow ? MIN_HEIGHT : Math.max(height - WORDS_HEIGHT, MIN_HEIGHT)
+  const options = { height: chartsHeight, hasGrips: true, scenario: input.set(scenario, [0], at) }
+  const charts = chartsOf(sweep, { width, palette }, options)
   const isSafe = safeRangesOf(sweep).some(({ from, to }) => from <= at && at <= to)
   const verdict = `${readableValue(input, at)} ${isSafe ? 'is a good choice: it outlasts the delay, and keeps the limit.' : 'is outside the green range. Drag “now” into it.'}`
   return (

@@ -3,7 +3,7 @@
 import { useMemo, useRef } from 'react'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { SPACINGS, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
-import { useHeight } from '../controls/useSize.ts'
+import { useHeight, useWidth } from '../controls/useSize.ts'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { roomWithin } from '../picture/fit.ts'
 import type { Grips } from '../picture/grips.ts'
@@ -37,7 +37,10 @@ export function LessonTimeline({ run, at = run.until, until = run.until, nested,
   const isNarrow = useScreenSize() === 'narrow'
   const stage = useHeight(box)
   const count = run.traces.length
-  const room = { height: isNarrow ? NARROW_HEIGHT * count : roomWithin(stage, count), isNarrow }
+  const width = useWidth(box)
+  const room = isNarrow
+    ? { height: NARROW_HEIGHT * count, isNarrow }
+    : { height: roomWithin(stage, count), width, isNarrow }
   const choice = useMemo(
     () => ({ ...variantsUntil(run, at), was, nested, showsAllFaults: nested !== undefined }),
     [run, at, was, nested],

@@ -138,7 +138,7 @@ function Lanes(props: PictureProps & { readonly head: Head }) {
 
 /** The table has its own legend, and scrolls in place of a zoom. */
 function Steps(props: PictureProps & { readonly run: StepRun; readonly head: Head }) {
-  const { run, head, choice, navigation, footer, onDrawn } = props
+  const { run, head, choice, navigation, footer, room, onDrawn } = props
   const { StepsPicture } = loadedStepsPicture()
   const open = choice?.open
   const variants = useMemo(
@@ -149,7 +149,7 @@ function Steps(props: PictureProps & { readonly run: StepRun; readonly head: Hea
     <>
       <div className="timelines-lanes" ref={props.box}>
         <StepsPicture
-          {...{ run, variants, onDrawn }}
+          {...{ run, variants, room, onDrawn }}
           head={(variant) => head(variant, false)}
           shownUntil={choice?.shownUntil}
           was={choice?.was?.scenario}

@@ -1,14 +1,24 @@
 // Chooses the spacing of the lanes. No lane is left out: if they do not fit, the results come first and the rest scrolls.
+// If they would leave much of the space empty, they grow, and so does their text.
 // Only a presentation, whose text is large, first does without the lanes of state.
 
 import type { TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { selectLanes } from '../../base/core/lanes/selectLanes.ts'
-import { SPACINGS, type Spacing, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
+import { SPACINGS, type Spacing, TALL_SPACINGS, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
 import { layoutOf } from '../../drawing/timeline/layout.ts'
 import type { Room } from '../state/state.ts'
 
-export type Fit = { readonly spacing: Spacing; readonly resultsFirst: boolean; readonly hidesState?: boolean }
+export type Fit = {
+  readonly spacing: Spacing
+  readonly resultsFirst: boolean
+  readonly hidesState?: boolean
+  /** The factor by which the lanes and their text are enlarged. By default, 1. */
+  readonly growth?: number
+}
+
+/** The factors by which the text of a picture can grow. Beyond these, it would be larger than the variant's name. */
+export const GROWTHS: readonly number[] = [1.25, 1.125, 1]
 
 export const UNLIMITED: Fit = { spacing: USUAL_SPACING, resultsFirst: false }
 const SCROLLING: Fit = { spacing: SPACINGS[SPACINGS.length - 1], resultsFirst: true }
@@ -20,6 +30,15 @@ const LOWEST: Fit = {
   spacing: { ...SCROLLING.spacing, span: 20, smallSpan: 15, words: 12, padding: 0 },
   resultsFirst: false,
 }
+
+/** From the largest. The text grows first, and then the lanes take what is left. */
+const GROWN_FITS: readonly Fit[] = GROWTHS.flatMap((growth) =>
+  [...TALL_SPACINGS, ...SPACINGS].map((spacing) => ({ spacing, growth, resultsFirst: false })),
+)
+/** A grown picture leaves some of its height free, for the lane that an edit can add. */
+const GROWN_SHARE = 0.95
+/** Larger text needs a plot of this width, in pixels at its own size, or the labels would lose words. */
+const MIN_GROWN_PLOT_WIDTH = 540
 
 /** The height of the axis and of a variant's head, in pixels at the usual font size. */
 const AXIS_HEIGHT = 28
@@ -33,6 +52,27 @@ function widestFitOf({ groups, faults }: TimelineLanes, { height, isNarrow: narr
   const canBeLow = !narrow && !isPresented && groups.some(({ lanes }) => lanes.some(({ timer }) => timer))
   const fits = ({ spacing }: Fit): boolean => layoutOf(groups, { faults, header: 0, spacing, narrow }).height <= height
   return FITS.concat(canBeLow ? LOWEST : []).find(fits) ?? SCROLLING
+}
+
+/** Returns the largest fit above the usual ones that has room for the lanes, if there is one. */
+function grownFitOf(lanes: TimelineLanes, { height, width, isNarrow }: Room): Fit | undefined {
+  if (width === undefined || isNarrow) return undefined
+  const { left } = layoutOf(lanes.groups)
+  return GROWN_FITS.find((fit) => {
+    const { spacing, growth = 1 } = fit
+    const isRoomy = spacing.span >= SPACINGS[0].span
+    const isWideEnough = growth === 1 || width / growth - left >= MIN_GROWN_PLOT_WIDTH
+    return isRoomy && isWideEnough && heightOf(lanes, fit) <= GROWN_SHARE * height
+  })
+}
+
+const heightOf = ({ groups, faults }: TimelineLanes, { spacing, growth = 1 }: Fit): number =>
+  layoutOf(groups, { faults, header: 0, spacing, scale: growth }).height
+
+/** Returns the fit for lanes that an edit has added to a grown picture. The text keeps its size, so that the axis stays. */
+function tightenedFitOf(lanes: TimelineLanes, { height }: Room, grown: Fit): Fit {
+  const tighter = GROWN_FITS.slice(GROWN_FITS.indexOf(grown)).filter(({ growth }) => growth === grown.growth)
+  return tighter.find((fit) => heightOf(lanes, fit) <= height) ?? tighter[tighter.length - 1]
 }
 
 export function withoutState(group: LaneGroup): LaneGroup {
@@ -55,17 +95,17 @@ const without = ({ groups, faults }: TimelineLanes, isLeftOut: (lane: Lane) => b
 })
 
 /** The same fit is the same object. `extraTimers` are the ids of timers whose lanes are not in the question. */
-export function fitOf(all: TimelineLanes, room: Room | undefined, extraTimers?: readonly string[]): Fit {
+export function fitOf(all: TimelineLanes, room: Room | undefined, extraTimers: readonly string[] = []): Fit {
   if (!room) return UNLIMITED
   // Details scroll, so that the picture above them keeps its spacing and its order.
   const lanes = without(all, ({ isUnfolded }) => isUnfolded === true)
   if (room.isPresented) return presentedFitOf(lanes, room)
+  const ofQuestion = without(lanes, ({ timer }) => timer !== undefined && extraTimers.includes(timer.id))
+  const grown = grownFitOf(ofQuestion, room)
+  if (grown) return tightenedFitOf(lanes, room, grown)
   const full = widestFitOf(lanes, room)
-  if (!extraTimers?.length) return full
+  if (extraTimers.length === 0) return full
   // A further lane moves the lanes below it anyway. It can tighten the spacing, but never changes their order.
-  const usual = widestFitOf(
-    without(lanes, ({ timer }) => extraTimers.some((id) => id === timer?.id)),
-    room,
-  )
+  const usual = widestFitOf(ofQuestion, room)
   return usual.resultsFirst === full.resultsFirst ? full : usual === LOWEST ? LOWEST : FITS[FITS.length - 1]
 }

@@ -73,7 +73,13 @@ export type Carried = {
 }
 
 /** The space for the timeline. `height` is in pixels at the usual font size, without the headers. A narrow timeline has names above its lanes. */
-export type Room = { readonly height: number; readonly isNarrow: boolean; readonly isPresented?: boolean }
+export type Room = {
+  readonly height: number
+  /** With it, a small picture grows to use the space. */
+  readonly width?: number
+  readonly isNarrow: boolean
+  readonly isPresented?: boolean
+}
 
 export type { EventRef, Range }
 

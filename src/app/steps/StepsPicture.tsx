@@ -9,19 +9,22 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { drawHeadings, drawLegend, headingBoxOf, LEGEND_SIZE } from '../../drawing/steps/draw.ts'
 import { HEADINGS_NAME, headedColumns, isInRange, layOutSteps, type StepsChoice } from '../../drawing/steps/layout.ts'
 import type { TimelineViewState, ViewStateSource } from '../../drawing/timeline/content.ts'
-import { rem } from '../controls/rem.ts'
 import { palette } from '../controls/shapes.ts'
 import { useWidth } from '../controls/useSize.ts'
+import type { Room, StoredRun } from '../state/state.ts'
 import { placeOf, Shapes } from './Shapes.tsx'
 import { type EditSteps, StepMenu } from './StepMenu.tsx'
+import { tableLength, tableSizeOf } from './tableSize.ts'
 import { useSidewaysScroll } from './useSidewaysScroll.ts'
 import { VariantTable } from './VariantTable.tsx'
 import './steps.css'
 
 type Props = Pick<StepsChoice, 'variants' | 'shownUntil' | 'showsAllSteps' | 'hasDetails'> & {
-  readonly run: StepRun
+  readonly run: StepRun & Pick<StoredRun, 'openings'>
   /** The scenario before the user's edits. The steps that differ from it are marked. */
   readonly was?: Scenario | undefined
+  /** The space that the table may grow into. */
+  readonly room?: Room | undefined
   /** Renders a variant's band. */
   readonly head: (variant: number) => ReactNode
   /** The range, the playhead, the selection and the marked range. */
@@ -48,6 +51,7 @@ export function StepsPicture({
   shownUntil,
   showsAllSteps,
   hasDetails,
+  room,
   head,
   live,
   onSelect,
@@ -55,7 +59,12 @@ export function StepsPicture({
   onDrawn,
 }: Props) {
   const root = useRef<HTMLDivElement>(null)
-  const width = useWidth(root)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an edit keeps the size, so that only its consequences move
+  const { growth, stretch } = useMemo(
+    () => tableSizeOf(run, variants, room),
+    [run.openings, variants.length, room?.width, room?.height],
+  )
+  const width = useWidth(root) / growth
   const { stepMs } = run.model.steps
   const stepOf = (at: number | undefined): number | undefined =>
     at === undefined ? undefined : Math.floor(Math.min(at, run.until - 1) / stepMs)
@@ -70,11 +79,11 @@ export function StepsPicture({
   const selectedVariant = useLive(live, ({ selected }) => selected?.group)
   const selectedRow = useLive(live, ({ selected }) => selected?.row)
   const layout = useMemo(
-    () => layOutSteps(run, { variants, width, shownUntil, showsAllSteps, hasDetails, range: { from, to } }),
-    [run, variants, width, shownUntil, showsAllSteps, hasDetails, from, to],
+    () => layOutSteps(run, { variants, width, stretch, shownUntil, showsAllSteps, hasDetails, range: { from, to } }),
+    [run, variants, width, stretch, shownUntil, showsAllSteps, hasDetails, from, to],
   )
   const lastDrawnStep = Math.max(...layout.variants.map(({ lastStep }) => lastStep))
-  const { headings, body, firstStep } = useSidewaysScroll(layout, {
+  const { headings, body, firstStep } = useSidewaysScroll(layout, growth, {
     start: from > 0 ? stepOf(from) : undefined,
     followed: shownUntil?.some((at) => at < run.until) ? lastDrawnStep : cursor,
   })
@@ -83,14 +92,15 @@ export function StepsPicture({
   const edited = was && run.model.steps.editedSteps(run.scenario, was)
   const firstPaleColumn = layout.columns.find(({ step }) => step > (playedStep ?? Infinity))
   const veil = firstPaleColumn && (
-    <div className="steps-veil" style={{ width: rem(layout.width - firstPaleColumn.x) }} />
+    <div className="steps-veil" style={{ width: tableLength(layout.width - firstPaleColumn.x) }} />
   )
   const look = { palette, cursor, firstStep, isEditable: onEdit !== undefined }
   const sizes = {
-    '--names-width': rem(layout.namesWidth),
-    '--names-margin': rem(layout.spacing.margin),
-    '--columns-width': rem(layout.width),
-    '--view-width': rem(width),
+    '--growth': growth,
+    '--names-width': tableLength(layout.namesWidth),
+    '--names-margin': tableLength(layout.spacing.margin),
+    '--columns-width': tableLength(layout.width),
+    '--view-width': tableLength(width),
   }
   return (
     <div className="steps-picture" ref={root} style={sizes as CSSProperties}>

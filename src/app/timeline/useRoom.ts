@@ -25,12 +25,14 @@ export function useRoom(picture: RefObject<HTMLElement | null>): void {
         (sum, part) => sum + part.offsetHeight,
         0,
       )
-      const left = (bottom - view.getBoundingClientRect().top - taken) / fontScaleOf(document.documentElement)
+      const scale = fontScaleOf(document.documentElement)
+      const width = Math.floor(view.clientWidth / scale)
+      const left = (bottom - view.getBoundingClientRect().top - taken) / scale
       const height = Math.floor(left) - 1
       const isNarrow = view.querySelector('.timeline.narrow') !== null
       const { room } = appState()
-      if (room?.height !== height || room.isNarrow !== isNarrow)
-        setAppState({ room: { height, isNarrow, ...(slide && { isPresented: true }) } })
+      if (room?.height !== height || room.width !== width || room.isNarrow !== isNarrow)
+        setAppState({ room: { height, width, isNarrow, ...(slide && { isPresented: true }) } })
     }
     measure()
     // The heads can wrap a frame after their width has changed.

@@ -37,6 +37,8 @@ export type StepsChoice = {
   readonly showsAllSteps?: boolean | undefined
   /** The rows of details are drawn too. */
   readonly hasDetails?: boolean | undefined
+  /** The factor by which the rows are higher than they need to be. By default, 1. */
+  readonly stretch?: number | undefined
   /** The time in ms whose steps fill the width. */
   readonly range?: Range | undefined
 }
@@ -145,7 +147,11 @@ export function layOutSteps(run: StepRun, choice: StepsChoice): StepsLayout {
     const lastStep = Math.min(Math.floor(until / steps.stepMs), numbered.length)
     // The name of a row such as that of the blocked writes would tell what is still hidden.
     const spanRows = tables[n].spanRows.filter((row) => isDrawn(row) && row.spans[0].first <= lastStep)
-    return { variant, lastStep, ...placeRows([...spanRows, ...tables[n].logs], { isNarrow, isStacked }) }
+    return {
+      variant,
+      lastStep,
+      ...placeRows([...spanRows, ...tables[n].logs], { isNarrow, isStacked, stretch: choice.stretch ?? 1 }),
+    }
   })
   const lastHeading = choice.showsAllSteps ? numbered.length : Math.max(...variants.map(({ lastStep }) => lastStep))
   return { run, spacing, namesWidth, headingsHeight, columns, lastHeading, width: sum(widths), isStacked, variants }
@@ -175,14 +181,19 @@ function evenWidth(needed: readonly number[], room: number): number {
 
 function placeRows(
   rows: readonly (SpanRow | LogRow)[],
-  { isNarrow, isStacked }: { readonly isNarrow: boolean; readonly isStacked: boolean },
+  {
+    isNarrow,
+    isStacked,
+    stretch,
+  }: { readonly isNarrow: boolean; readonly isStacked: boolean; readonly stretch: number },
 ): Pick<VariantRows, 'rows' | 'height'> {
   const firstLog = rows.findIndex((row) => 'cells' in row)
   const placed: PlacedRow[] = []
   let y = SPACE
   for (const [n, row] of rows.entries()) {
     if (n === firstLog && n > 0) y += SPACE - GAP
-    const height = 'cells' in row ? HEIGHT[isStacked ? 'stackedLog' : 'log'] : HEIGHT[row.kind]
+    const logHeight = isStacked ? HEIGHT.stackedLog : HEIGHT.log
+    const height = Math.floor(stretch * ('cells' in row ? logHeight : HEIGHT[row.kind]))
     placed.push({ ...row, name: row.names.at(isNarrow ? -1 : 0) ?? '', y, height })
     y += height + GAP
   }

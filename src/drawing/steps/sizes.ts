@@ -37,7 +37,6 @@ export function headingLinesOf(heading: string, font: Font, room: number): strin
   const fitsFirstLine = (text: string): boolean => textWidth(text, font) <= room - ARROW_WIDTH
   if (fitsFirstLine(heading)) return [heading]
   const [number, ...words] = heading.split(' ')
-  if (textWidth(words.join(' '), font) <= room) return [number, words.join(' ')]
   const first = [number]
   while (fitsFirstLine([...first, words[0]].join(' '))) first.push(...words.splice(0, 1))
   return [first.join(' '), ...wrap(words.join(' '), font, room)]

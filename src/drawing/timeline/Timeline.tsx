@@ -49,6 +49,8 @@ export type TimelineHandle = PictureHandle & {
 
 export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'room' | 'resultsFirst'> & {
   readonly groups: readonly TimelineGroup[]
+  /** The factor by which the lanes and their text are larger than the page's font size asks for. By default, 1. */
+  readonly growth?: number | undefined
   /** Tells a screen reader which timeline this is, if a screen has several. */
   readonly subject?: string | undefined
   /** The groups have no header band. */
@@ -87,11 +89,13 @@ export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'room' | 
 const BOTTOM_BAR_HEIGHT = 112
 
 export function Timeline(props: TimelineProps) {
-  const { groups, live, overlay, faults, isCompact, spacing, room, resultsFirst, selectedTimer } = props
+  const { groups, live, overlay, faults, isCompact, spacing, resultsFirst, selectedTimer, growth = 1 } = props
   const root = useRef<HTMLElement>(null)
   const stage = useRef<TimelineRenderer>(undefined)
   const axis = useRef<HTMLDivElement>(null)
-  const { narrow, scale } = useTimelineSize(axis)
+  const { narrow, scale: fontScale } = useTimelineSize(axis)
+  const scale = fontScale * growth
+  const room = props.room && props.room / growth
   const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
   const measured = useHeaderHeight(root, laneGroups)
   const header = isCompact ? 0 : measured
@@ -126,6 +130,7 @@ export function Timeline(props: TimelineProps) {
     <section
       className={narrow ? 'timeline narrow' : 'timeline'}
       aria-label={props.subject ? `Lanes: ${props.subject}` : 'Lanes'}
+      style={{ '--growth': growth } as CSSProperties}
       data-playhead={props.hasPlayhead}
       ref={root}
     >

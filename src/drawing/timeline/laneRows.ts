@@ -35,6 +35,14 @@ export const SPACINGS: readonly Spacing[] = [
   { span: 18, smallSpan: 16, density: 28, words: 13, padding: 2 },
 ]
 
+/** From the tallest, for a picture that would leave much of its space empty. */
+export const TALL_SPACINGS: readonly Spacing[] = [
+  { span: 48, smallSpan: 34, density: 80, words: 26, padding: 28 },
+  { span: 42, smallSpan: 30, density: 72, words: 23, padding: 22 },
+  { span: 37, smallSpan: 27, density: 66, words: 20, padding: 17 },
+  { span: 32, smallSpan: 24, density: 60, words: 17, padding: 13 },
+]
+
 const ROW_GAP = 2
 /** With the gap, the bar of a fault is a target of 24 px. */
 const FAULT_HEIGHT = 22
@@ -76,15 +84,17 @@ export function laneRowsOf(
 export function pictureRowsOf({ kind, tracks, timer }: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
   const { span, smallSpan, words, padding } = spacing
   const count = kind === 'state' ? Math.max(tracks.length, 1) : 1
+  // Only the tall spacings have a timer of more than 20 px.
+  const timerHeight = Math.min(smallSpan, Math.max(20, span - 12))
   const sizes = {
     result: [padding / 2 + 3, span + padding, padding / 2 + 3],
     // The space below has the resets and losses, and the second line of the name.
-    timer: [padding / 2 + 4, Math.min(smallSpan, 20), padding / 2 + 9],
+    timer: [padding / 2 + 4, timerHeight, padding / 2 + 9],
     // The space above has the labels of the gaps.
     events: [padding + 14, 10, padding / 2 + 4],
     state: [padding / 2 + 1, count > 1 ? words + 1 : span - 2, padding / 2 + 1],
   }
-  if (timer?.checks) sizes.timer = [padding / 2 + 2, Math.min(smallSpan, 20), padding + VERDICT_HEIGHT]
+  if (timer?.checks) sizes.timer = [padding / 2 + 2, timerHeight, padding + VERDICT_HEIGHT]
   const [above, height, below] = sizes[kind ?? 'state'].map((size) => Math.round(size * scale))
   const rows = Array.from({ length: count }, (_, n) => ({ top: top + above + n * (height + ROW_GAP), height }))
   const plain = {

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState } from '../../../src/app/state/state.ts'
+import { visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
+import { tableSizeOf } from '../../../src/app/steps/tableSize.ts'
 import { fitIn } from '../../../src/app/timeline/fit.ts'
 import { setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
+import { layOutSteps } from '../../../src/drawing/steps/layout.ts'
+import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
 import { openLab, shown } from '../../support/page.ts'
 import { latestScenario } from '../../support/run.ts'
 
@@ -25,4 +29,32 @@ test('a fourth lane tightens the spacing, but keeps the order of the lanes', () 
   const [before, after] = [fits(), fits({ ...state, view })]
   expect(after.some(({ spacing }, n) => spacing.span < before[n].spacing.span)).toBe(true)
   expect(after.map(({ resultsFirst }) => resultsFirst)).toEqual(before.map(({ resultsFirst }) => resultsFirst))
+})
+
+const largeRooms = [920, 1100, 1580].flatMap((width) =>
+  Array.from({ length: 8 }, (_, n) => ({ width, height: 520 + 30 * n, isNarrow: false })),
+)
+
+test.each(['offline-servers', 'leader-cut-off'])('the lanes of %s fill a large room, and stay within it', (id) => {
+  openLab(latestScenario(id))
+  const { groups, faults } = visibleLanes(appState())
+  for (const room of largeRooms) {
+    const { spacing, growth } = fitIn({ ...appState(), room })
+    const { height } = layoutOf(groups, { faults, header: 0, spacing, scale: growth })
+    expect(height).toBeLessThanOrEqual(room.height)
+    expect(height).toBeGreaterThan(0.8 * room.height)
+  }
+  expect(fitIn({ ...appState(), room: largeRooms.at(-1) }).growth).toBeGreaterThan(1)
+})
+
+test('a table of steps grows in a large room, and needs no scrolling then', () => {
+  openLab(latestScenario('before-and-after-min-isr'))
+  for (const room of largeRooms) {
+    const { growth, stretch } = tableSizeOf(shown(), [0, 1], room)
+    const layout = layOutSteps(shown(), { variants: [0, 1], width: room.width / growth, stretch })
+    const height = growth * (layout.headingsHeight + layout.variants[0].height + layout.variants[1].height)
+    expect(growth * (layout.namesWidth + layout.width)).toBeLessThanOrEqual(room.width)
+    expect(height).toBeLessThanOrEqual(room.height)
+    expect(height).toBeGreaterThan(0.7 * room.height)
+  }
 })
