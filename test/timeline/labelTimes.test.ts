@@ -17,3 +17,14 @@ test.each([900, 1600])('a label comes true with its event, wherever it stands in
   expect(secondsOf(/does not have this timeout/)).toEqual([0])
   expect(secondsOf(/^Connecting to broker 2/).at(0)).toBe(127)
 })
+
+test('the verdict of a repeating timer comes true at its expiry, and the length of a gap at its end', () => {
+  const { groups } = pictureFor(presetOf('half-the-fetch-timeout').scenario)
+  const { labels, axis } = drawPicture(groups, { from: 0, to: 4000 }, 1400)
+  const firstTimeOf = (text: string) =>
+    timeOfLabel(
+      labels.find((label) => label.text === text),
+      axis,
+    )
+  expect([firstTimeOf('Sent again'), firstTimeOf('No Fetch for 900 ms')]).toEqual([1500, 1500])
+})

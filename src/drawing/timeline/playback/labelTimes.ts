@@ -14,9 +14,19 @@ export function timeOfLabel(label: DrawnLabel, axis: Axis): number {
   const { lane, laneBox, x, y, width } = label
   const middle = axis.at(x + width / 2)
   if (lane.result) return endOfResult(lane)
+  if (lane.gaps) return lane.gaps.find(({ from, to }) => from <= middle && middle <= to)?.to ?? 0
   if (!lane.timer) return startOfMarkAt(lane, middle) ?? axis.at(x)
   const isBelowBar = y > laneBox.states.top + laneBox.states.height
-  return isBelowBar ? axis.at(x) : endOfPeriodAt(lane.timer, middle, axis)
+  if (!isBelowBar) return endOfPeriodAt(lane.timer, middle, axis)
+  if (lane.timer.checks) return nearestExpiry(lane.timer, middle)
+  // The parts of a request have their labels on them, and its response has one after it.
+  return Math.min(axis.at(x), lane.timer.race?.to ?? Infinity)
+}
+
+/** Returns the time of the expiry that a verdict is centered below. */
+function nearestExpiry({ periods }: TimerMarks, instant: number): number {
+  const ends = periods.map(({ endedAt }) => endedAt)
+  return ends.reduce((best, at) => (Math.abs(at - instant) < Math.abs(best - instant) ? at : best), Infinity)
 }
 
 /** A result without a mark, such as "no elections", is known only at the end of the run. */
