@@ -22,7 +22,7 @@ import type { Room, StoredRun } from '../state/state.ts'
 import type { EditSteps } from '../steps/StepMenu.tsx'
 import { Band, bandContentOf } from './Band.tsx'
 import type { FaultEdits } from './faults.ts'
-import { type Fit, fitOf, withoutState } from './fit.ts'
+import { type Fit, fitOf, lanesWithin } from './fit.ts'
 import type { Grips } from './grips.ts'
 import { LegendList } from './LegendList.tsx'
 import { loadedStepsPicture } from './loadSteps.ts'
@@ -82,20 +82,17 @@ type Head = NonNullable<PictureProps['head']>
 function Lanes(props: PictureProps & { readonly head: Head }) {
   const { run, head, choice, grips, faults, room, footer, timeline, overlay, tool, runEnd, onDrawn } = props
   const lanes = useMemo(() => props.lanes ?? lanesOf(run, choice), [props.lanes, run, choice])
-  const { hidesState, ...fit } = useMemo(
-    () => props.fit ?? fitOf(lanes, room, choice?.extraTimers),
-    [props.fit, lanes, room, choice],
-  )
+  const fit = useMemo(() => props.fit ?? fitOf(lanes, room, choice), [props.fit, lanes, room, choice])
   const ownNavigation = useNavigation(run, run.until)
   const navigation = props.navigation ?? ownNavigation
   const groups = useMemo(
     () =>
       lanes.groups.map((group, variant) => ({
         name: asHeading(variantName(run.scenario, variant)),
-        group: hidesState ? withoutState(group) : group,
+        group: lanesWithin(fit, group, variant),
         header: head(variant, false),
       })),
-    [run, lanes, hidesState, head],
+    [run, lanes, fit, head],
   )
   const lastRow = useRef<HTMLDivElement>(null)
   return (
@@ -103,7 +100,9 @@ function Lanes(props: PictureProps & { readonly head: Head }) {
       <div className="timelines-lanes" ref={props.box}>
         <RunTimeline
           {...{ run, navigation, groups, grips, timeline, overlay, tool, runEnd, onDrawn }}
-          {...fit}
+          spacing={fit.spacing}
+          resultsFirst={fit.resultsFirst}
+          growth={fit.growth}
           subject={props.subject}
           delays={props.delays}
           selectedTimer={props.selectedTimer}

@@ -1,8 +1,9 @@
 // Chooses the spacing of the lanes. No lane is left out: if they do not fit, the results come first and the rest scrolls.
 // If they would leave much of the space empty, they grow, and so does their text.
-// Only a presentation, whose text is large, first does without the lanes of state.
+// Only a presentation, whose text is large, first does without the timers of the variant that it is not telling,
+// or else without the lanes of state.
 
-import type { TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
+import type { TimelineChoice, TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { selectLanes } from '../../base/core/lanes/selectLanes.ts'
 import { SPACINGS, type Spacing, TALL_SPACINGS, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
@@ -13,6 +14,8 @@ export type Fit = {
   readonly spacing: Spacing
   readonly resultsFirst: boolean
   readonly hidesState?: boolean
+  /** The variant that a presentation is telling, if the others have only their result. */
+  readonly told?: number
   /** The factor by which the lanes and their text are enlarged. By default, 1. */
   readonly growth?: number
 }
@@ -75,16 +78,35 @@ function tightenedFitOf(lanes: TimelineLanes, { height }: Room, grown: Fit): Fit
   return tighter.find((fit) => heightOf(lanes, fit) <= height) ?? tighter[tighter.length - 1]
 }
 
-export function withoutState(group: LaneGroup): LaneGroup {
-  const ids = group.lanes.flatMap(({ id, kind }) => (kind === 'state' ? [] : id))
+/** Returns the lanes of a variant that a fit has room for. */
+export function lanesWithin({ hidesState, told }: Fit, group: LaneGroup, variant: number): LaneGroup {
+  if (told !== undefined && told !== variant) return withLanesWhere(group, ({ kind }) => kind === 'result')
+  return hidesState ? withLanesWhere(group, ({ kind }) => kind !== 'state') : group
+}
+
+function withLanesWhere(group: LaneGroup, isKept: (lane: Lane) => boolean): LaneGroup {
+  const ids = group.lanes.filter(isKept).map(({ id }) => id)
   return selectLanes(group, ids, ids)
 }
 
+/** Returns the variant that a presentation has begun and not finished, or else the only one that it has begun. */
+function toldVariantOf(shownUntil: readonly number[]): number | undefined {
+  const begun = [...shownUntil.keys()].filter((variant) => shownUntil[variant] >= 0)
+  return begun.length === 1 ? begun[0] : begun.find((variant) => shownUntil[variant] < Infinity)
+}
+
 /** A presentation tells one variant at a time, so the lanes of each stay together even if they scroll. */
-function presentedFitOf(lanes: TimelineLanes, room: Room): Fit {
+function presentedFitOf(lanes: TimelineLanes, room: Room, shownUntil: readonly number[]): Fit {
+  const widestWith = (fit: Fit): Fit =>
+    widestFitOf({ ...lanes, groups: lanes.groups.map((group, variant) => lanesWithin(fit, group, variant)) }, room)
   const whole = widestFitOf(lanes, room)
   if (whole !== SCROLLING) return whole
-  const { spacing } = widestFitOf({ ...lanes, groups: lanes.groups.map(withoutState) }, room)
+  const told = toldVariantOf(shownUntil)
+  if (told !== undefined) {
+    const ofTold = widestWith({ ...SCROLLING, told })
+    if (ofTold !== SCROLLING) return { ...ofTold, told }
+  }
+  const { spacing } = widestWith({ ...SCROLLING, hidesState: true })
   return FITS_WITHOUT_STATE[SPACINGS.indexOf(spacing)]
 }
 
@@ -94,12 +116,19 @@ const without = ({ groups, faults }: TimelineLanes, isLeftOut: (lane: Lane) => b
   groups: groups.map(({ lanes }) => ({ lanes: lanes.filter((lane) => !isLeftOut(lane)) })),
 })
 
-/** The same fit is the same object. `extraTimers` are the ids of timers whose lanes are not in the question. */
-export function fitOf(all: TimelineLanes, room: Room | undefined, extraTimers: readonly string[] = []): Fit {
+/** `extraTimers` are the ids of timers whose lanes are not in the question. */
+type FitChoice = Pick<TimelineChoice, 'extraTimers' | 'shownUntil'>
+
+/** Returns the fit of the lanes in a room. Outside a presentation, the same fit is the same object. */
+export function fitOf(
+  all: TimelineLanes,
+  room: Room | undefined,
+  { extraTimers = [], shownUntil = [] }: FitChoice = {},
+): Fit {
   if (!room) return UNLIMITED
   // Details scroll, so that the picture above them keeps its spacing and its order.
   const lanes = without(all, ({ isUnfolded }) => isUnfolded === true)
-  if (room.isPresented) return presentedFitOf(lanes, room)
+  if (room.isPresented) return presentedFitOf(lanes, room, shownUntil)
   const ofQuestion = without(lanes, ({ timer }) => timer !== undefined && extraTimers.includes(timer.id))
   const grown = grownFitOf(ofQuestion, room)
   if (grown) return tightenedFitOf(lanes, room, grown)

@@ -23,7 +23,6 @@ export function fitIn(state: AppState): Fit {
   const { run, before, room } = state
   if (!run || !room) return UNLIMITED
   const lanes = visibleLanes(before ? { ...state, run: withQuestionOf(run, before), before: undefined } : state)
-  if (last?.lanes !== lanes || last.room !== room)
-    last = { lanes, room, fit: fitOf(lanes, room, state.view.fitted.extraTimers) }
+  if (last?.lanes !== lanes || last.room !== room) last = { lanes, room, fit: fitOf(lanes, room, state.view.fitted) }
   return last.fit
 }

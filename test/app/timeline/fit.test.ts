@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { lanesWithin } from '../../../src/app/picture/fit.ts'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState } from '../../../src/app/state/state.ts'
+import { changeView } from '../../../src/app/state/view/changeView.ts'
 import { visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
 import { tableSizeOf } from '../../../src/app/steps/tableSize.ts'
 import { fitIn } from '../../../src/app/timeline/fit.ts'
@@ -57,4 +59,18 @@ test('a table of steps grows in a large room, and needs no scrolling then', () =
     expect(height).toBeLessThanOrEqual(room.height)
     expect(height).toBeGreaterThan(0.7 * room.height)
   }
+})
+
+test.each([
+  [[1400, -1], 0],
+  [[Infinity, 1200], 1],
+])('a low slide up to %o keeps the roles of variant %i, and the result of the other', (shownUntil, told) => {
+  openLab(latestScenario('short-fetch-timeout'))
+  changeView({ shownUntil })
+  const fit = fitIn({ ...appState(), room: { height: 260, isNarrow: false, isPresented: true } })
+  const kinds = visibleLanes(appState()).groups.map((group, variant) =>
+    lanesWithin(fit, group, variant).lanes.map(({ kind }) => kind),
+  )
+  expect(kinds[told]).toContain('state')
+  expect(kinds[1 - told]).toEqual(['result'])
 })
