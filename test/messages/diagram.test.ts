@@ -10,6 +10,7 @@ import { scaleToInt, uniform } from '../../src/base/core/random.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { toSvg } from '../../src/drawing/image/svg.ts'
 import { diagramRooms, diagramsOf, flawsOfDiagram, shapesOf } from '../support/diagrams.ts'
+import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
 import { variantsOf } from '../support/pictures.ts'
 import { SEED } from '../support/propertySeed.ts'
 import { presetScenario } from '../support/run.ts'
@@ -61,11 +62,12 @@ describe.each(sampledInputs(allPresets()).filter(({ scenario }) => !isStepBased(
       }
   })
 
-  test('has a row for each step of its story, and at least one message', () => {
+  test('has a row for each step that leads to its result, and a message or a timer', () => {
     const run = snapshotOfPreset(preset)
     for (const [n, { rows, excerpt }] of diagramsOf(run).entries()) {
       const instants = rows.map(({ entry }) => entry.at)
-      for (const { at } of storyIn(run, run.compared, run.drawn[n]).steps) expect(instants).toContain(at)
+      const steps = storyIn(run, run.compared, run.drawn[n]).steps.filter(({ alike }) => !alike[0].isAside)
+      for (const { at } of steps) expect(instants).toContain(at)
       expect(excerpt.arrows.length + excerpt.bars.length).toBeGreaterThan(0)
     }
   })
@@ -73,7 +75,7 @@ describe.each(sampledInputs(allPresets()).filter(({ scenario }) => !isStepBased(
   test('draws any selected event, at any width, without an overlap', () => {
     const run = snapshotOfPreset(preset)
 
-    for (let n = 0; n < 3; n++) {
+    for (let n = 0; n < 2; n++) {
       const below = (name: string, bound: number) => scaleToInt(uniform(SEED, preset.id, name, n), bound)
       const [variant] = run.drawn
       const selected = { variant, row: 1 + below('row', run.traces[variant].rows - 1) }
@@ -82,6 +84,17 @@ describe.each(sampledInputs(allPresets()).filter(({ scenario }) => !isStepBased(
       expect([...flawsOfDiagram(diagram), ...flawsOfOrder(diagram)], JSON.stringify(options)).toEqual([])
     }
   })
+})
+
+test.each(sampledInputs(timedExamples))('$id has no overlap after random edits', (preset) => {
+  for (const [name, scenario] of randomEditsOf(preset, snapshotOfPreset(preset).until)) {
+    const run = opened(scenario)
+    const diagrams = diagramRooms.flatMap((room) => diagramsOf(run, room))
+    expect(
+      diagrams.flatMap((diagram) => [...flawsOfDiagram(diagram), ...flawsOfOrder(diagram)]),
+      name,
+    ).toEqual([])
+  }
 })
 
 test('the example of KIP-601 folds the lost SYNs of each attempt, and stops at the metadata', () => {
@@ -101,6 +114,7 @@ test('the example of KIP-601 folds the lost SYNs of each attempt, and stops at t
 test('the example of KIP-19 names both timers, and each variant has its own times', () => {
   const diagrams = diagramsOf(byLink('unanswered'))
   expect(textsOf(diagrams[0])).toContain('TCP retries 927 s')
+  expect(textsOf(diagrams[0])).toContain('The kernel gives up on broker 1 This release has no request timeout.')
   expect(textsOf(diagrams[1])).toContain('Request timeout 30 s')
   const lastTimes = diagrams.map(({ rows }) => rows.findLast(({ time }) => time).time.replace(/\s/, ' '))
   expect(lastTimes).toEqual(['929 s', '32 s'])

@@ -162,7 +162,7 @@ function Playhead({ diagram }: Pick<Props, 'diagram'>) {
   return (
     <div
       className="messages-axis"
-      style={{ width: rem(diagram.frame.plot.left) }}
+      style={{ width: `${(100 * diagram.frame.plot.left) / diagram.frame.width}%` }}
       role="slider"
       tabIndex={0}
       aria-label="Playhead"

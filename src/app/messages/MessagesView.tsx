@@ -31,16 +31,27 @@ function historyIn(run: StoredRun, variant: number): MessageHistory {
   return history
 }
 
+/** A picture that is larger than this, in pixels, draws its diagrams larger, so that a room can read them. */
+const USUAL_ROOM = { width: 1110, height: 540 }
+const MAX_ZOOM = 1.5
+
+const zoomFor = (width: number, height: number): number =>
+  Math.max(Math.min(width / USUAL_ROOM.width, height / USUAL_ROOM.height, MAX_ZOOM), 1)
+
 /** The drawn variants as sequence diagrams. A picture with room for only one has a button for each. */
 export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   const root = useRef<HTMLDivElement>(null)
   const drawnKey = useAppState((state) => drawnVariantsIn(run, state).join())
   const drawn = useMemo(() => drawnKey.split(',').map(Number), [drawnKey])
-  const { columns, width, maxLifelines } = arrange(drawn.length, useWidth(root))
+  const roomWidth = useWidth(root)
+  const { height: roomHeight, isFixed } = useDiagramHeight(root)
+  const zoom = zoomFor(roomWidth, roomHeight)
+  const height = roomHeight / zoom
+  const { columns, width, maxLifelines } = arrange(drawn.length, roomWidth / zoom)
   const [onlyVariant, setOnlyVariant] = useOnlyVariant(drawn)
   const showsOne = columns === 1 && drawn.length > 1
   const variants = useMemo(() => (showsOne ? [onlyVariant] : drawn), [showsOne, onlyVariant, drawn])
-  const { height, isFixed } = useDiagramHeight(root)
+
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const showsAll = useAppState((state) => state.view.chosen.allMessages)
   // The story does not depend on the range, which playback can move in each frame.
@@ -63,7 +74,7 @@ export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
       focus: () => find('.messages-axis')?.focus(),
     })
   }, [width])
-  const maxHeight = isFixed || showsAll ? height : undefined
+  const maxHeight = isFixed || showsAll ? roomHeight : undefined
   return (
     <>
       {showsOne && (

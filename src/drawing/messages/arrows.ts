@@ -100,5 +100,5 @@ const expiresBetween = (bar: LifelineBar, request: ClusterMessage, response: Clu
 function shortNameOf(message: ClusterMessage, hasRequest: boolean): string {
   const labels = [message.label ?? []].flat()
   if (hasRequest) return labels.at(-1) ?? 'response'
-  return labels.at(isReply(message) ? 0 : -1) ?? nameOfMessage(message)
+  return labels.findLast((label) => label.startsWith(message.api)) ?? nameOfMessage(message)
 }

@@ -31,7 +31,7 @@ export const TIME_FONT = { size: 12 } as const
 export const TIME_PADDING = 8
 const REMARK_PADDING = 8
 /** The rooms that can be added between two rows, the most generous first. */
-const SPACINGS = [40, 32, 25, 19, 14, 10, 7, 4, 2, 0]
+const SPACINGS = [64, 52, 40, 32, 25, 19, 14, 10, 7, 4, 2, 0]
 /** A diagram that has the room keeps this spacing, even if the one beside it needs less. */
 const COMFORTABLE_SPACING = 10
 /** A list of all messages scrolls at any spacing. */

@@ -105,11 +105,10 @@ function drawRow(
     const mark = column ? drawEnd(`${key} end`, bar, { x: (column.left + column.right) / 2, y }, palette) : []
     return [...mark, ...texts, ...eventArea(bar.endRow, bar.ending)]
   }
+  const isStartSelected =
+    bar.startRow === selectedRow && !excerpt.arrows.some(({ message }) => message.row === selectedRow)
   if (bar.timer === undefined) return [...texts, ...eventArea(bar.startRow, bar.name)]
-  return [
-    ...texts,
-    ...areaFor({ timer: bar.timer }, `${plainTextOf(bar.name)}, at ${node}`, bar.startRow === selectedRow),
-  ]
+  return [...texts, ...areaFor({ timer: bar.timer }, `${plainTextOf(bar.name)}, at ${node}`, isStartSelected)]
 }
 
 const plainTextOf = (phrases: readonly Phrase[]): string => phrases.map((phrase) => phrase.text).join(', ')

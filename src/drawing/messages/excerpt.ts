@@ -10,6 +10,7 @@ import type { Range } from '../../base/core/range.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
+import { withAbsentTimer } from './absentTimers.ts'
 import { fullArrowOf, storyArrowsOf } from './arrows.ts'
 import { endingNoteOf } from './bars.ts'
 import { eventNote, selectEvents } from './eventSelection.ts'
@@ -54,8 +55,8 @@ export function excerptOf(run: ShownRun, history: MessageHistory, options: Excer
   const isClaim = asked.some((row) => history.messagesByRow.has(row))
   const told = isClaim
     ? selectEvents(run, history, asked)
-    : selectStory(history, storyWithRemark(run, compared, history.variant))
-  const selection = withEvent(run, history, told, selectedRow)
+    : selectStory(history, storyToDraw(run, compared, history.variant))
+  const selection = withEvent(run, history, withAbsentTimer(history, told), selectedRow)
   const inRange = allWithin ? sentWithin(history, allWithin) : []
   const arrows = allWithin
     ? withExtras(selection.messages, inRange.slice(0, MAX_MESSAGES))
@@ -71,7 +72,7 @@ export function excerptOf(run: ShownRun, history: MessageHistory, options: Excer
     nodes,
     arrows: shownArrows,
     bars,
-    notes: [...notes, ...stateNotesOf(nodes, { arrows: shownArrows, bars, notes })].filter(
+    notes: [...notes, ...stateNotesOf(history, { arrows: shownArrows, bars, notes })].filter(
       ({ phrases }) => phrases.length > 0,
     ),
     remarks: [selection.remark, describeOmitted(omitted), describeRest(inRange.length - MAX_MESSAGES)].filter(
@@ -82,9 +83,13 @@ export function excerptOf(run: ShownRun, history: MessageHistory, options: Excer
   }
 }
 
-/** Returns a variant's story. If that ends with a timer that stops in time, its remark says that the whole run is like that. */
-function storyWithRemark(run: ShownRun, compared: Compared, variant: number): Story {
-  const story = storyIn(run, compared, variant)
+/**
+ * Returns the steps of a variant's story that lead to its result. If they end with a timer that stops in time, the remark
+ * says that the whole run is like that.
+ */
+function storyToDraw(run: ShownRun, compared: Compared, variant: number): Story {
+  const whole = storyIn(run, compared, variant)
+  const story = { ...whole, steps: whole.steps.filter(({ alike }) => !alike[0].isAside) }
   if (story.remark || story.outcome || story.steps.at(-1)?.role !== 'miss') return story
   return { ...story, remark: remarkOnWholeRun(run, variant, storyMeasureOf(run, compared)) }
 }

@@ -4,6 +4,7 @@
 // arrows that pass through its row. Downwards, each entry starts below all that is already in its part of the width.
 
 import { assert } from '../../base/core/assert.ts'
+import { memoize } from '../../base/core/memoize.ts'
 import type { Point } from '../svg/shapes.ts'
 import { type DiagramEntry, gapsOf, hasNotableLatency, startsWith } from './entries.ts'
 import type { BarColumn, DiagramFrame, LifelineSide, XSpan } from './frame.ts'
@@ -68,6 +69,12 @@ function stepBetween(previous: DiagramEntry, entry: DiagramEntry, isNewTime: boo
   return hasOwnRow(previous) && hasOwnRow(entry) && !areParallel ? ROW_STEP : 0
 }
 
+/** Returns the room that is added above a row. The rows of one instant stay closer together. */
+function spacingBetween(previous: DiagramEntry, entry: DiagramEntry, isNewTime: boolean, spacing: number): number {
+  if (stepBetween(previous, entry, isNewTime) === 0) return 0
+  return previous.at === entry.at ? spacing / 3 : spacing
+}
+
 class RowPlacer {
   private readonly skyline: Skyline
   private readonly flights = new Map<Arrow, Flight>()
@@ -75,6 +82,7 @@ class RowPlacer {
   private readonly running = new Map<LifelineBar, number>()
   /** The y of the last row of the previous moment. */
   private momentTop = 0
+  private notesBottom = 0
   /** The y at which the last bar has ended, by the left edge of its column. */
   private readonly barEnds = new Map<number, number>()
 
@@ -96,9 +104,13 @@ class RowPlacer {
       const isNewTime = !previous || timeOf(previous.entry.at) !== timeOf(entry.at)
       if (isNewMoment) this.momentTop = previous.y
       const least = previous ? previous.y + stepBetween(previous.entry, entry, isNewTime) : TOP + LINE_HEIGHT / 2
-      const isSpaced =
-        previous && (isNewTime || (entry.kind !== 'start' && stepBetween(previous.entry, entry, false) > 0))
-      const placed = this.place(entry, least, isSpaced ? spacing : 0)
+      // A note must not reach into the row of a later time.
+      const belowNotes = isNewTime ? this.notesBottom + CENTERED_RISE : 0
+      const placed = this.place(
+        entry,
+        Math.max(least, belowNotes),
+        previous ? spacingBetween(previous.entry, entry, isNewTime, spacing) : 0,
+      )
       rows.push({ entry, time: isNewTime ? timeOf(entry.at) : undefined, ...placed })
     }
     const lowest = Math.max(this.skyline.freeFrom(this.frame.plot), (rows.at(-1)?.y ?? 0) + LINE_HEIGHT / 2)
@@ -125,10 +137,10 @@ class RowPlacer {
 
   private placeLevel(arrow: Arrow, least: number, spacing: number): Placed {
     const { span, fromX, toX } = this.courseOf(arrow)
-    const phrases = labelOf(arrow)
+    let phrases = labelOf(arrow)
     const { endsAt, isLost } = arrow.message
     if (this.options.tellsArrivals && !isLost && hasNotableLatency(arrow, this.entries))
-      phrases.push({ text: `arrives at ${this.options.timeOf(endsAt)}`, color: 'ink3' })
+      phrases = [...phrases, { text: `arrives at ${this.options.timeOf(endsAt)}`, color: 'ink3' }]
     const gaps = gapsOf(arrow, this.frame)
     const label = cheapest(optionsAbove(toX > fromX ? gaps : gaps.toReversed(), phrases, this.obstacles(), this.frame))
     const labelTop = Math.max(this.skyline.freeFrom(span), this.skyline.freeFrom(padded(label)))
@@ -227,6 +239,7 @@ class RowPlacer {
     })
     const best = cheapest(options)
     const y = best.y + spacing
+    this.notesBottom = Math.max(this.notesBottom, y - best.rise + best.height)
     return { y, text: this.write(best, y - best.rise) }
   }
 
@@ -271,7 +284,7 @@ class RowPlacer {
 
 const padded = ({ left, right }: XSpan): XSpan => ({ left: left - CLEARANCE, right: right + CLEARANCE })
 
-function labelOf({ label, isFailure, isExtra }: Arrow): Phrase[] {
+const labelOf = memoize(({ label, isFailure, isExtra }: Arrow): readonly Phrase[] => {
   if (isFailure) return [{ text: label, color: 'fail' }]
   return [{ text: label, color: isExtra ? 'ink3' : 'ink' }]
-}
+})

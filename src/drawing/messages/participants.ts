@@ -37,13 +37,13 @@ function weightOf(name: string, { arrows, bars, notes }: Parts): number {
   return weight
 }
 
-/**
- * Keeps the lab's order, which starts with the client. A controller comes last, because the client does not talk to it.
- * Among equals, the one with the most partners stands in the middle, so that few arrows cross a lifeline.
- */
+/** The clients stand left of the brokers, and a controller right of them. */
+const PLACES: readonly ClusterNode['place'][] = ['left', 'right', 'middle', 'top']
+
+/** Returns the nodes from left to right. Among equals, the one with the most partners stands in the middle. */
 function inLifelineOrder(nodes: readonly ClusterNode[], { arrows }: Parts): ClusterNode[] {
   if (nodes.some(({ place }) => place !== 'around'))
-    return nodes.toSorted((a, b) => Number(a.place === 'top') - Number(b.place === 'top'))
+    return nodes.toSorted((a, b) => PLACES.indexOf(a.place) - PLACES.indexOf(b.place))
   const routes = arrows.filter(({ isExtra }) => !isExtra).map(({ message }) => [message.from, message.to])
   const countPartners = ({ name }: ClusterNode): number =>
     new Set(routes.filter((ends) => ends.includes(name)).flat()).size - 1

@@ -9,13 +9,14 @@ export const TEXT_DISTANCE = 9
 /** Longer lines are hard to read. */
 const MAX_TEXT_WIDTH = 340
 const MAX_OVERHANGING_WIDTH = 150
+const GRAZING_WIDTH = 24
 /** A narrower room does not hold a word. */
 const MIN_TEXT_WIDTH = 16
 
 /** A way to write a text. `cost` says how bad it looks, as the pixels of height that would be as bad. */
 export type TextOption = TextBlock & XSpan & { readonly cost: number }
 
-const COSTS = { crossedLifeline: 14, brokenWord: 60, overhang: 18 }
+const COSTS = { crossedLifeline: 14, brokenWord: 60, overhang: 18, grazing: 6 }
 
 export const overlaps = (a: XSpan, b: XSpan): boolean => a.left < b.right && b.left < a.right
 
@@ -83,9 +84,12 @@ function optionOf(
   const block = blockOf(phrases, width)
   const left = leftOf(block)
   const right = left + block.width
-  const crossed = lifelines.filter((x) => left < x && x < right).length
+  const crossed = lifelines.filter((x) => left < x && x < right)
+  // A text that only just crosses a lifeline looks like a mistake.
+  const isGrazing = crossed.some((x) => Math.min(x - left, right - x) < GRAZING_WIDTH)
+  const crossingCost = crossed.length * COSTS.crossedLifeline + (isGrazing ? COSTS.grazing : 0)
   const brokenCost = width < unbrokenWidthOf(phrases) ? COSTS.brokenWord : 0
-  return { ...block, left, right, cost: block.height + crossed * COSTS.crossedLifeline + brokenCost }
+  return { ...block, left, right, cost: block.height + crossingCost + brokenCost }
 }
 
 /** Returns the first of the options with the least cost. */

@@ -4,6 +4,8 @@ import type { Tone } from '../../base/core/lanes/lane.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import type { ClusterNode } from '../cluster/cluster.ts'
 import { longest } from '../cluster/words.ts'
+import { messagesBehind } from './exchanges.ts'
+import type { MessageHistory } from './history.ts'
 import type { Arrow, DiagramNote, LifelineBar } from './parts.ts'
 
 export type LifelineState = { readonly label: string; readonly tone: Tone }
@@ -23,16 +25,17 @@ type Parts = {
  * Returns a note for each state that a response of the story starts on the way to the outcome, such as `Candidate`.
  * A moment that already has words at that node gets none.
  */
-export function stateNotesOf(nodes: readonly ClusterNode[], { arrows, bars, notes }: Parts): DiagramNote[] {
+export function stateNotesOf(history: MessageHistory, { arrows, bars, notes }: Parts): DiagramNote[] {
   const added: DiagramNote[] = []
   for (const { message, isExtra } of arrows) {
     const { to, endsAt: at, kind, isLost } = message
-    const node = nodes.find(({ name }) => name === to)
+    const node = history.nodes.find(({ name }) => name === to)
     if (!node || isExtra || isLost || kind !== 'response') continue
     const hasNote = [...notes, ...added].some((note) => note.node === to && note.at === at)
     if (hasNote || bars.some((bar) => bar.node === to && bar.to === at)) continue
     const { label, tone } = stateOf(node, at)
     if (tone !== 'changing' || label === stateOf(node, at - 1).label) continue
+    if (!messagesBehind(history, node.rowAt(at), at).includes(message)) continue
     added.push({ node: to, at, row: -1, phrases: [{ text: capitalize(label), color: 'ink', isBold: true }] })
   }
   return added

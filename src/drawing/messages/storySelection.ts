@@ -10,6 +10,7 @@ import type { ClusterMessage } from '../cluster/cluster.ts'
 import { holdBar, timerBar, usualEndingOf } from './bars.ts'
 import { exchangeOf, handshakeBefore, holdOf, messagesBehind, requestOf, sentWithin } from './exchanges.ts'
 import { type MessageHistory, participantAt } from './history.ts'
+import { intervalPartsOf } from './intervals.ts'
 import type { DiagramNote, DiagramParts, LifelineBar, Phrase } from './parts.ts'
 
 /** An election has two rounds, each with a request and a response. Any other step has only the last message that leads to it. */
@@ -23,9 +24,11 @@ export function selectStory(history: MessageHistory, { steps, remark }: Story): 
   const endsAt = steps.at(-1)?.at ?? history.trace.until
   const ofTimers = steps.flatMap(({ alike: [{ timed }] }) => (timed ? exchangeOf(history, timed.period, endsAt) : []))
   const ofSteps = steps.flatMap((step, n) => causesOf(history, step, steps.slice(0, n), n === steps.length - 1))
-  const needed = withHandshakes(history, [...ofTimers, ...ofSteps, ...fewLosses(history, endsAt)])
+  const intervals = steps.map((step) => intervalPartsOf(history, step))
+  const sent = intervals.flatMap((parts) => parts?.messages ?? [])
+  const needed = withHandshakes(history, [...ofTimers, ...ofSteps, ...sent, ...fewLosses(history, endsAt)])
   const messages = needed.length > 0 ? needed : usualMessages(history, steps)
-  const timers = steps.map((step) => barOf(history, step)).filter((bar) => bar !== undefined)
+  const timers = steps.map((step, n) => intervals[n]?.bar ?? barOf(history, step)).filter((bar) => bar !== undefined)
   // That a request is held matters only while its sender's timer runs.
   const awaited = messages.filter(({ from, sentAt }) =>
     timers.some((bar) => bar.node === from && bar.from <= sentAt && sentAt < bar.to),
@@ -35,7 +38,8 @@ export function selectStory(history: MessageHistory, { steps, remark }: Story): 
     .map(holdBar)
   // A bar tells the step of a timer or of a held request, and an arrow tells that of a lost response.
   const toldRows = [...holds.map(({ startRow }) => startRow), ...messages.filter(isLostResponse).map(({ row }) => row)]
-  const needsNote = ({ alike, row }: StoryStep): boolean => !alike[0].timed && !toldRows.includes(row)
+  const needsNote = ({ alike, row }: StoryStep, n: number): boolean =>
+    !alike[0].timed && !intervals[n]?.bar && !toldRows.includes(row)
   return {
     messages,
     bars: [...timers, ...holds],

@@ -27,6 +27,8 @@ export type Milestone = Omit<LabMilestone, 'role'> & {
   readonly row: number
   /** Milestones that repeat each other have the same key. */
   readonly key: string
+  /** It is told for its own sake, and does not lead to the result. */
+  readonly isAside?: boolean
   /** The period that ends here. */
   readonly timed?: TimedPeriod
   /** The lab's sentence for this kind of event, if it is a symptom of a fault, such as a lost request. */

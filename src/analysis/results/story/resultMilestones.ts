@@ -66,7 +66,7 @@ function firstActionOf(run: ShownRun, variant: number): Milestone | undefined {
   const groups = run.variants.map(({ group }) => group)
   if (!timer || !questionOf(run, groups).timers.includes(timer.id)) return undefined
   const action = checksIn(run, variant, timer)?.firstAction
-  return action && { ...eventAt(run.traces[variant], action.row), role: 'change', text: action.text }
+  return action && { ...eventAt(run.traces[variant], action.row), role: 'change', text: action.text, isAside: true }
 }
 
 function milestonesOfMeasure(run: ShownRun, variant: number, measure: string): ResultMilestones {
