@@ -22,9 +22,9 @@ const ROWS: { readonly [kind in CardRow['kind']]: Widths } = {
 
 /** A card with a state machine takes most of the width. Its servers are narrow, unless they have a timer. */
 const WITH_MACHINE = {
-  client: [0, 236, 280, 346, 480],
-  gap: [0, 12, 50, 84, 150],
-  servers: [0, 84, 84, 92, 220],
+  client: [0, 236, 280, 346, 450],
+  gap: [0, 12, 50, 84, 200],
+  servers: [0, 84, 84, 92, 200],
   serversWithTimer: [0, 112, 120, 130, 240],
 }
 
