@@ -6,7 +6,9 @@ import { excerptOf } from '../../drawing/messages/excerpt.ts'
 import { arrange } from '../../drawing/messages/frame.ts'
 import { historyOf, type MessageHistory } from '../../drawing/messages/history.ts'
 import { axisLayoutOf, axisOf } from '../../drawing/timeline/axis/axis.ts'
+import { fontScaleOf } from '../controls/shapes.ts'
 import { useWidth } from '../controls/useSize.ts'
+import { usePanels } from '../state/panels.ts'
 import { allLanesOf, comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { appState, type StoredRun, useAppState } from '../state/state.ts'
@@ -19,6 +21,7 @@ import { OtherVariants } from '../timeline/OtherVariants.tsx'
 import { VariantHead } from '../timeline/VariantHead.tsx'
 import { DiagramPicture } from './DiagramPicture.tsx'
 import { useDiagramHeight } from './useDiagramHeight.ts'
+import { zoomedDiagrams } from './zoom.ts'
 import './messages.css'
 
 type Props = { readonly run: StoredRun; readonly isEditable: boolean; readonly isEmbedded: boolean }
@@ -31,13 +34,6 @@ function historyIn(run: StoredRun, variant: number): MessageHistory {
   return history
 }
 
-/** A picture that is larger than this, in pixels, draws its diagrams larger, so that a room can read them. */
-const USUAL_ROOM = { width: 1110, height: 540 }
-const MAX_ZOOM = 1.5
-
-const zoomFor = (width: number, height: number): number =>
-  Math.max(Math.min(width / USUAL_ROOM.width, height / USUAL_ROOM.height, MAX_ZOOM), 1)
-
 /** The drawn variants as sequence diagrams. A picture with room for only one has a button for each. */
 export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   const root = useRef<HTMLDivElement>(null)
@@ -45,9 +41,9 @@ export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   const drawn = useMemo(() => drawnKey.split(',').map(Number), [drawnKey])
   const roomWidth = useWidth(root)
   const { height: roomHeight, isFixed } = useDiagramHeight(root)
-  const zoom = zoomFor(roomWidth, roomHeight)
-  const height = roomHeight / zoom
-  const { columns, width, maxLifelines } = arrange(drawn.length, roomWidth / zoom)
+  // A slide has large letters. It may give those up, so that the whole diagram fits.
+  const isPresenting = usePanels((panels) => panels.isPresenting)
+  const { columns } = arrange(drawn.length, roomWidth)
   const [onlyVariant, setOnlyVariant] = useOnlyVariant(drawn)
   const showsOne = columns === 1 && drawn.length > 1
   const variants = useMemo(() => (showsOne ? [onlyVariant] : drawn), [showsOne, onlyVariant, drawn])
@@ -59,21 +55,25 @@ export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   const selected = useAppState(outlinedEvent)
   const diagrams = useMemo(() => {
     const allWithin = showsAll ? rangeWithin(range, run.until) : undefined
-    const excerpts = variants.map((variant) => {
-      const selectedRow = selected?.variant === variant ? selected.row : undefined
-      return excerptOf(run, historyIn(run, variant), { compared, maxLifelines, allWithin, selectedRow })
+    const leastZoom = isPresenting ? Math.min(1 / fontScaleOf(document.documentElement), 1) : 1
+    return zoomedDiagrams({ width: roomWidth / columns, height: roomHeight }, leastZoom, ({ width, height }) => {
+      const { maxLifelines } = arrange(1, width)
+      const excerpts = variants.map((variant) => {
+        const selectedRow = selected?.variant === variant ? selected.row : undefined
+        return excerptOf(run, historyIn(run, variant), { compared, maxLifelines, allWithin, selectedRow })
+      })
+      return layOutDiagrams(excerpts, Math.floor(width), height)
     })
-    return layOutDiagrams(excerpts, width, height)
-  }, [run, variants, compared, maxLifelines, showsAll, range, selected, width, height])
+  }, [run, variants, compared, showsAll, range, selected, roomWidth, roomHeight, columns, isPresenting])
   useEffect(() => reportDrawn(run), [run])
   useEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector)
     return connect({
-      axis: () => axisOf(axisLayoutOf([], appState().run?.until ?? 1), visibleRange(appState()), width),
+      axis: () => axisOf(axisLayoutOf([], appState().run?.until ?? 1), visibleRange(appState()), roomWidth),
       reveal: () => requestAnimationFrame(() => find('.selected')?.scrollIntoView({ block: 'nearest' })),
       focus: () => find('.messages-axis')?.focus(),
     })
-  }, [width])
+  }, [roomWidth])
   const maxHeight = isFixed || showsAll ? roomHeight : undefined
   return (
     <>

@@ -5,7 +5,7 @@ import { useScreenSize } from '../frame/screenSize.ts'
 import { isDrag, useAppState } from '../state/state.ts'
 
 /** In pixels at the usual font size. In a lower window, the page scrolls. It also does on a phone, which gets more. */
-const LEAST_HEIGHT = { wide: 280, narrow: 560 }
+const LEAST_HEIGHT = { wide: 240, narrow: 560 }
 
 /** `isFixed` says that the window limits the height. On a phone, a diagram can be higher. */
 type DiagramHeight = { readonly height: number; readonly isFixed: boolean }

@@ -36,7 +36,7 @@ const MAX_COLUMNS = 3
 const RIGHT_PADDING = 6
 /** The room beside an outer lifeline: for half of its head, or for the names of its timers. */
 const MARGIN = { plain: 40, mostNamed: 128 }
-const MAX_MARGIN_SHARE = 0.25
+const MAX_MARGIN_SHARE = 0.28
 const NAME_PADDING = 8
 const MIN_DIAGRAM_WIDTH = 330
 const WIDTH_PER_LIFELINE = 84

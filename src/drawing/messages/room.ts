@@ -16,7 +16,7 @@ const MIN_TEXT_WIDTH = 16
 /** A way to write a text. `cost` says how bad it looks, as the pixels of height that would be as bad. */
 export type TextOption = TextBlock & XSpan & { readonly cost: number }
 
-const COSTS = { crossedLifeline: 14, brokenWord: 60, overhang: 18, grazing: 6 }
+const COSTS = { crossedLifeline: 14, brokenWord: 60, overhang: 11, grazing: 6 }
 
 export const overlaps = (a: XSpan, b: XSpan): boolean => a.left < b.right && b.left < a.right
 
