@@ -60,8 +60,9 @@ export function DiagramPicture({ variant, diagram, maxHeight, isEditable, opensT
       const { playhead } = state.view.chosen
       const [shownUntil, paleAfter] = [shownUntilIn(state, variant), paleAfterIn(state)]
       const options = { palette, shownUntil, paleAfter, selectedRow: selectedRowIn(state, variant) }
-      // A picture that ends at the playhead needs no line there.
-      joinShapes(lines, drawLines(diagram, options, shownUntil === Infinity ? playhead : undefined))
+      // A slide shows how far the story has come by where it ends.
+      const isSlide = state.view.fitted.shownUntil !== undefined
+      joinShapes(lines, drawLines(diagram, options, isSlide ? undefined : playhead))
       if (playhead !== undefined && playhead !== followedAt) scrollTo(scroller, diagram, playhead)
       followedAt = playhead
       // The rows change only when playback passes one.

@@ -52,7 +52,8 @@ export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   const showsAll = useAppState((state) => state.view.chosen.allMessages)
   // The story does not depend on the range, which playback can move in each frame.
   const range = useAppState((state) => (showsAll ? state.view.chosen.range : undefined))
-  const selected = useAppState(outlinedEvent)
+  // A playhead selects each event that it passes. Its line shows the moment, so those events get no rows.
+  const selected = useAppState((state) => (state.view.chosen.playhead === undefined ? outlinedEvent(state) : undefined))
   const diagrams = useMemo(() => {
     const allWithin = showsAll ? rangeWithin(range, run.until) : undefined
     const leastZoom = isPresenting ? Math.min(1 / fontScaleOf(document.documentElement), 1) : 1

@@ -23,8 +23,9 @@ export function messagesBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const { palette } = sheet
   const { columns, width, maxLifelines } = arrange(variants.length, sheet.width)
   // A snapshot always has a selected event, but only one that the user has chosen is marked.
+  const isChosen = scenario.view?.selected !== undefined && scenario.view.playhead === undefined
   const selectedRowIn = (variant: number): number | undefined =>
-    scenario.view?.selected && selected?.variant === variant ? selected.row : undefined
+    isChosen && selected?.variant === variant ? selected.row : undefined
   const excerpts = variants.map((variant) =>
     excerptOf(snapshot, historyOf(snapshot, variant, groups[variant]), {
       compared,

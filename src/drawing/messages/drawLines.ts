@@ -11,6 +11,8 @@ import { BAR_WIDTH } from './frame.ts'
 
 /** The lifeline of a node with a fault is a light red, so that the red texts and arrows across it stand out. */
 const FAULT_OPACITY = 0.4
+/** Before and after the story, the playhead waits this far from the edge. */
+const PLAYHEAD_INSET = 5
 
 /** Returns the shapes from back to front. `playheadAt` is in ms. */
 export function drawLines(diagram: MessageDiagram, options: DiagramLook, playheadAt?: number): Shape[] {
@@ -19,7 +21,8 @@ export function drawLines(diagram: MessageDiagram, options: DiagramLook, playhea
   const { left, right } = frame.plot
   const timed = rows.filter(({ time, entry }) => time !== undefined && entry.at <= shownUntil)
   const rules = timed.map(({ y }) => `M${left} ${Math.round(y) + 0.5}H${right}`)
-  const playhead = playheadAt === undefined ? '' : `M${left} ${yAt(diagram, playheadAt)}v-5l7 5l-7 5zm0 0H${right}`
+  const playheadY = Math.min(Math.max(yAt(diagram, playheadAt ?? 0), PLAYHEAD_INSET), diagram.bottom - PLAYHEAD_INSET)
+  const playhead = playheadAt === undefined ? '' : `M${left} ${playheadY}v-5l7 5l-7 5zm0 0H${right}`
   return [
     path('rules', rules.join(''), { stroke: palette.line2 }),
     ...(playhead
