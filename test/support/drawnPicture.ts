@@ -28,6 +28,19 @@ export function pictureFor(scenario: Scenario, first?) {
 
 const { theme } = sheetOf('light', 0)
 const GRIP_RADIUS = 9
+const TICK_WIDTH = 3
+
+/** Also lists the red ticks of expiries. */
+class TickCanvas extends SvgCanvas {
+  readonly ticks: { x: number; y: number; width: number; height: number }[] = []
+
+  override roundRect(x: number, y: number, width: number, height: number, radius: number): void {
+    // A short fault in the lane of state has the same color and width, but is much paler.
+    const isRed = this.fillStyle === theme.fail && this.globalAlpha > 0.3
+    if (isRed && width === TICK_WIDTH) this.ticks.push({ x, y, width, height })
+    super.roundRect(x, y, width, height, radius)
+  }
+}
 
 /** `width` is that of the whole timeline in pixels. */
 export function drawPicture(groups: readonly LaneGroup[], view: Range, width: number, options: LayoutOptions = {}) {
@@ -39,11 +52,11 @@ export function drawPicture(groups: readonly LaneGroup[], view: Range, width: nu
     from: Math.min(axis.x(deadline), axis.width) - GRIP_RADIUS,
     to: Math.min(axis.x(deadline), axis.width) + GRIP_RADIUS,
   }))
-  const canvas = new SvgCanvas()
+  const canvas = new TickCanvas()
   const labels = drawScene(
     { canvas, newPath: () => new SvgPath(), piles: new SvgPixelColumns(), axis, theme, density: 1 },
     { groups, layout, obstacles, marking: { ticks: [], cuts: [] }, top: 0, bottom: layout.height },
     (text, font) => textWidth(text, fontOf(font)),
   )
-  return { layout, axis, grips, labels, xml: canvas.toXml() }
+  return { layout, axis, grips, labels, ticks: canvas.ticks, xml: canvas.toXml() }
 }

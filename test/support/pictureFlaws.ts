@@ -58,10 +58,14 @@ function* flawsOfCount({ from }, figure, axis, y: number) {
   if (figure.y === y && xs[0] < figure.x && figure.x < xs.at(-1)) yield `"${figure.text}" is between its marks`
 }
 
-function* flawsOfLabels({ labels, axis, xml }) {
+/** The box of a label's letters, with the least room that it needs beside them. */
+const boxOf = ({ x, y, width }) => ({ x: x - 3, y: y - 5, width: width + 6, height: 10 })
+
+function* flawsOfLabels({ labels, ticks, axis, xml }) {
   if (/NaN|Infinity|undefined/.test(xml)) yield 'a value is missing'
   for (const [n, a] of labels.entries()) {
     if (a.x < 0 || a.x + a.width > axis.width + 0.01) yield `"${a.text}" is cut`
+    if (ticks.some((tick) => overlap(tick, boxOf(a)))) yield `"${a.text}" touches a red tick`
     for (const b of labels.slice(0, n))
       if (Math.abs(a.y - b.y) < LINE_HEIGHT && a.x < b.x + b.width && b.x < a.x + a.width)
         yield `"${a.text}" overlaps "${b.text}"`

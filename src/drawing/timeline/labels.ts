@@ -97,6 +97,11 @@ export class LabelPlacer {
     addObstacle(this.spans, y, from, to)
   }
 
+  /** Returns whether a request has a free slot of this rank between the obstacles that are known so far. */
+  fits(request: LabelRequest, rank: LabelRank, widthOf: WidthOf): boolean {
+    return this.placeOf(request, rank, widthOf) !== undefined
+  }
+
   /**
    * Places the labels by rank, and in request order within a rank. Returns those that fit.
    */

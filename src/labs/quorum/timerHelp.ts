@@ -48,7 +48,7 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps<Quoru
       since: 'Kafka 3.9',
       kip: 'KAFKA-16536',
       source: 'KafkaRaftClient.maybeSendBeginQuorumEpochRequests',
-      tooShort: example('half-the-fetch-timeout', 0, 'repeats', 'A leader takes a waiting voter for an absent one'),
+      tooShort: example('half-the-fetch-timeout', 0, 'repeats', 'The leader announces itself again to a healthy voter'),
     },
     'election-backoff': {
       starts: 'when a candidate is rejected by a majority, or its election timeout expires.',

@@ -93,12 +93,17 @@ export function drawHollowBar(paint: DrawContext, edges: Edges, box: Box, look: 
   if (look.edge) drawBorder(paint, edges, box, look.edge, 0.4)
 }
 
-/** The red tick of an expiry or a failure. It stands out of its bar by `overhang`, and no label crosses it. */
-export function drawExpiry(paint: DrawContext, words: LabelPlacer, x: number, box: Box, overhang: number): void {
+/** The red tick of an expiry or a failure. It stands out of its bar by `overhang`, but not above `highest`. */
+export function drawExpiry(paint: DrawContext, x: number, box: Box, overhang: number, highest = -Infinity): void {
   const left = snapToPixel(paint, x - EXPIRY_WIDTH / 2)
-  const tall = { top: box.top - overhang, height: box.height + 2 * overhang }
+  const top = Math.max(box.top - overhang, highest)
+  const tall = { top, height: box.top + box.height + overhang - top }
   fillBar(paint, { left, right: left + EXPIRY_WIDTH }, tall, { fill: paint.theme.fail })
-  words.addLine(box.top + box.height / 2, x - 1, x + 1)
+}
+
+/** Keeps the labels of a row away from such a tick. */
+export function reserveExpiry(words: LabelPlacer, x: number, { top, height }: Box): void {
+  words.addLine(top + height / 2, x - 1, x + 1)
 }
 
 /** Joins marks that are less than `gap` apart. They must be in order. */

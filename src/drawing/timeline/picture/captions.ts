@@ -30,7 +30,7 @@ export const placesBeside = (
   ...marks.slice(0, 1).map(({ left }): CaptionPlace => ({ from: 0, to: left - gap, align: 'end', ink })),
 ]
 
-type Caption = {
+export type Caption = {
   readonly y: number
   readonly font: string
   /** From long to short. */
@@ -41,21 +41,24 @@ type Caption = {
   readonly left: number
   /** Slots to try after the places, unless their rank is better. */
   readonly others?: readonly LabelSlot[]
-  /** The label stays between the ticks of expiries. If they leave no room, only the shortest text covers some. */
-  readonly avoidsLines?: boolean | undefined
 }
 
+const slotsOf = ({ y, texts, places }: Caption): LabelSlot[] =>
+  texts.flatMap((text) => places.map((place) => ({ ...place, y, rank: LABEL_RANK.inside, texts: [text] })))
+
+/** Returns whether a form of the caption fits into one of its places, so that it need not cover any marks. */
+export const hasRoomFor = (words: LabelPlacer, caption: Caption, widthOf: WidthOf): boolean =>
+  words.fits({ font: caption.font, slots: slotsOf(caption) }, LABEL_RANK.inside, widthOf)
+
 export function requestCaption({ axis, theme }: DrawContext, words: LabelPlacer, caption: Caption): void {
-  const { y, font, texts, places, left, others = [], avoidsLines } = caption
+  const { y, font, texts, left, others = [] } = caption
   const slot = { y, rank: LABEL_RANK.inside }
   const covering = { ...slot, texts, to: axis.width - INSET, ink: theme.ink, slides: true, over: true, isChip: true }
-  const last = avoidsLines ? texts.slice(-1) : texts
   words.request(font, [
-    ...texts.flatMap((text) => places.map((place) => ({ ...place, ...slot, texts: [text] }))),
+    ...slotsOf(caption),
     ...others,
-    ...(avoidsLines ? [{ ...covering, from: 0, align: 'start', over: false } as const] : []),
-    { ...covering, texts: last, from: left + INSET, align: 'start' },
-    { ...covering, texts: last, from: INSET, align: 'end' },
+    { ...covering, from: left + INSET, align: 'start' },
+    { ...covering, from: INSET, align: 'end' },
   ])
 }
 

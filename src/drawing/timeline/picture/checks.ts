@@ -1,12 +1,13 @@
 // Draws what a timer checks, and its verdict at each expiry (base/core/timerChecks.ts). Sizes are in pixels.
 
-import { type CheckVerdict, type TimerMarks, tones } from '../../../base/core/lanes/lane.ts'
+import { type CheckVerdict, type TimerMarks, type Tone, tones } from '../../../base/core/lanes/lane.ts'
 import { joinRanges } from '../../../base/core/range.ts'
 import { formatTimes } from '../../../base/core/text/grammar.ts'
 import { LABEL_RANK, type LabelPlacer, LINE_HEIGHT, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { centerY, type DrawContext, snapToPixel } from '../marks/mark.ts'
 import { forEachVisibleMark } from '../marks/visibleMarks.ts'
+import type { Theme } from '../theme.ts'
 import { barEdgesOf, type DrawLane, isInView } from './bars.ts'
 import { requestLoneCaption } from './captions.ts'
 
@@ -66,7 +67,7 @@ export function drawVerdicts(
     let takenUntil = -Infinity
     for (const streak of streaks.filter(({ verdict }) => Boolean(verdict.tone) === isAction)) {
       const { tone } = streak.verdict
-      const ink = tone ? theme.looks[tones.indexOf(tone)].strong : theme.ink3
+      const ink = inkOf(theme, tone)
       const font = tone ? theme.smallFont : theme.quietFont
       if (tone) drawDots(paint, streak.places, centerY(box), ink)
       for (const { x, texts } of labelsOf(streak, (text) => widthOf(text, font))) {
@@ -83,6 +84,12 @@ export function drawVerdicts(
       }
     }
   }
+}
+
+/** Returns the color of a verdict. The violet of a leader's bar is too dark for a text in the dark theme. */
+function inkOf(theme: Theme, tone: Tone | undefined): string {
+  if (!tone) return theme.ink3
+  return tone === 'leads' ? theme.leads : theme.looks[tones.indexOf(tone)].strong
 }
 
 function streaksOf({ axis }: DrawContext, periods: TimerMarks['periods']): Streak[] {

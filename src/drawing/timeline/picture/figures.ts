@@ -56,18 +56,11 @@ export function requestError(paint: DrawContext, words: LabelPlacer, { bars, ink
   const bar = bars[bars.length - 1]
   const [after, before] = placesBeside(paint, [bar], theme.fail)
   const inside: CaptionPlace = { from: bar.left + INSET, to: bar.right - INSET, align: 'end', ink }
-  const covering: CaptionPlace = {
-    from: bar.left,
-    to: axis.width,
-    align: 'end',
-    ink: theme.fail,
-    over: true,
-    isChip: true,
-  }
+  const chip: CaptionPlace = { from: 0, to: axis.width, align: 'end', ink: theme.fail, isChip: true }
   const slot = { y, rank: LABEL_RANK.inside, texts: [error], slides: true }
   words.request(
     theme.strongFont,
-    [after, inside, before, covering].map((place) => ({ ...place, ...slot })),
+    [after, inside, before, chip].map((place) => ({ ...place, ...slot })),
   )
 }
 

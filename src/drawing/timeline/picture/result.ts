@@ -17,6 +17,7 @@ import {
   fillBar,
   isInView,
   joinEdges,
+  reserveExpiry,
   strokeBar,
 } from './bars.ts'
 import { INSET, placesBeside, requestLoneCaption } from './captions.ts'
@@ -43,8 +44,10 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   const room = axis.width - (result.was ? 2 * (widthOf(result.was.label, theme.quietFont) + 2 * INSET) : 0)
   const texts = captions.filter((text) => text === captions.at(-1) || widthOf(text, theme.resultFont) <= room)
   const [y, last] = [centerY(box), drawn.bars.at(-1)]
-  if (last && result.fails && track.to[track.to.length - 1] <= axis.view.to)
-    drawExpiry(paint, words, last.right, box, 3)
+  if (last && result.fails && track.to[track.to.length - 1] <= axis.view.to) {
+    drawExpiry(paint, last.right, box, 3)
+    reserveExpiry(words, last.right, box)
+  }
   drawDividers(paint, result.dividers ?? [], box)
   drawMinorMarks(paint, minor, labels, box, words, result?.minorCaptions)
   const shapes = { ...drawn, y, outline: drawOutlines(paint, result.was?.bars ?? [], box, words).at(-1) }

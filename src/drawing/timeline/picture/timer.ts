@@ -5,29 +5,21 @@
 
 import { type Lane, type TimerMarks, tones } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
-import { LABEL_RANK, type LabelPlacer, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { addCross, centerY, type DrawContext, snapToPixel } from '../marks/mark.ts'
 import type { Placement } from '../overlay/overlay.ts'
 import type { ToneStyle } from '../theme.ts'
-import {
-  barEdgesOf,
-  type DrawLane,
-  drawExpiry,
-  drawHollowBar,
-  type Edges,
-  fillBar,
-  fillPaleBar,
-  isInView,
-  joinEdges,
-} from './bars.ts'
+import { type DrawLane, drawExpiry, drawHollowBar, fillBar, fillPaleBar, isInView, reserveExpiry } from './bars.ts'
 import { drawBounds } from './bounds.ts'
-import { type CaptionPlace, INSET, placesBeside, requestCaption, requestLoneCaption } from './captions.ts'
+import { requestLoneCaption } from './captions.ts'
 import { drawVerdicts } from './checks.ts'
+import { type Bar, barsOf, expiredOf, solidsOf } from './periodBars.ts'
 import { drawRace } from './race.ts'
+import { requestTimerLabels } from './timerLabels.ts'
 
-/** A label keeps this far from the end of a timer, where its grip can be. */
-const GRIP_GAP = 16
+/** Below a label, a bar has this height, and its red ticks stand out by this much. */
+const THIN_HEIGHT = 6
+const THIN_OVERHANG = 2
 /** The center of the resets and losses is this far below the bar. */
 const BELOW = 5
 /** The red tick of an expiry is at least this high, so that it stands out of a grip on both sides. */
@@ -42,20 +34,6 @@ const CROSS = 2.25
 const PALE = { bar: 0.22, line: 0.4 }
 /** In a nested picture, the kernel's lanes are often pale as a whole, and its color is weak in the dark theme. */
 const PALE_KERNEL = { bar: 0.55, line: 1 }
-
-/** A period in view. `used` is absent if that part is not. `limit` is where its deadline is, or its end if that is earlier. */
-type Bar = Edges & {
-  readonly used: Edges | undefined
-  readonly limit: number
-  readonly labels: readonly string[]
-  readonly captions: readonly string[] | undefined
-  readonly isPale: boolean
-  /** The lane has more after the end of the axis. */
-  readonly goesOn: boolean
-}
-
-const expiredOf = ({ isInterval, periods }: TimerMarks): TimerMarks['periods'] =>
-  isInterval ? [] : periods.filter(({ end }) => end === 'expired')
 
 const overhangOf = ({ height }: Box): number => Math.max(BELOW + 1, Math.ceil((MIN_TICK_HEIGHT - height) / 2))
 
@@ -93,143 +71,39 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
     const at = lane.tracks[0].from.at(0)
     return requestLoneCaption(paint, words, { y, at, font: theme.quietFont, texts: captions, ink: theme.ink3 })
   }
-  const pale = lane.hasKey && timer.owner === 'kernel' ? PALE_KERNEL : PALE
-  drawBars(paint, bars, box, theme.looks[tones.indexOf(timer.owner)], pale)
-  if (lane.hasKey || timer.checks) drawGaps(paint, bars, box)
-  drawLateTimes(paint, timer.checks ? bars : bars.filter(({ isPale }) => !isPale), box, words)
-  if (timer.checks) return drawVerdicts(paint, timer, box, words, widthOf)
-  const expired = expiredOf(timer)
-  for (const isPale of [true, undefined]) {
-    const instants = expired.flatMap((period) => (period.isPale === isPale ? period.endedAt : []))
-    canvas.globalAlpha = isPale ? PALE.line : 1
-    for (const x of spacedOut(paint, instants)) drawExpiry(paint, words, x, box, overhangOf(box))
+  if (timer.checks) {
+    drawPeriods(paint, lane, timer, bars, box)
+    return drawVerdicts(paint, timer, box, words, widthOf)
   }
-  const isBold = expired.some(({ isPale }) => !isPale)
-  const label = { y, isBold, texts: captions, avoidsLines: lane.hasKey }
-  const last = bars[bars.length - 1]
-  if (requestPeriodCaptions(paint, words, bars, y, widthOf)) return
-  // The label of the lane has the count and the error. The label of each bar has its own limit and node.
-  const differ = new Set(bars.map(({ labels }) => labels[0])).size > 1
-  const isPlain = !lane.hasKey && expired.length === timer.periods.length && !expired.at(-1)?.outcome
-  const isOneOfSeveral = isPlain && bars.length === 1 && expired.length > 1 && last.labels.length > 0
-  if (isOneOfSeveral) requestLabel(paint, words, bars, { ...label, texts: last.labels })
-  else if (!(differ && isPlain && requestEachLabel(paint, words, bars, y, widthOf)))
-    requestLabel(paint, words, bars, label)
-}
 
-/** Gives each bar its own caption, if the periods have those and one of the earlier bars has room for it. */
-function requestPeriodCaptions(
-  paint: DrawContext,
-  words: LabelPlacer,
-  bars: readonly Bar[],
-  y: number,
-  widthOf: WidthOf,
-): boolean {
-  const { strongFont, barInk } = paint.theme
-  const [earlier, last] = [bars.slice(0, -1), bars[bars.length - 1]]
-  const fits = ({ left, limit, captions }: Bar): boolean =>
-    captions?.some((text) => widthOf(text, strongFont) + 2 * GRIP_GAP < limit - left) === true
-  if (!last.captions || !earlier.some(fits)) return false
-  const [longest] = last.captions
-  const isInside = last.used !== undefined && widthOf(longest, strongFont) + 2 * GRIP_GAP < last.used.right - last.left
-  const end = isInside ? last.right : Infinity
-  // A caption without room would cover the expiry of the bar before.
-  const forms = last.captions.filter(
-    (text) => last.left + widthOf(`${text} ›`, strongFont) + 2 * INSET <= paint.axis.width,
-  )
-  if (forms.length > 0) requestLabel(paint, words, [last], { y, isBold: true, texts: forms, start: last.left, end })
-  for (const { left, limit, captions: texts = [] } of earlier)
-    words.request(strongFont, [{ ...within({ left, right: limit }, barInk), y, rank: LABEL_RANK.inside, texts }])
-  return true
-}
-
-/** Labels each bar, if all have room for that. */
-function requestEachLabel(
-  { theme }: DrawContext,
-  words: LabelPlacer,
-  bars: readonly Bar[],
-  y: number,
-  widthOf: WidthOf,
-): boolean {
-  const hasRoom = ({ left, limit, labels }: Bar): boolean =>
-    widthOf(labels[0], theme.strongFont) + 2 * GRIP_GAP < limit - left
-  if (!bars.every(hasRoom)) return false
-  for (const { left, limit, labels, isPale } of bars)
-    words.request(isPale ? theme.quietFont : theme.strongFont, [
-      {
-        ...within({ left, right: limit }, isPale ? theme.ink2 : theme.barInk),
-        y,
-        rank: LABEL_RANK.inside,
-        texts: labels,
-      },
-    ])
-  return true
-}
-
-/** The label stays between `start` and `end`. */
-type Label = {
-  y: number
-  isBold: boolean
-  texts: readonly string[]
-  start?: number
-  end?: number
-  avoidsLines?: boolean | undefined
-}
-
-/** One label for several bars. */
-function requestLabel(paint: DrawContext, words: LabelPlacer, bars: readonly Bar[], label: Label): void {
-  const { y, isBold, texts, start = 0, end = Infinity } = label
-  const { theme } = paint
-  const last = bars.at(-1)
-  if (!last) return
-  const [font, ink] = isBold ? [theme.strongFont, theme.ink] : [theme.quietFont, last.isPale ? theme.ink3 : theme.ink2]
-  const [after, ...beside] = placesBeside(paint, joinEdges(bars, GRIP_GAP), ink, GRIP_GAP)
-  const places = [
-    after,
-    within({ left: last.used?.right ?? last.left, right: last.right }, ink, last.goesOn ? INSET : GRIP_GAP),
-    ...solidsOf(bars, false).map((solid) => within(solid, theme.barInk)),
-    ...solidsOf(bars, true).map((solid) => within(solid, theme.ink2)),
-    ...beside.reverse(),
-  ].map((place) => ({ ...place, from: Math.max(place.from, start), to: Math.min(place.to, end) }))
-  const forms = last.goesOn && end === Infinity ? texts.map((text) => `${text} ›`) : texts
-  requestCaption(paint, words, { y, font, places, texts: forms, left: bars[0].left, avoidsLines: label.avoidsLines })
-}
-
-const within = ({ left, right }: Edges, ink: string, gap = GRIP_GAP): CaptionPlace => ({
-  from: left + INSET,
-  to: right - gap,
-  align: 'end',
-  ink,
-  slides: true,
-})
-
-function barsOf(paint: DrawContext, lane: Lane, { periods, periodLabels, periodCaptions }: TimerMarks): Bar[] {
-  const [track] = lane.tracks
-  return periods.flatMap(({ armedAt: from, endedAt, deadline, isPale = false }, i) => {
-    const whole = { from, to: track.to[i] }
-    const used = { from, to: endedAt }
-    if (!isInView(paint, whole)) return []
-    const { left, right, isCut } = barEdgesOf(paint, whole)
-    return {
-      left,
-      right,
-      isCut,
-      isPale,
-      goesOn: track.to[track.to.length - 1] > paint.axis.view.to,
-      used: isInView(paint, used) ? barEdgesOf(paint, used) : undefined,
-      limit: deadline < endedAt ? Math.min(Math.max(paint.axis.x(deadline), left), right) : right,
-      labels: periodLabels[i] ?? [],
-      captions: periodCaptions?.[i],
-    }
+  const expired = expiredOf(timer)
+  const ticks = [true, undefined].map((isPale) => {
+    const instants = expired.filter((period) => period.isPale === isPale).map(({ endedAt }) => endedAt)
+    return { isPale, places: spacedOut(paint, instants) }
   })
+  const isRaceCrossed = raceBox !== undefined && !raceBox.hasName
+  for (const x of ticks.flatMap(({ places }) => places)) {
+    reserveExpiry(words, x, box)
+    if (isRaceCrossed) reserveExpiry(words, x, raceBox)
+  }
+  const hasLabelAbove = requestTimerLabels(paint, lane, timer, bars, box, words, widthOf) === 'above'
+  const thinHeight = Math.round(THIN_HEIGHT * theme.scale)
+  const barBox = hasLabelAbove ? { top: box.top + box.height + 1 - thinHeight, height: thinHeight } : box
+  drawPeriods(paint, lane, timer, bars, barBox)
+  const overhang = hasLabelAbove ? THIN_OVERHANG : overhangOf(box)
+  for (const { isPale, places } of ticks) {
+    canvas.globalAlpha = isPale ? PALE.line : 1
+    // The lane above can have words right at its edge.
+    for (const x of places) drawExpiry(paint, x, barBox, overhang, laneBox.top - 1)
+  }
 }
 
-/** Periods that are too small to tell apart overlap, and become one solid bar. */
-const solidsOf = (bars: readonly Bar[], arePale: boolean): Edges[] =>
-  joinEdges(
-    bars.flatMap(({ used, isPale }) => (used && isPale === arePale ? used : [])).sort((a, b) => a.left - b.left),
-    -0.5,
-  )
+function drawPeriods(paint: DrawContext, lane: Lane, timer: TimerMarks, bars: readonly Bar[], box: Box): void {
+  const pale = lane.hasKey && timer.owner === 'kernel' ? PALE_KERNEL : PALE
+  drawBars(paint, bars, box, paint.theme.looks[tones.indexOf(timer.owner)], pale)
+  if (lane.hasKey || timer.checks) drawGaps(paint, bars, box)
+  drawLateTimes(paint, timer.checks ? bars : bars.filter(({ isPale }) => !isPale), box)
+}
 
 function drawBars(paint: DrawContext, bars: readonly Bar[], box: Box, look: ToneStyle, pale: typeof PALE): void {
   const last = bars[bars.length - 1]
@@ -249,15 +123,10 @@ function drawGaps({ canvas, theme }: DrawContext, bars: readonly Bar[], { top, h
 }
 
 /** A process can detect an expiry late. That time is gray, because it is no part of the limit. */
-function drawLateTimes(paint: DrawContext, bars: readonly Bar[], box: Box, words: LabelPlacer): void {
-  const { looks, quietFont, barInk } = paint.theme
-  for (const { limit: left, right, isCut } of bars) {
-    if (right - left < MIN_DISTANCE) continue
-    fillBar(paint, { left, right, isCut }, box, looks[tones.indexOf('pending')])
-    const place = { ...within({ left, right }, barInk, INSET), y: centerY(box), rank: LABEL_RANK.beside }
-    if (bars.length > 1 && right - left > 2 * GRIP_GAP)
-      words.request(quietFont, [{ ...place, texts: ['noticed late', 'late'] }])
-  }
+function drawLateTimes(paint: DrawContext, bars: readonly Bar[], box: Box): void {
+  const look = paint.theme.looks[tones.indexOf('pending')]
+  for (const { limit: left, right, isCut } of bars)
+    if (right - left >= MIN_DISTANCE) fillBar(paint, { left, right, isCut }, box, look)
 }
 
 /** The positions of the instants in view, without those that are too close to the one before. */

@@ -1,0 +1,137 @@
+// Places the label of a timer's lane. It never lies over a red tick: if the periods leave no room in their row, the label
+// stands above them. Sizes are in pixels.
+
+import type { Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
+import { LABEL_RANK, type LabelPlacer, type WidthOf } from '../labels.ts'
+import type { Box } from '../layout.ts'
+import { centerY, type DrawContext } from '../marks/mark.ts'
+import { type Edges, joinEdges } from './bars.ts'
+import { type Caption, type CaptionPlace, hasRoomFor, INSET, placesBeside, requestCaption } from './captions.ts'
+import { type Bar, expiredOf, solidsOf } from './periodBars.ts'
+
+/** A label keeps this far from the end of a timer, where its grip can be. */
+const GRIP_GAP = 16
+/** The center of a label above the periods is this far below the top of their row. */
+const ABOVE_OFFSET = 2
+
+/** Requests the label of a lane, or that of each bar, and returns where it stands. There must be a bar in view. */
+export function requestTimerLabels(
+  paint: DrawContext,
+  { hasKey, captions = [] }: Lane,
+  timer: TimerMarks,
+  bars: readonly Bar[],
+  box: Box,
+  words: LabelPlacer,
+  widthOf: WidthOf,
+): 'in the row' | 'above' {
+  const y = centerY(box)
+  if (requestPeriodCaptions(paint, words, bars, y, widthOf)) return 'in the row'
+
+  // The label of the lane has the count and the error. The label of each bar has its own limit and node.
+  const expired = expiredOf(timer)
+  const isPlain = !hasKey && expired.length === timer.periods.length && !expired.at(-1)?.outcome
+  const differ = new Set(bars.map(({ labels }) => labels[0])).size > 1
+  if (isPlain && differ && requestEachLabel(paint, words, bars, y, widthOf)) return 'in the row'
+
+  const isOneOfSeveral = isPlain && bars.length === 1 && expired.length > 1 && bars[0].labels.length > 0
+  const texts = isOneOfSeveral ? bars[0].labels : captions
+  const caption = captionOf(paint, bars, { y, isBold: expired.some(({ isPale }) => !isPale), texts })
+  if (expired.length === 0 || hasRoomFor(words, caption, widthOf)) {
+    requestCaption(paint, words, caption)
+    return 'in the row'
+  }
+  requestAbove(paint, words, { ...caption, y: box.top + ABOVE_OFFSET })
+  return 'above'
+}
+
+/** Requests a label that starts with the first bar if it can. The ticks are lower there, so it may pass them. */
+function requestAbove({ axis, theme }: DrawContext, words: LabelPlacer, { y, font, texts, left }: Caption): void {
+  const slot = { y, rank: LABEL_RANK.inside, to: axis.width, ink: theme.ink, slides: true, over: true }
+  const places = [
+    { from: left, align: 'start' },
+    { from: 0, align: 'end' },
+  ] as const
+  words.request(
+    font,
+    texts.flatMap((text) => places.map((place) => ({ ...slot, ...place, texts: [text] }))),
+  )
+}
+
+/** Gives each bar its own caption, if the periods have those and one of the earlier bars has room for it. */
+function requestPeriodCaptions(
+  paint: DrawContext,
+  words: LabelPlacer,
+  bars: readonly Bar[],
+  y: number,
+  widthOf: WidthOf,
+): boolean {
+  const { strongFont, barInk } = paint.theme
+  const [earlier, last] = [bars.slice(0, -1), bars[bars.length - 1]]
+  const fits = ({ left, limit, captions }: Bar): boolean =>
+    captions?.some((text) => widthOf(text, strongFont) + 2 * GRIP_GAP < limit - left) === true
+  if (!last.captions || !earlier.some(fits)) return false
+  const [longest] = last.captions
+  const isInside = last.used !== undefined && widthOf(longest, strongFont) + 2 * GRIP_GAP < last.used.right - last.left
+  const end = isInside ? last.right : Infinity
+  // A caption without room would cover the expiry of the bar before.
+  const forms = last.captions.filter(
+    (text) => last.left + widthOf(`${text} ›`, strongFont) + 2 * INSET <= paint.axis.width,
+  )
+  if (forms.length > 0)
+    requestCaption(paint, words, captionOf(paint, [last], { y, isBold: true, texts: forms, start: last.left, end }))
+  for (const { left, limit, captions: texts = [] } of earlier)
+    words.request(strongFont, [{ ...within({ left, right: limit }, barInk), y, rank: LABEL_RANK.inside, texts }])
+  return true
+}
+
+/** Labels each bar, if all have room for that. */
+function requestEachLabel(
+  { theme }: DrawContext,
+  words: LabelPlacer,
+  bars: readonly Bar[],
+  y: number,
+  widthOf: WidthOf,
+): boolean {
+  const hasRoom = ({ left, limit, labels }: Bar): boolean =>
+    widthOf(labels[0], theme.strongFont) + 2 * GRIP_GAP < limit - left
+  if (!bars.every(hasRoom)) return false
+  for (const { left, limit, labels, isPale } of bars)
+    words.request(isPale ? theme.quietFont : theme.strongFont, [
+      {
+        ...within({ left, right: limit }, isPale ? theme.ink2 : theme.barInk),
+        y,
+        rank: LABEL_RANK.inside,
+        texts: labels,
+      },
+    ])
+  return true
+}
+
+/** The label stays between `start` and `end`. */
+type Label = { y: number; isBold: boolean; texts: readonly string[]; start?: number; end?: number }
+
+/** Returns one caption for several bars. It prefers the place after the last one. */
+function captionOf(paint: DrawContext, bars: readonly Bar[], label: Label): Caption {
+  const { y, isBold, texts, start = 0, end = Infinity } = label
+  const { theme } = paint
+  const last = bars[bars.length - 1]
+  const [font, ink] = isBold ? [theme.strongFont, theme.ink] : [theme.quietFont, last.isPale ? theme.ink3 : theme.ink2]
+  const [after, ...beside] = placesBeside(paint, joinEdges(bars, GRIP_GAP), ink, GRIP_GAP)
+  const places = [
+    after,
+    within({ left: last.used?.right ?? last.left, right: last.right }, ink, last.goesOn ? INSET : GRIP_GAP),
+    ...solidsOf(bars, false).map((solid) => within(solid, theme.barInk)),
+    ...solidsOf(bars, true).map((solid) => within(solid, theme.ink2)),
+    ...beside.reverse(),
+  ].map((place) => ({ ...place, from: Math.max(place.from, start), to: Math.min(place.to, end) }))
+  const forms = last.goesOn && end === Infinity ? texts.map((text) => `${text} ›`) : texts
+  return { y, font, places, texts: forms, left: bars[0].left }
+}
+
+const within = ({ left, right }: Edges, ink: string, gap = GRIP_GAP): CaptionPlace => ({
+  from: left + INSET,
+  to: right - gap,
+  align: 'end',
+  ink,
+  slides: true,
+})
