@@ -20,14 +20,16 @@ const VERDICT_OFFSET = 9
 const VERDICT_GAP = 10
 
 /** Draws the lane of the events that a timer checks: a dot for each, and a labeled line for each notable gap. */
-export const drawCheckedEvents: DrawLane = (paint, lane, { states: box }, words, widthOf) => {
+export const drawCheckedEvents: DrawLane = (paint, lane, { states: box, top, height }, words, widthOf) => {
   const { canvas, axis, theme } = paint
   const { tracks, captions = [], gaps = [] } = lane
   const [track] = tracks
   const y = centerY(box)
   const font = theme.quietFont
-  if (track.from.length === 0 && gaps.length === 0)
-    return requestLoneCaption(paint, words, { y, font, texts: captions, ink: theme.ink3, at: undefined })
+  if (track.from.length === 0 && gaps.length === 0) {
+    const middle = Math.max(top + height / 2, y - 2 * DOT_RADIUS)
+    return requestLoneCaption(paint, words, { y: middle, font, texts: captions, ink: theme.ink3, at: undefined })
+  }
 
   canvas.fillStyle = theme.line2
   canvas.fillRect(0, snapToPixel(paint, y), axis.width, 1)

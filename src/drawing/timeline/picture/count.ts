@@ -14,7 +14,7 @@ export const DOT = 9
 const PITCH = DOT + 1
 /** Up to this many events at one place stand on top of each other, so that each stays at its time. More become a band. */
 const MAX_DOTS = 3
-/** Without room after the last dot, the label moves up and the dots move down by this much. */
+/** Without room beside the dots, the label moves up and the dots move down by this much. */
 const SHIFT = 7
 
 type Pile = { left: number; right: number; count: number }
@@ -35,9 +35,8 @@ export const drawCount: DrawLane = (
     widthOf(text, font) + (was ? widthOf(was, theme.quietFont) + 2 * INSET : 0)
   const all = outside.flatMap((ending) => captions.map((text) => text + ending))
   const text = all.find((each) => fullWidthOf(each) + 3 * INSET <= axis.width) ?? all[all.length - 1]
-  const [after, latest] = [(last?.right ?? 0) + INSET, Math.max(Math.floor(axis.width - fullWidthOf(text)), 0)]
-  const shift = last && after > latest ? SHIFT * theme.scale : 0
-  const left = shift ? Math.min(Math.max(piles[0].left, 0) + DOT + INSET / 2, latest) : after
+  const { left, isAbove } = placeOfLabel(piles, fullWidthOf(text), axis.width)
+  const shift = isAbove ? SHIFT * theme.scale : 0
   const y = centerY(box) - shift
 
   const look = theme.looks[track.tone.at(0) ?? 0]
@@ -58,6 +57,16 @@ export const drawCount: DrawLane = (
       texts: [was],
       places: [{ ...place, ink: theme.ink2 }],
     })
+}
+
+/** Returns where a label of this width starts: after the dots, or else before them, or else above them. */
+function placeOfLabel(piles: readonly Pile[], width: number, plotWidth: number): { left: number; isAbove: boolean } {
+  const after = (piles.at(-1)?.right ?? 0) + INSET
+  const latest = Math.max(Math.floor(plotWidth - width), 0)
+  if (piles.length === 0 || after <= latest) return { left: after, isAbove: false }
+  const before = Math.floor(piles[0].left - INSET - width)
+  if (before >= INSET) return { left: before, isAbove: false }
+  return { left: Math.min(Math.max(piles[0].left, 0) + DOT + INSET / 2, latest), isAbove: true }
 }
 
 function pilesOf({ axis }: DrawContext, track: Track): Pile[] {
