@@ -3,6 +3,7 @@
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { extentOf } from '../../src/analysis/results/waits/extent.ts'
 import { capitalize } from '../../src/base/core/text/grammar.ts'
+import { overlap } from '../../src/drawing/cluster/shapes.ts'
 import { hitTest } from '../../src/drawing/timeline/hitTest.ts'
 import { LINE_HEIGHT } from '../../src/drawing/timeline/labels.ts'
 import { SPACINGS } from '../../src/drawing/timeline/laneRows.ts'

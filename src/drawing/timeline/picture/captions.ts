@@ -1,7 +1,7 @@
 // The places of the label that a result or a timer always has. It touches its marks: inside, after or before them. A long
 // text in a worse place comes before a short one. If no place is free, the label covers a part of the marks.
 
-import { LABEL_RANK, type LabelPlacer, type LabelSlot } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer, type LabelSlot, type WidthOf } from '../labels.ts'
 import type { DrawContext } from '../marks/mark.ts'
 import type { Edges } from './bars.ts'
 
