@@ -5,6 +5,8 @@
 
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { LABEL_RANK, type LabelPlacer, type LabelSlot } from '../labels.ts'
+import { NAME_LINE_HEIGHT } from '../laneNames.ts'
+import type { LaneBox } from '../layout.ts'
 import type { DrawContext } from '../marks/mark.ts'
 import type { Edges } from './bars.ts'
 import { type CaptionPlace, INSET, placesBeside, requestCaption } from './captions.ts'
@@ -50,18 +52,26 @@ export function requestFigure(paint: DrawContext, words: LabelPlacer, shapes: Sh
   })
 }
 
-/** The exception of a wait that fails stands after its bar or its figure, or else on the bar. */
-export function requestError(paint: DrawContext, words: LabelPlacer, { bars, ink, y }: Shapes, error: string): void {
+/**
+ * The exception of a wait that fails stands after its bar or its figure, or else on the bar. On a phone, it can move up
+ * beside the name of the lane.
+ */
+export function requestError(
+  paint: DrawContext,
+  words: LabelPlacer,
+  { bars, ink, y }: Shapes,
+  { top, isNameAbove }: LaneBox,
+  error: string,
+): void {
   const { axis, theme } = paint
   const bar = bars[bars.length - 1]
   const [after, before] = placesBeside(paint, [bar], theme.fail)
   const inside: CaptionPlace = { from: bar.left + INSET, to: bar.right - INSET, align: 'end', ink }
   const chip: CaptionPlace = { from: 0, to: axis.width, align: 'end', ink: theme.fail, isChip: true }
   const slot = { y, rank: LABEL_RANK.inside, texts: [error], slides: true }
-  words.request(
-    theme.strongFont,
-    [after, inside, before, chip].map((place) => ({ ...place, ...slot })),
-  )
+  const slots = [after, inside, before, chip].map((place) => ({ ...place, ...slot }))
+  if (isNameAbove) slots.push({ ...chip, ...slot, y: top + (NAME_LINE_HEIGHT * theme.scale) / 2, isChip: false })
+  words.request(theme.strongFont, slots)
 }
 
 /** Without `isFirst`, the label takes a place that the present figure has left. */

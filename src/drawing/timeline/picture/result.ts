@@ -54,7 +54,7 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   for (const { left, right } of drawn.bars) words.addSpan(y, left, right)
   if (last) requestFigure(paint, words, shapes, texts)
   else requestLoneCaption(paint, words, { y, font: theme.resultFont, texts, ink: theme.ink, at: track.from.at(0) })
-  if (last && result.error) requestError(paint, words, shapes, result.error)
+  if (last && result.error) requestError(paint, words, shapes, laneBox, result.error)
   if (result.limit) drawLimit(paint, result.limit, box, words, last)
   if (!result.was) return
   // On a phone, the earlier figure could leave no side wide enough for the present one.

@@ -5,6 +5,7 @@
 
 import { type Lane, type TimerMarks, tones } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
+import { LINE_HEIGHT } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { addCross, centerY, type DrawContext, snapToPixel } from '../marks/mark.ts'
 import type { Placement } from '../overlay/overlay.ts'
@@ -86,15 +87,16 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
     reserveExpiry(words, x, box)
     if (isRaceCrossed) reserveExpiry(words, x, raceBox)
   }
-  const hasLabelAbove = requestTimerLabels(paint, lane, timer, bars, box, words, widthOf) === 'above'
+  const hasLabelAbove = requestTimerLabels(paint, lane, timer, bars, laneBox, words, widthOf) === 'above'
   const thinHeight = Math.round(THIN_HEIGHT * theme.scale)
-  const barBox = hasLabelAbove ? { top: box.top + box.height + 1 - thinHeight, height: thinHeight } : box
+  const barBox = hasLabelAbove ? { top: box.top + box.height + THIN_OVERHANG - thinHeight, height: thinHeight } : box
   drawPeriods(paint, lane, timer, bars, barBox)
   const overhang = hasLabelAbove ? THIN_OVERHANG : overhangOf(box)
+  // A tick keeps away from that label, and from the words at the edge of the lane above.
+  const highest = hasLabelAbove ? laneBox.top + LINE_HEIGHT - 1 : laneBox.top - 1
   for (const { isPale, places } of ticks) {
     canvas.globalAlpha = isPale ? PALE.line : 1
-    // The lane above can have words right at its edge.
-    for (const x of places) drawExpiry(paint, x, barBox, overhang, laneBox.top - 1)
+    for (const x of places) drawExpiry(paint, x, barBox, overhang, highest)
   }
 }
 

@@ -2,8 +2,8 @@
 // stands above them. Sizes are in pixels.
 
 import type { Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
-import { LABEL_RANK, type LabelPlacer, type WidthOf } from '../labels.ts'
-import type { Box } from '../layout.ts'
+import { LABEL_RANK, type LabelPlacer, LINE_HEIGHT, type WidthOf } from '../labels.ts'
+import type { LaneBox } from '../layout.ts'
 import { centerY, type DrawContext } from '../marks/mark.ts'
 import { type Edges, joinEdges } from './bars.ts'
 import { type Caption, type CaptionPlace, hasRoomFor, INSET, placesBeside, requestCaption } from './captions.ts'
@@ -11,7 +11,7 @@ import { type Bar, expiredOf, solidsOf } from './periodBars.ts'
 
 /** A label keeps this far from the end of a timer, where its grip can be. */
 const GRIP_GAP = 16
-/** The center of a label above the periods is this far below the top of their row. */
+/** The center of a label above the periods is this far below the top of their row, unless it would leave its lane. */
 const ABOVE_OFFSET = 2
 
 /** Requests the label of a lane, or that of each bar, and returns where it stands. There must be a bar in view. */
@@ -20,7 +20,7 @@ export function requestTimerLabels(
   { hasKey, captions = [] }: Lane,
   timer: TimerMarks,
   bars: readonly Bar[],
-  box: Box,
+  { top, states: box }: LaneBox,
   words: LabelPlacer,
   widthOf: WidthOf,
 ): 'in the row' | 'above' {
@@ -40,7 +40,7 @@ export function requestTimerLabels(
     requestCaption(paint, words, caption)
     return 'in the row'
   }
-  requestAbove(paint, words, { ...caption, y: box.top + ABOVE_OFFSET })
+  requestAbove(paint, words, { ...caption, y: Math.max(box.top + ABOVE_OFFSET, top + LINE_HEIGHT / 2) })
   return 'above'
 }
 
