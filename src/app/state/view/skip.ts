@@ -13,7 +13,16 @@ import { advanceAutomatically } from './automaticPace.ts'
 import { changeView } from './changeView.ts'
 import { hidesFuture, isLiveRun } from './hiddenFuture.ts'
 import { fixedSpeedOf, isCursorUnmoved, playFrom, rangeToPlay } from './playback.ts'
-import { axisEnd, cursorTime, lastEventRef, markedRange, setVisibleRange, visibleRange, withoutSweep } from './view.ts'
+import {
+  axisEnd,
+  cursorTime,
+  lastEventRef,
+  markedRange,
+  pickedMoment,
+  setVisibleRange,
+  visibleRange,
+  withoutSweep,
+} from './view.ts'
 import { drawnVariantsIn } from './visibleLanes.ts'
 
 /** The real ms from a skip to its timeout. */
@@ -29,7 +38,7 @@ export async function skipToNextTimeout(): Promise<boolean> {
   const { run } = await stateWhere(hasLatestRun)
   if (!run) return false
   const state = appState()
-  const cursor = isCursorUnmoved(state) ? 0 : cursorTime(state)
+  const cursor = isCursorUnmoved(state) ? (pickedMoment(state) ?? 0) : cursorTime(state)
   const after =
     state.playing && approach?.run === run && cursor >= approach.from ? Math.max(cursor, approach.to) : cursor
   // Only a page that hides the future announces what its variants wait for.

@@ -46,12 +46,12 @@ export function clientCard(client: Client, at: number): Card {
   }
 }
 
-/** Returns the outcome of earlier records. One that succeeded is in the broker's log, and could be taken for one that waits. */
+/** Returns the outcome of the finished records. One that succeeded is in the broker's log, and could be taken for one that waits. */
 function statusWords(client: Client, counts: Record<'waiting' | 'succeeded' | 'failed', number>): Words | undefined {
   const { waiting, succeeded, failed } = counts
   if (failed > 0) return [`${formatCount(failed, 'record')} failed`, `${formatNumber(failed)} failed`]
   if (client.keepsSending || waiting === 0 || succeeded === 0) return undefined
-  return [`${formatCount(succeeded, 'earlier record')} succeeded`, '']
+  return [`${formatCount(succeeded, 'other record')} succeeded`, '']
 }
 
 /** It follows `wait for`. */
