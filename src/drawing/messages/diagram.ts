@@ -3,13 +3,13 @@
 // Each moment of a story has a row, so time is not to scale, and each diagram has its own times.
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
-import { entriesOf } from './entries.ts'
 import type { Excerpt } from './excerpt.ts'
-import { type DiagramFrame, frameOf } from './frame.ts'
 import { headsOf, type LifelineHead } from './heads.ts'
-import { type DiagramRow, layOut } from './layout.ts'
-import { type LifelineStretch, stretchesOf } from './lifelines.ts'
-import { blockOf, measure, type PlacedText } from './textBlock.ts'
+import { entriesOf } from './layout/entries.ts'
+import { type DiagramFrame, frameOf } from './layout/frame.ts'
+import { type DiagramRow, layOut } from './layout/layout.ts'
+import { type LifelineStretch, stretchesOf } from './layout/lifelines.ts'
+import { blockOf, measure, type PlacedText } from './layout/textBlock.ts'
 
 export type MessageDiagram = {
   readonly excerpt: Excerpt

@@ -7,7 +7,7 @@ import { path, rect, type Shape } from '../svg/shapes.ts'
 import { colorsOf } from '../svg/tones.ts'
 import type { MessageDiagram } from './diagram.ts'
 import { type DiagramLook, PALE_OPACITY } from './drawRows.ts'
-import { BAR_WIDTH } from './frame.ts'
+import { BAR_WIDTH } from './layout/frame.ts'
 
 /** The lifeline of a node with a fault is a light red, so that the red texts and arrows across it stand out. */
 const FAULT_OPACITY = 0.4

@@ -6,9 +6,9 @@ import type { ClusterMessage } from '../cluster/cluster.ts'
 import type { Palette } from '../svg/palette.ts'
 import { type Point, path, type Rect, rect, type Shape, text } from '../svg/shapes.ts'
 import { type MessageDiagram, TIME_FONT, TIME_PADDING } from './diagram.ts'
-import type { DiagramRow } from './layout.ts'
-import type { Arrow, LifelineBar, Phrase } from './parts.ts'
-import { FONT_SIZE, LINE_HEIGHT, type PlacedText } from './textBlock.ts'
+import type { DiagramRow } from './layout/layout.ts'
+import { FONT_SIZE, LINE_HEIGHT, type PlacedText } from './layout/textBlock.ts'
+import type { Arrow, LifelineBar, Phrase } from './parts/parts.ts'
 
 /** What a click is about: a message, another event, or the timer with this id. */
 export type DiagramTarget = { readonly message: ClusterMessage } | { readonly row: number } | { readonly timer: string }

@@ -6,9 +6,9 @@ import { type Rect, rect, type Shape, text } from '../svg/shapes.ts'
 import { wrap } from '../svg/text.ts'
 import { colorsOf } from '../svg/tones.ts'
 import type { Excerpt } from './excerpt.ts'
-import type { DiagramFrame } from './frame.ts'
-import { isMarked, stateOf } from './states.ts'
-import { measure } from './textBlock.ts'
+import type { DiagramFrame } from './layout/frame.ts'
+import { measure } from './layout/textBlock.ts'
+import { isMarked, stateOf } from './parts/states.ts'
 
 export type LifelineHead = Rect & { readonly node: string; readonly lines: readonly string[]; readonly tone: Tone }
 

@@ -1,10 +1,10 @@
 // Wraps phrases into a block of lines. Sizes are in pixels.
 
-import { memoize, memoizeByValue } from '../../base/core/memoize.ts'
-import { widthInImage } from '../svg/interWidths.ts'
-import type { Rect, Size } from '../svg/shapes.ts'
-import { type Font, wrap } from '../svg/text.ts'
-import type { Phrase } from './parts.ts'
+import { memoize, memoizeByValue } from '../../../base/core/memoize.ts'
+import { widthInImage } from '../../svg/interWidths.ts'
+import type { Rect, Size } from '../../svg/shapes.ts'
+import { type Font, wrap } from '../../svg/text.ts'
+import type { Phrase } from '../parts/parts.ts'
 
 export const FONT_SIZE = 13
 export const LINE_HEIGHT = 16

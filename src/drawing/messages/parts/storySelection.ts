@@ -3,13 +3,13 @@
 // A step about a timer becomes a bar, with the request that the timer waits for. Any other step becomes a note, with the
 // few messages that lead to it. For example, a new leader has the votes that elect it.
 
-import { isReply } from '../../analysis/results/sequence.ts'
-import type { Story, StoryStep } from '../../analysis/results/story/story.ts'
-import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
-import type { ClusterMessage } from '../cluster/cluster.ts'
+import { isReply } from '../../../analysis/results/sequence.ts'
+import type { Story, StoryStep } from '../../../analysis/results/story/story.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import type { ClusterMessage } from '../../cluster/cluster.ts'
+import { type MessageHistory, participantAt } from '../history.ts'
 import { holdBar, timerBar, usualEndingOf } from './bars.ts'
 import { exchangeOf, handshakeBefore, holdOf, messagesBehind, requestOf, sentWithin } from './exchanges.ts'
-import { type MessageHistory, participantAt } from './history.ts'
 import { intervalPartsOf } from './intervals.ts'
 import type { DiagramNote, DiagramParts, LifelineBar, Phrase } from './parts.ts'
 

@@ -1,10 +1,10 @@
 // Names the messages of a diagram, and folds lost repeats: seven SYNs become "SYN, lost" and "6 more SYNs are lost".
 
-import { isReply, nameOfMessage, seriesKeyOf, textOfMessage } from '../../analysis/results/sequence.ts'
-import { capitalize } from '../../base/core/text/grammar.ts'
-import { formatNumber } from '../../base/core/text/number.ts'
-import type { ClusterMessage } from '../cluster/cluster.ts'
-import { bySendTime } from './history.ts'
+import { isReply, nameOfMessage, seriesKeyOf, textOfMessage } from '../../../analysis/results/sequence.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import type { ClusterMessage } from '../../cluster/cluster.ts'
+import { bySendTime } from '../history.ts'
 import type { Arrow, LifelineBar } from './parts.ts'
 
 /** Returns the arrows for the messages of a story, in the order in which they are sent. */

@@ -1,10 +1,10 @@
 // Turns the periods of timers, and the requests that nodes hold, into bars with their names.
 
-import { formatDuration, formatResultDuration } from '../../base/core/text/duration.ts'
-import { capitalize } from '../../base/core/text/grammar.ts'
-import { type Timer, type TimerPeriod, termOf } from '../../base/core/timers.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.ts'
 
-import { type Hold, type MessageHistory, participantOf } from './history.ts'
+import { type Hold, type MessageHistory, participantOf } from '../history.ts'
 import type { DiagramNote, LifelineBar, Phrase } from './parts.ts'
 
 /** An interval has the name of the message that it sends, so its bar must say that it is a timer. */

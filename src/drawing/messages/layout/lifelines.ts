@@ -1,10 +1,10 @@
 // Divides the lifelines into stretches, by the states that their nodes have at the moments of a diagram.
 
-import type { Tone } from '../../base/core/lanes/lane.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
+import type { Excerpt } from '../excerpt.ts'
+import { isMarked, stateOf } from '../parts/states.ts'
 import type { DiagramEntry } from './entries.ts'
-import type { Excerpt } from './excerpt.ts'
 import type { DiagramRow } from './layout.ts'
-import { isMarked, stateOf } from './states.ts'
 
 /** A part of the lifeline with this index. `top` and `bottom` are in pixels. */
 export type LifelineStretch = {

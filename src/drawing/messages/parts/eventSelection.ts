@@ -1,12 +1,12 @@
 // Selects what a diagram needs to show single events: those that a claim is about, or one that the user has selected.
 
-import type { Run } from '../../analysis/results/run.ts'
-import { periodKnownAt } from '../../base/core/timers.ts'
-import { timeOfRow } from '../../base/core/trace/trace.ts'
-import { routineWithin, type TimerInRun } from '../cluster/periods.ts'
+import type { Run } from '../../../analysis/results/run.ts'
+import { periodKnownAt } from '../../../base/core/timers.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { routineWithin, type TimerInRun } from '../../cluster/periods.ts'
+import { type MessageHistory, participantAt } from '../history.ts'
 import { holdBar, timerBar } from './bars.ts'
 import { messagesBehind } from './exchanges.ts'
-import { type MessageHistory, participantAt } from './history.ts'
 import type { DiagramNote, DiagramParts, LifelineBar } from './parts.ts'
 
 /** Returns the messages that the events send or receive, the bars that they start or end, and a note for each other event. */

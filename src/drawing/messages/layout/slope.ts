@@ -1,9 +1,9 @@
 // The label of a sloping arrow. It stands in the triangle above the arrow, in the gap next to the receiver. So the wider
 // the label is, the further the arrow must drop. Sizes are in pixels.
 
-import type { Point } from '../svg/shapes.ts'
+import type { Point } from '../../svg/shapes.ts'
+import type { Phrase } from '../parts/parts.ts'
 import type { XSpan } from './frame.ts'
-import type { Phrase } from './parts.ts'
 import { cheapest } from './room.ts'
 import { blockOf, type PlacedText, type TextBlock, unbrokenWidthOf } from './textBlock.ts'
 

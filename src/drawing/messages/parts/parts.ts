@@ -1,10 +1,10 @@
 // The parts of a sequence diagram before they have places: arrows, bars and notes. Times are in ms.
 
-import type { Tone } from '../../base/core/lanes/lane.ts'
-import type { Range } from '../../base/core/range.ts'
-import type { PeriodEnd } from '../../base/core/timers.ts'
-import type { ClusterMessage } from '../cluster/cluster.ts'
-import type { Palette } from '../svg/palette.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
+import type { Range } from '../../../base/core/range.ts'
+import type { PeriodEnd } from '../../../base/core/timers.ts'
+import type { ClusterMessage } from '../../cluster/cluster.ts'
+import type { Palette } from '../../svg/palette.ts'
 
 /** A text that starts on a new line. */
 export type Phrase = { readonly text: string; readonly color: keyof Palette; readonly isBold?: boolean }

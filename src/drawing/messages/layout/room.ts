@@ -1,7 +1,7 @@
 // Finds the room that a text can have in a row, between the bars and the arrows that pass through it. Sizes are in pixels.
 
+import type { Phrase } from '../parts/parts.ts'
 import type { DiagramFrame, LifelineSide, XSpan } from './frame.ts'
-import type { Phrase } from './parts.ts'
 import { blockOf, type TextBlock, unbrokenWidthOf } from './textBlock.ts'
 
 /** The distance from a text to a lifeline or a bar beside it. */
@@ -21,7 +21,7 @@ const COSTS = { crossedLifeline: 14, brokenWord: 60, overhang: 11, grazing: 6 }
 export const overlaps = (a: XSpan, b: XSpan): boolean => a.left < b.right && b.left < a.right
 
 /** Returns the widest span around `x` that none of the obstacles is in. It is empty if one is at `x`. */
-export function freeSpanAround(x: number, obstacles: readonly XSpan[], { plot }: DiagramFrame): XSpan {
+function freeSpanAround(x: number, obstacles: readonly XSpan[], { plot }: DiagramFrame): XSpan {
   if (obstacles.some(({ left, right }) => left < x && x < right)) return { left: x, right: x }
   const rightEdges = obstacles.filter(({ right }) => right <= x).map(({ right }) => right + TEXT_DISTANCE / 2)
   const leftEdges = obstacles.filter(({ left }) => left >= x).map(({ left }) => left - TEXT_DISTANCE / 2)

@@ -1,12 +1,12 @@
 // Finds the messages that belong to an event, to a timer's period or to another message. Times are in ms.
 
-import { isReply } from '../../analysis/results/sequence.ts'
-import { countUpTo } from '../../base/core/binarySearch.ts'
-import type { Range } from '../../base/core/range.ts'
-import type { TimerPeriod } from '../../base/core/timers.ts'
-import { causeOf, timeOfRow } from '../../base/core/trace/trace.ts'
-import type { ClusterMessage } from '../cluster/cluster.ts'
-import { type Hold, type MessageHistory, participantOf } from './history.ts'
+import { isReply } from '../../../analysis/results/sequence.ts'
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import type { Range } from '../../../base/core/range.ts'
+import type { TimerPeriod } from '../../../base/core/timers.ts'
+import { causeOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import type { ClusterMessage } from '../../cluster/cluster.ts'
+import { type Hold, type MessageHistory, participantOf } from '../history.ts'
 
 /** Returns the messages that are sent in a range, with both of its ends. */
 export function sentWithin({ messages }: MessageHistory, { from, to }: Range): ClusterMessage[] {
@@ -42,11 +42,7 @@ export function requestOf(history: MessageHistory, response: ClusterMessage): Cl
 }
 
 /** Returns the first response to a request that is sent by `until`. */
-export function responseTo(
-  history: MessageHistory,
-  request: ClusterMessage,
-  until: number,
-): ClusterMessage | undefined {
+function responseTo(history: MessageHistory, request: ClusterMessage, until: number): ClusterMessage | undefined {
   const response = sentWithin(history, { from: request.endsAt, to: until }).find((each) => canAnswer(each, request))
   return response && requestOf(history, response) === request ? response : undefined
 }

@@ -1,11 +1,11 @@
 // Finds the interval behind a step of a story, such as the BeginQuorumEpoch timer behind a repeat. Times are in ms.
 
-import type { StoryStep } from '../../analysis/results/story/story.ts'
-import type { ClusterMessage } from '../cluster/cluster.ts'
-import { routineWithin } from '../cluster/periods.ts'
+import type { StoryStep } from '../../../analysis/results/story/story.ts'
+import type { ClusterMessage } from '../../cluster/cluster.ts'
+import { routineWithin } from '../../cluster/periods.ts'
+import { type MessageHistory, participantAt } from '../history.ts'
 import { timerBar } from './bars.ts'
 import { sentWithin } from './exchanges.ts'
-import { type MessageHistory, participantAt } from './history.ts'
 import type { LifelineBar } from './parts.ts'
 
 /** `bar` is the period that expires with the step. It is absent for the step that first starts the timer. */

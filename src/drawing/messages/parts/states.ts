@@ -1,11 +1,11 @@
 // Reads the states of the participants from their cards. Times are in ms.
 
-import type { Tone } from '../../base/core/lanes/lane.ts'
-import { capitalize } from '../../base/core/text/grammar.ts'
-import type { ClusterNode } from '../cluster/cluster.ts'
-import { longest } from '../cluster/words.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import type { ClusterNode } from '../../cluster/cluster.ts'
+import { longest } from '../../cluster/words.ts'
+import type { MessageHistory } from '../history.ts'
 import { messagesBehind } from './exchanges.ts'
-import type { MessageHistory } from './history.ts'
 import type { Arrow, DiagramNote, LifelineBar } from './parts.ts'
 
 export type LifelineState = { readonly label: string; readonly tone: Tone }

@@ -1,6 +1,6 @@
 // Chooses the nodes that get a lifeline, and their order.
 
-import type { ClusterNode } from '../cluster/cluster.ts'
+import type { ClusterNode } from '../../cluster/cluster.ts'
 import type { Arrow, DiagramNote, LifelineBar } from './parts.ts'
 
 type Parts = {

@@ -3,11 +3,11 @@
 // An arrow slopes from the row of its send time to the row of its arrival, if its latency matters and nothing else needs
 // its room in between. Any other arrow is level, and has the row of its send time.
 
-import { isReply } from '../../analysis/results/sequence.ts'
-import { endingNoteOf } from './bars.ts'
-import type { Excerpt } from './excerpt.ts'
+import { isReply } from '../../../analysis/results/sequence.ts'
+import type { Excerpt } from '../excerpt.ts'
+import { endingNoteOf } from '../parts/bars.ts'
+import type { Arrow, DiagramNote, LifelineBar } from '../parts/parts.ts'
 import type { DiagramFrame } from './frame.ts'
-import type { Arrow, DiagramNote, LifelineBar } from './parts.ts'
 
 type Happening =
   | { readonly kind: 'level' | 'send' | 'arrival'; readonly arrow: Arrow }

@@ -3,12 +3,12 @@
 // No text can overlap anything, for two reasons. Sideways, a text only gets the room between the bars and the sloping
 // arrows that pass through its row. Downwards, each entry starts below all that is already in its part of the width.
 
-import { assert } from '../../base/core/assert.ts'
-import { memoize } from '../../base/core/memoize.ts'
-import type { Point } from '../svg/shapes.ts'
+import { assert } from '../../../base/core/assert.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import type { Point } from '../../svg/shapes.ts'
+import type { Arrow, LifelineBar, Phrase } from '../parts/parts.ts'
 import { type DiagramEntry, gapsOf, hasNotableLatency, startsWith } from './entries.ts'
 import type { BarColumn, DiagramFrame, LifelineSide, XSpan } from './frame.ts'
-import type { Arrow, LifelineBar, Phrase } from './parts.ts'
 import { cheapest, optionsAbove, optionsFrom, overlaps, TEXT_DISTANCE, type TextOption } from './room.ts'
 import { Skyline } from './skyline.ts'
 import { labelAbove, type Slope, slopeOf } from './slope.ts'

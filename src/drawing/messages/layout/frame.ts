@@ -2,9 +2,9 @@
 //
 // A gap is the room between two lifelines. Gap 0 is left of the first lifeline, and gap n is right of lifeline n - 1.
 
-import { sum } from '../../base/core/sum.ts'
-import type { Excerpt } from './excerpt.ts'
-import type { LifelineBar } from './parts.ts'
+import { sum } from '../../../base/core/sum.ts'
+import type { Excerpt } from '../excerpt.ts'
+import type { LifelineBar } from '../parts/parts.ts'
 import { unbrokenWidthOf } from './textBlock.ts'
 
 /** -1 is left, and 1 is right. */

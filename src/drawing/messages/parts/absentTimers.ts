@@ -1,7 +1,7 @@
 // Says which timeout a release lacks. Next to a newer release, that is why the kernel's timer decides, or none does.
 
-import { termOf } from '../../base/core/timers.ts'
-import type { MessageHistory } from './history.ts'
+import { termOf } from '../../../base/core/timers.ts'
+import type { MessageHistory } from '../history.ts'
 import type { DiagramParts } from './parts.ts'
 
 /** Adds a sentence about a timeout of the question that the release lacks: at the kernel's first expiry, or as a remark if no timer runs. */
