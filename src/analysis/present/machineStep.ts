@@ -1,9 +1,9 @@
 // The words of the step that shows the old and the new state machine side by side.
 
-import { contrastMomentOf } from '../results/contrastMoment.ts'
 import { variantName } from '../results/headline/variantNames.ts'
 import type { Compared } from '../results/result.ts'
 import { machinesIn, stepAt, storyMomentOf } from '../results/shownMachine.ts'
+import { contrastMomentOf } from '../results/story/contrastMoment.ts'
 import { formatShortInstant } from '../results/text/instantText.ts'
 import type { ShownRun } from '../results/view.ts'
 

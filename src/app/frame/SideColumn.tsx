@@ -1,5 +1,5 @@
 import { Activity, lazy, useState } from 'react'
-import { hasMachinesInCluster } from '../../analysis/results/contrastMoment.ts'
+import { hasMachinesInCluster } from '../../analysis/results/story/contrastMoment.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
-import { hasMachinesInCluster } from '../../analysis/results/contrastMoment.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { describeMachine, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
+import { hasMachinesInCluster } from '../../analysis/results/story/contrastMoment.ts'
 import { drawMachine, machineHeight } from '../../drawing/machine/drawMachine.ts'
 import { rem } from '../controls/rem.ts'
 import { joinShapes, palette } from '../controls/shapes.ts'

@@ -4,13 +4,13 @@
 // a timeout runs that only one of them acts on. If a request times out from 2 s to 32 s in Kafka 0.9, and Kafka 0.8.2 waits
 // until 929 s, the moment is at 26 s.
 
-import { memoize } from '../../base/core/memoize.ts'
-import type { Range } from '../../base/core/range.ts'
-import { labOf } from '../../base/scenario/labs.ts'
-import type { Compared } from './result.ts'
-import { machinesIn } from './shownMachine.ts'
-import { storyIn, storyMeasureOf } from './story/story.ts'
-import type { ShownRun } from './view.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import type { Range } from '../../../base/core/range.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Compared } from '../result.ts'
+import { machinesIn } from '../shownMachine.ts'
+import type { ShownRun } from '../view.ts'
+import { storyIn, storyMeasureOf } from './story.ts'
 
 /** The share of its limit that the timeout has used at that moment. */
 const USED_SHARE = 0.8
