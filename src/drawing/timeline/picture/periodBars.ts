@@ -5,7 +5,7 @@ import type { DrawContext } from '../marks/mark.ts'
 import { barEdgesOf, type Edges, isInView, joinEdges } from './bars.ts'
 
 /** A period in view. `used` is absent if that part is not. `limit` is where its deadline is, or its end if that is earlier. */
-export type Bar = Edges & {
+export type PeriodBar = Edges & {
   readonly used: Edges | undefined
   readonly limit: number
   readonly labels: readonly string[]
@@ -19,7 +19,11 @@ export type Bar = Edges & {
 export const expiredOf = ({ isInterval, periods }: TimerMarks): TimerMarks['periods'] =>
   isInterval ? [] : periods.filter(({ end }) => end === 'expired')
 
-export function barsOf(paint: DrawContext, lane: Lane, { periods, periodLabels, periodCaptions }: TimerMarks): Bar[] {
+export function barsOf(
+  paint: DrawContext,
+  lane: Lane,
+  { periods, periodLabels, periodCaptions }: TimerMarks,
+): PeriodBar[] {
   const [track] = lane.tracks
   return periods.flatMap(({ armedAt: from, endedAt, deadline, isPale = false }, i) => {
     const whole = { from, to: track.to[i] }
@@ -41,7 +45,7 @@ export function barsOf(paint: DrawContext, lane: Lane, { periods, periodLabels, 
 }
 
 /** Periods that are too small to tell apart overlap, and become one solid bar. */
-export const solidsOf = (bars: readonly Bar[], arePale: boolean): Edges[] =>
+export const solidsOf = (bars: readonly PeriodBar[], arePale: boolean): Edges[] =>
   joinEdges(
     bars.flatMap(({ used, isPale }) => (used && isPale === arePale ? used : [])).sort((a, b) => a.left - b.left),
     -0.5,

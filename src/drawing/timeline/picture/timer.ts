@@ -14,7 +14,7 @@ import { type DrawLane, drawExpiry, drawHollowBar, fillBar, fillPaleBar, isInVie
 import { drawBounds } from './bounds.ts'
 import { requestLoneCaption } from './captions.ts'
 import { drawVerdicts } from './checks.ts'
-import { type Bar, barsOf, expiredOf, solidsOf } from './periodBars.ts'
+import { barsOf, expiredOf, type PeriodBar, solidsOf } from './periodBars.ts'
 import { drawRace } from './race.ts'
 import { requestTimerLabels } from './timerLabels.ts'
 
@@ -100,14 +100,14 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   }
 }
 
-function drawPeriods(paint: DrawContext, lane: Lane, timer: TimerMarks, bars: readonly Bar[], box: Box): void {
+function drawPeriods(paint: DrawContext, lane: Lane, timer: TimerMarks, bars: readonly PeriodBar[], box: Box): void {
   const pale = lane.hasKey && timer.owner === 'kernel' ? PALE_KERNEL : PALE
   drawBars(paint, bars, box, paint.theme.looks[tones.indexOf(timer.owner)], pale)
   if (lane.hasKey || timer.checks) drawGaps(paint, bars, box)
   drawLateTimes(paint, timer.checks ? bars : bars.filter(({ isPale }) => !isPale), box)
 }
 
-function drawBars(paint: DrawContext, bars: readonly Bar[], box: Box, look: ToneStyle, pale: typeof PALE): void {
+function drawBars(paint: DrawContext, bars: readonly PeriodBar[], box: Box, look: ToneStyle, pale: typeof PALE): void {
   const last = bars[bars.length - 1]
   paint.canvas.globalAlpha = last.isPale ? pale.line : 1
   if (last.right > (last.used?.right ?? last.left)) drawHollowBar(paint, last, box, look)
@@ -117,7 +117,7 @@ function drawBars(paint: DrawContext, bars: readonly Bar[], box: Box, look: Tone
 }
 
 /** A gap tells a period from the one before it, if both are wide enough. */
-function drawGaps({ canvas, theme }: DrawContext, bars: readonly Bar[], { top, height }: Box): void {
+function drawGaps({ canvas, theme }: DrawContext, bars: readonly PeriodBar[], { top, height }: Box): void {
   canvas.fillStyle = theme.card
   for (const [n, { left, right }] of bars.entries())
     if (n > 0 && Math.min(right - left, left - bars[n - 1].left) >= MIN_DISTANCE)
@@ -125,7 +125,7 @@ function drawGaps({ canvas, theme }: DrawContext, bars: readonly Bar[], { top, h
 }
 
 /** A process can detect an expiry late. That time is gray, because it is no part of the limit. */
-function drawLateTimes(paint: DrawContext, bars: readonly Bar[], box: Box): void {
+function drawLateTimes(paint: DrawContext, bars: readonly PeriodBar[], box: Box): void {
   const look = paint.theme.looks[tones.indexOf('pending')]
   for (const { limit: left, right, isCut } of bars)
     if (right - left >= MIN_DISTANCE) fillBar(paint, { left, right, isCut }, box, look)

@@ -7,7 +7,7 @@ import type { LaneBox } from '../layout.ts'
 import { centerY, type DrawContext } from '../marks/mark.ts'
 import { type Edges, joinEdges } from './bars.ts'
 import { type Caption, type CaptionPlace, hasRoomFor, INSET, placesBeside, requestCaption } from './captions.ts'
-import { type Bar, expiredOf, solidsOf } from './periodBars.ts'
+import { expiredOf, type PeriodBar, solidsOf } from './periodBars.ts'
 
 /** A label keeps this far from the end of a timer, where its grip can be. */
 const GRIP_GAP = 16
@@ -19,7 +19,7 @@ export function requestTimerLabels(
   paint: DrawContext,
   { hasKey, captions = [] }: Lane,
   timer: TimerMarks,
-  bars: readonly Bar[],
+  bars: readonly PeriodBar[],
   { top, states: box }: LaneBox,
   words: LabelPlacer,
   widthOf: WidthOf,
@@ -61,13 +61,13 @@ function requestAbove({ axis, theme }: DrawContext, words: LabelPlacer, { y, fon
 function requestPeriodCaptions(
   paint: DrawContext,
   words: LabelPlacer,
-  bars: readonly Bar[],
+  bars: readonly PeriodBar[],
   y: number,
   widthOf: WidthOf,
 ): boolean {
   const { strongFont, barInk } = paint.theme
   const [earlier, last] = [bars.slice(0, -1), bars[bars.length - 1]]
-  const fits = ({ left, limit, captions }: Bar): boolean =>
+  const fits = ({ left, limit, captions }: PeriodBar): boolean =>
     captions?.some((text) => widthOf(text, strongFont) + 2 * GRIP_GAP < limit - left) === true
   if (!last.captions || !earlier.some(fits)) return false
   const [longest] = last.captions
@@ -88,11 +88,11 @@ function requestPeriodCaptions(
 function requestEachLabel(
   { theme }: DrawContext,
   words: LabelPlacer,
-  bars: readonly Bar[],
+  bars: readonly PeriodBar[],
   y: number,
   widthOf: WidthOf,
 ): boolean {
-  const hasRoom = ({ left, limit, labels }: Bar): boolean =>
+  const hasRoom = ({ left, limit, labels }: PeriodBar): boolean =>
     widthOf(labels[0], theme.strongFont) + 2 * GRIP_GAP < limit - left
   if (!bars.every(hasRoom)) return false
   for (const { left, limit, labels, isPale } of bars)
@@ -111,7 +111,7 @@ function requestEachLabel(
 type Label = { y: number; isBold: boolean; texts: readonly string[]; start?: number; end?: number }
 
 /** Returns one caption for several bars. It prefers the place after the last one. */
-function captionOf(paint: DrawContext, bars: readonly Bar[], label: Label): Caption {
+function captionOf(paint: DrawContext, bars: readonly PeriodBar[], label: Label): Caption {
   const { y, isBold, texts, start = 0, end = Infinity } = label
   const { theme } = paint
   const last = bars[bars.length - 1]
