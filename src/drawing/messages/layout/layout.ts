@@ -72,7 +72,17 @@ function stepBetween(previous: DiagramEntry, entry: DiagramEntry, isNewTime: boo
 /** Returns the room that is added above a row. The rows of one instant stay closer together. */
 function spacingBetween(previous: DiagramEntry, entry: DiagramEntry, isNewTime: boolean, spacing: number): number {
   if (stepBetween(previous, entry, isNewTime) === 0) return 0
-  return previous.at === entry.at ? spacing / 3 : spacing
+  if (previous.at === entry.at) return spacing / 3
+  return spacing * stretchOf(entry.at - previous.at)
+}
+
+/**
+ * Returns how many times the usual room a wait gets. Rows are not to scale, but a wait of 927 s must still look longer
+ * than one of 30 s beside it. Up to 1 s, the factor is 1. It is about 2 for 30 s, and 5 for 927 s.
+ */
+function stretchOf(waitMs: number): number {
+  const decades = Math.log10(Math.max(waitMs / 1000, 1))
+  return 1 + (decades * decades) / 2
 }
 
 class RowPlacer {
