@@ -114,7 +114,7 @@ test.each([
 ])('the story of %s tells why no response comes', (link, line) => expect(opening(link).lines).toContain(line))
 
 test('the last step leaves the length of a record’s wait to the headline', () =>
-  expect(opening('unanswered').lines.at(-1)).toBe('failed: The record fails, because retries=0.'))
+  expect(opening('unanswered').lines.at(-1)).toBe('failed: The record fails, because the producer has retries=0.'))
 
 function stepsIn(link: string, variant: number, values = {}) {
   const { id, picture } = allPresets().find((preset) => preset.link === link)

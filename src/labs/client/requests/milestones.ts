@@ -111,7 +111,7 @@ function withRetriesExplained(trace: Trace, row: number, outcome: LabMilestone):
   const retries = attemptCountOf(trace, record) - 1
   const text =
     retries === 0
-      ? `${subject} fails, because retries=0.`
+      ? `${subject} fails, because the producer has retries=0.`
       : `${subject} fails, because no retry is left (retries=${retries}).`
   return { ...outcome, text, companion }
 }
