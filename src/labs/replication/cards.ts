@@ -3,7 +3,7 @@
 import { arrayOf } from '../../base/core/arrays.ts'
 import type { Tone } from '../../base/core/lanes/lane.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
-import type { Card, CardRow, TextRow } from '../../drawing/cluster/card.ts'
+import type { Card, CardRow, TextRow, Words } from '../../drawing/cluster/card.ts'
 import { BROKER_NAMES } from '../../simulation/replication/brokerSet.ts'
 import type { PlainState } from '../../simulation/replication/stateText.ts'
 import { recordLabel } from '../../simulation/replication/trace/names.ts'
@@ -72,9 +72,13 @@ export function replicaCard(state: PlainState, outcomes: PartitionOutcomes, brok
     isInElr: state.elr.includes(name),
   })
   const isOutdated = !isUp && state.isr.includes(name)
-  const text = isOutdated ? [state.leader === name ? 'still the leader' : 'still in the ISR', role] : role
   const log = state.logs[broker]
   const lost = lostIdsOf(outcomes.records)
+  const isLeader = state.leader === name
+  const lacked = lost.filter((id) => !log.some((record) => record.id === id))
+  let text: Words = role
+  if (isOutdated) text = [isLeader ? 'still the leader' : 'still in the ISR', role]
+  else if (isLeader && lacked.length > 0) text = [`leader, but lacks ${recordLabel(lacked)}`, role]
   const toneOf = (id: number, offset: number): Tone => {
     if (lost.includes(id)) return 'failed'
     return offset < highWatermark ? 'healthy' : 'pending'
