@@ -136,5 +136,5 @@ function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: Lea
   if (!isSplit) return { text: `The first election fails, and ${winner} wins the second.` }
   if (electionTimeoutBefore(trace, campaignStartOf(won)) < 0)
     return { text: `The vote is split, so ${winner} wins only the second election.` }
-  return { text: 'The vote is split, so a second election follows after the election timeout.', timers: ['election'] }
+  return { text: 'The vote is split, which adds an election timeout.', timers: ['election'] }
 }
