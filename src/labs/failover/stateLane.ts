@@ -35,7 +35,12 @@ export function stateLane(run: FailoverRun): Lane {
 function failsSeveralReplicas(input: FailoverInput, partition: number): boolean {
   if (hasRollingRestart(input)) return false
   const hasFault = (replica: number): boolean => input.faults.some(({ broker }) => broker === replica)
-  return input.assignments[partition].filter(hasFault).length > 1
+  const replicas = input.assignments[partition]
+  const failing = replicas.filter(hasFault)
+  // If all replicas fail at once, as in a cluster with one zone, the ISR explains nothing.
+  const startTimes = new Set(input.faults.map(({ at }) => at))
+  const allFailAtOnce = failing.length === replicas.length && startTimes.size === 1
+  return failing.length > 1 && !allFailAtOnce
 }
 
 function isrTrack(run: FailoverRun, labels: Labels): Track {

@@ -116,7 +116,8 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
       wording,
       endlessWording: 'record waits forever',
       name: hasOneRecord ? THE_RECORD : SLOWEST_RECORD,
-      column: hasOneRecord ? 'Record' : undefined,
+      // The lane keeps its name over edits, so only the number of records decides it.
+      column: count <= 2 ? 'Record' : undefined,
     },
     blocked: blockedReading(trace, NOTABLE_BLOCK_MS),
   }
