@@ -55,5 +55,10 @@ function intervalCaptionsOf({ limit, formula, where }: CaptionSlots, { timer, pe
   if (!periods.every(hasExpired)) return [`Waits up to ${limit}${formula}${where}`, `Up to ${limit}`]
   if (periods.length === 1) return [`Waits ${limit}${formula}${where}`, `Waits ${limit}`, limit]
   const times = formatTimes(periods.length)
-  return [`Waits ${times}${where}, for ${limit} each${formula}`, `Waits ${times}, for ${limit} each`, `${limit} each`]
+  return [
+    `Waits ${times}${where}, for ${limit} each${formula}`,
+    `Waits ${times}, for ${limit} each`,
+    `${limit} each`,
+    `Waits ${times}`,
+  ]
 }
