@@ -7,7 +7,8 @@ import { isReply } from '../../../analysis/results/sequence.ts'
 import type { Excerpt } from '../excerpt.ts'
 import { endingNoteOf } from '../parts/bars.ts'
 import type { Arrow, DiagramNote, LifelineBar } from '../parts/parts.ts'
-import type { DiagramFrame } from './frame.ts'
+import type { DiagramFrame, XSpan } from './frame.ts'
+import { fitsAboveSlope } from './slope.ts'
 
 type Happening =
   | { readonly kind: 'level' | 'send' | 'arrival'; readonly arrow: Arrow }
@@ -91,6 +92,13 @@ export function gapsOf({ message }: Arrow, { indexOf }: DiagramFrame): number[] 
   return Array.from({ length: last - first }, (_, n) => first + n + 1)
 }
 
+/** Returns the room for the label of a sloping arrow, which is the gap next to its receiver. */
+export function labelGapOf({ message }: Arrow, { indexOf, clearGaps }: DiagramFrame): XSpan {
+  const receiver = indexOf(message.to)
+  const isRightward = receiver > indexOf(message.from)
+  return clearGaps[isRightward ? receiver : receiver + 1]
+}
+
 /** Whether a message is on its way for long enough that a reader must see it. */
 export function hasNotableLatency({ message }: Arrow, entries: readonly Pick<DiagramEntry, 'at'>[]): boolean {
   const instants = entries.map(({ at }) => at)
@@ -109,6 +117,7 @@ function slopingArrowsOf(arrows: readonly Arrow[], texts: readonly DiagramEntry[
     const isCrossed = rivals.some(({ message }) => sentAt < message.sentAt && message.sentAt < endsAt)
     const sharesStart = rivals.some((other) => other.message.sentAt === sentAt && sloping.includes(other))
     if (isCrossed || sharesStart || !hasNotableLatency(arrow, moments)) continue
+    if (!fitsAboveSlope(arrow.label, labelGapOf(arrow, frame))) continue
     const between = texts.filter(({ at }) => sentAt < at && at < endsAt)
     if (between.every((entry) => hasRoomBeside(entry, [...sloping, arrow], frame))) sloping.push(arrow)
   }

@@ -7,7 +7,7 @@ import { assert } from '../../../base/core/assert.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import type { Point } from '../../svg/shapes.ts'
 import type { Arrow, LifelineBar, Phrase } from '../parts/parts.ts'
-import { type DiagramEntry, gapsOf, hasNotableLatency, startsWith } from './entries.ts'
+import { type DiagramEntry, gapsOf, hasNotableLatency, labelGapOf, startsWith } from './entries.ts'
 import type { BarColumn, DiagramFrame, LifelineSide, XSpan } from './frame.ts'
 import { cheapest, optionsAbove, optionsFrom, overlaps, TEXT_DISTANCE, type TextOption } from './room.ts'
 import { Skyline } from './skyline.ts'
@@ -173,8 +173,7 @@ class RowPlacer {
 
   private placeSend(arrow: Arrow, least: number): Placed {
     const { span, fromX, toX } = this.courseOf(arrow)
-    const gaps = gapsOf(arrow, this.frame)
-    const gap = this.frame.clearGaps[toX > fromX ? gaps[gaps.length - 1] : gaps[0]]
+    const gap = labelGapOf(arrow, this.frame)
     // The label keeps its own distance from the row, so an arrow can leave where another one arrives.
     const y = Math.max(least, this.skyline.freeFrom(span) - CLEARANCE)
     this.flights.set(arrow, { ...span, from: { x: fromX, y }, toX, slope: slopeOf(labelOf(arrow), fromX, toX, gap) })

@@ -15,7 +15,12 @@ const MIN_DROP = 30
 const PADDING = { above: 4, below: 2 }
 /** The widths at which a label is wrapped, as shares of its gap. */
 const WIDTH_SHARES = [0.8, 0.65, 0.5]
-const BROKEN_WORD_COST = 60
+/** A steep arrow is better than a broken word, so this exceeds any drop. */
+const BROKEN_WORD_COST = 1000
+
+/** Returns whether a label fits above a sloping arrow in this gap, without a broken word. */
+export const fitsAboveSlope = (label: string, { left, right }: XSpan): boolean =>
+  unbrokenWidthOf([{ text: label, color: 'ink' }]) <= WIDTH_SHARES[0] * (right - left)
 
 /** Returns the wrapping of a label that needs the least height, for an arrow from `fromX` to `toX`. */
 export function slopeOf(phrases: readonly Phrase[], fromX: number, toX: number, gap: XSpan): Slope {
