@@ -1,6 +1,7 @@
 // Divides a stage among the variants. They stand side by side where they fit, and else one is shown at a time.
 
 import type { Size } from '../svg/shapes.ts'
+import { hasMachine } from './layout/columnWidths.ts'
 import { readableWidth } from './layout/layout.ts'
 import { leastHeight, usualHeight } from './picture.ts'
 import type { ClusterState } from './state.ts'
@@ -36,7 +37,10 @@ export function fitStage(stage: StageSize, states: readonly ClusterState[]): Clu
   }
   const readable = Math.max(...states.map(readableWidth))
   const [all, one] = [fitOf(states.length, 1), fitOf(1, 1)]
-  const plain = all.width >= readable && (stage.height === 0 || all.height <= one.height) ? all : one
+  const isLowEnough = stage.height === 0 || all.height <= one.height
+  // State machines are there to be compared, even if the page must scroll for that.
+  const standsSideBySide = all.width >= readable && (isLowEnough || states.some(hasMachine))
+  const plain = standsSideBySide ? all : one
   if (stage.height === 0) return plain
   const largest = Math.min(stage.maxScale, plain.width / (SPACIOUS * readable))
   for (let steps = Math.round((largest - 1) / SCALE_STEP); steps > 0; steps--) {

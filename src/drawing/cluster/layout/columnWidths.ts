@@ -28,7 +28,7 @@ const WITH_MACHINE = {
   serversWithTimer: [0, 112, 120, 130, 240],
 }
 
-const hasMachine = ({ nodes }: ClusterState): boolean => nodes.some(({ machine }) => machine)
+export const hasMachine = ({ nodes }: ClusterState): boolean => nodes.some(({ machine }) => machine)
 
 export const nodesIn = ({ nodes }: ClusterState, place: ClusterNode['place']): ShownNode[] =>
   nodes.filter(({ node }) => node.place === place)
