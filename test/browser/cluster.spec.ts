@@ -54,8 +54,8 @@ test('Play starts at the beginning, and stays on a message of 1 ms long enough t
 })
 
 test('a click on the label of a short wait zooms in', async ({ page }) => {
-  // Tall enough for the nodes of both variants.
-  await page.setViewportSize({ width: 1440, height: 1400 })
+  // Tall enough for the nodes of both variants, although the lanes grow with the window.
+  await page.setViewportSize({ width: 1440, height: 2200 })
   await page.addInitScript(() => {
     const { fillText } = CanvasRenderingContext2D.prototype
     CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
