@@ -55,7 +55,9 @@ test('the name of a timer opens its value', async ({ page }) => {
   await diagram(page)
     .getByRole('button', { name: /^Fetch timeout, 700\sms/ })
     .click()
-  await expect(page.getByRole('region', { name: 'Fetch timeout', exact: true }).getByRole('slider').first()).toBeVisible()
+  await expect(
+    page.getByRole('region', { name: 'Fetch timeout', exact: true }).getByRole('slider').first(),
+  ).toBeVisible()
 })
 
 test('no texts overlap in the font of the page', async ({ page }) => {
@@ -95,7 +97,7 @@ test.describe('on a phone', () => {
     await expectNoHorizontalScroll(page)
     const picture = page.locator('.messages-picture')
     await expect(picture).toContainText('TCP retries')
-    await page.locator('.messages-variants').getByRole('button', { name: 'Kafka 0.9' }).tap()
+    await page.getByRole('group', { name: 'Variant in the picture' }).getByRole('button', { name: 'Kafka 0.9' }).tap()
     await expect(picture).toContainText('Request timeout expires')
   })
 })

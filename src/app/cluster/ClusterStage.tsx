@@ -1,10 +1,11 @@
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { fitStage, type StageSize } from '../../drawing/cluster/fit.ts'
 import type { ClickTarget } from '../../drawing/cluster/shapes.ts'
 import { heightFor } from '../controls/heightFor.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
+import { VariantSwitch } from '../picture/VariantSwitch.tsx'
 import { stateReaderIn } from '../state/clusters.ts'
 import { usePanels } from '../state/panels.ts'
 import type { StoredRun } from '../state/state.ts'
@@ -79,18 +80,12 @@ export function ClusterStage({ run, variants, source, heading, onPick, isEdited,
             <div className="cluster-head">
               {heading(variant)}
               {hasSwitch && (
-                <fieldset className="cluster-switch" aria-label="Variant in the picture">
-                  {variants.map((to) => (
-                    <button
-                      key={to}
-                      type="button"
-                      aria-pressed={to === variant}
-                      onClick={() => setSwitched({ to, preferred })}
-                    >
-                      {asHeading(variantName(run.scenario, to))}
-                    </button>
-                  ))}
-                </fieldset>
+                <VariantSwitch
+                  scenario={run.scenario}
+                  variants={variants}
+                  shown={variant}
+                  onChoose={(to) => setSwitched({ to, preferred })}
+                />
               )}
             </div>
             <ClusterPicture

@@ -8,6 +8,7 @@ import { arrange } from '../../drawing/messages/layout/frame.ts'
 import { axisLayoutOf, axisOf } from '../../drawing/timeline/axis/axis.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
 import { useWidth } from '../controls/useSize.ts'
+import { VariantSwitch } from '../picture/VariantSwitch.tsx'
 import { usePanels } from '../state/panels.ts'
 import { allLanesOf, comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
@@ -79,18 +80,7 @@ export default function MessagesView({ run, isEditable, isEmbedded }: Props) {
   return (
     <>
       {showsOne && (
-        <div className="messages-variants">
-          {drawn.map((variant) => (
-            <button
-              key={variant}
-              type="button"
-              aria-pressed={variant === onlyVariant}
-              onClick={() => setOnlyVariant(variant)}
-            >
-              {variantName(run.scenario, variant)}
-            </button>
-          ))}
-        </div>
+        <VariantSwitch scenario={run.scenario} variants={drawn} shown={onlyVariant} onChoose={setOnlyVariant} />
       )}
       <div className="messages" ref={root} style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}>
         {variants.map((variant, n) => (
