@@ -22,7 +22,7 @@ test.each([
 })
 
 test.each([
-  ['request-timeout-below-long-poll', 0, REQUEST, /waits 500 ms.*adds 20 ms.*controller.quorum.request.timeout.ms=400/],
+  ['request-timeout-below-long-poll', 0, REQUEST, /holds a Fetch for 500 ms.*adds 20 ms.*controller.quorum.request.timeout.ms=400/],
   [
     'election-timeout-below-round-trip',
     0,
@@ -45,7 +45,7 @@ test.each([
     'fault-hides-slow-fetch',
     0,
     FETCH,
-    /waits 500 ms.*adds 600 ms.*controller.quorum.fetch.timeout.ms=1000\. It is about the same without a fault\.(?!.*freeze)/,
+    /holds a Fetch for 500 ms.*adds 600 ms.*controller.quorum.fetch.timeout.ms=1000\. It is about the same without a fault\.(?!.*freeze)/,
   ],
   ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*differ in \d+ of 100/],
 ])('a setting decides: %s', (name, variant, key, facts) => {
