@@ -18,6 +18,8 @@ export type LaneBox = Box & {
   readonly states: Box
   readonly race?: RaceBox | undefined
   readonly isNameAbove: boolean
+  /** The lane above has words at its lower edge, so nothing may stand out of this one. */
+  readonly isBelowWords?: boolean
   /** The band directly above the first lane of a group of timers. */
   readonly heading?: Box
 }
@@ -113,11 +115,11 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     const lanes = members.map((): LaneBox[] => [])
     const top = bottom
     if (entries.length > 0) bottom += Math.ceil(members.length * header) + padding
-    for (const { member, index, lane } of entries) {
+    for (const [n, { member, index, lane }] of entries.entries()) {
       // In an overlay, both variants share the headings.
       const place = member === 0 ? boxBelowHeading : laneBox
       const box = place(lane, bottom, { narrow, scale, arrowSpace, spacing, isLast: lane === entries.at(-1)?.lane })
-      lanes[member][index] = box
+      lanes[member][index] = { ...box, isBelowWords: endsWithWords(entries[n - 1]?.lane) }
       bottom = box.top + box.height
     }
     bottom += padding
@@ -129,9 +131,9 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     const caption = { top: bottom, height: Math.ceil(CAPTION_HEIGHT * scale) }
     const lanes = [...boxes[i].lanes]
     bottom += caption.height + GROUP_PADDING
-    for (const each of lower) {
+    for (const [n, each] of lower.entries()) {
       const box = boxBelowHeading(each, bottom, { narrow, scale, arrowSpace, spacing, isLast: each === lower.at(-1) })
-      lanes.push(box)
+      lanes.push({ ...box, isBelowWords: endsWithWords(lower[n - 1]) })
       bottom = box.top + box.height
     }
     boxes[i] = { top: boxes[i].top, height: bottom - boxes[i].top, lanes, caption }
@@ -154,6 +156,9 @@ function interleave(members: readonly (readonly Lane[])[]): LaneEntry[] {
   const ids = entries.map(({ lane }) => lane.id)
   return entries.sort((a, b) => ids.indexOf(a.lane.id) - ids.indexOf(b.lane.id))
 }
+
+/** Whether a timer has a request or its verdicts below its bar. */
+const endsWithWords = (lane: Lane | undefined): boolean => Boolean(lane?.timer?.race ?? lane?.timer?.checks)
 
 type LaneOptions = {
   readonly narrow: boolean

@@ -93,7 +93,9 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   drawPeriods(paint, lane, timer, bars, barBox)
   const overhang = hasLabelAbove ? THIN_OVERHANG : overhangOf(box)
   // A tick keeps away from that label, and from the words at the edge of the lane above.
-  const highest = hasLabelAbove ? laneBox.top + LINE_HEIGHT - 1 : laneBox.top - 1
+  let highest = -Infinity
+  if (hasLabelAbove) highest = laneBox.top + LINE_HEIGHT - 1
+  else if (laneBox.isBelowWords) highest = laneBox.top - 1
   for (const { isPale, places } of ticks) {
     canvas.globalAlpha = isPale ? PALE.line : 1
     for (const x of places) drawExpiry(paint, x, barBox, overhang, highest)
