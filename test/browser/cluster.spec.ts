@@ -54,8 +54,7 @@ test('Play starts at the beginning, and stays on a message of 1 ms long enough t
 })
 
 test('a click on the label of a short wait zooms in', async ({ page }) => {
-  // Tall enough for the nodes of both variants, although the lanes grow with the window.
-  await page.setViewportSize({ width: 1440, height: 2200 })
+  await page.setViewportSize({ width: 1440, height: 1400 })
   await page.addInitScript(() => {
     const { fillText } = CanvasRenderingContext2D.prototype
     CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
@@ -70,6 +69,11 @@ test('a click on the label of a short wait zooms in', async ({ page }) => {
   await showEachNode(page)
   await settled(page)
   const { x, y } = await page.evaluate(() => window.shortWait)
+  // The nodes of the second variant are below the window.
+  await page
+    .locator('li.timeline-name')
+    .last()
+    .evaluate((name) => name.scrollIntoView({ block: 'center' }))
   const box = await page.locator('.timeline-marks').boundingBox()
   await page.mouse.click(box.x + x, box.y + y)
   await expect
