@@ -2,12 +2,13 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { headContentOf } from '../../analysis/results/headline/heads.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
 import { describeRows, layOutDiagrams } from '../messages/diagram.ts'
 import { drawLines } from '../messages/drawLines.ts'
 import { drawRows } from '../messages/drawRows.ts'
-import { excerptOf } from '../messages/excerpt.ts'
+import { type Excerpt, excerptOf } from '../messages/excerpt.ts'
 import { drawHeads } from '../messages/heads.ts'
-import { historyOf } from '../messages/history.ts'
+import { historyOf, type MessageHistory } from '../messages/history.ts'
 import { arrange } from '../messages/layout/frame.ts'
 import { shapesToXml } from '../svg/shapes.ts'
 import { gap, type ImageBlock, moved, paragraph, stack } from './block.ts'
@@ -26,8 +27,9 @@ export function messagesBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const isChosen = scenario.view?.selected !== undefined && scenario.view.playhead === undefined
   const selectedRowIn = (variant: number): number | undefined =>
     isChosen && selected?.variant === variant ? selected.row : undefined
-  const excerpts = variants.map((variant) =>
-    excerptOf(snapshot, historyOf(snapshot, variant, groups[variant]), {
+  const histories = variants.map((variant) => historyOf(snapshot, variant, groups[variant]))
+  const excerpts = variants.map((variant, n) =>
+    excerptOf(snapshot, histories[n], {
       compared,
       maxLifelines,
       allWithin: allMessages ? range : undefined,
@@ -52,10 +54,15 @@ export function messagesBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
     const line = blocks.slice(first, first + columns)
     lines.push({ xml: line.map(({ xml }, n) => moved(xml, n * width, 0)).join('\n'), height: tallest(line) })
   }
-  return stack([
-    ...lines,
-    gap(8),
-    paragraph(describeRows(allMessages), { size: 12, color: palette.ink3 }, sheet),
-    gap(8),
-  ])
+  const footer = [describeRows(allMessages), describeLeftOut(histories, excerpts)].filter(Boolean).join(' ')
+  return stack([...lines, gap(8), paragraph(footer, { size: 12, color: palette.ink3 }, sheet), gap(8)])
+}
+
+/** An image has no button that shows all messages. So this returns a sentence about the kinds of request that it lacks, if there are any. */
+function describeLeftOut(histories: readonly MessageHistory[], excerpts: readonly Excerpt[]): string | undefined {
+  const drawnApis = new Set(excerpts.flatMap(({ arrows }) => arrows).map(({ message }) => message.api))
+  const requests = histories.flatMap(({ messages }) => messages).filter(({ kind }) => kind === 'request')
+  const apis = new Set(requests.map(({ api }) => api))
+  const leftOut = [...apis].filter((api) => api !== '' && !drawnApis.has(api))
+  return leftOut.length > 0 ? `The run also has ${formatList(leftOut)} requests.` : undefined
 }
