@@ -15,6 +15,12 @@ const PALE_OPACITY = 0.35
 /** The veil begins this many pixels after the playhead, so that the tick of an expiry at the playhead is whole. */
 const TICK_WIDTH = 2
 
+/**
+ * The browser blends the whole area of a layer again when that moves. So most of the veil moves only in steps of this many
+ * pixels, and a narrow strip covers the rest up to the playhead.
+ */
+const VEIL_STEP = 64
+
 /** What the timeline has drawn. `marks` is its canvas, which has left out the labels. */
 type Picture = {
   readonly axis: Axis
@@ -25,6 +31,7 @@ type Picture = {
 
 export class PaleFuture {
   private readonly veil = createElementWithClass('div', 'timeline-veil')
+  private readonly strip = createElementWithClass('div', 'timeline-veil')
   private readonly canvas = createElementWithClass('canvas', 'timeline-labels')
   private surface: CanvasSurface | undefined
   /** The labels that were drawn last, the time of each in ms, and how many of them were pale. */
@@ -34,20 +41,26 @@ export class PaleFuture {
 
   constructor(private readonly marksElement: HTMLElement) {
     this.canvas.ariaHidden = 'true'
+    this.strip.style.width = `${VEIL_STEP}px`
+    this.strip.style.transformOrigin = 'left'
   }
 
   /** Makes the picture pale after a time in ms. With Infinity, nothing is pale. */
   show(paleAfter: number, picture: Picture): void {
     if (paleAfter === Infinity) return this.remove()
-    if (!this.veil.isConnected) this.marksElement.after(this.veil, this.canvas)
+    if (!this.veil.isConnected) this.marksElement.after(this.veil, this.strip, this.canvas)
     const { axis, layout } = picture
     const x = Math.min(Math.max(Math.round(axis.x(paleAfter)), -layout.left), picture.marks.width)
-    placeElement(this.veil, { x: layout.left + x + TICK_WIDTH })
+    const left = Math.round(layout.left) + x + TICK_WIDTH
+    const nextStep = VEIL_STEP * Math.ceil(left / VEIL_STEP)
+    placeElement(this.veil, { x: nextStep })
+    this.strip.style.transform = `translateX(${left}px) scaleX(${(nextStep - left) / VEIL_STEP})`
     this.drawLabels(paleAfter, picture)
   }
 
   remove(): void {
     this.veil.remove()
+    this.strip.remove()
     this.canvas.remove()
   }
 
