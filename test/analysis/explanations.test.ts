@@ -22,7 +22,12 @@ test.each([
 })
 
 test.each([
-  ['request-timeout-below-long-poll', 0, REQUEST, /holds a Fetch for 500 ms.*adds 20 ms.*controller.quorum.request.timeout.ms=400/],
+  [
+    'request-timeout-below-long-poll',
+    0,
+    REQUEST,
+    /holds a Fetch for 500 ms.*adds 20 ms.*controller.quorum.request.timeout.ms=400/,
+  ],
   [
     'election-timeout-below-round-trip',
     0,
