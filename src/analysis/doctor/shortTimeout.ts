@@ -36,9 +36,9 @@ type ShortTimeout = Pick<Check, 'components' | 'source'> & {
 /** Time for a retry or a rebalance after the delay. */
 const RECOVERY = 25_000
 
-function setupWithDelay(healthy: Setup, delay: TradeOff['delay'], length: number): Setup {
+function setupWithDelay(healthy: Setup, { delay, words }: TradeOff, length: number): Setup {
   const world = { ...healthy.world, ...delay.worldFor(length) }
-  const title = length > 0 ? delay.sentence.replace('#', formatDuration(length)).slice(0, -1) : 'No faults'
+  const title = length > 0 ? capitalize(words.delay.condition(formatDuration(length))) : 'No faults'
   return {
     ...healthy,
     title,
@@ -63,12 +63,13 @@ export const shortTimeoutCheck = ({ timer, name, components, source, tradeOffs, 
     const [value, usual] = [config, { ...config, given: {} }].map((each) => numberInForce(each, key))
     // The check of the units reports a shorter one.
     const system = value >= SUSPECT_BELOW_MS && value < usual && scenarioOf(healthy, { [GIVEN]: config })
-    const delay = system && tradeOffs(system).find((each) => each.timer === timer)?.delay
-    if (!delay) return undefined
+    const tradeOff = system && tradeOffs(system).find((each) => each.timer === timer)
+    if (!tradeOff) return undefined
+    const { delay, words } = tradeOff
     const longer = value < least ? [Math.max(least, 2 * delay.length), usual] : []
     const tryWith = (length: number) =>
       runTrial(config, run, {
-        ...setupWithDelay(healthy, delay, length),
+        ...setupWithDelay(healthy, tradeOff, length),
         measure: (_, __, readings) => readings[delay.measure]?.value > 0,
         avoids: [delay.measure],
         candidates: longer.map((each) => [changeTo(key, Math.min(each, usual))]),
@@ -77,16 +78,14 @@ export const shortTimeoutCheck = ({ timer, name, components, source, tradeOffs, 
     const failsWhenHealthy = withoutDelay?.before === true
     const trial = failsWhenHealthy ? withoutDelay : await tryWith(delay.length)
     if (!trial) return undefined
-    const cause = failsWhenHealthy ? 'normal operation' : delay.name.replace('#', formatDuration(delay.length))
+    const length = formatDuration(delay.length)
+    const harm = failsWhenHealthy ? words.harmWhenHealthy : words.delay.harms(length)
+    const noHarm = failsWhenHealthy ? words.noHarmWhenHealthy : words.delay.isSurvived(length)
     return {
       severity: failsWhenHealthy ? 'risky' : trial.before && value < least ? 'notable' : 'fine',
       keys: [key],
-      sentence: [
-        'With ',
-        settingIn(config, key),
-        `, ${cause} ${trial.before ? delay.harm : `${delay.noHarm} in the run`}.`,
-      ],
-      ...evidenceOf(trial, '', () => `${capitalize(cause)} ${delay.noHarm}.`, 'A real failure is detected later.'),
+      sentence: ['With ', settingIn(config, key), trial.before ? `, ${harm}.` : `, a run shows that ${noHarm}.`],
+      ...evidenceOf(trial, '', () => `${capitalize(noHarm)}.`, 'A real failure is detected later.'),
     }
   },
 })

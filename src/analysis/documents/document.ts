@@ -2,7 +2,7 @@
 
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { PresetAnswer } from '../results/result.ts'
-import type { SidesKey } from '../sweep/sides/sides.ts'
+import type { SidesKey } from '../sweep/sides/tradeOff.ts'
 
 /** A proposal is judged as proposed. `shipped differently`: it holds, but no release works that way. */
 export type ClaimOutcome = 'holds' | 'shipped differently' | 'holds only if' | 'does not hold'

@@ -13,7 +13,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isExactIn } from '../results/measures.ts'
 import type { Moments, ValueSource } from '../results/values.ts'
 import { amountIn, isTrue, withValues } from '../results/values.ts'
-import type { SidesKey } from '../sweep/sides/sides.ts'
+import type { SidesKey } from '../sweep/sides/tradeOff.ts'
 
 /** The kernel of KIP-601 and of the first screen, which ends a connection attempt after 127 s. */
 export const TAUGHT_KERNEL = { release: '3.7' }

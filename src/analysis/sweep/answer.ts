@@ -1,4 +1,5 @@
 // Puts a sweep into words: the safe range, the margin, what fails on each side, and the requirements that conflict.
+// A sweep of both sides of a timeout has its own words, in sides/answer.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { lengthOf } from '../../base/core/range.ts'
@@ -6,7 +7,6 @@ import { capitalize, formatList, lowerFirst, lowerFirstWord } from '../../base/c
 import { formatNumber } from '../../base/core/text/number.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
 import { formatVariantNames } from '../results/headline/variantNames.ts'
 import { premiseLinksOf } from '../results/notes/premiseLink.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
@@ -21,15 +21,16 @@ import type { PointFinding } from './points.ts'
 import { pointVerdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { formatRoundRange, roundedInward } from './rangeWords.ts'
-import { allReasonsUntested, comparisonOf, describeFailure, describeReading, scenarioOfRun } from './runs.ts'
-import { sidesHeadlineOf, sidesSummaryOf } from './sides/words.ts'
+import {
+  allReasonsUntested,
+  comparisonOf,
+  describeFailure,
+  describeReading,
+  type Remark,
+  scenarioOfRun,
+} from './runs.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
 import { isNothingTested, overlapOf, rareFailuresOf, safeRangesOf } from './sweep.ts'
-
-export type RunLink = { readonly label: string; readonly scenario: Scenario }
-
-/** Sentences, and the runs that show them. */
-export type Remark = { readonly text: string; readonly links?: readonly RunLink[] }
 
 /** A headline lists at most this many ranges, and the details explain as many. */
 const MAX_RANGES = 3
@@ -70,7 +71,6 @@ export function sweepHeadlineOf(sweep: Sweep): Headline {
   const [axis] = question.axes
   if (isNothingTested(sweep))
     return { sentence: [{ text: 'Not tested', tone: 'plain' }, `: no value of ${nameOfAxis(axis)} gives a result`] }
-  if (question.sides) return sidesHeadlineOf(sweep, question.sides)
   const start = `${axis.input.label}: ${describeHolding(question)} `
   const result = (spans: readonly Span[]): Headline['sentence'][number] => ({
     text:
@@ -136,7 +136,6 @@ export function describeOwnValue(question: Question, variant: VariantSweep): str
 /** The line below the headline. */
 export function summaryOfSweep(sweep: Sweep): string {
   const { question, variants, isComplete } = sweep
-  if (question.sides) return sidesSummaryOf(sweep, question.sides)
   const [axis, second] = question.axes
   const having = variants.filter(({ hasInput }) => hasInput)
   const owns = [...groupBy(having, (variant) => describeOwnValue(question, variant))]

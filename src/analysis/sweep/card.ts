@@ -3,7 +3,6 @@
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { headlineText } from '../results/headline/headline.ts'
-import type { Remark } from './answer.ts'
 import {
   describeOwnValue,
   describeRange,
@@ -14,8 +13,9 @@ import {
 } from './answer.ts'
 import { formatValues, nameOfAxis } from './axis.ts'
 import { scenarioOfSweep } from './report.ts'
+import type { Remark } from './runs.ts'
 import { assumptionsOf, describeTests } from './scope.ts'
-import { sideHeadingsOf } from './sides/words.ts'
+import { ticketToText } from './sides/answer/ticket.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
 
 export type SweepCard = {
@@ -28,6 +28,7 @@ export type SweepCard = {
 /** Where a card's links lead, and its date as YYYY-MM-DD. `urlOf` is undefined if a scenario is too long for a link. */
 export type CardOptions = { readonly date: string; urlOf(scenario: Scenario): string | undefined }
 
+/** The sweep is not about both sides of a timeout, whose card is in sides/answer/ticket.ts. */
 export function cardOf(sweep: Sweep): SweepCard {
   const { question, variants } = sweep
   const items = (texts: readonly string[]): Remark[] => texts.map((text) => ({ text }))
@@ -49,20 +50,9 @@ export function cardOf(sweep: Sweep): SweepCard {
       { heading: 'Question', items: items([`Which values of ${varied.join(' and ')} meet the requirements?`]) },
       {
         heading: 'Requirements',
-        items: items([
-          ...(question.sides ? sideHeadingsOf(question.scenario, question.sides) : []),
-          ...question.requirements.flatMap((each) => (each.situation ? [] : describeRequirement(question, each))),
-        ]),
+        items: items(question.requirements.map((requirement) => describeRequirement(question, requirement))),
       },
       ...results,
-      ...(question.sides && sweep.suggested !== undefined
-        ? [
-            {
-              heading: 'In the middle of the range',
-              items: items([`${nameOfAxis(question.axes[0])}=${sweep.suggested}`]),
-            },
-          ]
-        : []),
       { heading: 'Assumptions', items: items(assumptionsOf(sweep)) },
       { heading: 'Tested', items: items([describeTests(sweep).join(' ')]) },
     ],
@@ -70,6 +60,7 @@ export function cardOf(sweep: Sweep): SweepCard {
 }
 
 export function sweepToText(sweep: Sweep, { urlOf }: CardOptions): string {
+  if (sweep.question.sides) return ticketToText(sweep, urlOf)
   const { headline, summary, sections } = cardOf(sweep)
   const linesOf = ({ text, links = [] }: Remark): string[] => [
     `  ${text}`,

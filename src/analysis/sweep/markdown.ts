@@ -11,7 +11,6 @@ import {
 } from '../export/document/blocks.ts'
 import { blocksToMarkdown, inlineTargets } from '../export/document/markdown.ts'
 import { formatRequirement } from '../trials/requirement.ts'
-import type { Remark } from './answer.ts'
 import { formatPosition, nameOfAxis, valueAt } from './axis.ts'
 import type { CardOptions } from './card.ts'
 import { cardOf } from './card.ts'
@@ -21,6 +20,8 @@ import type { PointVerdict } from './points.ts'
 import { pointVerdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { scenarioOfSweep } from './report.ts'
+import type { Remark } from './runs.ts'
+import { ticketBlocksOf } from './sides/answer/ticket.ts'
 import type { Sweep, SweptMap, VariantSweep } from './sweep.ts'
 import { verdictTexts } from './table.ts'
 
@@ -42,6 +43,8 @@ const operatorWords: { readonly [operator: string]: string } = {
 
 export function sweepToMarkdown(sweep: Sweep, { urlOf, date }: CardOptions): string {
   const { question, variants } = sweep
+  const footer = cardFooter('Open this sweep', scenarioOfSweep(sweep), date)
+  if (question.sides) return blocksToMarkdown([...ticketBlocksOf(sweep), footer], inlineTargets(urlOf))
   const { title, headline, summary, sections } = cardOf(sweep)
   const itemOf = ({ text, links = [] }: Remark): ListItem => ({ text: [text], links })
   const charts = variants.flatMap((variant) => {
@@ -57,7 +60,7 @@ export function sweepToMarkdown(sweep: Sweep, { urlOf, date }: CardOptions): str
       { kind: 'list', items: section.items.map(itemOf) },
     ]),
     ...charts,
-    cardFooter('Open this sweep', scenarioOfSweep(sweep), date),
+    footer,
   ]
   return blocksToMarkdown(blocks, inlineTargets(urlOf))
 }

@@ -18,8 +18,9 @@ import { parseRequirement } from '../trials/parseRequirement.ts'
 import { requirableMeasuresOf } from '../trials/requirement.ts'
 import type { SweepAxis } from './axis.ts'
 import { hasInput, parseAxis, splitAxis, valueAt } from './axis.ts'
-import { readSides, requirementsOfSides, type Sides, twoSidedTimersOf } from './sides/sides.ts'
+import { readSides, requirementsOfSides, twoSidedTimersOf } from './sides/sides.ts'
 import { sidesAxisOf } from './sides/sidesAxis.ts'
+import type { Sides } from './sides/tradeOff.ts'
 
 export type Question = {
   readonly model: LabModel
@@ -53,9 +54,10 @@ export function readQuestion(
 }
 
 /** Like `readQuestion`, but with the scenario's `bothSides`, unless it varies anything else than that timeout. */
-export function readSweepQuestion(model: LabModel, given: Scenario): ReturnType<typeof readQuestion> {
-  const { bothSides } = given
-  if (!bothSides || !asksBothSides(given)) return readQuestion(model, given)
+export function readSweepQuestion(model: LabModel, stored: Scenario): ReturnType<typeof readQuestion> {
+  const { bothSides } = stored
+  if (!bothSides || !asksBothSides(stored)) return readQuestion(model, stored)
+  const given = withChosenVariant(stored)
   const sides = readSides(given, bothSides)
   if (!sides) {
     const known = [...new Set(twoSidedTimersOf(given).flatMap(({ timer }) => timer.input ?? []))]
@@ -75,6 +77,14 @@ export function readSweepQuestion(model: LabModel, given: Scenario): ReturnType<
   if ('problems' in question) return question
   const axes = scenario.vary[0].includes('=') ? question.axes : [sidesAxisOf(question.axes[0], scenario, sides)]
   return { ...question, axes, sides, requirements: [...requirementsOfSides(scenario, sides), ...question.requirements] }
+}
+
+/** Leaves out the other variants if `bothSides` names one that the scenario has. */
+export function withChosenVariant(scenario: Scenario): Scenario {
+  if (scenario.bothSides?.variant === undefined) return scenario
+  const { variant, ...bothSides } = scenario.bothSides
+  const chosen = variant < scenario.variants.length ? withOnlyVariant(scenario, variant) : scenario
+  return { ...chosen, bothSides }
 }
 
 export const asksBothSides = ({ bothSides, vary = [] }: Scenario): boolean =>

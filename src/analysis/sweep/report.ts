@@ -15,6 +15,7 @@ import { pointVerdictOf, statusOfPoints } from './points.ts'
 import type { Question } from './question.ts'
 import { allReasonsUntested, scenarioOfRun } from './runs.ts'
 import { describeTests, runsOf } from './scope.ts'
+import { stateHeadlines } from './sides/answer/answer.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
 import { rareFailuresOf, safeRangesOf } from './sweep.ts'
 import type { SweepRow } from './table.ts'
@@ -61,7 +62,7 @@ export function sweepReportOf(sweep: Sweep): SweepReport {
   return {
     version,
     link: `#${encode(scenarioOfSweep(sweep))}`,
-    headline: headlineText(sweepHeadlineOf(sweep)),
+    headline: question.sides ? stateHeadlines(sweep) : headlineText(sweepHeadlineOf(sweep)),
     vary: question.axes.map(formatAxis),
     requirements,
     safe: rangesOf(axis, safeRangesOf(sweep)),

@@ -17,6 +17,11 @@ import { formatPosition, withPosition } from './axis.ts'
 import type { PointFinding } from './points.ts'
 import type { Question } from './question.ts'
 
+type RunLink = { readonly label: string; readonly scenario: Scenario }
+
+/** Sentences, and the runs that show them. */
+export type Remark = { readonly text: string; readonly links?: readonly RunLink[] }
+
 /** `the quorum has no leader for 3208 ms`. */
 export function describeReading(
   { scenario }: Pick<Question, 'scenario'>,

@@ -17,6 +17,7 @@ import type { PointFinding } from './points.ts'
 import { checksOf, Points, pointVerdictOf } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
+import { findSides, type SidesFindings } from './sides/findings.ts'
 import { DELAY, FAILURE } from './sides/sides.ts'
 
 /** A value of the first axis, with the variant's own value of the second. */
@@ -49,6 +50,8 @@ export type VariantSweep = SweptVariant & {
   readonly map: SweptMap | undefined
   /** What the result does not show. Empty until the sweep is complete. */
   readonly caveats: readonly string[]
+  /** Undefined until a sweep of both sides is complete, and in a variant that lacks the timeout. */
+  readonly sidesFindings: SidesFindings | undefined
 }
 
 export type Sweep = {
@@ -70,6 +73,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
   const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(points, variant.scenario)) : []
   const lines: SweepLine[] = []
   const caveats: string[][] = []
+  const sidesFindings: (SidesFindings | undefined)[] = []
   let suggested: number | undefined
 
   function resultOf(isComplete: boolean): Sweep {
@@ -89,6 +93,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
         safe: line?.spansOf() ?? [],
         spans: requirements.map((_, each) => line?.spansOf([each]) ?? []),
         caveats: caveats[n] ?? [],
+        sidesFindings: sidesFindings[n],
         isExact: line?.isExact ?? true,
         map: grid && {
           columns: grid.columns,
@@ -121,6 +126,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
     yield* line.search(report)
   }
   if (question.sides) yield* measureStatedWaits(lines, () => resultOf(false))
+  for (const variant of resultOf(false).variants) sidesFindings.push(yield* findSides(question, variant, suggested))
   for (const line of lines) caveats.push(yield* sweepCaveatsOf(question, line))
   return resultOf(true)
 }

@@ -2,7 +2,8 @@
 
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { readSweepQuestion } from '../../analysis/sweep/question.ts'
-import { type SidesKey, withBothSides } from '../../analysis/sweep/sides/sides.ts'
+import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
+import type { SidesKey } from '../../analysis/sweep/sides/tradeOff.ts'
 import { type Sweep, safeRangesOf, sweepOf } from '../../analysis/sweep/sweep.ts'
 import { assert } from '../../base/core/assert.ts'
 import { lowerFirst } from '../../base/core/text/grammar.ts'

@@ -1,5 +1,5 @@
+import { promptOf } from '../../analysis/sweep/sides/answer/prompt.ts'
 import { FAILURE, ownFaultsOf, readSides } from '../../analysis/sweep/sides/sides.ts'
-import { aroundValue, hasExampleDelay, SIDE_TITLES, situationTextsOf } from '../../analysis/sweep/sides/words.ts'
 import { MAX_DELAY_MS } from '../../base/scenario/declared/optional.ts'
 import { readableDuration, timeUnitOf } from '../../base/scenario/inputs/readableValue.ts'
 import { isLoaded } from '../../base/scenario/labs.ts'
@@ -23,12 +23,11 @@ export function SideHeading({ side }: { readonly side: number }) {
   const sides = key && isLoaded(scenario.lab, 'tradeOffs') && readSides(scenario, key)
   if (!sides) return null
   const role = side === FAILURE ? 'failure' : 'delay'
-  const text = situationTextsOf(scenario, sides)[side]
-  const [before, after] = aroundValue(text)
+  const text = promptOf(sides)[role === 'failure' ? 'limit' : 'delay']
+  const [before, after] = text
   const isOwn = sides.faultsAre === role
   return (
     <div className="sweep-heading">
-      <b>{SIDE_TITLES[side]}</b>
       {role === 'delay' && sides.length === undefined ? (
         <div>{text}</div>
       ) : (
@@ -39,7 +38,6 @@ export function SideHeading({ side }: { readonly side: number }) {
           ) : (
             <SideField name="delay" value={sides.length} />
           )}
-          {role === 'delay' && hasExampleDelay(sides) && ' (an example)'}
           {after}
         </div>
       )}
@@ -47,7 +45,6 @@ export function SideHeading({ side }: { readonly side: number }) {
         <button
           type="button"
           className="link"
-          aria-description={SIDE_TITLES[side]}
           onClick={() => edit(changedSides({ faultsAre: isOwn ? 'unused' : role }))}
         >
           {isOwn ? `Test a standard ${role}` : 'Test the timeline’s faults'}

@@ -1,4 +1,4 @@
-import type { SidesKey } from '../../analysis/sweep/sides/sides.ts'
+import type { SidesKey } from '../../analysis/sweep/sides/tradeOff.ts'
 import { withChange } from '../../base/scenario/edit/edit.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { appState } from '../state/state.ts'

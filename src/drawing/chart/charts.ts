@@ -3,11 +3,9 @@
 
 import { describeRequirement } from '../../analysis/sweep/answer.ts'
 import { curveOfRequirement } from '../../analysis/sweep/requirementCurve.ts'
-import { DELAY, FAILURE } from '../../analysis/sweep/sides/sides.ts'
-import { sideHeadingsOf } from '../../analysis/sweep/sides/words.ts'
+import { FAILURE } from '../../analysis/sweep/sides/sides.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { drawDelayStrips } from './delayStrips.ts'
 import type { Chart, Look } from './frame.ts'
 import { drawMap } from './map.ts'
 import { drawMeasureCurve } from './measureCurve.ts'
@@ -15,8 +13,8 @@ import { drawMeasureCurve } from './measureCurve.ts'
 /** `height` is that of a single curve in pixels. `scenario` has the values that are marked as "now". */
 type Options = { readonly height?: number; readonly hasGrips?: boolean; readonly scenario?: Scenario | undefined }
 
-/** In pixels: the height of one of several curves, and what the headings and the strip of both sides take. */
-const [SMALL_HEIGHT, SIDES_HEIGHT] = [140, 150]
+/** The height of one of several curves, in pixels. */
+const SMALL_HEIGHT = 140
 
 export function chartsOf(
   sweep: Sweep,
@@ -29,15 +27,7 @@ export function chartsOf(
     variant.map ? drawMap(question, variant, variant.map, variants.length > 1 ? variant.name : '', look) : [],
   )
   if (variants.every(({ values }) => values.length === 0)) return charts
-  if (sides) {
-    const curve = curveOfRequirement(sweep, FAILURE, scenario)
-    const headings = sideHeadingsOf(question.scenario, sides)
-    const failure = drawMeasureCurve(curve, look, Math.max(SMALL_HEIGHT, height - SIDES_HEIGHT), { hasAxis: false })
-    charts.push(
-      { ...failure, heading: headings[FAILURE] },
-      { ...drawDelayStrips(sweep, sides, curve, failure.plot, look, hasGrips), heading: headings[DELAY] },
-    )
-  }
+  if (sides) charts.push(drawMeasureCurve(curveOfRequirement(sweep, FAILURE, scenario), look, height, { hasGrips }))
   const isAlone = charts.length === 0 && requirements.length === 1
   const curves = requirements.flatMap((requirement, n) => {
     if (requirement.situation) return []

@@ -3,10 +3,11 @@
 import { onAllNodes, type TradeOff, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
 import { deadlineTradeOff } from '../shared/client/tradeOffs.ts'
+import { setupWords } from '../shared/client/tradeOffWords.ts'
 
 /** `measure` is the id of the wait that an offline server prolongs. */
 function setupTradeOff(system: Scenario, measure: string): TradeOff {
-  const [{ label, fault }] = usualFaultsOf(system)
+  const [{ fault }] = usualFaultsOf(system)
   const slowLinks = (roundTrip: number): World['faults'] => {
     const slower = Math.ceil(roundTrip / 2) - system.world.latency
     return slower > 0 ? onAllNodes(system, 'slow link', 0).map((each) => ({ ...each, slower })) : []
@@ -14,21 +15,18 @@ function setupTradeOff(system: Scenario, measure: string): TradeOff {
   return {
     timer: 'setup',
     failure: {
-      label,
       measure,
       kinds: ['black hole', 'backlog full', 'stall', 'cut link', 'wrong address'],
       world: { inOrder: true, faults: [fault] },
     },
     delay: {
-      sentence: 'A slow network takes # to connect to a healthy broker.',
-      name: 'a handshake of #',
       length: 2000,
       kinds: ['slow link', 'stall', 'lose message'],
       worldFor: (length) => ({ faults: slowLinks(length) }),
       measure: 'setupTimeouts',
-      harm: 'ends the attempt',
-      noHarm: 'ends no attempt',
     },
+    exampleLimit: 30_000,
+    words: setupWords,
   }
 }
 

@@ -5,6 +5,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../shared/client/tradeOffs.ts'
 import { consumerTradeOffs } from '../shared/group/tradeOffs.ts'
 import { failoverOf, hasConsumers } from './scenario/types.ts'
+import { brokerSessionWords, frozenLeaderWords, replicaLagWords } from './tradeOffWords.ts'
 
 const BROKER_FAILURES = ['kill', 'pause', 'black hole', 'isolate', 'stop zone', 'cut zone']
 
@@ -12,20 +13,18 @@ export function tradeOffs(system: Scenario): TradeOff[] {
   const [kill] = usualFaultsOf(system)
   const { at } = kill.fault
   const stall = { ...kill.fault, kind: 'cut replication', node: 1 }
-  const freeze = { label: 'if the leader freezes', fault: { ...kill.fault, kind: 'pause' }, measure: 'outage' }
+  const freeze = { fault: { ...kill.fault, kind: 'pause' }, measure: 'outage' }
   const replicaLag: TradeOff = {
     timer: 'replica-lag',
-    failure: usualFailure({ label: 'if a follower stops fetching', fault: stall, measure: 'outage' }, [stall.kind]),
+    failure: usualFailure({ fault: stall, measure: 'outage' }, [stall.kind]),
     delay: {
-      sentence: 'A healthy follower cannot fetch for #.',
-      name: 'a follower’s stall of #',
       length: 10_000,
       kinds: [stall.kind],
       worldFor: temporaryFaults([stall]),
       measure: 'isrShrinks',
-      harm: 'shrinks the ISR',
-      noHarm: 'keeps the ISR',
     },
+    exampleLimit: 60_000,
+    words: replicaLagWords,
   }
   const crash = { ...kill.fault, kind: 'crash', consumer: 0 }
   return [
@@ -36,11 +35,17 @@ export function tradeOffs(system: Scenario): TradeOff[] {
         ...brokerPause(at),
         kinds: ['pause', 'black hole', 'isolate'],
         measure: 'expired',
-        harm: 'ends its session',
-        noHarm: 'ends no session',
       },
+      exampleLimit: 25_000,
+      words: brokerSessionWords,
     },
-    { timer: 'request', failure: usualFailure(freeze, [...SILENT_FAULTS, 'cut zone']), delay: brokerPause(at) },
+    {
+      timer: 'request',
+      failure: usualFailure(freeze, [...SILENT_FAULTS, 'cut zone']),
+      delay: brokerPause(at),
+      exampleLimit: 45_000,
+      words: frozenLeaderWords,
+    },
     deadlineTradeOff(system, { timer: 'delivery', wait: 'firstError', failures: 'failed', at }, [
       ...BROKER_FAILURES,
       stall.kind,

@@ -13,7 +13,8 @@ import { absenceOf } from '../../trials/requirement.ts'
 import { ceilToStep, roundValueBetween } from '../../trials/round.ts'
 import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
 import { SAMPLE } from '../findRanges.ts'
-import { inDelay, type Sides } from './sides.ts'
+import { inDelay } from './sides.ts'
+import type { Sides } from './tradeOff.ts'
 
 /** The longest harmless delay and the shortest harmful one, as round values in ms. `outlasted` is undefined if even a system without a delay has the harm. */
 export type DelayBound = {

@@ -11,17 +11,10 @@ import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import type { LabModel } from '../../results/labModel.ts'
 import { Cases } from '../../trials/cases.ts'
 import { CaseCheck, runJobs } from '../../trials/check.ts'
-import { describeReading } from '../runs.ts'
 import { delayBoundOf, harmfulRunOf } from './longestDelay.ts'
-import {
-  inFailure,
-  nameOfDelay,
-  nameOfFailure,
-  readSides,
-  requirementsOfSides,
-  type Sides,
-  twoSidedTimersOf,
-} from './sides.ts'
+import { inFailure, readSides, requirementsOfSides, twoSidedTimersOf } from './sides.ts'
+import { describeHarm, describeSurvival, failureClauseOf } from './situationWords.ts'
+import type { Sides } from './tradeOff.ts'
 
 /** `before` and `after` have 1 variant, and differ only in the timeout, unless it had to be edited together with another. Values are in ms. */
 export type TimeoutEdit = {
@@ -59,7 +52,7 @@ export function timeoutEditsOf(scenario: Scenario, was: Scenario): TimeoutEdit[]
   })
 }
 
-/** A sentence that starts with `Cost:` or `Gain:`. Undefined if the runs show no difference. */
+/** A sentence that starts with `Drawback:` or `Benefit:`. Undefined if the runs show no difference. */
 export function* describeOtherSide(model: LabModel, edit: TimeoutEdit): Experiment<string | undefined> {
   const { sides, from, to } = edit
   const isAboutDelay = sides.faultsAre === 'unused' ? to < from : sides.faultsAre === 'failure'
@@ -70,7 +63,6 @@ function* describeDelay(
   model: LabModel,
   { sides, before, after, from, to }: TimeoutEdit,
 ): Experiment<string | undefined> {
-  const { harm, noHarm } = sides.tradeOff.delay
   const isCost = to < from
   // One failing run proves a cost. A gain needs the full test.
   const bound = yield* delayBoundOf(model, after, sides, to, { shouldVerify: !isCost })
@@ -79,9 +71,7 @@ function* describeDelay(
   const didHarm = (yield* harmfulRunOf(model, before, sides, length, [bound.harmfulRun])) !== undefined
   // There is nothing to say if the earlier value had the same outcome.
   if (didHarm === isCost) return undefined
-  return isCost
-    ? `Cost: ${nameOfDelay(sides, length)} now ${harm}.`
-    : `Gain: ${nameOfDelay(sides, length)} now ${noHarm}.`
+  return isCost ? `Drawback: ${describeHarm(sides, length)}.` : `Benefit: ${describeSurvival(sides, length)}.`
 }
 
 function* describeFailure(model: LabModel, { sides, before, after }: TimeoutEdit): Experiment<string | undefined> {
@@ -93,8 +83,7 @@ function* describeFailure(model: LabModel, { sides, before, after }: TimeoutEdit
   const [was, is] = checks.map(({ own }) => own?.[failure.id])
   if (!was || !is || was.atLeast || is.atLeast) return undefined
   const [earlier, now] = [was, is].map(({ value }) => formatResultDuration(value))
-  const clause = describeReading({ scenario: after }, failure.id, is, () => now)
-  return earlier === now
-    ? undefined
-    : `${is.value > was.value ? 'Cost' : 'Gain'}: ${nameOfFailure(sides)}, ${clause} (was ${earlier}).`
+  if (earlier === now) return undefined
+  const change = sides.tradeOff.words.waitChanges(failureClauseOf(sides), now, earlier)
+  return is.value > was.value ? `Drawback: ${change}.` : `Benefit: ${change}.`
 }

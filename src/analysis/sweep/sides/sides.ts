@@ -5,8 +5,6 @@
 // with the same settings. Faults that the timeout has nothing to do with are unused, and both sides are the declared ones.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
-import type { Timer } from '../../../base/core/timers.ts'
 import { settingIdOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
@@ -14,23 +12,15 @@ import { isLoaded, partOf } from '../../../base/scenario/labs.ts'
 import { type Scenario, type World, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import type { Requirement } from '../../results/requirementTypes.ts'
-import { absenceOf, formatAmount, requirableMeasuresOf } from '../../trials/requirement.ts'
-import type { DelayOutcome, TradeOff } from './tradeOff.ts'
-
-export type SidesKey = NonNullable<Scenario['bothSides']>
-
-/** Times are in ms. */
-export type Sides = Omit<SidesKey, 'faultsAre'> & {
-  readonly timer: Timer
-  readonly tradeOff: TradeOff
-  readonly faultsAre: NonNullable<SidesKey['faultsAre']>
-  /** The length of the delay. It is the key's `delay`, if that is set. Undefined if the delay is the user's faults and none has a length. */
-  readonly length: number | undefined
-}
+import { absenceOf, requirableMeasuresOf } from '../../trials/requirement.ts'
+import { labelRequirements, nameFaults } from './situationWords.ts'
+import type { Sides, SidesKey, TradeOff } from './tradeOff.ts'
 
 /** The places of the sides among the requirements of their question. */
 export const FAILURE = 0
 export const DELAY = 1
+/** Only a question without any delay has this one, if its lab declares a side effect. */
+export const SIDE_EFFECT = 2
 
 const tradeOffsIn = (system: Scenario): readonly TradeOff[] => partOf(system.lab, 'tradeOffs')?.(system) ?? []
 
@@ -64,7 +54,8 @@ export function readSides(scenario: Scenario, key: SidesKey): Sides | undefined 
   const faultsAre = faults.length === 0 ? 'unused' : (key.faultsAre ?? usualSideOf(scenario, declared.tradeOff))
   const own = faults.flatMap(({ at, until }) => (until === undefined ? [] : until - at)).sort((a, b) => b - a)
   const usual = faultsAre === 'delay' ? own.at(0) : declared.tradeOff.delay.length
-  return { ...key, ...declared, faultsAre, length: usual === undefined ? undefined : (key.delay ?? usual) }
+  const length = usual === undefined ? undefined : (key.delay ?? usual)
+  return { ...key, ...declared, faultsAre, length, ownFaults: faults, ownFaultsClause: nameFaults(scenario, faults) }
 }
 
 /** A fault without an end is the failure. One that ends is too if it has no end in the scenario's preset, or if that preset has `showsFailure`. */
@@ -110,43 +101,25 @@ export function inDelay(system: Scenario, sides: Sides, length = sides.delay): S
   })
 }
 
-/** What the delay can cause, in the order of the requirements from `DELAY` on. */
-export const delayOutcomesOf = ({ tradeOff: { delay }, length }: Sides): DelayOutcome[] =>
-  length === 0 && delay.sideEffect ? [delay, delay.sideEffect] : [delay]
-
-/** `a pause of 10 s`. `length` is in ms, and `before` stands before its figure: `up to `. */
-export function nameOfDelay(sides: Sides, length = sides.length, before = ''): string {
-  if (length === undefined) return 'this scenario'
-  if (length === 0) return 'normal operation'
-  return (sides.faultsAre === 'delay' ? 'a fault of #' : sides.tradeOff.delay.name).replace(
-    '#',
-    before + formatPreciseDuration(length),
-  )
-}
-
-/** `if a consumer is killed`. */
-export const nameOfFailure = ({ faultsAre, tradeOff }: Sides): string =>
-  faultsAre === 'failure' ? 'after the failure' : tradeOff.failure.label
-
 export function requirementsOfSides(scenario: Scenario, sides: Sides): Requirement[] {
-  const { limit = Infinity } = sides
-  const id = sides.tradeOff.failure.measure
-  const measure = requirableMeasuresOf(scenario)[id]
-  const failure: Requirement = {
-    ...{ id, measure, operator: '<=', limit, faults: undefined },
-    label: `${id}${limit < Infinity ? ` <= ${formatAmount(measure, limit)}` : ''} ${nameOfFailure(sides)}`,
+  const { limit = Infinity, length } = sides
+  const { failure, delay } = sides.tradeOff
+  const labels = labelRequirements(sides)
+  const ofFailure: Requirement = {
+    id: failure.measure,
+    measure: requirableMeasuresOf(scenario)[failure.measure],
+    operator: '<=',
+    limit,
+    faults: undefined,
+    label: labels.failure,
     situation: (variant) => inFailure(variant, sides),
     isOnlyShown: limit === Infinity,
   }
-  const ofDelay = delayOutcomesOf(sides).map(
-    (outcome, n): Requirement => ({
-      ...absenceOf(scenario, outcome.measure),
-      label: `“${nameOfDelay(sides)} ${outcome.noHarm}”`,
-      situation: (variant) => inDelay(variant, sides),
-      isOnlyShown: n > 0,
-    }),
-  )
-  return [failure, ...ofDelay]
+  const situation = (variant: Scenario): Scenario => inDelay(variant, sides)
+  const requirements = [ofFailure, { ...absenceOf(scenario, delay.measure), label: labels.delay, situation }]
+  if (length === 0 && delay.sideEffect)
+    requirements.push({ ...absenceOf(scenario, delay.sideEffect), situation, isOnlyShown: true })
+  return requirements
 }
 
 /** The scenario that opens with both sides of a timeout. It keeps the limit and the delay that it has for the same one. */

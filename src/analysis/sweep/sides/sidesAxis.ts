@@ -2,7 +2,7 @@ import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { roundDown, roundUp } from '../../trials/round.ts'
 import { ownPositionOf, type SweepAxis } from '../axis.ts'
-import type { Sides } from './sides.ts'
+import type { Sides } from './tradeOff.ts'
 
 /** The axis reaches ROOM times the default, ROOM² times the delay, and the limit. It starts at LEAST_SHARE of the default, or sooner. */
 const [ROOM, LEAST_SHARE] = [1.3, 1 / 8]

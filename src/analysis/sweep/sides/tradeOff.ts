@@ -4,10 +4,12 @@
 // a consumer's session timeout detects a crash, and the partitions stay unread until it expires. It must also outlast a
 // garbage collection of 10 s, or a healthy consumer is removed. Times are in ms.
 
+import type { Timer } from '../../../base/core/timers.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import type { UsualFault } from '../../results/remedy.ts'
+import type { TradeOffWords } from './tradeOffWords.ts'
 
 declare module '../../../base/scenario/labs.ts' {
   interface LabParts {
@@ -18,8 +20,6 @@ declare module '../../../base/scenario/labs.ts' {
 
 /** What a timeout detects. */
 type DetectedFailure = {
-  /** It starts a sentence: `if a consumer is killed`. */
-  readonly label: string
   /** The id of the time that grows with the timeout. */
   readonly measure: string
   /** The kinds of fault that can stand for it, if the user's scenario has one. */
@@ -28,33 +28,48 @@ type DetectedFailure = {
   readonly world: Partial<World>
 }
 
-/** `measure` is the id of a count that must be 0, or of a wait that must not fail. The texts follow `a pause of 10 s`. */
-export type DelayOutcome = { readonly measure: string; readonly harm: string; readonly noHarm: string }
-
-/** What a timeout must outlast. In its texts, # stands for its length. */
-type TemporaryDelay = DelayOutcome & {
-  /** `A healthy consumer pauses for #.` */
-  readonly sentence: string
-  /** `a pause of #`. */
-  readonly name: string
+/** What a timeout must outlast. */
+type TemporaryDelay = {
+  /** The id of a count that must be 0, or of a wait that must not fail. */
+  readonly measure: string
   /** The length that is shown as an example. */
   readonly length: number
   readonly kinds: readonly string[]
   worldFor(length: number): Partial<World>
-  /** A lesser harm that even a system without any delay can have. It is drawn for such a system, and bounds no range. */
-  readonly sideEffect?: DelayOutcome
+  /** The measure of a lesser harm that even a system without any delay can have. It is marked for such a system, and bounds no range. */
+  readonly sideEffect?: string
 }
 
-/** `timer` is an id. The timer knows its setting in each release and client. */
-export type TradeOff = { readonly timer: string; readonly failure: DetectedFailure; readonly delay: TemporaryDelay }
+export type TradeOff = {
+  /** The id of the timer, which knows its setting in each release and client. */
+  readonly timer: string
+  readonly failure: DetectedFailure
+  readonly delay: TemporaryDelay
+  /** The limit that the page starts with. Kafka's default meets it in a usual system. */
+  readonly exampleLimit: number
+  readonly words: TradeOffWords
+}
+
+/** What a scenario stores. */
+export type SidesKey = NonNullable<Scenario['bothSides']>
+
+/** A timeout's two situations in one scenario: the scenario's key `bothSides`, completed by the lab's declaration. Times are in ms. */
+export type Sides = Omit<SidesKey, 'faultsAre'> & {
+  readonly timer: Timer
+  readonly tradeOff: TradeOff
+  readonly faultsAre: NonNullable<SidesKey['faultsAre']>
+  /** The length of the delay. It is the key's `delay`, if that is set. Undefined if the delay is the user's faults and none has a length. */
+  readonly length: number | undefined
+  /** The user's faults that are on, and the clause that names them: `consumer 1 is killed`. */
+  readonly ownFaults: readonly Fault[]
+  readonly ownFaultsClause: string
+}
 
 /** One of a lab's usual faults as the failure. */
-export const usualFailure = ({ label, fault, measure }: UsualFault, kinds: readonly string[]): DetectedFailure => ({
-  label,
-  measure,
-  kinds,
-  world: { faults: [fault] },
-})
+export const usualFailure = (
+  { fault, measure }: Pick<UsualFault, 'fault' | 'measure'>,
+  kinds: readonly string[],
+): DetectedFailure => ({ measure, kinds, world: { faults: [fault] } })
 
 /** The `worldFor` of faults that end after the delay. With a length of 0, there is no fault. */
 export const temporaryFaults =

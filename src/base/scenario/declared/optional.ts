@@ -70,6 +70,11 @@ export const optionalFields = {
         min: 1,
         max: limits.untilMs,
       }),
+      variant: index({
+        name: 'The variant',
+        help: 'The only variant that is tested. The first is 0.',
+        max: limits.variants - 1,
+      }),
     },
     {
       help: 'A sweep tests both sides of a timeout: the failure that it detects, and the passing delay that it must outlast.',

@@ -3,6 +3,7 @@
 import type { TradeOff } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../../shared/client/tradeOffs.ts'
+import { droppedConnectionWords } from '../../shared/client/tradeOffWords.ts'
 
 /** In ms. The first record has opened the connection by then. */
 const FAULT_AT = 5000
@@ -21,12 +22,13 @@ export function tradeOffs(system: Scenario): TradeOff[] {
     {
       timer: 'request',
       failure: {
-        label: 'if a connection is dropped silently',
         measure: 'slowest',
         kinds: [...SILENT_FAULTS, 'drop idle'],
         world: dropped,
       },
       delay: brokerPause(FAULT_AT, connected),
+      exampleLimit: 45_000,
+      words: droppedConnectionWords,
     },
     deadlineTradeOff(
       system,

@@ -2,24 +2,26 @@
 
 import { onAllNodes, type TradeOff, temporaryFaults } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
+import { deliveryWords, maxBlockWords } from './tradeOffWords.ts'
 
 /** The kinds of fault after which a client gets neither a response nor an error. */
 export const SILENT_FAULTS = ['black hole', 'pause', 'mute', 'cut link', 'stall', 'backlog full', 'forget connections']
 
 /** What a request timeout must outlast. `at` is in ms. */
 export const brokerPause = (at: number, world: Partial<World> = {}): TradeOff['delay'] => ({
-  sentence: 'A healthy broker pauses for #, as in a long garbage collection.',
-  name: 'a broker’s pause of #',
   length: 5000,
   kinds: ['pause', 'slow link'],
   worldFor: temporaryFaults([{ kind: 'pause', node: 0, at, on: true }], world),
   measure: 'requestTimeouts',
-  harm: 'times out a request',
-  noHarm: 'times out no request',
 })
 
+const deadlines = {
+  delivery: { exampleLimit: 150_000, words: deliveryWords },
+  'max-block': { exampleLimit: 90_000, words: maxBlockWords },
+}
+
 type OverallTimeout = {
-  readonly timer: string
+  readonly timer: keyof typeof deadlines
   /** The ids of 2 measures: the time until the error, and the failed records. */
   readonly wait: string
   readonly failures: string
@@ -41,16 +43,13 @@ export function deadlineTradeOff(
   const faults = onAllNodes(system, outage, at)
   return {
     timer,
-    failure: { label: 'if all brokers stay unavailable', measure: wait, kinds: [], world: { ...world, faults } },
+    failure: { measure: wait, kinds: [], world: { ...world, faults } },
     delay: {
-      sentence: 'All brokers are unavailable for #, and then work again.',
-      name: 'an outage of #',
       length: 40_000,
       kinds,
       worldFor: temporaryFaults(faults, world),
       measure: failures,
-      harm: 'fails records',
-      noHarm: 'fails no record',
     },
+    ...deadlines[timer],
   }
 }

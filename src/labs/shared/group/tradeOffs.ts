@@ -2,6 +2,7 @@
 
 import { type TradeOff, temporaryFaults, usualFailure } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
+import { pollWords, sessionWords } from './tradeOffWords.ts'
 
 /** The names that a lab has for its kinds of fault, and for the measure that counts a removed consumer. */
 type Names = Record<'pause' | 'cut' | 'removals', string>
@@ -12,37 +13,31 @@ export function consumerTradeOffs(
   { pause, cut, removals }: Names,
   joins: readonly string[] = [],
 ): TradeOff[] {
-  const outcome = { measure: removals, harm: 'removes the consumer', noHarm: 'removes no consumer' }
   const hang = { ...crash, kind: 'slow batch' }
   return [
     {
       timer: 'session',
-      failure: usualFailure({ label: 'if a consumer is killed', fault: crash, measure: 'unread' }, [
-        'crash',
-        'close without leaving',
-        pause,
-        cut,
-      ]),
+      failure: usualFailure({ fault: crash, measure: 'unread' }, ['crash', 'close without leaving', pause, cut]),
       delay: {
-        ...outcome,
-        sentence: 'A healthy consumer pauses for #, as in a long garbage collection.',
-        name: 'a pause of #',
+        measure: removals,
         length: 10_000,
         kinds: [pause, cut, ...joins],
         worldFor: temporaryFaults([{ ...crash, kind: pause }]),
       },
+      exampleLimit: 60_000,
+      words: sessionWords,
     },
     {
       timer: 'poll',
-      failure: usualFailure({ label: 'if a consumer hangs', fault: hang, measure: 'unread' }, [hang.kind]),
+      failure: usualFailure({ fault: hang, measure: 'unread' }, [hang.kind]),
       delay: {
-        ...outcome,
-        sentence: 'A healthy consumer takes # for one batch.',
-        name: 'a batch of #',
+        measure: removals,
         length: 60_000,
         kinds: [hang.kind, ...joins],
         worldFor: temporaryFaults([hang]),
       },
+      exampleLimit: 360_000,
+      words: pollWords,
     },
   ]
 }

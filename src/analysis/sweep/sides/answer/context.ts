@@ -1,0 +1,47 @@
+// What each part of an answer about both sides starts from: one variant of a sweep.
+
+import { lengthOf } from '../../../../base/core/range.ts'
+import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
+import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
+import { ceilToStep } from '../../../trials/round.ts'
+import type { SweepAxis } from '../../axis.ts'
+import type { Span } from '../../findRanges.ts'
+import type { Question } from '../../question.ts'
+import type { Sweep, VariantSweep } from '../../sweep.ts'
+import type { Sides } from '../tradeOff.ts'
+
+export type AnswerContext = {
+  /** The sweep with only this variant. */
+  readonly sweep: Sweep
+  readonly question: Question
+  readonly axis: SweepAxis
+  readonly sides: Sides
+  readonly variant: VariantSweep
+}
+
+/** Returns the safe range that the headline names: the one with the user's value, or else the widest. */
+export function mainRangeOf({ safe, ownPosition }: VariantSweep): Span | undefined {
+  const withOwnValue = safe.find(
+    ({ from, to }) => ownPosition !== undefined && from <= ownPosition && ownPosition <= to,
+  )
+  return withOwnValue ?? safe.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0)
+}
+
+/** Whether only the delay bounds the range, so that it has no upper end. */
+export function hasOnlyLowerBound({ sides, variant, question }: AnswerContext): boolean {
+  const hasLimit = sides.limit !== undefined && !variant.sidesFindings?.isFailureEndless
+  return !hasLimit && question.scenario.requirements === undefined
+}
+
+/** `11 s to 27 s`, or `11 s or more` if nothing bounds it from above. */
+export function formatSafeRange(context: AnswerContext, { from, to }: Span): string {
+  if (to === context.axis.to && hasOnlyLowerBound(context)) return `${readableDuration(from)} or more`
+  if (from === to) return readableDuration(from)
+  return `${readableDuration(from)} to ${readableDuration(to)}`
+}
+
+/** Formats a wait that a sentence promises not to exceed. It is rounded up, but never beyond a limit that it meets. */
+export function formatLongestWait(waitMs: number, limitMs = Infinity): string {
+  const roundedMs = ceilToStep(waitMs)
+  return formatPreciseDuration(waitMs <= limitMs ? Math.min(roundedMs, limitMs) : roundedMs)
+}

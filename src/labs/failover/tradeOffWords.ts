@@ -1,0 +1,60 @@
+// The sentences for choosing the timeouts that decide how long writes stop.
+
+import type { TradeOffWords } from '../../analysis/sweep/sides/tradeOffWords.ts'
+import { requestDelayWords } from '../shared/client/tradeOffWords.ts'
+
+const stoppedWrites = {
+  askLimit: (failure) => [`If ${failure}, writes must resume within `, '.'],
+  waitTitle: 'Time until writes resume',
+  exceedsLimit: (limit) => `writes take more than ${limit} to resume`,
+  waitsUpTo: (failure, wait) => `if ${failure}, writes resume within ${wait}`,
+  waitChanges: (failure, now, before) => `if ${failure}, writes now stop for ${now} instead of ${before}`,
+  neverRecovers: (failure) => `If ${failure}, writes do not resume in this system, whatever the timeout is.`,
+} satisfies Partial<TradeOffWords>
+
+export const brokerSessionWords: TradeOffWords = {
+  ...stoppedWrites,
+  purpose: 'A broker that has been silent for this long counts as dead, and other brokers take over its partitions.',
+  delay: {
+    ask: ['A healthy broker can freeze for ', ', as in a garbage collection.'],
+    condition: (length) => `a broker can freeze for ${length}`,
+    harms: (length) => `a broker that freezes for ${length} counts as dead`,
+    isSurvived: (length) => `a broker can freeze for ${length} and keep its partitions`,
+  },
+  harm: 'the broker counts as dead',
+  noHarm: 'the broker keeps its partitions',
+  harmWhenHealthy: 'even a healthy broker counts as dead',
+  noHarmWhenHealthy: 'a healthy broker keeps its partitions',
+  whyAboveDelay:
+    'A freeze can start just before a heartbeat is due. That is why the range starts up to one heartbeat interval above the length of the freeze.',
+  failure: 'a broker is killed',
+  relatedFailure: (wait, key) =>
+    `If the broker’s host loses power, its connections are not reset, and the producer keeps waiting for a response. Writes then stop for up to ${wait}. To shorten that, lower the producer’s ${key} too.`,
+}
+
+export const frozenLeaderWords: TradeOffWords = {
+  ...stoppedWrites,
+  ...requestDelayWords,
+  failure: 'the leader stops answering for good',
+  rareRace: (wait) =>
+    `In a rare timing, the producer reconnects to the silent leader just before it hears of the new one. Writes then stop for ${wait}. No value of this timeout rules that out, so the range ignores it.`,
+}
+
+export const replicaLagWords: TradeOffWords = {
+  ...stoppedWrites,
+  purpose:
+    'The leader drops a follower from the in-sync replicas (ISR) if it lags for this long. Until then, writes with acks=all wait for it.',
+  delay: {
+    ask: ['A healthy follower can stall for ', ', as on a busy disk.'],
+    condition: (length) => `a follower can stall for ${length}`,
+    harms: (length) => `a stall of ${length} gets the follower dropped from the ISR`,
+    isSurvived: (length) => `a follower can stall for ${length} and stay in the ISR`,
+  },
+  harm: 'the follower gets dropped from the ISR',
+  noHarm: 'the follower stays in the ISR',
+  harmWhenHealthy: 'even a healthy follower gets dropped from the ISR',
+  noHarmWhenHealthy: 'a healthy follower stays in the ISR',
+  failure: 'a follower stops fetching',
+  whyWaitExceedsValue:
+    'The leader checks its followers only twice within this time. So it can take 1.5 times as long to drop a follower that has stopped.',
+}

@@ -1,0 +1,32 @@
+// The sentences for choosing the controllers' fetch timeout.
+
+import type { TradeOffWords } from '../../analysis/sweep/sides/tradeOffWords.ts'
+
+export const fetchWords: TradeOffWords = {
+  purpose: 'A controller that has not heard from the leader for this long starts an election.',
+  delay: {
+    ask: ['A healthy leader can freeze for ', ', as in a garbage collection.'],
+    condition: (length) => `the leader can freeze for ${length}`,
+    harms: (length) => `a freeze of ${length} causes an election`,
+    isSurvived: (length) => `the leader can freeze for ${length} and stay in office`,
+  },
+  harm: 'the quorum holds an election',
+  noHarm: 'the leader stays in office',
+  harmWhenHealthy: 'the quorum holds elections although its leader is healthy',
+  noHarmWhenHealthy: 'a healthy leader stays in office',
+  whyAboveDelay:
+    'An idle leader holds each Fetch for a while before it responds, and a freeze can start at the end of that wait. That is why the range starts above the length of the freeze.',
+  sideEffect: {
+    endsAt: (value) => `Repeats of BeginQuorumEpoch end at ${value}`,
+    explain: (value) =>
+      `Below ${value}, the leader keeps repeating BeginQuorumEpoch to healthy followers. That wastes requests, but it does not cause an election.`,
+  },
+  failure: 'the leader is killed',
+  askLimit: (failure) => [`If ${failure}, the quorum must have a new leader within `, '.'],
+  waitTitle: 'Time without a leader',
+  exceedsLimit: (limit) => `the quorum has no leader for more than ${limit}`,
+  waitsUpTo: (failure, wait) => `if ${failure}, the quorum has a new leader within ${wait}`,
+  waitChanges: (failure, now, before) => `if ${failure}, the quorum now has no leader for ${now} instead of ${before}`,
+  neverRecovers: (failure) =>
+    `If ${failure}, the other controllers cannot elect a leader in this system, whatever the timeout is.`,
+}
