@@ -14,10 +14,10 @@ import { stateNeeds } from '../../src/analysis/sweep/sides/answer/prompt.ts'
 import { describeOtherSide, timeoutEditsOf } from '../../src/analysis/sweep/sides/otherSide.ts'
 import { readSides, withBothSides } from '../../src/analysis/sweep/sides/sides.ts'
 import { sweepOf } from '../../src/analysis/sweep/sweep.ts'
+import { fromFile } from '../../src/base/scenario/file.ts'
 import { readableDuration } from '../../src/base/scenario/inputs/readableValue.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import { decode } from '../../src/base/scenario/link/link.ts'
-import { parse } from '../../src/base/scenario/parse/parse.ts'
 import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
 import { sampledRuns } from '../support/sample.ts'
 import '../support/labParts.ts'
@@ -92,7 +92,7 @@ test('if no value is safe, the answer names the best one', () => {
 
 test('a slow batch of the user’s is called a batch', () => {
   const faults = [{ kind: 'slow batch', node: 0, at: '5 s', until: '95 s' }]
-  const { scenario } = parse({ lab: 'groups', world: { faults } })
+  const { scenario } = fromFile(JSON.stringify({ lab: 'groups', world: { faults } }))
   const sides = readSides(scenario, { timeout: 'max.poll.interval.ms', faultsAre: 'delay' })
   expect(normalizeSpaces(stateNeeds(sides)[0])).toBe('A healthy consumer can take 90 s to process one batch.')
 })
