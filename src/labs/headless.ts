@@ -2,6 +2,7 @@
 
 import type { LabParts, PartName } from '../base/scenario/labs.ts'
 import { labSummaryOf, provideLabs, providePart } from '../base/scenario/labs.ts'
+import { choices as clientChoices } from './client/choices.ts'
 import { clusterOf as clientCluster } from './client/cluster.ts'
 import { doctor as clientDoctor } from './client/doctor/doctor.ts'
 import { engine as clientEngine } from './client/engine.ts'
@@ -14,6 +15,7 @@ import { lab as requestsLab } from './client/requests/lab.ts'
 import { model as requestsModel } from './client/requests/model.ts'
 import { tradeOffs as requestsTradeOffs } from './client/requests/tradeOffs.ts'
 import { tradeOffs as clientTradeOffs } from './client/tradeOffs.ts'
+import { choices as failoverChoices } from './failover/choices.ts'
 import { clusterOf as failoverCluster } from './failover/cluster.ts'
 import { convert as failoverConvert } from './failover/convert.ts'
 import { doctor as failoverDoctor } from './failover/doctor/doctor.ts'
@@ -24,6 +26,7 @@ import { releaseNotes as failoverReleaseNotes } from './failover/releaseNotes.ts
 import { withConfigurations } from './failover/review/configurations.ts'
 import { review as failoverReview } from './failover/review/system.ts'
 import { tradeOffs as failoverTradeOffs } from './failover/tradeOffs.ts'
+import { choices as groupsChoices } from './groups/choices.ts'
 import { clusterOf as groupsCluster } from './groups/cluster.ts'
 import { doctor as groupsDoctor } from './groups/doctor/doctor.ts'
 import { engine as groupsEngine } from './groups/engine.ts'
@@ -32,6 +35,7 @@ import { model as groupsModel } from './groups/model.ts'
 import { releaseNotes as groupsReleaseNotes } from './groups/releaseNotes.ts'
 import { tradeOffs as groupsTradeOffs } from './groups/tradeOffs.ts'
 import type { LabName } from './index.ts'
+import { choices as quorumChoices } from './quorum/choices.ts'
 import { clusterOf as quorumCluster } from './quorum/cluster.ts'
 import { convert as quorumConvert } from './quorum/convert.ts'
 import { doctor as quorumDoctor } from './quorum/doctor/doctor.ts'
@@ -59,11 +63,13 @@ type Parts = Pick<
   | 'review'
   | 'withConfigurations'
   | 'tradeOffs'
+  | 'choices'
 >
 
 export const headlessParts: { readonly [lab in LabName]: Parts } = {
   client: {
     tradeOffs: clientTradeOffs,
+    choices: clientChoices,
     lab: clientLab,
     withConfigurations: undefined,
     model: clientModel,
@@ -76,6 +82,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   requests: {
     tradeOffs: requestsTradeOffs,
+    choices: undefined,
     lab: requestsLab,
     withConfigurations: undefined,
     model: requestsModel,
@@ -88,6 +95,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   failover: {
     tradeOffs: failoverTradeOffs,
+    choices: failoverChoices,
     lab: failoverLab,
     withConfigurations,
     model: failoverModel,
@@ -100,6 +108,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   quorum: {
     tradeOffs: quorumTradeOffs,
+    choices: quorumChoices,
     lab: quorumLab,
     withConfigurations: undefined,
     model: quorumModel,
@@ -112,6 +121,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   replication: {
     tradeOffs: undefined,
+    choices: undefined,
     lab: replicationLab,
     withConfigurations: undefined,
     model: replicationModel,
@@ -124,6 +134,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   groups: {
     tradeOffs: groupsTradeOffs,
+    choices: groupsChoices,
     lab: groupsLab,
     withConfigurations: undefined,
     model: groupsModel,

@@ -5,9 +5,12 @@ import type { Loaders } from './index.ts'
 
 type Needed = 'clusterOf' | 'doctor' | 'releaseNotes' | 'presetTexts' | 'thingsToTry' | 'modeled'
 
-export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurations' | 'timerHelp' | 'tradeOffs'> = {
+type Optional = 'convert' | 'review' | 'withConfigurations' | 'timerHelp' | 'tradeOffs' | 'choices'
+
+export const laterParts: Loaders<Needed, Optional> = {
   client: {
     tradeOffs: () => import('./client/tradeOffs.ts'),
+    choices: () => import('./client/choices.ts'),
     clusterOf: () => import('./client/cluster.ts'),
     doctor: () => import('./client/doctor/doctor.ts'),
     releaseNotes: () => import('./client/releaseNotes.ts'),
@@ -28,6 +31,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurati
   },
   failover: {
     tradeOffs: () => import('./failover/tradeOffs.ts'),
+    choices: () => import('./failover/choices.ts'),
     clusterOf: () => import('./failover/cluster.ts'),
     doctor: () => import('./failover/doctor/doctor.ts'),
     releaseNotes: () => import('./failover/releaseNotes.ts'),
@@ -41,6 +45,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurati
   },
   quorum: {
     tradeOffs: () => import('./quorum/tradeOffs.ts'),
+    choices: () => import('./quorum/choices.ts'),
     convert: () => import('./quorum/convert.ts'),
     clusterOf: () => import('./quorum/cluster.ts'),
     doctor: () => import('./quorum/doctor/doctor.ts'),
@@ -60,6 +65,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurati
   },
   groups: {
     tradeOffs: () => import('./groups/tradeOffs.ts'),
+    choices: () => import('./groups/choices.ts'),
     clusterOf: () => import('./groups/cluster.ts'),
     doctor: () => import('./groups/doctor/doctor.ts'),
     releaseNotes: () => import('./groups/releaseNotes.ts'),

@@ -17,6 +17,7 @@ await loadAll(
   'thingsToTry',
   'timerHelp',
   'tradeOffs',
+  'choices',
 )
 
 export const doctors = allOf('doctor')
