@@ -52,7 +52,8 @@ function keepScenario(): void {
     setAppState({ lastScenarios: { ...state.lastScenarios, [state.draft.scenario.lab]: scenarioWithView(state) } })
 }
 
-async function leaveFor(lab: string, open: (page: LabPage) => Promise<void>): Promise<void> {
+/** Calls `open` once a lab is loaded, and remembers the current scenario for the return to its own lab. */
+export async function leaveFor(lab: string, open: (page: LabPage) => Promise<void>): Promise<void> {
   keepScenario()
   await withLab(lab, open)
 }

@@ -1,0 +1,27 @@
+import type { TimeoutChoice } from '../../analysis/choose/choices.ts'
+import { scenarioOfChoice } from '../../analysis/choose/listedSystem.ts'
+import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
+import type { SidesKey } from '../../analysis/sweep/sides/tradeOff.ts'
+import type { Client } from '../../base/kafka/clients.ts'
+import { loadPart } from '../../base/scenario/labs.ts'
+import { navigateToScenario } from '../state/addressBar.ts'
+import { reportLoadError } from '../state/loadError.ts'
+import { leaveFor } from '../state/switchLab.ts'
+import type { WayBack } from '../state/wayBack.ts'
+
+type Options = {
+  readonly client?: Client | undefined
+  /** They replace the example numbers. */
+  readonly numbers?: Pick<SidesKey, 'limit' | 'delay'> | undefined
+  readonly wayBack?: WayBack | undefined
+}
+
+/** Opens a timeout in the system that the list has for it. Both Back and undo return to the current scenario. */
+export function openChoice(choice: TimeoutChoice, { client, numbers, wayBack }: Options = {}): Promise<void> {
+  return leaveFor(choice.lab, async () => {
+    const tradeOffs = await loadPart(choice.lab, 'tradeOffs').catch(reportLoadError)
+    if (!tradeOffs) return
+    const scenario = withBothSides(scenarioOfChoice(choice, client), { ...numbers, timeout: choice.key })
+    await navigateToScenario(scenario, { wayBack })
+  })
+}
