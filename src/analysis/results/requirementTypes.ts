@@ -21,6 +21,10 @@ export type Requirement = {
   readonly situation?: (variant: Scenario) => Scenario
   /** A sweep measures it, but it bounds no safe range. */
   readonly isOnlyShown?: boolean
+  /** A run that misses it in a rare race does not count (trials/rareRace.ts). */
+  readonly ignoresRareRace?: boolean
+  /** Returns why it fails in a scenario with 1 variant, whatever the runs show. Undefined if the runs decide. */
+  readonly certainFailureIn?: (scenario: Scenario) => string | undefined
 }
 
 /** What keeps the readings of a run from deciding a requirement on their own. */

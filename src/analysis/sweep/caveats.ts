@@ -1,6 +1,7 @@
 // What a safe range does not show: values that a broker rejects, steps that were skipped, and missing jitter.
 
 import type { Readings } from '../../base/core/measure.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
@@ -8,6 +9,7 @@ import type { NearMiss } from '../results/analysis.ts'
 import { scenarioCaveatsOf } from '../results/notes/assumptions.ts'
 import { joinNotes } from '../results/notes/joinNotes.ts'
 import { type LabNote, textsOf } from '../results/notes/note.ts'
+import type { CaseCheck } from '../trials/check.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { formatPosition } from './axis.ts'
 import type { SweepLine } from './findRanges.ts'
@@ -15,6 +17,7 @@ import type { SweepPoint } from './points.ts'
 import { checksOf } from './points.ts'
 import type { Question } from './question.ts'
 import { describeUnrequired } from './runs.ts'
+import { FAILURE } from './sides/sides.ts'
 
 /** Sentences about the values that the answer recommends. Without a safe range, they are about the ends of the axis. */
 export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment<string[]> {
@@ -58,15 +61,17 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
     ({ scenario, cases }) => !cases.addsJitter && inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off',
   )
   const { scenario } = question
+  const ofOwnFaults = axis ? [] : plainChecksOf(question, line.own)
   const nearMisses: NearMiss[] = []
-  for (const { cases, tallies, own, idleFaults } of axis ? [] : checks)
+  for (const { cases, tallies, own, idleFaults } of ofOwnFaults)
     if (own && !idleFaults?.length && tallies.every(({ failed }) => failed === 0))
       nearMisses.push(...(yield* nearMissesOf(cases, tallies[0].worst, [own])))
   return [
     ...new Set([
       ...scenarioCaveatsOf(scenario),
       ...substitutionNotesOf(checks.map((check) => check.scenario.variants[0].kafka)),
-      ...(axis ? [] : checks.flatMap(({ own = {} }) => otherFailuresIn(question, own))),
+      ...describeIgnoredRace(question, line.own),
+      ...ofOwnFaults.flatMap(({ own = {} }) => otherFailuresIn(question, own)),
       ...nearMisses.map(({ text }) => text),
       ...ofOwn,
       ...ofEnds,
@@ -79,6 +84,20 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
         : []),
     ]),
   ]
+}
+
+/** The checks of the scenario's own requirements. The situations of a timeout are meant to do harm, so they need no warning. */
+function plainChecksOf({ requirements }: Question, point: SweepPoint): CaseCheck[] {
+  return checksOf([{ checks: point.checks.filter((_, index) => !requirements[index].situation) }])
+}
+
+/** For `verify`. A sweep of both sides has the race among its findings. */
+function describeIgnoredRace({ ownSides }: Question, { checks }: SweepPoint): string[] {
+  const reading = ownSides && checks[FAILURE]?.[0].rareRaceOf(FAILURE)?.reading
+  if (!reading) return []
+  const wait = formatResultDuration(reading.value)
+  const text = ownSides.tradeOff.words.rareRace?.(reading.atLeast ? `at least ${wait}` : wait)
+  return text ? [text] : []
 }
 
 const otherFailuresIn = (question: Question, readings: Readings): string[] =>

@@ -1,21 +1,24 @@
 // Finds the ranges of the first axis in which the requirements hold. Each requirement has its own boundaries, so a
 // narrow range between 2 failing values is found too.
 
+import { lengthOf } from '../../base/core/range.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { CaseCheck, Job } from '../trials/check.ts'
 import { ROUND_VALUE_STARTS, runJobs } from '../trials/check.ts'
 import { roundValueBetween } from '../trials/round.ts'
+import type { Tally } from '../trials/tally.ts'
 import type { SweepAxis } from './axis.ts'
 import { hasInput, ownPositionOf } from './axis.ts'
 import { gridOf } from './grid.ts'
 import type { Points, SweepPoint } from './points.ts'
 import { checksOf, holdsAt, sampleAll, witnessesOf } from './points.ts'
+import type { Question } from './question.ts'
+import { FAILURE } from './sides/sides.ts'
+import { sidesGridOf } from './sides/sidesAxis.ts'
 
 /** About the most values that a line starts with. */
 export const LINE_VALUES = 33
-/** Both sides of a timeout take twice the runs for each value. */
-const SIDES_VALUES = 21
 /** This many values show the shape of a line. */
 const SKETCHED_VALUES = 6
 /** Each value is first tested with this many cases, within these events. */
@@ -23,6 +26,10 @@ export const SAMPLE = [20, 30_000] as const
 /** The events for the search of the boundaries, and then for full tests of the values between them. */
 const SEARCH_EVENTS = 25_000_000
 const BETWEEN_EVENTS = 1_500_000
+/** A value that fails in at most this share of its runs fails by chance. */
+const RARE_SHARE = 0.1
+/** If the failing values around a range are less than this factor apart, it has only a few round values. */
+const SLIVER_FACTOR = 1.2
 
 /** Both positions are part of it. */
 export type Span = { readonly from: number; readonly to: number }
@@ -35,24 +42,39 @@ export class SweepLine {
   isExact = true
   private readonly tested = new Map<number, SweepPoint>()
   private readonly grid: readonly number[]
-  /** The indexes of all requirements, and of those that bound a safe range. */
+  /** The indexes of all requirements. */
   private readonly requirements: readonly number[]
-  private readonly binding: readonly number[]
 
   constructor(
     private readonly points: Points,
-    private readonly variant: Scenario,
+    readonly variant: Scenario,
     private readonly axis: SweepAxis | undefined,
   ) {
     this.own = points.at(variant, [])
     this.ownPosition = axis && ownPositionOf(axis, variant)
     this.requirements = [...points.question.requirements.keys()]
-    this.binding = this.requirements.filter((n) => !points.question.requirements[n].isOnlyShown)
-    this.grid = axis
-      ? hasInput(axis, variant)
-        ? gridOf(axis, points.question.sides ? SIDES_VALUES : LINE_VALUES)
-        : [axis.from, axis.to]
-      : []
+    this.grid = axis ? firstPositionsOf(points.question, axis, variant) : []
+  }
+
+  /** Whether the failure of a timeout ends with none of the tested values, as when no other consumer can take over. */
+  get isFailureEndless(): boolean {
+    const { sides, requirements } = this.points.question
+    if (!sides) return false
+    const { id, mustSucceed } = requirements[FAILURE]
+    const neverEnds = (check: CaseCheck): boolean => {
+      const reading = check.own?.[id]
+      const lacksRecovery = Boolean(reading?.atLeast || (mustSucceed && reading?.fails))
+      const { failed, runs, untested } = check.tallyOf(FAILURE)
+      return lacksRecovery && failed === runs && (untested === 0 || check.tallyOf(FAILURE).worst.isCutShort)
+    }
+    const checks = [...this.tested.values()].flatMap((point) => point.checks[FAILURE] ?? [])
+    return checks.some((check) => check.tallyOf(FAILURE).untested === 0) && checks.every(neverEnds)
+  }
+
+  /** The indexes of the requirements that bound a safe range. */
+  private get binding(): number[] {
+    const ignored = this.isFailureEndless ? FAILURE : undefined
+    return this.requirements.filter((n) => n !== ignored && !this.points.question.requirements[n].isOnlyShown)
   }
 
   /** The tested positions in ascending order, each with its point. */
@@ -74,14 +96,29 @@ export class SweepLine {
       : spans.filter((span) => !spans.some((other) => this.isLuckNextTo(span, other, requirements)))
   }
 
-  /** Whether a range is the narrower of 2, with only values between them that fail in a minority of the cases. */
+  /**
+   * Whether a range holds only by luck: it is the narrower of 2, and the values between them fail in a minority of the
+   * cases. For both sides of a timeout, those values must fail rarely, unless the range has turned out to be a sliver.
+   * Frequent failures have a cause that can end, such as a request that times out just before an election.
+   */
   private isLuckNextTo(span: Span, other: Span, requirements: readonly number[]): boolean {
+    const isNarrower = (lengthOf(span) - lengthOf(other) || other.from - span.from) < 0
+    if (!isNarrower) return false
     const [low, high] = [Math.min(span.to, other.to), Math.max(span.from, other.from)]
-    const isRare = ({ rejection, checks }: SweepPoint): boolean =>
-      rejection === undefined &&
-      requirements.every((n) => checks[n].every((check) => check.tallyOf(n).failed < check.runs / 2))
-    const isNarrower = (span.to - span.from - (other.to - other.from) || other.from - span.from) < 0
-    return isNarrower && [...this.tested].every(([at, point]) => at <= low || at >= high || isRare(point))
+    const mustBeRare = this.points.question.sides !== undefined && !this.isSliver(span)
+    const failsSeldom = ({ failed, runs }: Tally): boolean =>
+      mustBeRare ? failed <= RARE_SHARE * runs : failed < runs / 2
+    const isChance = ({ rejection, checks }: SweepPoint): boolean =>
+      rejection === undefined && requirements.every((n) => checks[n].every((check) => failsSeldom(check.tallyOf(n))))
+    return [...this.tested].every(([at, point]) => at <= low || at >= high || isChance(point))
+  }
+
+  /** Whether a range stays narrow, even if it reaches the failing values on both of its sides. */
+  private isSliver({ from, to }: Span): boolean {
+    const positions = [...this.tested.keys()]
+    const below = Math.max(0, ...positions.filter((at) => at < from))
+    const above = Math.min(...positions.filter((at) => at > to))
+    return above < SLIVER_FACTOR * below
   }
 
   /** Gives a value the full test, and returns whether all requirements hold. */
@@ -126,6 +163,7 @@ export class SweepLine {
     const isRound = this.points.question.sides !== undefined
     let between = isRound ? 0 : BETWEEN_EVENTS
     yield* this.testFully([this.own])
+    if (isRound) yield* this.repeatLongestWait()
     for (;;) {
       // A case that fails with one value is the best candidate to fail with its neighbor.
       for (let jobs = this.neighborJobs(); jobs.length > 0; jobs = this.neighborJobs()) yield* runJobs(jobs)
@@ -157,6 +195,13 @@ export class SweepLine {
       yield* this.testFully(sides.length > 0 ? sides : [inside[inside.length >> 1]])
       if (sides.length === 0) between -= this.points.events - before
     }
+  }
+
+  /** The timing with the longest wait for the own value is a bad one for each value, so it evens out the curve. */
+  private *repeatLongestWait(): Experiment<void> {
+    const worst = (this.own.checks[FAILURE] ?? []).map((check) => check.tallyOf(FAILURE).worst)
+    const checks = new Set(this.entries.flatMap(([, point]) => point.checks[FAILURE] ?? []))
+    if (!this.isFailureEndless) yield* runJobs([...checks].flatMap((check) => check.repeat(worst)))
   }
 
   private get mostStarts(): number {
@@ -232,4 +277,9 @@ export class SweepLine {
   private undecidedChecksOf({ checks }: SweepPoint): CaseCheck[] {
     return this.binding.flatMap((n) => checks[n]?.filter((check) => !check.full && check.isUndecided(n)) ?? [])
   }
+}
+
+function firstPositionsOf({ sides }: Question, axis: SweepAxis, variant: Scenario): number[] {
+  if (!hasInput(axis, variant)) return [axis.from, axis.to]
+  return sides ? sidesGridOf(axis, sides) : gridOf(axis, LINE_VALUES)
 }

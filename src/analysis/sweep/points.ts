@@ -136,12 +136,17 @@ export function statusOfPoints(findings: readonly PointFinding[]): Status {
   return statusOf({ fails: verdicts.some((verdict) => verdict !== 'not tested'), isTested: verdicts.length === 0 })
 }
 
-/** Runs each point as it is, and then up to `count` cases within `events`. */
+/** A few seeds at their worst start come close to the longest wait, which keeps the curve from dipping. */
+const SAMPLED_WORST_MOMENTS = 2
+
+/** Runs each point as it is, and then up to `count` cases within `events`, and a few worst moments. */
 export function* sampleAll(
   points: readonly SweepPoint[],
   [count, events]: readonly [number, number],
 ): Experiment<void> {
   const checks = checksOf(points)
   yield* runJobs(checks.flatMap((check) => check.first()))
-  yield* runJobs(checks.flatMap((check) => check.sample(count, events)))
+  yield* runJobs(
+    checks.flatMap((check) => [...check.sample(count, events), ...check.worstMoments(SAMPLED_WORST_MOMENTS)]),
+  )
 }

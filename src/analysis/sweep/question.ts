@@ -7,6 +7,7 @@ import { formatList } from '../../base/core/text/grammar.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
+import { readableDuration } from '../../base/scenario/inputs/readableValue.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { excerpt, Reader } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -18,9 +19,9 @@ import { parseRequirement } from '../trials/parseRequirement.ts'
 import { requirableMeasuresOf } from '../trials/requirement.ts'
 import type { SweepAxis } from './axis.ts'
 import { hasInput, parseAxis, splitAxis, valueAt } from './axis.ts'
-import { readSides, requirementsOfSides, twoSidedTimersOf } from './sides/sides.ts'
+import { readSides, requirementsOfSides, settingIdNamed, twoSidedTimersOf } from './sides/sides.ts'
 import { sidesAxisOf } from './sides/sidesAxis.ts'
-import type { Sides } from './sides/tradeOff.ts'
+import type { Sides, SidesKey } from './sides/tradeOff.ts'
 
 export type Question = {
   readonly model: LabModel
@@ -30,6 +31,8 @@ export type Question = {
   readonly requirements: readonly Requirement[]
   /** If it is about both sides of a timeout. Those are then its first requirements. */
   readonly sides?: Sides
+  /** The same for a question without axes, which tests only the scenario's own value of the timeout. */
+  readonly ownSides?: Sides
 }
 
 /** Reads the scenario's `vary` and `requirements`, which can name the given measures. The path of a problem is like `vary.0`. */
@@ -58,25 +61,50 @@ export function readSweepQuestion(model: LabModel, stored: Scenario): ReturnType
   const { bothSides } = stored
   if (!bothSides || !asksBothSides(stored)) return readQuestion(model, stored)
   const given = withChosenVariant(stored)
-  const sides = readSides(given, bothSides)
-  if (!sides) {
-    const known = [...new Set(twoSidedTimersOf(given).flatMap(({ timer }) => timer.input ?? []))]
-    const hint = known.length > 0 ? `Use ${formatList(known, 'or')}.` : 'Remove bothSides.'
-    return {
-      problems: [
-        {
-          path: 'bothSides.timeout',
-          what: `'${excerpt(bothSides.timeout)}' is not a timeout with 2 sides in this scenario.`,
-          hint,
-        },
-      ],
-    }
-  }
+  const sides = readTestableSides(given, bothSides)
+  if ('problems' in sides) return sides
   const scenario = { ...given, vary: given.vary ?? [bothSides.timeout] }
   const question = readQuestion(model, scenario)
   if ('problems' in question) return question
   const axes = scenario.vary[0].includes('=') ? question.axes : [sidesAxisOf(question.axes[0], scenario, sides)]
   return { ...question, axes, sides, requirements: [...requirementsOfSides(scenario, sides), ...question.requirements] }
+}
+
+/** Reads the question of `verify`: the scenario's requirements and both sides of its timeout, with its own values. */
+export function readVerifyQuestion(model: LabModel, { vary: _, ...stored }: Scenario): ReturnType<typeof readQuestion> {
+  if (!stored.bothSides) return readQuestion(model, stored)
+  // The scenario's own requirements are about all its variants.
+  const scenario = stored.requirements ? stored : withChosenVariant(stored)
+  const sides = readTestableSides(scenario, stored.bothSides)
+  if ('problems' in sides) return sides
+  const question = readQuestion(model, scenario)
+  if ('problems' in question) return question
+  const ofSides = requirementsOfSides(scenario, sides).filter(({ isOnlyShown }) => !isOnlyShown)
+  return { ...question, ownSides: sides, requirements: [...ofSides, ...question.requirements] }
+}
+
+function readTestableSides(scenario: Scenario, key: SidesKey): Sides | { readonly problems: readonly Problem[] } {
+  const sides = readSides(scenario, key)
+  if (!sides) return { problems: [problemOfTimeout(scenario, key.timeout)] }
+  const { longestTime } = sides.tradeOff
+  const times = { delay: sides.length, limit: sides.limit }
+  const tooLong = Object.entries(times).filter(([, ms = 0]) => ms > longestTime)
+  const problems = tooLong.map(([name, ms = 0]) => ({
+    path: `bothSides.${name}`,
+    what: `A ${name} of ${readableDuration(ms)} takes too long to simulate for this timeout.`,
+    hint: `Use at most ${readableDuration(longestTime)}.`,
+  }))
+  return problems.length > 0 ? { problems } : sides
+}
+
+function problemOfTimeout(scenario: Scenario, timeout: string): Problem {
+  const known = new Set(twoSidedTimersOf(scenario).map(({ timer }) => timer.input))
+  const ids = [...known].filter((id) => id !== undefined)
+  const hint = ids.length > 0 ? `Use ${formatList(ids, 'or')}.` : 'Remove bothSides.'
+  const what = timeout
+    ? `'${excerpt(timeout)}' is not one of the timeouts that can be chosen in this scenario.`
+    : 'The timeout is missing.'
+  return { path: 'bothSides.timeout', what, hint }
 }
 
 /** Leaves out the other variants if `bothSides` names one that the scenario has. */
@@ -87,8 +115,18 @@ export function withChosenVariant(scenario: Scenario): Scenario {
   return { ...chosen, bothSides }
 }
 
-export const asksBothSides = ({ bothSides, vary = [] }: Scenario): boolean =>
-  bothSides !== undefined && vary.every((text) => settingIdOf(splitAxis(text).id) === settingIdOf(bothSides.timeout))
+export function asksBothSides(scenario: Scenario): boolean {
+  const { bothSides, vary = [] } = scenario
+  if (!bothSides) return false
+  const id = settingIdNamed(scenario, bothSides.timeout)
+  return vary.every((text) => settingIdNamed(scenario, splitAxis(text).id) === id)
+}
+
+/** Returns a sentence if a sweep leaves out the scenario's `bothSides`. */
+export function describeSkippedSides(scenario: Scenario): string | undefined {
+  if (!scenario.bothSides || asksBothSides(scenario)) return undefined
+  return 'This sweep does not test bothSides, because it varies another input. To test bothSides, vary only its timeout.'
+}
 
 /** A variant as a sweep tests it. */
 export type SweptVariant = {

@@ -12,7 +12,7 @@ import type { SweepAxis } from './axis.ts'
 import { formatAxis, valueAt } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { pointVerdictOf, statusOfPoints } from './points.ts'
-import type { Question } from './question.ts'
+import { describeSkippedSides, type Question } from './question.ts'
 import { allReasonsUntested, scenarioOfRun } from './runs.ts'
 import { describeTests, runsOf } from './scope.ts'
 import { stateHeadlines } from './sides/answer/answer.ts'
@@ -59,6 +59,7 @@ export function sweepReportOf(sweep: Sweep): SweepReport {
   const { question } = sweep
   const [axis] = question.axes
   const requirements = question.requirements.map(formatRequirement)
+  const skippedSides = describeSkippedSides(question.scenario)
   return {
     version,
     link: `#${encode(scenarioOfSweep(sweep))}`,
@@ -71,15 +72,17 @@ export function sweepReportOf(sweep: Sweep): SweepReport {
     tested: describeTests(sweep).join(' '),
     variants: sweep.variants.map((variant) => {
       const margin = marginOf(axis, variant)
+      const suggested = variant.sidesFindings?.suggested?.at
       return {
         name: variant.name,
         safe: rangesOf(axis, variant.safe),
+        ...(suggested !== undefined && { suggested }),
         rare: axis.list ? [] : rareFailuresOf(variant),
         exact: variant.isExact,
         current: ownReportOf(question, variant),
         ...(margin !== undefined && { margin }),
         conflicts: conflictsOf(variant).map((conflict) => conflict.map((n) => requirements[n])),
-        remarks: remarksOf(question, variant).map(({ text }) => text),
+        remarks: [...remarksOf(question, variant).map(({ text }) => text), ...(skippedSides ? [skippedSides] : [])],
         points: lineRowsOf(question, variant).map((row) => pointReportOf(question, row)),
         ...(variant.map && { map: mapRowsOf(variant).map((row) => pointReportOf(question, row)) }),
       }

@@ -2,11 +2,10 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { Readings } from '../../base/core/measure.ts'
-import { lengthOf } from '../../base/core/range.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { MARGIN, ROUND_TIMES } from '../results/remedy.ts'
 import type { CaseCheck } from '../trials/check.ts'
-import { ceilToStep, roundValueBetween } from '../trials/round.ts'
+import { ceilToStep } from '../trials/round.ts'
 import { hasInput } from './axis.ts'
 import { sweepCaveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'
@@ -19,6 +18,8 @@ import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
 import { findSides, type SidesFindings } from './sides/findings.ts'
 import { DELAY, FAILURE } from './sides/sides.ts'
+import { suggestValue } from './sides/suggestion.ts'
+import type { Sides } from './sides/tradeOff.ts'
 
 /** A value of the first axis, with the variant's own value of the second. */
 export type TestedValue = PointFinding & {
@@ -118,15 +119,33 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
     report()
   }
   for (const line of lines) yield* line.search(report)
-  suggested = roundValueOf(resultOf(false))
-  for (const [n, line] of lines.entries()) {
-    if (suggested === undefined || !hasInput(axes[0], variants[n].scenario) || (yield* line.confirm(suggested)))
-      continue
-    suggested = undefined
-    yield* line.search(report)
+
+  /** The suggestions can still change the ranges. After them, the ranges are final, and the slow findings follow. */
+  function* completeSides(sides: Sides): Experiment<void> {
+    const having = lines.filter((line) => hasInput(axes[0], line.variant))
+    const commonRanges = (): Span[] => safeRangesOf(resultOf(false))
+    const common = yield* suggestValue(question, having, commonRanges, report)
+    const byLine = new Map<SweepLine, number | undefined>()
+    for (const line of having)
+      byLine.set(line, having.length > 1 ? yield* suggestValue(question, [line], () => line.spansOf(), report) : common)
+    const isStillSafe = common !== undefined && commonRanges().some(({ from, to }) => from <= common && common <= to)
+    suggested = isStillSafe ? common : undefined
+    report()
+    yield* measureStatedWaits(having, () => resultOf(false))
+    for (const line of lines)
+      sidesFindings.push(byLine.has(line) ? yield* findSides(question, sides, line, byLine.get(line)) : undefined)
   }
-  if (question.sides) yield* measureStatedWaits(lines, () => resultOf(false))
-  for (const variant of resultOf(false).variants) sidesFindings.push(yield* findSides(question, variant, suggested))
+
+  function* confirmRoundValue(): Experiment<void> {
+    suggested = roundValueOf(resultOf(false))
+    for (const line of lines) {
+      if (suggested === undefined || !hasInput(axes[0], line.variant) || (yield* line.confirm(suggested))) continue
+      suggested = undefined
+      yield* line.search(report)
+    }
+  }
+
+  yield* question.sides ? completeSides(question.sides) : confirmRoundValue()
   for (const line of lines) caveats.push(yield* sweepCaveatsOf(question, line))
   return resultOf(true)
 }
@@ -178,22 +197,10 @@ export function bestCompromiseOf(sweep: Sweep): { readonly at: number; readonly 
     .at(0)
 }
 
-/** The roundest value in the middle half of the widest range. */
-function middleValueOf(spans: readonly Span[]): number | undefined {
-  const span = spans.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0)
-  if (!span) return undefined
-  const middle = (span.from + span.to) / 2
-  const distanceOf = (at: number): number => Math.abs(at - middle)
-  const [nearest] = ROUND_TIMES.toSorted((a, b) => distanceOf(a) - distanceOf(b))
-  return distanceOf(nearest) <= lengthOf(span) / 4 ? nearest : roundValueBetween(span.from, span.to)
-}
-
 /** For a setting: the round value nearest to the user's own that keeps a margin to all values that fail. */
 function roundValueOf(sweep: Sweep): number | undefined {
   const [axis] = sweep.question.axes
   if (!axis?.input.keyIn || axis.list) return undefined
-  const { sides } = sweep.question
-  if (sides) return sides.limit === undefined ? undefined : middleValueOf(safeRangesOf(sweep))
   const own = sweep.variants.find((each) => each.hasInput)?.ownPosition ?? axis.from
   const fits = (at: number, margin: number): boolean =>
     safeRangesOf(sweep).some(

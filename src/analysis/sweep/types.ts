@@ -48,6 +48,8 @@ export type SweepReport = {
   readonly variants: readonly {
     readonly name: string
     readonly safe: readonly SafeRange[]
+    /** With `bothSides`: a round value in a safe range of this variant. */
+    readonly suggested?: number
     /** The values next to a safe range that fail in at most a tenth of their runs. */
     readonly rare: readonly (SafeRange & { readonly runs: number; readonly failed: number })[]
     /** False if the search reached its limit before the ends of the ranges were known exactly. */

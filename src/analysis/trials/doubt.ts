@@ -18,6 +18,8 @@ export function doubtsIn(
   const isMet = holds(requirement, reading)
   const premise = model.unmetPremise?.(scenario, 0)
   if (premise) return [{ effect: isMet ? 'no pass' : 'no failure', text: premise.text }]
+  const certainFailure = isMet ? requirement.certainFailureIn?.(scenario) : undefined
+  if (certainFailure) return [{ effect: 'fails', text: certainFailure }]
   const all = model.doubtsAbout?.(scenario, requirement, measured.readings) ?? []
   const { value = 0, isRough } = reading ?? {}
   if (isRough && value < ROUGH_FACTOR * requirement.limit && requirement.limit < ROUGH_FACTOR * value) {

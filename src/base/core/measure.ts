@@ -59,6 +59,8 @@ export type Reading<WordingId extends string = string> = {
   readonly isPartial?: boolean
   /** The wait ends in an error. */
   readonly fails?: boolean
+  /** A race between timers has made the wait longer. Only a trial with the lab's extra measures finds that out. */
+  readonly isRaced?: true
   /** The call returns normally, and only its future has that error. */
   readonly isInFuture?: true
   /** Tells apart other ways to end, such as the name of an exception. */

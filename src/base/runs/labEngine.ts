@@ -24,8 +24,8 @@ export type LabEngine = {
   begin(input: RunInput, until: number, endsEarly?: boolean, isOnlyMeasured?: boolean): Simulation
   /** Reads the lab's measures from a finished run. */
   measure(trace: Trace, input: RunInput): Readings
-  /** Reads its `extraMeasures`. `readings` are those of `measure`. */
-  measureExtras?(trace: Trace, readings: Readings): Readings
+  /** Reads its `extraMeasures`. `readings` are those of `measure`, and it can add `isRaced` to one of them. */
+  measureExtras?(trace: Trace, readings: Readings, input: RunInput): Readings
   /** Whether the outcome is known when the run ends. The last fault starts or ends at `faultsEndAt` ms. */
   progress(trace: Trace, input: RunInput, faultsEndAt: number, readings: Readings): Progress
   /**

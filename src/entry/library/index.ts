@@ -18,7 +18,7 @@ import { reviewReportOf } from '../../analysis/review/formats/report.ts'
 import type { ReviewReport } from '../../analysis/review/formats/reportTypes.ts'
 import { type ReviewQuestion, readReview } from '../../analysis/review/question.ts'
 import { reviewOf } from '../../analysis/review/review.ts'
-import { type Question, readQuestion, readSweepQuestion } from '../../analysis/sweep/question.ts'
+import { type Question, readQuestion, readSweepQuestion, readVerifyQuestion } from '../../analysis/sweep/question.ts'
 import { sweepReportOf, verifyReportOf } from '../../analysis/sweep/report.ts'
 import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
 import { sweepOf } from '../../analysis/sweep/sweep.ts'
@@ -121,9 +121,10 @@ export function sweep(input: ScenarioInput, question: Pick<Scenario, 'vary' | 'r
   return sweepReportOf(perform(sweepOf(accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete)))))
 }
 
-/** Tests the requirements with the scenario's own values. Throws a `ScenarioError`, also if there are none. */
+/** Tests the requirements and `bothSides` with the scenario's own values. Throws a `ScenarioError`, also if there are none. */
 export function verify(input: ScenarioInput, { requirements }: Pick<Scenario, 'requirements'> = {}): VerifyReport {
-  const question = questionOf(input, { vary: [], ...(requirements && { requirements }) })
+  const { scenario } = questionOf(input, { vary: [], ...(requirements && { requirements }) })
+  const question = accepted<Question>(readVerifyQuestion(partOf(scenario.lab, 'model'), scenario))
   if (question.requirements.length === 0) throw inputError('The scenario has no requirements.', 'Add at least 1.')
   return verifyReportOf(perform(sweepOf(question)))
 }

@@ -1,8 +1,9 @@
 // The 2 sides of the timeouts of a client that connects (KIP-601).
 
 import { onAllNodes, type TradeOff, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
+import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
-import { deadlineTradeOff } from '../shared/client/tradeOffs.ts'
+import { deadlineTradeOff, LONGEST_CLIENT_TIME } from '../shared/client/tradeOffs.ts'
 import { setupWords } from '../shared/client/tradeOffWords.ts'
 
 /** `measure` is the id of the wait that an offline server prolongs. */
@@ -25,6 +26,12 @@ function setupTradeOff(system: Scenario, measure: string): TradeOff {
       worldFor: (length) => ({ faults: slowLinks(length) }),
       measure: 'setupTimeouts',
     },
+    related: {
+      timer: usesLibrdkafka(system.variants[0], 'producer') ? 'api-versions' : 'request',
+      world: { inOrder: true, faults: [{ ...fault, kind: 'mute' }] },
+    },
+    hasChanceAtEnds: true,
+    longestTime: LONGEST_CLIENT_TIME,
     exampleLimit: 30_000,
     words: setupWords,
   }

@@ -9,6 +9,7 @@ import { failoverLanes, initialViewOf, partialFailoverLanes } from './lanes.ts'
 import { extraReadingsOf } from './results/extraReadings.ts'
 import { failoverRun } from './results/failoverRun.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
+import { withRaceMarked } from './results/reconnectRace.ts'
 
 const ofProducer: LabEngine = {
   begin: simulateFailover,
@@ -27,7 +28,10 @@ const engineOf = ({ group }: FailoverInput): LabEngine => (group ? engineWithGro
 export const engine: LabEngine = {
   begin: (input: FailoverInput, ...rest) => engineOf(input).begin(input, ...rest),
   measure: (trace, input: FailoverInput) => engineOf(input).measure(trace, input),
-  measureExtras: extraReadingsOf,
+  measureExtras: (trace, readings, input: FailoverInput) => ({
+    ...extraReadingsOf(trace, readings),
+    outage: withRaceMarked(failoverRun(trace, input), readings.outage),
+  }),
   progress: (trace, input: FailoverInput, ...rest) => engineOf(input).progress(trace, input, ...rest),
   lanes: (trace, input: FailoverInput, level) => engineOf(input).lanes(trace, input, level),
 }

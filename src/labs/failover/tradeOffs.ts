@@ -9,6 +9,9 @@ import { brokerSessionWords, frozenLeaderWords, replicaLagWords } from './tradeO
 
 const BROKER_FAILURES = ['kill', 'pause', 'black hole', 'isolate', 'stop zone', 'cut zone']
 
+/** In ms. A cluster has heartbeats, fetches and records all the time. */
+const LONGEST_TIME = 30 * 60_000
+
 export function tradeOffs(system: Scenario): TradeOff[] {
   const [kill] = usualFaultsOf(system)
   const { at } = kill.fault
@@ -23,36 +26,41 @@ export function tradeOffs(system: Scenario): TradeOff[] {
       worldFor: temporaryFaults([stall]),
       measure: 'isrShrinks',
     },
+    hasChanceAtEnds: false,
+    longestTime: LONGEST_TIME,
     exampleLimit: 60_000,
     words: replicaLagWords,
   }
   const crash = { ...kill.fault, kind: 'crash', consumer: 0 }
-  return [
-    {
-      timer: 'broker-session',
-      failure: usualFailure(kill, BROKER_FAILURES),
-      delay: {
-        ...brokerPause(at),
-        kinds: ['pause', 'black hole', 'isolate'],
-        measure: 'expired',
-      },
-      exampleLimit: 25_000,
-      words: brokerSessionWords,
-    },
-    {
-      timer: 'request',
-      failure: usualFailure(freeze, [...SILENT_FAULTS, 'cut zone']),
-      delay: brokerPause(at),
-      exampleLimit: 45_000,
-      words: frozenLeaderWords,
-    },
-    deadlineTradeOff(system, { timer: 'delivery', wait: 'firstError', failures: 'failed', at }, [
-      ...BROKER_FAILURES,
-      stall.kind,
-    ]),
-    ...(failoverOf(system).replicas > 1 ? [replicaLag] : []),
-    ...(hasConsumers(system)
-      ? consumerTradeOffs(crash, { pause: 'pause consumer', cut: 'cut consumer', removals: 'rebalances' })
-      : []),
-  ]
+  const brokerSession: TradeOff = {
+    timer: 'broker-session',
+    failure: { ...usualFailure(kill, BROKER_FAILURES), hasRareRace: true },
+    delay: { ...brokerPause(at), kinds: ['pause', 'black hole', 'isolate'], measure: 'expired' },
+    related: { timer: 'request', world: { faults: [{ ...kill.fault, kind: 'black hole' }] } },
+    hasChanceAtEnds: true,
+    longestTime: LONGEST_TIME,
+    exampleLimit: 25_000,
+    words: brokerSessionWords,
+  }
+  const pause = brokerPause(at)
+  const request: TradeOff = {
+    timer: 'request',
+    failure: { ...usualFailure(freeze, [...SILENT_FAULTS, 'cut zone']), hasRareRace: true },
+    // With acks=all, a response also waits for a stalled follower (ProducerConfig.REQUEST_TIMEOUT_MS_DOC).
+    delay: { ...pause, kinds: [...pause.kinds, stall.kind] },
+    hasChanceAtEnds: true,
+    longestTime: LONGEST_TIME,
+    exampleLimit: 45_000,
+    words: frozenLeaderWords,
+  }
+  const deadline = { timer: 'delivery', wait: 'firstError', failures: 'failed', at } as const
+  const delivery = {
+    ...deadlineTradeOff(system, deadline, [...BROKER_FAILURES, stall.kind]),
+    longestTime: LONGEST_TIME,
+  }
+  const all = [brokerSession, request, delivery]
+  if (failoverOf(system).replicas > 1) all.push(replicaLag)
+  if (!hasConsumers(system)) return all
+  const ofConsumers = consumerTradeOffs(crash, { pause: 'pause consumer', cut: 'cut consumer', removals: 'rebalances' })
+  return [...all, ...ofConsumers.map((each) => ({ ...each, longestTime: LONGEST_TIME }))]
 }

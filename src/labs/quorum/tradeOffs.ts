@@ -4,6 +4,9 @@ import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { fetchWords } from './tradeOffWords.ts'
 
+/** In ms. A run simulates each Fetch for twice the timeout, and a sweep takes thousands of runs. */
+const LONGEST_TIME = 10 * 60_000
+
 export function tradeOffs(system: Scenario): TradeOff[] {
   const [kill] = usualFaultsOf(system)
   return [
@@ -17,6 +20,8 @@ export function tradeOffs(system: Scenario): TradeOff[] {
         measure: 'elections',
         sideEffect: 'repeats',
       },
+      hasChanceAtEnds: true,
+      longestTime: LONGEST_TIME,
       exampleLimit: 10_000,
       words: fetchWords,
     },

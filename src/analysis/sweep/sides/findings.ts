@@ -1,12 +1,17 @@
 // What a sweep of both sides knows besides its ranges. These are only facts: the folder `answer` puts them into words.
 
 import type { Timer } from '../../../base/core/timers.ts'
-import type { Experiment } from '../../../base/runs/trial.ts'
-import type { TestedRun } from '../../trials/tally.ts'
-import type { PointFinding } from '../points.ts'
-import type { Question, SweptVariant } from '../question.ts'
+import { type Experiment, together } from '../../../base/runs/trial.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { Cases } from '../../trials/cases.ts'
+import { CaseCheck, runJobs } from '../../trials/check.ts'
+import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
+import type { SweepLine } from '../findRanges.ts'
+import type { SweepPoint } from '../points.ts'
+import type { Question } from '../question.ts'
 import { type DelayBound, delayBoundOf } from './longestDelay.ts'
-import { FAILURE } from './sides.ts'
+import { FAILURE, inRelatedFailure, relatedTimerIn } from './sides.ts'
+import type { Sides } from './tradeOff.ts'
 
 /** What one value of the timeout does on both sides. */
 export type ValueFindings = {
@@ -33,32 +38,68 @@ export type SidesFindings = {
   readonly relatedFailure: { readonly timer: Timer; readonly run: TestedRun } | undefined
 }
 
-/** Undefined if the question is not about both sides, or if the variant lacks the timeout. `suggested` is in ms. */
+/** A related failure is run in up to this many cases, within these events. It only backs a remark. */
+const RELATED_SAMPLE = [20, 60_000] as const
+
+/** `line` is the finished search of a variant that has the timeout. `suggestedMs` has passed its full test. */
 export function* findSides(
-  { model, sides, axes }: Question,
-  variant: SweptVariant & {
-    hasInput: boolean
-    own: PointFinding | undefined
-    ownPosition: number | undefined
-    values: readonly (PointFinding & { at: number })[]
-  },
-  suggested: number | undefined,
-): Experiment<SidesFindings | undefined> {
-  if (!sides || !variant.hasInput) return undefined
-  const found: (ValueFindings | undefined)[] = []
-  const ofSuggested = variant.values.find(({ at }) => at === suggested)
-  for (const { at, tallies = [] } of [{ ...ofSuggested }, { ...variant.own, at: variant.ownPosition }]) {
-    const system = at === undefined ? undefined : axes[0].input.set(variant.scenario, [0], at)
-    const canBound = system && at && sides.length !== undefined && tallies.length > 0
-    const delayBound = canBound ? yield* delayBoundOf(model, system, sides, at) : undefined
-    found.push(at && tallies.length > 0 ? { at, worstWait: tallies[FAILURE].worst, delayBound } : undefined)
+  question: Question,
+  sides: Sides,
+  line: SweepLine,
+  suggestedMs: number | undefined,
+): Experiment<SidesFindings> {
+  const { isFailureEndless } = line
+  const suggestedPoint = line.entries.find(([at]) => at === suggestedMs)?.[1]
+  const systemWith = (at: number): Scenario => question.axes[0].input.set(line.variant, [0], at)
+
+  function* findValue(at: number | undefined, point: SweepPoint | undefined): Experiment<ValueFindings | undefined> {
+    const check = point?.checks[FAILURE]?.[0]
+    if (!at || !check) return undefined
+    const hasLength = sides.length !== undefined
+    const delayBound = hasLength ? yield* delayBoundOf(question.model, systemWith(at), sides, at) : undefined
+    return { at, worstWait: check.tallyOf(FAILURE).worst, delayBound }
   }
+
+  const [suggested, own] = yield* together([
+    findValue(suggestedMs, suggestedPoint),
+    findValue(line.ownPosition, line.own),
+  ])
+  const meetsLimit = suggested && sides.limit !== undefined && !isFailureEndless
   return {
-    suggested: found[0],
-    own: found[1],
-    isFailureEndless: false,
-    hasChanceAtEnds: false,
-    rareRace: undefined,
-    relatedFailure: undefined,
+    suggested,
+    own,
+    isFailureEndless,
+    hasChanceAtEnds: sides.tradeOff.hasChanceAtEnds,
+    rareRace: rareRaceOf(line),
+    relatedFailure: meetsLimit ? yield* findRelatedFailure(question, sides, systemWith(suggested.at)) : undefined,
   }
+}
+
+/** Returns the race with the longest wait. One with a safe value comes first, because a reader could choose that value. */
+function rareRaceOf(line: SweepLine): SidesFindings['rareRace'] {
+  const races: NonNullable<SidesFindings['rareRace']>[] = []
+  for (const [at, { checks }] of line.entries) {
+    const run = checks[FAILURE]?.[0].rareRaceOf(FAILURE)
+    if (run) races.push({ at, run })
+  }
+  races.sort((a, b) => (b.run.reading?.value ?? 0) - (a.run.reading?.value ?? 0))
+  const safe = line.spansOf()
+  return races.find(({ at }) => safe.some(({ from, to }) => from <= at && at <= to)) ?? races.at(0)
+}
+
+/** Undefined if the lab declares no related failure, if that meets the limit in `system`, or if its wait has no end. */
+function* findRelatedFailure(
+  { model, requirements }: Question,
+  sides: Sides,
+  system: Scenario,
+): Experiment<SidesFindings['relatedFailure']> {
+  const timerId = relatedTimerIn(system, sides)
+  const timer = model.timers?.(system, 0).find(({ id, input, absence }) => id === timerId && input && !absence)
+  if (!timer) return undefined
+  const check = new CaseCheck(new Cases(model, inRelatedFailure(system, sides)), [requirements[FAILURE]], false)
+  yield* runJobs(check.first())
+  yield* runJobs(check.sample(...RELATED_SAMPLE))
+  const tally = check.tallyOf(0)
+  const missesLimit = statusOfTally(tally) === 'fails' && !tally.worst.reading?.atLeast
+  return missesLimit ? { timer, run: tally.worst } : undefined
 }

@@ -10,10 +10,11 @@ import type { LabModel } from '../../results/labModel.ts'
 import { type Case, Cases } from '../../trials/cases.ts'
 import { CaseCheck, ROUND_VALUE_STARTS, runJobs } from '../../trials/check.ts'
 import { absenceOf } from '../../trials/requirement.ts'
-import { ceilToStep, roundValueBetween } from '../../trials/round.ts'
+import { ceilToStep, floorToStep, roundValueBetween } from '../../trials/round.ts'
 import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
 import { SAMPLE } from '../findRanges.ts'
 import { inDelay } from './sides.ts'
+import { hasUsualDelay } from './situationWords.ts'
 import type { Sides } from './tradeOff.ts'
 
 /** The longest harmless delay and the shortest harmful one, as round values in ms. `outlasted` is undefined if even a system without a delay has the harm. */
@@ -58,7 +59,9 @@ export function* delayBoundOf(
     } else if (shouldVerify && (yield* findHarm(outlasted[0], true))) outlasted.shift()
     else break
   }
-  return { outlasted: outlasted.at(0), harmful, harmfulRun: worst }
+  // As in a safe range, runs that pass do not show that the lab's usual delay may be as long as the timeout.
+  const mostMs = hasUsualDelay(sides) ? floorToStep(timeout - 1) : Infinity
+  return { outlasted: outlasted.length > 0 ? Math.min(outlasted[0], mostMs) : undefined, harmful, harmfulRun: worst }
 }
 
 /** A run in which a delay of `length` ms does harm, if one is found. `hints` are the cases that did with another length. */

@@ -8,12 +8,14 @@ import { memoize } from '../../../base/core/memoize.ts'
 import { settingIdOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import { inputNamed, inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
 import { isLoaded, partOf } from '../../../base/scenario/labs.ts'
 import { type Scenario, type World, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import type { Requirement } from '../../results/requirementTypes.ts'
 import { absenceOf, requirableMeasuresOf } from '../../trials/requirement.ts'
-import { labelRequirements, nameFaults } from './situationWords.ts'
+import { hasUsualDelay, labelRequirements, nameFaults } from './situationWords.ts'
 import type { Sides, SidesKey, TradeOff } from './tradeOff.ts'
 
 /** The places of the sides among the requirements of their question. */
@@ -40,6 +42,10 @@ export const hasTwoSides = (scenario: Scenario, timeout: string): boolean =>
   isLoaded(scenario.lab, 'tradeOffs') &&
   twoSidedTimersOf(scenario).some(({ timer }) => timer.input === settingIdOf(timeout))
 
+/** Returns the id of the setting that a user's spelling stands for: `SESSION_TIMEOUT_MS` is `session.timeout.ms`. */
+export const settingIdNamed = (scenario: Scenario, name: string): string =>
+  settingIdOf(inputNamed(scenario, name)?.id ?? name)
+
 /** The indexes of the faults that any variant has. */
 export const ownFaultsOf = ({ world, variants }: Scenario): number[] =>
   world.faults.flatMap((fault, n) => (variants.some((variant) => isFaultEnabledIn(variant, n, fault)) ? n : []))
@@ -48,7 +54,8 @@ const faultsIn = (scenario: Scenario): Fault[] => ownFaultsOf(scenario).map((n) 
 
 /** Undefined if the lab declares no sides for the key's timeout. */
 export function readSides(scenario: Scenario, key: SidesKey): Sides | undefined {
-  const declared = twoSidedTimersOf(scenario).find(({ timer }) => timer.input === settingIdOf(key.timeout))
+  const id = settingIdNamed(scenario, key.timeout)
+  const declared = twoSidedTimersOf(scenario).find(({ timer }) => timer.input === id)
   if (!declared) return undefined
   const faults = faultsIn(scenario)
   const faultsAre = faults.length === 0 ? 'unused' : (key.faultsAre ?? usualSideOf(scenario, declared.tradeOff))
@@ -89,6 +96,14 @@ function inDeclaredWorld(
 export const inFailure = (system: Scenario, sides: Sides): Scenario =>
   sides.faultsAre === 'failure' ? system : inDeclaredWorld(system, sides, ({ failure }) => failure.world)
 
+/** Returns the id of the timer that ends the related failure in `system`. It can depend on the variant's client. */
+export const relatedTimerIn = (system: Scenario, { timer }: Sides): string | undefined =>
+  tradeOffsIn(system).find((each) => each.timer === timer.id)?.related?.timer
+
+/** Applies the lab's related failure to `system`, which has 1 variant. */
+export const inRelatedFailure = (system: Scenario, sides: Sides): Scenario =>
+  inDeclaredWorld(system, sides, ({ related }) => related?.world ?? {})
+
 /** Applies the delay to `system`, which has 1 variant. Without `length` in ms, the user's faults keep their lengths. */
 export function inDelay(system: Scenario, sides: Sides, length = sides.delay): Scenario {
   if (sides.faultsAre !== 'delay')
@@ -114,12 +129,28 @@ export function requirementsOfSides(scenario: Scenario, sides: Sides): Requireme
     label: labels.failure,
     situation: (variant) => inFailure(variant, sides),
     isOnlyShown: limit === Infinity,
+    ignoresRareRace: failure.hasRareRace === true,
+    ...(!failure.endsInError && { mustSucceed: true }),
   }
   const situation = (variant: Scenario): Scenario => inDelay(variant, sides)
-  const requirements = [ofFailure, { ...absenceOf(scenario, delay.measure), label: labels.delay, situation }]
+  const requirements = [ofFailure, { ...requirementOfDelay(scenario, sides, length), label: labels.delay, situation }]
   if (length === 0 && delay.sideEffect)
     requirements.push({ ...absenceOf(scenario, delay.sideEffect), situation, isOnlyShown: true })
   return requirements
+}
+
+/**
+ * Returns the requirement that a delay of `lengthMs` does no harm. A timeout that is not longer than the delay fails it
+ * even if all runs pass. For example, a producer with 5 records per second wakes up too seldom to notice that 4.9 s
+ * have passed in a pause of 5 s, but a busier one does.
+ */
+export function requirementOfDelay(scenario: Scenario, sides: Sides, lengthMs: number | undefined): Requirement {
+  const harmless = absenceOf(scenario, sides.tradeOff.delay.measure)
+  const id = sides.timer.input
+  if (!lengthMs || !id || !hasUsualDelay(sides)) return harmless
+  const reason = `The timeout must be longer than the delay of ${readableDuration(lengthMs)}. Otherwise, it depends on the load and on luck whether the timeout expires.`
+  const isTooShort = (system: Scenario): boolean => Number(inputOf(system, id)?.get(system, 0)) <= lengthMs
+  return { ...harmless, certainFailureIn: (system) => (isTooShort(system) ? reason : undefined) }
 }
 
 /** The scenario that opens with both sides of a timeout. It keeps the limit and the delay that it has for the same one. */

@@ -26,6 +26,17 @@ type DetectedFailure = {
   readonly kinds: readonly string[]
   /** What replaces the faults, and perhaps the workload, of the user's system. */
   readonly world: Partial<World>
+  /** The wait is that for an error. Any other wait must end with a recovery. */
+  readonly endsInError?: true
+  /** The lab marks the runs with a race that no value rules out (`Reading.isRaced`). They do not decide the range. */
+  readonly hasRareRace?: true
+}
+
+/** A failure that looks like the detected one and has the same measure, but which another timer ends. */
+type RelatedFailure = {
+  /** The id of that timer. */
+  readonly timer: string
+  readonly world: Partial<World>
 }
 
 /** What a timeout must outlast. */
@@ -45,6 +56,11 @@ export type TradeOff = {
   readonly timer: string
   readonly failure: DetectedFailure
   readonly delay: TemporaryDelay
+  readonly related?: RelatedFailure
+  /** Elections or jitter decide the ends of a safe range, so no sample of runs finds the very worst one. */
+  readonly hasChanceAtEnds: boolean
+  /** The longest delay or limit that can be tested. The runs for a longer one take too much time and memory. */
+  readonly longestTime: number
   /** The limit that the page starts with. Kafka's default meets it in a usual system. */
   readonly exampleLimit: number
   readonly words: TradeOffWords

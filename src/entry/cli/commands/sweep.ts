@@ -1,7 +1,7 @@
 import { runScenario } from '../../../analysis/results/runScenario.ts'
 import { sweepToText } from '../../../analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../../analysis/sweep/markdown.ts'
-import { type Question, readSweepQuestion } from '../../../analysis/sweep/question.ts'
+import { describeSkippedSides, type Question, readSweepQuestion } from '../../../analysis/sweep/question.ts'
 import { scenarioOfSweep, sweepReportOf, sweepToCsv } from '../../../analysis/sweep/report.ts'
 import { isIncomplete, withSuggestions } from '../../../analysis/sweep/suggest.ts'
 import type { Sweep } from '../../../analysis/sweep/sweep.ts'
@@ -83,6 +83,8 @@ Exit codes: 0 with or without a safe range, 2 no value was tested, or wrong usag
     const { format, settings } = outputOf(values, formats, terminal.warn)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
     const { scenario: given } = questionOf(withGiven(scenario, values), values)
+    const skipped = describeSkippedSides(given)
+    if (skipped) terminal.warn(skipped)
     const complete = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
     const swept = await performWithProgress(
       sweepOf(accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete), values)),

@@ -1,4 +1,5 @@
 import { premiseLinksOf } from '../../../analysis/results/notes/premiseLink.ts'
+import { type Question, readVerifyQuestion } from '../../../analysis/sweep/question.ts'
 import { verifyReportOf } from '../../../analysis/sweep/report.ts'
 import { describeFailure, reasonsUntested, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
 import { describeTests } from '../../../analysis/sweep/scope.ts'
@@ -8,11 +9,11 @@ import { formatTally } from '../../../analysis/sweep/table.ts'
 import { formatRequirement } from '../../../analysis/trials/requirement.ts'
 import { statusOfTally } from '../../../analysis/trials/tally.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
-import { labOf } from '../../../base/scenario/labs.ts'
+import { labOf, partOf } from '../../../base/scenario/labs.ts'
 import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT_BY_STATUS, InputError } from '../command.ts'
 import { baseOption } from '../pageAddress.ts'
-import { cardOptionsOf, questionOf, requireOption, withGiven } from '../question.ts'
+import { accepted, cardOptionsOf, requireOption, withGiven } from '../question.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { performWithProgress } from '../simulate.ts'
@@ -39,6 +40,7 @@ export const verify: Command = {
   summary: 'checks that a scenario meets its requirements',
   help: `Runs a scenario with many seeds and fault times. If a requirement fails, it prints a link to that run.
 If one was not tested, as when a fault has no effect, it says what to change.
+If the scenario has bothSides, it also tests that limit and that delay with your value of the timeout.
 ${SCENARIO_HELP}\n\n${describeOptions(options)}
 
 Example: timeout-lab verify killed-or-shut-down --require 'outage<=15s'
@@ -48,7 +50,10 @@ Exit codes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong
     const { values, positionals } = parseArguments(args, options)
     const write = choiceOf('--format', values.format ?? 'text', formats)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    const question = questionOf(withGiven(scenario, { ...values, vary: [] }), values)
+    const question = accepted<Question>(
+      readVerifyQuestion(partOf(scenario.lab, 'model'), withGiven(scenario, values)),
+      values,
+    )
     if (question.requirements.length === 0)
       throw new InputError(
         'The scenario has no requirements. Add a list of "requirements" to its file, or use --require.',

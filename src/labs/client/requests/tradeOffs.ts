@@ -2,7 +2,7 @@
 
 import type { TradeOff } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
-import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../../shared/client/tradeOffs.ts'
+import { brokerPause, deadlineTradeOff, LONGEST_CLIENT_TIME, SILENT_FAULTS } from '../../shared/client/tradeOffs.ts'
 import { droppedConnectionWords } from '../../shared/client/tradeOffWords.ts'
 
 /** In ms. The first record has opened the connection by then. */
@@ -27,6 +27,8 @@ export function tradeOffs(system: Scenario): TradeOff[] {
         world: dropped,
       },
       delay: brokerPause(FAULT_AT, connected),
+      hasChanceAtEnds: true,
+      longestTime: LONGEST_CLIENT_TIME,
       exampleLimit: 45_000,
       words: droppedConnectionWords,
     },

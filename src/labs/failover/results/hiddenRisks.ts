@@ -88,7 +88,10 @@ const missingSize: Risk = ({ scenario, measure, outage, waitingRecords, setting,
   )
 }
 
-/** Sender.canRetry. Since Kafka 3.7, each backoff is twice as long as the one before, up to retry.backoff.max.ms. */
+/**
+ * Sender.canRetry. Since Kafka 3.7, each backoff is twice as long as the one before, up to retry.backoff.max.ms.
+ * A partition with one replica never gets a new leader.
+ */
 const fewRetries: Risk = ({ scenario, measure, setting }) => {
   if (measure !== 'failed' || setting('acks') === 0) return false
   const [retries, backoff] = [setting('retries'), Math.max(setting('retry.backoff.ms'), 1)]
@@ -99,6 +102,7 @@ const fewRetries: Risk = ({ scenario, measure, setting }) => {
   return (
     lasts < STALE_METADATA_MS &&
     losesBroker(scenario) &&
+    failoverOf(scenario).replicas > 1 &&
     untilChanged(
       `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors. Remove that setting, so that only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies, or assume retries.`,
       'retries',

@@ -6,30 +6,51 @@
 // The producer does not learn the new leader, and the race repeats after each setup timeout. The kernel of a paused
 // broker accepts the connection, so there it repeats after the request timeout of each ApiVersions request.
 
+import type { Reading } from '../../../base/core/measure.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
-import { hasKind, hasRule, wordAt } from '../../../base/core/trace/trace.ts'
-import { CONNECT } from '../../../simulation/client/trace/events.ts'
+import { firstRowFrom, hasKind, hasRule, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { CONNECT, SEND } from '../../../simulation/client/trace/events.ts'
 import { API_VERSIONS_LIMITED } from '../../../simulation/client/trace/sparseRules.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import type { OutagePart } from './outages.ts'
+import { hasResponse, type ProducerWait } from './producerWaits.ts'
 
 /** A reconnect backoff in ms that ends after a retry backoff, even if that has doubled once. */
 export const backoffAfterMetadata = (retryBackoff: number): number => Math.ceil(2.5 * retryBackoff)
 
 /** Whether most of an outage consists of repeated connection attempts to a broker that is no longer the leader. */
-export function keepsReconnecting(
-  { trace, periods, longest }: FailoverRun,
-  parts: readonly OutagePart[],
-  broker: number,
-): boolean {
-  const leaderAt = (at: number): number | undefined =>
-    periods[longest?.partition ?? 0].findLast(({ from }) => from <= at)?.leader
-  // API_VERSIONS_LIMITED marks a request of librdkafka, which has no such race.
-  const opensConnection = (row: number): boolean =>
-    hasKind(trace, row, CONNECT) ||
-    (wordAt(trace, row, 'api') === 'API_VERSIONS' && !hasRule(trace, row, API_VERSIONS_LIMITED))
-  const attempts = parts.filter(
-    ({ wait }) => wait?.broker === broker && opensConnection(wait.startRow) && leaderAt(wait.from) !== broker,
-  )
+export function keepsReconnecting(run: FailoverRun, parts: readonly OutagePart[], broker: number): boolean {
+  const attempts = parts.filter(({ wait }) => wait?.broker === broker && isAttemptAtOldLeader(run, wait))
   return attempts.length > 1 && 2 * totalLengthOf(attempts) > totalLengthOf(parts)
+}
+
+/** Returns the reading of the longest outage, with `isRaced` if the producer has lost the race during that outage. */
+export function withRaceMarked(run: FailoverRun, outage: Reading | undefined): Reading | undefined {
+  const { longest } = run
+  if (!outage || !longest) return outage
+  const hasLostRace = run.producer().waits.some((wait) => {
+    const isDuringOutage = longest.from <= wait.from && wait.to <= longest.to
+    return isDuringOutage && isAttemptAtOldLeader(run, wait) && replacesMetadataRequest(run, wait)
+  })
+  return hasLostRace ? { isRaced: true, ...outage } : outage
+}
+
+function isAttemptAtOldLeader(
+  { trace, periods, longest }: FailoverRun,
+  { broker, from, startRow }: ProducerWait,
+): boolean {
+  // API_VERSIONS_LIMITED marks a request of librdkafka, which has no such race.
+  const asksForVersions =
+    wordAt(trace, startRow, 'api') === 'API_VERSIONS' && !hasRule(trace, startRow, API_VERSIONS_LIMITED)
+  const leader = periods[longest?.partition ?? 0].findLast((period) => period.from <= from)?.leader
+  return (hasKind(trace, startRow, CONNECT) || asksForVersions) && leader !== broker
+}
+
+/** Whether no metadata request is sent from the producer's previous timeout with that broker until it gives up the attempt. */
+function replacesMetadataRequest({ trace, producer }: FailoverRun, attempt: ProducerWait): boolean {
+  const previous = producer().waits.findLast(({ broker, to }) => broker === attempt.broker && to <= attempt.from)
+  if (!previous || hasResponse(trace, attempt)) return false
+  for (let row = firstRowFrom(trace, previous.to); row < trace.rows && timeOfRow(trace, row) < attempt.to; row++)
+    if (hasKind(trace, row, SEND) && wordAt(trace, row, 'api') === 'METADATA') return false
+  return true
 }

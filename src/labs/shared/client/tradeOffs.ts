@@ -7,6 +7,9 @@ import { deliveryWords, maxBlockWords } from './tradeOffWords.ts'
 /** The kinds of fault after which a client gets neither a response nor an error. */
 export const SILENT_FAULTS = ['black hole', 'pause', 'mute', 'cut link', 'stall', 'backlog full', 'forget connections']
 
+/** In ms. A client that cannot connect tries again every second. */
+export const LONGEST_CLIENT_TIME = 60 * 60_000
+
 /** What a request timeout must outlast. `at` is in ms. */
 export const brokerPause = (at: number, world: Partial<World> = {}): TradeOff['delay'] => ({
   length: 5000,
@@ -43,13 +46,15 @@ export function deadlineTradeOff(
   const faults = onAllNodes(system, outage, at)
   return {
     timer,
-    failure: { measure: wait, kinds: [], world: { ...world, faults } },
+    failure: { measure: wait, kinds: [], world: { ...world, faults }, endsInError: true },
     delay: {
       length: 40_000,
       kinds,
       worldFor: temporaryFaults(faults, world),
       measure: failures,
     },
+    hasChanceAtEnds: true,
+    longestTime: LONGEST_CLIENT_TIME,
     ...deadlines[timer],
   }
 }

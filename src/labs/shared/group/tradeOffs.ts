@@ -2,6 +2,7 @@
 
 import { type TradeOff, temporaryFaults, usualFailure } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
+import { limits } from '../../../base/scenario/limits.ts'
 import { pollWords, sessionWords } from './tradeOffWords.ts'
 
 /** The names that a lab has for its kinds of fault, and for the measure that counts a removed consumer. */
@@ -24,6 +25,9 @@ export function consumerTradeOffs(
         kinds: [pause, cut, ...joins],
         worldFor: temporaryFaults([{ ...crash, kind: pause }]),
       },
+      related: { timer: 'poll', world: { faults: [hang] } },
+      hasChanceAtEnds: false,
+      longestTime: limits.untilMs,
       exampleLimit: 60_000,
       words: sessionWords,
     },
@@ -36,6 +40,8 @@ export function consumerTradeOffs(
         kinds: [hang.kind, ...joins],
         worldFor: temporaryFaults([hang]),
       },
+      hasChanceAtEnds: false,
+      longestTime: limits.untilMs,
       exampleLimit: 360_000,
       words: pollWords,
     },

@@ -1,6 +1,5 @@
 // What each part of an answer about both sides starts from: one variant of a sweep.
 
-import { lengthOf } from '../../../../base/core/range.ts'
 import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import { ceilToStep } from '../../../trials/round.ts'
@@ -17,14 +16,6 @@ export type AnswerContext = {
   readonly axis: SweepAxis
   readonly sides: Sides
   readonly variant: VariantSweep
-}
-
-/** Returns the safe range that the headline names: the one with the user's value, or else the widest. */
-export function mainRangeOf({ safe, ownPosition }: VariantSweep): Span | undefined {
-  const withOwnValue = safe.find(
-    ({ from, to }) => ownPosition !== undefined && from <= ownPosition && ownPosition <= to,
-  )
-  return withOwnValue ?? safe.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0)
 }
 
 /** Whether only the delay bounds the range, so that it has no upper end. */

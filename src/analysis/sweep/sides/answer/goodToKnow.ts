@@ -9,7 +9,8 @@ import type { Remark } from '../../runs.ts'
 import { scenarioOfRun } from '../../runs.ts'
 import { DELAY, FAILURE, SIDE_EFFECT } from '../sides.ts'
 import { hasUsualDelay } from '../situationWords.ts'
-import { type AnswerContext, formatLongestWait, formatSafeRange, mainRangeOf } from './context.ts'
+import { mainRangeOf } from '../suggestion.ts'
+import { type AnswerContext, formatLongestWait, formatSafeRange } from './context.ts'
 import { SHOW_RUN } from './values.ts'
 
 /** A range or a wait that is this many times what the user would expect needs an explanation. */

@@ -9,7 +9,8 @@ import { allReasonsUntested, describeReading } from '../../runs.ts'
 import { bestCompromiseOf, isNothingTested } from '../../sweep.ts'
 import { DELAY, FAILURE } from '../sides.ts'
 import { delayWordsOf, describeHarm, failureClauseOf } from '../situationWords.ts'
-import { type AnswerContext, formatLongestWait, hasOnlyLowerBound, mainRangeOf } from './context.ts'
+import { mainRangeOf } from '../suggestion.ts'
+import { type AnswerContext, formatLongestWait, hasOnlyLowerBound } from './context.ts'
 
 /** `For these limits, set the session timeout between 11 s and 27 s`. */
 export function writeHeadline(context: AnswerContext): Headline {
