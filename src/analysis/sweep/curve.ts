@@ -81,8 +81,6 @@ export type Curve = {
   /** With a requirement: its limit, and the values with which all requirements hold. */
   readonly limit?: number | undefined
   readonly safe?: readonly Span[]
-  /** A value that a document proposes. */
-  readonly proposed?: number | undefined
   readonly suggested?: number | undefined
 }
 

@@ -6,8 +6,10 @@ import type { Problem } from '../../base/core/problem.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
+import { withChange } from '../../base/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
 import { readableDuration } from '../../base/scenario/inputs/readableValue.ts'
+import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { excerpt, Reader } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -111,8 +113,11 @@ function problemOfTimeout(scenario: Scenario, timeout: string): Problem {
 export function withChosenVariant(scenario: Scenario): Scenario {
   if (scenario.bothSides?.variant === undefined) return scenario
   const { variant, ...bothSides } = scenario.bothSides
-  const chosen = variant < scenario.variants.length ? withOnlyVariant(scenario, variant) : scenario
-  return { ...chosen, bothSides }
+  if (variant >= scenario.variants.length) return { ...scenario, bothSides }
+  // The preset tells what the scenario's faults stand for.
+  const preset = sourcePresetOf(scenario)?.link
+  const { vary, requirements } = scenario
+  return withChange(withOnlyVariant(scenario, variant), { preset, vary, requirements, bothSides })
 }
 
 export function asksBothSides(scenario: Scenario): boolean {

@@ -32,16 +32,13 @@ export function curveOfRequirement(sweep: Sweep, index: number, scenario: Scenar
       )
       return { at, results, isFinal: true }
     })
-  const { sides } = question
-  const hasRange = !sides || sides.limit !== undefined || scenario.requirements !== undefined
   return {
     question: { scenario, axis: question.axes[0], measure: { ...measure, id }, variants },
     points,
     isComplete: sweep.isComplete,
     limit: limit < Infinity ? limit : undefined,
-    safe: hasRange ? safeRangesOf(sweep) : [],
-    proposed: sides?.proposed,
-    suggested: sides ? undefined : sweep.suggested,
+    safe: safeRangesOf(sweep),
+    suggested: sweep.suggested,
   }
 }
 

@@ -91,6 +91,17 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   )
 }
 
+/** The column while a timeout is chosen. It has only one thing to show, so it has no tabs. */
+export const SuggestionColumn = () => (
+  <div className="side" ref={trackTop}>
+    <div className="side-column">
+      <section id="side-panel" aria-label="Suggestion" className="side-panel">
+        <WithSweep show={({ SidesColumn }) => <SidesColumn />} />
+      </section>
+    </div>
+  </div>
+)
+
 /** Tells the column how far down the window it starts, so that it can end where the window does. */
 function trackTop(side: HTMLDivElement): () => void {
   const update = (): void => side.style.setProperty('--side-top', `${Math.max(side.getBoundingClientRect().top, 0)}px`)

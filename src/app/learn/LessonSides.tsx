@@ -1,43 +1,41 @@
-// The last picture of a lesson about a timeout: both of its sides, in which the learner drags the value into the range.
+// The last picture of a lesson about a timeout: the chart for choosing it, with the value that the learner set in the task.
 
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { headlineText } from '../../analysis/results/headline/headline.ts'
+import { ownPositionOf } from '../../analysis/sweep/axis.ts'
 import { readSweepQuestion } from '../../analysis/sweep/question.ts'
+import { type SidesAnswer, sidesAnswersOf } from '../../analysis/sweep/sides/answer/answer.ts'
 import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
 import type { SidesKey } from '../../analysis/sweep/sides/tradeOff.ts'
-import { type Sweep, safeRangesOf, sweepOf } from '../../analysis/sweep/sweep.ts'
+import { type Sweep, sweepOf } from '../../analysis/sweep/sweep.ts'
 import { assert } from '../../base/core/assert.ts'
-import { lowerFirst } from '../../base/core/text/grammar.ts'
-import { readableValue } from '../../base/scenario/inputs/readableValue.ts'
-import { chartsOf } from '../../drawing/chart/charts.ts'
+import { readableDuration } from '../../base/scenario/inputs/readableValue.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { fontScaleOf, palette } from '../controls/shapes.ts'
 import { useLabPart } from '../controls/useLabPart.ts'
 import { useHeight, useWidth } from '../controls/useSize.ts'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { useExperiment } from '../frame/useExperiment.ts'
 import { reportDrawn } from '../state/run.ts'
 import type { StoredRun } from '../state/state.ts'
-import { NowGrip } from '../sweep/NowGrips.tsx'
-import { SweepChart } from '../sweep/SweepChart.tsx'
-import '../sweep/sweep.css'
+import { SidesChartView } from '../sweep/sides/SidesChartView.tsx'
+import { type TaskValues, withTaskValues } from './useAttempt.ts'
 
-export default function LessonSides({
-  run: { model, scenario },
-  sides,
-}: {
-  readonly run: StoredRun
-  readonly sides: SidesKey
-}) {
+type Props = { readonly run: StoredRun; readonly sides: SidesKey; readonly values: TaskValues }
+
+export default function LessonSides({ run: { model, scenario }, sides, values }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const width = useWidth(box)
   const height = useHeight(box)
   const isDeclared = useLabPart(scenario.lab, 'tradeOffs') !== undefined
+  // The ranges do not depend on the learner's value, so a drag starts no new sweep.
+  const [firstValues] = useState(values.valid)
   const start = useMemo(() => {
     if (!isDeclared) return undefined
-    const question = readSweepQuestion(model, withBothSides(scenario, sides))
+    const question = readSweepQuestion(model, withBothSides(withTaskValues(scenario, firstValues), sides))
     assert(!('problems' in question), 'the lesson’s timeout has no 2 sides')
     return (report: (sweep: Sweep) => void) => sweepOf(question, report)
-  }, [isDeclared, model, scenario, sides])
+  }, [isDeclared, model, scenario, sides, firstValues])
   const { result: sweep, error } = useExperiment(start)
   useEffect(() => {
     if (sweep ?? error) reportDrawn()
@@ -46,55 +44,57 @@ export default function LessonSides({
     <div className="sweep" aria-busy={!sweep?.isComplete && !error}>
       <div ref={box}>
         {sweep ? (
-          <Choice {...{ sweep, width, height }} />
+          <Choice {...{ sweep, scenario, values, width, height }} />
         ) : (
-          <p>{error ? `The test failed: ${error}` : 'Testing values…'}</p>
+          <h2 className="lesson-range">{error ? `The test failed: ${error}` : 'Testing values…'}</h2>
         )}
       </div>
     </div>
   )
 }
 
-/** In pixels: what the title and the verdict take, and the least height of the charts. */
-const [WORDS_HEIGHT, MIN_HEIGHT] = [140, 340]
+/** In pixels: what the texts around the chart take, and the least height of the chart. */
+const WORDS_HEIGHT = 150
+const MIN_HEIGHT = 360
 
-/** `width` and `height` are those of the stage, in pixels at the usual font size. */
-type ChoiceProps = { readonly sweep: Sweep; readonly width: number; readonly height: number }
+type ChoiceProps = {
+  readonly sweep: Sweep
+  readonly scenario: Scenario
+  readonly values: TaskValues
+  /** The size of the stage, in pixels at the usual font size. */
+  readonly width: number
+  readonly height: number
+}
 
-function Choice({ sweep, width, height }: ChoiceProps) {
-  const {
-    scenario,
-    axes: [{ input }],
-  } = sweep.question
-  const [at, setAt] = useState(Number(input.get(scenario, 0)))
-  const scale = fontScaleOf(document.documentElement)
+function Choice({ sweep, scenario, values, width, height }: ChoiceProps) {
+  const [answer] = useMemo(() => sidesAnswersOf(sweep), [sweep])
   const isNarrow = useScreenSize() === 'narrow'
-  const chartsHeight = isNarrow ? MIN_HEIGHT : Math.max(height - WORDS_HEIGHT, MIN_HEIGHT)
-  const options = { height: chartsHeight, hasGrips: true, scenario: input.set(scenario, [0], at) }
-  const charts = chartsOf(sweep, { width, palette }, options)
-  const isSafe = safeRangesOf(sweep).some(({ from, to }) => from <= at && at <= to)
-  const verdict = `${readableValue(input, at)} ${isSafe ? 'is a good choice: it outlasts the delay, and keeps the limit.' : 'is outside the green range. Drag “now” into it.'}`
+  const [axis] = sweep.question.axes
+  const ownValue = ownPositionOf(axis, withTaskValues(scenario, values.valid))
+  const hasVerdict = sweep.isComplete && ownValue !== undefined
   return (
     <>
-      <h2>Choose the {lowerFirst(input.label)}</h2>
-      {charts.map((chart) => (
-        <div key={chart.title}>
-          <p className="sweep-heading">{chart.heading}</p>
-          <SweepChart {...{ chart, width, scale }} onOpen={undefined}>
-            {chart.curve && chart.plot && (
-              <NowGrip
-                curve={chart.curve}
-                plot={chart.plot}
-                {...{ scale, at }}
-                name=""
-                hasLabel
-                onValue={(value) => setAt(Number(value))}
-              />
-            )}
-          </SweepChart>
-        </div>
-      ))}
-      <p role="status">{withNonBreakingSpaces(sweep.isComplete ? verdict : 'Testing values…')}</p>
+      <h2 className="lesson-range">
+        {sweep.isComplete ? withNonBreakingSpaces(headlineText(answer.headline)) : 'Testing values…'}
+      </h2>
+      <p className="lesson-needs">{withNonBreakingSpaces(answer.needs.join(' '))}</p>
+      <SidesChartView
+        {...{ sweep, answer, width, ownValue }}
+        height={isNarrow ? MIN_HEIGHT : Math.max(height - WORDS_HEIGHT, MIN_HEIGHT)}
+        grip={{ onMove: (at) => values.type(scenario, axis.input.id, readableDuration(at)) }}
+        onOpen={undefined}
+      />
+      <p className="lesson-verdict" role="status">
+        {hasVerdict && withNonBreakingSpaces(judgeValue(answer, ownValue))}
+      </p>
     </>
   )
+}
+
+function judgeValue({ zones }: SidesAnswer, valueMs: number): string {
+  const value = readableDuration(valueMs)
+  const around = zones.filter(({ from, to }) => from <= valueMs && valueMs <= to)
+  if (around.some(({ kind }) => kind === 'safe')) return `${value} is in the safe range, so it is a good choice.`
+  const reason = around.at(0)?.reason ?? ''
+  return `${value} is not in the safe range. ${reason} Drag the value into the green zone.`
 }

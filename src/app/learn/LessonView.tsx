@@ -22,7 +22,7 @@ import { PredictionView, SKIPPED } from './PredictionView.tsx'
 import { Stage } from './Stage.tsx'
 import { questionOfStep } from './stageView.ts'
 import { TaskView } from './TaskView.tsx'
-import { useAttempt } from './useAttempt.ts'
+import { useAttempt, useTaskValues, withTaskValues } from './useAttempt.ts'
 
 const LessonSides = lazy(() => import('./LessonSides.tsx'))
 
@@ -61,7 +61,8 @@ export function LessonView({ lesson, step: wanted }: Props) {
   }, [lesson, index])
 
   const source = run?.scenario === scenarioOfScene(step.scene) ? { run, moments: step.scene.moments } : undefined
-  const attempt = useAttempt(step, source?.run)
+  const values = useTaskValues()
+  const attempt = useAttempt(step, source?.run, values)
   const drawn = step.task ? attempt?.run : source?.run
   const shownRun = useMemo(() => {
     const question = questionOfStep(lesson, step)
@@ -76,7 +77,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
     const view = isAboutWholeRun(step) ? writeQuestion(shownRun) : { tab: 'cluster' as const, playhead: at ?? 0 }
     const label = `Lesson ${lessons.indexOf(lesson) + 1}, step ${index + 1}`
     const scenario = { ...shownRun.scenario, title: lesson.title, view }
-    void navigateToScenario(step.sides ? withBothSides(scenario, step.sides) : scenario, {
+    void navigateToScenario(step.sides ? withBothSides(withTaskValues(scenario, values.valid), step.sides) : scenario, {
       wayBack: { page: 'learn', label, address: addressOf(lesson, index) },
     })
   }
@@ -152,7 +153,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
         {attempt && shownRun && <LessonTimeline run={shownRun} was={attempt.was} grips={attempt.grips} />}
         {step.sides && source && (
           <Lazy>
-            <LessonSides run={source.run} sides={step.sides} />
+            <LessonSides run={source.run} sides={step.sides} values={values} />
           </Lazy>
         )}
         {!step.task && !step.sides && source && shownRun && at !== undefined && (

@@ -31,22 +31,45 @@ export type TaskAttempt = {
   show(line: ShownLine): void
 }
 
+/** The learner's values in a lesson. The step after the task goes on with them. */
+export type TaskValues = {
+  readonly typed: Typed
+  /** The last values that Kafka accepts. */
+  readonly valid: Typed
+  /** `scenario` decides whether the text is valid. */
+  type(scenario: Scenario, id: string, text: string): void
+}
+
+export function useTaskValues(): TaskValues {
+  const [values, setValues] = useKeptState<{ typed: Typed; valid: Typed }>('task values', { typed: {}, valid: {} })
+  const type = (scenario: Scenario, id: string, text: string): void =>
+    setValues((old) => {
+      const next = { ...old.typed, [id]: text }
+      return { typed: next, valid: 'problem' in withTyped(scenario, next) ? old.valid : next }
+    })
+  return { ...values, type }
+}
+
+/** Returns the scenario with the learner's values, or as it is if those do not suit it. */
+export function withTaskValues(scenario: Scenario, valid: Typed): Scenario {
+  const changed = withTyped(scenario, valid)
+  return 'scenario' in changed ? changed.scenario : scenario
+}
+
 /** Undefined for a step without a task, and until the run of its scene is there. */
-export function useAttempt({ task, scene }: LessonStep, start: StoredRun | undefined): TaskAttempt | undefined {
-  const [{ typed, valid }, setValues] = useKeptState<{ typed: Typed; valid: Typed }>('task values', {
-    typed: {},
-    valid: {},
-  })
+export function useAttempt(
+  { task, scene }: LessonStep,
+  start: StoredRun | undefined,
+  values: TaskValues,
+): TaskAttempt | undefined {
+  const { typed, valid } = values
   const [shown, show] = useState<ShownLine>({ line: 0 })
   const situation = useMemo(() => {
     if (!task || !start) return scenarioOfScene(scene)
     const usual = situationOf(start.model, start.scenario, task, shown.line)
     return shown.tested ? withTimingOf(shown.tested, usual) : usual
   }, [task, scene, start, shown])
-  const scenario = useMemo(() => {
-    const changed = task && withTyped(situation, valid)
-    return changed && 'scenario' in changed ? changed.scenario : situation
-  }, [task, situation, valid])
+  const scenario = useMemo(() => (task ? withTaskValues(situation, valid) : situation), [task, situation, valid])
   const isReady = task !== undefined && start !== undefined
   const requests = useMemo(
     () => (isReady ? [{ scenario: situation }, { scenario }] : []),
@@ -55,11 +78,7 @@ export function useAttempt({ task, scene }: LessonStep, start: StoredRun | undef
   const { runs = [], error } = useRuns(requests)
   const [before, run] = runs.map((each) => each.run)
   const was = run === before ? undefined : before
-  const type = (id: string, text: string): void =>
-    setValues((old) => {
-      const next = { ...old.typed, [id]: text }
-      return { typed: next, valid: 'problem' in withTyped(situation, next) ? old.valid : next }
-    })
+  const type = (id: string, text: string): void => values.type(situation, id, text)
   const grips: Grips = {
     has: (_, key) => task?.inputs.includes(key) === true,
     scenario: () => scenario,

@@ -4,8 +4,12 @@
 import { create } from 'zustand'
 import { splitAxis } from '../../analysis/sweep/axis.ts'
 import type { Curve } from '../../analysis/sweep/curve.ts'
-import { asksBothSides, differsOnlyInOwnValue, readSweepQuestion } from '../../analysis/sweep/question.ts'
-import { readSides } from '../../analysis/sweep/sides/sides.ts'
+import {
+  asksBothSides,
+  differsOnlyInOwnValue,
+  readSweepQuestion,
+  withChosenVariant,
+} from '../../analysis/sweep/question.ts'
 import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import { sweepOf } from '../../analysis/sweep/sweep.ts'
@@ -16,6 +20,7 @@ import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { isLoaded, loadPart } from '../../base/scenario/labs.ts'
 import { openingAxisOf, parseCurveAxis, withRange } from '../sweep/curveAxis.ts'
+import { startingKeyOf, withShownVariant } from '../sweep/sides/shownKey.ts'
 import { performInPool } from './analysis.ts'
 import { completeCurve, readCurveQuestion, resumed } from './curve.ts'
 import { runCurrentScenario } from './run.ts'
@@ -100,8 +105,10 @@ function sidesToShow(state: AppState): AppState['shownSides'] {
   if (vary.length > 1 || (requirements && !asksBothSides(scenario))) return undefined
   const timeout = settingIdOf(requirements && stored ? stored.timeout : splitAxis(settleAxis(state)).id)
   const isIt = (text: string): boolean => settingIdOf(splitAxis(text).id) === timeout
-  const bothSides = stored && isIt(stored.timeout) ? stored : measure === undefined && { timeout }
-  return bothSides && readSides(scenario, bothSides) ? { bothSides, vary: [vary.find(isIt) ?? timeout] } : undefined
+  const hasStoredKey = stored !== undefined && isIt(stored.timeout)
+  if (!hasStoredKey && measure !== undefined) return undefined
+  const bothSides = withShownVariant(scenario, hasStoredKey ? stored : startingKeyOf(scenario, timeout))
+  return bothSides && { bothSides, vary: [vary.find(isIt) ?? timeout] }
 }
 
 function refuse(problem: Problem): void {
@@ -152,7 +159,7 @@ async function sweepDraft(state: AppState, signal: AbortSignal): Promise<void> {
   const scenario = withShownCurve(state)
   const { sweep: last } = useSweep.getState()
   const before = last?.question.scenario
-  if (last?.isComplete && isEqual(before, scenario))
+  if (last?.isComplete && isEqual(before, state.shownSides ? withChosenVariant(scenario) : scenario))
     return useSweep.setState({ isOutdated: false, awaitsOwnValue: false, problems: [] })
   const question = readSweepQuestion(state.draft.page.model, scenario)
   const show = (sweep: Sweep): void => {

@@ -24,7 +24,7 @@ function useAnswer(): [Headline['sentence'], string] {
   if (problem) return [['The sweep cannot run'], `${problem.what} ${problem.hint}`]
   if (!sweep || isOutdated || sweep.variants.some(({ own }) => !own)) return [['Testing values…'], '']
   const { sentence } = sweepHeadlineOf(sweep)
-  if (sweep.isComplete && awaitsOwnValue && !sweep.question.sides) return [sentence, 'Testing your value…']
+  if (sweep.isComplete && awaitsOwnValue) return [sentence, 'Testing your value…']
   if (sweep.isComplete) return [sentence, summaryOfSweep(sweep)]
   const plain = sentence.map((part) => (typeof part === 'string' ? part : part.text))
   return [[...plain, ' so far'], `Still testing after ${formatCount(runsOf(sweep), 'run')}. The range can change.`]

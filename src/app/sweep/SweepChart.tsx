@@ -26,8 +26,11 @@ function nearestPoint(
 ): ChartPoint | undefined {
   const { left, top } = currentTarget.getBoundingClientRect()
   const beyond = (at: number, start: number, length: number): number => Math.max(start - at, 0, at - start - length)
-  const distances = points.map(({ box }) =>
-    Math.hypot(beyond((clientX - left) / scale, box.x, box.width), beyond((clientY - top) / scale, box.y, box.height)),
+  const distances = points.map(({ box, area = box }) =>
+    Math.hypot(
+      beyond((clientX - left) / scale, area.x, area.width),
+      beyond((clientY - top) / scale, area.y, area.height),
+    ),
   )
   return points[distances.indexOf(Math.min(REACH, ...distances))]
 }
@@ -62,7 +65,7 @@ export function SweepChart({ chart, width, scale, onOpen, children }: Props) {
         aria-label={`Chart: ${chart.title}`}
         height={chart.height * scale}
         viewBox={`0 0 ${width} ${chart.height}`}
-        className={point && onOpen && 'pointing'}
+        className={onOpen && point?.run() && 'pointing'}
         onPointerMove={(event) => setPointed(nearestPoint(chart, event, scale))}
         onPointerLeave={({ pointerType }) => pointerType === 'touch' || setPointed(undefined)}
         onClick={open}

@@ -7,26 +7,14 @@ import type { VariantSweep } from '../../analysis/sweep/sweep.ts'
 import { formatTally } from '../../analysis/sweep/table.ts'
 import { formatScope } from '../../analysis/trials/requirement.ts'
 import { statusOfTally } from '../../analysis/trials/tally.ts'
-import { setQuestion } from '../../base/scenario/edit/edit.ts'
-import { labOf } from '../../base/scenario/labs.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { Row } from '../controls/Row.tsx'
 import { useLabPart } from '../controls/useLabPart.ts'
 import Share from '../frame/Share.tsx'
-import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
-import { changedSides } from './editSides.ts'
 import { openSweptRun } from './openRun.ts'
-import { Requirements, usualCondition } from './Requirements.tsx'
-import { SidesResult } from './SidesResult.tsx'
-
-/** It starts with the lab's most serious measure, which comes first. */
-const addRequirement = (): void =>
-  edit((before) => {
-    const [id] = Object.keys(labOf(before).measures)
-    return setQuestion(changedSides({})(before), { requirements: [`${id} ${usualCondition(before, id)}`] })
-  })
+import { Requirements } from './Requirements.tsx'
 
 /** The requirements, the safe range of each variant, what fails beside it, and what was tested. */
 export function SweepResult() {
@@ -38,38 +26,15 @@ export function SweepResult() {
     : problems.length > 0
       ? 'There is no result until the question is corrected.'
       : 'Testing…'
-  const hasSides = useAppState((state) => state.shownSides !== undefined)
-  const form = (
-    <div className="sweep-form">
-      <h3>Requirements</h3>
-      <Requirements {...{ scenario, problems }} texts={scenario.requirements ?? []} mayBeEmpty />
-    </div>
-  )
-  const statusLine = (
-    <p className={sweep ? 'unseen' : 'part quiet'} role="status">
-      {status}
-    </p>
-  )
-  if (hasSides)
-    return (
-      <div className="sweep-result">
-        {statusLine}
-        {sweep?.question.sides && <SidesResult sweep={sweep} sides={sweep.question.sides} />}
-        {scenario.requirements ? (
-          form
-        ) : (
-          <p className="part">
-            <button type="button" className="link" onClick={addRequirement}>
-              Add a requirement
-            </button>
-          </p>
-        )}
-      </div>
-    )
   return (
     <div className="sweep-result">
-      {form}
-      {statusLine}
+      <div className="sweep-form">
+        <h3>Requirements</h3>
+        <Requirements {...{ scenario, problems }} texts={scenario.requirements ?? []} mayBeEmpty />
+      </div>
+      <p className={sweep ? 'unseen' : 'part quiet'} role="status">
+        {status}
+      </p>
       {sweep && <Share label="Review card" />}
       {sweep?.variants.map((variant) => (
         <VariantResult

@@ -16,6 +16,7 @@ import { withShownCurve } from '../state/sweepTab.ts'
 import { sweptInputsOf } from './curveAxis.ts'
 import { LimitForm } from './LimitForm.tsx'
 import { type ListProps, QuestionEntry, Select, setEntry } from './QuestionEntry.tsx'
+import { startingKeyOf } from './sides/shownKey.ts'
 
 const BOTH_SIDES = 'both sides'
 
@@ -47,17 +48,17 @@ export function SweepSentence() {
             label="Measure"
             value={hasSides ? BOTH_SIDES : measure}
             options={[
-              ...(hasTwoSides(scenario, timeout) ? [[BOTH_SIDES, 'Both sides'] as const] : []),
+              ...(hasTwoSides(scenario, timeout) ? [[BOTH_SIDES, 'Safe range'] as const] : []),
               ...measuresBySeverity(run).map((id) => [id, measures[id].column] as const),
             ]}
             onChoose={(id) =>
               edit(({ bothSides: _, ...before }) =>
-                id === BOTH_SIDES ? { ...before, bothSides: { timeout } } : setMeasure(before, id),
+                id === BOTH_SIDES ? { ...before, bothSides: startingKeyOf(before, timeout) } : setMeasure(before, id),
               )
             }
           />
         ) : (
-          <b>Requirements</b>
+          <b>{hasSides ? 'Safe range' : 'Requirements'}</b>
         )}
         {vary.map((_, index) => (
           <AxisFields key={index} {...{ scenario, inputs, problems, index }} texts={vary} />

@@ -1,7 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'
 import { CURVE_CAVEAT } from '../../analysis/sweep/curveFormats.ts'
-import { DELAY } from '../../analysis/sweep/sides/sides.ts'
 import { isComparable, writeWas } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { chartsOf } from '../../drawing/chart/charts.ts'
@@ -10,19 +9,23 @@ import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { fontScaleOf, palette } from '../controls/shapes.ts'
 import { reportDrawn } from '../state/run.ts'
 import { appState, type StoredRun, useAppState } from '../state/state.ts'
-import { followScenario, useSweep } from '../state/sweep.ts'
+import { finishedSweep, followScenario, useSweep } from '../state/sweep.ts'
+import { useShowsSides } from '../state/sweepTab.ts'
 import { wasIn } from '../state/view/was.ts'
 import { NowGrips } from './NowGrips.tsx'
 import { openSweptRun } from './openRun.ts'
-import { SideHeading } from './SideHeading.tsx'
 import { SweepChart } from './SweepChart.tsx'
 import { SweepSentence } from './SweepSentence.tsx'
 import { CurveTable, SweepTable } from './SweepTable.tsx'
+import { SidesView } from './sides/SidesView.tsx'
 import './sweep.css'
 
 // They belong to the same script, so that all parts of the tab appear together.
 export { SweepAnswer } from './SweepAnswer.tsx'
 export { SweepResult } from './SweepResult.tsx'
+export { SidesBand } from './sides/SidesBand.tsx'
+export { SidesColumn } from './sides/SidesColumn.tsx'
+export { SidesHeadline, SidesTitle } from './sides/SidesHeadline.tsx'
 
 /** In pixels, until the charts are measured. */
 const USUAL_WIDTH = 600
@@ -43,11 +46,45 @@ const sentence = (
   </AfterDrag>
 )
 
+type Props = { readonly run: StoredRun; readonly isEmbedded?: boolean | undefined }
+
+/** The picture of the Sweep tab. The sweep runs while it is shown. */
+export function SweepView({ run, isEmbedded = false }: Props) {
+  const { isOutdated, problems } = useSweep()
+  const isFinished = useSweep((state) => finishedSweep(state) !== undefined)
+  const hasFirstCurve = useAppState((state) => state.hasFirstCurve)
+  const showsSides = useShowsSides()
+  const root = useRef<HTMLDivElement>(null)
+  const hadFocus = useRef(false)
+  useLayoutEffect(followScenario, [])
+  const hasPicture = !isOutdated || problems.length > 0
+  useEffect(() => {
+    if (hasPicture) reportDrawn(run)
+  }, [hasPicture, run])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the choice that leads to the other view is removed with its own view.
+  useLayoutEffect(() => {
+    const isFocusLost = hadFocus.current && document.activeElement === document.body
+    if (isFocusLost) root.current?.querySelector<HTMLElement>('select, button')?.focus()
+  }, [showsSides])
+  return (
+    <div
+      ref={root}
+      className="sweep"
+      aria-busy={problems.length === 0 && !isFinished}
+      data-first-curve={hasFirstCurve || undefined}
+      onFocusCapture={() => {
+        hadFocus.current = true
+      }}
+    >
+      {showsSides ? <SidesView isEmbedded={isEmbedded} /> : <Curves run={run} isEmbedded={isEmbedded} />}
+    </div>
+  )
+}
+
 /** The question, the charts of the sweep, and their data as a table. */
-export function SweepView({ run, isEmbedded }: { readonly run: StoredRun; readonly isEmbedded?: boolean | undefined }) {
+function Curves({ run, isEmbedded }: Props) {
   const { sweep, curve, isOutdated, awaitsOwnValue, problems } = useSweep()
   const edited = useAppState(({ draft }) => (awaitsOwnValue && !isOutdated ? draft.scenario : undefined))
-  const hasFirstCurve = useAppState((state) => state.hasFirstCurve)
   const box = useRef<HTMLDivElement>(null)
   const [room, setRoom] = useState(USUAL_WIDTH)
   const [windowHeight, setWindowHeight] = useState(innerHeight)
@@ -55,7 +92,6 @@ export function SweepView({ run, isEmbedded }: { readonly run: StoredRun; readon
   const width = room / scale
   const height = Math.max(CURVE_HEIGHT.least, Math.min(windowHeight / scale - CURVE_HEIGHT.rest, width / 2))
   const [showsTable, setShowsTable] = useState(false)
-  useLayoutEffect(followScenario, [])
   useLayoutEffect(() => {
     const measure = (): void => {
       setRoom(box.current?.clientWidth || USUAL_WIDTH)
@@ -67,10 +103,6 @@ export function SweepView({ run, isEmbedded }: { readonly run: StoredRun; readon
     measure()
     return () => resized.disconnect()
   }, [])
-  const hasPicture = !isOutdated || problems.length > 0
-  useEffect(() => {
-    if (hasPicture) reportDrawn(run)
-  }, [hasPicture, run])
   const canEdit = !isEmbedded && !isOutdated
   const charts = useMemo(() => {
     if (curve) return [drawMeasureCurve(curve, { width, palette }, height, { hasGrips: canEdit })]
@@ -80,13 +112,7 @@ export function SweepView({ run, isEmbedded }: { readonly run: StoredRun; readon
   const result = sweep ?? curve
   const failure = problems.find(({ path }) => path === '' || isEmbedded)
   return (
-    <div
-      className="sweep"
-      aria-busy={
-        problems.length === 0 && (isOutdated || !result?.isComplete || (sweep !== undefined && awaitsOwnValue))
-      }
-      data-first-curve={hasFirstCurve || undefined}
-    >
+    <>
       {!isEmbedded ? sentence : curve && <b>{charts[0].title}</b>}
       {failure && !run.scenario.requirements && (
         <p className="complaint" role="alert">
@@ -96,11 +122,7 @@ export function SweepView({ run, isEmbedded }: { readonly run: StoredRun; readon
       <div ref={box} className={isOutdated ? 'sweep-outdated' : undefined}>
         {charts.map((chart, n) => (
           <div key={n}>
-            {sweep?.question.sides && n <= DELAY && !isEmbedded ? (
-              <SideHeading side={n} />
-            ) : (
-              chart.heading && <p className="sweep-heading">{chart.heading}</p>
-            )}
+            {chart.heading && <p className="sweep-heading">{chart.heading}</p>}
             <SweepChart {...{ chart, width, scale, onOpen }}>
               {chart.curve && chart.plot && canEdit && <NowGrips curve={chart.curve} plot={chart.plot} scale={scale} />}
             </SweepChart>
@@ -118,6 +140,6 @@ export function SweepView({ run, isEmbedded }: { readonly run: StoredRun; readon
       )}
       {showsTable && !isOutdated && sweep && <SweepTable sweep={sweep} onOpen={onOpen} />}
       {showsTable && !isOutdated && curve && <CurveTable curve={curve} onOpen={onOpen} />}
-    </div>
+    </>
   )
 }

@@ -11,4 +11,6 @@ export function openWithWayBack(scenario: Scenario, label: string): void {
   void navigateToScenario(scenario, { wayBack: { page: 'lab', label, system, earlier: currentWayBack() } })
 }
 
+export const openFromSides = (scenario: Scenario): void => openWithWayBack(scenario, 'Back to the safe range')
+
 export const openSweptRun = (scenario: Scenario): void => openWithWayBack(scenario, 'Sweep')

@@ -2,6 +2,7 @@ import { type ShownTab, shownTab } from '../../analysis/results/picture/shownTab
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
+import { useShowsOnlySides } from '../state/sweepTab.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
 import { Toolbar } from './Toolbar.tsx'
 import './timelines.css'
@@ -33,7 +34,8 @@ type Props = { readonly run: StoredRun; readonly isEmbedded?: boolean | undefine
 /** The lanes, the messages, the cluster or the sweep. An embedded view has no Why panel and no tools that edit. */
 export function RunView({ run, isEmbedded }: Props) {
   const tab = useAppState((state) => shownTab(run.scenario, state.view.chosen.tab))
-  const panel = isEmbedded ? {} : { role: 'tabpanel', 'aria-labelledby': `tab-${tab}` }
+  const hasNoTabs = useShowsOnlySides()
+  const panel = isEmbedded || hasNoTabs ? {} : { role: 'tabpanel', 'aria-labelledby': `tab-${tab}` }
   return (
     <div className="timelines-view" id="picture" {...panel}>
       {tab === 'sweep' ? (

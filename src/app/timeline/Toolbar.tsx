@@ -9,6 +9,7 @@ import { Menu } from '../controls/Menu.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { useFoundDifference, usePanels } from '../state/panels.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
+import { useShowsOnlySides, useShowsSides } from '../state/sweepTab.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { isPlaybackUnfinished, playOrPause, showWholeRun } from '../state/view/playback.ts'
 import { showPicture } from '../state/view/view.ts'
@@ -25,7 +26,9 @@ const titles = { timeline: 'Timeline', messages: 'Messages', cluster: 'Cluster',
 export function Toolbar() {
   const run = useAppState((state) => state.run)
   const chosen = useAppState((state) => state.view.chosen.tab)
-  if (!run) return null
+  const showsSides = useShowsSides()
+  const hasNoTabs = useShowsOnlySides()
+  if (!run || hasNoTabs) return null
   const tab = shownTab(run.scenario, chosen)
   return (
     <div className="timelines-toolbar" data-tab={tab}>
@@ -40,7 +43,7 @@ export function Toolbar() {
         onChange={showPicture}
       />
       {tab !== 'sweep' && <RunControls run={run} />}
-      <SideSwitch />
+      {!showsSides && <SideSwitch />}
     </div>
   )
 }

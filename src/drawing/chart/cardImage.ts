@@ -1,43 +1,52 @@
 // The review card of a sweep, or a curve, as a self-contained SVG image.
 
+import { headlineText } from '../../analysis/results/headline/headline.ts'
 import { sweepHeadlineOf } from '../../analysis/sweep/answer.ts'
 import type { CardOptions } from '../../analysis/sweep/card.ts'
 import { cardOf } from '../../analysis/sweep/card.ts'
 import type { Curve } from '../../analysis/sweep/curve.ts'
 import { CURVE_CAVEAT, scenarioOfCurve } from '../../analysis/sweep/curveFormats.ts'
 import { scenarioOfSweep } from '../../analysis/sweep/report.ts'
+import { type SidesAnswer, sidesAnswersOf, stateHeadlines } from '../../analysis/sweep/sides/answer/answer.ts'
+import {
+  ASSUMED,
+  describePlace,
+  type TicketSection,
+  ticketSectionsOf,
+} from '../../analysis/sweep/sides/answer/ticket.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
-import { gap, MARGIN, moved, paragraph } from '../image/block.ts'
+import { gap, type ImageBlock, MARGIN, moved, paragraph } from '../image/block.ts'
 import { sourceBlock } from '../image/captions.ts'
 import { sentenceBlock } from '../image/headline.ts'
-import { sheetOf } from '../image/sheet.ts'
+import { type Sheet, sheetOf } from '../image/sheet.ts'
 import type { SvgImage, SvgOptions } from '../image/svg.ts'
 import { DEFAULT_WIDTH, svgOf } from '../image/svg.ts'
 import { shapesToXml } from '../svg/shapes.ts'
 import { chartsOf } from './charts.ts'
-import type { Chart } from './frame.ts'
+import type { Chart, Look } from './frame.ts'
 import { drawMeasureCurve } from './measureCurve.ts'
+import { sidesChartContentOf } from './sides/content.ts'
+import { drawSidesChart } from './sides/sidesChart.ts'
 
 const blockOf = ({ shapes, height }: Chart) => ({ xml: moved(shapesToXml(shapes), MARGIN, 0), height })
 
 /** In pixels. */
 const CURVE_HEIGHT = 340
+const SIDES_HEIGHT = 500
 
 export function curveToSvg(curve: Curve, options: CardOptions & SvgOptions): SvgImage {
   const { theme = 'light', width = DEFAULT_WIDTH, urlOf, date } = options
   const sheet = sheetOf(theme, width)
-  const { palette } = sheet
-  const chart = drawMeasureCurve(curve, { width: width - 2 * MARGIN, palette }, CURVE_HEIGHT)
+  const chart = drawMeasureCurve(curve, lookOf(sheet), CURVE_HEIGHT)
   const title = shownTitle(curve.question.scenario)
-  const body = { size: 13, color: palette.ink2 }
   return svgOf(sheet, { title, headline: chart.title }, [
-    paragraph(title, body, sheet),
+    bodyText(title, sheet),
     gap(4),
     sentenceBlock({ sentence: [chart.title] }, sheet),
     gap(8),
     blockOf(chart),
-    paragraph(CURVE_CAVEAT, body, sheet),
+    bodyText(CURVE_CAVEAT, sheet),
     gap(12),
     sourceBlock({ url: urlOf(scenarioOfCurve(curve)), date }, sheet),
   ])
@@ -46,26 +55,75 @@ export function curveToSvg(curve: Curve, options: CardOptions & SvgOptions): Svg
 export function sweepToSvg(sweep: Sweep, options: CardOptions & SvgOptions): SvgImage {
   const { theme = 'light', width = DEFAULT_WIDTH, urlOf, date } = options
   const sheet = sheetOf(theme, width)
-  const { palette } = sheet
-  const card = cardOf(sweep)
-  const body = { size: 13, color: palette.ink2 }
-  return svgOf(sheet, card, [
-    paragraph(card.title, body, sheet),
+  const { sides, scenario } = sweep.question
+  const title = shownTitle(scenario)
+  const headline = sides ? stateHeadlines(sweep) : headlineText(sweepHeadlineOf(sweep))
+  return svgOf(sheet, { title, headline }, [
+    bodyText(title, sheet),
     gap(4),
-    sentenceBlock(sweepHeadlineOf(sweep), sheet),
-    gap(4),
-    paragraph(card.summary, body, sheet),
-    gap(16),
-    ...chartsOf(sweep, { width: width - 2 * MARGIN, palette }).flatMap((chart) => [
-      ...(chart.heading ? [paragraph(chart.heading, { ...body, isBold: true, color: palette.ink }, sheet)] : []),
-      blockOf(chart),
-    ]),
-    ...card.sections.flatMap(({ heading, items }) => [
-      gap(8),
-      paragraph(heading, { ...body, isBold: true, color: palette.ink }, sheet),
-      ...items.map(({ text }) => paragraph(text, body, sheet)),
-    ]),
+    ...(sides ? answerBlocks(sweep, sheet) : cardBlocks(sweep, sheet)),
     gap(12),
     sourceBlock({ url: urlOf(scenarioOfSweep(sweep)), date }, sheet),
   ])
 }
+
+function cardBlocks(sweep: Sweep, sheet: Sheet): ImageBlock[] {
+  const { summary, sections } = cardOf(sweep)
+  return [
+    sentenceBlock(sweepHeadlineOf(sweep), sheet),
+    gap(4),
+    bodyText(summary, sheet),
+    gap(16),
+    ...chartBlocks(sweep, sheet),
+    ...sectionBlocks(sections, sheet),
+  ]
+}
+
+/** Each variant that has the timeout gets its own answer and its own chart. */
+function answerBlocks(sweep: Sweep, sheet: Sheet): ImageBlock[] {
+  const answers = sidesAnswersOf(sweep)
+  const blocks: ImageBlock[] = []
+  for (const answer of answers) {
+    if (answer !== answers[0]) blocks.push(gap(24))
+    if (answers.length > 1) blocks.push(headingText(answer.variant.name, sheet))
+    const chart = drawSidesChart(sidesChartContentOf(sweep, answer), lookOf(sheet), SIDES_HEIGHT)
+    const sections = ticketSectionsOf(answer).filter(({ heading }) => heading !== ASSUMED)
+    blocks.push(
+      sentenceBlock(answer.headline, sheet),
+      gap(4),
+      bodyText(answer.summary, sheet),
+      gap(8),
+      headingText(answer.needs.join(' '), sheet),
+      bodyText(answer.system, sheet),
+      gap(12),
+      blockOf(chart),
+      ...sectionBlocks([...suggestedSectionsOf(answer), ...sections], sheet),
+    )
+  }
+  const further = chartBlocks(sweep, sheet)
+  return further.length > 0 ? [...blocks, gap(16), ...further] : blocks
+}
+
+function suggestedSectionsOf({ suggestion }: SidesAnswer): TicketSection[] {
+  if (!suggestion) return []
+  const { lines, owner } = suggestion.applied
+  return [{ heading: 'We suggest', items: [...lines, describePlace(owner)].map((text) => ({ text })) }]
+}
+
+const chartBlocks = (sweep: Sweep, sheet: Sheet): ImageBlock[] =>
+  chartsOf(sweep, lookOf(sheet)).flatMap((chart) => [headingText(chart.heading ?? '', sheet), blockOf(chart)])
+
+const sectionBlocks = (sections: readonly TicketSection[], sheet: Sheet): ImageBlock[] =>
+  sections.flatMap(({ heading, items }) => [
+    gap(8),
+    headingText(heading, sheet),
+    ...items.map(({ text }) => bodyText(text, sheet)),
+  ])
+
+const lookOf = ({ width, palette }: Sheet): Look => ({ width: width - 2 * MARGIN, palette })
+
+const bodyText = (text: string, sheet: Sheet): ImageBlock =>
+  paragraph(text, { size: 13, color: sheet.palette.ink2 }, sheet)
+
+const headingText = (text: string, sheet: Sheet): ImageBlock =>
+  paragraph(text, { size: 13, isBold: true, color: sheet.palette.ink }, sheet)

@@ -1,9 +1,8 @@
-// The charts of a sweep: a map for each variant if it has 2 inputs, or else both sides of a timeout. Then follows a curve
-// for each of the user's requirements.
+// The charts of a sweep: a map for each variant if it has 2 inputs, and a curve for each of the user's requirements.
+// The chart for choosing a timeout is in the folder `sides`.
 
 import { describeRequirement } from '../../analysis/sweep/answer.ts'
 import { curveOfRequirement } from '../../analysis/sweep/requirementCurve.ts'
-import { FAILURE } from '../../analysis/sweep/sides/sides.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Chart, Look } from './frame.ts'
@@ -22,12 +21,11 @@ export function chartsOf(
   { height = 340, hasGrips = false, scenario }: Options = {},
 ): Chart[] {
   const { question, variants } = sweep
-  const { sides, requirements } = question
+  const { requirements } = question
   const charts = variants.flatMap((variant) =>
     variant.map ? drawMap(question, variant, variant.map, variants.length > 1 ? variant.name : '', look) : [],
   )
   if (variants.every(({ values }) => values.length === 0)) return charts
-  if (sides) charts.push(drawMeasureCurve(curveOfRequirement(sweep, FAILURE, scenario), look, height, { hasGrips }))
   const isAlone = charts.length === 0 && requirements.length === 1
   const curves = requirements.flatMap((requirement, n) => {
     if (requirement.situation) return []

@@ -79,6 +79,14 @@ export function marksPath(
   return parts.join('')
 }
 
+/** An arrow above a point whose value is only a lower bound. */
+export const openPath = (x: number, y: number): string =>
+  `M${through([
+    [x - 3, y - 6],
+    [x, y - 11],
+    [x + 3, y - 6],
+  ])}`
+
 export const failureLook = ({ fail }: Palette) => ({ stroke: fail, 'stroke-width': 1.5 })
 export const failurePath = (x: number, y: number): string => crossPath(x, y, 3)
 

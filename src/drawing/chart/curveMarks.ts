@@ -11,35 +11,26 @@ import { type CurvePlot, horizontalTicks, labelRow, linePath } from './frame.ts'
 const verticalLines = (positions: readonly number[], { x, box }: CurvePlot): string =>
   positions.map((at) => linePath(x(at), box.y, x(at), box.y + box.height)).join('')
 
-type AxisOptions = { readonly hasGrips: boolean; readonly hasAxis: boolean }
-
-/** The ticks, and a line at each own value and at a proposed or suggested one. Without `hasAxis`, only the lines. */
+/** The ticks, and a line at each own value and at a suggested one. */
 export function drawValueAxis(
-  { question, proposed, suggested }: Curve,
+  { question, suggested }: Curve,
   plot: CurvePlot,
   look: Look,
-  { hasGrips, hasAxis }: AxisOptions,
+  { hasGrips }: { readonly hasGrips: boolean },
 ): Shape[] {
   const { axis } = question
   const { x, box } = plot
   const { act, ink2 } = look.palette
   const isInside = (at: number): boolean => at >= axis.from && at <= axis.to
-  const owns = hasGrips && hasAxis ? [] : ownPositionsOf(question).filter(isInside)
-  const marked = [proposed ?? suggested ?? []].flat().filter(isInside)
+  const owns = hasGrips ? [] : ownPositionsOf(question).filter(isInside)
+  const marked = [suggested ?? []].flat().filter(isInside)
   const labelsOf = (positions: readonly number[], word: string) =>
     positions.map((at) => [x(at), `${word} ${formatCurveValue(question, at)}`] as const)
   const lines = [
     path('now', verticalLines(owns, plot), { stroke: act, 'stroke-width': 2 }),
-    path('proposed', verticalLines(marked, plot), { stroke: ink2, 'stroke-dasharray': '2 3' }),
-    ...labelRow(
-      'proposed',
-      labelsOf(marked, proposed === undefined ? 'suggested:' : 'proposed:'),
-      box.y - 10,
-      { color: ink2, isBold: true },
-      look,
-    ),
+    path('suggested', verticalLines(marked, plot), { stroke: ink2, 'stroke-dasharray': '2 3' }),
+    ...labelRow('suggested', labelsOf(marked, 'suggested:'), box.y - 10, { color: ink2, isBold: true }, look),
   ]
-  if (!hasAxis) return lines
   const list = axis.list?.map((_, at) => formatCurveValue(question, at))
   return [
     ...horizontalTicks(list ? { ...axis, list } : axis, x, box, look, {

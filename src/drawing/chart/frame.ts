@@ -13,7 +13,13 @@ import { path, text } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
 
 /** A tested point. A click near its box opens its run, or the worst of its runs, unless it was rejected. */
-export type ChartPoint = { readonly box: Rect; describe(): string; run(): Scenario | undefined }
+export type ChartPoint = {
+  readonly box: Rect
+  /** Where the pointer finds it, if that is more than its box. */
+  readonly area?: Rect
+  describe(): string
+  run(): Scenario | undefined
+}
 
 export type CurvePlot = {
   readonly box: Rect

@@ -20,6 +20,7 @@ import {
   failurePath,
   markEntry,
   marksPath,
+  openPath,
   piecesOf,
   rejectedLook,
   through,
@@ -45,23 +46,16 @@ const HALF_BAR = 20
 /** The names take at most this share of the width. Longer ones have several lines. */
 const NAMES_SHARE = 0.24
 
-/** An arrow above a point whose value is only a lower bound. */
-const openPath = (x: number, y: number): string =>
-  `M${through([
-    [x - 3, y - 6],
-    [x, y - 11],
-    [x + 3, y - 6],
-  ])}`
 const unknownPath = (x: number, y: number): string => circlePath(x, y, 3)
 const bandLook = (fill: string) => ({ fill, 'fill-opacity': 0.12 })
 const noteLook = ({ ink3 }: Palette) => ({ stroke: ink3, 'stroke-width': 1.5 })
 
-/** With `hasGrips`, the page draws "now" itself, so that it can be dragged. Without `hasAxis`, the chart below has the axis. */
+/** With `hasGrips`, the page draws "now" itself, so that it can be dragged. */
 export function drawMeasureCurve(
   curve: Curve,
   look: Look,
   plotHeight: number,
-  { hasGrips = false, hasAxis = true } = {},
+  { hasGrips = false } = {},
 ): Chart & { readonly plot: CurvePlot } {
   const { question, points } = curve
   const { axis, measure, variants } = question
@@ -77,17 +71,17 @@ export function drawMeasureCurve(
   const values = (ended.length > 0 ? ended : all).flatMap(({ value, best }) => [value ?? 0, best ?? 0])
   const range = { from: Math.min(0, ...values), to: 1.05 * Math.max(1, 1.1 * (curve.limit ?? 0), ...values) }
   const plot = curvePlotOf(axis, range, measure.unit === 'ms', box, look, { distance: 80 })
-  const legend = legendOf(legendEntries(curve, palette), box.y + box.height + (hasAxis ? BELOW : 0), look)
+  const legend = legendOf(legendEntries(curve, palette), box.y + box.height + BELOW, look)
   return {
     title: curveTitleOf(question),
     height: legend.bottom,
     plot,
-    ...(hasAxis && { curve }),
+    curve,
     shapes: [
       drawSafeRanges(curve, plot, palette),
       drawRejected([points], plot, palette),
       ...plot.grid,
-      ...drawValueAxis(curve, plot, look, { hasGrips, hasAxis }),
+      ...drawValueAxis(curve, plot, look, { hasGrips }),
       ...drawLimit(curve, plot, palette),
       ...variants.flatMap((_, line) => drawLine(curve, line, plot, palette)),
       ...drawFigures(curve, plot, palette),

@@ -180,7 +180,7 @@ export const connecting: Lesson = {
     {
       scene: task,
       text: '',
-      sides: { timeout: SETUP, limit: 15_000, delay: 2000 },
+      sides: { timeout: SETUP, limit: 10_000, delay: 900 },
       summary: [
         'Dropped packets cause no error.',
         'A producer’s request timeout does not cover connecting.',

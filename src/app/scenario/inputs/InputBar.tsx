@@ -95,7 +95,7 @@ function Actions() {
 }
 
 /** The values that were typed anywhere and are not in use. They stay in view after the drawer has closed. */
-function InvalidValues() {
+export function InvalidValues() {
   const paths = Object.keys(useAppState((state) => state.draft.invalidInputs))
   const isFormOpen = usePanels((state) => state.hasSettings)
   if (isFormOpen) return null

@@ -14,6 +14,9 @@ import type { Zone } from './zones.ts'
 
 export type TicketSection = { readonly heading: string; readonly items: readonly Remark[] }
 
+/** The heading of the section with the user's two numbers and the system. */
+export const ASSUMED = 'Assumed'
+
 /** Returns the sentence that says where the suggested lines belong. */
 export const describePlace = (owner: Owner): string => `This goes into the configuration of the ${owner}.`
 
@@ -23,7 +26,7 @@ export function ticketSectionsOf(answer: SidesAnswer): TicketSection[] {
   const assumptions = [...answer.needs, answer.system]
   const sections: TicketSection[] = [
     { heading: 'Why', items: describeZones(answer.zones) },
-    { heading: 'Assumed', items: assumptions.map((text) => ({ text })) },
+    { heading: ASSUMED, items: assumptions.map((text) => ({ text })) },
   ]
   if (suggestion && suggestion.at !== own?.at)
     sections.push({ heading: `With the suggested ${readableDuration(suggestion.at)}`, items: suggestion.remarks })
@@ -35,7 +38,12 @@ export function ticketSectionsOf(answer: SidesAnswer): TicketSection[] {
 /** Returns a line for each zone that is not safe: `Too long (above 27 s): Reading takes more than 30 s to resume.` */
 function describeZones(zones: readonly Zone[]): Remark[] {
   const reasons = zones.filter(({ kind }) => kind !== 'safe')
-  return reasons.map((zone) => ({ text: `${zone.title} (${formatZone(zone, zones)}): ${zone.reason}` }))
+  return reasons.map((zone) => ({ text: describeZone(zone, zones) }))
+}
+
+/** Returns the line for one of `zones`. The title of a safe zone already says everything. */
+export function describeZone(zone: Zone, zones: readonly Zone[]): string {
+  return zone.kind === 'safe' ? zone.title : `${zone.title} (${formatZone(zone, zones)}): ${zone.reason}`
 }
 
 function formatZone(zone: Zone, zones: readonly Zone[]): string {

@@ -1,0 +1,125 @@
+// The column beside the chart of a timeout: the suggested value, the user's own value, and what is good to know.
+
+import type { ReactNode } from 'react'
+import { headlineText } from '../../../analysis/results/headline/headline.ts'
+import type { Remark } from '../../../analysis/sweep/runs.ts'
+import { describePlace } from '../../../analysis/sweep/sides/answer/ticket.ts'
+import type { Suggestion } from '../../../analysis/sweep/sides/answer/values.ts'
+import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
+import { SeeAlso } from '../../choose/SeeAlso.tsx'
+import { CopyButton } from '../../controls/CopyButton.tsx'
+import { DottedName, withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
+import { endGesture } from '../../state/edits.ts'
+import { useSweep } from '../../state/sweep.ts'
+import { openFromSides } from '../openRun.ts'
+import { setShownTimeout } from './editSides.ts'
+import { type ShownAnswer, useFinalAnswer, useShownSides } from './useShownSides.ts'
+
+export function SidesColumn() {
+  const shown = useFinalAnswer()
+  const hasProblem = useSweep((state) => state.problems.length > 0)
+  const waiting = hasProblem ? 'There is no result until the question is corrected.' : 'Testing values…'
+  return (
+    <div className="sides-column">
+      <p className="unseen" role="status">
+        {shown ? headlineText(shown.answer.headline) : waiting}
+      </p>
+      {shown ? (
+        <Parts {...shown} />
+      ) : (
+        <Part heading="We suggest">
+          <p className="quiet">{waiting}</p>
+        </Part>
+      )}
+    </div>
+  )
+}
+
+function Parts({ sweep, answer }: ShownAnswer) {
+  const { suggestion, own, goodToKnow } = answer
+  const ownValue = useShownSides()?.ownValue
+  const applySuggestion = ({ at }: Suggestion): void => {
+    setShownTimeout(sweep.question.axes[0].input, at)
+    endGesture()
+  }
+  const invitesLimit = !suggestion && sweep.question.sides?.limit === undefined
+  return (
+    <>
+      {suggestion && (
+        <Part heading="We suggest">
+          <Suggested
+            {...{ suggestion }}
+            isUsed={suggestion.at === ownValue}
+            onUse={() => applySuggestion(suggestion)}
+          />
+        </Part>
+      )}
+      {invitesLimit && (
+        <Part heading="We suggest">
+          <p>Type a limit into the empty field above. Then the range gets an upper end, and we can suggest a value.</p>
+        </Part>
+      )}
+      {own && own.at === ownValue && (
+        <Part heading={own.heading}>
+          <Remarks remarks={own.remarks} />
+        </Part>
+      )}
+      {ownValue !== undefined && own?.at !== ownValue && (
+        <Part heading={`With your value of ${readableDuration(ownValue)}`}>
+          <p className="quiet sides-awaited">Testing your value…</p>
+        </Part>
+      )}
+      <Part heading="Good to know">
+        <Remarks remarks={goodToKnow} />
+        <SeeAlso />
+      </Part>
+    </>
+  )
+}
+
+const Part = ({ heading, children }: { readonly heading: string; readonly children: ReactNode }) => (
+  <div className="sides-part">
+    <h2>{withNonBreakingSpaces(heading)}</h2>
+    {children}
+  </div>
+)
+
+type SuggestedProps = { readonly suggestion: Suggestion; readonly isUsed: boolean; onUse(): void }
+
+function Suggested({ suggestion: { at, applied, remarks }, isUsed, onUse }: SuggestedProps) {
+  const value = withNonBreakingSpaces(readableDuration(at))
+  return (
+    <>
+      <div className="sides-lines">
+        <div>
+          {applied.lines.map((line) => (
+            <code key={line}>
+              <DottedName text={line} />
+            </code>
+          ))}
+        </div>
+        <CopyButton label="Copy" text={() => applied.lines.join('\n')} />
+      </div>
+      <p>{describePlace(applied.owner)}</p>
+      {!isUsed && <Remarks remarks={remarks} />}
+      <p>
+        {/* It stays when it has been pressed, so that it keeps the focus. */}
+        <button type="button" className="link" aria-disabled={isUsed} onClick={onUse}>
+          {isUsed ? `Your value is already ${value}.` : `Try ${value} as my value`}
+        </button>
+      </p>
+    </>
+  )
+}
+
+const Remarks = ({ remarks }: { readonly remarks: readonly Remark[] }) =>
+  remarks.map(({ text, links = [] }) => (
+    <p key={text}>
+      {withNonBreakingSpaces(text)}{' '}
+      {links.map(({ label, scenario }) => (
+        <button key={label} type="button" className="link" onClick={() => openFromSides(scenario)}>
+          {label}
+        </button>
+      ))}
+    </p>
+  ))
