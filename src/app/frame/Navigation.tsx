@@ -2,7 +2,7 @@
 
 import { AddFaultOrStepButton } from '../scenario/inputs/AddFaultOrStepButton.tsx'
 import { goToElement, openSettings, showTab } from '../state/panels.ts'
-import { useShowsSafeRange } from '../state/sweepTab.ts'
+import { useShowsSafeRange, useShowsSides } from '../state/sweepTab.ts'
 
 const skipTargets: readonly (readonly [name: string, go: () => void])[] = [
   ['the result', () => goToElement('result')],
@@ -27,10 +27,11 @@ export function SkipLinks() {
 
 export function PhoneBar() {
   const isSweep = useShowsSafeRange()
+  const sweepPanel = useShowsSides() ? 'Suggestion' : 'Safe range'
   return (
     <nav className="phone-bar" aria-label="Panels">
       <button type="button" onClick={() => showTab('why')}>
-        {isSweep ? 'Safe range' : 'Why'}
+        {isSweep ? sweepPanel : 'Why'}
       </button>
       {!isSweep && <AddFaultOrStepButton />}
       <button type="button" onClick={openSettings}>

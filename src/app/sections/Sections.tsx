@@ -2,7 +2,7 @@ import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { setSectionOpen, usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
-import { useShowsSafeRange } from '../state/sweepTab.ts'
+import { useShowsOnlySides, useShowsSafeRange } from '../state/sweepTab.ts'
 import { sectionsOf, sweepSections } from './list.ts'
 import './sections.css'
 
@@ -13,6 +13,9 @@ export function Sections() {
   const own = useAppState((state) => state.draft.page.sections)
   const showsSafeRange = useShowsSafeRange()
   const opened = usePanels((state) => state.sections)
+  const showsOnlySides = useShowsOnlySides()
+  // A healthy system has nothing to explain or to present. The search can still open a section.
+  if (showsOnlySides && opened.length === 0) return null
   return (
     <div className="sections">
       {(showsSafeRange ? sweepSections : sectionsOf(own)).map(({ id, title, Contents }) => {

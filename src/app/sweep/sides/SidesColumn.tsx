@@ -100,8 +100,8 @@ function Suggested({ suggestion: { at, applied, remarks }, isUsed, onUse }: Sugg
         </div>
         <CopyButton label="Copy" text={() => applied.lines.join('\n')} />
       </div>
-      <p>{describePlace(applied.owner)}</p>
-      {!isUsed && <Remarks remarks={remarks} />}
+      <p className="sides-place">{describePlace(applied.owner)}</p>
+      {!isUsed && <p>{withNonBreakingSpaces(remarks.map(({ text }) => text).join(' '))}</p>}
       <p>
         {/* It stays when it has been pressed, so that it keeps the focus. */}
         <button type="button" className="link" aria-disabled={isUsed} onClick={onUse}>

@@ -22,7 +22,8 @@ const ARROW_ROOM = 16
 /** How far the rows of the ticks and of the user's value are below the axis, and where the title starts. */
 const TICK_DROP = 20
 export const OWN_LABEL_DROP = 37
-const TITLE_DROP = 48
+const TITLE_DROP = 50
+const MAX_TICKS = 6
 /** The vertical axis ends at this many times the limit or the typical wait, so that one huge wait does not flatten the curve. */
 const MAX_HEIGHT_FACTOR = 2.5
 
@@ -32,7 +33,7 @@ export function sidesPlotOf(content: SidesChartContent, look: Look, height: numb
   const plotHeight = height - TITLE_DROP - valueTitle.length * LINE_HEIGHT
   const waitTitle = wrap(content.waitTitle, TITLE_FONT, plotHeight)
   const highestWait = highestWaitOf(content)
-  const waitTicks = numberTicks({ from: 0, to: highestWait }, plotHeight / 90, true)
+  const waitTicks = numberTicks({ from: 0, to: highestWait }, plotHeight / 110, true)
   const tickWidth = Math.max(TICK_WIDTH, ...waitTicks.map(([, label]) => textWidth(label, TICK_FONT) + 8))
   const left = waitTitle.length * LINE_HEIGHT + tickWidth
   const box = { x: left, y: 0, width: width - left - RIGHT_MARGIN, height: plotHeight }
@@ -42,7 +43,9 @@ export function sidesPlotOf(content: SidesChartContent, look: Look, height: numb
 
   const rows = waitTicks.map(([at]) => linePath(left, y(at), left + box.width, y(at)))
   const tickStyle = { ...TICK_FONT, color: palette.ink2, anchor: 'end' } as const
-  const valueTicks = numberTicks(content.axis, box.width / 110, true).map(([at, label]) => [x(at), label] as const)
+  const valueTicks = numberTicks(content.axis, Math.min(MAX_TICKS, box.width / 70), true).map(
+    ([at, label]) => [x(at), label] as const,
+  )
   const grid = [
     path('grid', rows.join(''), { stroke: palette.edge, 'stroke-opacity': 0.2 }),
     path('axis', linePath(left, plotHeight, left + box.width, plotHeight), { stroke: palette.edge }),

@@ -60,7 +60,9 @@ export function drawZones(zones: readonly Zone[], x: ChartScale, box: Rect, pale
         text(`zone ${index} reason ${n}`, line, placeOf(title.length + n), { ...sizes.reason, color: palette.ink2 }),
       ),
     )
-    if (title.length === 0 || (reason.length === 0 && zone.reason !== '')) unexplained.push(index)
+    // Kafka's reason for a rejection is long, and the pointer and the table have it.
+    const lacksReason = reason.length === 0 && zone.reason !== '' && zone.kind !== 'rejected'
+    if (title.length === 0 || lacksReason) unexplained.push(index)
   }
   return { shapes, unexplained }
 }
