@@ -9,6 +9,7 @@
 import type { Reading } from '../../../base/core/measure.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { firstRowFrom, hasKind, hasRule, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { CONNECT, SEND } from '../../../simulation/client/trace/events.ts'
 import { API_VERSIONS_LIMITED } from '../../../simulation/client/trace/sparseRules.ts'
 import type { FailoverRun } from './failoverRun.ts'
@@ -27,7 +28,7 @@ export function keepsReconnecting(run: FailoverRun, parts: readonly OutagePart[]
 /** Returns the reading of the longest outage, with `isRaced` if the producer has lost the race during that outage. */
 export function withRaceMarked(run: FailoverRun, outage: Reading | undefined): Reading | undefined {
   const { longest } = run
-  if (!outage || !longest) return outage
+  if (!outage || !longest || usesLibrdkafka(run.trace, 'producer')) return outage
   const hasLostRace = run.producer().waits.some((wait) => {
     const isDuringOutage = longest.from <= wait.from && wait.to <= longest.to
     return isDuringOutage && isAttemptAtOldLeader(run, wait) && replacesMetadataRequest(run, wait)
@@ -39,11 +40,10 @@ function isAttemptAtOldLeader(
   { trace, periods, longest }: FailoverRun,
   { broker, from, startRow }: ProducerWait,
 ): boolean {
+  if (periods[longest?.partition ?? 0].findLast((period) => period.from <= from)?.leader === broker) return false
+  if (hasKind(trace, startRow, CONNECT)) return true
   // API_VERSIONS_LIMITED marks a request of librdkafka, which has no such race.
-  const asksForVersions =
-    wordAt(trace, startRow, 'api') === 'API_VERSIONS' && !hasRule(trace, startRow, API_VERSIONS_LIMITED)
-  const leader = periods[longest?.partition ?? 0].findLast((period) => period.from <= from)?.leader
-  return (hasKind(trace, startRow, CONNECT) || asksForVersions) && leader !== broker
+  return wordAt(trace, startRow, 'api') === 'API_VERSIONS' && !hasRule(trace, startRow, API_VERSIONS_LIMITED)
 }
 
 /** Whether no metadata request is sent from the producer's previous timeout with that broker until it gives up the attempt. */
