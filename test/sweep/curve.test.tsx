@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { isTested } from '../../src/analysis/results/notes/untested.ts'
 import { cellOf } from '../../src/analysis/results/table.ts'
-import { valueAt } from '../../src/analysis/sweep/axis.ts'
+import { formatValues, parseAxis, valueAt } from '../../src/analysis/sweep/axis.ts'
 import { type Curve, headlineMeasureOf, scenarioOfPoint } from '../../src/analysis/sweep/curve.ts'
 import { curveToCsv, curveToMarkdown, scenarioOfCurve } from '../../src/analysis/sweep/curveFormats.ts'
 import { edit, endGesture } from '../../src/app/state/edits.ts'
@@ -16,10 +16,13 @@ import { showsSafeRange } from '../../src/app/state/sweepTab.ts'
 import { applyNamedInput } from '../../src/app/state/typing.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { showPicture } from '../../src/app/state/view/view.ts'
+import { withAssumedUnits } from '../../src/app/sweep/curveAxis.ts'
 import { setQuestion } from '../../src/base/scenario/edit/edit.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { curveToSvg } from '../../src/drawing/chart/cardImage.ts'
+import { drawMeasureCurve } from '../../src/drawing/chart/measureCurve.ts'
+import { palettes } from '../../src/drawing/svg/palette.ts'
 import { nextGesture } from '../../src/drawing/timeline/editGesture.ts'
 import { fromLink } from '../../src/entry/library/index.ts'
 import { galleryIds } from '../support/examples.ts'
@@ -181,4 +184,51 @@ test('each format has the curve, and its link opens the same one', async () => {
   useSweep.setState(useSweep.getInitialState(), true)
   openLab(scenarioOfCurve(curve))
   expect((await openTab()).points).toEqual(curve.points)
+})
+
+test('the curve of min.insync.replicas ends at the number of replicas, and marks the rejected writes', async () => {
+  openLab(presetOf('before-and-after-min-isr'))
+  const { points } = await openTab()
+  const harms = points.map(({ at, results }) => [at, ...results[1].harms.map(({ kind }) => kind)])
+  expect(harms).toEqual([
+    [1, 'Acknowledged records that are lost'],
+    [2, 'Rejected writes'],
+    [3, 'Rejected writes'],
+  ])
+})
+
+test('an example of a fetch timeout that is too short opens with its elections', async () => {
+  openLab(fromLink('c1.short-fetch.1'))
+  const { question } = await openTab(1)
+  expect([question.measure.id, question.axis.input.id]).toEqual(['elections', 'controller.quorum.fetch.timeout.ms'])
+})
+
+test('the axis has a break only if a wait that does not end is drawn above its scale', async () => {
+  openWithMeasure(fromLink('c1.my-crash.2'))
+  const curve = await openTab(2)
+  const endless = { ...curve.points[0].results[0], value: 9_000_000, best: 9_000_000, isOpen: true }
+  const withEndless = { ...curve, points: curve.points.with(0, { ...curve.points[0], results: [endless] }) }
+  const hasBreak = (drawn: Curve): boolean =>
+    drawMeasureCurve(drawn, { width: 800, palette: palettes.light }, 300).shapes.some(({ key }) => key === 'axis break')
+  expect([curve, withEndless].map(hasBreak)).toEqual([false, true])
+})
+
+// biome-ignore format: one line a case.
+test.each([
+  ['5 s to 60 s', '10 to 40', '10 s to 40 s'],
+  ['5 s to 60 s', '10-40', '10 s to 40 s'],
+  ['5 s to 60 s', '10..40', '10 s to 40 s'],
+  ['5 s to 60 s', '10 to 1 min', '10 s to 60 s'],
+  ['5 s to 60 s', '1 to 2 min', '60 s to 120 s'],
+  ['5 s to 60 s', '6000 to 40000', '6 s to 40 s'],
+  ['5 s to 60 s', '10 to 40000', '10 s to 40 s'],
+  ['5 s to 60 s', '100 to 3000', '100 ms to 3 s'],
+  ['5 s to 60 s', '500 to 40', '500 ms to 40 s'],
+  ['5 s to 60 s', '10 ms to 40 ms', '10 ms to 40 ms'],
+  ['600 ms to 3 s', '1 to 5', '1 s to 5 s'],
+  ['600 ms to 3 s', '200 to 800', '200 ms to 800 ms'],
+  ['100 ms to 900 ms', '10 to 40', '10 ms to 40 ms'],
+])('typed over %s, the range %s means %s', (shown, typed, meant) => {
+  const axisOf = (values: string) => parseAxis(`session.timeout.ms=${values}`, fromLink('c1.my-crash.2'), '').value
+  expect(formatValues(axisOf(withAssumedUnits(typed, axisOf(shown))))).toBe(meant)
 })

@@ -11,7 +11,7 @@ import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { formatInputValue, parseInput } from '../../base/scenario/inputs/input.ts'
-import { inputNamed, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { inputNamed, inputOf, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Bounds, Parsed } from '../../base/scenario/parse/bounds.ts'
 import { outOfBounds } from '../../base/scenario/parse/bounds.ts'
@@ -70,11 +70,14 @@ function withName(axis: SweepAxis, scenario: Scenario): SweepAxis {
 /** What texts call an axis. */
 export const nameOfAxis = ({ name, input }: SweepAxis): string => name ?? input.id
 
+/** Returns the texts of the ends of `10 to 40`, `10..40` or `10-40`. An invalid range can have more or fewer than two. */
+export const splitRange = (values: string): string[] => values.split(/^\d[^-]*-\s*\d/.test(values) ? '-' : RANGE)
+
 function parseRange(input: Input, bounds: Bounds, values: string, path: string): Parsed<SweepAxis> {
   const refuse = (what: string, hint: string) => ({
     problem: { path, what: `The range of ${input.id} ${what}.`, hint },
   })
-  const texts = values.split(/^\d[^-]*-\s*\d/.test(values) ? '-' : RANGE)
+  const texts = splitRange(values)
   if (texts.length !== 2 || texts.includes(''))
     return refuse(values ? 'needs a first and a last value' : 'is empty', 'Use FROM..TO, such as 600..3000.')
   // In `0.6 to 3 s`, the unit belongs to both numbers. In `600 to 3 s`, it does not.
@@ -147,8 +150,15 @@ export function usualAxisOf(input: Input, scenario: Scenario): SweepAxis {
       ? [roundDown(Math.min(...own) / 4), roundUp(3 * Math.max(...own))]
       : [Math.min(range?.[0] ?? 0, ...values), Math.min(range?.[1] ?? max, USUAL_END[bounds.unit])]
   const first = Math.ceil(Math.max(from, bounds.min))
-  return withName({ input, from: first, to: Math.min(Math.max(to, first + 1), max) }, scenario)
+  const last = input.id === MIN_ISR_KEY ? Math.max(replicasOf(scenario), ...own) : to
+  return withName({ input, from: first, to: Math.min(Math.max(last, first + 1), max) }, scenario)
 }
+
+/** No partition has more replicas in sync than it has replicas, so a higher value shows nothing new. */
+const MIN_ISR_KEY = 'min.insync.replicas'
+
+const replicasOf = (scenario: Scenario): number =>
+  Number(inputOf(scenario, 'replicas')?.get(scenario, 0) ?? scenario.world.nodes.length)
 
 export const valueAt = ({ list }: SweepAxis, position: number): Value => list?.[position] ?? position
 

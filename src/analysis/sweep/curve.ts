@@ -173,6 +173,11 @@ function isFinal(run: Run, id: string): boolean {
   return isSettled(longer) && isEqual(now, later)
 }
 
+/** A lab that counts steps has no waits. There, a safe setting costs rejected writes, which the answer's table counts. */
+function isDrawbackInSteps(scenario: Scenario, { place, better, isFlag }: Measure): boolean {
+  return labOf(scenario).steps !== undefined && place !== undefined && better === 'less' && !isFlag
+}
+
 function resultOf(run: Run, variant: number, id: string): CurveResult {
   const { scenario, readings } = run
   const none = (figure: string, clause: string): CurveResult => ({ value: undefined, figure, clause, harms: [] })
@@ -187,12 +192,14 @@ function resultOf(run: Run, variant: number, id: string): CurveResult {
     return none('not tested', 'a fault has no effect or the run ends too early, so this is not tested')
   const measures = Object.entries(labOf(scenario).measures)
   const hasLoss = measures.some(([each, { isLoss }]) => isLoss && readings[variant][each]?.value)
-  const harms = measures.flatMap(([each, { isLoss, harm, label, column }]) => {
+  const harms = measures.flatMap(([each, measure]) => {
+    const { isLoss, harm, label, column } = measure
     const { value = 0, fails = false } = readings[variant][each] ?? {}
     // An error of the drawn measure is left out if a count of lost or failed records already tells it.
     const hasOwnError = fails && (harm !== undefined || (each === id && !hasLoss))
-    const isHarm = isLoss ? value > 0 : hasOwnError
-    const kind = harm ?? (isLoss ? label : `${column} ends in an error`)
+    const isCounted = isLoss || (each !== id && isDrawbackInSteps(scenario, measure))
+    const isHarm = isCounted ? value > 0 : hasOwnError
+    const kind = harm ?? (isCounted ? label : `${column} ends in an error`)
     return isHarm ? { kind, figure: each === id ? '' : figureOf(run, each, variant) } : []
   })
   return {

@@ -1,7 +1,7 @@
 // Completes a question: a scenario without one gets an input, a range and a requirement that show something.
 
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
-import { basePresetOf } from '../../base/scenario/findPreset.ts'
+import { basePresetOf, enabledFaultsOf, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -12,6 +12,7 @@ import type { Run } from '../results/run.ts'
 import { formatRequirement, usualRequirementOf } from '../trials/requirement.ts'
 import { formatAxis, usualAxisOf } from './axis.ts'
 import { asksBothSides, readQuestion } from './question.ts'
+import { readSides } from './sides/sides.ts'
 
 /** The inputs that the scenario is about, then all others. Kafka's settings come first, and numbers before lists. */
 export function likelyInputsOf(scenario: Scenario): Input[] {
@@ -21,6 +22,16 @@ export function likelyInputsOf(scenario: Scenario): Input[] {
   return variableInputsOf(scenario)
     .filter((input) => usualAxisOf(input, scenario).to > 0)
     .sort((a, b) => rank(a) - rank(b))
+}
+
+/**
+ * Whether an example shows the harm that a short timeout does without any fault, such as elections in a healthy quorum.
+ * Its Sweep then starts with the curve of that harm, and not with the wait after a failure that the example does not have.
+ */
+export function showsHarmWithoutFault(scenario: Scenario, timeout: string): boolean {
+  const harm = readSides(scenario, { timeout })?.tradeOff.delay.measure
+  if (harm === undefined || enabledFaultsOf(scenario).length > 0) return false
+  return sourcePresetOf(scenario)?.picture?.measure === harm
 }
 
 /** Whether `withSuggestions` has something to add. */

@@ -80,6 +80,8 @@ export function Field(props: Props) {
     const value = typedNumber(typing === undefined ? plain : meant.current, isRate)
     if (event.key === 'Enter') {
       typed.flush()
+      // A duration then shows the unit that was assumed.
+      if (timeUnit) setTyping(undefined)
       endGesture()
     } else if (event.key === 'Escape' && error !== undefined) {
       typed.cancel()

@@ -10,7 +10,7 @@ import {
   readSweepQuestion,
   withChosenVariant,
 } from '../../analysis/sweep/question.ts'
-import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
+import { isIncomplete, showsHarmWithoutFault, withSuggestions } from '../../analysis/sweep/suggest.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import { sweepOf } from '../../analysis/sweep/sweep.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
@@ -106,7 +106,8 @@ function sidesToShow(state: AppState): AppState['shownSides'] {
   const timeout = settingIdOf(requirements && stored ? stored.timeout : splitAxis(settleAxis(state)).id)
   const isIt = (text: string): boolean => settingIdOf(splitAxis(text).id) === timeout
   const hasStoredKey = stored !== undefined && isIt(stored.timeout)
-  if (!hasStoredKey && measure !== undefined) return undefined
+  const prefersCurve = measure !== undefined || showsHarmWithoutFault(scenario, timeout)
+  if (!hasStoredKey && prefersCurve) return undefined
   const bothSides = withShownVariant(scenario, hasStoredKey ? stored : startingKeyOf(scenario, timeout))
   return bothSides && { bothSides, vary: [vary.find(isIt) ?? timeout] }
 }

@@ -110,7 +110,7 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
   return (
     <QuestionEntry
       list="vary"
-      {...{ texts, problems, index }}
+      {...{ texts, problems, index, axis }}
       name={`input ${index + 1}`}
       label={`Values of input ${index + 1}`}
       shown={axis ? formatValues(axis) : values}

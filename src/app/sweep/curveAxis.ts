@@ -1,13 +1,22 @@
 // Chooses the input and the range of a curve for which the user has chosen none.
 
-import { formatAxis, ownPositionOf, parseAxis, type SweepAxis, splitAxis } from '../../analysis/sweep/axis.ts'
+import {
+  formatAxis,
+  ownPositionOf,
+  parseAxis,
+  type SweepAxis,
+  splitAxis,
+  splitRange,
+} from '../../analysis/sweep/axis.ts'
 import { likelyInputsOf } from '../../analysis/sweep/suggest.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { mainInputsOf } from '../../base/scenario/inputs/mainInputs.ts'
+import { timeUnitOf } from '../../base/scenario/inputs/readableValue.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { unitOfTyped } from '../controls/values.ts'
 import { barFieldsOf } from '../scenario/inputs/barFields.ts'
 import { layOutInputs, panelInputsOf } from '../scenario/inputs/layout.ts'
 import type { AppState } from '../state/state.ts'
@@ -91,3 +100,26 @@ export function withRange(text: string, scenario: Scenario): string {
   if (!text.includes('=')) return formatAxis(axis)
   return isOutside && text !== scenario.vary?.[0] ? withRange(axis.input.id, scenario) : text
 }
+
+/** Matches the number and the unit of `1 min`. */
+const NUMBER_WITH_UNIT = /^([\d.]+)\s*[a-z]+$/i
+
+/**
+ * Completes a range that is typed over another. A number without a unit is read as in any field of a duration, so over
+ * `5 s to 60 s`, `10 to 40` becomes `10 s to 40 s`. Any other text is returned as it is.
+ */
+export function withAssumedUnits(typed: string, replaced: SweepAxis): string {
+  const ends = splitRange(typed.trim()).map((end) => end.trim())
+  if (replaced.input.bounds?.unit !== 'ms' || ends.length !== 2 || ends.includes('')) return typed
+  const [first, last] = ends
+  const completedLast = withAssumedUnit(last, replaced.to)
+  const [, lastNumber] = NUMBER_WITH_UNIT.exec(completedLast) ?? []
+  // In `1 to 2 min`, the unit belongs to both numbers.
+  if (Number(first) <= Number(lastNumber)) return `${first} to ${completedLast}`
+  // In `100 to 3000`, a first value in seconds would come after the last.
+  const staysInMs = 1000 * Number(first) >= Number(completedLast)
+  return `${staysInMs ? first : withAssumedUnit(first, replaced.from)} to ${completedLast}`
+}
+
+const withAssumedUnit = (text: string, replacedMs: number): string =>
+  unitOfTyped(text, timeUnitOf(replacedMs), replacedMs) === 's' ? `${text} s` : text

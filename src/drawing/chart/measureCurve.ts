@@ -8,7 +8,7 @@ import { describePoint, ownPositionsOf, scenarioOfPoint } from '../../analysis/s
 import { curveTitleOf } from '../../analysis/sweep/curveFormats.ts'
 import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import type { Palette } from '../svg/palette.ts'
-import type { Shape } from '../svg/shapes.ts'
+import type { Rect, Shape } from '../svg/shapes.ts'
 import { path, text } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
 import {
@@ -41,6 +41,8 @@ const FONT = { size: 13, isBold: true }
 const LINE_HEIGHT = 15
 /** In pixels: the room above the plot for a figure, the rows of the ticks and of "now", and the gap before a name. */
 const [TOP, BELOW, NAME_GAP] = [22, 58, 6]
+/** In pixels: the room at the top of the plot for the values that are beyond its scale. */
+const BREAK_HEIGHT = 24
 /** Half the width of the bar at a choice, in pixels. */
 const HALF_BAR = 20
 /** The names take at most this share of the width. Longer ones have several lines. */
@@ -70,7 +72,11 @@ export function drawMeasureCurve(
   const ended = all.filter(({ isOpen, best }) => !isOpen || best === undefined)
   const values = (ended.length > 0 ? ended : all).flatMap(({ value, best }) => [value ?? 0, best ?? 0])
   const range = { from: Math.min(0, ...values), to: 1.05 * Math.max(1, 1.1 * (curve.limit ?? 0), ...values) }
-  const plot = curvePlotOf(axis, range, measure.unit === 'ms', box, look, { distance: 80 })
+  const hasBreak = all.some(({ value = 0 }) => value > range.to)
+  const gap = hasBreak ? BREAK_HEIGHT : 0
+  const scaledBox = { ...box, y: box.y + gap, height: box.height - gap }
+  const scaled = curvePlotOf(axis, range, measure.unit === 'ms', scaledBox, look, { distance: 80 })
+  const plot = { ...scaled, box, y: (value: number) => scaled.y(value) - (value > range.to ? gap : 0) }
   const legend = legendOf(legendEntries(curve, palette), box.y + box.height + BELOW, look)
   return {
     title: curveTitleOf(question),
@@ -81,6 +87,7 @@ export function drawMeasureCurve(
       drawSafeRanges(curve, plot, palette),
       drawRejected([points], plot, palette),
       ...plot.grid,
+      ...(hasBreak ? drawAxisBreak(scaledBox, palette) : []),
       ...drawValueAxis(curve, plot, look, { hasGrips }),
       ...drawLimit(curve, plot, palette),
       ...variants.flatMap((_, line) => drawLine(curve, line, plot, palette)),
@@ -101,6 +108,18 @@ export function drawMeasureCurve(
       ),
     ),
   }
+}
+
+/** Two slanted strokes on the vertical axis and a dashed line, along the top of `box`. What is above them is not to scale. */
+function drawAxisBreak({ x, y, width }: Rect, palette: Palette): Shape[] {
+  const strokes = [-8, -3].map((offset) => linePath(x - 7, y + offset + 3, x + 7, y + offset - 3))
+  return [
+    path('axis break', strokes.join(''), noteLook(palette)),
+    path('axis break line', linePath(x + 10, y - 6, x + width, y - 6), {
+      stroke: palette.ink3,
+      'stroke-dasharray': '2 4',
+    }),
+  ]
 }
 
 function legendEntries({ points }: Curve, palette: Palette): ChartLegendEntry[] {
