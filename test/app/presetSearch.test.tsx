@@ -11,7 +11,7 @@ import { openPage } from '../support/wholePage.tsx'
 const search = (query: string, lab = 'client') => searchGroups(query, lab, pages).flatMap(({ entries }) => entries)
 const firstLink = (query: string, lab?: string): string | undefined => {
   const first = search(query, lab).find(
-    ({ heading }) => !['Your error', 'How the timeouts fit together'].includes(heading),
+    ({ heading }) => !['Your error', 'How the timeouts fit together', 'Choose a timeout'].includes(heading),
   )
   return allPresets().find(({ title }) => title === first?.title)?.link
 }

@@ -16,7 +16,7 @@ test('an edit shows its cost without moving anything, and leads to a value', asy
   await type(page, /^Session timeout/, '10 s')
   await expect(page.locator('.other-side')).toContainText('now removes the consumer', { timeout: 60_000 })
   expect((await headline(page).boundingBox()).y).toBe(y)
-  await page.getByRole('button', { name: 'See both sides' }).click()
+  await page.getByRole('button', { name: 'What if it is shorter or longer?' }).click()
   await expect(page.getByText('(an example)')).toBeVisible()
   await type(page, 'Limit of the wait', '30')
   await type(page, 'Length of the delay', '8')

@@ -9,7 +9,7 @@ const wayBack = (page: Page) => page.getByRole('navigation', { name: 'Way back' 
 const marked = (page: Page) => page.locator('.destinations > [aria-current]')
 const DESTINATIONS = ['Examples', 'Learn', 'Review a system', 'Check a config or error']
 
-test('on a phone, each screen has all 4 destinations in view, and marks its own', async ({ page }) => {
+test('on a phone, each screen has all 5 destinations in view, and marks its own', async ({ page }) => {
   await holdTrials({ page })
   await page.setViewportSize({ width: 390, height: 844 })
   await openLab(page)
@@ -18,7 +18,8 @@ test('on a phone, each screen has all 4 destinations in view, and marks its own'
     await button(page, name).click()
     await expect(marked(page)).toHaveAccessibleName(name)
     await page.locator('h1').waitFor()
-    for (const each of DESTINATIONS) await expect(button(page, each)).toBeInViewport({ ratio: 1 })
+    for (const each of [...DESTINATIONS, 'Choose a timeout'])
+      await expect(button(page, each)).toBeInViewport({ ratio: 1 })
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   }
   await expectAccessible(page)

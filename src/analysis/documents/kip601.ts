@@ -40,7 +40,7 @@ export const kip601: KafkaDocument = {
   lesson: 'connecting',
   tradeOff: {
     question: 'Is 10 s the right default?',
-    sides: { timeout: 'socket.connection.setup.timeout.ms', proposed: 10_000 },
+    sides: { timeout: 'socket.connection.setup.timeout.ms', limit: 30_000, proposed: 10_000 },
   },
   reading:
     'The proposal is the first draft of the KIP, which was never released. Kafka 2.6 is the client that it describes, and Kafka 2.7 is what shipped.',

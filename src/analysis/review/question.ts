@@ -21,6 +21,12 @@ export type ReviewQuestion = {
   readonly isQuick?: boolean
 }
 
+const NONE: readonly string[] = []
+
+/** Returns the system's own requirements, or else those that a review starts with. */
+export const requirementTextsOf = (system: Scenario): readonly string[] =>
+  system.requirements ?? partOf(system.lab, 'review')?.usualRequirements ?? NONE
+
 /** Needs the lab's parts `model` and `review`. The path of a problem is like `requirements.0`. */
 export function readReview(system: Scenario): ReviewQuestion | { readonly problems: readonly Problem[] } {
   const review = partOf(system.lab, 'review')
@@ -38,7 +44,7 @@ export function readReview(system: Scenario): ReviewQuestion | { readonly proble
     {
       ...system,
       vary: [],
-      requirements: system.requirements ?? review.usualRequirements,
+      requirements: requirementTextsOf(system),
     },
     labOf(system).measures,
   )

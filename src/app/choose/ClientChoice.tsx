@@ -3,8 +3,6 @@ import { type Client, clients } from '../../base/kafka/clients.ts'
 import { setClient } from '../../base/scenario/edit/clients.ts'
 import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import { edit } from '../state/edits.ts'
-import { appState } from '../state/state.ts'
-import { withShownCurve } from '../state/sweepTab.ts'
 import { useShownChoice } from './useShownChoice.ts'
 import '../controls/choiceField.css'
 import './choose.css'
@@ -21,8 +19,7 @@ export function ClientChoice() {
   const name = useId()
   const role = shown?.choice.librdkafka?.role
   if (!shown || !role || !clientRolesOf(shown.scenario).includes(role)) return null
-  const choose = (client: Client): void =>
-    edit(() => setClient(withShownCurve(appState()), shown.variant, role, client))
+  const choose = (client: Client): void => edit((before) => setClient(before, shown.variant, role, client))
   return (
     <div className="choice-buttons client-choice" role="radiogroup" aria-label="Client">
       {clients.map((client) => (

@@ -1,9 +1,10 @@
-import type { TimeoutChoice } from '../../analysis/choose/choices.ts'
-import { scenarioOfChoice } from '../../analysis/choose/listedSystem.ts'
+import { choiceWithKey, type TimeoutChoice } from '../../analysis/choose/choices.ts'
+import { clientOfChoice, scenarioOfChoice } from '../../analysis/choose/listedSystem.ts'
 import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
 import type { SidesKey } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Client } from '../../base/kafka/clients.ts'
-import { loadPart } from '../../base/scenario/labs.ts'
+import { loadAll, loadPart } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { leaveFor } from '../state/switchLab.ts'
@@ -24,4 +25,14 @@ export function openChoice(choice: TimeoutChoice, { client, numbers, wayBack }: 
     const scenario = withBothSides(scenarioOfChoice(choice, client), { ...numbers, timeout: choice.key })
     await navigateToScenario(scenario, { wayBack })
   })
+}
+
+/**
+ * Opens a timeout of an illustration in the list's system, with the same client. An illustration is simplified, so a range
+ * in it would mislead. With only one broker, for example, no request timeout helps against a frozen one.
+ */
+export async function openInListedSystem(illustration: Scenario, timeout: string, wayBack?: WayBack): Promise<void> {
+  const isLoaded = await loadAll('choices').catch(reportLoadError)
+  const choice = isLoaded ? choiceWithKey(timeout) : undefined
+  if (choice) await openChoice(choice, { client: clientOfChoice(choice, illustration), wayBack })
 }

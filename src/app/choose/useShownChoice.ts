@@ -1,12 +1,10 @@
 import { useMemo } from 'react'
 import { choiceWithKey, type TimeoutChoice } from '../../analysis/choose/choices.ts'
 import { clientOfChoice, isListedSystem } from '../../analysis/choose/listedSystem.ts'
-import { hasTwoSides } from '../../analysis/sweep/sides/sides.ts'
 import type { SidesKey } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Client } from '../../base/kafka/clients.ts'
 import { loadAll } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { useAppState } from '../state/state.ts'
 
@@ -34,10 +32,7 @@ export function useShownChoice(): ShownChoice | undefined {
 function shownChoiceOf(scenario: Scenario, sides: SidesKey): ShownChoice | undefined {
   const choice = choiceWithKey(sides.timeout)
   if (!choice) return undefined
-  const withTimeout = [...scenario.variants.keys()].filter((index) =>
-    hasTwoSides(withOnlyVariant(scenario, index), sides.timeout),
-  )
-  const variant = withTimeout.find((index) => index === sides.variant) ?? withTimeout.at(0) ?? 0
+  const { variant = 0 } = sides
   const client = clientOfChoice(choice, scenario, variant)
   return { scenario, sides, choice, variant, client, isListed: isListedSystem(scenario, choice) }
 }

@@ -15,6 +15,8 @@ type MenuProps = {
   readonly label: string
   readonly button: ReactNode
   readonly className?: string
+  /** The button's `aria-current`, in a menu that leads to other screens. */
+  readonly current?: 'page' | true | undefined
   /** The edge of the button at which the panel is aligned. */
   readonly align?: 'start' | 'end'
   /** The contents are loaded on demand, and the menu opens when they arrive. Put such a menu inside `Lazy`. */
@@ -27,7 +29,7 @@ type MenuProps = {
 const MARGIN = 8
 
 /** A button that opens a panel of controls. Escape, or a click or focus elsewhere, closes the panel. */
-export function Menu({ label, button, className, align = 'end', isLazy, children }: MenuProps) {
+export function Menu({ label, button, className, current, align = 'end', isLazy, children }: MenuProps) {
   const [open, setOpen] = useState(false)
   const root = useRef<HTMLDivElement>(null)
   const opener = useRef<HTMLButtonElement>(null)
@@ -71,6 +73,7 @@ export function Menu({ label, button, className, align = 'end', isLazy, children
         className={className}
         aria-label={label}
         aria-expanded={open}
+        aria-current={current}
         onClick={() => (isLazy && !open ? startTransition(() => setOpen(true)) : setOpen(!open))}
         onKeyDown={onKeyDown}
       >

@@ -4,6 +4,7 @@ import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
 import { presetOf } from '../../base/scenario/findPreset.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { BOTH_SIDES_LABEL } from '../sweep/BothSidesLink.tsx'
 import { ClaimRow } from './ClaimRow.tsx'
 import './documentEntry.css'
 
@@ -25,7 +26,7 @@ export default function DocumentEntry({ number }: { readonly number: string | un
       {tradeOff && example && (
         <p>
           {withNonBreakingSpaces(tradeOff.question)}{' '}
-          <a href={`#${encode(withBothSides(example, tradeOff.sides))}`}>See both sides</a>
+          <a href={`#${encode(withBothSides(example, tradeOff.sides))}`}>{BOTH_SIDES_LABEL}</a>
         </p>
       )}
       <p>Each verdict comes from a run. Choose a claim to see that run and the reason.</p>

@@ -1,39 +1,89 @@
+import { lazy } from 'react'
+import { loadAll } from '../../base/scenario/labs.ts'
+import { Lazy } from '../controls/Lazy.tsx'
+import { Menu } from '../controls/Menu.tsx'
 import { navigateToCourse, navigateToScreen } from '../state/addressBar.ts'
 import { usePanels } from '../state/panels.ts'
-import { isReview, useAppState } from '../state/state.ts'
+import { type AppState, isReview, useAppState } from '../state/state.ts'
 import { goToReview } from '../state/switchLab.ts'
 import { useWayBack } from '../state/wayBack.ts'
 
-/** A narrow header leaves out the `rest` of a name. */
-const destinations = [
+const TimeoutList = lazy(() => loadAll('choices').then(() => import('../choose/TimeoutList.tsx')))
+
+type Destination = {
+  readonly page: string
+  readonly name: string
+  /** The end of the name, which a narrow header leaves out. */
+  readonly rest: string
+  readonly hint?: string
+  /** Without it, the button opens the list of timeouts. */
+  readonly go?: () => unknown
+}
+
+const destinations: readonly Destination[] = [
   { page: 'examples', name: 'Examples', rest: '', hint: 'Examples (P)', go: () => navigateToScreen('examples') },
   { page: 'learn', name: 'Learn', rest: '', go: () => navigateToCourse('learn') },
+  { page: 'choose', name: 'Choose', rest: ' a timeout' },
   { page: 'review', name: 'Review', rest: ' a system', go: goToReview },
   { page: 'check', name: 'Check', rest: ' a config or error', go: () => navigateToScreen('check') },
 ]
 
+/** Returns the destination that the scenario belongs to. An ordinary run belongs to none. */
+function pageOfScenario(state: AppState): string | undefined {
+  if (isReview(state)) return 'review'
+  return state.view.chosen.tab === 'sweep' && state.shownSides ? 'choose' : undefined
+}
+
 /** The main parts of the page. The one that is shown is marked, or else the one from which the run was opened. */
 export function Destinations() {
-  const isReviewed = useAppState(isReview)
-  const shown = usePanels(({ screen, learn }) => screen ?? (learn && 'learn')) ?? (isReviewed ? 'review' : undefined)
+  const ofScenario = useAppState(pageOfScenario)
+  const shown = usePanels(({ screen, learn }) => screen ?? (learn && 'learn')) ?? ofScenario
   const origin = useWayBack()?.page
+  const mark = shown ? 'page' : true
   return (
     <nav className="destinations" aria-label="Main">
-      {destinations.map(({ page, name, rest, hint, go }) => (
-        <button
-          key={page}
-          type="button"
-          title={hint}
-          aria-label={rest ? name + rest : undefined}
-          aria-current={page === (shown ?? origin) ? (shown ? 'page' : true) : undefined}
-          onClick={() => void go()}
-        >
-          <span>
-            {name}
-            <span className={`rest-of-${page}`}>{rest}</span>
-          </span>
-        </button>
+      {destinations.map((destination) => (
+        <DestinationButton
+          key={destination.page}
+          {...destination}
+          current={destination.page === (shown ?? origin) ? mark : undefined}
+        />
       ))}
     </nav>
+  )
+}
+
+function DestinationButton({
+  page,
+  name,
+  rest,
+  hint,
+  go,
+  current,
+}: Destination & { readonly current: 'page' | true | undefined }) {
+  const text = (
+    <span>
+      {name}
+      <span className={`rest-of-${page}`}>{rest}</span>
+    </span>
+  )
+  if (!go)
+    return (
+      <Lazy>
+        <Menu label={name + rest} button={text} current={current} align="start" isLazy>
+          {(close) => <TimeoutList close={close} />}
+        </Menu>
+      </Lazy>
+    )
+  return (
+    <button
+      type="button"
+      title={hint}
+      aria-label={rest ? name + rest : undefined}
+      aria-current={current}
+      onClick={() => void go()}
+    >
+      {text}
+    </button>
   )
 }

@@ -13,7 +13,7 @@ const screenTitles: { readonly [screen in Screen]: string } = {
 }
 
 const contents = {
-  examples: lazy(() => loadAll('lab', 'presetTexts').then(() => import('../presets/Examples.tsx'))),
+  examples: lazy(() => loadAll('lab', 'presetTexts', 'choices').then(() => import('../presets/Examples.tsx'))),
   check: lazy(() => loadAll('lab', 'doctor', 'releaseNotes').then(() => import('../doctor/Doctor.tsx'))),
 }
 

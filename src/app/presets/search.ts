@@ -1,5 +1,6 @@
 // Finds presets, timers and parts of the page by words, settings and pasted error messages.
 
+import { keyOfChoice } from '../../analysis/choose/choices.ts'
 import { readLog } from '../../analysis/diagnose/readLog.ts'
 import { examples } from '../../analysis/doctor/examples.ts'
 import { addressOfDocument, entryTitleOf } from '../../analysis/documents/address.ts'
@@ -10,11 +11,13 @@ import { presetGroupsOf, presetTextOf } from '../../base/scenario/findPreset.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
 import { allOf, labOf, loadAll } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
+import { openChoice } from '../choose/openChoice.ts'
 import type { LabPage } from '../labPage.ts'
 import { destinationsOf, visibleDestinations } from '../sections/list.ts'
 import { navigateToCourse, navigateToDocument, navigateToScreen } from '../state/addressBar.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { goToLab, openNewScenario, openPreset } from '../state/switchLab.ts'
+import { type ChoiceMatch, choiceMatchesOf } from './choiceMatches.ts'
 import { rank, type Searchable } from './ranking.ts'
 import { type TimerMatch, timerMatchesOf } from './timerMatches.ts'
 
@@ -82,6 +85,17 @@ const timerEntry = ({ name, key, figure, address }: TimerMatch): SearchEntry => 
   open: () => navigateToCourse(address),
 })
 
+const choiceEntry = ({ choice, client }: ChoiceMatch): SearchEntry => ({
+  heading: 'Choose a timeout',
+  lab: '',
+  title: `${choice.owner} · ${choice.name}`,
+  description: `Find the safe range of ${keyOfChoice(choice, client)} for your own limits.`,
+  keywords: [],
+  inputs: [],
+  mentions: [],
+  go: () => openChoice(choice, { client }),
+})
+
 /** The entries whose number is the whole query: `KIP-1236`, `kip 1236` or `1236`. */
 function numberedEntries(query: string): SearchEntry[] {
   const [, kind = '', digits] = /^(kip|kafka)?\W*(\d+)$/i.exec(query.trim()) ?? []
@@ -101,15 +115,18 @@ export function searchGroups(query: string, currentLab: string, pages: Pages): r
     query,
   )
   const timers = timerMatchesOf(query)
+  const choices = choiceMatchesOf(query)
   const groups = new Map<string, SearchGroup>()
   for (const entry of [
     ...numberedEntries(query),
     ...timers.filter(({ isExact }) => isExact).map(timerEntry),
+    ...choices.filter(({ isExact }) => isExact).map(choiceEntry),
     ...errorEntries(query),
     ...ranked.slice(0, 1),
     ...settingEntries(query),
     ...ranked.slice(1),
     ...timers.map(timerEntry),
+    ...choices.map(choiceEntry),
   ]) {
     const { heading, lab } = entry
     const group = groups.get(lab + heading) ?? { heading, lab, entries: [] }

@@ -40,6 +40,7 @@ export function OtherSide() {
       <BothSidesLink
         scenario={run.scenario}
         timeout={last.sides.timeout}
+        variant={last.variant}
         onOpen={(chart) => openWithWayBack(chart, 'Your edit')}
       />
     </small>

@@ -1,17 +1,28 @@
-import { hasTwoSides, withBothSides } from '../../analysis/sweep/sides/sides.ts'
+import { withChosenTimeout } from '../../analysis/choose/ownSystem.ts'
+import { hasTwoSides } from '../../analysis/sweep/sides/sides.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { useLabPart } from '../controls/useLabPart.ts'
 
-/** `timeout` is the id of an input. `onOpen` gets the scenario that shows its chart. */
-type Props = { readonly scenario: Scenario; readonly timeout: string; readonly onOpen: (chart: Scenario) => void }
+type Props = {
+  readonly scenario: Scenario
+  /** The id of an input. */
+  readonly timeout: string
+  /** The variant that the link stands beside. */
+  readonly variant?: number
+  /** Gets the scenario that shows the safe range. */
+  readonly onOpen: (chart: Scenario) => void
+}
 
-/** Leads to both sides of a timeout. Any other input has no link. */
-export function BothSidesLink({ scenario, timeout, onOpen }: Props) {
+export const BOTH_SIDES_LABEL = 'What if it is shorter or longer?'
+
+/** Leads to the safe range of a timeout. Any other input has no link. */
+export function BothSidesLink({ scenario, timeout, variant = 0, onOpen }: Props) {
   useLabPart(scenario.lab, 'tradeOffs')
   if (!hasTwoSides(scenario, timeout)) return null
+  const open = (): void => onOpen(withChosenTimeout(scenario, { timeout, variant }))
   return (
-    <button type="button" className="link both-sides" onClick={() => onOpen(withBothSides(scenario, { timeout }))}>
-      See both sides
+    <button type="button" className="link both-sides" onClick={open}>
+      {BOTH_SIDES_LABEL}
     </button>
   )
 }

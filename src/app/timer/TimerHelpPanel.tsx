@@ -11,6 +11,7 @@ import { SOURCE_RELEASE, type TimerExample, type TimerHelp } from '../../base/co
 import { helpOf } from '../../base/scenario/helpOfTimer.ts'
 import { isLoaded, partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { openInListedSystem } from '../choose/openChoice.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useLabPart } from '../controls/useLabPart.ts'
 import type { Grips } from '../picture/grips.ts'
@@ -29,29 +30,30 @@ type Props = {
   readonly timer: string
   /** The picture's grips. The slider changes a setting as they do. */
   readonly grips: Grips
+  /** The scenario only illustrates the timer, and is not the user's system. */
+  readonly isIllustration?: boolean
   /** The way back from an example that the panel opens. */
   readonly wayBack?: (() => WayBack) | undefined
 }
 
-export function TimerHelpPanel({ scenario, variant, timer: id, grips, wayBack }: Props) {
+export function TimerHelpPanel({ scenario, variant, timer: id, grips, wayBack, isIllustration }: Props) {
   useLabPart(scenario.lab, 'timerHelp')
   const headingId = useId()
   const timers = partOf(scenario.lab, 'model').timers?.(scenario, variant)
   const timer = timers?.find((each) => each.id === id)
   if (!timer) return null
   const help = isLoaded(scenario.lab, 'timerHelp') ? helpOf(scenario, variant, timer) : undefined
+  const timeout = timer.input
+  const openRange = (chart: Scenario, key: string): void => {
+    if (isIllustration) void openInListedSystem(scenario, key, wayBack?.())
+    else void navigateToScenario(chart, { wayBack: wayBack?.() })
+  }
   return (
     <section className="timer-help" aria-labelledby={headingId}>
       <TimerSlider key={`${variant} ${id}`} {...{ scenario, variant, timer, grips }}>
         <h2 id={headingId}>{timer.name}</h2>
       </TimerSlider>
-      {timer.input && (
-        <BothSidesLink
-          scenario={scenario}
-          timeout={timer.input}
-          onOpen={(chart) => void navigateToScenario(chart, { wayBack: wayBack?.() })}
-        />
-      )}
+      {timeout && <BothSidesLink {...{ scenario, timeout, variant }} onOpen={(chart) => openRange(chart, timeout)} />}
       {help && <HelpTexts {...{ help, wayBack }} />}
     </section>
   )

@@ -19,6 +19,8 @@ import type { Sides } from './tradeOff.ts'
 /** `before` and `after` have 1 variant, and differ only in the timeout, unless it had to be edited together with another. Values are in ms. */
 export type TimeoutEdit = {
   readonly sides: Sides
+  /** The index of the edited variant. */
+  readonly variant: number
   readonly before: Scenario
   readonly after: Scenario
   readonly from: number
@@ -43,6 +45,7 @@ export function timeoutEditsOf(scenario: Scenario, was: Scenario): TimeoutEdit[]
       // The earlier value can conflict with another edit.
       return {
         sides,
+        variant,
         before: configRejectionsOf(before).length > 0 ? withOnlyVariant(was, variant) : before,
         after,
         from,

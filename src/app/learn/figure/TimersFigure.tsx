@@ -126,7 +126,7 @@ export function TimersFigure({ figure, scenario, run, timer, onValue, onFault, o
         {other ? (
           <OtherTimeoutHelp {...{ scenario, other, wayBack }} />
         ) : (
-          <TimerHelpPanel {...{ scenario, timer, grips, wayBack }} variant={0} />
+          <TimerHelpPanel {...{ scenario, timer, grips, wayBack }} variant={0} isIllustration />
         )}
         {props.aside}
       </div>

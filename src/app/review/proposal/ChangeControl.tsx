@@ -1,6 +1,8 @@
 import { type ReactNode, useId } from 'react'
 import { appliedOf, ownerOf } from '../../../analysis/results/applied.ts'
+import { requirementTextsOf } from '../../../analysis/review/question.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
+import { setQuestion } from '../../../base/scenario/edit/edit.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { readableValue, timeUnitOf } from '../../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -45,6 +47,7 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
   const errorId = useId()
   const path = pathOf(target.variant, input.id)
   const rejected = useAppState((state) => state.draft.invalidInputs[path]?.text)
+  const requirements = useAppState(({ draft }) => requirementTextsOf(draft.scenario))
   const name = nameOfSetting(proposed, input)
   const label = `Proposed: ${name}`
   const today = withNonBreakingSpaces(formatSetting(proposed, input, from))
@@ -102,7 +105,7 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
         <Lines {...{ entry, proposed }} />
       </div>
       <span className="proposal-keep">
-        <BothSidesLink scenario={proposed} timeout={input.id} onOpen={openRun} />
+        <BothSidesLink scenario={setQuestion(proposed, { requirements })} timeout={input.id} onOpen={openRun} />
         <button
           type="button"
           className="link"
