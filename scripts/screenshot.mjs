@@ -9,11 +9,13 @@ import { root } from './sources.mjs'
 const showExample = (page) => page.getByRole('button', { name: 'Log with a TimeoutException' }).click()
 
 async function showBothSides(page) {
-  await page.getByRole('tab', { name: 'Sweep' }).click()
-  const limit = page.getByRole('textbox', { name: 'Limit of the wait' })
-  await limit.fill('30')
-  await limit.press('Enter')
-  await limit.blur()
+  await page.getByRole('button', { name: 'Choose a timeout' }).click()
+  await page.getByRole('button', { name: /^Session timeout\b.* session\.timeout\.ms$/ }).click()
+  for (const [name, text] of Object.entries({ 'Length of the delay': '8 s', 'Limit of the wait': '30 s' })) {
+    const field = page.getByRole('textbox', { name })
+    await field.fill(text)
+    await field.blur()
+  }
 }
 
 /** The name of each picture, its link, what shows that it is complete, and what to do first. */

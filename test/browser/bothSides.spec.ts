@@ -1,50 +1,121 @@
+import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
-import { expectAccessible, headline, openLab } from './lab.ts'
-import { expectNoHorizontalScroll } from './measure.ts'
+import {
+  chooseFromShare,
+  copiedBy,
+  expectAccessible,
+  headline,
+  holdTrials,
+  inBothThemes,
+  openLab,
+  releaseTrials,
+} from './lab.ts'
+import { boxOf, expectNoHorizontalScroll } from './measure.ts'
 import { test } from './sharedTab.ts'
 
+/** A healthy consumer group with a delay of 10 s and a limit of 60 s. */
+const GROUP =
+  'c1.e.my-crash.1&title=My+consumer+group&faults=0&vary.1=session.timeout.ms&bothSides.timeout=session.timeout.ms&bothSides.limit=60000&bothSides.delay=10000&tab=sweep.ca785af3'
+
 const finished = (page) => page.locator('.sweep[aria-busy=false]').waitFor({ timeout: 90_000 })
+const button = (page, name) => page.getByRole('button', { name })
+const chart = (page) => page.getByRole('img', { name: /^Chart: / })
 
 async function type(page, name, text) {
   await page.getByRole('textbox', { name }).fill(text)
   await page.keyboard.press('Enter')
 }
 
-test('an edit shows its cost without moving anything, and leads to a value', async ({ page }) => {
+test('two numbers give a range and a line to paste, and the keyboard reaches the runs', async ({ page }) => {
+  await holdTrials({ page })
+  await openLab(page, 'c1.my-crash.2')
+  await page.evaluate((link) => {
+    location.hash = link
+  }, GROUP)
+  await type(page, 'Length of the delay', '8')
+  await type(page, 'Limit of the wait', '30')
+  await expect(page.getByRole('textbox', { name: 'Limit of the wait' })).toHaveValue(/^30\ss$/)
+  await expect(headline(page)).toHaveText('Testing values of the session timeout…')
+  await expect(page.getByRole('tab')).toHaveCount(0)
+  const parts = [page.locator('.sides-band'), button(page, 'More options')]
+  const before = await Promise.all(parts.map(boxOf))
+
+  await releaseTrials(page)
+  await finished(page)
+  expect(await Promise.all(parts.map(boxOf))).toEqual(before)
+  await expect(headline(page)).toHaveText(/set the session timeout between 11\ss and 27\ss/)
+  await expect(chart(page)).toContainText(/Too short.*Safe: 11 s to 27 s.*Too long.*Default: 45 s/)
+  expect(await copiedBy(page, () => button(page, 'Copy').press('Enter'))).toBe('session.timeout.ms=20000')
+  const [file] = await Promise.all([page.waitForEvent('download'), chooseFromShare(page, 'Download SVG')])
+  expect(readFileSync(await file.path(), 'utf8')).toMatch(/Safe: 11 s to 27 s.*session\.timeout\.ms=20000/s)
+  await button(page, 'More options').press('Enter')
+  await button(page, 'Show as a table').press('Enter')
+  await inBothThemes(page, () => expectAccessible(page))
+
+  const grip = page.getByRole('slider', { name: 'Session timeout in the curve' })
+  await button(page, /^Try 20\ss/).press('Enter')
+  await expect(grip).toHaveAttribute('aria-valuenow', '20000')
+  await grip.press('ArrowRight')
+  await expect(page.getByRole('heading', { name: /With your value of 21\ss/ })).toBeVisible()
+  await finished(page)
+  await expect(grip).toBeFocused()
+  await button(page, 'Show on the timeline').first().press('Enter')
+  await expect(page.locator('.fault-label')).toContainText('killed')
+  await button(page, 'Back to the safe range').press('Enter')
+  await expect(grip).toHaveAttribute('aria-valuenow', '21000')
+})
+
+test('a lab starts with a range for the variant that has the timeout, and a click opens the deciding run', async ({
+  page,
+}) => {
+  await openLab(page, 'c1.offline.1')
+  await page.getByRole('tab', { name: 'Sweep' }).click()
+  await finished(page)
+  await expect(headline(page)).toHaveText(/set the setup timeout between/)
+  await expect(page.locator('.sides-band')).toContainText('Kafka 4.4')
+  await expect(page.getByRole('combobox', { name: 'Variant that is tested' })).toHaveCount(0)
+  await button(page, 'Use my settings').click()
+  await page.getByRole('dialog', { name: 'Settings' }).getByRole('button', { name: 'Done' }).click()
+
+  const tooShort = await boxOf(chart(page).getByText('Too short'))
+  await page.mouse.click(tooShort.x + 20, tooShort.y + 200)
+  await expect(page.locator('.fault-label').first()).toContainText(/slow/)
+  await button(page, 'Back to the safe range').click()
+
+  await type(page, 'Limit of the wait', '')
+  await expect(headline(page)).toHaveText(/set the setup timeout to at least/, { timeout: 90_000 })
+  await expect(page.getByText('Type a limit into the empty field')).toBeVisible()
+})
+
+test('an edit shows its drawback without moving anything', async ({ page }) => {
   await openLab(page, 'c1.my-crash.2')
   const { y } = await headline(page).boundingBox()
   await type(page, /^Session timeout/, '10 s')
-  await expect(page.locator('.other-side')).toContainText('now removes the consumer', { timeout: 60_000 })
+  await expect(page.locator('.other-side')).toContainText(/Drawback: .* gets the consumer removed/, { timeout: 60_000 })
   expect((await headline(page).boundingBox()).y).toBe(y)
-  await page.getByRole('button', { name: 'What if it is shorter or longer?' }).click()
-  await expect(page.getByText('(an example)')).toBeVisible()
-  await type(page, 'Limit of the wait', '30')
-  await type(page, 'Length of the delay', '8')
-  await expect(page.getByText('(an example)')).toHaveCount(0)
-  await finished(page)
-  await expect(headline(page)).toHaveText(/11\ss to 27\ss meets both needs/)
-  await expectAccessible(page)
-
-  const now = page.getByRole('slider', { name: 'Session timeout in the curve' })
-  await page.getByRole('button', { name: 'Use it' }).click()
-  await expect(now).toHaveAttribute('aria-valuenow', '20000')
-  await now.press('ArrowRight')
-  await expect(now).toHaveAttribute('aria-valuenow', '21000')
-  await expect(now).toBeFocused()
-  await page.getByRole('button', { name: 'See a longer one' }).click()
-  await expect(page.locator('.fault-label')).toContainText('freezes')
-  await page.getByRole('button', { name: '‹ Sweep' }).click()
-  await expect(now).toHaveAttribute('aria-valuenow', '21000')
+  await page.locator('.other-side').getByRole('button').click()
+  await expect(page.getByRole('slider', { name: 'Session timeout in the curve' })).toHaveAttribute(
+    'aria-valuenow',
+    '10000',
+  )
 })
 
-test('on a phone, a lesson ends with choosing a value', async ({ page }) => {
+test('on a phone, the reasons are below the chart, and a lesson ends with the learner’s value', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await openLab(page, 'learn/connecting/13')
+  await openLab(page, GROUP)
   await finished(page)
-  await expect(page.locator('.sweep')).toContainText('outside the green range')
-  await page.getByRole('slider').press('PageDown')
-  await page.keyboard.press('PageDown')
-  await page.keyboard.press('PageDown')
-  await expect(page.locator('.sweep')).toContainText('is a good choice')
+  await expect(page.locator('.sides-zones')).toContainText(/Too short.*gets the consumer removed.*Too long/)
+  await expectNoHorizontalScroll(page)
+  await expectAccessible(page)
+
+  await openLab(page, 'learn/connecting/12')
+  await type(page, /Setup timeout/, '3 s')
+  await button(page, /^Next$/).click()
+  await finished(page)
+  await expect(chart(page)).toContainText(/Your value: 3 s.*Your limit: 10 s/)
+  await expect(chart(page).getByText(/^Safe/)).toHaveCount(1)
+  await expect(page.locator('.lesson-verdict')).toContainText('is in the safe range')
+  await page.getByRole('slider').press('End')
+  await expect(page.locator('.lesson-verdict')).toContainText('is not in the safe range')
   await expectNoHorizontalScroll(page)
 })

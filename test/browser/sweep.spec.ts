@@ -8,6 +8,13 @@ const finished = (page) => page.locator('.sweep[aria-busy=false]').waitFor({ tim
 /** 3 voters that are 40 ms apart, whose leader pauses for 800 ms. It has no question. */
 const PAUSE = 'c1.e.return.1&until=6000&latency=40&f1=pause,1,2000-2800&variants=1&v1.kafka=3.9.1&title=.c2440ac7'
 
+/** A timeout opens with its safe range, which has the choice of a measure among its further options. */
+async function chooseMeasure(page, id: string) {
+  await page.getByRole('button', { name: 'More options' }).click()
+  await page.getByRole('combobox', { name: 'Measure' }).focus()
+  await page.getByRole('combobox', { name: 'Measure' }).selectOption(id)
+}
+
 const setLimit = async (page, limit: string) => {
   await page.getByRole('button', { name: 'Set a limit' }).click()
   await page.getByRole('textbox', { name: /at most/ }).fill(limit)
@@ -18,7 +25,8 @@ test('a measure has a curve, "now" is one edit, and a point shows its run', asyn
   await openLab(page, 'c1.offline.1')
   const answer = await headline(page).textContent()
   await page.getByRole('tab', { name: 'Sweep' }).click()
-  await page.getByRole('combobox', { name: 'Measure' }).selectOption('metadata')
+  await chooseMeasure(page, 'metadata')
+  await expect(page.getByRole('combobox', { name: 'Measure' })).toBeFocused()
   await finished(page)
   await expect(headline(page)).toHaveText(answer)
   const chart = page.getByRole('img', { name: 'Chart: Metadata wait, by Setup timeout' })
@@ -79,7 +87,7 @@ test('a limit gives the safe range, a point opens its worst run, and Back return
   await page.getByRole('tab', { name: 'Sweep' }).click()
   await finished(page)
   await expect(page.getByRole('button', { name: /^Undo/ })).toHaveCount(0)
-  await page.getByRole('combobox', { name: 'Measure' }).selectOption('elections')
+  await chooseMeasure(page, 'elections')
   await setLimit(page, '= 0')
   await finished(page)
   await expect(headline(page)).toHaveText(/Keep the fetch timeout at 1.4\ss or more/)

@@ -24,7 +24,7 @@ const TICK_DROP = 20
 export const OWN_LABEL_DROP = 37
 const TITLE_DROP = 50
 const MAX_TICKS = 6
-/** The vertical axis ends at this many times the limit or the typical wait, so that one huge wait does not flatten the curve. */
+/** A wait of more than this many times the limit, the median wait and the longest timeout is not drawn, because it would flatten the curve. */
 const MAX_HEIGHT_FACTOR = 2.5
 
 export function sidesPlotOf(content: SidesChartContent, look: Look, height: number): SidesPlot {
@@ -62,9 +62,8 @@ function highestWaitOf({ values, limit = 0, axis }: SidesChartContent): number {
   const waits: number[] = []
   for (const { wait } of values) if (wait && !wait.isEndless) waits.push(wait.worst)
   const usualWait = waits.length > 0 ? median(waits) : 0
-  // A search tests many values near the ends of a range, so the median says little about the end of the curve.
   const cap = MAX_HEIGHT_FACTOR * Math.max(limit, usualWait, axis.to)
-  const highest = Math.max(1.15 * limit, Math.min(cap, Math.max(0, ...waits))) || axis.to
+  const highest = Math.max(1.15 * limit, ...waits.filter((wait) => wait <= cap)) || axis.to
   return scaleLinear([0, highest], [0, 1]).nice().domain()[1]
 }
 

@@ -21,7 +21,9 @@ const NARROW: HeadSizes = { title: { size: 12, isBold: true }, reason: { size: 1
 const MIN_WIDE_PLOT = 480
 const LINE_HEIGHT = 17
 const HEAD_TOP = 8
-const FUNNEL_HEIGHT = 14
+const FUNNEL_HEIGHT = 22
+/** A head whose edge is further from that of its zone is hard to match with it. */
+const MAX_HEAD_SHIFT = 240
 /** A safe range of a single value stays visible. */
 const MIN_ZONE_WIDTH = 3
 /** A head grows to at most this width for its reason, in steps of this size. */
@@ -121,7 +123,9 @@ function leastHeadWidths(zones: readonly Zone[], columns: readonly Span[], sizes
   })
   const safeTitles = zones.map(({ kind }, index) => (kind === 'safe' ? wrappedTitles[index] : MIN_ZONE_WIDTH))
   const room = sumOf(columns.map(widthOf))
-  const choices = [withReasons, wholeTitles, wrappedTitles, safeTitles]
+  const staysNear = (widths: readonly number[]): boolean =>
+    widen(columns, widths).every(({ to }, index) => Math.abs(to - columns[index].to) <= MAX_HEAD_SHIFT)
+  const choices = [...[withReasons, wholeTitles].filter(staysNear), wrappedTitles, safeTitles]
   return choices.find((widths) => sumOf(widths) <= room) ?? zones.map(() => 0)
 }
 
