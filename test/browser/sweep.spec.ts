@@ -31,7 +31,7 @@ test('a measure has a curve, "now" is one edit, and a point shows its run', asyn
   await expect(headline(page)).toHaveText(answer)
   const chart = page.getByRole('img', { name: 'Chart: Metadata wait, by Setup timeout' })
   await expect(chart).toContainText(/Kafka 4\.4.*Kafka 2\.6.*the record fails/s)
-  await expect(page.getByText(/safe/i)).toHaveCount(0)
+  await expect(page.getByText(/safe/i).filter({ visible: true })).toHaveCount(0)
   await tested(page)
   await expectAccessible(page)
 

@@ -42,23 +42,19 @@ function Parts({ sweep, answer }: ShownAnswer) {
     setShownTimeout(sweep.question.axes[0].input, at)
     endGesture()
   }
-  const invitesLimit = !suggestion && sweep.question.sides?.limit === undefined
+  const hasLimit = sweep.question.sides?.limit !== undefined
   return (
     <>
-      {suggestion && (
-        <Part heading="We suggest">
+      <Part heading="We suggest">
+        {suggestion && (
           <Suggested
             {...{ suggestion }}
             isUsed={suggestion.at === ownValue}
             onUse={() => applySuggestion(suggestion)}
           />
-        </Part>
-      )}
-      {invitesLimit && (
-        <Part heading="We suggest">
-          <p>Type a limit into the empty field above. Then the range gets an upper end, and we can suggest a value.</p>
-        </Part>
-      )}
+        )}
+        {!hasLimit && <p>Type a limit into the empty field above to see which values are too long.</p>}
+      </Part>
       {own && own.at === ownValue && (
         <Part heading={own.heading}>
           <Remarks remarks={own.remarks} />
