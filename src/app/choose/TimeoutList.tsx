@@ -1,5 +1,6 @@
 import { Fragment } from 'react'
-import { choiceGroups, keyOfChoice } from '../../analysis/choose/choices.ts'
+import { choiceGroups, keyOfChoice, type TimeoutChoice } from '../../analysis/choose/choices.ts'
+import type { Client } from '../../base/kafka/clients.ts'
 import { openChoice } from './openChoice.ts'
 import { useShownChoice } from './useShownChoice.ts'
 import './choose.css'
@@ -7,28 +8,38 @@ import './choose.css'
 /** All timeouts under their headings, as the contents of a menu. The part `choices` of all labs must be loaded. */
 export default function TimeoutList({ close }: { readonly close: () => void }) {
   const shown = useShownChoice()
-  const client = shown?.client ?? 'java'
   return (
     <div className="timeout-list">
       {choiceGroups().map(({ owner, choices }) => (
         <Fragment key={owner}>
           <h3>{owner}</h3>
-          {choices.map((choice) => (
-            <TimeoutButton
-              key={choice.key}
-              name={choice.name}
-              settingKey={keyOfChoice(choice, client)}
-              isCurrent={shown?.isListed === true && shown.choice === choice}
-              onChoose={() => {
-                close()
-                void openChoice(choice, { client })
-              }}
-            />
-          ))}
+          {choices
+            .flatMap((choice) => rowsOf(choice, shown?.client ?? 'java'))
+            .map(({ choice, name, client }) => (
+              <TimeoutButton
+                key={name}
+                name={name}
+                settingKey={keyOfChoice(choice, client)}
+                isCurrent={shown?.isListed === true && shown.choice === choice && shown.client === client}
+                onChoose={() => {
+                  close()
+                  void openChoice(choice, { client })
+                }}
+              />
+            ))}
         </Fragment>
       ))}
     </div>
   )
+}
+
+type ListRow = { readonly choice: TimeoutChoice; readonly name: string; readonly client: Client }
+
+/** Returns the row for the chosen client. Until that is librdkafka, a second row has a key that only librdkafka uses. */
+function rowsOf(choice: TimeoutChoice, client: Client): ListRow[] {
+  const row = { choice, name: choice.name, client }
+  if (keyOfChoice(choice, client) === keyOfChoice(choice, 'librdkafka')) return [row]
+  return [row, { choice, name: `${choice.name} (librdkafka)`, client: 'librdkafka' }]
 }
 
 type ButtonProps = {

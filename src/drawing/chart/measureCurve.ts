@@ -129,7 +129,7 @@ function legendEntries({ points }: Curve, palette: Palette): ChartLegendEntry[] 
   return [
     results.some(({ value, best = value }) => best !== value) &&
       areaEntry('best to worst timing', bandLook(palette.ink)),
-    harms.length > 0 && markEntry(formatList(harms, 'or'), failurePath, failureLook(palette)),
+    harms.length > 0 && markEntry(harms.join(', or '), failurePath, failureLook(palette)),
     results.some(({ isOpen }) => isOpen) &&
       markEntry('still going on when the run ends', (x, y) => openPath(x, y + 8), noteLook(palette)),
     unknown.length > 0 && markEntry(formatList(unknown, 'or'), unknownPath, noteLook(palette)),
