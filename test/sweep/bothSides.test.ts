@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { documents } from '../../src/analysis/documents/documents.ts'
 import { lessons } from '../../src/analysis/learn/course.ts'
 import { scenarioOfScene } from '../../src/analysis/learn/lesson.ts'
+import { withTyped } from '../../src/analysis/learn/task.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
 import { cardOf } from '../../src/analysis/sweep/card.ts'
@@ -178,6 +179,10 @@ test.each([1, 6, 7])('lesson %i ends with a range that the learner has to reach'
   const sweep = swept(scenarioOfScene(scene), sides)
   const [{ ownPosition: at }] = sweep.variants
   expect(safeRangesOf(sweep).map(({ from, to }) => from <= at && at <= to)).toEqual([false])
+  // The value that solves the task before it is in that range.
+  const solved = withTyped(scenarioOfScene(scene), lessons[number - 1].steps.at(-2).task.solution).scenario
+  const solution = sweep.question.axes[0].input.get(solved, 0)
+  expect(safeRangesOf(sweep).map(({ from, to }) => from <= solution && solution <= to)).toEqual([true])
 })
 
 test('a file asks for both sides with its key, which names the timeouts that have them', () => {

@@ -177,7 +177,7 @@ test('a real answer: a click opens the deciding run, a huge wait flattens nothin
   const huge = { ...content.values[0], wait: { best: 1, worst: 3_600_000, isEndless: false } }
   const withHugeWait = draw({ ...content, values: content.values.with(0, huge) })
   expect(withHugeWait.plot.highestWait).toBe(plot.highestWait)
-  expect(wordsOf(withHugeWait, 'too high')).toBe('Longer than the chart shows')
+  expect(wordsOf(withHugeWait, 'too high')).toBe('Arrows: longer than the chart shows')
 
   const image = sweepToSvg(sweep, { date: '2026-01-01', urlOf: () => undefined, width: 1400 })
   expect(image.headline).toMatch(/^For these limits, set the setup timeout between/)

@@ -143,7 +143,7 @@ export const consumers: Lesson = {
     {
       scene: task,
       text: '',
-      sides: { timeout: SESSION, limit: 20_000, delay: 3000 },
+      sides: { timeout: SESSION, limit: 20_000, delay: 5000 },
       summary: [
         '`session.timeout.ms` detects a dead process.',
         '`max.poll.interval.ms` detects a stuck application.',

@@ -63,7 +63,8 @@ export function sidesChartContentOf(sweep: Sweep, answer: SidesAnswer, ownValue 
     marks: answer.marks.filter(({ at }) => axis.from <= at && at <= axis.to),
     axis,
     values,
-    limit: sides.limit,
+    // If no value ends the failure, the limit decides no zone.
+    limit: answer.variant.sidesFindings?.isFailureEndless ? undefined : sides.limit,
     suggested: answer.suggestion?.at,
     own: ownValue === undefined ? undefined : { at: ownValue, label: labelOwnValue(answer, ownValue), figure },
     isComplete,

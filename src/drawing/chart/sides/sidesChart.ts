@@ -173,8 +173,20 @@ function labelsOfCurve(dots: readonly CurveDot[], { box }: SidesPlot, { act }: P
   const nearEnd = box.x + 0.9 * box.width
   const ofBand = banded.toSorted((a, b) => Math.abs(a.x - nearEnd) - Math.abs(b.x - nearEnd))
   return [
-    { key: 'endless', text: 'Still waiting when the run ends', style, anchors: endless.map(pointOf), isBelow: true },
-    { key: 'too high', text: 'Longer than the chart shows', style, anchors: tooHigh.map(pointOf), isBelow: true },
+    {
+      key: 'endless',
+      text: 'Arrows: still waiting when the run ends',
+      style,
+      anchors: endless.map(pointOf),
+      isBelow: true,
+    },
+    {
+      key: 'too high',
+      text: 'Arrows: longer than the chart shows',
+      style,
+      anchors: tooHigh.map(pointOf),
+      isBelow: true,
+    },
     { key: 'band label', text: 'Best to worst timing', style, anchors: ofBand.map(pointOf), isOptional: true },
   ]
 }
