@@ -37,7 +37,7 @@ export const brokerSessionWords: TradeOffWords = {
 export const frozenLeaderWords: TradeOffWords = {
   ...stoppedWrites,
   ...requestDelayWords,
-  failure: 'the leader stops answering for good',
+  failure: 'the leader freezes and does not come back',
 }
 
 export const replicaLagWords: TradeOffWords = {

@@ -1,6 +1,7 @@
 // What each part of an answer about both sides starts from: one variant of a sweep.
 
 import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
+import { ceilToSeconds } from '../../../../base/core/time.ts'
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import { ceilToStep } from '../../../trials/round.ts'
 import type { SweepAxis } from '../../axis.ts'
@@ -33,6 +34,6 @@ export function formatSafeRange(context: AnswerContext, { from, to }: Span): str
 
 /** Formats a wait that a sentence promises not to exceed. It is rounded up, but never beyond a limit that it meets. */
 export function formatLongestWait(waitMs: number, limitMs = Infinity): string {
-  const roundedMs = ceilToStep(waitMs)
+  const roundedMs = Math.min(ceilToStep(waitMs), ceilToSeconds(waitMs))
   return formatPreciseDuration(waitMs <= limitMs ? Math.min(roundedMs, limitMs) : roundedMs)
 }

@@ -10,7 +10,7 @@ import { scenarioOfRun } from '../../runs.ts'
 import { DELAY, FAILURE, SIDE_EFFECT } from '../sides.ts'
 import { hasUsualDelay } from '../situationWords.ts'
 import { mainRangeOf } from '../suggestion.ts'
-import { type AnswerContext, formatLongestWait, formatSafeRange } from './context.ts'
+import { type AnswerContext, formatLongestWait, formatSafeRange, hasOnlyLowerBound } from './context.ts'
 import { SHOW_RUN } from './values.ts'
 
 /** A range or a wait that is this many times what the user would expect needs an explanation. */
@@ -26,6 +26,7 @@ export function goodToKnowOf(context: AnswerContext): Remark[] {
   const hasChanceAtEnds = variant.safe.length > 0 && variant.sidesFindings?.hasChanceAtEnds
   const sentences = [
     describeOtherRanges(context),
+    describeOpenEnd(context),
     explainStartOfRange(context),
     explainLongWait(context),
     describeSideEffect(context),
@@ -54,6 +55,12 @@ function describeOtherRanges(context: AnswerContext): string | undefined {
   const others = context.variant.safe.filter((range) => range !== main)
   if (others.length === 0) return undefined
   return `These values are safe too: ${formatList(others.map((range) => formatSafeRange(context, range)))}.`
+}
+
+function describeOpenEnd(context: AnswerContext): string | undefined {
+  const { variant, axis } = context
+  if (variant.safe.at(-1)?.to !== axis.to || hasOnlyLowerBound(context)) return undefined
+  return `Values above ${readableDuration(axis.to)} were not tested. They may be safe too.`
 }
 
 function explainStartOfRange({ sides, variant }: AnswerContext): string | undefined {
