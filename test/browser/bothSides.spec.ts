@@ -50,6 +50,7 @@ test('two numbers give a range and a line to paste, and the keyboard reaches the
   expect(readFileSync(await file.path(), 'utf8')).toMatch(/Safe: 11 s to 27 s.*session\.timeout\.ms=20000/s)
   await button(page, 'More options').press('Enter')
   await button(page, 'Show as a table').press('Enter')
+  await expect(page.getByRole('row', { name: /^27 s Safe/ })).toContainText('reading resumes within 30 s')
   await inBothThemes(page, () => expectAccessible(page))
 
   const grip = page.getByRole('slider', { name: 'Session timeout in the curve' })
@@ -85,6 +86,17 @@ test('a lab starts with a range for the variant that has the timeout, and a clic
   await type(page, 'Limit of the wait', '')
   await expect(headline(page)).toHaveText(/set the setup timeout to at least/, { timeout: 90_000 })
   await expect(page.getByText('Type a limit into the empty field')).toBeVisible()
+})
+
+test('another variant has its own answer, and the grip changes only that one', async ({ page }) => {
+  await openLab(page, 'c1.frozen.1')
+  await page.getByRole('tab', { name: 'Sweep' }).click()
+  await expect(page.locator('.sides-needs')).toContainText('If broker 1 freezes')
+  await page.getByRole('combobox', { name: 'Variant that is tested' }).selectOption('0')
+  await expect(page.locator('.sides-needs')).not.toContainText('If broker 1 freezes')
+  await page.getByRole('slider', { name: 'Request timeout in the curve' }).press('PageDown')
+  await expect(page).toHaveURL(/v1\.request\.timeout\.ms=/)
+  await expect(page).not.toHaveURL(/v2\.request\.timeout\.ms=/)
 })
 
 test('an edit shows its drawback without moving anything', async ({ page }) => {

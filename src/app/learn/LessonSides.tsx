@@ -11,6 +11,7 @@ import { type Sweep, sweepOf } from '../../analysis/sweep/sweep.ts'
 import { assert } from '../../base/core/assert.ts'
 import { readableDuration } from '../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { zoneOfAcceptedValue } from '../../drawing/chart/sides/content.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useLabPart } from '../controls/useLabPart.ts'
 import { useHeight, useWidth } from '../controls/useSize.ts'
@@ -93,8 +94,8 @@ function Choice({ sweep, scenario, values, width, height }: ChoiceProps) {
 
 function judgeValue({ zones }: SidesAnswer, valueMs: number): string {
   const value = readableDuration(valueMs)
-  const around = zones.filter(({ from, to }) => from <= valueMs && valueMs <= to)
-  if (around.some(({ kind }) => kind === 'safe')) return `${value} is in the safe range, so it is a good choice.`
-  const reason = around.at(0)?.reason ?? ''
+  const zone = zoneOfAcceptedValue(zones, valueMs)
+  if (zone?.kind === 'safe') return `${value} is in the safe range, so it is a good choice.`
+  const reason = zone?.reason ?? ''
   return `${value} is not in the safe range. ${reason} Drag the value into the green zone.`
 }

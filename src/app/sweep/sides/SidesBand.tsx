@@ -104,5 +104,9 @@ function VariantChoice({ timeout }: { readonly timeout: string }) {
     return [String(variant), name] as const
   })
   const choose = (variant: string): void => edit(changedSides({ variant: Number(variant) }))
-  return <Select label="Variant that is tested" value={String(shown)} options={options} onChoose={choose} />
+  return (
+    <span>
+      Variant: <Select label="Variant that is tested" value={String(shown)} options={options} onChoose={choose} />
+    </span>
+  )
 }

@@ -1,6 +1,8 @@
 // The picture of the screen for choosing a timeout: its chart, the same data as a table, and the further options.
 
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
+import { stateNeeds } from '../../../analysis/sweep/sides/answer/prompt.ts'
+import { describeTestedSystem } from '../../../analysis/sweep/sides/system.ts'
 import type { Sweep } from '../../../analysis/sweep/sweep.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { chartsOf } from '../../../drawing/chart/charts.ts'
@@ -15,12 +17,12 @@ import { appState } from '../../state/state.ts'
 import { useSweep } from '../../state/sweep.ts'
 import { openFromSides } from '../openRun.ts'
 import { SweepChart } from '../SweepChart.tsx'
-import { SweepTable } from '../SweepTable.tsx'
 import type { GripHandlers } from '../ValueGrip.tsx'
 import { setShownTimeout } from './editSides.ts'
 import { MoreOptions } from './MoreOptions.tsx'
 import { SidesChartView } from './SidesChartView.tsx'
-import { useLatestAnswer, useShownSides } from './useShownSides.ts'
+import { SidesTable } from './SidesTable.tsx'
+import { type ShownSides, useFinalAnswer, useLatestAnswer, useShownSides } from './useShownSides.ts'
 
 /** In pixels: the least height of the chart, and the room of the line below it. */
 const MIN_CHART_HEIGHT = 380
@@ -30,6 +32,7 @@ const MAX_HEIGHT_SHARE = 0.75
 
 export function SidesView({ isEmbedded }: { readonly isEmbedded: boolean }) {
   const shown = useLatestAnswer()
+  const final = useFinalAnswer()
   const question = useShownSides()
   const isOutdated = useSweep((state) => state.isOutdated)
   const box = useRef<HTMLDivElement>(null)
@@ -42,9 +45,7 @@ export function SidesView({ isEmbedded }: { readonly isEmbedded: boolean }) {
   const onOpen = canEdit ? openFromSides : undefined
   return (
     <>
-      {isEmbedded && shown && (
-        <p className="quiet">{withNonBreakingSpaces([...shown.answer.needs, shown.answer.system].join(' '))}</p>
-      )}
+      {isEmbedded && question && <p className="sides-assumed">{withNonBreakingSpaces(stateQuestion(question))}</p>}
       <div ref={box} className={isOutdated ? 'sides-picture sweep-outdated' : 'sides-picture'}>
         {shown ? (
           <SidesChartView
@@ -76,8 +77,8 @@ export function SidesView({ isEmbedded }: { readonly isEmbedded: boolean }) {
         </div>
       </div>
       {showsTable && (
-        <div ref={scrollIntoView} className="sides-table">
-          {shown && !isOutdated && <SweepTable sweep={shown.sweep} onOpen={onOpen} />}
+        <div ref={scrollIntoView}>
+          {final ? <SidesTable {...final} onOpen={onOpen} /> : <p className="quiet">Testing values…</p>}
         </div>
       )}
       {showsOptions && !isEmbedded && (
@@ -91,6 +92,10 @@ export function SidesView({ isEmbedded }: { readonly isEmbedded: boolean }) {
     </>
   )
 }
+
+/** An embedded page has no fields, so it states the two numbers and the system. */
+const stateQuestion = ({ system, sides }: ShownSides): string =>
+  [...stateNeeds(sides), describeTestedSystem(system, sides)].join(' ')
 
 /** The chart fills the window, so what opens below it would be out of view. */
 const scrollIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView?.({ block: 'nearest' })

@@ -15,17 +15,20 @@ import { assert } from '../../../base/core/assert.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
-import type { ChartPoint } from '../frame.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 
 /** The wait after the failure, with the best and the worst timing. If it is endless, `worst` is only the length of its run. */
 export type TestedWait = { readonly best: number; readonly worst: number; readonly isEndless: boolean }
+
+/** What a value does, as a sentence, and the run that shows it. A rejected value has no run. */
+export type ValueTarget = { readonly zone: Zone | undefined; describe(): string; run?(): Scenario }
 
 export type ChartedValue = {
   readonly at: number
   /** Undefined if the value is rejected, or if its runs cannot tell. */
   readonly wait: TestedWait | undefined
   /** What the pointer finds there. Undefined for a value that passed by luck in a zone that is not safe. */
-  readonly target: Pick<ChartPoint, 'describe' | 'run'> | undefined
+  readonly target: ValueTarget | undefined
 }
 
 export type SidesChartContent = Pick<SidesAnswer, 'valueTitle' | 'waitTitle' | 'zones' | 'marks'> & {
@@ -96,18 +99,27 @@ function targetOf(
   sides: Sides,
   zones: readonly Zone[],
   value: TestedValue,
-): ChartedValue['target'] {
+): ValueTarget | undefined {
   const { at, rejection, tallies } = value
-  if (rejection !== undefined) return { describe: () => `${readableDuration(at)}: ${rejection}`, run: () => undefined }
+  const around = zones.filter(({ from, to }) => from <= at && at <= to)
+  if (rejection !== undefined)
+    return { zone: around.find(({ kind }) => kind === 'rejected'), describe: () => rejection }
 
+  const zone = zoneOfAcceptedValue(zones, at)
   const failing = failingRequirementOf(question, value)
-  const isInUnsafeZone = zones.some(({ kind, from, to }) => kind === 'unsafe' && from < at && at < to)
-  if (tallies.length === 0 || (failing === undefined && isInUnsafeZone)) return undefined
+  if (tallies.length === 0 || (failing === undefined && zone?.kind === 'unsafe')) return undefined
   const deciding = failing ?? FAILURE
   return {
-    describe: () => `${readableDuration(at)}: ${describeDecidingRun(question, sides, value, deciding)}`,
+    zone,
+    describe: () => describeDecidingRun(question, sides, value, deciding),
     run: () => scenarioOfRun(question, deciding, tallies[deciding].worst, [at]),
   }
+}
+
+/** A value at the edge of two zones belongs to the safe one, or else to the upper one. */
+export function zoneOfAcceptedValue(zones: readonly Zone[], at: number): Zone | undefined {
+  const around = zones.filter(({ kind, from, to }) => kind !== 'rejected' && from <= at && at <= to)
+  return around.find(({ kind }) => kind === 'safe') ?? around.at(-1)
 }
 
 /** Returns the index of the requirement that rules a value out. The delay comes first, as it does in the zones. */

@@ -7,7 +7,7 @@ import { type Point, path, type Rect, type Shape } from '../../svg/shapes.ts'
 import { boxAround, marksPath, openPath, piecesOf, through } from '../curve.ts'
 import { type Chart, type ChartPoint, circlePath, edgesOf, type Look, labelRow, linePath } from '../frame.ts'
 import { OWN_LABEL_DROP, type SidesPlot, sidesPlotOf } from './axes.ts'
-import type { ChartedValue, SidesChartContent } from './content.ts'
+import type { ChartedValue, SidesChartContent, ValueTarget } from './content.ts'
 import { type PlotLabel, placePlotLabels } from './labels.ts'
 import { type DrawnZones, drawUnfinishedZones, drawZones, headsHeightOf } from './zones.ts'
 
@@ -209,11 +209,14 @@ function crossesLine(label: Rect, { limit, marks }: SidesChartContent, pieces: C
 /** Each value has the whole column around it, so that a click anywhere finds the nearest one. */
 function pointsOf({ values }: SidesChartContent, plot: SidesPlot): ChartPoint[] {
   const { x, box } = plot
-  const reachable = values.filter((value): value is ChartedValue & { target: object } => value.target !== undefined)
+  const reachable = values.filter(
+    (value): value is ChartedValue & { target: ValueTarget } => value.target !== undefined,
+  )
   const positions = reachable.map(({ at }) => at)
   const edges = edgesOf(positions, x, box.x, box.x + box.width)
   return reachable.map((value, n) => ({
-    ...value.target,
+    describe: () => `${readableDuration(value.at)}: ${value.target.describe()}`,
+    run: () => value.target.run?.(),
     box: boxAround(x(value.at), dotOf(value, plot)?.worstY ?? box.height),
     area: { ...box, x: edges[n], width: edges[n + 1] - edges[n] },
   }))
