@@ -8,12 +8,8 @@ import type { Curve } from '../../analysis/sweep/curve.ts'
 import { CURVE_CAVEAT, scenarioOfCurve } from '../../analysis/sweep/curveFormats.ts'
 import { scenarioOfSweep } from '../../analysis/sweep/report.ts'
 import { type SidesAnswer, sidesAnswersOf, stateHeadlines } from '../../analysis/sweep/sides/answer/answer.ts'
-import {
-  ASSUMED,
-  describePlace,
-  type TicketSection,
-  ticketSectionsOf,
-} from '../../analysis/sweep/sides/answer/ticket.ts'
+import { ASSUMED, type TicketSection, ticketSectionsOf } from '../../analysis/sweep/sides/answer/ticket.ts'
+import { describePlace } from '../../analysis/sweep/sides/answer/values.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { gap, type ImageBlock, MARGIN, moved, paragraph } from '../image/block.ts'

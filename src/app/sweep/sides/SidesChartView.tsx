@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react'
 import { gridOf } from '../../../analysis/sweep/grid.ts'
-import { describeZone } from '../../../analysis/sweep/sides/answer/ticket.ts'
+import { describeZone } from '../../../analysis/sweep/sides/answer/zones.ts'
 import { floorToStep } from '../../../analysis/trials/round.ts'
 import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'

@@ -76,5 +76,5 @@ function drawLines({ key, style }: PlotLabel, lines: readonly string[], { box, i
 
 const isWithinHeight = (box: Rect, room: Rect): boolean => box.y >= room.y && box.y + box.height <= room.y + room.height
 
-export const boxesOverlap = (a: Rect, b: Rect): boolean =>
+const boxesOverlap = (a: Rect, b: Rect): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height

@@ -3,22 +3,19 @@
 
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import { type Block, heading, paragraph, type UrlOf } from '../../../export/document/blocks.ts'
-import type { Owner } from '../../../results/applied.ts'
 import { headlineText } from '../../../results/headline/headline.ts'
 import { scenarioOfSweep } from '../../report.ts'
 import type { Remark } from '../../runs.ts'
 import { describeTests } from '../../scope.ts'
 import type { Sweep } from '../../sweep.ts'
 import { type SidesAnswer, sidesAnswersOf } from './answer.ts'
-import type { Zone } from './zones.ts'
+import { describePlace } from './values.ts'
+import { describeZone, type Zone } from './zones.ts'
 
 export type TicketSection = { readonly heading: string; readonly items: readonly Remark[] }
 
 /** The heading of the section with the user's two numbers and the system. */
 export const ASSUMED = 'Assumed'
-
-/** Returns the sentence that says where the suggested lines belong. */
-export const describePlace = (owner: Owner): string => `This goes into the configuration of the ${owner}.`
 
 /** Returns what follows the headline and its summary. */
 export function ticketSectionsOf(answer: SidesAnswer): TicketSection[] {
@@ -39,19 +36,6 @@ export function ticketSectionsOf(answer: SidesAnswer): TicketSection[] {
 function describeZones(zones: readonly Zone[]): Remark[] {
   const reasons = zones.filter(({ kind }) => kind !== 'safe')
   return reasons.map((zone) => ({ text: describeZone(zone, zones) }))
-}
-
-/** Returns the line for one of `zones`. The title of a safe zone already says everything. */
-export function describeZone(zone: Zone, zones: readonly Zone[]): string {
-  return zone.kind === 'safe' ? zone.title : `${zone.title} (${formatZone(zone, zones)}): ${zone.reason}`
-}
-
-function formatZone(zone: Zone, zones: readonly Zone[]): string {
-  const [from, to] = [readableDuration(zone.from), readableDuration(zone.to)]
-  if (zones.length === 1) return `from ${from} to ${to}`
-  if (zone === zones[0]) return `below ${to}`
-  if (zone === zones.at(-1)) return `above ${from}`
-  return `between ${from} and ${to}`
 }
 
 /** The blocks of the Markdown. A ticket has only one link, so the remarks have none. */

@@ -3,7 +3,7 @@
 import { formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
-import { type Applied, appliedOf } from '../../../results/applied.ts'
+import { type Applied, appliedOf, type Owner } from '../../../results/applied.ts'
 import { ownPositionOf } from '../../axis.ts'
 import type { Remark } from '../../runs.ts'
 import { describeReading, scenarioOfRun } from '../../runs.ts'
@@ -30,6 +30,9 @@ export type OwnValue = {
 }
 
 export const SHOW_RUN = 'Show on the timeline'
+
+/** Returns the sentence that says where the suggested lines belong. */
+export const describePlace = (owner: Owner): string => `This goes into the configuration of the ${owner}.`
 
 export function suggestionOf(context: AnswerContext): Suggestion | undefined {
   const { axis, variant } = context

@@ -5,6 +5,7 @@
 
 import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
+import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import { formatRequirement } from '../../../trials/requirement.ts'
 import { statusOfTally } from '../../../trials/tally.ts'
 import type { Span } from '../../findRanges.ts'
@@ -106,6 +107,19 @@ function labelUnsafeZone(context: AnswerContext, span: Span): ZoneLabel {
 function titleOfMissedLimit({ variant }: AnswerContext, span: Span): string {
   const isBelowWorkingValue = variant.spans[FAILURE].some(({ from }) => from >= span.to)
   return isBelowWorkingValue ? 'Not safe' : 'Too long'
+}
+
+/** Returns the line for one of `zones`. The title of a safe zone already says everything. */
+export function describeZone(zone: Zone, zones: readonly Zone[]): string {
+  return zone.kind === 'safe' ? zone.title : `${zone.title} (${formatZone(zone, zones)}): ${zone.reason}`
+}
+
+function formatZone(zone: Zone, zones: readonly Zone[]): string {
+  const [from, to] = [readableDuration(zone.from), readableDuration(zone.to)]
+  if (zones.length === 1) return `from ${from} to ${to}`
+  if (zone === zones[0]) return `below ${to}`
+  if (zone === zones.at(-1)) return `above ${from}`
+  return `between ${from} and ${to}`
 }
 
 const asSentence = (clause: string): string => `${capitalize(clause)}.`
