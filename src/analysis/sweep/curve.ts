@@ -253,3 +253,12 @@ export function withHarms(text: string, { harms }: CurveResult): string {
   const figures = harms.map(({ figure }) => figure).filter(Boolean)
   return figures.length > 0 ? `${text} (${figures.join(', ')})` : text
 }
+
+export const CURVE_CAVEAT = 'Each point is 1 run. Other seeds and fault times are not tested.'
+
+/** `Writes stop, by Request timeout`. */
+export const curveTitleOf = ({ measure, axis }: CurveQuestion): string => `${measure.column}, by ${axis.input.label}`
+
+/** The result of a point in each line, as the cells of a table. */
+export const cellsOf = ({ variants }: CurveQuestion, { results }: CurvePoint): string[] =>
+  variants.map((_, n) => (results[n] ? withHarms(results[n].figure, results[n]) : 'rejected'))

@@ -1,4 +1,4 @@
-// A curve as words, rows, CSV and Markdown.
+// A curve as a link, CSV and Markdown.
 
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
@@ -10,13 +10,8 @@ import { blocksToMarkdown, inlineTargets } from '../export/document/markdown.ts'
 import { version } from '../export/version.ts'
 import { formatAxis, nameOfAxis, valueAt } from './axis.ts'
 import type { CardOptions } from './card.ts'
-import { type Curve, type CurvePoint, type CurveQuestion, formatCurveValue, withHarms } from './curve.ts'
+import { CURVE_CAVEAT, type Curve, cellsOf, curveTitleOf, formatCurveValue, withHarms } from './curve.ts'
 import { thinned } from './grid.ts'
-
-export const CURVE_CAVEAT = 'Each point is 1 run. Other seeds and fault times are not tested.'
-
-/** `Writes stop, by Request timeout`. */
-export const curveTitleOf = ({ measure, axis }: CurveQuestion): string => `${measure.column}, by ${axis.input.label}`
 
 /** The scenario that opens with this curve. */
 export const scenarioOfCurve = ({ question: { scenario, axis, measure } }: Curve): Scenario => ({
@@ -24,10 +19,6 @@ export const scenarioOfCurve = ({ question: { scenario, axis, measure } }: Curve
   measure: measure.id,
   view: { tab: 'sweep' },
 })
-
-/** The result of a point in each line, as the cells of a table. */
-export const cellsOf = ({ variants }: CurveQuestion, { results }: CurvePoint): string[] =>
-  variants.map((_, n) => (results[n] ? withHarms(results[n].figure, results[n]) : 'rejected'))
 
 /** A row for each value and variant. Only the first has the version and the link. */
 export function curveToCsv(curve: Curve): string {

@@ -1,6 +1,5 @@
 import { formatPosition } from '../../analysis/sweep/axis.ts'
-import { type Curve, formatCurveValue, scenarioOfPoint } from '../../analysis/sweep/curve.ts'
-import { cellsOf, curveTitleOf } from '../../analysis/sweep/curveFormats.ts'
+import { type Curve, cellsOf, curveTitleOf, formatCurveValue, scenarioOfPoint } from '../../analysis/sweep/curve.ts'
 import { pointVerdictOf } from '../../analysis/sweep/points.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
 import { scenarioOfRun } from '../../analysis/sweep/runs.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'
-import { CURVE_CAVEAT } from '../../analysis/sweep/curveFormats.ts'
+import { CURVE_CAVEAT } from '../../analysis/sweep/curve.ts'
 import { isComparable, writeWas } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { chartsOf } from '../../drawing/chart/charts.ts'
