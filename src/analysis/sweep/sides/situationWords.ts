@@ -1,10 +1,11 @@
 // Chooses the sentences for the two situations of a timeout. They are the lab's own, unless the user's faults stand for a
 // situation and are of another kind than the lab's.
 
+import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import { nameFault } from '../../../base/scenario/faultTexts.ts'
+import { equalFaultsKeyOf, nameEqualFaults } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Sides } from './tradeOff.ts'
 import type { DelayWords } from './tradeOffWords.ts'
@@ -12,9 +13,10 @@ import type { DelayWords } from './tradeOffWords.ts'
 /** A sentence names at most this many faults. */
 const MAX_NAMED_FAULTS = 2
 
-/** Returns a clause that follows "if": `broker 1 is offline and broker 2 freezes`. */
+/** Returns a clause that follows "if": `brokers 1 and 2 are offline and broker 3 freezes`. */
 export function nameFaults({ world, lab, variants }: Scenario, faults: readonly Fault[]): string {
-  const names = [...new Set(faults.map((fault) => nameFault(fault, world.nodes, lab)))]
+  const groups = groupBy(faults, (fault) => equalFaultsKeyOf(fault, world.nodes, lab))
+  const names = [...groups.values()].map((equalFaults) => nameEqualFaults(equalFaults, world.nodes, lab))
   if (names.length > MAX_NAMED_FAULTS) return `the ${faults.length} faults of this scenario happen`
   const variantsHaveOwnFaults = variants.length > 1 && variants.some((variant) => variant.world?.faults)
   return formatList(names, variantsHaveOwnFaults ? 'or' : 'and')
