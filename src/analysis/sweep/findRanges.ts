@@ -4,7 +4,7 @@
 import { lengthOf } from '../../base/core/range.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { CaseCheck, Job } from '../trials/check.ts'
+import type { CaseCheck, FullTestPlan, Job } from '../trials/check.ts'
 import { ROUND_VALUE_STARTS, runJobs } from '../trials/check.ts'
 import { roundValueBetween } from '../trials/round.ts'
 import type { Tally } from '../trials/tally.ts'
@@ -14,7 +14,7 @@ import { gridOf } from './grid.ts'
 import type { Points, SweepPoint } from './points.ts'
 import { checksOf, holdsAt, sampleAll, witnessesOf } from './points.ts'
 import type { Question } from './question.ts'
-import { FAILURE } from './sides/sides.ts'
+import { FAILURE, tradeOffIn } from './sides/sides.ts'
 import { sidesGridOf } from './sides/sidesAxis.ts'
 
 /** About the most values that a line starts with. */
@@ -145,7 +145,8 @@ export class SweepLine {
     const failedElsewhere = this.entries.flatMap(([, other]) => witnessesOf(other, requirement))
     for (const check of point?.checks[requirement] ?? []) {
       yield* runJobs(check.repeat(failedElsewhere))
-      if (!check.full && !check.tallyOf(requirement).worst.reading?.atLeast) yield* check.testFully([], this.mostStarts)
+      const hasNoEnd = check.tallyOf(requirement).worst.reading?.atLeast
+      if (!check.full && !hasNoEnd) yield* check.testFully([], this.planFor(check))
     }
   }
 
@@ -204,8 +205,14 @@ export class SweepLine {
     if (!this.isFailureEndless) yield* runJobs([...checks].flatMap((check) => check.repeat(worst)))
   }
 
-  private get mostStarts(): number {
-    return this.points.question.sides ? ROUND_VALUE_STARTS : Infinity
+  /** Each side of a timeout has its own check. What that check shows about the other side does not matter. */
+  private planFor(check: CaseCheck): FullTestPlan {
+    const { sides } = this.points.question
+    if (!sides) return {}
+    const points = [this.own, ...this.tested.values()]
+    const focus = this.requirements.filter((n) => points.some(({ checks }) => checks[n]?.includes(check)))
+    const dependsOnChance = tradeOffIn(this.variant, sides).hasChanceAtEnds && focus.includes(FAILURE)
+    return { mostStarts: ROUND_VALUE_STARTS, focus, dependsOnChance }
   }
 
   /** Whether the grid has every value of the axis. */
@@ -264,13 +271,14 @@ export class SweepLine {
 
   private *testFully(points: readonly SweepPoint[]): Experiment<void> {
     const { entries } = this
-    const hintsOf = (check: CaseCheck) => {
+    for (const check of new Set(points.flatMap((point) => this.undecidedChecksOf(point)))) {
+      const plan = this.planFor(check)
+      const { focus = this.requirements } = plan
       const n = entries.findIndex(([, point]) => checksOf([point]).includes(check))
       const near = n < 0 ? [] : entries.slice(Math.max(0, n - 1), n + 2)
-      return near.flatMap(([, point]) => this.requirements.flatMap((each) => witnessesOf(point, each)))
+      const hints = near.flatMap(([, point]) => focus.flatMap((each) => witnessesOf(point, each)))
+      yield* check.testFully(hints, plan)
     }
-    for (const check of new Set(points.flatMap((point) => this.undecidedChecksOf(point))))
-      yield* check.testFully(hintsOf(check), this.mostStarts)
   }
 
   /** The checks that lack a full test. One that has failed in every run needs none. */

@@ -88,15 +88,11 @@ export function readVerifyQuestion(model: LabModel, { vary: _, ...stored }: Scen
 function readTestableSides(scenario: Scenario, key: SidesKey): Sides | { readonly problems: readonly Problem[] } {
   const sides = readSides(scenario, key)
   if (!sides) return { problems: [problemOfTimeout(scenario, key.timeout)] }
-  const { longestTime } = sides.tradeOff
-  const times = { delay: sides.length, limit: sides.limit }
-  const tooLong = Object.entries(times).filter(([, ms = 0]) => ms > longestTime)
-  const problems = tooLong.map(([name, ms = 0]) => ({
-    path: `bothSides.${name}`,
-    what: `A ${name} of ${readableDuration(ms)} takes too long to simulate for this timeout.`,
-    hint: `Use at most ${readableDuration(longestTime)}.`,
-  }))
-  return problems.length > 0 ? { problems } : sides
+  const { longestDelay } = sides.tradeOff
+  const { length = 0 } = sides
+  if (length <= longestDelay) return sides
+  const what = `A delay of ${readableDuration(length)} takes too long to simulate for this timeout.`
+  return { problems: [{ path: 'bothSides.delay', what, hint: `Use at most ${readableDuration(longestDelay)}.` }] }
 }
 
 function problemOfTimeout(scenario: Scenario, timeout: string): Problem {
@@ -123,6 +119,8 @@ export function withChosenVariant(scenario: Scenario): Scenario {
 export function asksBothSides(scenario: Scenario): boolean {
   const { bothSides, vary = [] } = scenario
   if (!bothSides) return false
+  // A key without its timeout is a mistake, which is reported whatever is varied.
+  if (!bothSides.timeout) return true
   const id = settingIdNamed(scenario, bothSides.timeout)
   return vary.every((text) => settingIdNamed(scenario, splitAxis(text).id) === id)
 }

@@ -3,7 +3,7 @@
 import { onAllNodes, type TradeOff, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
 import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
-import { deadlineTradeOff, LONGEST_CLIENT_TIME } from '../shared/client/tradeOffs.ts'
+import { deadlineTradeOff, LONGEST_CLIENT_DELAY } from '../shared/client/tradeOffs.ts'
 import { setupWords } from '../shared/client/tradeOffWords.ts'
 
 /** `measure` is the id of the wait that an offline server prolongs. */
@@ -31,7 +31,7 @@ function setupTradeOff(system: Scenario, measure: string): TradeOff {
       world: { inOrder: true, faults: [{ ...fault, kind: 'mute' }] },
     },
     hasChanceAtEnds: true,
-    longestTime: LONGEST_CLIENT_TIME,
+    longestDelay: LONGEST_CLIENT_DELAY,
     exampleLimit: 30_000,
     words: setupWords,
   }

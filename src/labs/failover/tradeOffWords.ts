@@ -38,6 +38,8 @@ export const frozenLeaderWords: TradeOffWords = {
   ...stoppedWrites,
   ...requestDelayWords,
   failure: 'the leader freezes and does not come back',
+  whyWaitExceedsValue:
+    'The producer can notice an expired request several seconds late, or try the old leader once more before it turns to the new one. That is why writes can stop for much longer than this timeout.',
 }
 
 export const replicaLagWords: TradeOffWords = {

@@ -1,7 +1,8 @@
 // The 2 sides of the timeouts in a cluster: those of the brokers, of the producer and of the consumers.
 
 import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import { recordRateOf } from '../../base/scenario/declared/recordRate.ts'
+import type { Scenario, World } from '../../base/scenario/scenario.ts'
 import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../shared/client/tradeOffs.ts'
 import { consumerTradeOffs } from '../shared/group/tradeOffs.ts'
 import { failoverOf, hasConsumers } from './scenario/types.ts'
@@ -10,7 +11,9 @@ import { brokerSessionWords, frozenLeaderWords, replicaLagWords } from './tradeO
 const BROKER_FAILURES = ['kill', 'pause', 'black hole', 'isolate', 'stop zone', 'cut zone']
 
 /** In ms. A cluster has heartbeats, fetches and records all the time. */
-const LONGEST_TIME = 30 * 60_000
+const LONGEST_DELAY = 30 * 60_000
+/** In records per second. */
+const BUSY_RATE = 100
 
 export function tradeOffs(system: Scenario): TradeOff[] {
   const [kill] = usualFaultsOf(system)
@@ -27,7 +30,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
       measure: 'isrShrinks',
     },
     hasChanceAtEnds: false,
-    longestTime: LONGEST_TIME,
+    longestDelay: LONGEST_DELAY,
     exampleLimit: 60_000,
     words: replicaLagWords,
   }
@@ -38,29 +41,42 @@ export function tradeOffs(system: Scenario): TradeOff[] {
     delay: { ...brokerPause(at), kinds: ['pause', 'black hole', 'isolate'], measure: 'expired' },
     related: { timer: 'request', world: { faults: [{ ...kill.fault, kind: 'black hole' }] } },
     hasChanceAtEnds: true,
-    longestTime: LONGEST_TIME,
+    longestDelay: LONGEST_DELAY,
     exampleLimit: 25_000,
     words: brokerSessionWords,
   }
-  const pause = brokerPause(at)
+  const pause = brokerPause(at, withBusyProducer(system))
   const request: TradeOff = {
     timer: 'request',
     failure: { ...usualFailure(freeze, [...SILENT_FAULTS, 'cut zone']), hasRareRace: true },
     // With acks=all, a response also waits for a stalled follower (ProducerConfig.REQUEST_TIMEOUT_MS_DOC).
     delay: { ...pause, kinds: [...pause.kinds, stall.kind] },
     hasChanceAtEnds: true,
-    longestTime: LONGEST_TIME,
+    longestDelay: LONGEST_DELAY,
     exampleLimit: 45_000,
     words: frozenLeaderWords,
   }
   const deadline = { timer: 'delivery', wait: 'firstError', failures: 'failed', at } as const
   const delivery = {
     ...deadlineTradeOff(system, deadline, [...BROKER_FAILURES, stall.kind]),
-    longestTime: LONGEST_TIME,
+    longestDelay: LONGEST_DELAY,
   }
   const all = [brokerSession, request, delivery]
   if (failoverOf(system).replicas > 1) all.push(replicaLag)
   if (!hasConsumers(system)) return all
-  const ofConsumers = consumerTradeOffs(crash, { pause: 'pause consumer', cut: 'cut consumer', removals: 'rebalances' })
-  return [...all, ...ofConsumers.map((each) => ({ ...each, longestTime: LONGEST_TIME }))]
+  const ofConsumers = consumerTradeOffs(system, crash, {
+    pause: 'pause consumer',
+    cut: 'cut consumer',
+    removals: 'rebalances',
+  })
+  return [...all, ...ofConsumers.map((each) => ({ ...each, longestDelay: LONGEST_DELAY }))]
+}
+
+/**
+ * The requests that queue up during a pause are answered one by one after it, and a busy producer notices an expired
+ * request sooner. So the pause is tested with at least `BUSY_RATE`, and the range also holds in a burst of records.
+ */
+function withBusyProducer(system: Scenario): Partial<World> {
+  const workload = failoverOf(system)
+  return recordRateOf(workload) < BUSY_RATE ? { workload: { ...workload, rate: BUSY_RATE } } : {}
 }

@@ -5,7 +5,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { fetchWords } from './tradeOffWords.ts'
 
 /** In ms. A run simulates each Fetch for twice the timeout, and a sweep takes thousands of runs. */
-const LONGEST_TIME = 10 * 60_000
+const LONGEST_DELAY = 10 * 60_000
 
 export function tradeOffs(system: Scenario): TradeOff[] {
   const [kill] = usualFaultsOf(system)
@@ -21,7 +21,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
         sideEffect: 'repeats',
       },
       hasChanceAtEnds: true,
-      longestTime: LONGEST_TIME,
+      longestDelay: LONGEST_DELAY,
       exampleLimit: 10_000,
       words: fetchWords,
     },

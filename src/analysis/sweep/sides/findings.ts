@@ -10,7 +10,7 @@ import type { SweepLine } from '../findRanges.ts'
 import type { SweepPoint } from '../points.ts'
 import type { Question } from '../question.ts'
 import { type DelayBound, delayBoundOf } from './longestDelay.ts'
-import { FAILURE, inRelatedFailure, relatedTimerIn } from './sides.ts'
+import { FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
 import type { Sides } from './tradeOff.ts'
 
 /** What one value of the timeout does on both sides. */
@@ -69,7 +69,7 @@ export function* findSides(
     suggested,
     own,
     isFailureEndless,
-    hasChanceAtEnds: sides.tradeOff.hasChanceAtEnds,
+    hasChanceAtEnds: tradeOffIn(line.variant, sides).hasChanceAtEnds,
     rareRace: rareRaceOf(line),
     relatedFailure: meetsLimit ? yield* findRelatedFailure(question, sides, systemWith(suggested.at)) : undefined,
   }
@@ -93,7 +93,7 @@ function* findRelatedFailure(
   sides: Sides,
   system: Scenario,
 ): Experiment<SidesFindings['relatedFailure']> {
-  const timerId = relatedTimerIn(system, sides)
+  const timerId = tradeOffIn(system, sides).related?.timer
   const timer = model.timers?.(system, 0).find(({ id, input, absence }) => id === timerId && input && !absence)
   if (!timer) return undefined
   const check = new CaseCheck(new Cases(model, inRelatedFailure(system, sides)), [requirements[FAILURE]], false)

@@ -82,6 +82,6 @@ export function* harmfulRunOf(
   yield* runJobs([...check.first(), ...check.repeat(hints)])
   if (!fails())
     yield* runJobs([...check.starts(Math.ceil(check.cases.period / STARTS)), ...check.sample(SEEDS, SAMPLE[1])])
-  if (!fails() && isFull) yield* check.testFully(hints, ROUND_VALUE_STARTS)
+  if (!fails() && isFull) yield* check.testFully(hints, { mostStarts: ROUND_VALUE_STARTS })
   return fails() ? check.tallyOf(0).worst : undefined
 }

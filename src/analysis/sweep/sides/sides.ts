@@ -96,9 +96,9 @@ function inDeclaredWorld(
 export const inFailure = (system: Scenario, sides: Sides): Scenario =>
   sides.faultsAre === 'failure' ? system : inDeclaredWorld(system, sides, ({ failure }) => failure.world)
 
-/** Returns the id of the timer that ends the related failure in `system`. It can depend on the variant's client. */
-export const relatedTimerIn = (system: Scenario, { timer }: Sides): string | undefined =>
-  tradeOffsIn(system).find((each) => each.timer === timer.id)?.related?.timer
+/** Returns the declaration for `system`, which has 1 variant. Another client or protocol can have another one. */
+export const tradeOffIn = (system: Scenario, { timer, tradeOff }: Sides): TradeOff =>
+  tradeOffsIn(system).find((each) => each.timer === timer.id) ?? tradeOff
 
 /** Applies the lab's related failure to `system`, which has 1 variant. */
 export const inRelatedFailure = (system: Scenario, sides: Sides): Scenario =>

@@ -18,7 +18,7 @@ const [AXIS_VALUES, CANDIDATE_VALUES] = [13, 13]
  * The range for both sides, if the user has chosen none. It covers Kafka's default, the delay and the limit. The user's own
  * value changes it only if it lies outside, so that a drag does not move the axis.
  */
-export function sidesAxisOf(axis: SweepAxis, scenario: Scenario, { length = 0, limit }: Sides): SweepAxis {
+export function sidesAxisOf(axis: SweepAxis, scenario: Scenario, { length = 0, limit, tradeOff }: Sides): SweepAxis {
   const valuesIn = (of: Scenario): number[] =>
     of.variants
       .flatMap((_, variant) => ownPositionOf(axis, of, variant) ?? [])
@@ -29,7 +29,8 @@ export function sidesAxisOf(axis: SweepAxis, scenario: Scenario, { length = 0, l
     ...own,
   ]
   const from = roundDown(Math.min(LEAST_SHARE * usual, (length || usual) / 2, (limit ?? usual) / 3))
-  const to = roundUp(Math.max(ROOM * usual, ROOM * ROOM * length, ROOM_ABOVE_LIMIT * (limit ?? 0)))
+  const testedLimit = Math.min(limit ?? 0, tradeOff.longestDelay)
+  const to = roundUp(Math.max(ROOM * usual, ROOM * ROOM * length, ROOM_ABOVE_LIMIT * testedLimit))
   return {
     ...axis,
     from: Math.max(1, Math.min(from, ...own.map(roundDown))),

@@ -2,7 +2,7 @@
 
 import type { TradeOff } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
-import { brokerPause, deadlineTradeOff, LONGEST_CLIENT_TIME, SILENT_FAULTS } from '../../shared/client/tradeOffs.ts'
+import { brokerPause, deadlineTradeOff, LONGEST_CLIENT_DELAY, SILENT_FAULTS } from '../../shared/client/tradeOffs.ts'
 import { droppedConnectionWords } from '../../shared/client/tradeOffWords.ts'
 
 /** In ms. The first record has opened the connection by then. */
@@ -28,7 +28,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
       },
       delay: brokerPause(FAULT_AT, connected),
       hasChanceAtEnds: true,
-      longestTime: LONGEST_CLIENT_TIME,
+      longestDelay: LONGEST_CLIENT_DELAY,
       exampleLimit: 45_000,
       words: droppedConnectionWords,
     },

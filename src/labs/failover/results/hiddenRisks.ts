@@ -12,6 +12,7 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { keyFor } from '../../../base/kafka/vocabulary.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { type RunFacts, USUAL_RECORD_BYTES } from '../../../base/scenario/openRules.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
@@ -72,7 +73,9 @@ const missingSize: Risk = ({ scenario, measure, outage, waitingRecords, setting,
     measure === 'failed'
       ? usesLibrdkafka(scenario.variants[0], 'producer') || MARGIN * outage > setting('max.block.ms')
       : measure === 'blocked' && !hasRoomFor(outage)
-  const fillsInOutage = waitingRecords * USUAL_RECORD_BYTES > setting('buffer.memory')
+  // The input has bytes in each client, but librdkafka's own setting has kilobytes.
+  const bufferBytes = Number(inputOf(scenario, 'buffer.memory')?.get(scenario, 0))
+  const fillsInOutage = waitingRecords * USUAL_RECORD_BYTES > bufferBytes
   const { latency, service } = scenario.world
   const recordsPerMs = recordRateOf(workload) / workload.producers / workload.partitions / 1000
   const fillsBatchIn = (ms: number): boolean =>

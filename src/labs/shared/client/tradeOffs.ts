@@ -8,7 +8,7 @@ import { deliveryWords, maxBlockWords } from './tradeOffWords.ts'
 export const SILENT_FAULTS = ['black hole', 'pause', 'mute', 'cut link', 'stall', 'backlog full', 'forget connections']
 
 /** In ms. A client that cannot connect tries again every second. */
-export const LONGEST_CLIENT_TIME = 60 * 60_000
+export const LONGEST_CLIENT_DELAY = 60 * 60_000
 
 /** What a request timeout must outlast. `at` is in ms. */
 export const brokerPause = (at: number, world: Partial<World> = {}): TradeOff['delay'] => ({
@@ -54,7 +54,7 @@ export function deadlineTradeOff(
       measure: failures,
     },
     hasChanceAtEnds: true,
-    longestTime: LONGEST_CLIENT_TIME,
+    longestDelay: LONGEST_CLIENT_DELAY,
     ...deadlines[timer],
   }
 }

@@ -1,20 +1,27 @@
 // The 2 sides of a consumer's timeouts, for each lab that has a group.
 
+import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { type TradeOff, temporaryFaults, usualFailure } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import { limits } from '../../../base/scenario/limits.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { pollWords, sessionWords } from './tradeOffWords.ts'
+
+/** In ms. The heartbeats of about 6 h fill a run, and the timeout must be longer than the delay. */
+const LONGEST_DELAY = 4 * 60 * 60_000
 
 /** The names that a lab has for its kinds of fault, and for the measure that counts a removed consumer. */
 type Names = Record<'pause' | 'cut' | 'removals', string>
 
 /** `crash` kills 1 consumer. `joins` are the kinds of fault in which a consumer joins. Pass them only if `removals` does not count a join. */
 export function consumerTradeOffs(
+  system: Scenario,
   crash: Fault,
   { pause, cut, removals }: Names,
   joins: readonly string[] = [],
 ): TradeOff[] {
   const hang = { ...crash, kind: 'slow batch' }
+  // The consumers of that protocol send their heartbeats at unrelated times, and each learns of a change with its next one.
+  const hasChanceAtEnds = settingValue(system, 0, 'group.protocol')?.value === 'consumer'
   return [
     {
       timer: 'session',
@@ -26,8 +33,8 @@ export function consumerTradeOffs(
         worldFor: temporaryFaults([{ ...crash, kind: pause }]),
       },
       related: { timer: 'poll', world: { faults: [hang] } },
-      hasChanceAtEnds: false,
-      longestTime: limits.untilMs,
+      hasChanceAtEnds,
+      longestDelay: LONGEST_DELAY,
       exampleLimit: 60_000,
       words: sessionWords,
     },
@@ -40,8 +47,8 @@ export function consumerTradeOffs(
         kinds: [hang.kind, ...joins],
         worldFor: temporaryFaults([hang]),
       },
-      hasChanceAtEnds: false,
-      longestTime: limits.untilMs,
+      hasChanceAtEnds,
+      longestDelay: LONGEST_DELAY,
       exampleLimit: 360_000,
       words: pollWords,
     },

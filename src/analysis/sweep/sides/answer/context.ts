@@ -21,7 +21,10 @@ export type AnswerContext = {
 
 /** Whether only the delay bounds the range, so that it has no upper end. */
 export function hasOnlyLowerBound({ sides, variant, question }: AnswerContext): boolean {
-  const hasLimit = sides.limit !== undefined && !variant.sidesFindings?.isFailureEndless
+  // If even a value above the limit meets it, something else ends the failure, as when librdkafka tries other brokers.
+  const longest = variant.safe.at(-1)?.to ?? 0
+  const isUnbounded = longest === question.axes[0].to && longest > (sides.limit ?? 0)
+  const hasLimit = sides.limit !== undefined && !isUnbounded && !variant.sidesFindings?.isFailureEndless
   return !hasLimit && question.scenario.requirements === undefined
 }
 
