@@ -141,7 +141,7 @@ describe('the race in which the producer keeps reconnecting to a frozen leader',
   test('does not decide the range, but fails a plain requirement', () => {
     const sweep = swept(system, sides)
     const [{ safe, sidesFindings }] = sweep.variants
-    expect(safe.some(({ from, to }) => from <= 12_000 && 20_000 <= to)).toBe(true)
+    expect(safe.some(({ from, to }) => from <= 7000 && 15_000 <= to)).toBe(true)
     const { at, run } = sidesFindings.rareRace
     expect(run.reading.value).toBeGreaterThan(sides.limit)
 
@@ -222,12 +222,14 @@ test.each([
   expect(sidesFindings.suggested.at / safe[0].from).toBeLessThan(2)
 })
 
-test.each([
-  ['broker.session.timeout.ms', 25_000, 12_000, 'request'],
-  ['broker.session.timeout.ms', 60_000, 12_000, undefined],
-  [SESSION, 30_000, 8000, 'poll'],
-  ['socket.connection.setup.timeout.ms', 15_000, 2000, 'request'],
-])(
+test.each(
+  sampledInputs([
+    ['broker.session.timeout.ms', 25_000, 12_000, 'request'],
+    ['broker.session.timeout.ms', 60_000, 12_000, undefined],
+    [SESSION, 30_000, 8000, 'poll'],
+    ['socket.connection.setup.timeout.ms', 15_000, 2000, 'request'],
+  ]),
+)(
   'with %s and a limit of %i ms, a related failure is reported if it misses that limit',
   (timeout, limit, delay, timer) => {
     const sweep = swept(scenarioOfChoice(choiceWithKey(timeout)), { timeout, limit, delay })
@@ -298,8 +300,8 @@ describe('the key bothSides', () => {
   })
 
   test.each([
-    ['quorum', 'controller.quorum.fetch.timeout.ms', '7 s', /^Use at most 10\smin\.$/],
-    ['failover', REQUEST, '24 h', /^Use at most 30\smin\.$/],
+    ['quorum', 'controller.quorum.fetch.timeout.ms', '7 s', /^Use at most 600\ss\.$/],
+    ['failover', REQUEST, '24 h', /^Use at most 1800\ss\.$/],
   ])('is refused in the lab %s with a delay of 6 h', (lab, timeout, limit, hint) => {
     const problems = problemsOf({ lab, bothSides: { timeout, limit, delay: '6 h' } })
     expect(problems.map(({ path }) => path)).toEqual(['bothSides.delay'])

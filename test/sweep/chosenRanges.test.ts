@@ -90,18 +90,12 @@ test.each(sampledInputs(questions))(
     const system = { ...systemWith(given.latency), seed: given.seed }
     const delay = (readSides(system, { timeout }).tradeOff.delay.length * given.delayPercent) / 100
     const sweptWith = (limit) => swept(system, { timeout, delay, limit, faultsAre: 'unused' })
-    const t0 = process.cpuUsage().user // DEBUG
     const asked = sweptWith((usualLimit * given.limitPercent) / 100)
     // If a generated system cannot meet the limit, it must meet the nearest one that the answer names.
     const nearest = bestCompromiseOf(asked)
     const sweep = nearest ? sweptWith(ceilToStep(nearest.wait)) : asked
     const [{ variant, suggestion }] = sidesAnswersOf(sweep)
     const where = encode(sweep.question.scenario)
-    const f = variant.sidesFindings // DEBUG
-    require('node:fs').appendFileSync(
-      '/tmp/ranges-law.log',
-      `${_} ${timeout} lat ${given.latency} delay ${delay} limit ${sweep.question.sides.limit} ${nearest ? 'NEAREST' : ''} axis ${sweep.question.axes[0].to} safe ${JSON.stringify(variant.safe.map((s) => [s.from, s.to]))} sugg ${suggestion?.at} endless ${f.isFailureEndless} race ${f.rareRace?.at} rel ${f.relatedFailure?.run.reading.value} cpu ${((process.cpuUsage().user - t0) / 1e6).toFixed(1)}\n`,
-    ) // DEBUG
     expect(variant.sidesFindings.isFailureEndless, where).toBe(false)
     expect(suggestion, where).toBeDefined()
     expect(rejectionsOfLines(system, suggestion.applied), where).toEqual([])
@@ -121,10 +115,6 @@ test.each(sampledInputs(questions))(
           expect(failedShareOf(question), encode(chosen)).toBeLessThanOrEqual(CHANCE_SHARE)
         else expect(status, encode(chosen)).toBe('holds')
       }
-    require('node:fs').appendFileSync(
-      '/tmp/ranges-law.log',
-      `    all cpu ${((process.cpuUsage().user - t0) / 1e6).toFixed(1)}\n`,
-    ) // DEBUG
   },
 )
 

@@ -9,6 +9,7 @@ import type { NearMiss } from '../results/analysis.ts'
 import { scenarioCaveatsOf } from '../results/notes/assumptions.ts'
 import { joinNotes } from '../results/notes/joinNotes.ts'
 import { type LabNote, textsOf } from '../results/notes/note.ts'
+import type { Requirement } from '../results/requirementTypes.ts'
 import type { CaseCheck } from '../trials/check.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { formatPosition } from './axis.ts'
@@ -50,9 +51,10 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
     return caution ? `At ${formatPosition(axis, at)}: ${caution}` : []
   })
 
-  const checks = checksOf([safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own])
+  const described = safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own
+  const checks = checksOf([described])
   const ofLab: (readonly LabNote[])[] = []
-  for (const check of checks) {
+  for (const check of checksWithOwnLoad(question, described)) {
     const [{ measured }] = yield [{ ...check.cases.trialOf(check.cases.first(1)[0]), withTrace: true }]
     const trace = measured?.trace
     if (trace) ofLab.push(model.notes?.(trace, check.scenario, 0) ?? [])
@@ -89,6 +91,15 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
 /** The checks of the scenario's own requirements. The situations of a timeout are meant to do harm, so they need no warning. */
 function plainChecksOf({ requirements }: Question, point: SweepPoint): CaseCheck[] {
   return checksOf([{ checks: point.checks.filter((_, index) => !requirements[index].situation) }])
+}
+
+/** The lab's own delay can have a higher load than the user's system, so notes about its runs would mislead. */
+function checksWithOwnLoad({ sides, ownSides, requirements }: Question, point: SweepPoint): CaseCheck[] {
+  const declared = sides ?? ownSides
+  const isOfLabsDelay = ({ id, situation }: Requirement): boolean =>
+    situation !== undefined && declared?.faultsAre !== 'delay' && id === declared?.tradeOff.delay.measure
+  const own = point.checks.filter((_, index) => index === FAILURE || !isOfLabsDelay(requirements[index]))
+  return checksOf([{ checks: own }])
 }
 
 /** For `verify`. A sweep of both sides has the race among its findings. */

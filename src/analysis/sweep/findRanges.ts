@@ -30,6 +30,8 @@ const BETWEEN_EVENTS = 1_500_000
 const RARE_SHARE = 0.1
 /** If the failing values around a range are less than this factor apart, it has only a few round values. */
 const SLIVER_FACTOR = 1.2
+/** A wait that differs by this share of the timeout shows in the curve. */
+const VISIBLE_SHARE = 0.02
 
 /** Both positions are part of it. */
 export type Span = { readonly from: number; readonly to: number }
@@ -164,7 +166,6 @@ export class SweepLine {
     const isRound = this.points.question.sides !== undefined
     let between = isRound ? 0 : BETWEEN_EVENTS
     yield* this.testFully([this.own])
-    if (isRound) yield* this.repeatLongestWait()
     for (;;) {
       // A case that fails with one value is the best candidate to fail with its neighbor.
       for (let jobs = this.neighborJobs(); jobs.length > 0; jobs = this.neighborJobs()) yield* runJobs(jobs)
@@ -196,13 +197,6 @@ export class SweepLine {
       yield* this.testFully(sides.length > 0 ? sides : [inside[inside.length >> 1]])
       if (sides.length === 0) between -= this.points.events - before
     }
-  }
-
-  /** The timing with the longest wait for the own value is a bad one for each value, so it evens out the curve. */
-  private *repeatLongestWait(): Experiment<void> {
-    const worst = (this.own.checks[FAILURE] ?? []).map((check) => check.tallyOf(FAILURE).worst)
-    const checks = new Set(this.entries.flatMap(([, point]) => point.checks[FAILURE] ?? []))
-    if (!this.isFailureEndless) yield* runJobs([...checks].flatMap((check) => check.repeat(worst)))
   }
 
   /** Each side of a timeout has its own check. What that check shows about the other side does not matter. */
@@ -257,6 +251,30 @@ export class SweepLine {
   }
 
   private neighborJobs(): Job[] {
+    return [...this.failingCaseJobs(), ...this.longWaitJobs()]
+  }
+
+  /**
+   * For both sides of a timeout: a timing that adds much more to the wait with one value is repeated with its neighbors.
+   * Otherwise, the curve would dip at each value whose small sample lacks such a timing.
+   */
+  private longWaitJobs(): Job[] {
+    if (!this.points.question.sides || this.isFailureEndless) return []
+    const waits = this.entries
+      .filter(([, point]) => point.rejection === undefined)
+      .map(([at, { checks }]) => {
+        const [check] = checks[FAILURE]
+        const { most, worst } = check.tallyOf(FAILURE)
+        return { check, worst, at, addedMs: most - at }
+      })
+    return waits.flatMap(({ check, at, addedMs }, n) => {
+      const neighbors = [waits[n - 1], waits[n + 1]].filter((near) => near !== undefined)
+      const worse = neighbors.filter((near) => near.addedMs > addedMs + VISIBLE_SHARE * at)
+      return check.repeat(worse.map(({ worst }) => worst))
+    })
+  }
+
+  private failingCaseJobs(): Job[] {
     const { entries } = this
     return entries.flatMap(([, point], n) =>
       this.requirements.flatMap((requirement) => {
