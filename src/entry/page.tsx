@@ -19,6 +19,7 @@ import { firstResult, releaseWorker, runCurrentScenario, startWorker } from '../
 import { appState, isReview } from '../app/state/state.ts'
 import { hidesFuture } from '../app/state/view/hiddenFuture.ts'
 import { loadFont } from '../app/styles/font.ts'
+import { prepareSweep } from '../app/sweep/WithSweep.tsx'
 import { runPictures } from '../app/timeline/Timelines.tsx'
 import { errorMessage } from '../base/core/errorMessage.ts'
 import { provideLabsToPage } from '../labs/forPage.ts'
@@ -67,7 +68,9 @@ async function firstScreen(): Promise<ReactNode> {
     if (!appState().view.chosen.draft) pool.prepare({ isLong: true })
     return Promise.all([font, reviewScreen.load()]).then(() => <App />)
   }
-  await Promise.all([font, waitForFirstResult(), appState().view.chosen.tab !== 'sweep' && runPictures.load()])
+  const { view, draft } = appState()
+  const picture = view.chosen.tab === 'sweep' ? prepareSweep(draft.scenario) : runPictures.load()
+  await Promise.all([font, waitForFirstResult(), picture])
   if (hidesFuture(appState())) await liveParts.load()
   if (usePanels.getState().isPresenting) await Promise.allSettled([presentScreen.load()])
   return embed ? <embed.default /> : <App />

@@ -19,7 +19,7 @@ export type ShownChoice = {
   readonly isListed: boolean
 }
 
-const choicesOfLabs = new OnDemand(async () => ({ loaded: await loadAll('choices') }))
+export const choicesOfLabs = new OnDemand(async () => ({ loaded: await loadAll('choices') }))
 
 /** Undefined while no range of a timeout is shown, and until the list is loaded. */
 export function useShownChoice(): ShownChoice | undefined {

@@ -1,10 +1,12 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'
 import { CURVE_CAVEAT } from '../../analysis/sweep/curve.ts'
+import { loadPart } from '../../base/scenario/labs.ts'
 import { isComparable, writeWas } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { chartsOf } from '../../drawing/chart/charts.ts'
 import { drawMeasureCurve } from '../../drawing/chart/measureCurve.ts'
+import { choicesOfLabs } from '../choose/useShownChoice.ts'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { fontScaleOf, palette } from '../controls/shapes.ts'
 import { reportDrawn } from '../state/run.ts'
@@ -26,6 +28,10 @@ export { SweepResult } from './SweepResult.tsx'
 export { SidesBand } from './sides/SidesBand.tsx'
 export { SidesColumn } from './sides/SidesColumn.tsx'
 export { SidesHeadline, SidesTitle } from './sides/SidesHeadline.tsx'
+
+/** Loads the sentences of a lab's timeouts, and the list of all timeouts. */
+export const loadTimeouts = (lab: Scenario['lab']): Promise<unknown> =>
+  Promise.all([loadPart(lab, 'tradeOffs'), choicesOfLabs.load()])
 
 /** In pixels, until the charts are measured. */
 const USUAL_WIDTH = 600
