@@ -2,7 +2,13 @@
 
 import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { choiceWithKey, clientsOfChoice, keyOfChoice, timeoutChoices } from '../../src/analysis/choose/choices.ts'
+import {
+  choiceWithKey,
+  clientsOfChoice,
+  keyOfChoice,
+  nameOfChoice,
+  timeoutChoices,
+} from '../../src/analysis/choose/choices.ts'
 import { isListedSystem, scenarioOfChoice } from '../../src/analysis/choose/listedSystem.ts'
 import { withChosenTimeout } from '../../src/analysis/choose/ownSystem.ts'
 import { documents } from '../../src/analysis/documents/documents.ts'
@@ -31,9 +37,11 @@ test.each(['choose a timeout', 'Choose', 'both sides'])('the search for "%s" sta
 })
 
 test.each(timeoutChoices())('the search finds $key first by each of its keys, and by its name', (choice) => {
-  const title = `${choice.owner} · ${choice.name}`
-  const keys = clientsOfChoice(choice).map((client) => keyOfChoice(choice, client))
-  for (const query of [...keys, choice.name]) expect(found(query)[0].title).toBe(title)
+  for (const client of clientsOfChoice(choice)) {
+    const name = nameOfChoice(choice, client)
+    for (const query of [keyOfChoice(choice, client), name])
+      expect(found(query)[0].title).toBe(`${choice.owner} · ${name}`)
+  }
 })
 
 test('a key of librdkafka opens that client', async () => {

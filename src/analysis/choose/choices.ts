@@ -29,6 +29,8 @@ export type TimeoutChoice = {
   /** Present if the user can choose librdkafka in place of the Java client. */
   readonly librdkafka?: {
     readonly role: ClientRole
+    /** Its name in librdkafka, if that has another key. */
+    readonly name?: string
     /** The limit to start with, if librdkafka's default is too long for that of the Java client. */
     readonly exampleLimitMs?: number
   }
@@ -57,3 +59,6 @@ export const clientsOfChoice = ({ librdkafka }: TimeoutChoice): Client[] =>
 /** Returns the key that the user of a client writes. */
 export const keyOfChoice = ({ key, librdkafka }: TimeoutChoice, client: Client): string =>
   librdkafka && client === 'librdkafka' ? librdkafkaKeyOf(key) : key
+
+export const nameOfChoice = ({ name, librdkafka }: TimeoutChoice, client: Client): string =>
+  (client === 'librdkafka' && librdkafka?.name) || name

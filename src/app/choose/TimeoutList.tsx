@@ -1,5 +1,5 @@
 import { Fragment } from 'react'
-import { choiceGroups, keyOfChoice, type TimeoutChoice } from '../../analysis/choose/choices.ts'
+import { choiceGroups, keyOfChoice, nameOfChoice, type TimeoutChoice } from '../../analysis/choose/choices.ts'
 import type { Client } from '../../base/kafka/clients.ts'
 import { openChoice } from './openChoice.ts'
 import { useShownChoice } from './useShownChoice.ts'
@@ -37,9 +37,9 @@ type ListRow = { readonly choice: TimeoutChoice; readonly name: string; readonly
 
 /** Returns the row for the chosen client. Until that is librdkafka, a second row has a key that only librdkafka uses. */
 function rowsOf(choice: TimeoutChoice, client: Client): ListRow[] {
-  const row = { choice, name: choice.name, client }
+  const row = { choice, name: nameOfChoice(choice, client), client }
   if (keyOfChoice(choice, client) === keyOfChoice(choice, 'librdkafka')) return [row]
-  return [row, { choice, name: `${choice.name} (librdkafka)`, client: 'librdkafka' }]
+  return [row, { choice, name: `${nameOfChoice(choice, 'librdkafka')} (librdkafka)`, client: 'librdkafka' }]
 }
 
 type ButtonProps = {

@@ -1,3 +1,4 @@
+import { nameOfChoice } from '../../analysis/choose/choices.ts'
 import { ownTimeoutsOf, withChosenTimeout } from '../../analysis/choose/ownSystem.ts'
 import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { setView } from '../../base/scenario/edit/edit.ts'
@@ -13,14 +14,15 @@ export function TimeoutPicker() {
   const shown = useShownChoice()
   if (!shown) return <div className="timeout-picker" />
   const { scenario, choice, isListed } = shown
+  const name = nameOfChoice(choice, shown.client)
   const button = (
     <>
-      <span>{choice.owner} ·</span> {choice.name} <Icon name="down" />
+      <span>{choice.owner} ·</span> {name} <Icon name="down" />
     </>
   )
   return (
     <div className="timeout-picker">
-      <Menu label={`${choice.owner} · ${choice.name}: choose another timeout`} button={button} align="start">
+      <Menu label={`${choice.owner} · ${name}: choose another timeout`} button={button} align="start">
         {(close) => (
           <>
             {!isListed && <OwnTimeouts shown={shown} close={close} />}
@@ -46,7 +48,7 @@ function OwnTimeouts({ shown, close }: { readonly shown: ShownChoice; readonly c
       {ownTimeoutsOf(scenario).map(({ choice, timeout, key }) => (
         <TimeoutButton
           key={timeout}
-          name={choice.name}
+          name={nameOfChoice(choice, key === timeout ? 'java' : 'librdkafka')}
           settingKey={key}
           isCurrent={timeout === settingIdOf(shown.sides.timeout)}
           onChoose={() => choose(timeout)}

@@ -1,6 +1,12 @@
 // Finds the entries of "Choose a timeout" by their keys and names, for the search of the examples.
 
-import { clientsOfChoice, keyOfChoice, type TimeoutChoice, timeoutChoices } from '../../analysis/choose/choices.ts'
+import {
+  clientsOfChoice,
+  keyOfChoice,
+  nameOfChoice,
+  type TimeoutChoice,
+  timeoutChoices,
+} from '../../analysis/choose/choices.ts'
 import type { Client } from '../../base/kafka/clients.ts'
 
 export type ChoiceMatch = {
@@ -30,10 +36,8 @@ export function choiceMatchesOf(query: string): ChoiceMatch[] {
 
 function matchOf(choice: TimeoutChoice, text: string): ChoiceMatch | undefined {
   for (const client of clientsOfChoice(choice)) {
-    const key = keyOfChoice(choice, client)
-    // `socket.timeout.ms` is also found as "socket timeout".
-    const keyAsWords = key.replace(/\.ms$/, '').replaceAll('.', ' ')
-    const words = [key, keyAsWords, choice.name, `${choice.owner} ${choice.name}`].map((word) => word.toLowerCase())
+    const name = nameOfChoice(choice, client)
+    const words = [keyOfChoice(choice, client), name, `${choice.owner} ${name}`].map((word) => word.toLowerCase())
     if (words.some((word) => word.includes(text))) return { choice, client, isExact: words.includes(text) }
   }
   return undefined

@@ -1,6 +1,6 @@
 // Finds presets, timers and parts of the page by words, settings and pasted error messages.
 
-import { keyOfChoice } from '../../analysis/choose/choices.ts'
+import { keyOfChoice, nameOfChoice } from '../../analysis/choose/choices.ts'
 import { readLog } from '../../analysis/diagnose/readLog.ts'
 import { examples } from '../../analysis/doctor/examples.ts'
 import { addressOfDocument, entryTitleOf } from '../../analysis/documents/address.ts'
@@ -88,7 +88,7 @@ const timerEntry = ({ name, key, figure, address }: TimerMatch): SearchEntry => 
 const choiceEntry = ({ choice, client }: ChoiceMatch): SearchEntry => ({
   heading: 'Choose a timeout',
   lab: '',
-  title: `${choice.owner} · ${choice.name}`,
+  title: `${choice.owner} · ${nameOfChoice(choice, client)}`,
   description: `Find the safe range of ${keyOfChoice(choice, client)} for your own limits.`,
   keywords: [],
   inputs: [],

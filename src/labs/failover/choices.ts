@@ -14,14 +14,14 @@ export const choices: readonly TimeoutChoice[] = [
     owner: 'Producer',
     name: 'Request timeout',
     key: 'request.timeout.ms',
-    librdkafka: { role: 'producer', exampleLimitMs: 75_000 },
+    librdkafka: { role: 'producer', name: 'Socket timeout', exampleLimitMs: 90_000 },
   },
   {
     ...inCluster,
     owner: 'Producer',
     name: 'Delivery timeout',
     key: 'delivery.timeout.ms',
-    librdkafka: { role: 'producer', exampleLimitMs: 360_000 },
+    librdkafka: { role: 'producer', name: 'Message timeout', exampleLimitMs: 360_000 },
   },
   {
     ...inCluster,
