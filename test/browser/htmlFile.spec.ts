@@ -143,6 +143,9 @@ test('the file of a sweep opens the sweep, the course and the configuration chec
   await file.page.getByRole('button', { name: 'Check a config or error' }).click()
   await file.page.getByRole('main').locator('textarea').fill('acks=all\ndelivery.timeout.ms=1000')
   await expect(file.page.getByRole('main')).toContainText('ConfigException')
+  await file.page.getByRole('button', { name: 'Choose a timeout' }).click()
+  await file.page.getByRole('button', { name: /max\.poll\.interval\.ms/ }).click()
+  await expect(file.page.locator('.timeout-picker')).toHaveText('Consumer · Max poll interval')
   expect(file.problems).toEqual([])
 })
 

@@ -77,9 +77,9 @@ test.each([
   [SESSION, ['enable.auto.commit=false'], 'Kafka 4.4, 3 Java consumers, the classic protocol, commitSync() instead of auto-commit and otherwise default settings'],
   ['group.consumer.session.timeout.ms', [], 'Kafka 4.4, 3 Java consumers, the consumer protocol and default settings'],
   ['max.block.ms', ['jitter=off'], 'Kafka 4.4, 3 brokers, a Java producer, no jitter and otherwise default settings'],
-  ['zookeeper.session.timeout.ms', ['replicas=2'], 'Kafka 3.9 on ZooKeeper, 3 brokers, a replication factor of 2, a Java producer and default settings'],
-  ['request.timeout.ms', ['producerClient=librdkafka', 'message.timeout.ms=90000'], 'Kafka 4.4, 3 brokers, a librdkafka producer and message.timeout.ms=90000'],
-  ['request.timeout.ms', ['acks=1', 'retries=3', 'linger.ms=50', 'batch.size=1000', 'min.insync.replicas=2'], 'Kafka 4.4, 3 brokers, a Java producer, retries=3, linger.ms=50, acks=1 and 2 more changed settings'],
+  ['zookeeper.session.timeout.ms', ['replicas=2'], 'Kafka 3.9 on ZooKeeper, 3 brokers, 3 partitions with 2 replicas, a Java producer and default settings'],
+  ['request.timeout.ms', ['producerClient=librdkafka', 'message.timeout.ms=90000'], 'Kafka 4.4, 3 brokers, 1 partition, a librdkafka producer and message.timeout.ms=90000'],
+  ['request.timeout.ms', ['acks=1', 'retries=3', 'linger.ms=50', 'batch.size=1000', 'min.insync.replicas=2'], 'Kafka 4.4, 3 brokers, 1 partition, a Java producer, retries=3, linger.ms=50, acks=1 and 2 more changed settings'],
   [FETCH, ['latency=50', 'followerOffset=100'], 'Kafka 4.4, 3 controllers, a latency of 50 ms, followers that fetch 100 ms apart and otherwise default settings'],
 ])('the system of %s with %j is named', (timeout, set, expected) => {
   const system = edited(timeout, ...set)

@@ -1,5 +1,5 @@
 // The entries of "Choose a timeout" that open in this lab. A producer writes to one partition, which has a replica on each
-// of three brokers. More partitions would only make the sweep slower.
+// of three brokers. Three partitions make a sweep about twice as slow.
 
 import type { TimeoutChoice } from '../../analysis/choose/choices.ts'
 
@@ -38,7 +38,8 @@ export const choices: readonly TimeoutChoice[] = [
     owner: 'Broker',
     name: 'ZooKeeper session timeout',
     key: ZOOKEEPER_SESSION,
-    inputs: { kafka: '3.9', mode: 'ZooKeeper' },
+    // With only one partition, the range would end 2 s later than it does with three.
+    inputs: { partitions: 3, kafka: '3.9', mode: 'ZooKeeper' },
     seeAlso: { key: BROKER_SESSION, when: 'In a cluster with KRaft, the broker session timeout does this job.' },
   },
   { ...inCluster, owner: 'Broker', name: 'Replica lag time', key: 'replica.lag.time.max.ms' },

@@ -1,7 +1,7 @@
 // Names the system in which a range was found, because the range holds only there. For example:
 //
 //   Tested with Kafka 4.4, 3 Java consumers, the classic protocol and default settings.
-//   Tested with Kafka 3.7, 3 brokers, a Java producer, no jitter, acks=1, retries=3 and 2 more changed settings.
+//   Tested with Kafka 3.7, 3 brokers, 6 partitions, a Java producer, no jitter, acks=1, retries=3 and 2 more changed settings.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
@@ -52,8 +52,13 @@ function nameServers(system: Scenario): string[] {
   if (host === 'consumer') return []
   if (host === 'node') return [formatCount(Number(valueIn(system, 'nodes')), 'controller')]
   const brokers = formatCount(system.world.nodes.length, 'broker')
-  const replicas = Number(valueIn(system, 'replicas') ?? USUAL_REPLICAS)
-  return replicas === USUAL_REPLICAS ? [brokers] : [brokers, `a replication factor of ${replicas}`]
+  const replicas = valueIn(system, 'replicas')
+  if (replicas === undefined) return [brokers]
+  const partitions = formatCount(Number(valueIn(system, 'partitions')), 'partition')
+  return [
+    brokers,
+    replicas === USUAL_REPLICAS ? partitions : `${partitions} with ${formatCount(Number(replicas), 'replica')}`,
+  ]
 }
 
 function nameProducer(system: Scenario): string[] {
