@@ -80,8 +80,8 @@ export function Field(props: Props) {
     const value = typedNumber(typing === undefined ? plain : meant.current, isRate)
     if (event.key === 'Enter') {
       typed.flush()
-      // A duration then shows the unit that was assumed.
-      if (timeUnit) setTyping(undefined)
+      // A number that was taken as seconds then says so. Any other text stays as it was typed.
+      if (typing !== meant.current) setTyping(undefined)
       endGesture()
     } else if (event.key === 'Escape' && error !== undefined) {
       typed.cancel()

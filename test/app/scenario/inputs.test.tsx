@@ -71,6 +71,12 @@ test.each([
   ])
 })
 
+test('a number that is taken as seconds shows that unit after Enter', async () => {
+  open(preset('two-dead'))
+  await retype('Setup timeout', '500')
+  expect(field('Setup timeout')).toHaveValue('500 s')
+})
+
 test.each([
   ['Latency', '1,5'],
   ['Latency', '1.500'],
