@@ -54,8 +54,8 @@ export const exampleSystem = (): Scenario => systemWith('A small system', exampl
 export const draftOfExample: ReviewDraft = {
   set: ['delivery.timeout.ms=60000'],
   row: 'follower-stalls',
-  seed: 1,
-  delay: 3000,
+  seed: 5,
+  delay: 9921,
 }
 
 const counted = (id: string, noun: string, keys: readonly string[] = []): SystemSize => ({
