@@ -24,7 +24,7 @@ import { partOf } from '../../src/base/scenario/labs.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { withOnlyVariant } from '../../src/base/scenario/variantWorld.ts'
 import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
-import { sampledInputs } from '../support/sample.ts'
+import { isSampled, sampledInputs } from '../support/sample.ts'
 import '../support/labParts.ts'
 
 const SESSION = 'session.timeout.ms'
@@ -118,10 +118,12 @@ test.each(sampledInputs(questions))(
   },
 )
 
-/** Returns the system, and a copy with ten times its record rate if it has one. */
+/** Returns the system, and a copy with ten times its record rate if it has one. A sample has only that copy. */
 function withTenfoldRate(system) {
   const rate = inputOf(system, 'rate')
-  return rate ? [system, rate.set(system, [0], 10 * recordRateOf(system.world.workload))] : [system]
+  if (!rate) return [system]
+  const busier = rate.set(system, [0], 10 * recordRateOf(system.world.workload))
+  return isSampled ? [busier] : [system, busier]
 }
 
 /** The runs of `verify` crowd around the worst one, so the share is that of independent runs. */
