@@ -47,7 +47,7 @@ export const settingIdNamed = (scenario: Scenario, name: string): string =>
   settingIdOf(inputNamed(scenario, name)?.id ?? name)
 
 /** The indexes of the faults that any variant has. */
-export const ownFaultsOf = ({ world, variants }: Scenario): number[] =>
+const ownFaultsOf = ({ world, variants }: Scenario): number[] =>
   world.faults.flatMap((fault, n) => (variants.some((variant) => isFaultEnabledIn(variant, n, fault)) ? n : []))
 
 const faultsIn = (scenario: Scenario): Fault[] => ownFaultsOf(scenario).map((n) => scenario.world.faults[n])
@@ -144,7 +144,7 @@ export function requirementsOfSides(scenario: Scenario, sides: Sides): Requireme
  * even if all runs pass. For example, a producer with 5 records per second wakes up too seldom to notice that 4.9 s
  * have passed in a pause of 5 s, but a busier one does.
  */
-export function requirementOfDelay(scenario: Scenario, sides: Sides, lengthMs: number | undefined): Requirement {
+function requirementOfDelay(scenario: Scenario, sides: Sides, lengthMs: number | undefined): Requirement {
   const harmless = absenceOf(scenario, sides.tradeOff.delay.measure)
   const id = sides.timer.input
   if (!lengthMs || !id || !hasUsualDelay(sides)) return harmless
