@@ -76,7 +76,7 @@ test.each([
   [SESSION, ['nodes=1', 'consumerClient=librdkafka', 'heartbeat.interval.ms=1000'], 'Kafka 4.4, 1 librdkafka consumer, the classic protocol and heartbeat.interval.ms=1000'],
   [SESSION, ['enable.auto.commit=false'], 'Kafka 4.4, 3 Java consumers, the classic protocol, commitSync() instead of auto-commit and otherwise default settings'],
   ['group.consumer.session.timeout.ms', [], 'Kafka 4.4, 3 Java consumers, the consumer protocol and default settings'],
-  ['max.block.ms', ['jitter=off'], 'Kafka 4.4, 3 brokers, a Java producer, no jitter and otherwise default settings'],
+  ['max.block.ms', ['jitter=off'], 'Kafka 4.4, 3 brokers, a Java producer and default settings'],
   ['zookeeper.session.timeout.ms', ['replicas=2'], 'Kafka 3.9 on ZooKeeper, 3 brokers, 3 partitions with 2 replicas, a Java producer and default settings'],
   ['request.timeout.ms', ['producerClient=librdkafka', 'message.timeout.ms=90000'], 'Kafka 4.4, 3 brokers, 1 partition, a librdkafka producer and message.timeout.ms=90000'],
   ['request.timeout.ms', ['acks=1', 'retries=3', 'linger.ms=50', 'batch.size=1000', 'min.insync.replicas=2'], 'Kafka 4.4, 3 brokers, 1 partition, a Java producer, retries=3, linger.ms=50, acks=1 and 2 more changed settings'],

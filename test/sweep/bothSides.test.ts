@@ -214,12 +214,13 @@ test.each([
   ],
 ])('with %s, the failure never ends, and the delay alone decides', (_, file, timeout, delay) => {
   const { question, variants } = swept(parse(file), { timeout, delay, limit: 20_000 })
-  const [{ safe, sidesFindings }] = variants
+  const [{ safe, sidesFindings, ownPosition }] = variants
   expect(sidesFindings.isFailureEndless).toBe(true)
   expect(safe).toMatchObject([{ to: question.axes[0].to }])
   expect(safe[0].from).toBeGreaterThan(delay)
   expect(sidesFindings.suggested.at / safe[0].from).toBeGreaterThanOrEqual(1.25)
-  expect(sidesFindings.suggested.at / safe[0].from).toBeLessThan(2)
+  // The user's own value stays if it has that margin.
+  expect(sidesFindings.suggested.at).toBeLessThanOrEqual(Math.max(ownPosition, 2 * safe[0].from))
 })
 
 test.each(

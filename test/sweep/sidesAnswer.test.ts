@@ -11,6 +11,7 @@ import { readSweepQuestion } from '../../src/analysis/sweep/question.ts'
 import { sidesAnswersOf } from '../../src/analysis/sweep/sides/answer/answer.ts'
 import { formatLongestWait } from '../../src/analysis/sweep/sides/answer/context.ts'
 import { stateNeeds } from '../../src/analysis/sweep/sides/answer/prompt.ts'
+import { harmfulRunOf } from '../../src/analysis/sweep/sides/longestDelay.ts'
 import { describeOtherSide, timeoutEditsOf } from '../../src/analysis/sweep/sides/otherSide.ts'
 import { readSides, withBothSides } from '../../src/analysis/sweep/sides/sides.ts'
 import { mainRangeOf } from '../../src/analysis/sweep/sides/suggestion.ts'
@@ -109,4 +110,39 @@ test.each([
 ])('in %s, %s has its other side', (link, set, sentence) => {
   const [edit] = timeoutEditsOf(edited(link, set), edited(link))
   expect(normalizeSpaces(perform(describeOtherSide(modelOf(edit.after), edit)))).toMatch(sentence)
+})
+
+const answerOf = (scenario, key) => sidesAnswersOf(swept(scenario, key)).at(-1)
+
+test('a value that is safe with a margin is suggested as it is', () => {
+  expect(answerOf(edited('my-crash.2'), { timeout: SESSION, limit: 90_000 }).suggestion.at).toBe(45_000)
+})
+
+test('a value below the broker’s bound comes with the line for that bound, and one sentence about it', () => {
+  const timeout = 'group.consumer.session.timeout.ms'
+  const { suggestion, goodToKnow } = answerOf(edited('my-crash.2', 'group.protocol=consumer'), {
+    timeout,
+    limit: 30_000,
+  })
+  expect(suggestion.applied.lines).toEqual([`${timeout}=20000`, 'group.consumer.min.session.timeout.ms=20000'])
+  expect(goodToKnow.filter(({ text }) => text.includes('group.consumer.min.session.timeout.ms'))).toHaveLength(1)
+})
+
+test('a request timeout that decides when a record fails has an upper end, even with one broker', () => {
+  const { variant } = answerOf(edited('unanswered.1'), { timeout: 'request.timeout.ms', limit: 45_000, variant: 1 })
+  expect(variant.sidesFindings.isFailureEndless).toBe(false)
+  expect(variant.safe[0].to).toBeLessThanOrEqual(45_000)
+})
+
+test('if send() gives up before the delivery timeout matters, the answer leads to a longer max.block.ms', () => {
+  const { scenario } = fromFile(JSON.stringify({ lab: 'failover', world: { faults: [] } }))
+  const key = { timeout: 'delivery.timeout.ms', delay: 70_000, limit: 100_000 }
+  const { summary, goodToKnow } = answerOf(scenario, key)
+  expect(summary).toContain('raise max.block.ms')
+  const [{ label, scenario: raised }] = goodToKnow[0].links
+  expect(label).toBe('Test with max.block.ms=90000')
+  expect(raised.bothSides).toEqual(key)
+  const isHarmed = (system) =>
+    perform(harmfulRunOf(modelOf(system), system, readSides(system, key), key.delay)) !== undefined
+  expect([scenario, raised].map(isHarmed)).toEqual([true, false])
 })

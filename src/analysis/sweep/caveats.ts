@@ -5,7 +5,9 @@ import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { NearMiss } from '../results/analysis.ts'
+import type { SettingMark } from '../results/labModel.ts'
 import { scenarioCaveatsOf } from '../results/notes/assumptions.ts'
 import { joinNotes } from '../results/notes/joinNotes.ts'
 import { type LabNote, textsOf } from '../results/notes/note.ts'
@@ -29,14 +31,17 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
   const safe = line.spansOf()
   const ends = (safe.length > 0 ? safe : axis ? [axis] : []).flatMap(({ from, to }) => [from, to])
   const entries = line.entries.filter(([at, { rejection }]) => ends.includes(at) && rejection === undefined)
-  const marksOf = (point: SweepPoint): string[] =>
-    checksOf([point])
-      .slice(0, 1)
-      .flatMap(({ scenario }) =>
-        (model.settingMarks?.(scenario, 0) ?? []).flatMap(({ key, text, isUnused }) =>
-          !isUnused || key === axis?.input.keyIn?.(scenario, 0) ? `${key}: ${text}` : [],
-        ),
-      )
+  const matters = ({ key, isUnused, needsBound }: SettingMark, system: Scenario): boolean => {
+    // The answer about both sides has the line for the broker's bound.
+    if (needsBound && question.sides) return false
+    return !isUnused || key === axis?.input.keyIn?.(system, 0)
+  }
+  const marksOf = (point: SweepPoint): string[] => {
+    const system = checksOf([point]).at(0)?.scenario
+    if (!system) return []
+    const marks = model.settingMarks?.(system, 0) ?? []
+    return marks.filter((mark) => matters(mark, system)).map(({ key, text }) => `${key}: ${text}`)
+  }
   const ofOwn = marksOf(line.own)
   const marks = entries.flatMap(([at, point]) =>
     marksOf(point).flatMap((text) => (ofOwn.includes(text) ? [] : { text, at })),

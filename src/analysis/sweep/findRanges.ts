@@ -70,7 +70,8 @@ export class SweepLine {
       return lacksRecovery && failed === runs && (untested === 0 || check.tallyOf(FAILURE).worst.isCutShort)
     }
     const checks = [...this.tested.values()].flatMap((point) => point.checks[FAILURE] ?? [])
-    return checks.some((check) => check.tallyOf(FAILURE).untested === 0) && checks.every(neverEnds)
+    const hasResult = checks.some((check) => check.tallyOf(FAILURE).untested === 0)
+    return hasResult && (checks.every(neverEnds) || alwaysFailsAtSameTime(checks, id))
   }
 
   /** The indexes of the requirements that bound a safe range. */
@@ -303,6 +304,14 @@ export class SweepLine {
   private undecidedChecksOf({ checks }: SweepPoint): CaseCheck[] {
     return this.binding.flatMap((n) => checks[n]?.filter((check) => !check.full && check.isUndecided(n)) ?? [])
   }
+}
+
+/** Whether another limit ends the wait with an error, whatever the value is. For example, a producer retries until its delivery timeout. */
+function alwaysFailsAtSameTime(checks: readonly CaseCheck[], measure: string): boolean {
+  const readings = checks.map((check) => check.own?.[measure])
+  if (checks.length < SKETCHED_VALUES || !readings.every((reading) => reading?.fails)) return false
+  const waitsMs = readings.map((reading) => reading?.value ?? 0)
+  return Math.max(...waitsMs) <= (1 + VISIBLE_SHARE) * Math.min(...waitsMs)
 }
 
 function firstPositionsOf({ sides }: Question, axis: SweepAxis, variant: Scenario): number[] {

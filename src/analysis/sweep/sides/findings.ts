@@ -9,8 +9,9 @@ import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
 import type { SweepLine } from '../findRanges.ts'
 import type { SweepPoint } from '../points.ts'
 import type { Question } from '../question.ts'
+import { type EarlierLimit, findEarlierLimit } from './earlierLimit.ts'
 import { type DelayBound, delayBoundOf } from './longestDelay.ts'
-import { FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
+import { DELAY, FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
 import type { Sides } from './tradeOff.ts'
 
 /** What one value of the timeout does on both sides. */
@@ -36,6 +37,8 @@ export type SidesFindings = {
   readonly rareRace: { readonly at: number; readonly run: TestedRun } | undefined
   /** A similar failure that misses the limit with the suggested value, and the timer that decides it. */
   readonly relatedFailure: { readonly timer: Timer; readonly run: TestedRun } | undefined
+  /** Another timeout that cuts the delay short: the user's delay if no value outlasts it, or else a longer one. */
+  readonly earlierLimit: EarlierLimit | undefined
 }
 
 /** A related failure is run in up to this many cases, within these events. It only backs a remark. */
@@ -60,6 +63,16 @@ export function* findSides(
     return { at, worstWait: check.tallyOf(FAILURE).worst, delayBound }
   }
 
+  function* explainHarm(findings: ValueFindings | undefined): Experiment<EarlierLimit | undefined> {
+    const [longestMs, longest] = line.entries.findLast(([, point]) => point.rejection === undefined) ?? []
+    const tally = longest?.checks[DELAY][0].tallyOf(DELAY)
+    if (longestMs && tally && sides.length && statusOfTally(tally) === 'fails')
+      return yield* findEarlierLimit(question.model, systemWith(longestMs), sides, sides.length, tally.worst)
+    if (!findings?.delayBound) return undefined
+    const { harmful, harmfulRun } = findings.delayBound
+    return yield* findEarlierLimit(question.model, systemWith(findings.at), sides, harmful, harmfulRun)
+  }
+
   const [suggested, own] = yield* together([
     findValue(suggestedMs, suggestedPoint),
     findValue(line.ownPosition, line.own),
@@ -72,6 +85,7 @@ export function* findSides(
     hasChanceAtEnds: tradeOffIn(line.variant, sides).hasChanceAtEnds,
     rareRace: rareRaceOf(line),
     relatedFailure: meetsLimit ? yield* findRelatedFailure(question, sides, systemWith(suggested.at)) : undefined,
+    earlierLimit: yield* explainHarm(suggested ?? own),
   }
 }
 

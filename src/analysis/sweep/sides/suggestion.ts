@@ -37,13 +37,22 @@ export function* suggestValue(
     if (!range) return undefined
     const hasLimit = question.sides?.limit !== undefined && lines.some((line) => !line.isFailureEndless)
     const hasUpperEnd = hasLimit || range.to < question.axes[0].to
-    const value = hasUpperEnd ? middleValueOf(range) : valueAboveStartOf(range)
+    const usualValue = hasUpperEnd ? middleValueOf(range) : valueAboveStartOf(range)
+    const value = ownValueWorthKeeping(lines, range) ?? usualValue
     const failing: SweepLine[] = []
     for (const line of lines) if (!(yield* line.confirm(value))) failing.push(line)
     if (failing.length === 0) return value
     for (const line of failing) yield* line.search(onStep)
   }
   return undefined
+}
+
+/** Returns the user's value if all lines have the same, and it has a margin to both ends. A change would then gain nothing. */
+function ownValueWorthKeeping(lines: readonly SweepLine[], { from, to }: Span): number | undefined {
+  const ownValue = lines.at(0)?.ownPosition
+  if (ownValue === undefined || lines.some(({ ownPosition }) => ownPosition !== ownValue)) return undefined
+  const hasMargins = MARGIN * from <= ownValue && MARGIN * ownValue <= to
+  return hasMargins ? ownValue : undefined
 }
 
 /** Returns the roundest value in the middle half of a range. */

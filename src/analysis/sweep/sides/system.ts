@@ -1,7 +1,7 @@
 // Names the system in which a range was found, because the range holds only there. For example:
 //
 //   Tested with Kafka 4.4, 3 Java consumers, the classic protocol and default settings.
-//   Tested with Kafka 3.7, 3 brokers, 6 partitions, a Java producer, no jitter, acks=1, retries=3 and 2 more changed settings.
+//   Tested with Kafka 3.7, 3 brokers, 6 partitions, a Java producer, acks=1, retries=3 and 2 more changed settings.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
@@ -76,14 +76,13 @@ function nameManualCommit({ variants }: Scenario): string {
   return `${call} instead of auto-commit`
 }
 
-/** Returns the unusual values that are not settings, but can move a range. */
+/** Returns the unusual values that are not settings, but can move a range. Jitter is not among them, because the tests turn it on. */
 function nameConditions(system: Scenario): string[] {
   const latencyMs = Number(valueIn(system, 'latency') ?? USUAL_LATENCY_MS)
   const followerOffsetMs = Number(valueIn(system, 'followerOffset') ?? 0)
   const conditions: string[] = []
   if (latencyMs !== USUAL_LATENCY_MS) conditions.push(`a latency of ${readableDuration(latencyMs)}`)
   if (followerOffsetMs > 0) conditions.push(`followers that fetch ${readableDuration(followerOffsetMs)} apart`)
-  if (valueIn(system, 'jitter') === 'off') conditions.push('no jitter')
   return conditions
 }
 

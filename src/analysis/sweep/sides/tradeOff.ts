@@ -26,7 +26,7 @@ type DetectedFailure = {
   readonly kinds: readonly string[]
   /** What replaces the faults, and perhaps the workload, of the user's system. */
   readonly world: Partial<World>
-  /** The wait is that for an error. Any other wait must end with a recovery. */
+  /** An error ends the wait as well as a recovery does. Any other wait must end with a recovery. */
   readonly endsInError?: true
   /** The lab marks the runs with a race that no value rules out (`Reading.isRaced`). They do not decide the range. */
   readonly hasRareRace?: true
@@ -49,6 +49,8 @@ type TemporaryDelay = {
   worldFor(length: number): Partial<World>
   /** The measure of a lesser harm that even a system without any delay can have. It is marked for such a system, and bounds no range. */
   readonly sideEffect?: string
+  /** The id of another timer that must outlast the delay too. */
+  readonly alsoLimitedBy?: string
 }
 
 export type TradeOff = {

@@ -58,6 +58,8 @@ export type TradeOffWords = {
 
   /** A similar failure that takes `wait` to end, because the setting `key` decides it. */
   relatedFailure?(wait: string, key: string): string
+  /** Why a delay of `length` does harm whatever this timeout is, and that the setting `key` must be longer too. */
+  earlierLimit?(length: string, key: string): string
   /** A rare timing that no value rules out. `wait` can start with "at least". */
   rareRace?(wait: string): string
 }

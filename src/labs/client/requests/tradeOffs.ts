@@ -25,6 +25,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
         measure: 'slowest',
         kinds: [...SILENT_FAULTS, 'drop idle'],
         world: dropped,
+        endsInError: true,
       },
       delay: brokerPause(FAULT_AT, connected),
       hasChanceAtEnds: true,

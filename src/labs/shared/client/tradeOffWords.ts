@@ -72,6 +72,8 @@ export const deliveryWords: TradeOffWords = {
   },
   whyAboveDelay:
     'After an outage, the producer still has to reconnect and send its records again. That is why the range starts above the length of the outage.',
+  earlierLimit: (length, key) =>
+    `In an outage of ${length}, send() blocks and gives up before this timeout matters. To survive that, raise ${key} too.`,
   askLimit: (failure) => [`If ${failure}, the application must get an error within `, '.'],
   waitTitle: 'Time until the application gets an error',
   exceedsLimit: (limit) => `the application waits more than ${limit} for the error`,

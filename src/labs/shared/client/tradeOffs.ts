@@ -52,6 +52,7 @@ export function deadlineTradeOff(
       kinds,
       worldFor: temporaryFaults(faults, world),
       measure: failures,
+      ...(timer === 'delivery' && { alsoLimitedBy: 'max-block' }),
     },
     hasChanceAtEnds: true,
     longestDelay: LONGEST_CLIENT_DELAY,

@@ -2,14 +2,13 @@
 // text all show this one answer.
 
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
-import { realKeyOf } from '../../../results/applied.ts'
 import { headlineText } from '../../../results/headline/headline.ts'
 import type { Headline } from '../../../results/result.ts'
 import type { Remark } from '../../runs.ts'
 import type { Sweep, VariantSweep } from '../../sweep.ts'
 import { describeTestedSystem } from '../system.ts'
 import type { Sides } from '../tradeOff.ts'
-import type { AnswerContext } from './context.ts'
+import { type AnswerContext, keyOfInput } from './context.ts'
 import { goodToKnowOf, sideEffectEndOf } from './goodToKnow.ts'
 import { explainMissingRange, writeHeadline } from './headline.ts'
 import { stateNeeds } from './prompt.ts'
@@ -77,7 +76,7 @@ function answerFor(sweep: Sweep, sides: Sides, variant: VariantSweep): SidesAnsw
 
 /** `Session timeout (session.timeout.ms)`. */
 function titleOfValueAxis({ axis: { input }, sides, variant }: AnswerContext): string {
-  const key = realKeyOf(input.keyIn?.(variant.scenario, 0) ?? input.id)
+  const key = keyOfInput(variant, input)
   return sides.timer.name === key ? key : `${sides.timer.name} (${key})`
 }
 

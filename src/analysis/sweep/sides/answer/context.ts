@@ -2,7 +2,9 @@
 
 import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { ceilToSeconds } from '../../../../base/core/time.ts'
+import type { Input } from '../../../../base/scenario/inputs/input.ts'
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
+import { realKeyOf } from '../../../results/applied.ts'
 import { ceilToStep } from '../../../trials/round.ts'
 import type { SweepAxis } from '../../axis.ts'
 import type { Span } from '../../findRanges.ts'
@@ -34,6 +36,18 @@ export function formatSafeRange(context: AnswerContext, { from, to }: Span): str
   if (from === to) return readableDuration(from)
   return `${readableDuration(from)} to ${readableDuration(to)}`
 }
+
+/** Returns the sentence about another timeout that cuts the delay short, if one does. */
+export function describeEarlierLimit({ sides, variant }: AnswerContext): string | undefined {
+  const limit = variant.sidesFindings?.earlierLimit
+  return (
+    limit && sides.tradeOff.words.earlierLimit?.(formatPreciseDuration(limit.delay), keyOfInput(variant, limit.input))
+  )
+}
+
+/** Returns the key that the variant's user writes for an input. */
+export const keyOfInput = ({ scenario }: VariantSweep, input: Input): string =>
+  realKeyOf(input.keyIn?.(scenario, 0) ?? input.id)
 
 /** Formats a wait that a sentence promises not to exceed. It is rounded up, but never beyond a limit that it meets. */
 export function formatLongestWait(waitMs: number, limitMs = Infinity): string {

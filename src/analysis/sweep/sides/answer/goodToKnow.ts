@@ -4,14 +4,20 @@ import { formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
-import { realKeyOf } from '../../../results/applied.ts'
 import type { Remark } from '../../runs.ts'
 import { scenarioOfRun } from '../../runs.ts'
 import { DELAY, FAILURE, SIDE_EFFECT } from '../sides.ts'
 import { hasUsualDelay } from '../situationWords.ts'
 import { mainRangeOf } from '../suggestion.ts'
-import { type AnswerContext, formatLongestWait, formatSafeRange, hasOnlyLowerBound } from './context.ts'
-import { SHOW_RUN } from './values.ts'
+import {
+  type AnswerContext,
+  describeEarlierLimit,
+  formatLongestWait,
+  formatSafeRange,
+  hasOnlyLowerBound,
+  keyOfInput,
+} from './context.ts'
+import { SHOW_RUN, settingsForValue } from './values.ts'
 
 /** A range or a wait that is this many times what the user would expect needs an explanation. */
 const SURPRISING_FACTOR = 1.1
@@ -25,6 +31,7 @@ export function goodToKnowOf(context: AnswerContext): Remark[] {
   if (!sweep.isComplete) return []
   const hasChanceAtEnds = variant.safe.length > 0 && variant.sidesFindings?.hasChanceAtEnds
   const sentences = [
+    explainFurtherLines(context),
     describeOtherRanges(context),
     describeOpenEnd(context),
     explainStartOfRange(context),
@@ -33,7 +40,9 @@ export function goodToKnowOf(context: AnswerContext): Remark[] {
     hasChanceAtEnds ? CHANCE_AT_ENDS : undefined,
     ...variant.caveats,
   ]
-  const remarks = [describeRelatedFailure(context), describeRareRace(context)].filter((remark) => remark !== undefined)
+  const remarks = [offerLongerLimit(context), describeRelatedFailure(context), describeRareRace(context)].filter(
+    (remark) => remark !== undefined,
+  )
   for (const text of sentences) if (text) remarks.push({ text })
   return remarks
 }
@@ -80,13 +89,34 @@ function explainLongWait({ sides, variant }: AnswerContext): string | undefined 
   return reading.value > SURPRISING_FACTOR * findings.at ? sides.tradeOff.words.whyWaitExceedsValue : undefined
 }
 
+/** The link asks the same question with the other timeout raised. */
+function offerLongerLimit(context: AnswerContext): Remark | undefined {
+  const { question, variant } = context
+  const limit = variant.sidesFindings?.earlierLimit
+  const text = describeEarlierLimit(context)
+  if (!limit || !text) return undefined
+  const raised = limit.input.set(question.scenario, [variant.index], limit.enough)
+  const label = `Test with ${keyOfInput(variant, limit.input)}=${limit.enough}`
+  return { text, links: [{ label, scenario: { ...raised, view: { tab: 'sweep' } } }] }
+}
+
+/** `appliedOf` adds a line for each setting that Kafka needs before it accepts the value, such as a bound of the broker's. */
+function explainFurtherLines(context: AnswerContext): string | undefined {
+  const { axis, variant } = context
+  const at = variant.sidesFindings?.suggested?.at
+  if (at === undefined) return undefined
+  const ownKey = keyOfInput(variant, axis.input)
+  const otherKeys = Object.keys(settingsForValue(context, at)).filter((key) => key !== ownKey)
+  if (otherKeys.length === 0) return undefined
+  return `Kafka rejects the suggested value unless you also change ${formatList(otherKeys)}. The lines to paste include that.`
+}
+
 function describeRelatedFailure({ question, sides, variant }: AnswerContext): Remark | undefined {
   const { relatedFailure, suggested } = variant.sidesFindings ?? {}
   const reading = relatedFailure?.run.reading
-  const id = relatedFailure?.timer.input
-  if (!reading || !id) return undefined
-  const key = inputOf(variant.scenario, id)?.keyIn?.(variant.scenario, 0) ?? id
-  const text = sides.tradeOff.words.relatedFailure?.(formatLongestWait(reading.value), realKeyOf(key))
+  const input = inputOf(variant.scenario, relatedFailure?.timer.input ?? '')
+  if (!reading || !input) return undefined
+  const text = sides.tradeOff.words.relatedFailure?.(formatLongestWait(reading.value), keyOfInput(variant, input))
   if (!text) return undefined
   const scenario = scenarioOfRun(question, FAILURE, relatedFailure.run, [suggested?.at])
   return { text, links: [{ label: SHOW_RUN, scenario }] }

@@ -2,8 +2,10 @@
 
 import { formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
+import type { Settings } from '../../../../base/kafka/verdicts/types.ts'
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
-import { type Applied, appliedOf, type Owner } from '../../../results/applied.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
+import { type Applied, appliedOf, type Owner, settingsOf, type ValueChange } from '../../../results/applied.ts'
 import { ownPositionOf } from '../../axis.ts'
 import type { Remark } from '../../runs.ts'
 import { describeReading, scenarioOfRun } from '../../runs.ts'
@@ -35,17 +37,22 @@ export const SHOW_RUN = 'Show on the timeline'
 export const describePlace = (owner: Owner): string => `This goes into the configuration of the ${owner}.`
 
 export function suggestionOf(context: AnswerContext): Suggestion | undefined {
-  const { axis, variant } = context
-  const findings = variant.sidesFindings?.suggested
+  const findings = context.variant.sidesFindings?.suggested
   if (!findings) return undefined
-  const { input } = axis
   const { at } = findings
-  const changed = input.set(variant.scenario, [0], at)
-  const id = input.keyIn?.(changed, 0) ?? input.id
-  const [applied] = appliedOf(changed, [{ input, id, from: variant.ownPosition ?? at, to: at }])
+  const [applied] = appliedOf(...changeTo(context, at))
   // The sentences about the user's own value have the links, so that the column stays calm.
   const remarks = describeValue(context, findings).map(({ text }) => ({ text }))
   return { at, applied, remarks }
+}
+
+/** Returns the keys and values that the user must write to get the value `at`, in ms. */
+export const settingsForValue = (context: AnswerContext, at: number): Settings => settingsOf(...changeTo(context, at))
+
+function changeTo({ axis: { input }, variant }: AnswerContext, at: number): [changed: Scenario, steps: ValueChange[]] {
+  const changed = input.set(variant.scenario, [0], at)
+  const id = input.keyIn?.(changed, 0) ?? input.id
+  return [changed, [{ input, id, from: variant.ownPosition ?? at, to: at }]]
 }
 
 export function ownValueOf(context: AnswerContext): OwnValue | undefined {
