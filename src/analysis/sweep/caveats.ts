@@ -56,7 +56,10 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
     return caution ? `At ${formatPosition(axis, at)}: ${caution}` : []
   })
 
-  const described = safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own
+  // A lab's notes would speak of the start of a timeout's range as if the user had set that value.
+  const prefersOwn = question.sides !== undefined && line.own.rejection === undefined
+  const hasSafePoint = safe.length > 0 && entries.length > 0
+  const described = hasSafePoint && !prefersOwn ? entries[0][1] : line.own
   const checks = checksOf([described])
   const ofLab: (readonly LabNote[])[] = []
   for (const check of checksWithOwnLoad(question, described)) {
