@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
+import { fromFile } from '../../../src/base/scenario/file.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { quorumMeasures } from '../../../src/labs/quorum/measures.ts'
 import { ELECTION, FETCH, REQUEST } from '../../../src/simulation/quorum/input/settingKeys.ts'
@@ -80,4 +81,11 @@ test('any scenario has complete sentences for each measure', () => {
     }
   }
   fc.assert(fc.property(anyQuorumScenario, check), { numRuns: sampledRuns(150) })
+})
+
+test('a leader that is back is not said to be in time if an election follows', () => {
+  const world = { latency: 1, faults: [fault('pause', 0, 5020, 8020)] }
+  const variants = [{ kafka: '4.4', config: { [FETCH]: 4500 } }]
+  const { scenario } = fromFile(JSON.stringify({ lab: 'quorum', until: 19_000, world, variants }))
+  expect(writtenExplanationOf(runOf(scenario), 0, 'elections')?.text).toContain('still expires')
 })

@@ -72,6 +72,18 @@ export const leaderIsBackInVain: Entry = ({ loss, config, nameOf }) => {
   }
 }
 
+export const leaderRespondsTooLate: Entry = ({ loss, timeouts, elections, config, nameOf }) => {
+  if (loss?.how !== 'paused' || loss.won || loss.timeout || elections.length === 0) return undefined
+  const backAt = loss.gap.to
+  // Such a timer was already running when the leader came back.
+  const expiresAfterReturn = timeouts.some(({ at }) => backAt <= at && at < backAt + config.fetchTimeout)
+  if (!expiresAfterReturn) return undefined
+  return {
+    text: `${nameOf(loss.leader)} is back at ${formatDuration(backAt)}, but a follower does not get a Fetch response from it soon enough. So the fetch timeout of ${formatDuration(config.fetchTimeout)} still expires, and the voters hold an election.`,
+    timers: ['fetch'],
+  }
+}
+
 export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
   if (!loss || loss.won || loss.gap.to === trace.until || loss.how === 'followers paused') return undefined
   const name = nameOf(loss.leader)

@@ -12,6 +12,7 @@ import {
   leaderIsBackInTime,
   leaderIsBackInVain,
   leaderResigns,
+  leaderRespondsTooLate,
   leaderRestarts,
   oldLeaderKeepsTrying,
   shortFreezeIsTooLong,
@@ -52,6 +53,7 @@ const table: readonly Entry[] = [
   followersTimeOutTogether,
   eachTimeoutIsAnElection,
   fetchTimeoutIsTooShort,
+  leaderRespondsTooLate,
   leaderIsBackInTime,
   // Only a follower or a message is affected.
   retryIsInTime,
