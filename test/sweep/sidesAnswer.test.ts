@@ -7,11 +7,11 @@ import { perform } from '../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
 import { sweepToText } from '../../src/analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../src/analysis/sweep/markdown.ts'
-import { readSweepQuestion } from '../../src/analysis/sweep/question.ts'
+import { readSweepQuestion, readVerifyQuestion } from '../../src/analysis/sweep/question.ts'
+import { verifyReportOf } from '../../src/analysis/sweep/report.ts'
 import { sidesAnswersOf } from '../../src/analysis/sweep/sides/answer/answer.ts'
 import { formatLongestWait } from '../../src/analysis/sweep/sides/answer/context.ts'
 import { stateNeeds } from '../../src/analysis/sweep/sides/answer/prompt.ts'
-import { harmfulRunOf } from '../../src/analysis/sweep/sides/longestDelay.ts'
 import { describeOtherSide, timeoutEditsOf } from '../../src/analysis/sweep/sides/otherSide.ts'
 import { readSides, withBothSides } from '../../src/analysis/sweep/sides/sides.ts'
 import { mainRangeOf } from '../../src/analysis/sweep/sides/suggestion.ts'
@@ -134,15 +134,15 @@ test('a request timeout that decides when a record fails has an upper end, even 
   expect(variant.safe[0].to).toBeLessThanOrEqual(45_000)
 })
 
-test('if send() gives up before the delivery timeout matters, the answer leads to a longer max.block.ms', () => {
+test('if max.block.ms would expire first, the answer raises it too, and both lines together pass verify', () => {
   const { scenario } = fromFile(JSON.stringify({ lab: 'failover', world: { faults: [] } }))
   const key = { timeout: 'delivery.timeout.ms', delay: 70_000, limit: 100_000 }
-  const { summary, goodToKnow } = answerOf(scenario, key)
-  expect(summary).toContain('raise max.block.ms')
-  const [{ label, scenario: raised }] = goodToKnow[0].links
-  expect(label).toBe('Test with max.block.ms=90000')
-  expect(raised.bothSides).toEqual(key)
-  const isHarmed = (system) =>
-    perform(harmfulRunOf(modelOf(system), system, readSides(system, key), key.delay)) !== undefined
-  expect([scenario, raised].map(isHarmed)).toEqual([true, false])
+  const { summary, suggestion } = answerOf(scenario, key)
+  expect(summary).toContain('This range also needs max.block.ms=85000.')
+  expect(suggestion.applied.lines).toEqual(['delivery.timeout.ms=90000', 'max.block.ms=85000'])
+  const statusWith = (set) => {
+    const changed = { ...withOptions(scenario, { set }).scenario, bothSides: key }
+    return verifyReportOf(perform(sweepOf(readVerifyQuestion(modelOf(changed), changed)))).status
+  }
+  expect([suggestion.applied.lines.slice(0, 1), suggestion.applied.lines].map(statusWith)).toEqual(['fails', 'holds'])
 })

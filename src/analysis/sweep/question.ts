@@ -23,7 +23,7 @@ import type { SweepAxis } from './axis.ts'
 import { hasInput, parseAxis, splitAxis, valueAt } from './axis.ts'
 import { readSides, requirementsOfSides, settingIdNamed, twoSidedTimersOf } from './sides/sides.ts'
 import { sidesAxisOf } from './sides/sidesAxis.ts'
-import type { Sides, SidesKey } from './sides/tradeOff.ts'
+import type { EarlierLimit, Sides, SidesKey } from './sides/tradeOff.ts'
 
 export type Question = {
   readonly model: LabModel
@@ -140,6 +140,8 @@ export type SweptVariant = {
   readonly twins: readonly number[]
   /** It has only this variant. */
   readonly scenario: Scenario
+  /** Another timeout that `scenario` has with a longer value than the user's, because the delay needs that. */
+  readonly raised?: EarlierLimit
 }
 
 /** Variants that differ only in the inputs of `axes` count once. Their names do not state a value that is varied. */

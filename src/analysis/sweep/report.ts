@@ -79,6 +79,7 @@ export function sweepReportOf(sweep: Sweep): SweepReport {
         ...(suggested !== undefined && { suggested }),
         rare: axis.list ? [] : rareFailuresOf(variant),
         exact: variant.isExact,
+        ...(variant.raised && { alsoSet: { [variant.raised.input.id]: variant.raised.enough } }),
         current: ownReportOf(question, variant),
         ...(margin !== undefined && { margin }),
         conflicts: conflictsOf(variant).map((conflict) => conflict.map((n) => requirements[n])),

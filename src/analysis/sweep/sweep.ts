@@ -17,6 +17,7 @@ import { checksOf, Points, pointVerdictOf } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
 import { findSides, type SidesFindings } from './sides/findings.ts'
+import { raiseEarlierLimit } from './sides/raiseEarlierLimit.ts'
 import { DELAY, FAILURE } from './sides/sides.ts'
 import { suggestValue } from './sides/suggestion.ts'
 import type { Sides } from './sides/tradeOff.ts'
@@ -70,7 +71,8 @@ export type Sweep = {
 export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void): Experiment<Sweep> {
   const { scenario, axes, requirements } = question
   const points = new Points(question)
-  const variants = sweptVariantsOf(scenario, axes)
+  const variants: SweptVariant[] = []
+  for (const variant of sweptVariantsOf(scenario, axes)) variants.push(yield* raiseEarlierLimit(question, variant))
   const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(points, variant.scenario)) : []
   const lines: SweepLine[] = []
   const caveats: string[][] = []

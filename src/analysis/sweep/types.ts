@@ -54,6 +54,8 @@ export type SweepReport = {
     readonly rare: readonly (SafeRange & { readonly runs: number; readonly failed: number })[]
     /** False if the search reached its limit before the ends of the ranges were known exactly. */
     readonly exact: boolean
+    /** With `bothSides`: another timeout that was raised for the test, because no value is safe without that. In ms, by its key. */
+    readonly alsoSet?: { readonly [key: string]: number }
     /** The variant with its own values. */
     readonly current: PointReport
     /** The distance from its own value to the nearest end of its safe range at which a requirement starts to fail. */

@@ -29,7 +29,7 @@ export const brokerSessionWords: TradeOffWords = {
   noHarmWhenHealthy: 'a healthy broker keeps its partitions',
   whyAboveDelay:
     'A freeze can start just before a heartbeat is due. That is why the range starts up to one heartbeat interval above the length of the freeze.',
-  failure: 'a broker is killed',
+  failure: 'a broker’s process crashes',
   relatedFailure: (wait, key) =>
     `If the broker’s host loses power, its connections are not reset, and the producer keeps waiting for a response. Writes then stop for up to ${wait}. To shorten that, lower the producer’s ${key} too.`,
 }
@@ -58,5 +58,5 @@ export const replicaLagWords: TradeOffWords = {
   noHarmWhenHealthy: 'a healthy follower stays in the ISR',
   failure: 'a follower stops fetching',
   whyWaitExceedsValue:
-    'The leader checks its followers only twice within this time. So it can take 1.5 times as long to drop a follower that has stopped.',
+    'The leader checks its followers each time that half of this timeout has passed. So it can take 1.5 times as long to drop a follower that has stopped.',
 }

@@ -8,14 +8,14 @@ export const fetchWords: TradeOffWords = {
     ask: ['A healthy leader can freeze for ', ', as in a garbage collection.'],
     condition: (length) => `the leader can freeze for ${length}`,
     harms: (length) => `a freeze of ${length} causes an election`,
-    isSurvived: (length) => `the leader can freeze for ${length} and stay in office`,
+    isSurvived: (length) => `the leader can freeze for ${length} and remain the leader`,
   },
   harm: 'the quorum holds an election',
-  noHarm: 'the leader stays in office',
+  noHarm: 'the quorum keeps its leader',
   harmWhenHealthy: 'the quorum holds elections although its leader is healthy',
-  noHarmWhenHealthy: 'a healthy leader stays in office',
+  noHarmWhenHealthy: 'the quorum keeps a healthy leader',
   whyAboveDelay:
-    'An idle leader holds each Fetch for a while before it responds, and a freeze can start at the end of that wait. That is why the range starts above the length of the freeze.',
+    'An idle leader holds each Fetch for up to 500 ms before it responds. Such waits come before and after a freeze, and a follower’s timer keeps running during them. That is why the range starts well above the length of the freeze.',
   sideEffect: {
     endsAt: (value) => `Repeats of BeginQuorumEpoch end at ${value}`,
     explain: (value) =>

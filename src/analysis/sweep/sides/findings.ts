@@ -9,10 +9,10 @@ import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
 import type { SweepLine } from '../findRanges.ts'
 import type { SweepPoint } from '../points.ts'
 import type { Question } from '../question.ts'
-import { type EarlierLimit, findEarlierLimit } from './earlierLimit.ts'
+import { findEarlierLimit } from './earlierLimit.ts'
 import { type DelayBound, delayBoundOf } from './longestDelay.ts'
-import { DELAY, FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
-import type { Sides } from './tradeOff.ts'
+import { FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
+import type { EarlierLimit, Sides } from './tradeOff.ts'
 
 /** What one value of the timeout does on both sides. */
 export type ValueFindings = {
@@ -37,7 +37,7 @@ export type SidesFindings = {
   readonly rareRace: { readonly at: number; readonly run: TestedRun } | undefined
   /** A similar failure that misses the limit with the suggested value, and the timer that decides it. */
   readonly relatedFailure: { readonly timer: Timer; readonly run: TestedRun } | undefined
-  /** Another timeout that cuts the delay short: the user's delay if no value outlasts it, or else a longer one. */
+  /** Another timeout that keeps the suggested value, or else the user's, from outlasting a longer delay. */
   readonly earlierLimit: EarlierLimit | undefined
 }
 
@@ -64,10 +64,6 @@ export function* findSides(
   }
 
   function* explainHarm(findings: ValueFindings | undefined): Experiment<EarlierLimit | undefined> {
-    const [longestMs, longest] = line.entries.findLast(([, point]) => point.rejection === undefined) ?? []
-    const tally = longest?.checks[DELAY][0].tallyOf(DELAY)
-    if (longestMs && tally && sides.length && statusOfTally(tally) === 'fails')
-      return yield* findEarlierLimit(question.model, systemWith(longestMs), sides, sides.length, tally.worst)
     if (!findings?.delayBound) return undefined
     const { harmful, harmfulRun } = findings.delayBound
     return yield* findEarlierLimit(question.model, systemWith(findings.at), sides, harmful, harmfulRun)

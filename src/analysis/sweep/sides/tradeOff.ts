@@ -6,6 +6,7 @@
 
 import type { Timer } from '../../../base/core/timers.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import type { UsualFault } from '../../results/remedy.ts'
@@ -67,6 +68,9 @@ export type TradeOff = {
   readonly exampleLimit: number
   readonly words: TradeOffWords
 }
+
+/** Another timeout that ends a delay first. A delay of `delay` does harm with the present value of `input`, but not with `enough`. */
+export type EarlierLimit = { readonly input: Input; readonly delay: number; readonly enough: number }
 
 /** What a scenario stores. */
 export type SidesKey = NonNullable<Scenario['bothSides']>

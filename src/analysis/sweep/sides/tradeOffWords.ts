@@ -60,6 +60,8 @@ export type TradeOffWords = {
   relatedFailure?(wait: string, key: string): string
   /** Why a delay of `length` does harm whatever this timeout is, and that the setting `key` must be longer too. */
   earlierLimit?(length: string, key: string): string
+  /** Says that the range needs the setting `line` too, because of the user's delay of `length`. */
+  needsLongerLimit?(length: string, line: string): string
   /** A rare timing that no value rules out. `wait` can start with "at least". */
   rareRace?(wait: string): string
 }

@@ -5,6 +5,7 @@ import { headlineText } from '../../../analysis/results/headline/headline.ts'
 import type { Remark } from '../../../analysis/sweep/runs.ts'
 import { describePlace, type Suggestion } from '../../../analysis/sweep/sides/answer/values.ts'
 import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
+import { nextGesture } from '../../../drawing/timeline/editGesture.ts'
 import { SeeAlso } from '../../choose/SeeAlso.tsx'
 import { CopyButton } from '../../controls/CopyButton.tsx'
 import { DottedName, withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
@@ -38,7 +39,10 @@ function Parts({ sweep, answer }: ShownAnswer) {
   const { suggestion, own, goodToKnow } = answer
   const ownValue = useShownSides()?.ownValue
   const applySuggestion = ({ at }: Suggestion): void => {
-    setShownTimeout(sweep.question.axes[0].input, at)
+    const { raised } = answer.variant
+    const gesture = nextGesture()
+    if (raised) setShownTimeout(raised.input, raised.enough, gesture)
+    setShownTimeout(sweep.question.axes[0].input, at, gesture)
     endGesture()
   }
   const hasLimit = sweep.question.sides?.limit !== undefined
@@ -48,7 +52,7 @@ function Parts({ sweep, answer }: ShownAnswer) {
         {suggestion && (
           <Suggested
             {...{ suggestion }}
-            isUsed={suggestion.at === ownValue}
+            isUsed={suggestion.at === ownValue && !answer.variant.raised}
             onUse={() => applySuggestion(suggestion)}
           />
         )}
@@ -110,7 +114,7 @@ function Suggested({ suggestion: { at, applied, remarks }, isUsed, onUse }: Sugg
 const Remarks = ({ remarks }: { readonly remarks: readonly Remark[] }) =>
   remarks.map(({ text, links = [] }) => (
     <p key={text}>
-      <DottedName text={withNonBreakingSpaces(text)} />{' '}
+      {withNonBreakingSpaces(text)}{' '}
       {links.map(({ label, scenario }) => (
         <button key={label} type="button" className="link" onClick={() => openFromSides(scenario)}>
           {label}

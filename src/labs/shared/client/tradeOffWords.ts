@@ -73,7 +73,9 @@ export const deliveryWords: TradeOffWords = {
   whyAboveDelay:
     'After an outage, the producer still has to reconnect and send its records again. That is why the range starts above the length of the outage.',
   earlierLimit: (length, key) =>
-    `In an outage of ${length}, send() blocks and gives up before this timeout matters. To survive that, raise ${key} too.`,
+    `In an outage of ${length} or more, send() can block and give up before this timeout matters. To survive that, raise ${key} too.`,
+  needsLongerLimit: (length, line) =>
+    `This range also needs ${line}. Otherwise, send() can block and give up during an outage of ${length}.`,
   askLimit: (failure) => [`If ${failure}, the application must get an error within `, '.'],
   waitTitle: 'Time until the application gets an error',
   exceedsLimit: (limit) => `the application waits more than ${limit} for the error`,
@@ -90,7 +92,7 @@ export const maxBlockWords: TradeOffWords = {
   delay: {
     ask: ['When the producer starts, all brokers can be unavailable for ', '.'],
     condition: (length) => `the brokers can be unavailable for ${length}`,
-    harms: (length) => `send() fails if the brokers are unavailable for ${length}`,
+    harms: (length) => `the record fails if the brokers are unavailable for ${length}`,
     isSurvived: (length) => `send() succeeds even if the brokers are unavailable for the first ${length}`,
   },
   whyAboveDelay:

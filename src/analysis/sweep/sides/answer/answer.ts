@@ -10,7 +10,7 @@ import { describeTestedSystem } from '../system.ts'
 import type { Sides } from '../tradeOff.ts'
 import { type AnswerContext, keyOfInput } from './context.ts'
 import { goodToKnowOf, sideEffectEndOf } from './goodToKnow.ts'
-import { explainMissingRange, writeHeadline } from './headline.ts'
+import { describeRaisedLimit, explainMissingRange, writeHeadline } from './headline.ts'
 import { stateNeeds } from './prompt.ts'
 import { defaultValueOf, type OwnValue, ownValueOf, type Suggestion, suggestionOf } from './values.ts'
 import { type Zone, zonesOf } from './zones.ts'
@@ -18,7 +18,7 @@ import { type Zone, zonesOf } from './zones.ts'
 export type SidesAnswer = {
   readonly variant: VariantSweep
   readonly headline: Headline
-  /** The line below the headline: why there is no range, or else what the timeout does. */
+  /** The line below the headline: why there is no range, what else it needs, or else what the timeout does. */
   readonly summary: string
   /** The user's two numbers as sentences. The page has the fields of prompt.ts in their place. */
   readonly needs: readonly string[]
@@ -60,7 +60,7 @@ function answerFor(sweep: Sweep, sides: Sides, variant: VariantSweep): SidesAnsw
   return {
     variant,
     headline: writeHeadline(context),
-    summary: explainMissingRange(context) ?? purpose,
+    summary: explainMissingRange(context) ?? describeRaisedLimit(context) ?? purpose,
     needs: stateNeeds(sides),
     system: describeTestedSystem(variant.scenario, sides),
     valueTitle: titleOfValueAxis(context),

@@ -37,14 +37,6 @@ export function formatSafeRange(context: AnswerContext, { from, to }: Span): str
   return `${readableDuration(from)} to ${readableDuration(to)}`
 }
 
-/** Returns the sentence about another timeout that cuts the delay short, if one does. */
-export function describeEarlierLimit({ sides, variant }: AnswerContext): string | undefined {
-  const limit = variant.sidesFindings?.earlierLimit
-  return (
-    limit && sides.tradeOff.words.earlierLimit?.(formatPreciseDuration(limit.delay), keyOfInput(variant, limit.input))
-  )
-}
-
 /** Returns the key that the variant's user writes for an input. */
 export const keyOfInput = ({ scenario }: VariantSweep, input: Input): string =>
   realKeyOf(input.keyIn?.(scenario, 0) ?? input.id)

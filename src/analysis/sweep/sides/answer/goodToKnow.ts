@@ -1,6 +1,6 @@
 // What somebody who quotes a range should know about it. The most important remark comes first.
 
-import { formatResultDuration } from '../../../../base/core/text/duration.ts'
+import { formatPreciseDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
@@ -9,21 +9,14 @@ import { scenarioOfRun } from '../../runs.ts'
 import { DELAY, FAILURE, SIDE_EFFECT } from '../sides.ts'
 import { hasUsualDelay } from '../situationWords.ts'
 import { mainRangeOf } from '../suggestion.ts'
-import {
-  type AnswerContext,
-  describeEarlierLimit,
-  formatLongestWait,
-  formatSafeRange,
-  hasOnlyLowerBound,
-  keyOfInput,
-} from './context.ts'
+import { type AnswerContext, formatLongestWait, formatSafeRange, hasOnlyLowerBound, keyOfInput } from './context.ts'
 import { SHOW_RUN, settingsForValue } from './values.ts'
 
 /** A range or a wait that is this many times what the user would expect needs an explanation. */
 const SURPRISING_FACTOR = 1.1
 
 const CHANCE_AT_ENDS =
-  'Random timing decides where this range ends, so a value at one of its ends can fail in about 2% of the runs. Stay near the middle.'
+  'Kafka’s timing is partly random, so a value at either end of this range can fail in about 2% of the runs. Stay near the middle.'
 
 /** Empty until the sweep is complete. */
 export function goodToKnowOf(context: AnswerContext): Remark[] {
@@ -40,7 +33,7 @@ export function goodToKnowOf(context: AnswerContext): Remark[] {
     hasChanceAtEnds ? CHANCE_AT_ENDS : undefined,
     ...variant.caveats,
   ]
-  const remarks = [offerLongerLimit(context), describeRelatedFailure(context), describeRareRace(context)].filter(
+  const remarks = [describeEarlierLimit(context), describeRelatedFailure(context), describeRareRace(context)].filter(
     (remark) => remark !== undefined,
   )
   for (const text of sentences) if (text) remarks.push({ text })
@@ -89,22 +82,18 @@ function explainLongWait({ sides, variant }: AnswerContext): string | undefined 
   return reading.value > SURPRISING_FACTOR * findings.at ? sides.tradeOff.words.whyWaitExceedsValue : undefined
 }
 
-/** The link asks the same question with the other timeout raised. */
-function offerLongerLimit(context: AnswerContext): Remark | undefined {
-  const { question, variant } = context
+function describeEarlierLimit({ sides, variant }: AnswerContext): Remark | undefined {
   const limit = variant.sidesFindings?.earlierLimit
-  const text = describeEarlierLimit(context)
-  if (!limit || !text) return undefined
-  const raised = limit.input.set(question.scenario, [variant.index], limit.enough)
-  const label = `Test with ${keyOfInput(variant, limit.input)}=${limit.enough}`
-  return { text, links: [{ label, scenario: { ...raised, view: { tab: 'sweep' } } }] }
+  if (!limit || variant.raised) return undefined
+  const text = sides.tradeOff.words.earlierLimit?.(formatPreciseDuration(limit.delay), keyOfInput(variant, limit.input))
+  return text ? { text } : undefined
 }
 
 /** `appliedOf` adds a line for each setting that Kafka needs before it accepts the value, such as a bound of the broker's. */
 function explainFurtherLines(context: AnswerContext): string | undefined {
   const { axis, variant } = context
   const at = variant.sidesFindings?.suggested?.at
-  if (at === undefined) return undefined
+  if (at === undefined || variant.raised) return undefined
   const ownKey = keyOfInput(variant, axis.input)
   const otherKeys = Object.keys(settingsForValue(context, at)).filter((key) => key !== ownKey)
   if (otherKeys.length === 0) return undefined

@@ -10,7 +10,7 @@ import { bestCompromiseOf, isNothingTested } from '../../sweep.ts'
 import { DELAY, FAILURE } from '../sides.ts'
 import { delayWordsOf, describeHarm, failureClauseOf } from '../situationWords.ts'
 import { mainRangeOf } from '../suggestion.ts'
-import { type AnswerContext, describeEarlierLimit, formatLongestWait, hasOnlyLowerBound } from './context.ts'
+import { type AnswerContext, formatLongestWait, hasOnlyLowerBound, keyOfInput } from './context.ts'
 
 /** `For these limits, set the session timeout between 11 s and 27 s`. */
 export function writeHeadline(context: AnswerContext): Headline {
@@ -45,8 +45,15 @@ export function explainMissingRange(context: AnswerContext): string | undefined 
   return undefined
 }
 
-function explainConflict(context: AnswerContext): string {
-  const { sweep, question, sides, variant } = context
+/** Returns the sentence about a second timeout that the range needs, if the sweep had to raise one. */
+export function describeRaisedLimit({ sides, variant }: AnswerContext): string | undefined {
+  const { raised } = variant
+  if (!raised) return undefined
+  const line = `${keyOfInput(variant, raised.input)}=${raised.enough}`
+  return sides.tradeOff.words.needsLongerLimit?.(formatPreciseDuration(raised.delay), line)
+}
+
+function explainConflict({ sweep, question, sides, variant }: AnswerContext): string {
   const best = bestCompromiseOf(sweep)
   if (best) {
     const recovery = sides.tradeOff.words.waitsUpTo(failureClauseOf(sides), formatLongestWait(best.wait))
@@ -57,8 +64,7 @@ function explainConflict(context: AnswerContext): string {
   if (!longest) return `Kafka rejects each value that was tested. ${variant.values.at(0)?.rejection ?? ''}`.trim()
   const [reasonUntested] = allReasonsUntested(question, longest)
   if (reasonUntested) return reasonUntested
-  if (variant.spans[DELAY].length === 0)
-    return describeEarlierLimit(context) ?? `Even with ${readableDuration(longest.at)}, ${describeHarm(sides)}.`
+  if (variant.spans[DELAY].length === 0) return `Even with ${readableDuration(longest.at)}, ${describeHarm(sides)}.`
 
   const { reading } = longest.tallies[FAILURE].worst
   if (!reading?.atLeast) return 'Each value that outlasts the delay misses your limit or one of your requirements.'

@@ -52,7 +52,10 @@ export const settingsForValue = (context: AnswerContext, at: number): Settings =
 function changeTo({ axis: { input }, variant }: AnswerContext, at: number): [changed: Scenario, steps: ValueChange[]] {
   const changed = input.set(variant.scenario, [0], at)
   const id = input.keyIn?.(changed, 0) ?? input.id
-  return [changed, [{ input, id, from: variant.ownPosition ?? at, to: at }]]
+  const steps = [{ input, id, from: variant.ownPosition ?? at, to: at }]
+  const { raised } = variant
+  if (raised) steps.push({ input: raised.input, id: raised.input.id, from: raised.enough, to: raised.enough })
+  return [changed, steps]
 }
 
 export function ownValueOf(context: AnswerContext): OwnValue | undefined {
@@ -82,7 +85,7 @@ function describeDelayBound({ question, sides }: AnswerContext, { at, delayBound
   if (!outlasted) return { text: `${harm}.`, links: [{ label: SHOW_RUN, scenario }] }
   return {
     text: `${capitalize(describeSurvival(sides, outlasted))}.`,
-    links: [{ label: 'Show a longer one', scenario }],
+    links: [{ label: 'Show one that is too long', scenario }],
   }
 }
 
