@@ -19,7 +19,7 @@ import { applyInput } from '../../state/typing.ts'
 import { Select } from '../QuestionEntry.tsx'
 import { changedSides } from './editSides.ts'
 import { variantChoicesOf } from './shownKey.ts'
-import { type ShownSides, useShownSides } from './useShownSides.ts'
+import { type ShownSides, useFinalAnswer, useShownSides } from './useShownSides.ts'
 
 const fields = {
   limit: { label: 'Limit of the wait', bounds: { name: 'The limit', unit: 'ms', min: 1, max: limits.untilMs } },
@@ -45,6 +45,9 @@ export function SidesBand() {
 
 function Question({ system, sides, errorId }: ShownSides & { readonly errorId: string }) {
   const { delay, limit } = promptOf(sides)
+  const tested = useFinalAnswer()?.answer.variant
+  // The sweep can have raised a second timeout.
+  const testedSystem = tested?.raised ? tested.scenario : system
   return (
     <>
       <p className="sides-needs">
@@ -56,7 +59,7 @@ function Question({ system, sides, errorId }: ShownSides & { readonly errorId: s
         <Need name="limit" words={limit} valueMs={sides.limit} errorId={errorId} />
       </p>
       <div className="sides-system">
-        <p>{withNonBreakingSpaces(describeTestedSystem(system, sides))}</p>
+        <p>{withNonBreakingSpaces(describeTestedSystem(testedSystem, sides))}</p>
         <ClientChoice />
         <VariantChoice timeout={sides.timer.input ?? sides.timeout} />
       </div>

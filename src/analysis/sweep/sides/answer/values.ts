@@ -12,7 +12,7 @@ import { describeReading, scenarioOfRun } from '../../runs.ts'
 import type { ValueFindings } from '../findings.ts'
 import { DELAY, FAILURE } from '../sides.ts'
 import { describeHarm, describeSurvival, failureClauseOf } from '../situationWords.ts'
-import { type AnswerContext, formatLongestWait } from './context.ts'
+import { type AnswerContext, formatLongestWait, keyOfInput } from './context.ts'
 
 export type Suggestion = {
   /** In ms. */
@@ -61,10 +61,16 @@ function changeTo({ axis: { input }, variant }: AnswerContext, at: number): [cha
 export function ownValueOf(context: AnswerContext): OwnValue | undefined {
   const { own, ownPosition: at, sidesFindings } = context.variant
   if (at === undefined) return undefined
-  const value = readableDuration(at)
-  const heading = at === defaultValueOf(context) ? `With the default of ${value}` : `With your value of ${value}`
+  const heading = headingOfOwnValue(context, at)
   if (own?.rejection !== undefined) return { at, heading, remarks: [{ text: own.rejection }] }
   return { at, heading, remarks: sidesFindings?.own ? describeValue(context, sidesFindings.own) : [] }
+}
+
+function headingOfOwnValue(context: AnswerContext, at: number): string {
+  const { variant } = context
+  const value = readableDuration(at)
+  const heading = at === defaultValueOf(context) ? `With the default of ${value}` : `With your value of ${value}`
+  return variant.raised ? `${heading} and the longer ${keyOfInput(variant, variant.raised.input)}` : heading
 }
 
 /** Returns the value in ms that the variant's release and client have by default. */
