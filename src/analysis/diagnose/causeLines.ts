@@ -2,6 +2,7 @@
 
 import type { CauseId } from './causes.ts'
 import type { ClientFact } from './facts.ts'
+import { COORDINATOR_ID } from './java/nodeIds.ts'
 import type { EventId } from './logEvents.ts'
 import { CONNECTED_KEYWORDS } from './order/nodeLines.ts'
 
@@ -42,10 +43,10 @@ export const causeLines: readonly CauseLine[] = [
   { keywords: FAILED_LOOKUP, words: 'a failed lookup of a host name', names: ['dns'], isGeneric: true },
   { keywords: `${FAILED_LOOKUP}|server misbehaving|resolve address`, pattern: /(?:lookup|Exception:|resolve|address:|ENOTFOUND|EAI_AGAIN|failed for|connect to) ['"]?[\da-f]{12}(?![\w.-])/, words: 'a failed lookup of a name that looks like a container ID, which a broker in a container advertises by default', names: ['advertised'], isDecisive: true, isGeneric: true },
   { keywords: FAILED_LOOKUP, pattern: /(?:\d\/\d+|GroupCoordinator: \S+): Failed to resolve|node_id=\d|to node with id \d|broker[:= ]+\d+(?:,| while| err).*dial tcp|\)\.(?:Produce|Fetch): dial tcp/, words: 'a failed lookup of a name from the metadata', names: ['advertised'], isDecisive: true, isWeak: true },
-  { keywords: 'Error connecting to node', pattern: /clientId=.*to node \S+ \(id: \d/, words: 'a failure at an address from the metadata', names: ['advertised'], isWeak: true, shows: 'response' },
-  { keywords: 'could not be established', pattern: /to node \d+ \([\w.-]*\/(?:127\.|\[?0:0:0:0:0:0:0:1)/, words: 'a loopback address for a broker', names: ['advertised'], address: 'loopback fails', isWeak: true },
+  { keywords: 'Error connecting to node', pattern: /clientId=.*to node \S+ \(id: \+?\d/, words: 'a failure at an address from the metadata', names: ['advertised'], isWeak: true, shows: 'response' },
+  { keywords: 'could not be established', pattern: /to node \+?\d+ \([\w.-]*\/(?:127\.|\[?0:0:0:0:0:0:0:1)/, words: 'a loopback address for a broker', names: ['advertised'], address: 'loopback fails', isWeak: true },
   { keywords: 'could not be established', pattern: /to node -\d+ \([\w.-]*\/(?:127\.|\[?0:0:0:0:0:0:0:1)/, words: 'a loopback address as a bootstrap server, which in a container is the container itself', names: ['bootstrap', 'default-address'], isWeak: true },
-  { keywords: 'could not be established', pattern: /clientId=.*to node \d/, words: 'a failed connection to a broker of a cluster that has worked', names: ['broker-down'], needs: 'work' },
+  { keywords: 'could not be established', pattern: /clientId=.*to node \+?\d/, words: 'a failed connection to a broker of a cluster that has worked', names: ['broker-down'], needs: 'work' },
   { keywords: 'PKIX path|unable to find valid certification|No subject alternative|No name matching|certificate verify failed|CERTIFICATE_VERIFY_FAILED|x509: cert|self signed cert|self-signed cert', words: 'the error of a process that cannot verify the other side’s certificate', names: ['credentials'], isGeneric: true },
   { keywords: 'CertificateExpired|bad_certificate|certificate_unknown|certificate_required', words: 'a rejected or missing certificate', names: ['credentials'], isGeneric: true },
   { keywords: 'nvalid username or password|due to invalid credentials|SASL Authentication failed', pattern: /^(?!.*(?:with brokers older|terminated during auth|following reasons|re-?auth|too short|Access denied|Too many connects|token|GSSAPI|OAUTHBEARER))/i, words: 'a rejected login', names: ['wrong-credentials'], isGeneric: true },
@@ -79,11 +80,11 @@ export const causeLines: readonly CauseLine[] = [
   { keywords: 'Rebootstrapping with', pattern: /^(?!.*\[(?:Consumer|AdminClient) )/, words: 'a rebootstrap of a client that knew a broker', names: ['metadata-dropped'], needs: 'response', precedes: ['topic-not-in-metadata'] },
   { keywords: "UNCLEAN partition change|using an unclean election|There's potential data loss", words: 'an unclean election', names: ['unclean-election'] },
   { keywords: 'from the majority of the voters', words: 'a controller that has lost contact with a majority', names: ['no-majority'] },
-  { keywords: ' disconnected.', pattern: /clientId=.*Node \d+ disconnected/, words: 'a node ID from the metadata', shows: 'response' },
+  { keywords: ' disconnected.', pattern: /clientId=.*Node \+?\d+ disconnected/, words: 'a node ID from the metadata', shows: 'response' },
   // The lines of kafka-producer-perf-test, of kafka-verifiable-producer, and usual ones of a delivery callback.
   { keywords: ' records sent, |producer_send_success|essage delivered to|elivered message to|Produced record to|Produced event to|ent message', pattern: /[1-9]\d* records sent, [\d.,]+ records\/sec|send_success|(?:elivered|Produced) .*(?:\[\d+\]|to topic)|ent message.*offset\W{1,3}(?<!-)\d/, words: 'acknowledged records', shows: 'work' },
   { keywords: 'Discovered group coordinator|Discovered coordinator', pattern: /coordinator (?!localhost|127\.)[a-z\d][\w.-]*:\d+ /i, words: 'a coordinator on another host', address: 'coordinator is remote' },
-  { keywords: 'could not be established|Error connecting to node', pattern: /(?:node|id:) 2147\d{6}/, words: 'a failed connection to a coordinator', address: 'coordinator fails' },
+  { keywords: 'could not be established|Error connecting to node', pattern: new RegExp(`(?:node|id:) ${COORDINATOR_ID}`), words: 'a failed connection to a coordinator', address: 'coordinator fails' },
   { keywords: 'Starting controlled shutdown|Beginning controlled shutdown', words: 'the shutdown of a broker', names: ['broker-down'] },
   { keywords: 'No space left on device|KafkaStorageException|KAFKA_STORAGE_ERROR', words: 'an error of a disk', names: ['disk'], isGeneric: true },
   { keywords: 'Too many open files', words: 'a process without free file descriptors', names: ['open-files'] },
@@ -98,7 +99,7 @@ export const causeLines: readonly CauseLine[] = [
   { keywords: 'Resetting offset for partition', words: 'a consumer that has reached a broker', shows: 'work' },
   // The row only makes the reader pass the line on to order/nodeHistory.ts.
   { keywords: CONNECTED_KEYWORDS, words: 'a connection to a node' },
-  { keywords: 'is throttled for|throttle time: |Response throttled |throttled by broker (|broker is throttling us in', pattern: /node -?\d+ is throttled|ms, throttle time: [1-9]\d{2}|Response\w* throttled|throttling us/, words: 'a delay that a broker has imposed for a quota', names: ['quota'] },
+  { keywords: 'is throttled for|throttle time: |Response throttled |throttled by broker (|broker is throttling us in', pattern: /node [-+]?\d+ is throttled|ms, throttle time: [1-9]\d{2}|Response\w* throttled|throttling us/, words: 'a delay that a broker has imposed for a quota', names: ['quota'] },
   { keywords: 'because the controller returned error', pattern: /returned error (?!NOT_CONTROLLER|REQUEST_TIMED_OUT|UNKNOWN_SERVER)/, words: 'a response of the active controller', against: { excludes: ['controller-address', 'no-majority', 'dns'], excluded: 'A wrong address of the controllers or a lost majority' } },
   { keywords: 'Successfully registered broker|Registered broker ', words: 'a successful registration', isRegistration: true },
   { keywords: 'Successfully registered broker|The broker has been unfenced', words: 'a broker that has reached the controller', precedes: ['broker-heartbeat', 'connection-controller'], against: { excludes: ['controller-address'], excluded: 'A wrong address of the controllers' } },

@@ -330,7 +330,7 @@ export const adminMessages: readonly JavaMessage[] = [
     event: 'other',
     shows: 'work',
     keyword: 'DisconnectException: Cancelled ',
-    pattern: /request with correlation id \d+ due to node \d+ being disconnected/,
+    pattern: /request with correlation id \d+ due to node \+?\d+ being disconnected/,
     title: 'An admin request is cancelled by a disconnect',
     source: 'KafkaAdminClient',
     settings: [REQUEST, API],

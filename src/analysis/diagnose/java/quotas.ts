@@ -9,7 +9,7 @@ export const quotaMessages: readonly JavaMessage[] = [
     ...requestEvents.throttled,
     id: 'throttled',
     event: 'other',
-    pattern: /to node -?\d+ is throttled for|throttleTimeMs = [1-9]/,
+    pattern: /to node [-+]?\d+ is throttled for|throttleTimeMs = [1-9]/,
     source: 'NetworkClient, FetchSessionHandler',
   }),
   ...withoutTimer('Channel throttled for|Quota violated for sensor', {

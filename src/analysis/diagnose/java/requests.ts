@@ -3,6 +3,7 @@
 import { BROKER_IDLE } from '../events/connections.ts'
 import type { DiagnosisContext, JavaMessage } from '../types.ts'
 import { exactly } from '../values.ts'
+import { COORDINATOR_ID } from './nodeIds.ts'
 import {
   cancelled,
   hasTimedOut,
@@ -102,8 +103,7 @@ export const requestMessages: readonly JavaMessage[] = [
     id: 'coordinator-request-timeout',
     event: 'coordinator-request-timeout',
     keyword: 'due to request timeout',
-    // AbstractCoordinator gives this connection the ID Integer.MAX_VALUE minus that of the broker.
-    pattern: /Disconnecting from node 2147\d{6} /,
+    pattern: new RegExp(`Disconnecting from node ${COORDINATOR_ID} `),
     applies: (context) => !isOfWorker(context),
     title: 'Disconnecting from the group coordinator due to request timeout',
     source: 'NetworkClient',
@@ -250,7 +250,7 @@ export const requestMessages: readonly JavaMessage[] = [
     id: 'node-disconnected',
     event: 'node-disconnected',
     keyword: ' disconnected.',
-    pattern: /\] Node -?\d+ disconnected\./,
+    pattern: /\] Node [-+]?\d+ disconnected\./,
     title: 'Node … disconnected',
     source: 'NetworkClient',
     settings: [BROKER_IDLE],

@@ -5,6 +5,7 @@
 // "Election has timed out, backing off for 300ms" has a time that is still to come.
 
 import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
+import { brokerIdOf } from '../java/nodeIds.ts'
 import { logEventOf } from '../logEvents.ts'
 import type { Hit } from './hits.ts'
 
@@ -32,7 +33,7 @@ function msIn(text: string, pattern: RegExp | undefined): number | undefined {
 }
 
 /** How each client names the other side. A pattern captures the ID, or nothing for a bootstrap connection. */
-const JAVA_NODE = /(?:\b[Nn]ode |\(id: |Connection to |Fencing broker )(-?\d{1,10})(?![\w-]|[.:]\d)/
+const JAVA_NODE = /(?:\b[Nn]ode |\(id: |Connection to |Fencing broker )([-+]?\d{1,10})(?![\w-]|[.:]\d)/
 const PYTHON_NODE = /(?:node_id=|\b[Nn]ode (?:with id )?)(?:bootstrap|(?:coordinator-)?(\d{1,10})(?![\w-]|[.:]\d))/
 const nodes: { readonly [client: string]: RegExp | undefined } = {
   java: JAVA_NODE,
@@ -51,8 +52,7 @@ export function statedIn({ message, text }: Hit): Stated {
   const elapsed = limit !== undefined && excess !== undefined ? limit + excess : msIn(text, own.elapsed)
   // A timeout closes the connection, which also cancels the later requests before their own limit.
   const isExpiry = !own.isNoExpiry && (elapsed ?? Infinity) >= (limit ?? 0)
-  const named = nodes[message.client]?.exec(text)
-  const id = named ? Number(named[1] ?? -1) : undefined
+  const id = nodes[message.client]?.exec(text)?.[1]
   const records = text.includes('(s)') ? RECORDS.exec(text) : undefined
   return {
     elapsed,
@@ -60,8 +60,7 @@ export function statedIn({ message, text }: Hit): Stated {
     length: (isExpiry && (elapsed ?? limit)) || undefined,
     ...(elapsed !== undefined && text.includes('ProduceRequest in flight') && { isSinceSend: true }),
     isKernel: message.settings.length === 0 && logEventOf(message).connectFailure === 'timed out',
-    // AbstractCoordinator gives the connection to a coordinator the largest int less the broker's ID.
-    node: id === undefined || id < 0 ? undefined : Math.min(id, Math.abs(INT_MAX - id)),
+    node: id === undefined || id.startsWith('-') ? undefined : brokerIdOf(id),
     records: records ? Number(records[1] ?? records[2]) : undefined,
   }
 }

@@ -1,6 +1,6 @@
 // What a line says about a connection to one node, in the words of each client.
 
-import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
+import { brokerIdOf } from '../java/nodeIds.ts'
 import type { ConnectFailure } from '../logEvents.ts'
 
 export type NodeLine = {
@@ -23,7 +23,7 @@ export const CONNECTED_KEYWORDS =
 const REACHED = new RegExp(
   [
     CONNECTED_KEYWORDS.replace(/[.(]/g, '\\$&'),
-    /in-flight (?!API_VERSIONS|SASL)[A-Z_]+ request|Cancelled \w+ request with|Disconnected from node \d/.source,
+    /in-flight (?!API_VERSIONS|SASL)[A-Z_]+ request|Cancelled \w+ request with|Disconnected from node \+?\d/.source,
     /\(sessionId=\d|Node \d+ sent an? |is throttled for|Resetting offset for partition/.source,
     /ms in state UP|(?:Produce|Fetch|Heartbeat|OffsetCommit)Request in flight|<connected>/.source,
     /Request (?:Produce|Fetch|Heartbeat)\(key/.source,
@@ -34,7 +34,7 @@ const REACHED = new RegExp(
 const OF_IPV6 = /ipv6#|IPv6 \(|(?<![\w:])::1\b/
 const BOOTSTRAP = /\/bootstrap: |node_id=bootstrap|seed[_ ](?:\d|broker)|\(unregistered\)|(?:[Nn]ode|id:|broker) -\d/
 const NODE =
-  /(?:\b[Nn]ode |\(id: |node_id=(?:coordinator-)?|with id |as #|\bbroker(?:[/=]|"?: ?"?))(\d+)(?![\w.:-]\w)|(?::\d+|GroupCoordinator)\/(\d+): /
+  /(?:\b[Nn]ode |\(id: |node_id=(?:coordinator-)?|with id |as #|\bbroker(?:[/=]|"?: ?"?))(\+?\d+)(?![\w.:-]\w)|(?::\d+|GroupCoordinator)\/(\d+): /
 const ADDRESS =
   /\(([\w.-]+)\/[^\s/]+(:\d+)\)|(?:host=|broker at |to broker |to node |coordinator |Optional\[|"broker": ?"|addr[=:] ?"?|\]: )([\w.-]+)(:\d{2,5})\b/
 const CLIENT_ID = /clientId=([^\],]*)|\|([^|\s]+#(?:producer|consumer)-\d+)\|/
@@ -52,11 +52,9 @@ export function nodeLineOf(text: string, failure: ConnectFailure | undefined): N
   const event = eventIn(text, failure)
   if (!event || BOOTSTRAP.test(text)) return undefined
   const [id, address, client, server] = [NODE.exec(text), ADDRESS.exec(text), CLIENT_ID.exec(text), SERVER.exec(text)]
-  const node = id ? Number(id[1] ?? id[2]) : undefined
   return {
     event,
-    // AbstractCoordinator gives its connection the largest int minus the broker's ID.
-    node: node !== undefined && node > INT_MAX / 2 ? INT_MAX - node : node,
+    node: id ? brokerIdOf(id[1] ?? id[2]) : undefined,
     address: address ? (address[1] ?? address[3]) + (address[2] ?? address[4]) : undefined,
     clientId: client?.[1] ?? client?.[2],
     listener: !server ? 'client' : server[1] ? 'controller' : 'broker',
