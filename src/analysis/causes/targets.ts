@@ -17,7 +17,15 @@ import { rejectionsOf } from '../../base/kafka/verdicts/verdict.ts'
 import { openLimitOf, openOf } from '../../base/scenario/edit/openSettings.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { librdkafkaClientOf, type Owner, ownerOf, realKeyOf, settingsOf, type ValueChange } from '../results/applied.ts'
+import {
+  librdkafkaClientOf,
+  type Owner,
+  ownerOf,
+  realKeyOf,
+  testedSettingsOf,
+  type ValueChange,
+  wrapperIn,
+} from '../results/applied.ts'
 import { atMost, type Present, type RemedyValues, roundTimeUpTo } from '../results/remedy.ts'
 
 const SESSION = 'session.timeout.ms'
@@ -44,14 +52,14 @@ export function canBeWritten(changed: Scenario, steps: readonly ValueChange[]): 
     if (client)
       return (
         own.every(({ input }) => input.keyIn?.(changed, 0)) &&
-        clientTakes(changed, owner, client, settingsOf(changed, own))
+        clientTakes(changed, owner, client, testedSettingsOf(changed, own))
       )
     if (owner === 'consumers' && changed.targets?.consumerPlace?.framework === 'streams')
-      return Object.keys(settingsOf(changed, own)).every((key) => !streamsValues.has(key))
+      return Object.keys(testedSettingsOf(changed, own)).every((key) => !streamsValues.has(key))
     if (owner === 'topic' && changed.targets?.brokerType === 'express')
       return own.every(({ id }) => id !== 'replicas' && !(id in expressValues))
     if (owner === 'JVM') return !librdkafkaClientOf(changed, 'producer')
-    return !servers.includes(owner) || serversTake(changed, settingsOf(changed, own))
+    return !servers.includes(owner) || serversTake(changed, testedSettingsOf(changed, own))
   })
 }
 
@@ -69,7 +77,12 @@ function clientTakes(changed: Scenario, owner: Owner, client: LibrdkafkaClient, 
     ...Object.fromEntries(configOf(changed, [owner])),
     ...written,
   })
-  const { rejections, warnings } = verdictOf({ client, version: newestLibrdkafka, given })
+  const { rejections, warnings } = verdictOf({
+    client,
+    version: newestLibrdkafka,
+    wrapper: wrapperIn(changed, owner),
+    given,
+  })
   const faulty = [...rejections, ...warnings].flatMap(({ keys }) => keys)
   return Object.keys(written).every((key) => isInAllVersions(client, key) && !faulty.includes(mainNameOf(key)))
 }

@@ -133,10 +133,10 @@ function offersIn(report: Report): Offer[] {
   return kept
 }
 
-function withObjection(finding: ReportedFinding, objection: Objection | undefined): ReportedFinding {
+function withObjection(finding: ReportedFinding, section: Section, objection: Objection | undefined): ReportedFinding {
   if (!objection) return finding
   const { fix, diff, withFix, ...rest } = finding
-  if (objection.kind === 'syntax') return { ...finding, diff: describeChanges(fix?.changes ?? []) }
+  if (objection.kind === 'syntax') return { ...finding, diff: describeChanges(section, fix?.changes ?? []) }
   return {
     ...rest,
     noFix: `No fix is offered, because the one that helps makes another check worse: ${objection.title}.`,
@@ -176,7 +176,7 @@ export async function withCombinedFix(report: Report, recheck: Recheck): Promise
   }
   const sections = report.sections.map((section) => ({
     ...section,
-    findings: section.findings.map((finding) => withObjection(finding, objections.get(finding))),
+    findings: section.findings.map((finding) => withObjection(finding, section.section, objections.get(finding))),
   }))
   if ('kind' in result) return { ...report, sections }
   const offered = sections.flatMap(({ section, findings }) =>

@@ -1,6 +1,7 @@
 // The first sentence of a section's report.
 
 import { formatCount, formatList, withArticle } from '../../base/core/text/grammar.ts'
+import { wrappers } from '../../base/kafka/librdkafka/wrappers.ts'
 import type { ConfigComponent, GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import type { FindingSeverity } from './check.ts'
 import type { FrameworkId } from './input/context.ts'
@@ -112,6 +113,9 @@ function describeVerdict(
   if (frame.notes.some(({ unread }) => unread))
     return `Only a part of the file was read${counts && frame.complete ? `. Its ${name} settings have ${counts}` : `, so this ${name} configuration cannot be judged`}`
   const rejects = allFindings.some(isBroken) ? 'rejects' : 'may reject'
+  const { wrapper } = judged.section
+  if (wrapper && verdict.rejections.some(({ shape }) => shape === 'wrapper'))
+    return `${wrappers[wrapper].name} ${rejects} this ${name} configuration`
   if (verdict.verdict === 'rejected' || allFindings.some(({ id }) => id === 'login-refresh'))
     return `${reader} ${rejects} this ${name} configuration${allFindings.every(isFine) ? describeRejection(verdict) : ''}`
   if (allFindings.some(isOfStreams)) return `Kafka Streams ${config.kafka} ${rejects} this configuration`

@@ -10,6 +10,7 @@ import { capitalize } from '../../base/core/text/grammar.ts'
 import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import type { LibrdkafkaClient } from '../../base/kafka/librdkafka/definitions.ts'
+import { toWrittenValue, type WrapperId, wrapperIds, wrappers } from '../../base/kafka/librdkafka/wrappers.ts'
 import { releaseById } from '../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
@@ -21,7 +22,7 @@ import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { type LineSyntax, placeOf } from './text/placedLines.ts'
+import { type LineSyntax, placeInWrapper, placeOf } from './text/placedLines.ts'
 
 /** Who sets a value. `design` is for what no configuration file has, such as the number of consumers. */
 export type Owner =
@@ -102,6 +103,12 @@ export function librdkafkaClientOf({ variants: [variant] }: Scenario, owner: Own
   return owner === 'producer' ? owner : 'consumer'
 }
 
+/** The wrapper through which an owner's settings reach librdkafka in the first variant. */
+export function wrapperIn(scenario: Scenario, owner: Owner): WrapperId | undefined {
+  if (librdkafkaClientOf(scenario, owner) !== 'consumer') return undefined
+  return wrapperIds.find((id) => id === scenario.targets?.consumerPlace?.framework)
+}
+
 /** A scenario has its own short words for some values. Undefined if the word means that the setting is absent. */
 export function realValueOf(key: string, value: Value): string | undefined {
   if (key === ASSIGNOR_KEY) return assignorClassOf(String(value))
@@ -128,7 +135,9 @@ function boundsFor(kafka: string, given: Settings): Settings {
 /** One part for each owner. `changed` has the steps in its first variant. */
 export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): Applied[] {
   return [...groupBy(steps, ({ id }) => ownerOf(changed, id))].map(([owner, own]) => {
-    const { syntax, comment, isNested, linesOf } = placeOf(changed, owner)
+    const wrapper = wrapperIn(changed, owner)
+    const { syntax, comment, isNested, linesOf } = wrapper ? placeInWrapper(wrapper) : placeOf(changed, owner)
+    const tested = testedSettingsOf(changed, own)
     const hasFiles = componentOf(changed.world.workload) === 'cluster'
     const described = own.map(describeStep).join(', ')
     const entries = Object.entries(settingsOf(changed, own))
@@ -136,6 +145,9 @@ export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): App
     const settings = entries.map(([key, value], n) => ({
       comments: [
         ...(n === 0 && comment ? [comment] : []),
+        ...(wrapper && value !== tested[key]
+          ? [`# ${wrappers[wrapper].name} doubles this value, so librdkafka gets ${tested[key]}.`]
+          : []),
         ...(key === INSTANCE_KEY ? ['# Each consumer needs its own ID, which it keeps after a restart.'] : []),
         ...(key === OFFSET_STORE_KEY && value === 'false'
           ? ['# Only with code that stores each offset after its work.']
@@ -153,6 +165,13 @@ export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): App
 
 /** The keys and values to write for steps that have 1 owner. */
 export function settingsOf(changed: Scenario, steps: readonly ValueChange[]): Settings {
+  const wrapper = steps.map(({ id }) => wrapperIn(changed, ownerOf(changed, id))).find(Boolean)
+  const tested = Object.entries(testedSettingsOf(changed, steps))
+  return Object.fromEntries(tested.map(([key, value]) => [key, toWrittenValue(wrapper, key, value)]))
+}
+
+/** The keys and values that Kafka or librdkafka must get for steps that have 1 owner. */
+export function testedSettingsOf(changed: Scenario, steps: readonly ValueChange[]): Settings {
   const isLibrdkafka = steps.some(({ id }) => librdkafkaClientOf(changed, ownerOf(changed, id)))
   const [{ kafka }] = changed.variants
   const entries = steps.flatMap(({ input, to }) => {

@@ -73,7 +73,8 @@ type TargetPlace = {
     | 'dotnet-code'
   /** What stands before a key, such as `producer.override.`. */
   readonly prefixes?: readonly string[]
-  readonly framework?: 'streams'
+  /** `promise-api` is that of Confluent's JavaScript client. */
+  readonly framework?: 'streams' | 'promise-api'
 }
 
 /** Further fields, which depend on the lab. */

@@ -11,6 +11,7 @@ import { ABOUT_GUESSES } from '../certainty.ts'
 import type { FindingSeverity, Fix } from '../check.ts'
 import { CORRECTED, isAtLeast } from '../check.ts'
 import { contextLinesOf } from '../contextLines.ts'
+import { writtenChangeOf } from '../input/diff.ts'
 import { isGuessed } from '../input/types.ts'
 import { nameOf } from '../names.ts'
 import { groupNotes, MAX_FIRST_NOTES } from '../noteGroups.ts'
@@ -71,10 +72,11 @@ function settingsTable(settings: readonly SettingLine[]): Block[] {
 }
 
 /** The fix with its result and its trade-offs. Without it, "All fixes" would have a change that nothing explains. */
-function shortFix({ fix, withFix }: ReportedFinding): RichText {
+function shortFix({ fix, withFix }: ReportedFinding, section: SectionReport['section']): RichText {
   if (!fix || fix.changes.length === 0) return []
   const removed = fix.changes.flatMap(({ key, value }) => (value === undefined ? [[code(key)]] : []))
-  const set = fix.changes.flatMap(({ key, value }) => (value === undefined ? [] : [[code(`${key}=${value}`)]]))
+  const written = fix.changes.map((change) => writtenChangeOf(section, change))
+  const set = written.flatMap(({ key, value }) => (value === undefined ? [] : [[code(`${key}=${value}`)]]))
   const removal = removed.length > 0 ? ['remove ', ...joinWithAnd(removed), set.length > 0 ? ', and set ' : ''] : []
   return [
     ' Fix: ',
@@ -107,7 +109,7 @@ function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose
         strong(labelOf(finding.severity, finding.line)),
         ' ',
         ...finding.sentence,
-        ...shortFix(finding),
+        ...shortFix(finding, section),
         ` [${nameOf(finding.id)}]`,
       ],
     }))

@@ -3,6 +3,7 @@
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { version } from '../../export/version.ts'
 import type { CheckResult } from '../check.ts'
+import { writtenChangeOf } from '../input/diff.ts'
 import { nameOf } from '../names.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
 import { runLink } from './format.ts'
@@ -27,6 +28,9 @@ function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
     findings: findings.map(({ problem, cost, doubt, parts, brokers, relatedKeys, ...finding }) => ({
       name: nameOf(finding.id),
       ...plain(finding),
+      ...(finding.fix && {
+        fix: { ...finding.fix, changes: finding.fix.changes.map((each) => writtenChangeOf(section, each)) },
+      }),
       ...(finding.severity !== 'fine' && { problem }),
     })),
     upgrade: upgrade.map(plain),

@@ -14,6 +14,7 @@ import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import { assumed, type ConventionId, chosen, type Fact, type FrameworkId, guessed, shown } from './context.ts'
 import { isAnySetting, isJavaClientKey, SERVER_VARIABLE } from './keys.ts'
+import { usesPromiseApi } from './librdkafka/promiseApi.ts'
 import type { Pair, Source } from './pair.ts'
 import { isCommonName } from './settings.ts'
 import { isGuess } from './types.ts'
@@ -86,7 +87,7 @@ function isGivenToClient(pair: Pair, candidate: SectionCandidate, { text, option
   if (KAFKA_CONSTANT.test(pair.written)) return true
   // The classes of the .NET client have a property for each setting.
   const isKafkas = isAsInKafka(pair, candidate) || /^[A-Z][a-z]\w+$/.test(pair.written)
-  return isKafkas && (isPasted(options.name) || TAKES_MAP.test(text))
+  return isKafkas && (isPasted(options.name) || TAKES_MAP.test(text) || usesPromiseApi(text))
 }
 
 /** Bitnami's chart does not read the block of Confluent's. */

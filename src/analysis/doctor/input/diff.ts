@@ -1,6 +1,7 @@
 // Turns the changes of a fix into edits in the spelling of the file.
 
 import { dotnetMemberOf, dotnetPropertyOf, isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
+import { toWrittenValue } from '../../../base/kafka/librdkafka/wrappers.ts'
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { SettingChange } from '../check.ts'
 import { numberClassOf } from './numberObjects.ts'
@@ -46,7 +47,7 @@ function modelsIn(entries: readonly Entry[]): Entry[] {
 
 /** Undefined if the section has no line to write it next to, or if the key needs several levels. */
 function spellNew(
-  { format, component, context, place }: Section,
+  { format, component, context, place, wrapper }: Section,
   entries: readonly Entry[],
   key: string,
 ): (Spelling & { readonly entry: Entry }) | undefined {
@@ -68,9 +69,9 @@ function spellNew(
       template: first.template?.replace('"%v"', '%v') ?? '%k = %v,',
     }
   if (format === 'code') {
-    // Kafka takes a string for a setting of any type.
+    // Kafka takes a string for a setting of any type. A wrapper computes with some values, so `spellValue` chooses their type.
     const quote = first.written.startsWith("'") ? "'" : '"'
-    const template = (first.template ?? '%k: %v').replace(/["']?%v["']?/, `${quote}%v${quote}`)
+    const template = (first.template ?? '%k: %v').replace(/["']?%v["']?/, wrapper ? '%v' : `${quote}%v${quote}`)
     return { entry: first, written: `${quote}${isStreams ? `${component}.` : ''}${key}${quote}`, template }
   }
   const entry = models.find((model) => spellLike(model, key)) ?? first
@@ -80,7 +81,7 @@ function spellNew(
 
 const PLAIN = /^(-?\d+|true|false)$/
 
-function spellValue({ format }: Section, spelling: Spelling, value: string): string {
+function spellValue({ format, wrapper }: Section, spelling: Spelling, value: string): string {
   const isPlain = PLAIN.test(value)
   if (isDotnetProperty(spelling.written)) {
     const word = dotnetMemberOf(spelling.written, value)
@@ -90,6 +91,8 @@ function spellValue({ format }: Section, spelling: Spelling, value: string): str
   }
   const needsQuotes = ['code', 'json', 'hocon'].includes(format) && !/%v["']/.test(spelling.template ?? '')
   if (!needsQuotes) return value
+  const isLiteralOfWrapper = wrapper !== undefined && (isPlain || /^\d+\.\d+$/.test(value))
+  if (isLiteralOfWrapper) return value
   // Python writes `True`, and every library takes the word as a string.
   return /^-?\d+$/.test(value) || (isPlain && format !== 'code') ? value : `"${value}"`
 }
@@ -119,7 +122,14 @@ function keepingString({ written, template = '' }: Spelling, model: Entry, text:
   return isBareVariable && PLAIN.test(text) && !PLAIN.test(model.value) ? `"${text}"` : text
 }
 
-function editOf(section: Section, entries: readonly Entry[], { key, value }: SettingChange): Edit | undefined {
+/** A fix has the value that the library must get. Returns the change with the value that the file needs for that. */
+export function writtenChangeOf({ wrapper }: Section, change: SettingChange): SettingChange {
+  const { key, value } = change
+  return value === undefined ? change : { ...change, value: toWrittenValue(wrapper, key, value) }
+}
+
+function editOf(section: Section, entries: readonly Entry[], change: SettingChange): Edit | undefined {
+  const { key, value } = writtenChangeOf(section, change)
   const entry = entries.find((each) => each.key === key)
   if (value === undefined) return entry && { kind: 'remove', entry }
   const ignored =
@@ -130,9 +140,7 @@ function editOf(section: Section, entries: readonly Entry[], { key, value }: Set
     : spellNew(section, entries, key)
   if (!spelling) return undefined
   const { written, template } = spelling
-  const text = known
-    ? spellChanged(section, known, known.factor ? String(Math.ceil(Number(value) / known.factor)) : value)
-    : spellValue(section, spelling, value)
+  const text = known ? spellChanged(section, known, value) : spellValue(section, spelling, value)
   return {
     kind: known ? 'set' : 'add',
     entry: spelling.entry,
@@ -155,8 +163,9 @@ export const lineOf = ({ written, template = '%k=%v' }: Spelling, value: string)
 export const shownValueOf = (entry: Entry): string => (entry.hidden ? '…' : (entry.writtenValue ?? entry.value))
 
 /** The changes as comments, for a fix that cannot be written in the syntax of the file. */
-export const describeChanges = (changes: readonly SettingChange[]): string =>
+export const describeChanges = (section: Section, changes: readonly SettingChange[]): string =>
   changes
+    .map((change) => writtenChangeOf(section, change))
     .map(({ key, value }) =>
       value === undefined
         ? `# Remove ${key}.`
@@ -170,7 +179,7 @@ export function diffOf(section: Section, changes: readonly SettingChange[]): str
   return changes
     .flatMap((change) => {
       const edit = editOf(section, section.entries, change)
-      if (!edit) return change.value === undefined ? [] : describeChanges([change])
+      if (!edit) return change.value === undefined ? [] : describeChanges(section, [change])
       return [
         ...(edit.kind === 'add' ? [] : [signed('-', lineOf(edit.entry, shownValueOf(edit.entry)))]),
         ...(edit.kind === 'remove' ? [] : [signed('+', lineOf(edit, edit.value))]),

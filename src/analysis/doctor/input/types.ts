@@ -1,5 +1,6 @@
 // A configuration file after reading. It holds no secrets or host names. Lines count from 1.
 
+import type { WrapperId } from '../../../base/kafka/librdkafka/wrappers.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import type { PlaceSyntax } from '../../../base/scenario/declared/places.ts'
 import type { ConventionId, Fact, FrameworkId, Library, Syntax } from './context.ts'
@@ -28,8 +29,6 @@ export type Entry = {
   readonly hidden?: true
   /** What the hidden addresses show: the only one is on this host, or a broker rejects its listeners. */
   readonly addresses?: 'local' | 'shared port' | 'path in host'
-  /** The library gets this multiple of the written value. */
-  readonly factor?: number
   readonly doubt?: CodeDoubt
   /** The value as the file spells it, if that differs: `3s` for 3000. */
   readonly writtenValue?: string
@@ -104,6 +103,8 @@ export type Section = {
   readonly msk?: 'standard' | 'express'
   /** Absent if the file has Kafka's own keys, or those of plain Spring Boot. */
   readonly place?: KeyPlace
+  /** The wrapper that changes a consumer's settings. `entries` have the values that librdkafka gets. */
+  readonly wrapper?: WrapperId
   /** The settings that Kafka Streams validates itself. */
   readonly ofStreams?: StreamsSettings
   /** The entries of other configurations with the same settings, such as further brokers. A fix changes them too. */

@@ -8,6 +8,7 @@ import { definitionOf, mainNameOf } from '../../../base/kafka/librdkafka/definit
 import type { LibrdkafkaVerdict } from '../../../base/kafka/librdkafka/types.ts'
 import { verdictOf } from '../../../base/kafka/librdkafka/verdict.ts'
 import { newestLibrdkafka } from '../../../base/kafka/librdkafka/versions.ts'
+import { fixedSettingsOf } from '../../../base/kafka/librdkafka/wrappers.ts'
 import { clusterReleases, listedRelease } from '../../../base/kafka/releases.ts'
 import { documentedKeyOf, librdkafkaKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import type { CheckResult, Configuration, SettingChange } from '../check.ts'
@@ -21,7 +22,8 @@ export function librdkafkaConfigOf(
   repairs: readonly SettingChange[],
 ): Configuration {
   const [given, names]: Record<string, string>[] = [{}, {}]
-  for (const { key, value } of [...section.defaults, ...section.entries, ...repairs]) {
+  const fixed = Object.entries(fixedSettingsOf(section.wrapper)).map(([key, value]) => ({ key, value }))
+  for (const { key, value } of [...section.defaults, ...section.entries, ...repairs, ...fixed]) {
     const id = inputIdOf(key)
     if (!id || (definitionOf(key)?.client ?? config.component) !== config.component) continue
     names[id] = key

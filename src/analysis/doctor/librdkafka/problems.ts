@@ -90,6 +90,7 @@ export function rejectionProblem(rejection: LibrdkafkaRejection, config: Librdka
   if (reason === 'unknown') return unknownProblem(rejection, config)
   const [key] = keys
   const common = { severity: 'broken', keys, sentence: [`The client does not start. ${says}`], rejection } as const
+  if (reason === 'wrapper') return { ...common, texts: texts.wrapper, candidates: [[{ key }]] }
   if (remedy)
     return {
       ...common,

@@ -89,6 +89,7 @@ export function librdkafkaReport(section: Section, options: Options): SectionDra
     client: section.component === 'consumer' ? 'consumer' : 'producer',
     version,
     actual: unrecordedVersionOf(options),
+    wrapper: section.wrapper,
     given: [...section.defaults, ...section.entries].map(({ key, value, hidden }) => [
       key,
       hidden && value === '' ? undefined : value,

@@ -17,6 +17,13 @@ export const texts = {
     rule: 'Each value must have the type of its setting, and be in its range or list.',
     source: 'librdkafka, rd_kafka_conf_set',
   },
+  wrapper: {
+    id: 'invalid-value',
+    title: 'Settings that the client sets itself',
+    problem: 'The client rejects a setting that it sets itself',
+    rule: 'The promise API of Confluent’s JavaScript client stores each offset after your handler has finished. It rejects enable.auto.offset.store with any value.',
+    source: '@confluentinc/kafka-javascript, lib/kafkajs/_consumer.js',
+  },
   conflict: {
     id: 'ordering',
     title: 'Settings that limit each other',

@@ -2,6 +2,7 @@
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { dotnetMemberOf, dotnetPropertyOf } from '../../../base/kafka/librdkafka/dotnet.ts'
+import { type WrapperId, wrappers } from '../../../base/kafka/librdkafka/wrappers.ts'
 import { INSTANCE_KEY } from '../../../base/kafka/settings/settings.ts'
 import type { PlaceSyntax } from '../../../base/scenario/declared/places.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -126,6 +127,11 @@ function withPrefixes({ syntax = 'properties', prefixes = [] }: StoredPlace): Pl
 const inSpringBoot = (file: string, client: string): StoredPlace => ({
   syntax: file === 'spring' ? 'spring' : 'environment',
   prefixes: [`spring.kafka.${client}.properties.`],
+})
+
+export const placeInWrapper = (wrapper: WrapperId): Place => ({
+  ...forms.properties,
+  comment: `# ${wrappers[wrapper].place} ${REPLACE}`,
 })
 
 /** `owner` sets the values. */

@@ -2,6 +2,7 @@
 
 import type { LibrdkafkaClient } from './definitions.ts'
 import type { LibrdkafkaVersion } from './versions.ts'
+import type { WrapperId } from './wrappers.ts'
 
 /** A name or an alias, with its text. The text is undefined if it is not known, and no rule then depends on it. */
 export type Given = readonly [name: string, text: string | undefined]
@@ -11,12 +12,14 @@ export type LibrdkafkaConfig = {
   readonly version: LibrdkafkaVersion
   /** The version in use, if that was not recorded. */
   readonly actual?: string | undefined
+  /** The wrapper that gets the settings first, and refuses some keys. */
+  readonly wrapper?: WrapperId | undefined
   /** In the order in which they are set. */
   readonly given: readonly Given[]
 }
 
 export type LibrdkafkaRejection = {
-  readonly reason: 'unknown' | 'value' | 'conflict'
+  readonly reason: 'unknown' | 'value' | 'conflict' | 'wrapper'
   /** The settings that the library's message names, the one to change first. */
   readonly keys: readonly string[]
   readonly says: string

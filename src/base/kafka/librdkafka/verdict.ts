@@ -8,6 +8,7 @@ import { ClientState } from './state.ts'
 import type { Given, LibrdkafkaConfig, LibrdkafkaRejection, LibrdkafkaVerdict, LibrdkafkaWarning } from './types.ts'
 import { describeAllowed, parseValue } from './values.ts'
 import { isAddedAfter } from './versions.ts'
+import { isRefusedByWrapper, wrappers } from './wrappers.ts'
 
 /** The library knows these names only to reject them. */
 const JAVA_ONLY = new Map([
@@ -17,8 +18,12 @@ const JAVA_ONLY = new Map([
 
 function rejectionOf(
   [name, text]: Given,
-  { version, actual = version }: LibrdkafkaConfig,
+  { version, actual = version, wrapper }: LibrdkafkaConfig,
 ): LibrdkafkaRejection | undefined {
+  if (wrapper && isRefusedByWrapper(wrapper, name)) {
+    const says = `${wrappers[wrapper].name} sets ${name} itself, and does not allow it in the configuration.`
+    return { reason: 'wrapper', keys: [name], says }
+  }
   const definition = definitionOf(name, version)
   const instead = JAVA_ONLY.get(name)
   if (instead) return { reason: 'value', keys: [name], says: `${name} is for Java. librdkafka has ${instead}.` }

@@ -3,6 +3,7 @@
 // For example, a channel of Quarkus has `{ syntax: 'properties', prefixes: ['mp.messaging.outgoing.orders.'] }`, so a
 // change of acks is written as `mp.messaging.outgoing.orders.acks=all`. analysis/results/text/placedLines.ts writes them.
 
+import { wrapperIds } from '../../kafka/librdkafka/wrappers.ts'
 import { list } from '../fields/lists.ts'
 import { record } from '../fields/records.ts'
 import { choice, text } from '../fields/scalars.ts'
@@ -45,7 +46,9 @@ const placeField = (owner: string) =>
         help: 'What stands before a key of Kafka, such as "producer.override.". A change is written once for each.',
         max: MAX_PREFIXES,
       }),
-      framework: choice(['streams'], { help: 'The framework, if it sets some keys itself.' }),
+      framework: choice(['streams', ...wrapperIds], {
+        help: 'The framework, if it sets some keys itself. promise-api is that of Confluent’s JavaScript client.',
+      }),
     },
     { help: `Where a framework or an image takes the settings of the ${owner}.` },
   )

@@ -7,6 +7,7 @@
 //             FetchCollector.collectFetch (max.poll.records);
 //             AbstractCoordinator.handlePollTimeoutExpiry (max.poll.interval.ms).
 
+import { wrapperIn } from '../../../analysis/results/applied.ts'
 import { openOf } from '../../../base/scenario/edit/openSettings.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -45,7 +46,9 @@ export const recommendedFor = (system: Scenario): string[] =>
     failoverOf(system).consumers === 1 &&
       'Run at least 2 consumers. Nobody takes over from the only one, whatever its timeouts are.',
     hasLongBatchesIn(system) && smallerBatchFor(system),
-    commitsUnfinishedIn(system) && `${SKIP_CURE} A crash then repeats the record in progress, and does not skip it.`,
+    commitsUnfinishedIn(system) &&
+      !wrapperIn(system, 'consumers') &&
+      `${SKIP_CURE} A crash then repeats the record in progress, and does not skip it.`,
   ].flatMap((text) => text || [])
 
 export const unrequiredRisksOf = (system: Scenario, required: readonly string[]): string[] =>

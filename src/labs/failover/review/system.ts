@@ -1,5 +1,6 @@
 // What a review says about the system itself.
 
+import { wrapperIn } from '../../../analysis/results/applied.ts'
 import { assumedSizesOf } from '../../../analysis/review/assumedSizes.ts'
 import type { LabReview, SystemFact } from '../../../analysis/review/types.ts'
 import { formatFractionalDuration, formatPreciseDuration } from '../../../base/core/text/duration.ts'
@@ -98,9 +99,7 @@ function assumedIn(system: Scenario): string[] {
     zones > 1 &&
       'Brokers, controllers and consumers are spread across the zones. The producers are outside the zone that fails.',
     consumers > 0 && `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`,
-    consumers > 0 &&
-      String(inputOf(system, OFFSET_STORE_KEY)?.get(system, 0)) === 'false' &&
-      `With ${OFFSET_STORE_KEY}=false, your code stores each offset after its work.`,
+    consumers > 0 && describeOffsetStore(system),
     ...describeLibrdkafkaClients(system),
     `${describeClients(system)} They are connected before the failure.`,
   ].flatMap((text) => text || [])
@@ -141,4 +140,12 @@ export const review: LabReview = {
   asReviewed: withKafkaPlacement,
   recommendedFor,
   unrequiredRisksOf,
+}
+
+/** Says who stores the offsets, unless librdkafka does. */
+function describeOffsetStore(system: Scenario): string | undefined {
+  if (String(inputOf(system, OFFSET_STORE_KEY)?.get(system, 0)) !== 'false') return undefined
+  return wrapperIn(system, 'consumers')
+    ? 'The client stores each offset after your handler has finished.'
+    : `With ${OFFSET_STORE_KEY}=false, your code stores each offset after its work.`
 }

@@ -1,13 +1,19 @@
-// What the promise API of Confluent's JavaScript client (`.KafkaJS`) changes before librdkafka gets its settings.
+// Reads a client of the promise API of Confluent's JavaScript client (`.KafkaJS`): its defaults, and the values that it passes on.
 // Source: version 1.11.1, `#finalizedConfig` in _consumer.js, and `kafkaJSToRdKafkaConfig` in _common.js.
 
 import { definitionOf, mainNameOf } from '../../../../base/kafka/librdkafka/definitions.ts'
+import {
+  isRefusedByWrapper,
+  toPassedValue,
+  type WrapperId,
+  wrappers,
+} from '../../../../base/kafka/librdkafka/wrappers.ts'
 import type { Source } from '../pair.ts'
-import type { Default, Entry, Section } from '../types.ts'
+import type { Entry, Section } from '../types.ts'
 
 const POLL = 'max.poll.interval.ms'
-const POLL_FACTOR = 2
-const source = 'The JavaScript client'
+const WRAPPER: WrapperId = 'promise-api'
+const source = wrappers[WRAPPER].name
 
 /** The defaults of a `kafkaJS` block. If the code matches `options`, it replaces the default, and the value counts as unknown. */
 const ofBlock: readonly (readonly [key: string, value: string, options: RegExp])[] = [
@@ -20,35 +26,38 @@ const ofBlock: readonly (readonly [key: string, value: string, options: RegExp])
   ['reconnect.backoff.max.ms', '30000', /maxRetryTime/],
   ['session.timeout.ms', '30000', /sessionTimeout|group\.protocol/],
 ]
-const ofAnyConsumer: typeof ofBlock = [[POLL, String(POLL_FACTOR * 300_000), /rebalanceTimeout/]]
+const ofAnyConsumer: typeof ofBlock = [[POLL, toPassedValue(WRAPPER, POLL, '300000'), /rebalanceTimeout/]]
 
-const doubled = (entry: Entry): Entry => ({
-  ...entry,
-  value: String(POLL_FACTOR * Number(entry.value)),
-  writtenValue: entry.writtenValue ?? entry.value,
-  factor: POLL_FACTOR,
-})
+/** The same package has a callback API, which changes no setting. Its clients come from constructors such as `new KafkaConsumer(`. */
+export function usesPromiseApi(text: string): boolean {
+  if (!text.includes('@confluentinc/kafka-javascript') || !/\b[Kk]afkaJS\b/.test(text)) return false
+  return /\.(consumer|producer|admin)\(/.test(text) || !/\b(KafkaConsumer|Producer)\(/.test(text)
+}
+
+function passedEntryOf(entry: Entry, { note }: Source): Entry {
+  const value = toPassedValue(WRAPPER, entry.key, entry.value)
+  if (value === entry.value) return entry
+  note(entry.line, `${source} doubles ${entry.key}, so librdkafka gets ${value}.`)
+  return { ...entry, value, writtenValue: entry.writtenValue ?? entry.value }
+}
 
 /** Any other client keeps its section as it is. */
-export function throughPromiseApi(section: Section, { text, note }: Source): Section {
-  if (!text.includes('@confluentinc/kafka-javascript') || !/\b[Kk]afkaJS\b/.test(text)) return section
+export function throughPromiseApi(section: Section, file: Source): Section {
+  const { text } = file
+  if (!usesPromiseApi(text)) return section
   const { component, entries, unresolved = [] } = section
   const isUnset = (key: string): boolean => entries.every((entry) => mainNameOf(entry.key) !== mainNameOf(key))
   const presets = [...ofAnyConsumer, ...(/\bkafkaJS\s*:/.test(text) ? ofBlock : [])].filter(
     ([key]) => (definitionOf(key)?.client ?? component) === component && isUnset(key),
   )
-  const poll = entries.find(({ key, value }) => key === POLL && /^\d+$/.test(value))
-  if (component === 'consumer')
-    note(
-      (poll ?? entries[0]).line,
-      `${source} doubles ${POLL}. Results have the doubled value, so write half of a value that they name.`,
-    )
-  return {
+  const replaced = presets.filter(([, , options]) => options.test(text))
+  // The value of a refused key does not matter.
+  const unknown = unresolved.filter((key) => !isRefusedByWrapper(WRAPPER, key))
+  const withDefaults: Section = {
     ...section,
-    entries: entries.map((entry) => (entry === poll ? doubled(entry) : entry)),
-    defaults: presets.flatMap(([key, value, options]): Default[] =>
-      options.test(text) ? [] : [{ key, value, source }],
-    ),
-    unresolved: [...unresolved, ...presets.flatMap(([key, , options]) => (options.test(text) ? key : []))],
+    defaults: presets.filter((preset) => !replaced.includes(preset)).map(([key, value]) => ({ key, value, source })),
+    unresolved: [...unknown, ...replaced.map(([key]) => key)],
   }
+  if (component !== 'consumer') return withDefaults
+  return { ...withDefaults, wrapper: WRAPPER, entries: entries.map((entry) => passedEntryOf(entry, file)) }
 }

@@ -6,7 +6,7 @@
 // libraries, none of them switches, and each gets only the files that its library can read.
 
 import type { ConfigInput } from '../../../../analysis/doctor/input/types.ts'
-import { ownerOf } from '../../../../analysis/results/applied.ts'
+import { ownerOf, wrapperIn } from '../../../../analysis/results/applied.ts'
 import { type Client, type ClientRole, usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { setClient } from '../../../../base/scenario/edit/clients.ts'
 import { setSetting } from '../../../../base/scenario/edit/edit.ts'
@@ -61,8 +61,22 @@ function withTarget({ targets = {}, ...system }: Scenario, role: ClientRole, cli
   return all.length > 0 ? { ...system, targets: Object.fromEntries(all) } : system
 }
 
+/** The values that a wrapper has set or changed must not pass for those of a consumer without that wrapper. */
+function withoutEarlierWrapper(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
+  const consumers = sources.filter(({ owner }) => owner === 'consumer')
+  const wrapper = wrapperIn(system, 'consumers')
+  const other = consumers.find(({ client }) => client === 'librdkafka')
+  if (!wrapper || !other || consumers.some(({ section }) => section.wrapper === wrapper)) return system
+  remarks.note(other.file, 'It is for another client, so the earlier settings of the consumers are removed.')
+  const { consumerPlace: _, ...targets } = system.targets ?? {}
+  return system.variants.reduce<Scenario>((changed, _, variant) => withoutSettingsOf(changed, variant, 'consumers'), {
+    ...system,
+    targets,
+  })
+}
+
 export function withClientsOf(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
-  let changed = system
+  let changed = withoutEarlierWrapper(system, sources, remarks)
   for (const { owner, client, file } of sources) {
     const role = roles[owner]
     if (!role || !client) continue

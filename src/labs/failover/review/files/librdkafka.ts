@@ -5,6 +5,7 @@ import { definitionOf, mainNameOf } from '../../../../base/kafka/librdkafka/defi
 import type { LibrdkafkaVerdict } from '../../../../base/kafka/librdkafka/types.ts'
 import { verdictOf } from '../../../../base/kafka/librdkafka/verdict.ts'
 import { newestLibrdkafka } from '../../../../base/kafka/librdkafka/versions.ts'
+import { fixedSettingsOf } from '../../../../base/kafka/librdkafka/wrappers.ts'
 import { INSTANCE_KEY } from '../../../../base/kafka/settings/settings.ts'
 import type { Settings } from '../../../../base/kafka/verdicts/types.ts'
 
@@ -19,7 +20,7 @@ const verdictFor = (component: string, given: Settings): LibrdkafkaVerdict =>
   })
 
 /** The values as the library reads them, by their main names. For example, `30s` is 30. */
-export function librdkafkaSettingsOf({ component, defaults, entries, unresolved = [] }: Section): Settings {
+export function librdkafkaSettingsOf({ component, defaults, entries, unresolved = [], wrapper }: Section): Settings {
   // The reader drops the text of an ID, but a static member or a transactional producer still has one.
   const written: Settings = Object.fromEntries(
     [...defaults, ...entries]
@@ -36,7 +37,7 @@ export function librdkafkaSettingsOf({ component, defaults, entries, unresolved 
     const value = (isParsed && effective.get(key)) || written[key]
     return value === undefined ? [] : [[key, value]]
   })
-  return Object.fromEntries(read)
+  return { ...Object.fromEntries(read), ...fixedSettingsOf(wrapper) }
 }
 
 /** The names that the library lacks, and 1 given name of each conflict. An invalid value is not among them. */

@@ -16,6 +16,8 @@ function springFileOf(sources: readonly Source[], client: string): (typeof sprin
 
 /** The place of the first client or server, and of the equal ones in its file. */
 function placeOf(sources: readonly Source[], component: string): Targets['producerPlace'] {
+  const wrapper = sources.find(({ owner, section }) => owner === component && section.wrapper)?.section.wrapper
+  if (wrapper) return { framework: wrapper }
   const [first, ...others] = sources.filter(({ config, section }) => config.component === component && section.place)
   if (!first?.section.place) return undefined
   const { syntax, prefixes } = others
