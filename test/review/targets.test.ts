@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest'
 import { statedCostsOf } from '../../src/analysis/causes/statedCosts.ts'
 import { candidatesIn } from '../../src/analysis/causes/valueSearch.ts'
-import { appliedOf } from '../../src/analysis/results/applied.ts'
+import { appliedOf, withSteps } from '../../src/analysis/results/applied.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, review, toLink } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { command } from '../support/command.ts'
@@ -88,4 +89,29 @@ test('a crashed consumer of librdkafka needs a shorter session, and no shorter p
   const system = { ...small(['consumer-crashes'], { consumers: 3 }), targets: { consumers: 'librdkafka' } }
   const { changes } = review(system, { requirements: ['readGap <= 30 s'] })
   expect(changes.flatMap(({ set }) => Object.keys(set))).toEqual(['session.timeout.ms'])
+})
+
+// biome-ignore format: a case is one line.
+test.each([
+  [java('producer', { retries: 0 }), 'request.timeout.ms', 'A slower request fails its records.'],
+  [python('Producer', { retries: 0 }), 'request.timeout.ms', 'A slower request fails its records.'],
+  [python('Producer', { retries: 0 }), 'topic.request.timeout.ms', 'A slower request fails its records.'],
+  [java('producer', { retries: 0 }), 'consumer.request.timeout.ms', 'A slower request is sent again.'],
+  [java('producer', { 'enable.idempotence': 'true' }), 'request.timeout.ms', 'A slower request is sent again.'],
+  [python('Producer', { retries: 3 }), 'request.timeout.ms', 'Without idempotence, retries can duplicate records.'],
+])('the cost of a shorter request timeout depends on the retries (%#)', (file, id, cost) => {
+  const { system } = read(file)
+  const steps = [{ input: inputOf(system, id), id, from: 30_000, to: 15_000 }]
+  expect(statedCostsOf(withSteps(system, 0, steps), steps)).toEqual([cost])
+})
+
+test('without retries, a shorter request timeout fails the call of an admin client', () => {
+  const id = 'request.timeout.ms'
+  const scenario = parse({
+    lab: 'requests',
+    world: { workload: { kind: 'admin' } },
+    variants: [{ kafka: '3.9', config: { admin: { retries: 0 } } }],
+  })
+  const steps = [{ input: inputOf(scenario, id), id, from: 30_000, to: 15_000 }]
+  expect(statedCostsOf(withSteps(scenario, 0, steps), steps)).toEqual(['A slower request fails its call.'])
 })

@@ -26,6 +26,16 @@ type StatedCost = {
 const canDuplicate = ({ owner, value }: System): boolean =>
   owner === 'producer' && String(value('enable.idempotence')) !== 'true' && Number(value('retries')) > 0
 
+/** A request that times out is sent again only if a retry is left (Sender.canRetry, KafkaAdminClient.Call.fail). A consumer has no such limit. */
+function describeRequestTimeout(system: System): string {
+  const hasNoRetries = Number(system.value('retries')) === 0
+  if (hasNoRetries && system.owner === 'producer') return 'A slower request fails its records.'
+  if (hasNoRetries && system.owner === 'admin client') return 'A slower request fails its call.'
+  return canDuplicate(system)
+    ? 'Without idempotence, retries can duplicate records.'
+    : 'A slower request is sent again.'
+}
+
 const hasFollowers = ({ value }: System): boolean => value('replicas') !== 1
 
 const waitsForAll = ({ value }: System): boolean => !['0', '1'].includes(String(value('acks')))
@@ -79,8 +89,7 @@ const costs: readonly StatedCost[] = [
   { key: 'max.block.ms', if: 'lower', text: GIVES_UP_SOONER },
   { key: 'default.api.timeout.ms', if: 'higher', text: BLOCKS },
   { key: 'default.api.timeout.ms', if: 'lower', text: GIVES_UP_SOONER },
-  { key: 'request.timeout.ms', if: 'lower', text: 'Without idempotence, retries can duplicate records.', applies: canDuplicate },
-  { key: 'request.timeout.ms', if: 'lower', text: 'A slower request is sent again.', applies: (system) => !canDuplicate(system) },
+  { key: 'request.timeout.ms', if: 'lower', text: describeRequestTimeout },
   { key: 'socket.connection.setup.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },
   { key: 'api.version.request.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },
   { key: 'reconnect.backoff.ms', if: 'higher', text: 'The client waits this long before it reconnects.' },
