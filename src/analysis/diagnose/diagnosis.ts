@@ -10,7 +10,7 @@ import { type CauseId, causes } from './causes.ts'
 import { describeAmbiguity, describeTimer, describeWriter, lowered } from './describe.ts'
 import { BROKER_IDLE } from './events/connections.ts'
 import { mayBeProduce, weigh } from './evidence.ts'
-import type { Log, Occurrence } from './log/log.ts'
+import { isSameWriter, type Log, type Occurrence } from './log/log.ts'
 import { logEventOf } from './logEvents.ts'
 import { clientOf } from './messages.ts'
 import { retryGapOf } from './order/timing.ts'
@@ -285,11 +285,6 @@ export async function withRuns(diagnosis: Diagnosis, run: CauseRunner): Promise<
     causes: causeListOf(['too-short', ...order], matches),
   }
 }
-
-const isSameWriter = (a: Occurrence, b: Occurrence): boolean =>
-  a.process === b.process &&
-  a.message.client === b.message.client &&
-  (a.instances.length === 0 || b.instances.length === 0 || a.instances.some((n) => b.instances.includes(n)))
 
 /** The cause without the names of Java's settings and metrics. */
 const forAnyClient = (cause: UsualCause): UsualCause => ({ ...cause, ...cause.inOtherClients })

@@ -16,7 +16,7 @@ import { type CauseId, causes } from './causes.ts'
 import type { ClientFact } from './facts.ts'
 import { factWords, implies } from './facts.ts'
 import type { Log, Occurrence } from './log/log.ts'
-import { DAY, secondsOf } from './log/times.ts'
+import { msBetween } from './log/times.ts'
 import { logEventOf } from './logEvents.ts'
 import { type FoundLine, foundLinesOf, isInPlace } from './order/foundLines.ts'
 import type { Inference } from './order/inference.ts'
@@ -24,18 +24,16 @@ import { inferencesOf } from './order/inferences.ts'
 import { printedFindingsOf } from './printedSettings.ts'
 import { describeSign, signs } from './signs.ts'
 
-/** A client whose first error comes this many seconds after its creation has usually worked. */
-const LONG_RUNNING = 600
+/** A client whose first error comes this many ms after its creation has usually worked. */
+const LONG_RUNNING_MS = 600_000
 
-const isLate = ({ createdAt, first }: Occurrence): boolean =>
-  (secondsOf(first) - secondsOf(createdAt) + DAY) % DAY > LONG_RUNNING
+const isLate = ({ createdAt, firstAt }: Occurrence): boolean => msBetween(createdAt, firstAt) > LONG_RUNNING_MS
 
 /** A client with a wrong setup fails again within seconds. */
-const RARE = 300
-const isRareDisconnect = ({ message, count, first = '', last = '' }: Occurrence): boolean =>
+const RARE_MS = 300_000
+const isRareDisconnect = ({ message, count, firstAt, lastAt }: Occurrence): boolean =>
   message.causes.includes('idle-closed') &&
-  last !== first &&
-  (secondsOf(last) - secondsOf(first) + DAY) % DAY > RARE * (count - 1)
+  msBetween(firstAt, lastAt) > RARE_MS * (count - 1)
 
 /** A broker that has stopped can give any timeout of a client. It follows the first 3 usual causes. Until a client has worked, `bootstrap` covers it. */
 function withStoppedBroker({ message, role }: Occurrence, hasWorked: boolean): readonly CauseId[] {

@@ -148,8 +148,10 @@ export class LogReader {
     const { context, chosen } = this
     const parts = this.wrapped.take()
     if (parts.length === 0) return
-    for (const text of settingLinesOf(parts)) this.lists.read(text, parts[0].source, this.time)
-    if (parts.length === 1 && ONLY_SETTING.test(parts[0].text)) return
+    if (parts.length === 1 && ONLY_SETTING.test(parts[0].text)) {
+      this.readSettings(parts)
+      return
+    }
     context.followsTimeout = this.lastTimeout === this.linesRead++
     context.followsServer = this.recordProcess === 'server'
     const { readings, isSure } = this.wrapped.readingsOf(parts)
@@ -177,17 +179,22 @@ export class LogReader {
       this.readNames(text.slice(0, SEARCHED))
     this.readProcess(text.slice(0, START_OF_LINE))
     this.clock.read(parts[0], hits[0]?.index)
+    this.readSettings(parts)
     const time = this.recordTime.read(parts[0], hits.length > 0)
     if (keywords.length > 0) this.nodes.readLine({ text, keywords, hits, lineAt }, time)
     if (hits.length > 0) {
       this.recent = { tallies: [], until: this.linesRead + SIGN_LINES }
-      for (const hit of hits) this.readHit(hit, writersAmong(hits, hit), lineAt(hit.index), time)
+      for (const hit of hits) this.readHit(hit, writersAmong(hits, hit), lineAt(hit.index), time, parts[0].source)
     }
     this.chain.read(text.slice(0, SEARCHED), parts[0].time !== undefined, hits.length > 0 ? this.recent.tallies : [])
     if (hits.length > 0) return
     this.hasOtherLines ||= !keywords.some(({ rows }) => rows.length > 0) && !SAYS_NOTHING.test(text.slice(0, SEARCHED))
     if (this.linesRead <= this.recent.until)
       for (const tally of this.recent.tallies) readSigns(tally, text.slice(0, SEARCHED))
+  }
+
+  private readSettings(parts: readonly Line[]): void {
+    for (const text of settingLinesOf(parts)) this.lists.read(text, parts[0].source, this.clock)
   }
 
   private readQuoted(): void {
@@ -247,7 +254,7 @@ export class LogReader {
     if (this.inEntry.size > 0) this.inEntry.clear()
   }
 
-  private readHit(hit: Hit, writers: readonly string[], line: number, time?: string): void {
+  private readHit(hit: Hit, writers: readonly string[], line: number, time?: string, source = ''): void {
     const { message } = hit
     if (message.source === 'NetworkClient' && message.settings.length > 0 && !message.isMinor)
       this.lastTimeout = this.linesRead
@@ -255,7 +262,7 @@ export class LogReader {
     this.inEntry.add(message.id)
     if (writers.length === 1) this.writers.addOnly(message)
     const stamp = time === undefined ? undefined : this.clock.now()
-    const tally = this.found.add(hit, writers, { line, time, stamp, process: this.recordProcess })
+    const tally = this.found.add(hit, writers, { source, line, time, stamp, process: this.recordProcess })
     if (tally) this.recent.tallies.push(tally)
   }
 }

@@ -11,13 +11,20 @@ import type { Stated } from './stated.ts'
 
 const MAX_ENTRIES = 128
 
-type Entry = { -readonly [key in Exclude<keyof TimedEntry, keyof Stated | 'id'>]: TimedEntry[key] } & { stated: Stated }
+type Entry = { -readonly [key in Exclude<keyof TimedEntry, keyof Stated | 'id' | 'instance'>]: TimedEntry[key] } & {
+  stated: Stated
+  /** What tells the client from others: its container and its ID. The result has a number in its place. */
+  clientName: string
+}
 
 const startOf = ({ at, stated }: Entry): number => at - (stated.length ?? 0)
 
 function mergeInto(entry: Entry, other: Entry): void {
   const isSameNode = entry.stated.node === other.stated.node
-  if (startOf(other) < startOf(entry)) [entry.line, entry.at, entry.stated] = [other.line, other.at, other.stated]
+  if (startOf(other) < startOf(entry)) {
+    const { line, at, stated, clientName } = other
+    Object.assign(entry, { line, at, stated, clientName })
+  }
   if (!isSameNode) entry.stated = { ...entry.stated, node: undefined }
   if (other.earliest.at < entry.earliest.at) entry.earliest = other.earliest
   entry.latestAt = Math.max(entry.latestAt, other.latestAt)
@@ -57,13 +64,21 @@ class Periods {
 export class Entries {
   readonly byClock = new Map<ClockKind, Periods>()
 
-  add(line: number, stamp: Stamp | undefined, stated: Stated): void {
+  add(line: number, stamp: Stamp | undefined, stated: Stated, clientName: string): void {
     const { byClock } = this
     if (!stamp) return
     const { kind, at } = stamp
     const periods = byClock.get(kind) ?? new Periods(at)
     byClock.set(kind, periods)
-    periods.add({ line, at, stated, count: 1, earliest: { line, at }, latestAt: at, firstLine: line, lastLine: line })
+    periods.add({ line, at, stated, clientName, count: 1, earliest: { line, at }, latestAt: at, firstLine: line, lastLine: line })
+  }
+
+  /** Returns the earliest and the latest time of each entry. */
+  ends(): Stamp[] {
+    const stamps: Stamp[] = []
+    for (const [kind, { entries }] of this.byClock)
+      for (const { earliest, latestAt } of entries.values()) stamps.push({ kind, at: earliest.at }, { kind, at: latestAt })
+    return stamps
   }
 }
 
@@ -83,11 +98,13 @@ export function timedPartOf(
     all.reduce((sum, each) => sum + (each.kind !== kind ? 0 : each.stated.length ? all.length : 1), 0)
   const [main] = [...new Set(all.map(({ kind }) => kind))].sort((a, b) => weightOf(b) - weightOf(a))
   const offsets = offsetsTo(main, all)
-  const entries = all.flatMap(({ kind, stated, at, earliest, latestAt, ...rest }): TimedEntry[] => {
+  const clientNames = [...new Set(all.map(({ clientName }) => clientName))]
+  const entries = all.flatMap(({ kind, stated, clientName, at, earliest, latestAt, ...rest }): TimedEntry[] => {
     const by = offsets.get(kind)
     if (by === undefined) return []
+    const instance = clientNames.indexOf(clientName)
     return [
-      { ...rest, ...stated, at: at + by, earliest: { ...earliest, at: earliest.at + by }, latestAt: latestAt + by },
+      { ...rest, ...stated, instance, at: at + by, earliest: { ...earliest, at: earliest.at + by }, latestAt: latestAt + by },
     ]
   })
   const timeOf = (stamp: Stamp | undefined): number | undefined => {

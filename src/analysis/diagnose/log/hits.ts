@@ -104,6 +104,13 @@ const REQUEST_TYPE =
 
 export const requestOf = ({ text }: Hit): string | undefined => REQUEST_TYPE.exec(text)?.slice(1).find(Boolean)
 
+/** `clientId=a`, `"clientId":"a"`, `client_id=a`, `|rdkafka#producer-1|`, or the prefix of a broker's own client. */
+const CLIENT_NAME =
+  /client(?:Id|_id)(?:=|": ?")[^\s\],"]*|\|[^|\s]+#(?:producer|consumer)-\d+\||\[(?:ReplicaFetcher|RaftManager|Controller|\w+ChannelManager) [^\]]*/
+
+/** Returns the words by which a line names the client that wrote it, or an empty string. */
+export const clientNameOf = ({ text }: Hit): string => CLIENT_NAME.exec(text)?.[0] ?? ''
+
 /** A topic, a host or a client ID such as `orders-consumer` says nothing about the kind of client. */
 const NAME_WITH_ROLE = /(?<=[_-])(?:consumer|producer)|(?:consumer|producer)(?=[_-][a-z])/gi
 

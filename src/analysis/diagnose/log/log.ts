@@ -42,11 +42,20 @@ export type Occurrence = {
   /** The earliest and the latest time of its lines, as the log has them. */
   readonly first: string | undefined
   readonly last: string | undefined
+  /** The same times in ms on the log's clock. */
+  readonly firstAt: number | undefined
+  readonly lastAt: number | undefined
   /** The line has an address that is also in the client's bootstrap.servers. */
   readonly namesBootstrapServer: boolean
-  /** The time at which the client logged its settings. */
-  readonly createdAt: string | undefined
+  /** The time at which the client logged its settings, in ms on the log's clock. */
+  readonly createdAt: number | undefined
 }
+
+/** Whether the same client can have written both. */
+export const isSameWriter = (a: Occurrence, b: Occurrence): boolean =>
+  a.process === b.process &&
+  a.message.client === b.message.client &&
+  (a.instances.length === 0 || b.instances.length === 0 || a.instances.some((n) => b.instances.includes(n)))
 
 /** `zone` is the offset from UTC in ms, if the timestamps have one. Times since 1970 are shown in UTC. */
 export type LogClock = { readonly hasDates: boolean; readonly zone: number | undefined }
@@ -55,6 +64,8 @@ export type LogClock = { readonly hasDates: boolean; readonly zone: number | und
 export type TimedEntry = Stated & {
   /** The id of the message. */
   readonly id: string
+  /** A number for the client that wrote `line`. Lines that do not name their client or their container share a number. */
+  readonly instance: number
   readonly line: number
   readonly at: number
   /** The number of lines that it stands for, and their ends in time and in the text. */

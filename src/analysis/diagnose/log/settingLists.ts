@@ -3,11 +3,12 @@
 import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import { ASSIGNOR_KEY, INSTANCE_KEY, simulatedAssignorOf } from '../../../base/kafka/settings/settings.ts'
 import type { LoggingProcess } from '../types.ts'
+import type { LogTimeReader, Stamp } from './clock.ts'
 
 export type SettingList = {
   readonly process: LoggingProcess
   readonly settings: { [key: string]: string }
-  readonly time: string | undefined
+  readonly stamp: Stamp | undefined
   /** The header and the lines of the list, without prefixes, wrapping and names. */
   readonly lines: string[]
   id?: string
@@ -43,7 +44,7 @@ export class SettingLists {
   /** By container. */
   private readonly open = new Map<string, { readonly list: SettingList; others: number }>()
 
-  read(text: string, source: string, time: string | undefined): void {
+  read(text: string, source: string, clock: LogTimeReader): void {
     const hasHeader = text.includes('values:') && HEADER.test(text)
     if (!hasHeader && this.open.size === 0) return
     const [before, ...parts] = hasHeader ? text.split(HEADER) : [text]
@@ -52,7 +53,7 @@ export class SettingLists {
       const process = processes[parts[n]]
       this.open.delete(source)
       if (!process || this.open.size >= MAX_LISTS) continue
-      const list = { process, settings: {}, time, lines: [`${parts[n]}Config values:`] }
+      const list = { process, settings: {}, stamp: clock.now(), lines: [`${parts[n]}Config values:`] }
       this.lists = [...this.lists.slice(1 - MAX_LISTS), list]
       this.open.set(source, { list, others: 0 })
       this.readSettings(parts[n + 1], source)

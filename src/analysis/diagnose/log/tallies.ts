@@ -2,9 +2,9 @@
 
 import { signs } from '../signs.ts'
 import type { ImpliedValues, KnownMessage, LoggingProcess, MessageFacts } from '../types.ts'
-import type { Stamp } from './clock.ts'
+import { DAY_MS, type Stamp } from './clock.ts'
 import { Entries, timedPartOf } from './entries.ts'
-import { guessedRoleOf, type Hit, requestOf, roleOf } from './hits.ts'
+import { clientNameOf, guessedRoleOf, type Hit, requestOf, roleOf } from './hits.ts'
 import type { Log, Occurrence } from './log.ts'
 import type { SettingList, SettingLists } from './settingLists.ts'
 import { type Stated, statedIn } from './stated.ts'
@@ -45,8 +45,9 @@ function addressesIn(text: string): string[] {
   return port ? [`${name}:${port}`, `${ip}:${port}`] : []
 }
 
-/** Where a hit is. `process` is the one that the first line of its record names. */
+/** Where a hit is. `process` is the one that the first line of its record names, and `source` is its container. */
 type Position = {
+  readonly source: string
   readonly line: number
   readonly time: string | undefined
   readonly stamp: Stamp | undefined
@@ -63,7 +64,7 @@ export class Tallies {
   }
 
   /** Returns the tally if it still takes the signs of the next lines. */
-  add(hit: Hit, writers: readonly string[], { line, time, stamp, process }: Position): MessageTally | undefined {
+  add(hit: Hit, writers: readonly string[], { source, line, time, stamp, process }: Position): MessageTally | undefined {
     const { message, values, text } = hit
     const all = this.found.get(message) ?? []
     const tallies = all.filter(
@@ -101,7 +102,7 @@ export class Tallies {
       this.found.set(message, [...all, tally])
     }
     Object.assign(tally, widened(tally, time))
-    tally.entries.add(line, stamp, stated)
+    tally.entries.add(line, stamp, stated, `${source} ${clientNameOf(hit)}`)
     tally.isRoleShown ||= shown !== undefined
     if (++tally.count > SIGN_ENTRIES) return undefined
     if (id) tally.clientIds.add(id)
@@ -119,7 +120,7 @@ export class Tallies {
     )
     const { clock, entries, timeOf } = timedPartOf(listed, zone)
     for (const tally of listed) {
-      const next = { ...this.occurrenceOf(tally, all, writers), stated: { ...tally.stated, at: timeOf(tally.stamp) } }
+      const next = { ...this.occurrenceOf(tally, all, writers), ...timesOf(tally, timeOf) }
       const same = occurrences.findIndex((each) => isSameEvent(each, next))
       if (same < 0) occurrences.push(next)
       else occurrences[same] = merged(occurrences[same], next)
@@ -131,7 +132,7 @@ export class Tallies {
     tally: MessageTally,
     all: readonly MessageTally[],
     writers: Writers,
-  ): Omit<Occurrence, 'stated'> {
+  ): Omit<Occurrence, keyof OccurrenceTimes> {
     const { message, role, request, clientIds, values, count, line, first, last, addresses, isError } = tally
     const process = message.process ?? role ?? 'producer'
     const [id] = clientIds
@@ -154,10 +155,27 @@ export class Tallies {
       settings: { ...list?.settings },
       printed: list?.lines.join('\n\t'),
       lacksSettings: list !== undefined && !list.isComplete,
-      createdAt: tally.list?.time,
       namesBootstrapServer: addresses.some((address) => list?.servers?.split(/[\s,[\]]/).includes(address)),
     }
   }
+}
+
+type OccurrenceTimes = Pick<Occurrence, 'stated' | 'firstAt' | 'lastAt' | 'createdAt'>
+
+/** Returns the times of a tally on the log's clock. */
+function timesOf(tally: MessageTally, timeOf: (stamp: Stamp | undefined) => number | undefined): OccurrenceTimes {
+  const stated = { ...tally.stated, at: timeOf(tally.stamp) }
+  const ends = endsOf(tally.entries.ends().map(timeOf))
+  const created = tally.list?.stamp
+  const createdAt = timeOf(created)
+  // Without dates, the clock takes 02:00 and then 22:00 for a step back. But a client is created before its errors.
+  const isOfDayBefore = created?.kind === 'counted' && Number(createdAt) > Number(ends.lastAt)
+  return { stated, ...ends, createdAt: isOfDayBefore ? Number(createdAt) - DAY_MS : createdAt }
+}
+
+function endsOf(times: readonly (number | undefined)[]): Pick<Occurrence, 'firstAt' | 'lastAt'> {
+  const known = times.filter((at) => at !== undefined).sort((a, b) => a - b)
+  return { firstAt: known.at(0), lastAt: known.at(-1) }
 }
 
 const isReplacedBy = ({ id, client }: KnownMessage, { replaces = [] }: KnownMessage): boolean =>
@@ -204,6 +222,7 @@ const merged = (a: Occurrence, b: Occurrence): Occurrence => ({
   instances: [...a.instances, ...b.instances],
   count: a.count + b.count,
   ...widened(widened(a, b.first), b.last),
+  ...endsOf([a.firstAt, a.lastAt, b.firstAt, b.lastAt]),
 })
 
 /** Only exact values tell 2 clients apart. An elapsed time can be any amount too high. */

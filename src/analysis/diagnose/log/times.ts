@@ -8,7 +8,10 @@ import { HANDLED } from './traces.ts'
 export const DAY = 86_400
 
 /** The time of day in seconds. NaN if there is none. */
-export const secondsOf = (time = ''): number => (parseTimestamp(time)?.ofDay ?? Number.NaN) / 1000
+const secondsOf = (time = ''): number => (parseTimestamp(time)?.ofDay ?? Number.NaN) / 1000
+
+/** Returns the ms between two times on the log's clock. NaN if one is not known. */
+export const msBetween = (fromAt = Number.NaN, toAt = Number.NaN): number => toAt - fromAt
 
 const dateOf = (time: string): string | undefined => /(\d\d)[-/](\d\d)[-/](\d\d)/.exec(time)?.slice(1).join('')
 

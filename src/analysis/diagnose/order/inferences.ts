@@ -4,7 +4,7 @@ import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { describeLine } from '../causeLines.ts'
 import type { CauseId } from '../causes.ts'
 import type { Log } from '../log/log.ts'
-import { DAY, secondsOf } from '../log/times.ts'
+import { msBetween } from '../log/times.ts'
 import { logEventOf } from '../logEvents.ts'
 import { describeSign, signs } from '../signs.ts'
 import { type FoundLine, foundLinesOf, isInPlace } from './foundLines.ts'
@@ -62,9 +62,9 @@ const SESSION_MARGIN = 1.5
 function* ofRegistration({ occurrences }: Log, lines: readonly FoundLine[]): Generator<Inference> {
   const refusal = occurrences.find(({ message }) => SESSIONS[message.id])
   if (!refusal || lines.some(({ isRegistration, line }) => isRegistration && line > refusal.line)) return
-  const { message, settings, first, last, line } = refusal
+  const { message, settings, firstAt, lastAt, line } = refusal
   const session = Number(settings[message.settings[0]] ?? SESSIONS[message.id])
-  const span = 1000 * Math.round((secondsOf(last) - secondsOf(first) + DAY) % DAY)
+  const span = 1000 * Math.round(msBetween(firstAt, lastAt) / 1000)
   const end = occurrences.find((each) => each.message.id === 'registration' && each.line > line)
   const outlasts = span > SESSION_MARGIN * session
   if (!outlasts && !end) return

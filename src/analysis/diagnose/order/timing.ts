@@ -5,8 +5,8 @@
 
 import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import type { CauseId } from '../causes.ts'
-import type { Log, Occurrence } from '../log/log.ts'
-import { DAY, secondsOf } from '../log/times.ts'
+import { isSameWriter, type Log, type Occurrence } from '../log/log.ts'
+import { msBetween } from '../log/times.ts'
 import { logEventOf } from '../logEvents.ts'
 import { signs } from '../signs.ts'
 import type { Inference } from './inference.ts'
@@ -51,18 +51,22 @@ function* ofStatedTimes(log: Log, { message, settings, stated, line }: Occurrenc
 function* ofYoungClient({ occurrences }: Log): Generator<Inference> {
   const ages = occurrences
     .filter(({ message }) => NOT_IDLE.excludes.some((id) => message.causes.includes(id)))
-    .map(({ createdAt, last }) => 1000 * ((secondsOf(last) - secondsOf(createdAt) + DAY) % DAY))
-  if (ages.length > 0 && ages.every((age) => age < LEAST_IDLE_LIMIT))
+    .map(({ createdAt, lastAt }) => msBetween(createdAt, lastAt))
+  if (ages.length > 0 && ages.every((age) => age >= 0 && age < LEAST_IDLE_LIMIT))
     yield {
       sentence: `The errors come within ${formatResultDuration(Math.round(Math.max(...ages)))} of the client’s start.`,
       ...NOT_IDLE,
     }
 }
 
-/** The times between the lines of a message that name the same node as its first. Empty if the log is too long to keep each line. */
+/**
+ * The times between the lines of a message that have the same node and client as its first. Each client has its own
+ * connections and timers (NetworkClient.handleTimedOutRequests). Empty if the log is too long to keep each line.
+ */
 function gapsOf({ entries }: Log, { message, stated }: Occurrence): number[] {
-  const own = entries.filter(({ id, node }) => id === message.id && node === stated.node)
-  const times = own.every(({ count }) => count === 1) ? own.map(({ at }) => at).sort((a, b) => a - b) : []
+  const ofNode = entries.filter(({ id, node }) => id === message.id && node === stated.node)
+  const own = ofNode.filter(({ instance }) => instance === ofNode[0].instance)
+  const times = ofNode.every(({ count }) => count === 1) ? own.map(({ at }) => at).sort((a, b) => a - b) : []
   return times
     .slice(1)
     .map((at, n) => at - times[n])
@@ -111,6 +115,7 @@ function* ofBothConsumerTimers(log: Log): Generator<Inference> {
   if (
     session?.role === 'consumer' &&
     poll?.role === 'consumer' &&
+    isSameWriter(session, poll) &&
     [session, poll].every(provesExpiry) &&
     areWithin(session, poll, SAME_MOMENT)
   )
