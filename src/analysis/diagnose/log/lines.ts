@@ -1,7 +1,7 @@
 // Turns a log, in any form in which people have it, into plain lines. It keeps only the end of the text.
 
 import { IndentedRecords } from './indentedRecords.ts'
-import { TIMESTAMP } from './timestamp.ts'
+import { LineTimes } from './lineTimes.ts'
 
 export type Line = {
   readonly text: string
@@ -19,12 +19,7 @@ export type Line = {
 
 /** A longer line is read in pieces. */
 const MAX_LINE = 1_000_000
-/** The time of a plain line is within this many characters. */
-const START = 160
 
-/** It captures ms, or else seconds with their fraction or their ns. */
-const EPOCH =
-  /(?:"(?:timeMillis|timestamp|ts|time)": ?|"__REALTIME_TIMESTAMP" ?: ?"|^)(\d{13})(?:\d{3})?\b|(?:"(?:epochSecond|timestamp|ts|time)": ?|^%\d\|)(\d{10})\b(?:\.(\d{1,3})|, ?"nanoOfSecond": ?(\d{1,9}))?/
 /** Of docker compose and of kubectl. */
 const CONTAINER = /^(?:[a-z][\w.-]{0,80} +\||\[pod\/[^\]]{1,200}\]) ?/
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal codes start with the escape character.
@@ -40,24 +35,11 @@ const unescaped = (line: string): string[] =>
     )
     .split(/\\n|#012/)
 
-const TIME_FIELD = new RegExp(`"(?:@t|@?timestamp|ts|time|asctime)": ?"(${TIMESTAMP.source})`)
-
-/** A time before a JSON object is that of the logger. Within an object, a message can have another time than its field. */
-function timeIn(line: string, isJson: boolean): string | undefined {
-  const own =
-    isJson && (TIMESTAMP.exec(line.slice(0, Math.min(line.indexOf('{'), START)))?.[0] ?? TIME_FIELD.exec(line)?.[1])
-  if (own) return own
-  const [, ms, seconds, digits = '', nanos] = ((isJson || line[0] === '%' || line[0] === '1') && EPOCH.exec(line)) || []
-  const fraction = nanos ? nanos.padStart(9, '0').slice(0, 3) : digits.padEnd(3, '0')
-  // biome-ignore lint/style/noRestrictedGlobals: this formats a given time, and reads no clock.
-  if (ms || seconds) return new Date(Number(ms ?? `${seconds}${fraction}`)).toISOString()
-  return TIMESTAMP.exec(isJson ? line : line.slice(0, START))?.[0]
-}
-
 export class LineSplitter {
   private rest = ''
   private number = 1
   private endsInReturn = false
+  private readonly times = new LineTimes()
   private readonly records = new IndentedRecords((text, number) => this.read(text, number))
 
   constructor(private readonly onLine: (line: Line) => void) {}
@@ -88,7 +70,7 @@ export class LineSplitter {
     const [line, source] = [plain.slice(prefix.length), prefix.trim()]
     const isJson = line.includes('{"') || line.includes('{ "')
     for (const record of isJson && /^(?:\{ ?"\w+": ?)?[[,] ?\{/.test(line) ? line.split(BETWEEN_ELEMENTS) : [line]) {
-      let time = timeIn(record, isJson)
+      let time = this.times.read(record, isJson, source)
       let place: Line['place'] = isJson || line[0] === '"' ? 'record' : 'plain'
       for (const text of record.includes('\\') || record.includes('#012') ? unescaped(record) : [record]) {
         this.onLine({ text, width: plain.length, number, time, source, place })
