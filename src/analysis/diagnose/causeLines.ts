@@ -148,6 +148,7 @@ export const actsLike: { readonly [id in CauseId]?: readonly CauseId[] } = {
   'no-majority': ['no-leader', 'no-producer-ids', 'controller-stopped'],
   'long-fetch-wait': ['idle-dropped'],
   'rare-heartbeats': ['consumer-paused'],
+  'rebalance-waits': ['consumer-paused'],
   disk: ['broker-down', 'no-leader', 'follower'],
   'open-files': ['broker-down', 'bootstrap', 'backlog'],
   memory: ['broker-down', 'broker-paused', 'consumer-paused', 'bootstrap', 'application-hangs'],

@@ -88,7 +88,7 @@ export const librdkafka = defineClient({
   ...brokerTimeoutRows('Broker: Request timed out', REQUEST),
   ['connect-timeout', 'Connection setup timed out', [SETUP], { pattern: /out in state CONNECT(?: \(after (\d+)ms)?/, number: 'elapsed' }],
   ['handshake-timeout', 'Connection setup timed out', [SETUP], { pattern: /setup timed out(?: in state \w+ \(after (\d+)ms)?/, number: 'elapsed' }],
-  ['connect-timeout', CONNECT, [], { ...ofKernel, pattern: /(?:Connection|Operation) timed out|did not properly respond/ }],
+  ['connect-timeout', CONNECT, [], { ...ofKernel, timerNote: `The timer is that of TCP. Since librdkafka 1.9, a shorter ${SETUP} ends the attempt sooner.`, pattern: /(?:Connection|Operation) timed out|did not properly respond/ }],
   ['refused', CONNECT, [], ofIpv6],
   ['refused', CONNECT, [], { pattern: /[Ff]ailed/ }],
   ['unresolved', "Failed to resolve '|Host resolution failure", [], generic],

@@ -1,5 +1,6 @@
 // Turns the rows of a client's table into messages. A row gives the client's words and timers for one of the events.
 
+import { sysctlNames } from '../../../base/kafka/kernel/sysctls.ts'
 import { BROKER_IDLE, connectionEvents } from '../events/connections.ts'
 import { COMMIT_TIMER, consumerEvents } from '../events/consumers.ts'
 import { recoveryEvents } from '../events/recovery.ts'
@@ -95,7 +96,10 @@ export const ofIpv6: RowOptions = {
 }
 
 /** For a connection attempt that no timer of the client has ended. */
-export const ofKernel: RowOptions = { meaning: 'The operating system gave up the attempt, which got no response.' }
+export const ofKernel: RowOptions = {
+  meaning: `The operating system gave up the attempt, which got no response. On Linux, ${sysctlNames.synRetries} decides when, by default after about 2 min.`,
+  timerNote: 'The timer is that of TCP. If the client has a shorter connection timeout, it gives up sooner.',
+}
 
 /** For a connection that ends after the client has begun its SASL login. */
 export const duringLogin: RowOptions = {

@@ -1,5 +1,6 @@
 // What can happen to the connections of any client.
 
+import { sysctlNames } from '../../../base/kafka/kernel/sysctls.ts'
 import type { ClientEvent } from '../types.ts'
 
 export const BROKER_IDLE = 'connections.max.idle.ms'
@@ -63,7 +64,7 @@ export const connectionEvents = {
   'connection-lost': {
     event: 'other',
     title: 'The operating system gives up a connection',
-    meaning: 'Its packets got no response for a long time.',
+    meaning: `Its packets got no response for a long time. On Linux, ${sysctlNames.dataRetries} limits the retransmissions, and ${sysctlNames.keepaliveIdle} decides when keepalive probes start.`,
     timerNote: 'The timer is that of TCP, for retransmissions or for keepalive.',
     causes: ['idle-dropped', 'firewall', 'frozen-process'],
   },

@@ -12,6 +12,10 @@ export const REBALANCE = 'rebalance.timeout.ms'
 export const SETUP = 'socket.connection.setup.timeout.ms'
 export const FETCH = 'controller.quorum.fetch.timeout.ms'
 
+/** KAFKA-19294 changed it (BrokerServer.startup). */
+export const HEARTBEAT_WAIT =
+  'Since Kafka 3.9.2 and 4.0.1, a heartbeat waits for one heartbeat interval. In 4.0.0 and before 3.9.2, it waits for half of the session.'
+
 export const blocked = (ms: number): ImpliedValues => ({ [MAX_BLOCK]: exactly(ms) })
 export const called = (ms: number): ImpliedValues => ({
   [API]: exactly(ms, 'The application may have passed its own timeout.'),

@@ -6,6 +6,7 @@ import { exactly } from '../values.ts'
 import { COORDINATOR_ID } from './nodeIds.ts'
 import {
   cancelled,
+  HEARTBEAT_WAIT,
   hasTimedOut,
   isOfWorker,
   isRaft,
@@ -80,7 +81,7 @@ export const requestMessages: readonly JavaMessage[] = [
         process: 'server',
         settings,
         meaning:
-          'The active controller did not respond. A heartbeat waits for half of the session up to Kafka 4.0, and for 1 interval since 4.1.',
+          `The active controller did not respond. ${HEARTBEAT_WAIT}`,
         causes: ['controller-paused', 'no-majority', 'controller-disk', 'broker-paused'],
       }),
     )

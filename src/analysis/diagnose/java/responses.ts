@@ -78,4 +78,16 @@ export const responseMessages: readonly JavaMessage[] = [
     causes: ['no-leader', 'advertised', 'new-topic'],
     run: { situation: 'records', endsIn: [{ rule: 'held-without-leader' }] },
   },
+  {
+    id: 'no-matching-listener',
+    event: 'other',
+    shows: 'response',
+    keyword: 'without a matching listener',
+    title: 'Partitions have leader brokers without a matching listener',
+    source: 'NetworkClient',
+    settings: [],
+    meaning:
+      'A broker responds, and knows no address of the leader for the listener that the client uses. Either the leader is down, or it lacks that listener.',
+    causes: ['no-leader', 'broker-down', 'advertised'],
+  },
 ]

@@ -2,7 +2,7 @@
 
 import type { JavaMessage } from '../types.ts'
 import { exactly, noticedLate } from '../values.ts'
-import { disconnected, FETCH, POLL, REQUEST, SESSION, timedOut, withoutActiveController } from './parts.ts'
+import { disconnected, FETCH, HEARTBEAT_WAIT, POLL, REQUEST, SESSION, timedOut, withoutActiveController } from './parts.ts'
 
 export const serverMessages: readonly JavaMessage[] = [
   ...['Error sending fetch request', 'was disconnected before the response was read'].map(
@@ -288,7 +288,7 @@ export const serverMessages: readonly JavaMessage[] = [
     source: 'BrokerLifecycleManager',
     settings: ['broker.session.timeout.ms', 'broker.heartbeat.interval.ms'],
     meaning:
-      'The broker has no connection to an active controller, or gets no response from it. It waits for half of the session up to Kafka 4.0, and for 1 interval since 4.1.',
+      `The broker has no connection to an active controller, or gets no response from it. ${HEARTBEAT_WAIT}`,
     causes: ['no-majority', 'controller-address', 'controller-paused', 'dns'],
     run: withoutActiveController,
   },

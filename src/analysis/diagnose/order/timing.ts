@@ -101,6 +101,43 @@ function* ofRegularGaps(log: Log, occurrence: Occurrence): Generator<Inference> 
     )
 }
 
+/** The default of broker.session.timeout.ms. */
+const BROKER_SESSION = 9000
+
+/** Only a heartbeat unfences a broker, and it starts a new session. So a whole session fits between two fencings. */
+function* ofRepeatedFencing(log: Log, occurrence: Occurrence): Generator<Inference> {
+  const { message, stated, line } = occurrence
+  if (message.event !== 'fencing-broker' || stated.node === undefined) return
+  const shortestGap = Math.min(...gapsOf(log, occurrence))
+  if (shortestGap < BROKER_SESSION)
+    yield {
+      sentence: `From line ${line}, broker ${stated.node} is fenced twice within ${formatResultDuration(shortestGap)}. It must have sent a heartbeat in between, so its session is even shorter than that.`,
+      supports: ['too-short'],
+      excludes: ['broker-down'],
+      excluded: 'A stopped broker',
+    }
+}
+
+/** Whether the first line of `b` comes at once after that of `a`. Without times, it must be the next line. */
+function followsAtOnce(a: Occurrence, b: Occurrence): boolean {
+  const gap = msBetween(a.stated.at, b.stated.at)
+  return Number.isNaN(gap) ? b.line === a.line + 1 : gap >= 0 && gap <= SAME_MOMENT
+}
+
+/** At its connection timeout, KafkaJS ends the socket, and Node.js then reports the unfinished handshake (Connection.connect). */
+function* ofAbortedHandshake({ occurrences }: Log): Generator<Inference> {
+  const ofTimer = occurrences.filter(({ message }) => message.settings[0] === 'connectionTimeout')
+  const timeout = ofTimer.find(({ message }) => message.event === 'connect-timeout')
+  const close = ofTimer.find(({ message }) => message.event === 'handshake-closed')
+  if (timeout && close && followsAtOnce(timeout, close))
+    yield {
+      sentence: `The handshake in line ${close.line} ends right after the timeout in line ${timeout.line}, at which the client closes the connection itself.`,
+      supports: ['slow-connect'],
+      excludes: ['tls', 'credentials'],
+      excluded: 'A mistake in TLS or SASL',
+    }
+}
+
 const withSetting = ({ occurrences }: Log, key: string): Occurrence | undefined =>
   occurrences.find(({ message }) => message.settings[0] === key && !message.isTimerOptional)
 
@@ -148,7 +185,8 @@ function* ofTwoSilentPeers(log: Log): Generator<Inference> {
 }
 
 export const timingInferencesOf = (log: Log): Inference[] => [
-  ...log.occurrences.flatMap((occurrence) => [...ofStatedTimes(log, occurrence), ...ofRegularGaps(log, occurrence)]),
+  ...log.occurrences.flatMap((occurrence) => [...ofStatedTimes(log, occurrence), ...ofRegularGaps(log, occurrence), ...ofRepeatedFencing(log, occurrence)]),
+  ...ofAbortedHandshake(log),
   ...ofYoungClient(log),
   ...ofBothConsumerTimers(log),
   ...ofTwoSilentPeers(log),
