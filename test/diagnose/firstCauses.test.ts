@@ -21,7 +21,8 @@ const sessionEnds = (lastError: string): string =>
 const kafkajs = (time: string, message: string): string =>
   JSON.stringify({ level: 'ERROR', timestamp: `2026-05-12T${time}Z`, logger: 'kafkajs', message })
 const TIMED_OUT = '[Connection] Connection timeout'
-const NO_TLS = '[Connection] Connection error: Client network socket disconnected before secure TLS connection was established'
+const NO_TLS =
+  '[Connection] Connection error: Client network socket disconnected before secure TLS connection was established'
 
 // biome-ignore format: a case is one line.
 test.each([
@@ -40,7 +41,10 @@ test.each([
 ])('%s', (_, lines, first) => expect(diagnose(lines).causes[0]?.id).toBe(first))
 
 test.each([
-  ['rdkafka b:9092/bootstrap: Connect to ipv4#192.0.2.11:9092 failed: Connection timed out (after 127310ms in state CONNECT)', 'tcp_syn_retries'],
+  [
+    'rdkafka b:9092/bootstrap: Connect to ipv4#192.0.2.11:9092 failed: Connection timed out (after 127310ms in state CONNECT)',
+    'tcp_syn_retries',
+  ],
   ['kafkajs Connection error: connect ETIMEDOUT 192.0.2.11:9092', 'tcp_syn_retries'],
   ['[sarama] dial tcp 192.0.2.11:9092: connect: connection timed out', 'tcp_syn_retries'],
   ['kafkajs Connection error: read ETIMEDOUT', 'tcp_retries2'],
@@ -48,6 +52,11 @@ test.each([
   const [{ message, timer }] = diagnose([line]).matches
   expect(message.meaning).toContain(sysctl)
   expect(timer.join('')).not.toContain('names no timeout setting')
+})
+
+test('the evidence for a rebalance has the line of the session', () => {
+  const { causes } = diagnose([COMMIT_IN_REBALANCE, sessionEnds('Broker: Group rebalance in progress')])
+  expect(causes[0].evidence).toContain('line 2')
 })
 
 test.each([

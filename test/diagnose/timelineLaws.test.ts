@@ -40,7 +40,7 @@ test('each drawn time is the timestamp of a line, less a duration from that line
     runs,
   ))
 
-const TIMES = ['from', 'to', 'at']
+const TIMES = ['from', 'to', 'at', 'firstAt', 'lastAt', 'createdAt']
 const CLOCK = /(?:[A-Z][a-z]{2} \d+, |day -?\d+, |[\d/-]{8,10}[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?/g
 
 /** The diagnosis with the times of its picture counted from the picture's start, and without times in its words. */

@@ -72,7 +72,8 @@ const collectors = {
   CloudWatch: (p, line) => `${p.date}T${p.time}.123000+00:00 ecs/orders/3f9c2b ${line}`,
   CSV: (p, line) => `"${p.date} ${p.time}","${line}"`,
   'Docker’s JSON file': (p, log) => JSON.stringify({ log, stream: 'stdout', time: `${p.date}T${p.time}Z` }),
-  journald: (p, line) => JSON.stringify({ __REALTIME_TIMESTAMP: `${Date.parse(`${p.date}T${p.time}Z`)}000`, MESSAGE: line }),
+  journald: (p, line) =>
+    JSON.stringify({ __REALTIME_TIMESTAMP: `${Date.parse(`${p.date}T${p.time}Z`)}000`, MESSAGE: line }),
 }
 
 const applications = {
@@ -92,7 +93,10 @@ test.each(Object.entries(collectors))('the time of the application counts, and n
       fc.property(cases, ([seconds, delay]) => {
         const ms = 1000 * seconds
         const lines = write(partsOf(ms), ms).map((line) => collect(partsOf(ms + 1000 * delay), line))
-        expect(readLog(lines.join('\n')).entries.map(({ at }) => at), name).toEqual([ms])
+        expect(
+          readLog(lines.join('\n')).entries.map(({ at }) => at),
+          name,
+        ).toEqual([ms])
       }),
       { numRuns: sampledRuns(20) },
     )
@@ -105,6 +109,4 @@ test.each([
   `09:16:12 ERROR {"timestamp":"2025-03-04T09:00:00Z"} ${MESSAGE}`,
   `09:16:12 Cannot send {"timestamp":"2025-03-04T09:00:00Z"} ${MESSAGE}`,
   `{"message":"Batch of 09:00:00 failed: ${MESSAGE}","time":"09:16:12"}`,
-])('a time within a message does not count: %s', (line) =>
-  expect(readLog(line).occurrences[0].first).toBe('09:16:12'),
-)
+])('a time within a message does not count: %s', (line) => expect(readLog(line).occurrences[0].first).toBe('09:16:12'))

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { MONTHS } from '../../src/analysis/diagnose/log/clock.ts'
 import { diagnosisOf } from '../../src/analysis/diagnose/diagnosis.ts'
+import { MONTHS } from '../../src/analysis/diagnose/log/clock.ts'
 import { readLog } from '../../src/analysis/diagnose/readLog.ts'
 import { sampledRuns } from '../support/sample.ts'
 import '../support/propertySeed.ts'
@@ -54,7 +54,7 @@ test('the timers of two consumers do not expire together', () => {
 
 describe('days count', () => {
   const forms: Record<string, (time: string) => string> = {
-    ISO: (time) => time,
+    'ISO 8601': (time) => time,
     log4j: (time) => `[${time.slice(0, 10)} ${time.slice(11, 19)},000]`,
     syslog: (time) => `${MONTHS[Number(time.slice(5, 7)) - 1]} ${time.slice(8, 10)} ${time.slice(11, 19)} host app[7]:`,
   }
@@ -83,9 +83,8 @@ describe('days count', () => {
 
   test('for how rare a disconnect is', () => {
     const summaryAfter = (gap: number): string =>
-      diagnose(
-        [0, gap].map((seconds) => `${iso(seconds)} FAIL|rdkafka#producer-1| b:9092/bootstrap: Disconnected`),
-      ).summary
+      diagnose([0, gap].map((seconds) => `${iso(seconds)} FAIL|rdkafka#producer-1| b:9092/bootstrap: Disconnected`))
+        .summary
     expect(summaryAfter(DAY_SECONDS + 5)).toBe(summaryAfter(3600))
     expect(summaryAfter(5)).not.toBe(summaryAfter(3600))
   })

@@ -32,8 +32,7 @@ const isLate = ({ createdAt, firstAt }: Occurrence): boolean => msBetween(create
 /** A client with a wrong setup fails again within seconds. */
 const RARE_MS = 300_000
 const isRareDisconnect = ({ message, count, firstAt, lastAt }: Occurrence): boolean =>
-  message.causes.includes('idle-closed') &&
-  msBetween(firstAt, lastAt) > RARE_MS * (count - 1)
+  message.causes.includes('idle-closed') && msBetween(firstAt, lastAt) > RARE_MS * (count - 1)
 
 /** A broker that has stopped can give any timeout of a client. It follows the first 3 usual causes. Until a client has worked, `bootstrap` covers it. */
 function withStoppedBroker({ message, role }: Occurrence, hasWorked: boolean): readonly CauseId[] {

@@ -14,7 +14,7 @@ import { SettingLists } from './log/settingLists.ts'
 import { type MessageTally, readSigns, Tallies } from './log/tallies.ts'
 import { RecordTime } from './log/times.ts'
 import { ExceptionChain, QuotedSource } from './log/traces.ts'
-import { settingLinesOf, WrappedLine } from './log/wrapping.ts'
+import { type LinePart, settingLinesOf, WrappedLine } from './log/wrapping.ts'
 import { processIn, Writers } from './log/writers.ts'
 import { clients } from './messages.ts'
 import { NodeHistoryReader } from './order/nodeHistory.ts'
@@ -193,7 +193,7 @@ export class LogReader {
       for (const tally of this.recent.tallies) readSigns(tally, text.slice(0, SEARCHED))
   }
 
-  private readSettings(parts: readonly Line[]): void {
+  private readSettings(parts: readonly LinePart[]): void {
     for (const text of settingLinesOf(parts)) this.lists.read(text, parts[0].source, this.clock)
   }
 

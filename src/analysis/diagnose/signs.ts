@@ -38,7 +38,7 @@ export const signs: readonly Sign[] = [
   { pattern: /certificate.verify.failed|x509: |PKIX path|self.signed cert|(?<!require )SASL authentication|(?<!\(1\) )Authentication ?fail/i, words: 'an error about a certificate or a login', supports: ['credentials'], rulesOut: ['empty-proxy'] },
   { pattern: /certificate.verify.failed|x509: cert|PKIX path|self.signed cert/i, words: 'a certificate, so both sides use TLS', rulesOut: ['tls', 'other-service', 'versions'] },
   { pattern: /last error was Local: Broker transport failure/, words: 'a failed connection to the coordinator, which the consumer has noticed', supports: ['broker-down'] },
-  { pattern: /last error was Broker: Group rebalance in progress/, words: 'a rebalance as the coordinator’s last response to a heartbeat', supports: ['rebalance-waits'], adds: 'rebalance-waits', against: { excludes: ['broker-down'], excluded: 'A stopped broker' } },
+  { pattern: /last error was Broker: Group rebalance in progress/, words: 'a rebalance as the coordinator’s last response to a heartbeat', supports: ['rebalance-waits'], adds: 'rebalance-waits' },
   { pattern: /last error was Broker: /, words: 'an error with which a broker has responded to a heartbeat', against: { excludes: ['consumer-paused', 'frozen-process', 'broker-paused', 'firewall'], excluded: 'A pause or a lost network' } },
   { pattern: /does not support METADATA\b/, words: 'a node without METADATA, which each broker has', adds: 'controller-port', supports: ['controller-port'] },
   { pattern: /\brebalanc(?:e|ing)\b/, words: 'a rebalance next to the error', supports: ['long-rebalance'] },

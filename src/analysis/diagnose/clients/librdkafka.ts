@@ -137,5 +137,5 @@ export const librdkafka = defineClient({
   ['session-rejected', 'Broker: Invalid session timeout'],
   ['mixed-group', 'Broker: Inconsistent group protocol'],
   ['instance-fenced', 'Broker: Static consumer fenced'],
-  ['rebalancing', 'Broker: Group rebalance in progress'],
+  ['rebalancing', 'Broker: Group rebalance in progress', [], { unless: /last error was/ }],
 ])

@@ -80,8 +80,7 @@ export const requestMessages: readonly JavaMessage[] = [
         source: 'NetworkClient',
         process: 'server',
         settings,
-        meaning:
-          `The active controller did not respond. ${HEARTBEAT_WAIT}`,
+        meaning: `The active controller did not respond. ${HEARTBEAT_WAIT}`,
         causes: ['controller-paused', 'no-majority', 'controller-disk', 'broker-paused'],
       }),
     )

@@ -2,7 +2,16 @@
 
 import type { JavaMessage } from '../types.ts'
 import { exactly, noticedLate } from '../values.ts'
-import { disconnected, FETCH, HEARTBEAT_WAIT, POLL, REQUEST, SESSION, timedOut, withoutActiveController } from './parts.ts'
+import {
+  disconnected,
+  FETCH,
+  HEARTBEAT_WAIT,
+  POLL,
+  REQUEST,
+  SESSION,
+  timedOut,
+  withoutActiveController,
+} from './parts.ts'
 
 export const serverMessages: readonly JavaMessage[] = [
   ...['Error sending fetch request', 'was disconnected before the response was read'].map(
@@ -287,8 +296,7 @@ export const serverMessages: readonly JavaMessage[] = [
     title: 'Unable to send a heartbeat',
     source: 'BrokerLifecycleManager',
     settings: ['broker.session.timeout.ms', 'broker.heartbeat.interval.ms'],
-    meaning:
-      `The broker has no connection to an active controller, or gets no response from it. ${HEARTBEAT_WAIT}`,
+    meaning: `The broker has no connection to an active controller, or gets no response from it. ${HEARTBEAT_WAIT}`,
     causes: ['no-majority', 'controller-address', 'controller-paused', 'dns'],
     run: withoutActiveController,
   },

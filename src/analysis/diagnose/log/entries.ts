@@ -70,14 +70,25 @@ export class Entries {
     const { kind, at } = stamp
     const periods = byClock.get(kind) ?? new Periods(at)
     byClock.set(kind, periods)
-    periods.add({ line, at, stated, clientName, count: 1, earliest: { line, at }, latestAt: at, firstLine: line, lastLine: line })
+    periods.add({
+      line,
+      at,
+      stated,
+      clientName,
+      count: 1,
+      earliest: { line, at },
+      latestAt: at,
+      firstLine: line,
+      lastLine: line,
+    })
   }
 
   /** Returns the earliest and the latest time of each entry. */
   ends(): Stamp[] {
     const stamps: Stamp[] = []
     for (const [kind, { entries }] of this.byClock)
-      for (const { earliest, latestAt } of entries.values()) stamps.push({ kind, at: earliest.at }, { kind, at: latestAt })
+      for (const { earliest, latestAt } of entries.values())
+        stamps.push({ kind, at: earliest.at }, { kind, at: latestAt })
     return stamps
   }
 }
@@ -104,7 +115,14 @@ export function timedPartOf(
     if (by === undefined) return []
     const instance = clientNames.indexOf(clientName)
     return [
-      { ...rest, ...stated, instance, at: at + by, earliest: { ...earliest, at: earliest.at + by }, latestAt: latestAt + by },
+      {
+        ...rest,
+        ...stated,
+        instance,
+        at: at + by,
+        earliest: { ...earliest, at: earliest.at + by },
+        latestAt: latestAt + by,
+      },
     ]
   })
   const timeOf = (stamp: Stamp | undefined): number | undefined => {

@@ -64,7 +64,11 @@ export class Tallies {
   }
 
   /** Returns the tally if it still takes the signs of the next lines. */
-  add(hit: Hit, writers: readonly string[], { source, line, time, stamp, process }: Position): MessageTally | undefined {
+  add(
+    hit: Hit,
+    writers: readonly string[],
+    { source, line, time, stamp, process }: Position,
+  ): MessageTally | undefined {
     const { message, values, text } = hit
     const all = this.found.get(message) ?? []
     const tallies = all.filter(

@@ -185,7 +185,11 @@ function* ofTwoSilentPeers(log: Log): Generator<Inference> {
 }
 
 export const timingInferencesOf = (log: Log): Inference[] => [
-  ...log.occurrences.flatMap((occurrence) => [...ofStatedTimes(log, occurrence), ...ofRegularGaps(log, occurrence), ...ofRepeatedFencing(log, occurrence)]),
+  ...log.occurrences.flatMap((occurrence) => [
+    ...ofStatedTimes(log, occurrence),
+    ...ofRegularGaps(log, occurrence),
+    ...ofRepeatedFencing(log, occurrence),
+  ]),
   ...ofAbortedHandshake(log),
   ...ofYoungClient(log),
   ...ofBothConsumerTimers(log),
