@@ -60,7 +60,7 @@ function prepare(
     hasUnknownImage: component === 'broker' && context.framework.basis === 'guess',
     isGuessed: isGuessed(input.sections[index]),
     unresolved: input.sections[index].unresolved,
-    hasOneLocalServer: entries.some(({ addresses }) => addresses === 'local'),
+    hasOneBootstrapServer: entries.some(({ addresses }) => addresses === 'one server'),
     brokers: context.brokers,
     controllers: input.sections[index].layout?.controllers,
     framework: context.framework.value,

@@ -45,8 +45,8 @@ export type Configuration = GivenConfig & {
   readonly framework?: FrameworkId
   /** Its framework polls while the application processes records. */
   readonly keepsPolling?: boolean
-  /** The only bootstrap server is on the client's own host. */
-  readonly hasOneLocalServer?: boolean
+  /** The only bootstrap server is an IP address or the client's own host. */
+  readonly hasOneBootstrapServer?: boolean
   readonly hasUnknownImage?: boolean
   /** The keys only look like Kafka's (input/conventions.ts). */
   readonly isGuessed?: boolean
@@ -95,6 +95,8 @@ export type CheckResult = {
   readonly scenario?: Scenario | undefined
   /** Why no run shows it. */
   readonly noRun?: string
+  /** The only run that could show it has more brokers than the file, so no other run stands in. */
+  readonly needsMoreBrokers?: true
   readonly fix?: Fix | undefined
   /** Why no fix is offered. */
   readonly noFix?: string

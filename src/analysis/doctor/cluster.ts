@@ -73,6 +73,27 @@ export function givenFactor(config: Configuration): number | undefined {
 export const certainBrokers = ({ brokers }: Configuration): number | undefined =>
   brokers?.basis === 'guess' ? undefined : brokers?.value
 
+/** The number of brokers that the file is judged with. A guess does not count if the file's replication factor contradicts it. */
+export function judgedBrokers(config: Configuration): number | undefined {
+  const guess = config.brokers?.value
+  const isContradicted = guess !== undefined && (givenFactor(config) ?? 1) > guess
+  return isContradicted ? certainBrokers(config) : guess
+}
+
+/** A run has this many brokers, voters or bootstrap servers, unless the file states fewer. */
+export const USUAL_NODES = 3
+
+export const brokersInRun = (config: Configuration): number =>
+  Math.min(judgedBrokers(config) ?? USUAL_NODES, USUAL_NODES)
+
+export const hasOneBroker = (config: Configuration): boolean => judgedBrokers(config) === 1
+
+export const votersInRun = (config: Configuration): number =>
+  hasOneVoter(config) ? 1 : Math.min(voterCountOf(config) ?? USUAL_NODES, USUAL_NODES)
+
+/** Whether the other voters are a majority while the active controller is down. */
+export const canReplaceController = (config: Configuration): boolean => votersInRun(config) === USUAL_NODES
+
 /** The number of brokers that a fix may count on. If it is not certain, the file's replication factors limit it. */
 export function shownBrokers(config: Configuration): number {
   const factors = [config, ...config.others]

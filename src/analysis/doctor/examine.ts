@@ -54,7 +54,9 @@ export async function examine(given: Configuration, to: string | undefined, cont
   const isChecked = ({ id, keys }: Finding): boolean =>
     checked.some((each) => each.id === id && each.keys[0] === keys[0])
   for (const finding of [...checked, ...unknown.filter((each) => !isChecked(each))]) {
-    const withRun = await withIntendedRun(finding, config, context).catch((error) => context.fail(finding.title, error))
+    const withRun = finding.needsMoreBrokers
+      ? undefined
+      : await withIntendedRun(finding, config, context).catch((error) => context.fail(finding.title, error))
     findings.push(withReasons(withRun ?? finding, NO_RUN))
   }
   return { findings, upgrade: to ? await behaviorChanges(config, to, checked, context) : [] }

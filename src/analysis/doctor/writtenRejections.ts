@@ -25,8 +25,8 @@ const listenerErrors = {
 export function judgeAsWritten(section: Section, config: GivenConfig): { verdict: Verdict; findings: Finding[] } {
   const ofText = verdictOf(config)
   const rejections = section.entries.flatMap((entry): Rejection[] => {
-    const { key, addresses = 'local' } = entry
-    if (addresses !== 'local' && config.component === 'broker')
+    const { key, addresses = 'one server' } = entry
+    if (addresses !== 'one server' && config.component === 'broker')
       return [{ shape: 'listeners', stage: 'config', keys: [key], involved: [key], ...listenerErrors[addresses] }]
     const given = numberClassOf(section, entry)
     const type = definitionOf(config.component, config.kafka, key)?.type

@@ -1,7 +1,7 @@
 // The bars of brokers and controllers.
 
 import type { Configuration } from '../check.ts'
-import { mayHaveRole, usesZooKeeper } from '../cluster.ts'
+import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../cluster.ts'
 import type { BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
 
@@ -65,8 +65,10 @@ function replicationGroup(config: Configuration): readonly BarGroup[] {
 
 export function brokerGroups(config: Configuration): readonly BarGroup[] {
   const isKRaft = hasSetting(config, FETCH) && !(usesZooKeeper(config) && hasSetting(config, ZOOKEEPER))
+  // The only voter is always the leader, so it neither fetches nor waits for votes.
+  const hasOtherVoters = isKRaft && mayHaveRole(config, 'controller') && !hasOneVoter(config)
   return [
-    ...(isKRaft && mayHaveRole(config, 'controller') ? quorumGroup(config) : []),
+    ...(hasOtherVoters ? quorumGroup(config) : []),
     // Only the controller's session timeout counts.
     ...(!isKRaft || mayHaveRole(config, 'controller') ? sessionGroup(config, isKRaft ? SESSION : ZOOKEEPER) : []),
     ...(mayHaveRole(config, 'broker') ? replicationGroup(config) : []),

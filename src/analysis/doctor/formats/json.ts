@@ -25,7 +25,7 @@ function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
     headline,
     severity,
     ...rest,
-    findings: findings.map(({ problem, cost, doubt, parts, brokers, relatedKeys, ...finding }) => ({
+    findings: findings.map(({ problem, cost, doubt, parts, brokers, needsMoreBrokers, relatedKeys, ...finding }) => ({
       name: nameOf(finding.id),
       ...plain(finding),
       ...(finding.fix && {

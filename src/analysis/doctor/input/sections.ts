@@ -112,7 +112,7 @@ function signatureOf({ component, entries, defaults, ignored, unresolved, contex
     framework.basis,
     isGuess(context.convention),
     brokers?.value,
-    entries.some(({ addresses }) => addresses && addresses !== 'local'),
+    entries.some(({ addresses }) => addresses && addresses !== 'one server'),
   ]
   return JSON.stringify([who, ofStreams, unresolved?.toSorted(), ...[entries, defaults, ignored].map(linesOf)])
 }

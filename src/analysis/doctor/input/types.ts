@@ -27,8 +27,8 @@ export type Entry = {
   readonly written: string
   /** The value is a stand-in. */
   readonly hidden?: true
-  /** What the hidden addresses show: the only one is on this host, or a broker rejects its listeners. */
-  readonly addresses?: 'local' | 'shared port' | 'path in host'
+  /** What the hidden addresses show: they stand for only one server, or a broker rejects its listeners. */
+  readonly addresses?: 'one server' | 'shared port' | 'path in host'
   readonly doubt?: CodeDoubt
   /** The value as the file spells it, if that differs: `3s` for 3000. */
   readonly writtenValue?: string

@@ -1,7 +1,8 @@
 // Checks that the first send() survives an unreachable bootstrap server.
 
 import { hasSetting } from '../../../analysis/doctor/bars/parts.ts'
-import type { Check, Configuration, FindingSeverity, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
+import type { Check, CheckResult, Configuration, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
+import { brokersInRun, USUAL_NODES } from '../../../analysis/doctor/cluster.ts'
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -14,16 +15,32 @@ import { FIRST_WITH_SETUP_TIMEOUT, wholeSecondsAbove } from './parts.ts'
 
 /** With this seed, jitter adds almost its full 20%, and only Kafka 0.8.2 picks the unreachable server again. */
 const SEED = 427
-const SERVERS = 3
 /** Long enough for the kernel to time out an attempt, in ms. */
 const AFTER_KERNEL_TIMEOUT = 150_000
 
-export const unreachableBootstrapServer = ({ assumed }: Configuration): Setup => ({
+/** Undefined for a single name or a placeholder, which can stand for any number of servers. */
+function listedServers({ given, hasOneBootstrapServer }: Configuration): number | undefined {
+  if (hasOneBootstrapServer) return 1
+  const count = given['bootstrap.servers']?.split(',').filter(Boolean).length ?? 0
+  return count > 1 ? count : undefined
+}
+
+const serversInRun = (config: Configuration): number =>
+  Math.min(listedServers(config) ?? USUAL_NODES, brokersInRun(config))
+
+/** If the only server is unreachable, no timeout helps. */
+export const hasSecondServer = (config: Configuration): boolean => serversInRun(config) > 1
+
+export const unreachableBootstrapServer = (config: Configuration): Setup => ({
   lab: 'client',
-  title: '1 of 3 bootstrap servers drops all packets',
+  title: `1 of ${serversInRun(config)} bootstrap servers drops all packets`,
   seed: SEED,
   until: AFTER_KERNEL_TIMEOUT,
-  world: world(SERVERS, 1, { latency: assumed.latency, jitter: true, workload: { kind: 'busy', node: 0 } }),
+  world: world(serversInRun(config), 1, {
+    latency: config.assumed.latency,
+    jitter: true,
+    workload: { kind: 'busy', node: 0 },
+  }),
 })
 
 /** Enough ms to time out 1 attempt and get metadata from another server. */
@@ -47,20 +64,28 @@ export function candidatesFor(config: Configuration, blockKey: string): readonly
   return [...(canShorten ? [[changeTo(SETUP, half)]] : []), [changeTo(blockKey, timeToMoveOn(config))]]
 }
 
-/** The run has 3 servers. A file with 1 address, or with a placeholder, may have no other to move on to. */
+/** The run has several servers. A file with 1 name, or with a placeholder, may have no other to move on to. */
 export const describeSingleServer = ({ given }: Configuration): string =>
   given['bootstrap.servers']?.includes(',') === false
     ? ' This is about a list of several servers, or a name with several addresses. If the only server is unreachable, no timeout helps.'
     : ''
 
-/** A server on the client's own host does not drop its packets, and there is no second one to try. */
-export const severityOfGivingUp = ({ hasOneLocalServer }: Configuration): FindingSeverity =>
-  hasOneLocalServer ? 'notable' : 'risky'
+/** Says so if the file lists more servers than the run has. */
+function describeServerCount(config: Configuration): string {
+  const [listed = 0, inRun] = [listedServers(config), serversInRun(config)]
+  return listed > inRun ? ` The run has ${inRun} servers, not ${listed}.` : ''
+}
 
-/** Says so if the file lists fewer or more servers than the run has. */
-function describeServerCount({ given }: Configuration): string {
-  const count = given['bootstrap.servers']?.split(',').length ?? SERVERS
-  return count > 1 && count !== SERVERS ? ` The run has ${SERVERS} servers, not ${count}.` : ''
+/** With a single server, only a limit of 0 is too short. */
+function withOneServer(config: Configuration, blockKey: string): CheckResult | undefined {
+  if (numberIn(config, blockKey) !== 0) return undefined
+  return {
+    severity: 'notable',
+    problem: 'send() does not wait for metadata',
+    keys: [blockKey],
+    sentence: ['With ', settingIn(config, blockKey), ', the first record fails even if the server is healthy.'],
+    noRun: 'It follows from the values alone.',
+  }
 }
 
 export const bootstrapCheck: Check = {
@@ -76,6 +101,7 @@ export const bootstrapCheck: Check = {
     const usesFetchKey =
       !hasSetting(config, 'max.block.ms') || (hasSetting(config, fetchKey) && fetchKey in config.given)
     const blockKey = usesFetchKey ? fetchKey : 'max.block.ms'
+    if (!hasSecondServer(config)) return withOneServer(config, blockKey)
     const trial = await runTrial(config, run, {
       ...unreachableBootstrapServer(config),
       until: Math.min(2 * timeToMoveOn(config), AFTER_KERNEL_TIMEOUT),
@@ -111,7 +137,7 @@ export const bootstrapCheck: Check = {
       doubt,
     ]
     return {
-      severity: state === 'continued' ? 'fine' : severityOfGivingUp(config),
+      severity: state === 'continued' ? 'fine' : 'risky',
       problem: state === 'blocked' ? 'send() stays blocked by 1 unreachable server' : undefined,
       keys: [blockKey, SETUP].filter((key) => hasSetting(config, key)),
       sentence,

@@ -1,7 +1,7 @@
 // The checks of a client's connection settings.
 
 import type { LabDoctor } from '../../../analysis/doctor/check.ts'
-import { bootstrapCheck, unreachableBootstrapServer } from './bootstrap.ts'
+import { bootstrapCheck, hasSecondServer, unreachableBootstrapServer } from './bootstrap.ts'
 import { firstCallCheck } from './firstCall.ts'
 import { growthChecks } from './growth.ts'
 import { handshakeCheck, shortSetupCheck } from './handshake.ts'
@@ -10,5 +10,7 @@ export const doctor: LabDoctor = {
   checks: [handshakeCheck, bootstrapCheck, firstCallCheck, ...growthChecks, shortSetupCheck],
   smokeTests: () => [],
   baseline: (config) =>
-    config.component === 'producer' && !config.librdkafka ? unreachableBootstrapServer(config) : undefined,
+    config.component === 'producer' && !config.librdkafka && hasSecondServer(config)
+      ? unreachableBootstrapServer(config)
+      : undefined,
 }

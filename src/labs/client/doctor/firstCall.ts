@@ -12,7 +12,7 @@ import { apiCallResult } from '../requests/results/apiCall.ts'
 import {
   candidatesFor,
   describeSingleServer,
-  severityOfGivingUp,
+  hasSecondServer,
   timeToMoveOn,
   unreachableBootstrapServer,
 } from './bootstrap.ts'
@@ -44,8 +44,8 @@ export const firstCallCheck: Check = {
   components: ['consumer', 'admin'],
   javaOnly: 'Each call of librdkafka takes its own timeout.',
   async examine(config, run) {
+    if (!hasSecondServer(config)) return undefined
     const limitKey = hasSetting(config, API) ? API : REQUEST
-
     const trial = await runTrial(config, run, {
       ...firstServerUnreachable(config),
       measure: (trace, _, { blocked }) => ({
@@ -66,7 +66,7 @@ export const firstCallCheck: Check = {
     // If the healthy servers fail too, the cause is another setting.
     if (fails && movedOn && !fix?.changes.every(({ value }) => value !== undefined)) return undefined
     return {
-      severity: fails ? severityOfGivingUp(config) : 'fine',
+      severity: fails ? 'risky' : 'fine',
       keys: [limitKey, SETUP].filter((key) => hasSetting(config, key)),
       sentence: [
         'With ',

@@ -2,6 +2,7 @@
 
 import { formatLimit, hasSetting } from '../../../analysis/doctor/bars/parts.ts'
 import type { Check, CheckResult, CheckRunner, Configuration } from '../../../analysis/doctor/check.ts'
+import { brokersInRun } from '../../../analysis/doctor/cluster.ts'
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, type FixResult, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -31,6 +32,9 @@ const MAX_ATTEMPTS = 500
 
 const refuses: Fault = { at: 0, kind: 'refuse', node: 0, on: true }
 const toLeader = { kind: 'leader', node: 0 } as const
+
+/** The leader, and a healthy broker if the cluster has another. */
+const brokersFor = (config: Configuration): number => Math.min(2, brokersInRun(config))
 
 const valuesOf = (config: Configuration, pair: Pair): number[] => pair.map((key) => numberIn(config, key))
 
@@ -81,7 +85,12 @@ async function constantReconnect(config: Configuration, run: CheckRunner, cause:
     ...connectionsOfAnyClient,
     title: 'A broker refuses connections',
     until,
-    world: world(2, 0, { faults: [refuses], workload: toLeader, latency: LATENCY, selectOvershootMs: 0 }),
+    world: world(brokersFor(config), 0, {
+      faults: [refuses],
+      workload: toLeader,
+      latency: LATENCY,
+      selectOvershootMs: 0,
+    }),
     measure: pausesOf,
     isGood: grows,
     candidates: [
@@ -158,7 +167,7 @@ const setupCheck: Check = {
       ...connectionsOfAnyClient,
       title: 'A broker drops all packets',
       until: Math.min(300_000, 3 * base + 40_000),
-      world: world(2, 1, { workload: toLeader }),
+      world: world(brokersFor(config), 1, { workload: toLeader }),
       measure: (trace) => attemptsOf(trace).map(({ setupTimeout }) => setupTimeout),
       isGood: grows,
       candidates: [[change]],

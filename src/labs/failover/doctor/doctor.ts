@@ -35,7 +35,6 @@ export const doctor: LabDoctor = {
       librdkafka: undefined,
       defaults: [],
       ...brokerFor(client),
-      brokers: undefined,
     }).config
     const [{ id: first }] = releasesFor(broker)
     return measureFailover(broker, compareVersions(broker.kafka, first) < 0 ? first : broker.kafka, run)

@@ -1,7 +1,7 @@
 // Checks how long a follower that stops fetching holds up a producer that uses acks=all. Times are in ms.
 
 import type { AllReadings, Check, Configuration, FindingSeverity } from '../../../analysis/doctor/check.ts'
-import { certainBrokers, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
+import { hasOneBroker, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial, withChanges, withSecondFault } from '../../../analysis/doctor/trial.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
@@ -41,7 +41,7 @@ export const replicaLagCheck: Check = {
   source: 'ReplicaManager.maybeShrinkIsr',
   components: ['broker'],
   async examine(config, run) {
-    if (!(LAG in config.given) || !mayHaveRole(config, 'broker') || certainBrokers(config) === 1) return undefined
+    if (!(LAG in config.given) || !mayHaveRole(config, 'broker') || hasOneBroker(config)) return undefined
     const lag = numberIn(config, LAG)
     const producer = producerOf(config)
     const severityOf = ({ outage, failed }: AllReadings, each: Configuration): FindingSeverity => {

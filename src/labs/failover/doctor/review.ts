@@ -5,6 +5,7 @@
 // the check runs only 1 case of a few rows. That can show that a row fails, but never that it holds.
 
 import type { CheckRunner, LabDoctor } from '../../../analysis/doctor/check.ts'
+import type { Section } from '../../../analysis/doctor/input/types.ts'
 import { asReview } from '../../../analysis/review/rows.ts'
 import { failureScenarioOf } from '../../../analysis/review/rowTest.ts'
 import type { Failure } from '../../../analysis/review/types.ts'
@@ -77,9 +78,16 @@ async function failingRows(system: Scenario, run: CheckRunner): Promise<Failure[
   return rows.filter((_, n) => MEASURES.some((id) => results[n].measured?.readings[id]?.value))
 }
 
+/** The file is the only source of this system, so even a guessed number of brokers fits better than our usual one. */
+function withGuessedSize(section: Section): Section {
+  const { brokers } = section.context
+  if (brokers?.basis !== 'guess') return section
+  return { ...section, context: { ...section.context, brokers: { ...brokers, basis: 'file' } } }
+}
+
 export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { kafka, latency }, run) => {
   if (!listedRelease(clusterReleases, kafka) || input.sections.some(({ unseen }) => unseen)) return undefined
-  const file = { name: '', input }
+  const file = { name: '', input: { ...input, sections: input.sections.map(withGuessedSize) } }
   const usual = withWorld(withRelease(review.usualSystem, kafka), latency === undefined ? {} : { latency })
   const {
     system: read,

@@ -9,7 +9,14 @@ import type {
   SettingChange,
   Setup,
 } from '../../../analysis/doctor/check.ts'
-import { certainBrokers, hasOneVoter, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
+import {
+  brokersInRun,
+  canReplaceController,
+  hasOneBroker,
+  hasOneVoter,
+  mayHaveRole,
+  USUAL_NODES,
+} from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -44,6 +51,9 @@ const RECOVERY = 15_000
 async function describeActiveController(config: Configuration, setup: Setup, run: CheckRunner): Promise<string> {
   if (modeIn(config) !== 'KRaft' || !mayHaveRole(config, 'broker') || !mayHaveRole(config, 'controller')) return ''
   if (hasOneVoter(config)) return ' If it is also the only controller, they stop until it is back.'
+  if (!canReplaceController(config)) return ' If it is also one of the two controllers, they stop until it is back.'
+  // Each controller of the run is a broker too.
+  if (brokersInRun(config) < USUAL_NODES) return ''
   const world = { ...setup.world, workload: { ...setup.world.workload, combinedNodes: true } }
   const election = numberIn(config, keys.quorumFetch) + 2 * numberIn(config, keys.quorumElection)
   const until = Math.min(Number(setup.until) + election, LONGEST_RUN)
@@ -90,7 +100,8 @@ export const sessionCheck: Check = {
     const isMisleading = ignored !== undefined && numberIn(config, ignored) !== numberIn(inForce(config), ignored)
     const about = [...new Set([ignored ?? key, ...given])]
     const isOwn = ignored === keys.session && releaseWithOwnSession(config) !== undefined
-    const own = isOwn && !whyNoRun(config) ? await examineOwnSession(config, run) : undefined
+    const own =
+      isOwn && canReplaceController(config) && !whyNoRun(config) ? await examineOwnSession(config, run) : undefined
     if (own && own.severity !== 'fine') return own
     const ofIgnored =
       own?.sentence ?? (isOwn ? describeOwnSession(config) : ignored ? describeIgnored(config, ignored) : [])
@@ -168,7 +179,7 @@ const describeIgnored = (config: Configuration, key: string): RichText => [
 ]
 
 export function whyNoRun(config: Configuration): string | undefined {
-  if (certainBrokers(config) === 1) return 'A single broker has no failover.'
+  if (hasOneBroker(config)) return 'A single broker has no failover.'
   const timers = inForce(config)
   return modeIn(config) === 'KRaft' && numberIn(timers, keys.heartbeat) >= numberIn(timers, keys.session)
     ? 'With these timers, even healthy brokers can be fenced.'

@@ -1,7 +1,7 @@
-// The cluster on which configurations are tried: 3 brokers, 1 partition and a producer with acks=all. Times are in ms.
+// The cluster on which configurations are tried: up to 3 brokers, 1 partition and a producer with acks=all. Times are in ms.
 
 import type { AllReadings, Configuration, Setup } from '../../../analysis/doctor/check.ts'
-import { givenFactor, MIN_ISR, minIsrOf } from '../../../analysis/doctor/cluster.ts'
+import { brokersInRun, givenFactor, MIN_ISR, minIsrOf, votersInRun } from '../../../analysis/doctor/cluster.ts'
 import { repair } from '../../../analysis/doctor/repair.ts'
 import { GIVEN, scenarioOf } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -46,12 +46,14 @@ export function clusterSetup(
   const until = Math.min(ceilToSeconds(lasts), LONGEST_RUN)
   const recordEvery = Math.max(defaultFailover.recordEvery, Math.ceil(until / MAX_RECORDS))
   const mode = modeIn(config)
+  const brokers = brokersInRun(config)
+  const world = worldWith(faults, { recordEvery, replicas: brokers, controllers: votersInRun(config) })
   return {
     lab: 'failover',
     title,
     seed: 1,
     until,
-    world: { ...worldWith(faults, { recordEvery }), latency: config.assumed.latency },
+    world: { ...world, nodes: world.nodes.slice(0, brokers), latency: config.assumed.latency },
     settings,
     adapt: ({ kafka }) => (mode === releaseBehavior(kafka).mode ? {} : { knobs: { mode } }),
   }
@@ -93,7 +95,7 @@ export function describeFailed({ failed: { value: failed } }: AllReadings, { oth
 /** A sentence to append if the file's topics cannot lose a replica. The runs have the default minimum. */
 export function describeNoSpareReplica(config: Configuration): string {
   const minIsr = minIsrOf(config)
-  return minIsr > 1 && minIsr >= (givenFactor(config) ?? defaultFailover.replicas)
+  return minIsr > 1 && minIsr >= (givenFactor(config) ?? brokersInRun(config))
     ? ` This assumes a spare replica. With ${MIN_ISR}=${minIsr}, writes stop until the broker is back in the ISR.`
     : ''
 }

@@ -1,7 +1,7 @@
 // Checks whether a broker's timeouts outlast a pause and a follower's stall.
 
 import type { Check } from '../../../analysis/doctor/check.ts'
-import { certainBrokers, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
+import { hasOneBroker, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
 import { shortTimeoutCheck } from '../../../analysis/doctor/shortTimeout.ts'
 import { keys, sessionKeyOf } from '../../../simulation/cluster/input/settingKeys.ts'
 import { LEAST_LAG_MS, leastSessionOf } from '../remedies.ts'
@@ -31,7 +31,7 @@ export const shortLagCheck: Check = shortTimeoutCheck({
   source: 'ReplicaManager.maybeShrinkIsr',
   tradeOffs,
   triedIn(config) {
-    if (!mayHaveRole(config, 'broker') || certainBrokers(config) === 1) return undefined
+    if (!mayHaveRole(config, 'broker') || hasOneBroker(config)) return undefined
     const key = keys.lagTime
     return {
       key,

@@ -1,6 +1,7 @@
 // The checks of the quorum lab: whether the controllers keep their leader, and how soon they replace it.
 
 import type { LabDoctor } from '../../../analysis/doctor/check.ts'
+import { canReplaceController } from '../../../analysis/doctor/cluster.ts'
 import { withNearestRelease } from '../../../analysis/doctor/nearestRelease.ts'
 import { unitCheckWith } from '../../../analysis/doctor/units.ts'
 import { controllerReleases } from '../../../base/kafka/releases.ts'
@@ -15,5 +16,8 @@ export const doctor: LabDoctor = {
     withNearestRelease(check, controllerReleases, isQuorumVoter),
   ),
   smokeTests,
-  baseline: (config) => (isQuorumVoter(config) && !requestsExpireAtOnce(config) ? leaderStops(config) : undefined),
+  baseline(config) {
+    const hasFailover = isQuorumVoter(config) && canReplaceController(config)
+    return hasFailover && !requestsExpireAtOnce(config) ? leaderStops(config) : undefined
+  },
 }

@@ -1,6 +1,7 @@
 // Checks how long the cluster has no active controller after the leader stops. Times are in ms.
 
 import type { Check, Configuration, FindingSeverity, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
+import { canReplaceController } from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import type { Reading } from '../../../base/core/measure.ts'
@@ -32,7 +33,7 @@ export const failoverCheck: Check = {
   source: 'KafkaRaftClient; KIP-595',
   components: ['broker'],
   async examine(config, run) {
-    if (!isQuorumVoter(config) || !idleFetchFits(config)) return undefined
+    if (!isQuorumVoter(config) || !canReplaceController(config) || !idleFetchFits(config)) return undefined
     const result = await runTrial(config, run, {
       ...leaderStops(config),
       isGood: ({ leaderless }, each) => severityOf(leaderless) === 'fine' && idleFetchFits(each),

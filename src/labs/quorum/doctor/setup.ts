@@ -1,7 +1,7 @@
-// The quorum on which configurations are tried: 3 voters at the assumed latency. Times are in ms.
+// The quorum on which configurations are tried: up to 3 voters at the assumed latency. Times are in ms.
 
 import type { AllReadings, Configuration, Setup } from '../../../analysis/doctor/check.ts'
-import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../../../analysis/doctor/cluster.ts'
+import { hasOneVoter, mayHaveRole, usesZooKeeper, votersInRun } from '../../../analysis/doctor/cluster.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { ceilToSeconds } from '../../../base/core/time.ts'
 import { idleFetchTimeAt, outlastsIdleFetch } from '../../../base/kafka/idleFetch.ts'
@@ -42,7 +42,7 @@ export const quorumSetup = (
   title,
   seed: 1,
   until: Math.min(ceilToSeconds(until), LONGEST_RUN),
-  world: worldWithQuorum(3, config.assumed.latency, { faults }),
+  world: worldWithQuorum(votersInRun(config), config.assumed.latency, { faults }),
 })
 
 export const isStable = ({ timeouts, elections }: AllReadings): boolean => timeouts.value + elections.value === 0

@@ -1,13 +1,13 @@
 // Checks whether a producer waits for the followers.
 
 import type { Check, Setup } from '../../../analysis/doctor/check.ts'
-import { certainBrokers, MIN_ISR } from '../../../analysis/doctor/cluster.ts'
+import { hasOneBroker, MIN_ISR } from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { valueInForce } from '../../../analysis/doctor/valuesInForce.ts'
 import { code } from '../../../base/core/text/richText.ts'
 import { replicas } from '../scenario/types.ts'
-import { formatLost, lossTrial, NOT_SIMULATED, partitionSetup } from './setup.ts'
+import { evidenceWithoutRun, formatLost, hasBrokersForRun, lossTrial, NOT_SIMULATED, partitionSetup } from './setup.ts'
 
 const ACKS = 'acks'
 
@@ -28,7 +28,7 @@ export const acksCheck: Check = {
         sentence: [...start, ', all in-sync replicas have a record before it is acknowledged.'],
       }
     // A single broker has no followers to wait for.
-    if (acks !== '0' && (acks !== '1' || certainBrokers(config) === 1)) return undefined
+    if (acks !== '0' && (acks !== '1' || hasOneBroker(config))) return undefined
     const minIsr = Math.max(1, ...[config, ...config.others].map(({ given }) => Number(given[MIN_ISR]) || 1))
     const setup: Setup = {
       ...partitionSetup('The leader crashes before its followers fetch', 'p; c A; d A'),
@@ -37,20 +37,22 @@ export const acksCheck: Check = {
         [MIN_ISR]: String(Math.min(minIsr, replicas.length)),
       }),
     }
-    const result = await runTrial(config, run, lossTrial(setup, [[changeTo(ACKS, 'all')]]))
+    const changes = [changeTo(ACKS, 'all')]
+    const canRun = hasBrokersForRun(config)
+    const result = canRun ? await runTrial(config, run, lossTrial(setup, [changes])) : undefined
+    const withFix = 'The record is not acknowledged before the crash, so the producer can retry it.'
+    const effect = hasOneBroker(config)
+      ? ', a broker that crashes loses the records that it has not written yet.'
+      : `, a leader that crashes before its followers fetch loses ${result ? formatLost(result.before) : 'its newest records'}.`
     return {
       severity: minIsr > 1 ? 'risky' : 'notable',
       keys: [ACKS, MIN_ISR],
       sentence: [
         ...start,
-        `, a leader that crashes before its followers fetch loses ${result ? formatLost(result.before) : 'its newest records'}.`,
+        effect,
         ...(minIsr > 1 ? [' ', code(`${MIN_ISR}=${minIsr}`), ' does not protect this producer.'] : []),
       ],
-      ...evidenceOf(
-        result,
-        NOT_SIMULATED,
-        () => 'The record is not acknowledged before the crash, so the producer can retry it.',
-      ),
+      ...(canRun ? evidenceOf(result, NOT_SIMULATED, () => withFix) : evidenceWithoutRun(changes)),
     }
   },
 }

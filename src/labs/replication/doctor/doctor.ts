@@ -7,7 +7,7 @@ import { acksCheck } from './acks.ts'
 import { clusterSizeChecks } from './clusterSize.ts'
 import { minIsrCheck } from './minIsr.ts'
 import { misplacedMinIsrCheck } from './misplacedMinIsr.ts'
-import { lastReplicaLosesLog, storesPartitions } from './setup.ts'
+import { hasBrokersForRun, lastReplicaLosesLog, storesPartitions } from './setup.ts'
 import { smokeTests } from './smokeTests.ts'
 import { uncleanElectionCheck } from './uncleanElection.ts'
 
@@ -19,5 +19,5 @@ export const doctor: LabDoctor = {
     ),
   ],
   smokeTests,
-  baseline: (config) => (storesPartitions(config) ? lastReplicaLosesLog() : undefined),
+  baseline: (config) => (storesPartitions(config) && hasBrokersForRun(config) ? lastReplicaLosesLog() : undefined),
 }

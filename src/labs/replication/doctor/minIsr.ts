@@ -3,7 +3,6 @@
 
 import type { Check, CheckResult, CheckRunner, Configuration, SettingChange } from '../../../analysis/doctor/check.ts'
 import {
-  certainBrokers,
   describeGuess,
   factorKey,
   givenFactor,
@@ -19,8 +18,11 @@ import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
 import { lostRecords } from '../results/recordOutcomes.ts'
 import { replicas } from '../scenario/types.ts'
 import {
+  ALWAYS_THREE,
+  evidenceWithoutRun,
   factorOf,
   formatLost,
+  hasBrokersForRun,
   lastReplicaLosesLog,
   limitsMinIsr,
   lossTrial,
@@ -40,15 +42,14 @@ export const minIsrCheck: Check = {
   async examine(config, run) {
     if (!storesPartitions(config) || !replicationBehaviorOf(config.kafka).minInsyncReplicas) return undefined
     const brokers = config.brokers?.value ?? Number.POSITIVE_INFINITY
-    // A guess does not count if the file's replication factor contradicts it.
-    const isLimited = brokers <= 2 && (certainBrokers(config) !== undefined || (givenFactor(config) ?? 1) <= brokers)
+    const isLimited = !hasBrokersForRun(config)
     const isAssumed = givenFactor(config) === undefined
     if (isAssumed && spareReplicas(config) < 0 && minIsrOf(config) <= brokers) return undefined
     // Nothing in the file shows a second broker, so 1 copy is all that it can have.
     const isSingle =
       config.component === 'broker' && !config.brokers ? shownBrokers(config) === 1 : isLimited && brokers === 1
     if (isSingle && minIsrOf(config) === 1) return undefined
-    const outcome = await (isLimited ? smallCluster(config, run, brokers) : tolerance(config, run))
+    const outcome = isLimited ? smallCluster(config) : await tolerance(config, run)
     if (!outcome) return undefined
     const namesBrokers = isLimited
       ? !(Number(givenFactor(config)) < brokers)
@@ -95,12 +96,14 @@ const isNeverWritable = (config: Configuration): boolean => spareReplicas(config
 const NEEDS_BROKERS = 'It takes 3 brokers to keep 2 copies of a record while 1 broker is down.'
 
 /** No setting makes 1 or 2 brokers both safe and available. Undefined for a topic whose broker says so. */
-async function smallCluster(config: Configuration, run: CheckRunner, brokers: number): Promise<Tolerance | undefined> {
-  const sized: Configuration = { ...config, brokers: { value: brokers, basis: 'file', evidence: '' } }
+function smallCluster(config: Configuration): Tolerance | undefined {
   const guess = describeGuess(config)
-  if (minIsrOf(config) > 1 && (factorOf(sized) > 1 || isNeverWritable(sized))) {
-    const isFixable = isNeverWritable(sized) && !guess && MIN_ISR in config.given
-    const outcome = await noSpareReplica(sized, run, isFixable ? [[changeTo(MIN_ISR, factorOf(sized))]] : [])
+  if (minIsrOf(config) > 1 && (factorOf(config) > 1 || isNeverWritable(config))) {
+    const isFixable = isNeverWritable(config) && !guess && MIN_ISR in config.given
+    const outcome = {
+      ...failingWrites(config),
+      ...evidenceWithoutRun(isFixable ? [changeTo(MIN_ISR, factorOf(config))] : undefined),
+    }
     return {
       ...outcome,
       sentence: [...outcome.sentence, guess],
@@ -108,7 +111,7 @@ async function smallCluster(config: Configuration, run: CheckRunner, brokers: nu
       ...(outcome.fix
         ? {
             withFix: [],
-            cost: `The write is acknowledged with only ${formatCount(factorOf(sized), 'copy', 'copies')}. ${NEEDS_BROKERS}`,
+            cost: `The write is acknowledged with only ${formatCount(factorOf(config), 'copy', 'copies')}. ${NEEDS_BROKERS}`,
           }
         : { noFix: NEEDS_BROKERS }),
     }
@@ -116,13 +119,13 @@ async function smallCluster(config: Configuration, run: CheckRunner, brokers: nu
   const isLowered = minIsrOf(config) > 1
   if (config.component === 'topic' && hasBroker(config) && !(isLowered && MIN_ISR in config.given)) return undefined
   const effect =
-    factorOf(sized) > 1
+    factorOf(config) > 1
       ? 'acks=all can mean a single copy while the follower lags or is down. A failure of the leader can then lose acknowledged records.'
       : 'a record has 1 copy. Its partition is offline while the broker is down, and is lost with the disk.'
   return {
     severity: isLowered ? 'risky' : 'notable',
     sentence: [isLowered ? 'Kafka lowers the minimum to 1, so ' : '', effect, guess],
-    noRun: 'The replication lab always has 3 brokers.',
+    noRun: ALWAYS_THREE,
     noFix: NEEDS_BROKERS,
   }
 }
@@ -182,6 +185,17 @@ function objectionToTolerance(config: Configuration, changes: readonly SettingCh
     : undefined
 }
 
+function failingWrites(config: Configuration): Tolerance {
+  const isBroken = isNeverWritable(config)
+  return {
+    severity: isBroken ? 'broken' : 'risky',
+    problem: isBroken ? 'Every write with acks=all fails' : 'Writes with acks=all fail while 1 broker is down',
+    sentence: [
+      `every write with acks=all fails with NOT_ENOUGH_REPLICAS${isBroken ? ', even with all brokers running' : ' while 1 broker is down that has a replica of its partition'}.`,
+    ],
+  }
+}
+
 /** Whether a write is accepted depends only on the number of spare replicas, so the run keeps that number. */
 async function noSpareReplica(config: Configuration, run: CheckRunner, candidates: Candidates): Promise<Tolerance> {
   const isBroken = isNeverWritable(config)
@@ -197,11 +211,11 @@ async function noSpareReplica(config: Configuration, run: CheckRunner, candidate
     isGood: ({ acked }) => acked.value > 0,
     candidates,
   })
+  const failing = failingWrites(config)
   return {
-    severity: isBroken ? 'broken' : 'risky',
-    problem: isBroken ? 'Every write with acks=all fails' : 'Writes with acks=all fail while 1 broker is down',
+    ...failing,
     sentence: [
-      `every write with acks=all fails with NOT_ENOUGH_REPLICAS${isBroken ? ', even with all brokers running' : ' while 1 broker is down that has a replica of its partition'}.`,
+      ...failing.sentence,
       result && !isExact ? ` The run shows the equivalent for 3 replicas, ${MIN_ISR}=${minIsr(config)}.` : '',
     ],
     ...evidenceOf(

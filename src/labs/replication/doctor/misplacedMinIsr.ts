@@ -7,7 +7,7 @@ import { unknownKeyTexts } from '../../../analysis/doctor/unknownKeys.ts'
 import { code } from '../../../base/core/text/richText.ts'
 import { valueIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { replicas } from '../scenario/types.ts'
-import { formatLost, lastReplicaLosesLog, lossTrial } from './setup.ts'
+import { formatLost, hasBrokersForRun, lastReplicaLosesLog, lossTrial } from './setup.ts'
 
 export const misplacedMinIsrCheck: Check = {
   ...unknownKeyTexts,
@@ -18,6 +18,7 @@ export const misplacedMinIsrCheck: Check = {
   async examine(config, run) {
     const value = config.given[MIN_ISR]
     if (value === undefined || config.others.some(({ given }) => MIN_ISR in given)) return undefined
+    if (!hasBrokersForRun(config)) return undefined
     // The run would lose nothing only because it accepts no write.
     if (Number(value) > replicas.length || Number(value) >= (config.brokers?.value ?? Number.NaN)) return undefined
     const acks = valueIn(config, 'acks') === 'all' ? [] : [changeTo('acks', 'all')]

@@ -1,9 +1,10 @@
 // The partition on which configurations are tried.
 
-import type { Configuration, Setup } from '../../../analysis/doctor/check.ts'
+import type { CheckResult, Configuration, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
 import {
-  certainBrokers,
+  brokersInRun,
   givenFactor,
+  judgedBrokers,
   MIN_ISR,
   mayHaveRole,
   minIsrOf,
@@ -21,12 +22,25 @@ import { replicas } from '../scenario/types.ts'
 
 export const NOT_SIMULATED = 'These values are outside the limits of the replication lab.'
 
+export const ALWAYS_THREE = 'The replication lab always has 3 brokers.'
+
+export const hasBrokersForRun = (config: Configuration): boolean => brokersInRun(config) >= replicas.length
+
+/** What a finding has in place of a run, if the cluster is smaller than that of the lab. */
+export const evidenceWithoutRun = (
+  changes: readonly SettingChange[] | undefined,
+): Pick<CheckResult, 'noRun' | 'needsMoreBrokers' | 'fix'> => ({
+  noRun: ALWAYS_THREE,
+  needsMoreBrokers: true,
+  fix: changes && { changes, verifiedBy: 'verdict' },
+})
+
 export const storesPartitions = (config: Configuration): boolean =>
   config.component === 'topic' || (config.component === 'broker' && mayHaveRole(config, 'broker'))
 
 /** The replicas that a partition can have. Without a factor in the file, it is that of the lab. */
 export const factorOf = (config: Configuration): number =>
-  Math.min(givenFactor(config) ?? replicas.length, certainBrokers(config) ?? Number.POSITIVE_INFINITY)
+  Math.min(givenFactor(config) ?? replicas.length, judgedBrokers(config) ?? Number.POSITIVE_INFINITY)
 
 /** Whether a higher min ISR counts as the replication factor (Partition.effectiveMinIsr, KAFKA-15583). */
 export const limitsMinIsr = ({ kafka }: Configuration): boolean => compareVersions(kafka, '3.7') >= 0

@@ -2,7 +2,7 @@
 
 import type { Configuration, SmokeTest } from '../../../analysis/doctor/check.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
-import { partitionSetup, storesPartitions } from './setup.ts'
+import { hasBrokersForRun, partitionSetup, storesPartitions } from './setup.ts'
 
 const healthyWrite = (): SmokeTest => ({
   ...partitionSetup('A write with all replicas in sync', 'p; f B; f C; f B; f C'),
@@ -13,4 +13,4 @@ const healthyWrite = (): SmokeTest => ({
 })
 
 export const smokeTests = (config: Configuration): readonly SmokeTest[] =>
-  storesPartitions(config) ? [healthyWrite()] : []
+  storesPartitions(config) && hasBrokersForRun(config) ? [healthyWrite()] : []

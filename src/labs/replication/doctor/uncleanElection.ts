@@ -8,7 +8,16 @@ import { code } from '../../../base/core/text/richText.ts'
 import { valueIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
 import { replicas } from '../scenario/types.ts'
-import { factorOf, formatLost, lossTrial, NOT_SIMULATED, partitionSetup, storesPartitions } from './setup.ts'
+import {
+  evidenceWithoutRun,
+  factorOf,
+  formatLost,
+  hasBrokersForRun,
+  lossTrial,
+  NOT_SIMULATED,
+  partitionSetup,
+  storesPartitions,
+} from './setup.ts'
 
 export const UNCLEAN = 'unclean.leader.election.enable'
 
@@ -48,7 +57,10 @@ export const uncleanElectionCheck: Check = {
     const minIsr = Math.min(minIsrOf(config), 2)
     const schedule = minIsr === 1 ? 'p; s B; s C; c A; d A' : 'c C; d C; p; f B; f B; c B; d B; r C; c A; d A'
     const setup = partitionSetup('No in-sync replica is running', schedule, () => minIsr)
-    const result = await runTrial(config, run, lossTrial(setup, [[changeTo(UNCLEAN, 'false')]]))
+    const changes = [changeTo(UNCLEAN, 'false')]
+    const canRun = hasBrokersForRun(config)
+    const result = canRun ? await runTrial(config, run, lossTrial(setup, [changes])) : undefined
+    const cost = 'It is offline until an in-sync replica returns.'
     return {
       severity: 'risky',
       keys: [UNCLEAN],
@@ -57,12 +69,9 @@ export const uncleanElectionCheck: Check = {
         `, a lagging replica becomes the leader when the last in-sync replica crashes. The partition loses ${result ? formatLost(result.before) : 'acknowledged records'}.`,
         result && factorOf(config) !== replicas.length ? ` The run has 3 replicas and ${MIN_ISR}=${minIsr}.` : '',
       ],
-      ...evidenceOf(
-        result,
-        NOT_SIMULATED,
-        (after) => `The partition loses ${formatLost(after)}.`,
-        'It is offline until an in-sync replica returns.',
-      ),
+      ...(canRun
+        ? evidenceOf(result, NOT_SIMULATED, (after) => `The partition loses ${formatLost(after)}.`, cost)
+        : { ...evidenceWithoutRun(changes), cost: 'The partition is then offline until an in-sync replica returns.' }),
     }
   },
 }

@@ -1,7 +1,7 @@
 // Checks whether a record has the time and the retries to outlast a change of leader.
 
 import type { Check, Configuration, SettingChange, Setup } from '../../../../analysis/doctor/check.ts'
-import { failoverTime } from '../../../../analysis/doctor/cluster.ts'
+import { failoverTime, hasOneBroker } from '../../../../analysis/doctor/cluster.ts'
 import { deliveryTimeoutTexts } from '../../../../analysis/doctor/rejectionTexts.ts'
 import { settingIn } from '../../../../analysis/doctor/sentences.ts'
 import {
@@ -125,6 +125,7 @@ export const retryTimeCheck: Check = {
   components: ['producer'],
   javaOnly: 'A request of librdkafka ends with its oldest record, which the check of the failover shows.',
   async examine(config, run) {
+    if (hasOneBroker(config)) return undefined
     if (!hasDeliveryTimeout(config) || numberInForce(config, RETRIES) === 0 || valueInForce(config, 'acks') === '0')
       return undefined
     const trial = await runTrial(config, run, {
@@ -154,9 +155,15 @@ export const retryTimeCheck: Check = {
   },
 }
 
-/** The run, and the name of its fault. librdkafka does not count a retry after NOT_LEADER_OR_FOLLOWER (rd_kafka_handle_Produce_error). */
+/**
+ * librdkafka does not count a retry after NOT_LEADER_OR_FOLLOWER (rd_kafka_handle_Produce_error), and a single broker has
+ * no change of leader.
+ */
+const retriesAfterReset = (config: Configuration): boolean => config.librdkafka !== undefined || hasOneBroker(config)
+
+/** The run, and the name of its fault. */
 function faultThatUsesRetries(config: Configuration): readonly [Setup, string] {
-  if (config.librdkafka) return [connectionReset(config), 'a reset of its connection']
+  if (retriesAfterReset(config)) return [connectionReset(config), 'a reset of its connection']
   const longest = hasDeliveryTimeout(config) ? Math.ceil(numberInForce(config, DELIVERY) / 2) : Infinity
   const lasts = Math.min(failoverTime(config), longest)
   const setup = recordSetup(config, {
@@ -198,10 +205,10 @@ export const retriesCheck: Check = {
     if (!isExhausted && !isDelivered(before)) return undefined
     // A reset fails the record without a wait, so the picture shows no time either.
     const outcome =
-      isExhausted && config.librdkafka ? `fails with ${before.outcome} after` : `${describeRecord(before)} and`
+      isExhausted && retriesAfterReset(config) ? `fails with ${before.outcome} after` : `${describeRecord(before)} and`
     return {
       severity: isExhausted ? 'risky' : 'fine',
-      ...(config.librdkafka && { problem: 'A record has no retry after a lost connection' }),
+      ...(retriesAfterReset(config) && { problem: 'A record has no retry after a lost connection' }),
       keys,
       sentence: [
         settingIn(config, RETRIES),
@@ -242,6 +249,7 @@ export const failoverCheck: Check = {
   source: 'NetworkClient.handleTimedOutRequests, KIP-91',
   components: ['producer'],
   async examine(config, run) {
+    if (hasOneBroker(config)) return undefined
     const attempt = (every?: number) =>
       runTrial(config, run, {
         ...failoverSetup(config, failoverTime(config), every),

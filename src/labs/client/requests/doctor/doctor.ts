@@ -1,11 +1,13 @@
 // The part of the `requests` lab in the configuration check.
 
 import type { LabDoctor } from '../../../../analysis/doctor/check.ts'
+import { hasOneBroker } from '../../../../analysis/doctor/cluster.ts'
 import { unitCheckWith } from '../../../../analysis/doctor/units.ts'
 import { adminCallCheck, adminSetup } from './adminCall.ts'
 import { failoverCheck, failoverSetup, retriesCheck, retryTimeCheck, upgradeCheck } from './delivery.ts'
 import { idempotenceCheck, resendCheck } from './duplicates.ts'
 import { idleCheck } from './idle.ts'
+import { connectionReset } from './recordTrial.ts'
 import { shortRequestCheck } from './shortRequest.ts'
 import { smokeTests } from './smokeTests.ts'
 
@@ -24,7 +26,7 @@ export const doctor: LabDoctor = {
   ],
   smokeTests,
   baseline(config) {
-    if (config.component === 'producer') return failoverSetup(config)
+    if (config.component === 'producer') return hasOneBroker(config) ? connectionReset(config) : failoverSetup(config)
     return config.component === 'admin' ? adminSetup(config) : undefined
   },
 }

@@ -8,6 +8,7 @@ import type {
   SettingChange,
   Setup,
 } from '../../../../analysis/doctor/check.ts'
+import { brokersInRun } from '../../../../analysis/doctor/cluster.ts'
 import { sourceOf } from '../../../../analysis/doctor/frameworkDefaults.ts'
 import { evidenceOf, settingIn } from '../../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../../analysis/doctor/trial.ts'
@@ -43,7 +44,7 @@ function resendSetup(config: Configuration, count: number, every: number): Setup
     title: 'The application resends a record while its partition has no leader',
     seed: 1,
     until: until + 10_000,
-    world: produceWorld(3, workload, [{ at: 0, until, kind: 'no leader', node: 0, on: true }], {
+    world: produceWorld(brokersInRun(config), workload, [{ at: 0, until, kind: 'no leader', node: 0, on: true }], {
       latency: config.assumed.latency,
     }),
   }

@@ -1,6 +1,7 @@
 // What the producer's checks share: a world in which a record meets a fault, and what becomes of that record.
 
 import type { Configuration, Setup } from '../../../../analysis/doctor/check.ts'
+import { brokersInRun } from '../../../../analysis/doctor/cluster.ts'
 import { evidenceOf } from '../../../../analysis/doctor/sentences.ts'
 import type { FixResult } from '../../../../analysis/doctor/trial.ts'
 import { numberInForce } from '../../../../analysis/doctor/valuesInForce.ts'
@@ -58,7 +59,7 @@ export function recordSetup(config: Configuration, { title, lasts, idle = 0, eve
     title,
     seed: 1,
     until: at + Math.min(ceilToSeconds(Math.max(linger + lasts + request + RECOVERY, delivery + 1000)), LONGEST_RUN),
-    world: produceWorld(3, produceWorkload([sendAt(), second]), faults(at), { latency }),
+    world: produceWorld(brokersInRun(config), produceWorkload([sendAt(), second]), faults(at), { latency }),
   }
 }
 
