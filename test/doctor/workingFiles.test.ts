@@ -226,3 +226,14 @@ test('the image and the replicas at the top of a chart apply to its kafka block'
     sections: [{ context: { brokers: { value: 1 } } }],
   })
 })
+
+test.each(['app.ini', 'app.cfg', 'app.conf', 'app.ini.j2'])(
+  'headings divide %s as they divide a pasted text',
+  (name) => {
+    const text =
+      '[producer]\nrequest.timeout.ms=8000\nacks=1\n\n[consumer]\n; The group\ngroup.id=orders\nsession.timeout.ms=7000'
+    const { sections } = readInput(text, { name })
+    expect(sections.map(({ title }) => title)).toEqual(['Producer', 'Consumer'])
+    expect(sections).toEqual(readInput(text).sections)
+  },
+)

@@ -22,6 +22,7 @@ import type { Pair, Source } from './pair.ts'
 import { wordsOf } from './products.ts'
 import { MAX_GROUPS } from './settings.ts'
 import { readPairs } from './syntax/detect.ts'
+import { syntaxNamedBy } from './syntax/recognize.ts'
 
 const HEADING =
   /^#[-#=*[ \t]{0,80}(?:kafka |the |my |our )?(producer|consumer|admin|topic|broker|controller|server(?=\.))s?(?:[ .](?:config(?:s|urations?)?|settings|properties|props|client|\d+))?(?::? ?\(.*\)|: ?[\w.-]+)?[-#=*\]: \t]*$/i
@@ -34,11 +35,12 @@ const MAX_LENGTH = 256_000
 
 /** `[producer]`, `Producer:`, `$ cat producer.properties` and the line of `tail`, if a property follows. It captures the name. */
 const OTHER_HEADING =
-  /^(?:\[([\w .]{1,60})\]|([\w .]{1,60}):|\S{0,80}\$ cat (?:\S{0,200}\/)?([\w.]{1,60})|==> (?:\S{0,200}\/)?([\w.]{1,60}) <==) *$(?=(?:\n(?:#.*)?){1,40}^[a-z][\w.]* *=)/gm
+  /^(?:\[([\w .]{1,60})\]|([\w .]{1,60}):|\S{0,80}\$ cat (?:\S{0,200}\/)?([\w.]{1,60})|==> (?:\S{0,200}\/)?([\w.]{1,60}) <==) *$(?=(?:\n(?:[#;].*)?){1,40}^[a-z][\w.]* *=)/gm
 
 /** Turns the other ways to name a part of a pasted text into comments. A file of another format has its own meaning for them. */
 export function withHeadingsAsComments(text: string, name = ''): string {
-  if (text.length > MAX_LENGTH || /\.(?!(txt|properties)$)\w+$/.test(name)) return text
+  const syntax = syntaxNamedBy(name) ?? 'properties'
+  if (text.length > MAX_LENGTH || syntax !== 'properties') return text
   return text.replace(OTHER_HEADING, (line, ...names: string[]) => {
     const comment = `# ${names.find(Boolean)}`
     return HEADING.test(comment) ? comment : line

@@ -119,9 +119,14 @@ function syntaxOfContent(text: string): Fact<Syntax> {
   )
 }
 
+/** Undefined if the name of a file does not show its syntax, as with `app.ini`. */
+export function syntaxNamedBy(name: string): Syntax | undefined {
+  const plain = name.replace(TEMPLATE_ENDING, '')
+  return NAMES.find(([pattern]) => pattern.test(plain))?.[1]
+}
+
 /** Never throws. The name wins over the content. A `.conf` file can be properties or HOCON. */
 export function syntaxOf(text: string, name = ''): Fact<Syntax> {
-  const plain = name.replace(TEMPLATE_ENDING, '')
-  const named = NAMES.find(([pattern]) => pattern.test(plain))?.[1]
+  const named = syntaxNamedBy(name)
   return named ? shown(named, `The name of the file shows that it is ${DESCRIPTIONS[named]}.`) : syntaxOfContent(text)
 }
