@@ -237,3 +237,11 @@ test.each(['app.ini', 'app.cfg', 'app.conf', 'app.ini.j2'])(
     expect(sections).toEqual(readInput(text).sections)
   },
 )
+
+test('a consumer of librdkafka without periodic commits is compared on its repeated records', async () => {
+  const input = readInput('group.id=g\nauto.commit.interval.ms=0', { library: 'librdkafka' })
+  const { sections } = await fullReport(input, {}, runDirectly)
+  const finding = sections[0].findings.find(({ keys }) => keys[0] === 'auto.commit.interval.ms')
+  expect(finding).toMatchObject({ scenario: { measure: 'duplicates' }, fix: { verifiedBy: 'run' } })
+  expect(toPlainText(finding?.withFix ?? [])).toMatchInlineSnapshot()
+})

@@ -1,17 +1,25 @@
 // Runs a configuration next to the one that its author probably meant, with another name or unit.
 
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { endOf } from '../../base/scenario/scenario.ts'
 import { shortResultsOf } from '../results/measures.ts'
-import type { CheckRunner, Configuration, Finding, Setup } from './check.ts'
+import type { Run } from '../results/run.ts'
+import type { Configuration, Finding, Setup } from './check.ts'
 import { baselinesOf, type RunContext, smokeTestsOf } from './findings.ts'
 import { inputIdOf } from './librdkafka/inputIds.ts'
 import { FIXED, GIVEN, INTENDED, runSmokeTest, scenarioOf, simulates, withChanges } from './trial.ts'
 
 /** The result of each variant in a few words. */
-async function describeRuns(scenario: Scenario, run: CheckRunner): Promise<readonly string[]> {
-  const results = shortResultsOf(await run(scenario))
-  return results.map(({ outcome, figure }) => (outcome ? `${figure} (${outcome})` : figure))
+const describeRuns = (result: Run): string[] =>
+  shortResultsOf(result).map(({ outcome, figure }) => (outcome ? `${figure} (${outcome})` : figure))
+
+/** The run itself, and then the run as compared on each count that differs, such as that of the repeated records. */
+function comparisonsOf(result: Run): Run[] {
+  const [before, after] = result.readings
+  const differing = Object.entries(labOf(result.scenario).measures).filter(
+    ([id, { unit }]) => unit === 'count' && before[id]?.value !== after[id]?.value,
+  )
+  return [result, ...differing.map(([measure]) => ({ ...result, scenario: { ...result.scenario, measure } }))]
 }
 
 /**
@@ -45,13 +53,16 @@ export async function withIntendedRun(finding: Finding, config: Configuration, c
   }
   const baselines = [config, fixed].flatMap((each) => baselinesOf(each, context)).sort((a, b) => endOf(b) - endOf(a))
   const scenarios = [...baselines.filter(isAffected), ...tests].flatMap((setup) => scenarioOf(setup, variants) ?? [])
-  for (const scenario of scenarios) {
-    const [before, after] = await describeRuns(scenario, run)
-    const withFix = [
-      `${config.librdkafka ? '' : 'The value takes effect. '}In the run "${scenario.title}", the result changes from ${before} to ${after}.`,
-    ]
-    if (before !== after) return { ...finding, scenario, fix: { ...fix, verifiedBy: 'run' }, withFix }
-  }
+  for (const each of scenarios)
+    for (const comparison of comparisonsOf(await run(each))) {
+      const [before, after] = describeRuns(comparison)
+      if (before === after) continue
+      const { scenario } = comparison
+      const withFix = [
+        `${config.librdkafka ? '' : 'The value takes effect. '}In the run "${scenario.title}", the result changes from ${before} to ${after}.`,
+      ]
+      return { ...finding, scenario, fix: { ...fix, verifiedBy: 'run' }, withFix }
+    }
   const scenario = scenarios.at(0)
   return scenario
     ? { ...finding, scenario, withFix: [`The run "${scenario.title}" has the same result with both values.`] }
