@@ -5,14 +5,15 @@ import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { Headline } from '../results/result.ts'
 import { otherVersionCaveatOf } from './contextLines.ts'
 import { countFindings, givenConfigOf, isUnqualified, subjectOf } from './headline.ts'
-import { isForLibrdkafka } from './input/types.ts'
+import { isForLibrdkafka, releaseOfSection } from './input/types.ts'
 import { failsInReview, type Report, type SectionReport } from './report.ts'
 
 /** `Kafka 4.4 accepts this producer, but it has problems in 2 situations` */
 export function answerOf({ section, verdict, findings, upgrade, headline }: SectionReport, report: Report): Headline {
   const asInCommand = { sentence: [headline] }
   if (!isUnqualified(section, report) || verdict.later) return asInCommand
-  const [release, subject] = [`Kafka ${report.kafka} `, ` this ${subjectOf(givenConfigOf(section, report.kafka))}`]
+  const kafka = releaseOfSection(section, report).value
+  const [release, subject] = [`Kafka ${kafka} `, ` this ${subjectOf(givenConfigOf(section, kafka))}`]
   const isBroken = findings.some(({ severity }) => severity === 'broken')
   if (verdict.verdict === 'rejected')
     return isBroken ? { sentence: [release, { text: 'rejects', tone: 'bad' }, subject] } : asInCommand

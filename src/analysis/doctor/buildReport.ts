@@ -19,7 +19,7 @@ import { componentNames, headlineOf } from './headline.ts'
 import { ignoredFindings } from './ignoredSettings.ts'
 import { shown } from './input/context.ts'
 import type { ConfigInput, Section } from './input/types.ts'
-import { isForLibrdkafka, isGuessed, keepsPolling } from './input/types.ts'
+import { isForLibrdkafka, isGuessed, keepsPolling, releaseOfSection } from './input/types.ts'
 import { librdkafkaReport, librdkafkaVersionOf, unrecordedVersionOf } from './librdkafka/report.ts'
 import { namesCheck } from './names.ts'
 import { reauthenticationFindings, withSaslFindings } from './reauthentication.ts'
@@ -55,7 +55,7 @@ function prepare(
   const assumed = { ...defaultAssumptions, ...options.assumed }
   const configs = input.sections.map(({ component, entries, defaults, context }, index) => ({
     component,
-    kafka,
+    kafka: releaseOfSection(input.sections[index], { context: input.context, kafka }).value,
     defaults,
     hasUnknownImage: component === 'broker' && context.framework.basis === 'guess',
     isGuessed: isGuessed(input.sections[index]),
@@ -89,7 +89,9 @@ function prepare(
   if (to !== undefined && librdkafka) failures.push('The upgrade is not checked, because the file is for librdkafka.')
   else if (to !== undefined && !isUpgrade)
     failures.push(`The upgrade is not checked, because Kafka ${to} is not newer than Kafka ${kafka}.`)
-  const caveats = librdkafka ? [] : substitutionNotesOf([kafka, to])
+  const caveats = librdkafka
+    ? []
+    : substitutionNotesOf([...new Set([kafka, ...existing.map((config) => config.kafka)]), to])
   const [unread] = unreadNotes(input)
   if (unread && subjects.length > 0)
     failures.push(`Only a part of the file was read. See the note on line ${unread.line}.`)
@@ -130,6 +132,15 @@ function draftOf({ section, config }: Subject, found: Examined, frame: Frame): S
   }
 }
 
+/** A section with the release of its own image is judged as a file of that release. */
+function withReleaseOfSection(section: Section, ofFile: Frame): Frame {
+  const release = releaseOfSection(section, ofFile)
+  if (release.value === ofFile.kafka) return ofFile
+  const { to, ...rest } = ofFile
+  const frame = { ...rest, kafka: release.value, context: { ...rest.context, kafka: release } }
+  return to && isNewer(to, release.value) ? { ...frame, to } : frame
+}
+
 /** A broker or a topic next to a client of librdkafka is judged as in a file of its own. */
 function frameOf(section: Section, ofFile: Frame): Frame {
   const { librdkafka, approximated, ...rest } = ofFile
@@ -145,7 +156,7 @@ function sectionReport(
   { ignore = [] }: Options,
 ): SectionReport {
   const { section } = draft
-  const frame = frameOf(section, ofFile)
+  const frame = frameOf(section, withReleaseOfSection(section, ofFile))
   const isWanted = (id: string): boolean => !ignore.some((word) => namesCheck(word, id))
   const dropped = ignoredFindings(section, config).map((finding) => withDiff(withoutHarm(finding, config), section))
   const all = [
@@ -186,7 +197,12 @@ export function quickReport(input: ConfigInput, options: Options): Report {
       return sectionReport(librdkafkaReport(subject.section, options), subject.config, frame, options)
     const { config, findings } = repair(subject.config)
     const found = { findings: [...findings, ...unknownKeyFindings(config)], upgrade: [] }
-    return sectionReport(draftOf(subject, found, frame), subject.config, frame, options)
+    return sectionReport(
+      draftOf(subject, found, withReleaseOfSection(subject.section, frame)),
+      subject.config,
+      frame,
+      options,
+    )
   })
   return { ...frame, sections }
 }
@@ -236,9 +252,10 @@ async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRu
     const fail = (title: string, error: unknown): undefined =>
       void failures.push(`${subject.section.title}: The check "${title}" failed (${String(error)}).`)
     const context = { doctors: allOf('doctor'), run: completeRuns(run), fail }
+    const ofSection = withReleaseOfSection(subject.section, frame)
     const draft = isForLibrdkafka(frame.context, subject.section)
       ? await examineLibrdkafka(librdkafkaReport(subject.section, options), subject.config, context)
-      : draftOf(subject, await examine(subject.config, frame.to, context), frame)
+      : draftOf(subject, await examine(subject.config, ofSection.to, context), ofSection)
     const complete = isReviewed && failures.length === failedBefore
     sections.push(sectionReport(draft, subject.config, { ...frame, complete }, options))
   }

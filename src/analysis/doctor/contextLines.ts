@@ -6,7 +6,7 @@ import { componentNames } from './headline.ts'
 import type { Fact } from './input/context.ts'
 import { frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
 import type { Section } from './input/types.ts'
-import { isGuessed } from './input/types.ts'
+import { isGuessed, releaseOfSection } from './input/types.ts'
 import type { Report } from './report.ts'
 
 type ContextLine = {
@@ -34,7 +34,7 @@ const UNKNOWN_BROKERS: ContextLine = {
 
 /** A framework is listed only if there is one. */
 export function contextLinesOf(report: Report, section: Section): ContextLine[] {
-  const { context, kafka, librdkafka, approximated } = report
+  const { context, librdkafka, approximated } = report
   const { component, framework, brokers, convention } = section.context
   const line = (label: string, value: string, { basis, evidence }: Fact<unknown>, short = value): ContextLine => ({
     label,
@@ -45,7 +45,8 @@ export function contextLinesOf(report: Report, section: Section): ContextLine[] 
   })
   const isClient = section.component !== 'broker' && section.component !== 'topic'
   const keepsPolling = framework.value === 'quarkus' && section.component === 'consumer'
-  const release = `Kafka ${kafka}`
+  const kafka = releaseOfSection(section, report)
+  const release = `Kafka ${kafka.value}`
   return [
     line('Syntax', syntaxNames[context.syntax.value], context.syntax),
     isClient &&
@@ -67,7 +68,7 @@ export function contextLinesOf(report: Report, section: Section): ContextLine[] 
       isGuess: isGuessed(section),
     },
     !(librdkafka && isClient) &&
-      line('Release', release, context.kafka, context.kafka.basis === 'default' ? `${release} (assumed)` : release),
+      line('Release', release, kafka, kafka.basis === 'default' ? `${release} (assumed)` : release),
     brokers
       ? {
           ...line('Brokers', String(brokers.value), brokers, formatCount(brokers.value, 'broker')),

@@ -58,6 +58,7 @@ function FileSentence({ input: { context, sections } }: { readonly input: Config
   const to = useDoctor((state) => state.to)
   const section = sections.find((each) => each.title === title) ?? sections.at(0)
   const fact = section?.context.component
+  const kafka = section?.context.kafka ?? context.kafka
   const hasSeveral = !component && new Set(sections.map((each) => each.component)).size > 1
   const isLibrdkafka = isForLibrdkafka(context, section ?? { component: 'producer' })
   const isJavaClient = !isLibrdkafka && section && ['producer', 'consumer', 'admin'].includes(section.component)
@@ -88,8 +89,8 @@ function FileSentence({ input: { context, sections } }: { readonly input: Config
             />
           </InlineValue>
         ) : (
-          <InlineValue text={`Kafka ${context.kafka.value}`} isAssumed={context.kafka.basis === 'guess'}>
-            <ReleaseSelect name="Kafka release" option="kafka" unset={unsetLabel(context.kafka, String)} />
+          <InlineValue text={`Kafka ${kafka.value}`} isAssumed={kafka.basis === 'guess'}>
+            <ReleaseSelect name="Kafka release" option="kafka" unset={unsetLabel(kafka, String)} />
           </InlineValue>
         )}
         {to && !isLibrdkafka ? ',' : '.'}

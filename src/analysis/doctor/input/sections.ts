@@ -112,6 +112,7 @@ function signatureOf({ component, entries, defaults, ignored, unresolved, contex
     framework.basis,
     isGuess(context.convention),
     brokers?.value,
+    context.kafka?.value,
     entries.some(({ addresses }) => addresses && addresses !== 'one server'),
   ]
   return JSON.stringify([who, ofStreams, unresolved?.toSorted(), ...[entries, defaults, ignored].map(linesOf)])
@@ -132,10 +133,18 @@ type FileFacts = {
   lookalikesOf(group: PairGroup): readonly string[]
 }
 
+/** A container has the clients or the broker of its own image, whatever the other images of the file contain. */
+function ownReleaseOf({ origin }: PairGroup, file: FileFacts, { options }: Source): Fact<string> | undefined {
+  const ofImage = origin.deployment?.kafka
+  if (options.kafka || !ofImage || ofImage.basis === 'guess') return undefined
+  return ofImage.value === file.kafka ? undefined : ofImage
+}
+
 function sectionOf(group: JudgedGroup, file: FileFacts, source: Source): { section: Section; open: Pair[] } {
   const { options, note } = source
   const { component, origin, identified, convention } = group
-  const { kafka } = file
+  const ownRelease = ownReleaseOf(group, file, source)
+  const kafka = ownRelease?.value ?? file.kafka
   const framework = options.framework ? chosen(options.framework) : (group.framework ?? noFramework)
   const isDeployed = component === 'broker' && framework.value === (group.framework?.value ?? 'none')
   const presets = [
@@ -204,7 +213,13 @@ function sectionOf(group: JudgedGroup, file: FileFacts, source: Source): { secti
     format: (winners.at(0) ?? origin).format,
     component,
     entries,
-    context: { component: { ...identified, value: component }, framework, convention, ...(brokers && { brokers }) },
+    context: {
+      component: { ...identified, value: component },
+      framework,
+      convention,
+      ...(brokers && { brokers }),
+      ...(ownRelease && { kafka: ownRelease }),
+    },
     defaults,
     ignored: ignoredIn(pairs.filter(({ isIncluded }) => !isIncluded)),
     unresolved: [...new Set([...unresolved, ...elsewhere, ...lookalikes, ...unseen])],

@@ -65,6 +65,8 @@ export type SectionContext = {
   readonly convention: Fact<ConventionId>
   /** Absent if the file does not tell. */
   readonly brokers?: Fact<number>
+  /** Present if its image has another release than the file as a whole, and no option has chosen one. */
+  readonly kafka?: Fact<string>
 }
 
 /** Times are in ms, and NaN if they are not in the file. */
@@ -181,6 +183,16 @@ export type ConfigInput = {
 /** Whether librdkafka reads these settings. Kafka reads those of a broker or a topic in the same text. */
 export const isForLibrdkafka = ({ library }: FileContext, { component }: Pick<Section, 'component'>): boolean =>
   library.value === 'librdkafka' && component !== 'broker' && component !== 'topic'
+
+/** The release that judges a section. `file.kafka` differs from what the file shows if an option has replaced that. */
+export function releaseOfSection(
+  { context }: Section,
+  file: { readonly context: FileContext; readonly kafka: string },
+): Fact<string> {
+  const shownByFile = file.context.kafka
+  if (file.kafka !== shownByFile.value) return { ...shownByFile, value: file.kafka }
+  return context.kafka ?? shownByFile
+}
 
 /** Without a convention, keys only look like Kafka's. */
 export const isGuess = (convention: Fact<ConventionId>): boolean => convention.value === 'none'

@@ -17,7 +17,7 @@ import { unreadNotes } from '../../doctor/certainty.ts'
 import { mayHaveRole, usesZooKeeper } from '../../doctor/cluster.ts'
 import { givenConfigOf, subjectOf } from '../../doctor/headline.ts'
 import { isChecked } from '../../doctor/input/keys.ts'
-import { isForLibrdkafka, type Section } from '../../doctor/input/types.ts'
+import { isForLibrdkafka, releaseOfSection, type Section } from '../../doctor/input/types.ts'
 import { inputIdOf, simulatedTextOf } from '../../doctor/librdkafka/inputIds.ts'
 import type { Report, SectionReport, SettingLine } from '../../doctor/report.ts'
 import { type Figure, type FigureValues, hasSituation, LIBRDKAFKA, scenarioOfFigure } from './figure.ts'
@@ -130,7 +130,7 @@ export function timerFiguresOf({ section, settings, verdict }: SectionReport, re
   // A figure would show defaults for the settings that were not read.
   if (isRejected || unreadNotes(report).length > 0) return []
   if (isForLibrdkafka(report.context, section)) return librdkafkaFiguresOf(section, settings)
-  const config = givenConfigOf(section, report.kafka)
+  const config = givenConfigOf(section, releaseOfSection(section, report).value)
   // Names, addresses and credentials are no values of a run.
   const stated = settings.filter(({ key, line, given }) => given !== undefined || (line && isChecked(key)))
   return choicesOf(config).flatMap((choice) => timerFigureOf(choice, stated, config))

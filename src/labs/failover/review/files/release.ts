@@ -45,6 +45,12 @@ export function withReleaseOf(
   }
   const used = changed.variants.map(({ kafka }) => kafka)
   for (const { name, input } of naming) {
+    for (const { title, context } of input.sections)
+      if (context.kafka && !used.includes(context.kafka.value))
+        remarks.note(
+          name,
+          `${title}: Its image has Kafka ${context.kafka.value}, but the review uses ${formatList([...new Set(used)])}.`,
+        )
     const { value } = input.context.kafka
     if (!used.includes(value))
       remarks.note(name, `It is for Kafka ${value}, but the review uses ${formatList([...new Set(used)])}.`)
