@@ -5,7 +5,7 @@ import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import { configComponents } from '../../base/kafka/verdicts/types.ts'
 import { rejectionsOf } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration, FindingSeverity } from './check.ts'
-import { codeDoubtsOf } from './codeDoubts.ts'
+import { codeDoubtsOf, restsOnOverridable } from './codeDoubts.ts'
 import { guessedKeyHarm } from './guessedKeys.ts'
 import { componentWithArticle } from './headline.ts'
 import type { Fact } from './input/context.ts'
@@ -162,7 +162,9 @@ export const ABOUT_GUESSES =
 export const countingSeverity = ({ severity, findings, upgrade }: SectionReport): FindingSeverity =>
   [...findings, ...upgrade].some(({ mayBeBroken }) => mayBeBroken) ? 'broken' : severity
 
-export const atMostRisky = (change: UpgradeChange, section: Section): UpgradeChange =>
-  isGuessed(section) && change.severity === 'broken'
-    ? { ...change, ...markOf(change, section), severity: 'risky' }
-    : change
+export function atMostRisky(change: UpgradeChange, section: Section): UpgradeChange {
+  if (change.severity !== 'broken') return change
+  const { entries } = section
+  if (restsOnOverridable(entries, change.keys ?? entries.map(({ key }) => key))) return { ...change, severity: 'risky' }
+  return isGuessed(section) ? { ...change, ...markOf(change, section), severity: 'risky' } : change
+}

@@ -7,7 +7,7 @@ import type { FindingSeverity } from './check.ts'
 import type { FrameworkId } from './input/context.ts'
 import { frameworkNames } from './input/context.ts'
 import type { Section } from './input/types.ts'
-import { isForLibrdkafka, isGuessed } from './input/types.ts'
+import { canBeOverridden, isForLibrdkafka, isGuessed } from './input/types.ts'
 import { hasSkipped } from './noteGroups.ts'
 import { usesReauthentication } from './reauthentication.ts'
 import type { Report, SectionReport } from './report.ts'
@@ -84,6 +84,7 @@ export function headlineOf(
 export const isUnqualified = (section: Section, { context, notes }: Omit<Report, 'sections'>): boolean =>
   !isGuessed(section) &&
   !section.hasComputed &&
+  !section.entries.some(canBeOverridden) &&
   !isForLibrdkafka(context, section) &&
   !APPROXIMATED.includes(section.context.framework.value) &&
   describeUnsimulated(section) === '' &&
@@ -98,6 +99,12 @@ function describeUnsimulated(section: Section): string {
 function describeBrokers(findings: Judged['findings']): string {
   const [{ brokers }] = findings
   return brokers && findings.every((each) => each.brokers) ? ` with ${formatCount(brokers, 'broker')}` : ''
+}
+
+/** Empty if the file shows all final values. */
+function describeJudgedValues({ entries, hasComputed }: Section): string {
+  if (hasComputed) return 'the known values of '
+  return entries.some(canBeOverridden) ? 'the written values of ' : ''
 }
 
 function describeVerdict(
@@ -119,7 +126,7 @@ function describeVerdict(
   if (verdict.verdict === 'rejected' || allFindings.some(({ id }) => id === 'login-refresh'))
     return `${reader} ${rejects} this ${name} configuration${allFindings.every(isFine) ? describeRejection(verdict) : ''}`
   if (allFindings.some(isOfStreams)) return `Kafka Streams ${config.kafka} ${rejects} this configuration`
-  const accepts = `${reader} accepts ${judged.section.hasComputed ? 'the known values of ' : ''}this ${name} configuration`
+  const accepts = `${reader} accepts ${describeJudgedValues(judged.section)}this ${name} configuration`
   if (verdict.later) return `${accepts}, but fails later`
   if (findings.some(isBroken)) return `${accepts}, but it does not work${describeBrokers(findings.filter(isBroken))}`
   if (upgrade.some(isBroken)) return `${accepts}, but it does not work in Kafka ${frame.to}`

@@ -41,7 +41,7 @@ type DoctorState = Question & {
   readonly openedRun?: Scenario | undefined
 }
 
-const NOTHING_CHOSEN: Required<Omit<ReadOptions, 'placeholders' | 'hasImplied' | 'isDeployed'>> = {
+const NOTHING_CHOSEN: Required<Omit<ReadOptions, 'placeholders' | 'hasImplied' | 'isDeployed' | 'needsFinalValues'>> = {
   name: undefined,
   syntax: undefined,
   library: undefined,

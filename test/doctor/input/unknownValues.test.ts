@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { quickReport } from '../../../src/analysis/doctor/buildReport.ts'
+import { countingSeverity } from '../../../src/analysis/doctor/certainty.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 
 const severityOf = (text: string, name: string): string =>
@@ -31,8 +32,6 @@ test.each([
   ['java', 'p.putAll(settings.getAll());'],
   ['java', 'try (var in = open()) { p.load(in); }'],
   ['java', 'Tuning.apply(p);'],
-  ['java', 'p.remove("acks");'],
-  ['java', 'p.put(Names.ACKS, "all");'],
   ['java', 'if (acks != null) p.put("acks", acks);'],
   ['kt', 'putAll(extra)'],
   ['kt', 'this[name] = value'],
@@ -52,7 +51,24 @@ test.each([
   ['cs', 'configuration.GetSection("Kafka").Bind(c);'],
   ['cs', 'foreach (var e in extra) c.Set(e.Key, e.Value);'],
   ['rs', '\n    .set(key, value)'],
-] as const)('%s gives no verdict on a value before %j', (language, code) => expect(check(language, code)).toBe('fine'))
+] as const)('%s is judged as written, and only risky, before %j', (language, code) => {
+  const [text, name] = [programs[language].replace('%', code), `a.${language}`]
+  const { sections, notes } = quickReport(readInput(text, { name }), {})
+  expect(sections.map(countingSeverity)).toEqual(['risky'])
+  expect(notes.map(({ says }) => says).join()).toContain('checked as written')
+  // A review must not rest on such a value.
+  expect(readInput(text, { name, needsFinalValues: true }).sections[0].unresolved).toHaveLength(1)
+})
+
+test.each(['p.remove("acks");', 'p.put(Names.ACKS, "all");'])('there is no verdict on a value before %j', (code) =>
+  expect(check('java', code)).toBe('fine'),
+)
+
+test('an upgrade that rejects an overridable value is only risky', () => {
+  const text = programs.java.replace('"acks", "7"', '"delivery.timeout.ms", "30000"').replace('%', 'p.putAll(extra);')
+  const [section] = quickReport(readInput(text, { name: 'A.java' }), { kafka: '3.9', to: '4.0' }).sections
+  expect(countingSeverity(section)).toBe('risky')
+})
 
 test.each([
   ...Object.keys(programs).map((language) => [language, '']),

@@ -3,7 +3,7 @@
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import type { AddNote } from './pair.ts'
 import { fallbackIn } from './syntax/code/values.ts'
-import type { Entry, Section } from './types.ts'
+import { canBeOverridden, type Entry, type Section } from './types.ts'
 
 const MAX_NAMED = 5
 
@@ -41,8 +41,9 @@ export function noteComputed(
     'computed, or can be set elsewhere. Nothing that depends on such a value is checked.',
     COMPUTED,
   )
-  const fallbacks = sections
-    .flatMap(({ entries }) => entries)
-    .filter(({ writtenValue = '' }) => writtenValue.includes('${') || fallbackIn(writtenValue))
+  const entries = sections.flatMap((section) => section.entries)
+  const overridable = entries.filter((entry) => canBeOverridden(entry) && !entry.hidden)
+  noteValues(overridable, note, 'checked as written, although later code can override such a value.')
+  const fallbacks = entries.filter(({ writtenValue = '' }) => writtenValue.includes('${') || fallbackIn(writtenValue))
   noteValues(fallbacks, note, 'read from the environment. The check uses the default that the file gives.')
 }

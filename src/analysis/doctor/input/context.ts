@@ -112,6 +112,8 @@ export type ReadOptions = {
   readonly hasImplied?: boolean
   /** Only the profiles of Quarkus that are active in the deployed application are read. */
   readonly isDeployed?: boolean
+  /** A value that later code can override is unknown. Otherwise it is read as it is written. */
+  readonly needsFinalValues?: boolean
 }
 
 /** The text of a file that another one names, such as an `env_file`. Undefined unless the user has given it too. */

@@ -19,7 +19,7 @@ import { hasKey, isChecked, isKafkaKey, isPartitionCount, isSecurityKey } from '
 import type { AddNote, Pair, Source } from './pair.ts'
 import { joinedPlace, keyPlaceOf } from './place.ts'
 import { entryOf } from './redact.ts'
-import { type Default, type Entry, type Ignored, isGuess, type Section } from './types.ts'
+import { canBeOverridden, type Default, type Entry, type Ignored, isGuess, type Section } from './types.ts'
 
 /** Settings that tell one server or client from another. Their values change no finding. */
 const IDENTITY =
@@ -113,6 +113,7 @@ function signatureOf({ component, entries, defaults, ignored, unresolved, contex
     isGuess(context.convention),
     brokers?.value,
     context.kafka?.value,
+    entries.some(canBeOverridden),
     entries.some(({ addresses }) => addresses && addresses !== 'one server'),
   ]
   return JSON.stringify([who, ofStreams, unresolved?.toSorted(), ...[entries, defaults, ignored].map(linesOf)])

@@ -16,8 +16,11 @@ export type Format =
   | 'hocon'
   | 'log'
 
-/** A map in code is in a `test`, differs by `branch`, is a `parameter`, or may be a `part` of what a client gets. */
-export type CodeDoubt = 'test' | 'branch' | 'parameter' | 'part'
+/**
+ * A map in code is in a `test`, differs by `branch`, is a `parameter`, or may be a `part` of what a client gets.
+ * An `override` is about one setting, whose value later code may replace.
+ */
+export type CodeDoubt = 'test' | 'branch' | 'parameter' | 'part' | 'override'
 
 export type Entry = {
   readonly key: string
@@ -193,6 +196,8 @@ export function releaseOfSection(
   if (file.kafka !== shownByFile.value) return { ...shownByFile, value: file.kafka }
   return context.kafka ?? shownByFile
 }
+
+export const canBeOverridden = ({ doubt }: Entry): boolean => doubt === 'override'
 
 /** Without a convention, keys only look like Kafka's. */
 export const isGuess = (convention: Fact<ConventionId>): boolean => convention.value === 'none'

@@ -5,7 +5,7 @@
 // the check runs only 1 case of a few rows. That can show that a row fails, but never that it holds.
 
 import type { CheckRunner, LabDoctor } from '../../../analysis/doctor/check.ts'
-import type { Section } from '../../../analysis/doctor/input/types.ts'
+import { canBeOverridden, type Section } from '../../../analysis/doctor/input/types.ts'
 import { asReview } from '../../../analysis/review/rows.ts'
 import { failureScenarioOf } from '../../../analysis/review/rowTest.ts'
 import type { Failure } from '../../../analysis/review/types.ts'
@@ -85,8 +85,11 @@ function withGuessedSize(section: Section): Section {
   return { ...section, context: { ...section.context, brokers: { ...brokers, basis: 'file' } } }
 }
 
+const lacksFinalValues = ({ unseen, entries }: Section): boolean =>
+  unseen !== undefined || entries.some(canBeOverridden)
+
 export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { kafka, latency }, run) => {
-  if (!listedRelease(clusterReleases, kafka) || input.sections.some(({ unseen }) => unseen)) return undefined
+  if (!listedRelease(clusterReleases, kafka) || input.sections.some(lacksFinalValues)) return undefined
   const file = { name: '', input: { ...input, sections: input.sections.map(withGuessedSize) } }
   const usual = withWorld(withRelease(review.usualSystem, kafka), latency === undefined ? {} : { latency })
   const {

@@ -29,7 +29,7 @@ function readAll(system: Scenario, files: readonly ConfigurationFile[], options?
       return file?.text
     }
     const readFor = (library?: Library): ConfigInput =>
-      readInput(text, { name: name.split(/[/\\]/).at(-1), fileAt, library, ...options })
+      readInput(text, { name: name.split(/[/\\]/).at(-1), fileAt, library, needsFinalValues: true, ...options })
     return { name: name.replace(/\p{Cc}/gu, ''), input: readFor(), readFor }
   })
   const isForLibrdkafka = defaultsToLibrdkafka(system, read)

@@ -22,7 +22,7 @@ import type { AddNote, Pair, Source } from '../pair.ts'
 import { dotnetPlaceOf } from '../place.ts'
 import { librdkafkaEntryOf } from '../redact.ts'
 import { MAX_UNKNOWN } from '../settings.ts'
-import { isGuess, type Section } from '../types.ts'
+import { canBeOverridden, isGuess, type Section } from '../types.ts'
 import { type ClientPairs, clientsOf, isAddress } from './clients.ts'
 import { isTakenByBinding, splitName, textOf } from './names.ts'
 import { throughPromiseApi } from './promiseApi.ts'
@@ -158,6 +158,7 @@ export function librdkafkaSections(source: Source, pairs: readonly Pair[]): { se
     [
       component,
       context.convention.value,
+      entries.some(canBeOverridden),
       ...entries.map(({ key, value, hidden }) => `${key}=${value} ${hidden}`).sort(),
     ].join(),
   )

@@ -40,7 +40,7 @@ function pairsIn({ text, options, note }: Source, { value: syntax, basis }: Fact
     note(1, TOO_LARGE, 'unread')
     return { pairs: [], keys: [] }
   }
-  if (syntax === 'code') return { pairs: readCode(text, note, options.name), keys: [] }
+  if (syntax === 'code') return { pairs: readCode(text, note, options), keys: [] }
   if (syntax === 'hocon') return { pairs: readHocon(text, note), keys: keysOfFields(text, syntax) }
   if (syntax === 'terraform') return { pairs: readTerraform(text, note), keys: keysOfFields(text, syntax) }
   const differing = basis === 'guess' ? text.split('\n').findIndex((line) => YAML_ONLY.test(line)) : -1

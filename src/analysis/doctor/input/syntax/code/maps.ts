@@ -5,7 +5,11 @@ import { isMerged, MERGE, mayChangeArguments, writeAt } from './changes.ts'
 import { type CodeEntry, entryAt, SETTER } from './entries.ts'
 import { type CodeBlock, type Item, MAX_HEAD } from './outline.ts'
 
-export type MapEntry = CodeEntry & { readonly branches: readonly string[] }
+export type MapEntry = CodeEntry & {
+  readonly branches: readonly string[]
+  /** Later code may replace its value, but need not: `settings.update(overrides)`. */
+  readonly isOverridable?: boolean
+}
 
 /** A map whose entries another one takes over, at the offset `at` of the text. */
 export type Base = { readonly at: number } & (

@@ -2,6 +2,7 @@
 
 import { definitionOf } from '../../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../../base/kafka/verdicts/types.ts'
+import type { ReadOptions } from '../../context.ts'
 import { componentIn, isKafkaKey } from '../../keys.ts'
 import { type AddNote, noNote, type Pair } from '../../pair.ts'
 import { isStandIn } from '../../placeholders.ts'
@@ -73,8 +74,8 @@ function noteChanges(changes: readonly MapChange[], { entries }: CodeMap, note: 
   }
 }
 
-/** Never throws. `name` is that of the file. Maps that are not Kafka's give no pairs. */
-export function readCode(source: string, note: AddNote, name = ''): Pair[] {
+/** Never throws. Maps that are not Kafka's give no pairs. */
+export function readCode(source: string, note: AddNote, { name = '', needsFinalValues }: ReadOptions): Pair[] {
   const text = uncommented(source, 'code', name, note)
   const maps = mapsOf(itemsOf(text, isScript(source, name), noNote))
   const settings = maps
@@ -99,9 +100,10 @@ export function readCode(source: string, note: AddNote, name = ''): Pair[] {
     return variants.flatMap((entries, variant) =>
       entries.map((entry): Pair => {
         const { key, written, writtenValue, line, template, start } = entry
-        // A later line that may change the map also leaves a value unknown.
-        const isComputed = entry.value === undefined && changes.length === 0
-        const value = literalOf(isComputed ? { ...entry, value: withConstants(writtenValue) } : entry)
+        // A later line that replaces a setting also leaves its value unknown.
+        const isComputed = entry.value === undefined && (changes.length === 0 || entry.isOverridable)
+        const asWritten = literalOf(isComputed ? { ...entry, value: withConstants(writtenValue) } : entry)
+        const value = entry.isOverridable && needsFinalValues ? undefined : asWritten
         const indent = /(?:^|\n)([ \t]*)$/.exec(text.slice(Math.max(0, start - 100), start))?.[1] ?? ''
         const scope = `map ${id} ${variant}`
         return {
@@ -114,7 +116,7 @@ export function readCode(source: string, note: AddNote, name = ''): Pair[] {
           template: indent + template,
           scope,
           hint,
-          doubt,
+          doubt: entry.isOverridable && value !== undefined ? 'override' : doubt,
         }
       }),
     )

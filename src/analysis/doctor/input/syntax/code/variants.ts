@@ -18,6 +18,10 @@ function over(base: readonly MapEntry[], entries: readonly MapEntry[]): MapEntry
   return [...base.filter(({ key }) => !keys.has(key)), ...entries]
 }
 
+const withUnknownValue = (entry: MapEntry): MapEntry => ({ ...entry, value: undefined, isOverridable: false })
+
+const asOverridable = (entry: MapEntry): MapEntry => ({ ...entry, isOverridable: true })
+
 /** One list of settings for each branch, because the settings of two branches may never apply together. */
 function variantsOf(entries: readonly MapEntry[]): MapEntry[][] {
   const branches = groupBy(entries, (entry) => entry.branches.join())
@@ -28,12 +32,12 @@ function variantsOf(entries: readonly MapEntry[]): MapEntry[][] {
   const others = [...branches].filter(([path]) => path !== '' && path !== main)
   const isOwn = ([, own]: [string, MapEntry[]]) => own.some(({ key, value }) => value && !INDEPENDENT.test(key))
   for (const [, own] of others.filter((branch) => !isOwn(branch)).slice(0, MAX_BRANCHES)) {
-    const isOverwritten = ({ key }: MapEntry) =>
-      own.some((entry) => entry.key === key && (!entry.value || ADDRESS.test(key)))
-    common = over(
-      own,
-      common.map((entry) => (isOverwritten(entry) ? { ...entry, value: undefined } : entry)),
-    )
+    const afterBranch = (entry: MapEntry): MapEntry => {
+      const rivals = own.filter(({ key }) => key === entry.key)
+      if (rivals.length > 0 && ADDRESS.test(entry.key)) return withUnknownValue(entry)
+      return rivals.some(({ value }) => !value) ? asOverridable(entry) : entry
+    }
+    common = over(own, common.map(afterBranch))
   }
   const variants = others
     .filter(isOwn)
@@ -65,7 +69,7 @@ const NEW_CLIENT =
 /**
  * The configurations of the maps in `settings`, with what they take over from others. A map that is only a part of
  * others has none, because its settings may be valid only together with theirs. A setting has no value if a later
- * change can replace it.
+ * change names its key, and is overridable if such a change can set any key.
  */
 export function configurationsOf(
   maps: readonly CodeMap[],
@@ -116,9 +120,11 @@ export function configurationsOf(
     const kept = all.filter(
       (entry) => last.get(entry.key) === entry || (depth === 0 && isOwn(entry) && isOwn(last.get(entry.key) as Timed)),
     )
-    const isChanged = (entry: Timed) =>
-      changesOf(map).some(({ at, key = entry.key }) => at > entry.at && key === entry.key)
-    return kept.map((entry) => (isChanged(entry) ? { ...entry, value: undefined } : entry))
+    return kept.map((entry) => {
+      const later = changesOf(map).filter(({ at }) => at > entry.at)
+      if (later.some(({ key }) => key === entry.key)) return withUnknownValue(entry)
+      return later.some(({ key }) => key === undefined) ? asOverridable(entry) : entry
+    })
   }
 
   const used = maps.filter(({ isInUse, head }) => isInUse || NEW_CLIENT.test(head))
