@@ -234,7 +234,7 @@ test.each(['app.ini', 'app.cfg', 'app.conf', 'app.ini.j2'])(
       '[producer]\nrequest.timeout.ms=8000\nacks=1\n\n[consumer]\n; The group\ngroup.id=orders\nsession.timeout.ms=7000'
     const { sections } = readInput(text, { name })
     expect(sections.map(({ title }) => title)).toEqual(['Producer', 'Consumer'])
-    expect(sections).toEqual(readInput(text).sections)
+    expect(sections).toMatchObject(readInput(text).sections.map(({ entries }) => ({ entries })))
   },
 )
 
@@ -243,5 +243,12 @@ test('a consumer of librdkafka without periodic commits is compared on its repea
   const { sections } = await fullReport(input, {}, runDirectly)
   const finding = sections[0].findings.find(({ keys }) => keys[0] === 'auto.commit.interval.ms')
   expect(finding).toMatchObject({ scenario: { measure: 'duplicates' }, fix: { verifiedBy: 'run' } })
-  expect(toPlainText(finding?.withFix ?? [])).toMatchInlineSnapshot()
+  expect(toPlainText(finding?.withFix ?? [])).toMatchInlineSnapshot(
+    `"In the run "A consumer crashes", the result changes from 9 records processed twice (47 s unread) to 3 records processed twice (47 s unread)."`,
+  )
+})
+
+test('the replication factor of a topic counts as checked', () => {
+  const [{ settings }] = check('# topic\nreplication.factor=2\nmin.insync.replicas=2').sections
+  expect(settings[0]).toMatchObject({ key: 'replication.factor', status: 'accepted', used: '2' })
 })

@@ -5,6 +5,7 @@ import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { Verdict } from '../../base/kafka/verdicts/types.ts'
 import { valueIn } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration } from './check.ts'
+import { factorKey } from './cluster.ts'
 import { definitionIn } from './definition.ts'
 import { isChecked } from './input/keys.ts'
 import type { Section } from './input/types.ts'
@@ -31,6 +32,10 @@ function statusOf(key: string, config: Configuration, verdict: Verdict): Status 
     const hint = similar ? `Did you mean ${similar}?` : 'Only a plugin or your own code can read it.'
     return { status: 'unknown', says: `Kafka ignores it. ${hint}` }
   }
+  // The replication factor is no setting of a topic, so it has no definition. The checks judge it like one.
+  const isFactorOfTopic = config.component === 'topic' && key === factorKey(config)
+  if (isFactorOfTopic && /^[1-9]\d{0,3}$/.test(config.given[key]))
+    return { status: 'accepted', used: config.given[key] }
   const definition = definitionIn(config, key)
   if (!definition) return { status: 'not checked', ...(isChecked(key) && { says: USED_BY_RUNS }) }
   const used = valueIn(config, key)
