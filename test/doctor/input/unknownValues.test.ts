@@ -103,3 +103,11 @@ test.each([
     ),
   ).toBe(severity),
 )
+
+test.each([
+  ['', 'broken'],
+  ['Configure(options);', 'risky'],
+])('a variable at the top of a C# file, followed by %j, is %s', (code, severity) => {
+  const text = `using Confluent.Kafka;\nvar options = new ProducerConfig { TransactionalId = "a", MessageTimeoutMs = 90000 };\n${code}`
+  expect(severityOf(text, 'A.cs')).toBe(severity)
+})

@@ -14,6 +14,8 @@ import { isScript, itemsOf } from './outline.ts'
 import { ADDRESS, configurationsOf } from './variants.ts'
 
 const DOTNET_CLASS = /\b(Producer|Consumer|AdminClient|Client)Config\b(?!\.)/
+/** `var options = new ProducerConfig`. Even at the top of a file, no other file can reach such a variable. */
+const DOTNET_LOCAL = /^\s*var \w+ = new (\w+\.)*(Producer|Consumer|AdminClient)Config\b/
 const KEY = /^([a-z][\w-]*\.[\w.[\]-]+|acks|retries)$/
 const MODULE = /^(import|from|package|export|module\.exports|using|use)\b/m
 const TEST_FILE = /(Tests?|IT|Spec|[._](test|spec))\.\w+$|^test_/
@@ -93,7 +95,8 @@ export function readCode(source: string, note: AddNote, { name = '', needsFinalV
     if (!variants.some((entries) => isKafkas(map, entries))) return []
     noteChanges(changes, map, note)
     // A few pasted lines are meant as the whole configuration.
-    const isOpen = !isFinal && (isModule || map.users.length > 0 || map.block !== undefined)
+    const isImportable = isModule && !DOTNET_LOCAL.test(map.head)
+    const isOpen = !isFinal && (isImportable || map.users.length > 0 || map.block !== undefined)
     const open = map.isParameter ? 'parameter' : 'part'
     const doubt = isTest ? 'test' : variants.length > 1 ? 'branch' : isOpen ? open : undefined
     const hint = hintOf(map, map.entries)
