@@ -34,8 +34,12 @@ async function reportOf(file: string, { readOptions, checkOptions, terminal, isA
   if (readLog(text).occurrences.length > 0)
     terminal.warn(`${source} has error messages of Kafka. 'timeout-lab diagnose' explains them.`)
   const { kafka, library } = input.context
+  const releases = new Map(
+    [kafka, ...input.sections.map(({ context }) => context.kafka ?? kafka)].map((each) => [each.value, each]),
+  )
   if (isAlone && kafka.basis !== 'option' && library.value === 'java')
-    terminal.warn(`Assuming Kafka ${kafka.value}. ${kafka.evidence} Use --kafka to change it.`)
+    for (const { value, evidence } of releases.values())
+      terminal.warn(`Assuming Kafka ${value}. ${evidence} Use --kafka to change it.`)
   const report = await fullReport(input, checkOptions, runnerOf(terminal), async (edits) =>
     rewrite(text, options, edits),
   )
