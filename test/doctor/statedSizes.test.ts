@@ -113,14 +113,16 @@ test.each([
   ['max.block.ms=0', 1, ['notable']],
   ['max.block.ms=3000', 2, ['risky']],
   ['group.id=g\ndefault.api.timeout.ms=5000', 2, ['risky']],
-])('%j with %i IP addresses has the bootstrap findings %j', async (lines, servers, severities) => {
+])('%j with %i IP addresses has findings about them that are %j', async (lines, servers, severities) => {
   const problems = await problemsOf(clientFile(servers, lines))
-  expect(problems.filter(({ id }) => id === 'M18').map(({ severity }) => severity)).toEqual(severities)
+  expect(problems.filter(({ id }) => id === 'M18' || id === 'conflict').map(({ severity }) => severity)).toEqual(
+    severities,
+  )
 })
 
 test.each([
   ['# producer\nretries=0', 1, 'M3', 'run'],
-  ['# producer\nreconnect.backoff.ms=2000', 1, 'M6', 'run'],
+  ['# producer\nreconnect.backoff.ms=2000', 1, 'M7', 'run'],
   ['# producer\nacks=1', 2, 'M14', 'verdict'],
   ['# topic\nunclean.leader.election.enable=true', 2, 'unclean', 'verdict'],
   [serverFile(2, 'controller.quorum.fetch.timeout.ms=400'), 2, 'M8', 'run'],

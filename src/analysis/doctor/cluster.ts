@@ -88,6 +88,19 @@ export const brokersInRun = (config: Configuration): number =>
 
 export const hasOneBroker = (config: Configuration): boolean => judgedBrokers(config) === 1
 
+/** The number of bootstrap servers. Undefined for a single name or a placeholder, which can stand for any number of servers. */
+export function listedServers({ given, hasOneBootstrapServer }: Configuration): number | undefined {
+  if (hasOneBootstrapServer) return 1
+  const count = given['bootstrap.servers']?.split(',').filter(Boolean).length ?? 0
+  return count > 1 ? count : undefined
+}
+
+export const serversInRun = (config: Configuration): number =>
+  Math.min(listedServers(config) ?? USUAL_NODES, brokersInRun(config))
+
+/** If the only server is unreachable, no timeout helps. */
+export const hasSecondServer = (config: Configuration): boolean => serversInRun(config) > 1
+
 export const votersInRun = (config: Configuration): number =>
   hasOneVoter(config) ? 1 : Math.min(voterCountOf(config) ?? USUAL_NODES, USUAL_NODES)
 

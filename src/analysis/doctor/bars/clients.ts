@@ -5,7 +5,7 @@ import { type BatchExpiry, longestWaitsOfBatch } from '../../../base/kafka/batch
 import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
-import { brokerFor, failoverTime } from '../cluster.ts'
+import { brokerFor, failoverTime, hasSecondServer } from '../cluster.ts'
 import type { Bar, BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
 
@@ -26,7 +26,8 @@ const MAX_JITTER = 1.2
 function connectBar(config: Configuration, limit: number): readonly Bar[] {
   // Until KAFKA-4024, clients since 0.9 connect to other servers in the meantime.
   const triesOthers = !isBefore(config, '0.9') && isBefore(config, '0.10.2')
-  const conflictAt = (ms: number) => !triesOthers && ms > limit && '1 unreachable server can fail the call'
+  const couldMoveOn = !triesOthers && hasSecondServer(config)
+  const conflictAt = (ms: number) => couldMoveOn && ms > limit && '1 unreachable server can fail the call'
   if (!hasSetting(config, SETUP))
     return derivedBar('Connect (only Linux limits it)', KERNEL_TIMEOUT, { conflict: conflictAt(KERNEL_TIMEOUT) })
   const constant = verdictOf(config).constant.setup

@@ -2,7 +2,7 @@
 
 import { hasSetting } from '../../../analysis/doctor/bars/parts.ts'
 import type { Check, CheckResult, Configuration, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
-import { brokersInRun, USUAL_NODES } from '../../../analysis/doctor/cluster.ts'
+import { hasSecondServer, listedServers, serversInRun } from '../../../analysis/doctor/cluster.ts'
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -17,19 +17,6 @@ import { FIRST_WITH_SETUP_TIMEOUT, wholeSecondsAbove } from './parts.ts'
 const SEED = 427
 /** Long enough for the kernel to time out an attempt, in ms. */
 const AFTER_KERNEL_TIMEOUT = 150_000
-
-/** Undefined for a single name or a placeholder, which can stand for any number of servers. */
-function listedServers({ given, hasOneBootstrapServer }: Configuration): number | undefined {
-  if (hasOneBootstrapServer) return 1
-  const count = given['bootstrap.servers']?.split(',').filter(Boolean).length ?? 0
-  return count > 1 ? count : undefined
-}
-
-const serversInRun = (config: Configuration): number =>
-  Math.min(listedServers(config) ?? USUAL_NODES, brokersInRun(config))
-
-/** If the only server is unreachable, no timeout helps. */
-export const hasSecondServer = (config: Configuration): boolean => serversInRun(config) > 1
 
 export const unreachableBootstrapServer = (config: Configuration): Setup => ({
   lab: 'client',

@@ -1,7 +1,8 @@
 // The checks of a client's connection settings.
 
 import type { LabDoctor } from '../../../analysis/doctor/check.ts'
-import { bootstrapCheck, hasSecondServer, unreachableBootstrapServer } from './bootstrap.ts'
+import { hasSecondServer } from '../../../analysis/doctor/cluster.ts'
+import { bootstrapCheck, unreachableBootstrapServer } from './bootstrap.ts'
 import { firstCallCheck } from './firstCall.ts'
 import { growthChecks } from './growth.ts'
 import { handshakeCheck, shortSetupCheck } from './handshake.ts'

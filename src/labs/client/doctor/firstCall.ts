@@ -2,6 +2,7 @@
 
 import { hasSetting } from '../../../analysis/doctor/bars/parts.ts'
 import type { Check, Configuration, Setup } from '../../../analysis/doctor/check.ts'
+import { hasSecondServer } from '../../../analysis/doctor/cluster.ts'
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import { runTrial } from '../../../analysis/doctor/trial.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
@@ -9,13 +10,7 @@ import { connectionAttemptsIn } from '../../shared/client/results/connectionAtte
 import { SETUP } from '../presets/world.ts'
 import { REQUEST } from '../requests/presets/parts.ts'
 import { apiCallResult } from '../requests/results/apiCall.ts'
-import {
-  candidatesFor,
-  describeSingleServer,
-  hasSecondServer,
-  timeToMoveOn,
-  unreachableBootstrapServer,
-} from './bootstrap.ts'
+import { candidatesFor, describeSingleServer, timeToMoveOn, unreachableBootstrapServer } from './bootstrap.ts'
 import { FIRST_WITH_SETUP_TIMEOUT } from './parts.ts'
 
 const API = 'default.api.timeout.ms'
