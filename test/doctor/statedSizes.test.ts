@@ -122,7 +122,7 @@ test.each([
 
 test.each([
   ['# producer\nretries=0', 1, 'M3', 'run'],
-  ['# producer\nreconnect.backoff.ms=2000', 1, 'M7', 'run'],
+  ['# producer\nreconnect.backoff.ms=2000', 1, 'M7', 'verdict'],
   ['# producer\nacks=1', 2, 'M14', 'verdict'],
   ['# topic\nunclean.leader.election.enable=true', 2, 'unclean', 'verdict'],
   [serverFile(2, 'controller.quorum.fetch.timeout.ms=400'), 2, 'M8', 'run'],

@@ -108,6 +108,6 @@ test.each([
   ['', 'broken'],
   ['Configure(options);', 'risky'],
 ])('a variable at the top of a C# file, followed by %j, is %s', (code, severity) => {
-  const text = `using Confluent.Kafka;\nvar options = new ProducerConfig { TransactionalId = "a", MessageTimeoutMs = 90000 };\n${code}`
+  const text = `using Confluent.Kafka;\nvar options = new ProducerConfig { BootstrapServers = "a:1", TransactionalId = "a", MessageTimeoutMs = 90000 };\n${code}`
   expect(severityOf(text, 'A.cs')).toBe(severity)
 })

@@ -2,7 +2,7 @@
 
 import { formatLimit, hasSetting } from '../../../analysis/doctor/bars/parts.ts'
 import type { Check, CheckResult, CheckRunner, Configuration } from '../../../analysis/doctor/check.ts'
-import { brokersInRun } from '../../../analysis/doctor/cluster.ts'
+import { brokersInRun, hasOneBroker } from '../../../analysis/doctor/cluster.ts'
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, type FixResult, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -80,6 +80,17 @@ function notable(keys: Pair, trial: FixResult<readonly number[]> | undefined, wo
 async function constantReconnect(config: Configuration, run: CheckRunner, cause: RichText): Promise<CheckResult> {
   const [base, max] = valuesOf(config, reconnect)
   const removals = reconnect.filter((key) => key in config.given).map((key) => ({ key }))
+  const higherMaximum = [changeTo(reconnect[1], Math.max(1000, 2 * base))]
+  // A client without a second broker returns to its bootstrap server, so its attempts would not show this backoff.
+  if (hasOneBroker(config))
+    return {
+      severity: 'notable',
+      keys: reconnect,
+      sentence: [...cause, ', so the backoff does not grow.'],
+      noRun: 'The run needs a second broker.',
+      needsMoreBrokers: true,
+      fix: { changes: base > 0 ? higherMaximum : removals, verifiedBy: 'verdict' },
+    }
   const until = runLengthFor(Math.min(12 * base, MAX_ATTEMPTS * (max + 2 * LATENCY)))
   const trial = await runTrial(config, run, {
     ...connectionsOfAnyClient,
@@ -93,11 +104,7 @@ async function constantReconnect(config: Configuration, run: CheckRunner, cause:
     }),
     measure: pausesOf,
     isGood: grows,
-    candidates: [
-      ...(base > 0 ? [[changeTo(reconnect[1], Math.max(1000, 2 * base))]] : []),
-      removals.slice(0, 1),
-      removals,
-    ],
+    candidates: [...(base > 0 ? [higherMaximum] : []), removals.slice(0, 1), removals],
   })
   const attempts = (pauses: readonly number[]) =>
     `${formatCount(pauses.length + 1, 'attempt')} in ${formatLimit(until)}`
