@@ -9,6 +9,7 @@ import { settingKeys, settingKeysIn } from '../../src/base/kafka/settings/form.t
 import { librdkafkaKeyOf } from '../../src/base/kafka/settings/librdkafkaKeys.ts'
 import { settingOf } from '../../src/base/kafka/settings/settings.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
+import { translatedValues } from '../../src/base/scenario/edit/clientSettings.ts'
 import { setClient } from '../../src/base/scenario/edit/clients.ts'
 import { addComparedRelease } from '../../src/base/scenario/edit/compareRelease.ts'
 import { copyVariant, setKafkaRelease } from '../../src/base/scenario/edit/edit.ts'
@@ -20,6 +21,7 @@ import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { linkParamsOf } from '../../src/base/scenario/link/params.ts'
 import { inputFromParams } from '../../src/base/scenario/link/readParams.ts'
 import { readWas, writeWas } from '../../src/base/scenario/link/was.ts'
+import { withoutMigration } from '../../src/base/scenario/parse/clients.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { setSwitch, switchesOf, switchNamed } from '../../src/base/scenario/switches.ts'
@@ -132,6 +134,23 @@ describe.each(numbers)('generated scenario %i', (n) => {
     expect(valid(fromValue(handWritten)).variants.map(({ config }) => config)).toEqual(
       scenario.variants.map(({ config }) => config),
     )
+  })
+
+  test('names each value that an old link loses when its clients become librdkafka', () => {
+    const java = javaScenario(n, [0, 1, 4, 500, 10_000, 400_000, 5_000_000])
+    const component = componentOf(java.world.workload)
+    const stored = { ...java, targets: { producer: 'librdkafka', consumers: 'librdkafka' } }
+    const { scenario, warnings = [] } = decode(withoutMigration(() => encode(stored)))
+    const text = warnings.map(({ what }) => what).join(' ')
+    for (const [index, variant] of scenario.variants.entries()) {
+      const old = java.variants[index]
+      const translated = translatedValues(old.config[component] ?? {}, old, variant, component)
+      for (const [key, value] of Object.entries(translated)) {
+        const isKept = variant.config[component]?.[key] === value
+        expect(text.includes(`${key}=${value}`) || isKept, key).toBe(true)
+      }
+    }
+    expect(decode(encode(scenario))).toEqual({ scenario })
   })
 
   test('keeps each stored value with `targets`, under the name of librdkafka', () => {

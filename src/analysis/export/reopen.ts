@@ -62,7 +62,7 @@ function readCsv(text: string, separator: string): ExportRead {
   const decoded = decode(cell)
   if ('problem' in decoded)
     return refuse('The scenario column is damaged, or comes from a newer version.', USE_ORIGINAL)
-  return { scenario: decoded.scenario, check: checkIn(cell) }
+  return { ...decoded, check: checkIn(cell) }
 }
 
 const refuse = (what: string, hint: string): ExportRead => ({ problems: [{ path: '', what, hint }] })
@@ -85,7 +85,7 @@ function readReport(text: string): ExportRead | undefined {
     const decoded = decode(report.link)
     return 'problem' in decoded
       ? refuse('The link in this report is damaged.', 'Use the file as it was written.')
-      : { scenario: decoded.scenario }
+      : decoded
   }
   if (!isObject(report) || !isObject(report.scenario)) return undefined
   if (typeof report.check === 'string') return { ...fromValue(report), check: report.check }

@@ -105,7 +105,8 @@ function DraftProblems() {
 const dismiss = (): void => setAppState({ notice: undefined })
 
 function ErrorNotice({ notice }: { readonly notice: AppError }) {
-  const isWarning = notice.kind === 'stopped' || (notice.kind === 'file' && notice.opened)
+  const wasOpened = 'opened' in notice && notice.opened
+  const isWarning = wasOpened || notice.kind === 'stopped'
   return (
     <div className={`notice ${isWarning ? 'warn' : 'fail'}`} role="alert">
       {notice.kind === 'link' && <p>{notice.what}</p>}

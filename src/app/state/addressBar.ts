@@ -10,7 +10,7 @@ import { isEqual } from '../../base/core/isEqual.ts'
 import { firstPresetOf, presetOf } from '../../base/scenario/findPreset.ts'
 import { labNames, loadAll } from '../../base/scenario/labs.ts'
 import { checkIn, parseCheck } from '../../base/scenario/link/check.ts'
-import { type Decoded, decodeDraft, encode } from '../../base/scenario/link/link.ts'
+import { type Decoded, decodeDraft, describeLinkWarnings, encode } from '../../base/scenario/link/link.ts'
 import { hasLink } from '../../base/scenario/link/pasted.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { openClaims } from '../documents/useOpenClaim.ts'
@@ -76,7 +76,12 @@ function showClaimsAt(link: string): void {
   })
 }
 
-const reportLinkError = (problem: string): void => setAppState({ notice: { kind: 'link', what: problem } })
+/** Shows what is wrong with a link, or which of its values were replaced. Shows nothing for an ordinary link. */
+function reportLink(decoded: Decoded): void {
+  if ('problem' in decoded) return setAppState({ notice: { kind: 'link', what: decoded.problem } })
+  if (!decoded.warnings) return
+  setAppState({ notice: { kind: 'link', what: describeLinkWarnings(decoded).join(' '), opened: true } })
+}
 
 /** An empty link gives the scenario of the HTML file, or the first preset. */
 const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startScenario() } : decodeDraft(link))
@@ -131,7 +136,8 @@ export async function openInitialUrl(onLab?: (lab: string) => void): Promise<voi
   const page = await loadPage(scenario.lab)
   setAppState({ draft: { scenario: applyView(scenario), page, invalidInputs: {} } })
   setWayBack(screen?.wayBack)
-  if ('problem' in decoded) return reportLinkError(decoded.problem)
+  reportLink(decoded)
+  if ('problem' in decoded) return
   receiveCheck(own ? screen.check : checkIn(lastFragment), 'link')
   showClaimsAt(own ? (screen.document ?? '') : link)
 }
@@ -180,9 +186,9 @@ async function handlePaste({ target, clipboardData }: ClipboardEvent): Promise<v
 async function openLink(text: string, open: (scenario: Scenario, check?: string) => Promise<void>): Promise<void> {
   const decoded = await readLink(text).catch(reportLoadError)
   if (!decoded) return
-  if ('scenario' in decoded) return open(decoded.scenario, checkIn(text))
-  if (decoded.kept) await open(decoded.kept)
-  reportLinkError(decoded.problem)
+  if ('scenario' in decoded) await open(decoded.scenario, checkIn(text))
+  else if (decoded.kept) await open(decoded.kept)
+  reportLink(decoded)
 }
 
 /** Attaches a result check to the scenario that was just opened. */

@@ -46,7 +46,8 @@ export type ReceivedCheck = { readonly check: string; readonly source: CheckSour
 
 /** An error that is shown as a page-level notice. */
 export type AppError =
-  | { readonly kind: 'link'; readonly what: string }
+  /** With `opened`, the link is intact, but some of its values had to be replaced. */
+  | { readonly kind: 'link'; readonly what: string; readonly opened?: true }
   | { readonly kind: 'file'; readonly opened: boolean; readonly problems: readonly Problem[] }
   /** A script could not be loaded. With `endsRun`, it is one that the latest run needs. */
   | { readonly kind: 'load'; readonly reason: string; readonly endsRun?: true }

@@ -7,7 +7,7 @@ import { formatList } from '../../base/core/text/grammar.ts'
 import { similarWord } from '../../base/core/text/spelling.ts'
 import { allPresets } from '../../base/scenario/findPreset.ts'
 import { checkIn } from '../../base/scenario/link/check.ts'
-import { asRefusal, decode } from '../../base/scenario/link/link.ts'
+import { asRefusal, decode, describeLinkWarnings } from '../../base/scenario/link/link.ts'
 import { hasLink } from '../../base/scenario/link/pasted.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
@@ -63,7 +63,7 @@ export async function readScenario(argument: string, terminal: Terminal): Promis
     return parseText(await readInput(createReadStream(argument), source), source, terminal)
   }
   if (argument.includes('{') || isExport(argument)) return parseText(argument, 'The text', terminal)
-  if (hasLink(argument) || /#|:\/\/|^c\d+\.(?!json)/.test(argument)) return parseLink(argument)
+  if (hasLink(argument) || /#|:\/\/|^c\d+\.(?!json)/.test(argument)) return parseLink(argument, terminal)
   if (/[./\\]/.test(argument)) throw new InputError(`The file '${argument}' cannot be read. It does not exist.`)
   throw unknownPreset(argument)
 }
@@ -96,17 +96,18 @@ function openBraces(line: string): number {
 function parseText(text: string, source: string, terminal: Terminal): Opened {
   const preset = presetNamed(text)
   if (preset) return { scenario: preset.scenario }
-  if (!text.includes('{') && !isExport(text) && hasLink(text)) return parseLink(text)
+  if (!text.includes('{') && !isExport(text) && hasLink(text)) return parseLink(text, terminal)
   const read = readFileText(text)
   for (const warning of read.warnings ?? []) terminal.warn(describeProblem(warning))
   if ('scenario' in read) return { scenario: read.scenario, check: read.check, source: 'file', text }
   throw new InputError([`${source} is not a valid scenario.`, ...read.problems.map(describeProblem)].join('\n  '))
 }
 
-function parseLink(link: string): Opened {
+function parseLink(link: string, terminal: Terminal): Opened {
   const decoded = decode(link)
-  if ('scenario' in decoded) return { scenario: decoded.scenario, check: checkIn(link), source: 'link' }
-  throw new InputError(asRefusal(decoded.problem))
+  if ('problem' in decoded) throw new InputError(asRefusal(decoded.problem))
+  for (const sentence of describeLinkWarnings(decoded)) terminal.warn(sentence)
+  return { scenario: decoded.scenario, check: checkIn(link), source: 'link' }
 }
 
 const quote = (text: string): string => `'${text.length > 80 ? `${text.slice(0, 80)}...` : text}'`

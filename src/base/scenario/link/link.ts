@@ -13,7 +13,7 @@ import type { Problem } from '../../core/problem.ts'
 import { fromStored, KEEP_WORDING, toStored, withCurrentWording } from '../currentWording.ts'
 import { presetOfLink, relatedPresets } from '../findPreset.ts'
 import { parse, parseDraft, salvage } from '../parse/parse.ts'
-import { describeProblem } from '../parse/reader.ts'
+import { describeProblem, Reader } from '../parse/reader.ts'
 import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
@@ -25,9 +25,14 @@ import { inputFromParams } from './readParams.ts'
 
 /**
  * The decoded scenario, or a message that says what failed, what was recovered and what to do next. `kept` is the
- * recovered scenario, if any.
+ * recovered scenario, if any. `warnings` names the values of an old link that today's run cannot have, and is absent if
+ * there are none.
  */
-export type Decoded = { readonly scenario: Scenario } | { readonly problem: string; readonly kept?: Scenario }
+export type Decoded =
+  | ({ readonly scenario: Scenario } & WithWarnings)
+  | { readonly problem: string; readonly kept?: Scenario }
+
+type WithWarnings = { readonly warnings?: readonly Problem[] }
 
 const CODEC = 'c1.'
 /** Longer links are rejected without parsing. */
@@ -204,13 +209,13 @@ function decodeEdits(text: string): Decoded {
 }
 
 function mapScenario(decoded: Decoded, map: (scenario: Scenario) => Scenario): Decoded {
-  if ('scenario' in decoded) return { scenario: map(decoded.scenario) }
+  if ('scenario' in decoded) return { ...decoded, scenario: map(decoded.scenario) }
   return decoded.kept ? { ...decoded, kept: map(decoded.kept) } : decoded
 }
 
 function parseParams(params: LinkParams, text: string, sum: ReturnType<typeof verifyChecksum>): Decoded {
   const { input, unknownKeys } = inputFromParams(params)
-  const parsed = parse(input)
+  const parsed = parseWithWarnings(input, parse)
   if (!sum) return partialRecovery(missingChecksumMessage(text), salvage(input), 'The readable part')
   if (!sum.matches)
     return partialRecovery(
@@ -224,6 +229,32 @@ function parseParams(params: LinkParams, text: string, sum: ReturnType<typeof ve
       ? summarizeProblems(parsed.problems)
       : `This link has an unknown parameter: ${unknownKeys[0]?.slice(0, 40)}.`
   return partialRecovery(what, salvage(input), 'The valid part')
+}
+
+class LinkReader extends Reader {
+  readonly warnings: Problem[] = []
+
+  override warn(path: string, what: string, hint: string): void {
+    this.warnings.push({ path, what, hint })
+  }
+
+  override warnInLink(path: string, what: string, hint: string): void {
+    this.warn(path, what, hint)
+  }
+}
+
+/** Parses the content of a link, and keeps the warnings about the values that a migration replaces. */
+function parseWithWarnings(input: unknown, parseStored: typeof parse): ReturnType<typeof parse> & WithWarnings {
+  const reader = new LinkReader()
+  const parsed = parseStored(input, reader)
+  return reader.warnings.length > 0 ? { ...parsed, warnings: reader.warnings } : parsed
+}
+
+/** Returns the warnings of a link as sentences. A link has no fields to point at, so they leave out the paths. */
+export function describeLinkWarnings({ warnings = [] }: WithWarnings): string[] {
+  const changes = new Set(warnings.map(({ what }) => what))
+  const hints = new Set(warnings.map(({ hint }) => hint))
+  return [...changes, ...hints]
 }
 
 /** Parses `key=value`, with + as a space. A malformed value is left as is and rejected later. */
@@ -250,8 +281,8 @@ function decodeCompressed(text: string, rest: string, parseStored: typeof parse)
   if (json === undefined)
     return decodeFailure('This link cannot be decompressed. It is damaged or too large.', COPY_AGAIN)
   const { input, reword } = fromStored(tryParseJson(json))
-  const parsed = parseStored(input)
-  if ('scenario' in parsed) return { scenario: reword(parsed.scenario) }
+  const parsed = parseWithWarnings(input, parseStored)
+  if ('scenario' in parsed) return mapScenario(parsed, reword)
   return mapScenario(partialRecovery(summarizeProblems(parsed.problems), salvage(input), 'The valid part'), reword)
 }
 

@@ -155,15 +155,41 @@ export function withSettingsOfTargets(
   const translated = translatedValues(written, { kafka, clients: own }, of, component)
   const all = usesLibrdkafka(of, 'producer') && targets.producer ? withValuesOfTargets(translated, targets) : translated
   const accepted = reader.keepsRejectedValues ? all : acceptedByLibrdkafka(all, of, component)
-  for (const key of Object.keys({ ...all, ...accepted }).filter((each) => all[each] !== accepted[each]))
+  const pairs = Object.entries(accepted)
+  const isInForce = ([key]: Pair): boolean => settingOf(of, key, component)?.key === key
+  const inForce = pairs.filter(isInForce)
+  const parked = pairs.filter((pair) => !isInForce(pair))
+
+  warnAboutReplacedValues(all, accepted, path, of, reader)
+  const newlyParked = parked.filter(([key]) => settings.config[component]?.[key] !== undefined)
+  for (const [key, value] of newlyParked) {
+    const what = `${describeNewClient(key, component)}, which has no such setting. The run leaves out ${key}=${value}.`
+    reader.warnInLink(
+      reader.settingPath(path, component, key),
+      what,
+      'Choose the Java client if you need this setting.',
+    )
+  }
+  return { config: configOf(inForce, component), parked: parked.length > 0 ? configOf(parked, component) : undefined }
+}
+
+/** Reports each of the `wanted` values that librdkafka does not accept as it is. */
+function warnAboutReplacedValues(wanted: Values, accepted: Values, path: string, of: Owner, reader: Reader): void {
+  const { component } = of
+  for (const key of Object.keys({ ...wanted, ...accepted })) {
+    if (wanted[key] === accepted[key]) continue
+    const rejected = wanted[key] === undefined ? `its default of ${key}` : `${key}=${wanted[key]}`
+    const replacement = accepted[key] ?? 'its default'
     reader.warn(
       reader.settingPath(path, component, key),
-      `librdkafka rejects this value of ${key} with these settings. The run has ${accepted[key] ?? 'its default'}.`,
-      'Set a value that librdkafka accepts.',
+      `${describeNewClient(key, component)}, which rejects ${rejected} with these settings. The run has ${replacement}.`,
+      'Set a value that librdkafka accepts, or choose the Java client.',
     )
-  const pairs = Object.entries(accepted)
-  const [inForce, parked] = [true, false].map((applies) =>
-    pairs.filter(([key]) => (settingOf(of, key, component)?.key === key) === applies),
-  )
-  return { config: configOf(inForce, component), parked: parked.length > 0 ? configOf(parked, component) : undefined }
+  }
+}
+
+/** Starts a sentence about the client that has this setting. */
+function describeNewClient(key: string, component: Component): string {
+  const isOfConsumers = roleOfSetting(settingIdOf(key), component) === 'consumers'
+  return isOfConsumers ? 'The consumers now run as librdkafka' : 'The producer now runs as librdkafka'
 }

@@ -36,8 +36,8 @@ class DraftReader extends Reader {
 }
 
 /** Like `parse`, but also accepts a scenario whose only problems are those of `draftProblemsOf`. */
-export function parseDraft(input: unknown): ReturnType<typeof parse> {
-  const parsed = parse(input)
+export function parseDraft(input: unknown, strictReader = new Reader()): ReturnType<typeof parse> {
+  const parsed = parse(input, strictReader)
   if ('scenario' in parsed) return parsed
   const reader = new DraftReader()
   const scenario = readScenario(input, reader)
@@ -180,7 +180,7 @@ function readSwitchOverrides(
         // With only `targets`, the scenario was valid before librdkafka had its own rules.
         reader[of.own?.producer ? 'add' : 'warn'](
           childPath(path, name),
-          'librdkafka has no such switch.',
+          `librdkafka has no switch ${name}.`,
           'Remove it, or choose the Java client.',
         )
         return []

@@ -59,7 +59,7 @@ export const describeProblem = ({ path, what, hint }: Problem): string => `${pat
 
 export const childPath = (path: string, key: string | number): string => (path === '' ? String(key) : `${path}.${key}`)
 
-/** The strict reader, for links and the form. Files use the subclass in `file/forgivingReader.ts`. */
+/** The strict reader, for the form and for links. Files use the subclass in `file/forgivingReader.ts`. */
 export class Reader {
   readonly problems: Problem[] = []
   /** For labs that parse a text with its own syntax. */
@@ -71,8 +71,11 @@ export class Reader {
     this.problems.push({ path, what, hint })
   }
 
-  /** Reports what was changed or ignored, although the input is valid. Only a file has warnings. */
+  /** Reports what was changed or ignored, although the input is valid. Files and links have warnings. */
   warn(_path: string, _what: string, _hint: string): void {}
+
+  /** Like `warn`, for something that the reader of files already reports in its own words. */
+  warnInLink(_path: string, _what: string, _hint: string): void {}
 
   /** A reader of the same kind whose problems and warnings are not reported. */
   silent(): Reader {
