@@ -118,7 +118,7 @@ export function* adviceForRequirements(
   const search = new ValueSearch(scenario, probes)
   const failing: RowRequirement[] = []
   for (let round = 0; required.length > 0 && round <= MAX_ROUNDS && search.unmet.length === 0; round++) {
-    const check = new CaseCheck(new Cases(model, search.changed), required, false)
+    const check = new CaseCheck(new Cases(model, search.changed), required, { isVerdict: false })
     const fails = (): boolean => probes.failingIn([check]).length > 0
     yield* runJobs(check.first())
     yield* unless(fails, check.testFully([]))

@@ -7,6 +7,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import { readQuestion } from '../sweep/question.ts'
+import type { CaseBudget } from '../trials/budget.ts'
 import { formatScope } from '../trials/requirement.ts'
 import { failuresIn } from './rows.ts'
 import type { Failure } from './types.ts'
@@ -19,6 +20,8 @@ export type ReviewQuestion = {
   readonly failures: readonly (readonly Failure[])[]
   /** True if each row gets only a few runs, so that none can hold. */
   readonly isQuick?: boolean
+  /** The budget of each row. By default, it is the full one. */
+  readonly budget?: CaseBudget
 }
 
 const NONE: readonly string[] = []

@@ -15,6 +15,7 @@ import { statusOf, type TestedStatus } from '../results/notes/untested.ts'
 import { MARGIN } from '../results/remedy.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import { SAMPLE } from '../sweep/findRanges.ts'
+import type { CaseBudget } from '../trials/budget.ts'
 import { type Case, Cases, keyOfCase } from '../trials/cases.ts'
 import { CaseCheck, type Job, runJobs, WHOLE_RUNS } from '../trials/check.ts'
 import { holds, usualRequirementOf } from '../trials/requirement.ts'
@@ -78,8 +79,9 @@ export class RowTest extends CaseCheck {
     readonly required: readonly Requirement[],
     /** Why no run can show that the row holds. It then gets only a few. */
     readonly obstacle: string | undefined,
+    budget: CaseBudget | undefined,
   ) {
-    super(cases, required)
+    super(cases, required, { budget })
   }
 
   override record(job: Job, result: TrialResult): void {
@@ -119,7 +121,7 @@ export class RowTest extends CaseCheck {
 
   /** A test with the same runs. Further ones leave this test as it is. */
   copy(): RowTest {
-    const copy = new RowTest(this.cases, this.failure, this.required, this.obstacle)
+    const copy = new RowTest(this.cases, this.failure, this.required, this.obstacle, this.budget)
     copy.continueFrom(this)
     for (const [id, run] of this.worst) copy.worst.set(id, run)
     for (const [id, runs] of this.failedRunsById) copy.failedRunsById.set(id, runs)
@@ -203,7 +205,7 @@ export class RowTest extends CaseCheck {
 
 /** A row that no requirement is about is run for its values, but cannot hold. */
 export function rowTestsOf(
-  { model, requirements, isQuick }: ReviewQuestion,
+  { model, requirements, isQuick, budget }: ReviewQuestion,
   system: Scenario,
   failures: readonly Failure[],
 ): RowTest[] {
@@ -217,8 +219,8 @@ export function rowTestsOf(
     const obstacle = labReviewOf(system).obstacleIn(system, failure, measures)
     const cases = new Cases(model, failureScenarioOf(system, failure))
     return own.length > 0
-      ? new RowTest(cases, failure, own, obstacle ?? (isQuick ? ONLY_QUICK : undefined))
-      : new RowTest(cases, failure, [anyValueOf(system)], NO_REQUIREMENT)
+      ? new RowTest(cases, failure, own, obstacle ?? (isQuick ? ONLY_QUICK : undefined), budget)
+      : new RowTest(cases, failure, [anyValueOf(system)], NO_REQUIREMENT, budget)
   })
 }
 

@@ -99,9 +99,9 @@ export class Points {
     const chosen = withWorld(scenario, { faults })
     const { seed, world, variants, until } = withWorld(chosen, { faults: faults.filter(({ on }) => on) })
     const key = JSON.stringify([seed, until, world, variants])
-    const { model, axes, requirements } = this.question
+    const { model, axes, requirements, budget } = this.question
     const pinned = axes.map(({ input }) => input.id)
-    const check = this.known.get(key) ?? new CaseCheck(new Cases(model, chosen, pinned), requirements)
+    const check = this.known.get(key) ?? new CaseCheck(new Cases(model, chosen, pinned), requirements, { budget })
     this.known.set(key, check)
     return check
   }

@@ -17,6 +17,7 @@ import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { variantNamesOf } from '../results/headline/variantNames.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
+import type { CaseBudget } from '../trials/budget.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
 import { requirableMeasuresOf } from '../trials/requirement.ts'
 import type { SweepAxis } from './axis.ts'
@@ -35,6 +36,8 @@ export type Question = {
   readonly sides?: Sides
   /** The same for a question without axes, which tests only the scenario's own value of the timeout. */
   readonly ownSides?: Sides
+  /** The budget of each value. By default, it is the full one. */
+  readonly budget?: CaseBudget
 }
 
 /** Reads the scenario's `vary` and `requirements`, which can name the given measures. The path of a problem is like `vary.0`. */

@@ -10,6 +10,7 @@ import { create } from 'zustand'
 import { readReview } from '../../analysis/review/question.ts'
 import { type Focus, ReviewWork } from '../../analysis/review/review.ts'
 import type { Review } from '../../analysis/review/types.ts'
+import { type CaseBudget, FULL_BUDGET } from '../../analysis/trials/budget.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
 import { yieldToMessages } from '../../analysis/workers/slices.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
@@ -64,7 +65,7 @@ const focusOf = ({ view: { chosen }, draft }: AppState): Focus => ({
 })
 
 /** Reviews the system, and again after each edit. Returns a function that ends this. */
-export function followSystem(): () => void {
+export function followSystem(budget: CaseBudget = FULL_BUDGET): () => void {
   let current = new AbortController()
   let openings: number | undefined
 
@@ -73,7 +74,7 @@ export function followSystem(): () => void {
     current.abort()
     current = new AbortController()
     const { signal } = current
-    runReview(state, entries, show, signal).catch((error: unknown) => {
+    runReview(state, entries, budget, show, signal).catch((error: unknown) => {
       if (signal.aborted) return
       kept.delete(keyOf(state.draft.scenario))
       show(undefined, [{ path: '', what: `The review failed: ${errorMessage(error)}`, hint: '' }])
@@ -136,13 +137,15 @@ type Show = (review: Review | undefined, problems?: readonly Problem[]) => void
 async function runReview(
   { draft, gesture, view }: AppState,
   entries: readonly string[] | undefined,
+  budget: CaseBudget,
   show: Show,
   signal: AbortSignal,
 ): Promise<void> {
   const problems = draftProblemsOf(draft.scenario)
   if (problems.length > 0) return show(undefined, problems)
-  const question = readReview(draft.scenario)
-  if ('problems' in question) return show(undefined, question.problems)
+  const read = readReview(draft.scenario)
+  if ('problems' in read) return show(undefined, read.problems)
+  const question = { ...read, budget }
   const key = keyOf(draft.scenario)
   const work = kept.get(key) ?? new ReviewWork(question, knownTrials)
   if (entries) work.startWith(question, view.chosen.reviewed, entries)

@@ -1,5 +1,6 @@
 // The interface of a command. `commands.ts` lists the commands.
 
+import type { CaseBudget } from '../../analysis/trials/budget.ts'
 import type { TerminalScreen } from '../../base/core/text/terminal.ts'
 
 export const EXIT = { fine: 0, findings: 1, unusable: 2 } as const
@@ -35,7 +36,7 @@ export type Command = {
   /** The kind of file that its arguments name. */
   readonly takes?: FileKind
   /** Returns the exit code. Throws an InputError for a user's mistake. All labs are loaded. */
-  run(args: readonly string[], terminal: Terminal): number | Promise<number>
+  run(args: readonly string[], terminal: Terminal, budget: CaseBudget): number | Promise<number>
 }
 
 /** The standard streams. */

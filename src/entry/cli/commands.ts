@@ -1,6 +1,7 @@
 // The table of commands. A new command is a file in commands/ and a row here.
 
 import { version } from '../../analysis/export/version.ts'
+import { type CaseBudget, FULL_BUDGET } from '../../analysis/trials/budget.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { similarWord } from '../../base/core/text/spelling.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from './command.ts'
@@ -67,7 +68,11 @@ Exit codes: 0 fine, 1 findings, 2 wrong usage or unreadable input.`
 const usageOf = ({ name, usage }: Command): string => `Usage: timeout-lab ${name} ${usage}`
 
 /** Runs the command that the arguments name, or `open` if they name none. Returns the exit code. */
-export async function runCommandLine(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function runCommandLine(
+  args: readonly string[],
+  terminal: Terminal,
+  budget: CaseBudget = FULL_BUDGET,
+): Promise<number> {
   if (args[0] === 'help') return runCommandLine([...args.slice(1, 2), '--help'], terminal)
 
   const named = commands.find(({ name }) => name === args[0])
@@ -85,16 +90,21 @@ export async function runCommandLine(args: readonly string[], terminal: Terminal
   const command = named ?? open
   const own = args.slice(named ? 1 : 0)
   const stdin: Uint8Array[] = []
-  const code = await runCommand(command, own, keepingStdin(terminal, stdin))
+  const code = await runCommand(command, own, keepingStdin(terminal, stdin), budget)
   for (const hint of await fileHints(own, command, { hasFailed: code === EXIT.unusable, stdin })) terminal.warn(hint)
   return code
 }
 
-async function runCommand(command: Command, args: readonly string[], terminal: Terminal): Promise<number> {
+async function runCommand(
+  command: Command,
+  args: readonly string[],
+  terminal: Terminal,
+  budget: CaseBudget,
+): Promise<number> {
   try {
     const errors = optionErrors(args, command, listed)
     if (errors.length > 0) throw new UsageError(errors.join('\n'))
-    return await command.run(args, terminal)
+    return await command.run(args, terminal, budget)
   } catch (error) {
     if (!(error instanceof InputError)) throw error
     terminal.warn(error.message)

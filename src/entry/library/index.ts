@@ -9,35 +9,25 @@ import { fullReport } from '../../analysis/doctor/buildReport.ts'
 import { toJson as reportAsJson } from '../../analysis/doctor/formats/json.ts'
 import { hasOnlyGenericKeys, readInput } from '../../analysis/doctor/input/read.ts'
 import { rewrite } from '../../analysis/doctor/input/rewrite.ts'
-import { readFileText } from '../../analysis/export/reopen.ts'
 import { reportOf } from '../../analysis/export/report.ts'
 import type { ReportOptions, RunReport } from '../../analysis/export/types.ts'
 import { comparedOf } from '../../analysis/results/measures.ts'
 import { perform, runScenario } from '../../analysis/results/runScenario.ts'
-import { reviewReportOf } from '../../analysis/review/formats/report.ts'
 import type { ReviewReport } from '../../analysis/review/formats/reportTypes.ts'
-import { type ReviewQuestion, readReview } from '../../analysis/review/question.ts'
-import { reviewOf } from '../../analysis/review/review.ts'
-import { type Question, readQuestion, readSweepQuestion, readVerifyQuestion } from '../../analysis/sweep/question.ts'
-import { sweepReportOf, verifyReportOf } from '../../analysis/sweep/report.ts'
-import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
-import { sweepOf } from '../../analysis/sweep/sweep.ts'
 import type { SweepReport, VerifyReport } from '../../analysis/sweep/types.ts'
+import { FULL_BUDGET } from '../../analysis/trials/budget.ts'
 import { knownPatchOf } from '../../base/kafka/versions.ts'
-import { KEEP_WORDING } from '../../base/scenario/currentWording.ts'
-import { type FileRead, fromValue, omittedSizesIn, textOfFile } from '../../base/scenario/file.ts'
-import { presetOf } from '../../base/scenario/findPreset.ts'
-import { partOf } from '../../base/scenario/labs.ts'
+import { textOfFile } from '../../base/scenario/file.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { DEFAULT_ADDRESS } from '../../base/scenario/link/address.ts'
 import { asRefusal, decode, encode } from '../../base/scenario/link/link.ts'
 import { withMovedTargets, withoutMigration } from '../../base/scenario/parse/clients.ts'
-import { describeProblem, formatChoices } from '../../base/scenario/parse/reader.ts'
-import type { Scenario as ParsedScenario } from '../../base/scenario/scenario.ts'
+import { formatChoices } from '../../base/scenario/parse/reader.ts'
 import { provideAllLabs } from '../../labs/headless.ts'
 import { listedPresets } from '../../labs/presetOrder.ts'
 import { checkRunner } from '../checkRunner.ts'
-import { systemOf } from '../reviewedSystem.ts'
+import { copyOf, inputError, readData, readScenarioData, scenarioOfInput, withOwnWording } from './input.ts'
+import { ScenarioError } from './scenarioError.ts'
 import { hasClients, storedFormOf } from './storedForm.ts'
 import type {
   DiagnosisReport,
@@ -51,6 +41,7 @@ import type {
   ScenarioFile,
   ScenarioInput,
 } from './types.ts'
+import { reviewWithin, sweepWithin, verifyWithin } from './withinBudget.ts'
 
 provideAllLabs()
 
@@ -65,20 +56,10 @@ export type {
   SweepReport,
   VerifyReport,
 }
+export { ScenarioError }
 
 /** What `timeout-lab run --format json` prints. */
 export type Result = RunReport<Scenario>
-
-/** The input is not a valid scenario. The message has a line per problem. */
-export class ScenarioError extends Error {
-  override readonly name = 'ScenarioError'
-  readonly problems: readonly Problem[]
-
-  constructor(problems: readonly Problem[]) {
-    super(problems.map((problem) => describeProblem(problem).trim()).join('\n'))
-    this.problems = problems
-  }
-}
 
 /** The built-in scenarios. Each keeps its place and its run, and new ones come last. */
 export const presets: readonly Preset[] = listedPresets().map(({ id, title, question, scenario }) =>
@@ -88,12 +69,12 @@ export const presets: readonly Preset[] = listedPresets().map(({ id, title, ques
 /** Reads a scenario file or an export, as text, bytes or an object, and adds the defaults. Throws a `ScenarioError`. */
 export function parse(input: string | Uint8Array | object, options?: ParseOptions): Scenario {
   const data = input instanceof Uint8Array ? textOfFile(input) : input
-  return copyOf(storedFormOf(read(data, options), () => readData(data)))
+  return copyOf(storedFormOf(readScenarioData(data, options), () => readData(data)))
 }
 
 /** Simulates all variants once, and names no cause. The same scenario always has the same result. Throws a `ScenarioError`. */
 export function run(input: ScenarioInput, options?: ReportOptions): Result {
-  const scenario = scenarioOf(input)
+  const scenario = scenarioOfInput(input)
   return {
     ...reportOf(runScenario(scenario, { rowLimit: limits.rowsHeadless }), options),
     scenario: copyOf(withMovedTargets(scenario)),
@@ -105,7 +86,7 @@ export function run(input: ScenarioInput, options?: ReportOptions): Result {
  * seeds and fault times, and what to set. The same scenario always has the same analysis. Throws a `ScenarioError`.
  */
 export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
-  const scenario = scenarioOf(input)
+  const scenario = scenarioOfInput(input)
   const result = runScenario(scenario, { rowLimit: limits.rowsHeadless })
   const analysis = perform(analysisOf(result, comparedOf(result)))
   return { ...reportOf({ ...result, analysis }, options), scenario: copyOf(withMovedTargets(scenario)) }
@@ -116,36 +97,20 @@ export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
  * scenario's own, and what neither has is suggested. Throws a `ScenarioError`.
  */
 export function sweep(input: ScenarioInput, question: Pick<Scenario, 'vary' | 'requirements'> = {}): SweepReport {
-  const { scenario } = questionOf(input, question)
-  const complete = isIncomplete(scenario) ? withSuggestions(runScenario(scenario)) : scenario
-  return sweepReportOf(perform(sweepOf(accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete)))))
+  return sweepWithin(FULL_BUDGET, input, question)
 }
 
 /** Tests the requirements and `bothSides` with the scenario's own values. Throws a `ScenarioError`, also if there are none. */
-export function verify(input: ScenarioInput, { requirements }: Pick<Scenario, 'requirements'> = {}): VerifyReport {
-  const { scenario } = questionOf(input, { vary: [], ...(requirements && { requirements }) })
-  const question = accepted<Question>(readVerifyQuestion(partOf(scenario.lab, 'model'), scenario))
-  if (question.requirements.length === 0) throw inputError('The scenario has no requirements.', 'Add at least 1.')
-  return verifyReportOf(perform(sweepOf(question)))
+export function verify(input: ScenarioInput, question: Pick<Scenario, 'requirements'> = {}): VerifyReport {
+  return verifyWithin(FULL_BUDGET, input, question)
 }
 
 /**
  * Tests a system in each failure that it can have, and finds one set of changes. It takes about a minute. Throws a
  * `ScenarioError`.
  */
-export function review(
-  input: ScenarioInput,
-  { requirements, configs = [], quick = false }: ReviewOptions = {},
-): ReviewReport {
-  const given = accepted<ParsedScenario>(systemOf(scenarioOf(input)))
-  const configured =
-    configs.length > 0
-      ? partOf(given.lab, 'withConfigurations')?.(given, configs, { omitted: omittedSizesIn(input) })
-      : undefined
-  if (configured?.problems.length) throw new ScenarioError(configured.problems)
-  const system = configured?.system ?? given
-  const question = accepted<ReviewQuestion>(readReview(requirements ? scenarioOf({ ...system, requirements }) : system))
-  return copyOf(reviewReportOf(perform(reviewOf({ ...question, isQuick: quick })), configured?.notes))
+export function review(input: ScenarioInput, options: ReviewOptions = {}): ReviewReport {
+  return reviewWithin(FULL_BUDGET, input, options)
 }
 
 /** Checks the text of a configuration. Rejects with a `ScenarioError` if it has no settings, or if a release is not known. */
@@ -169,21 +134,6 @@ export async function diagnose(text: string, { client }: { readonly client?: str
   return JSON.parse(diagnosisAsJson(await withRuns(diagnosisOf(readLog(text, client)), checkRunner()), DEFAULT_ADDRESS))
 }
 
-function accepted<Read extends object>(read: Read | { readonly problems: readonly Problem[] }): Read {
-  if ('problems' in read) throw new ScenarioError(read.problems)
-  return read
-}
-
-function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requirements'>): Question {
-  const { vary, requirements, ...scenario } = scenarioOf(input)
-  const complete = scenarioOf({
-    ...scenario,
-    vary: given.vary ?? vary ?? [],
-    requirements: given.requirements ?? requirements ?? [],
-  })
-  return accepted<Question>(readQuestion(partOf(complete.lab, 'model'), complete))
-}
-
 /** Reads a whole link or its fragment. Throws a `ScenarioError`, even if a part of the link is readable. */
 export function fromLink(link: string): Scenario {
   const decoded = decode(link)
@@ -193,41 +143,9 @@ export function fromLink(link: string): Scenario {
 
 /** The fragment to append to the page's address, with its `#`. Throws a `ScenarioError`, also if it is too long. */
 export function toLink(input: ScenarioInput): string {
-  const scenario = scenarioOf(input)
+  const scenario = scenarioOfInput(input)
   const stored = typeof input === 'string' ? scenario : storedFormOf(scenario, () => readData(withOwnWording(input)))
   const link = hasClients(stored) ? encode(scenario) : withoutMigration(() => encode(stored))
   if (link.length <= limits.linkLength) return `#${link}`
   throw inputError(`The link has ${link.length} characters. The limit is ${limits.linkLength}.`, 'Use a scenario file.')
-}
-
-/** The title and the names are the caller's own, even if a preset once had them. */
-const withOwnWording = (input: object): object => ({ ...input, ...Object.fromEntries([KEEP_WORDING]) })
-
-function scenarioOf(input: ScenarioInput): ParsedScenario {
-  if (typeof input !== 'string') return read(withOwnWording(input))
-  const preset = presetOf(input)
-  if (preset) return preset.scenario
-  throw inputError(
-    `There is no preset '${input.slice(0, 40)}'.`,
-    'Use an id from presets. Read a link with fromLink(), and the text of a file with parse().',
-  )
-}
-
-const readData = (input: string | object): FileRead =>
-  typeof input === 'string' ? readFileText(input) : fromValue(input)
-
-function read(input: string | object, { onWarning = printWarning }: ParseOptions = {}): ParsedScenario {
-  const parsed = readData(input)
-  for (const warning of parsed.warnings ?? []) onWarning(warning)
-  if ('problems' in parsed) throw new ScenarioError(parsed.problems)
-  return parsed.scenario
-}
-
-const printWarning = (warning: Problem): void => console.warn(`timeout-lab: ${describeProblem(warning)}`)
-
-const inputError = (what: string, hint = ''): ScenarioError => new ScenarioError([{ path: '', what, hint }])
-
-/** Callers may change what they get. `structuredClone` would keep the objects that variants share with each other. */
-function copyOf<Data>(data: Data): Data {
-  return JSON.parse(JSON.stringify(data))
 }

@@ -106,7 +106,9 @@ function* findRelatedFailure(
   const timerId = tradeOffIn(system, sides).related?.timer
   const timer = model.timers?.(system, 0).find(({ id, input, absence }) => id === timerId && input && !absence)
   if (!timer) return undefined
-  const check = new CaseCheck(new Cases(model, inRelatedFailure(system, sides)), [requirements[FAILURE]], false)
+  const check = new CaseCheck(new Cases(model, inRelatedFailure(system, sides)), [requirements[FAILURE]], {
+    isVerdict: false,
+  })
   yield* runJobs(check.first())
   yield* runJobs(check.sample(...RELATED_SAMPLE))
   const tally = check.tallyOf(0)

@@ -76,7 +76,7 @@ export function* harmfulRunOf(
   const check = new CaseCheck(
     new Cases(model, inDelay(system, sides, length)),
     [absenceOf(system, sides.tradeOff.delay.measure)],
-    false,
+    { isVerdict: false },
   )
   const fails = (): boolean => statusOfTally(check.tallyOf(0)) === 'fails'
   yield* runJobs([...check.first(), ...check.repeat(hints)])

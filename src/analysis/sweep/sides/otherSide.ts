@@ -80,7 +80,7 @@ function* describeDelay(
 function* describeFailure(model: LabModel, { sides, before, after }: TimeoutEdit): Experiment<string | undefined> {
   const [failure] = requirementsOfSides(after, sides)
   const checks = [before, after].map(
-    (system) => new CaseCheck(new Cases(model, inFailure(system, sides)), [failure], false),
+    (system) => new CaseCheck(new Cases(model, inFailure(system, sides)), [failure], { isVerdict: false }),
   )
   yield* runJobs(checks.flatMap((check) => check.first()))
   const [was, is] = checks.map(({ own }) => own?.[failure.id])

@@ -82,7 +82,7 @@ ${describeOptions(options)}
 
 Exit codes, for the system without the changes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong usage.`,
 
-  async run(args, terminal) {
+  async run(args, terminal, budget) {
     const { values, positionals } = parseArguments(args, options)
     const { config = [], base, kafka, quick, ...others } = values
     const write = choiceOf('--format', values.format ?? 'text', formats)
@@ -105,9 +105,8 @@ Exit codes, for the system without the changes: 0 all requirements hold, 1 one f
     const question = accepted(readReview(withGiven(scenario, values)), values)
     const report = (known: Review): void => terminal.progress(describeProgress(known))
     const trials = createTrialRunner({ isLong: true })
-    const result = await performWith(reviewOf({ ...question, isQuick: quick === true }, report), trials.run).finally(
-      trials.close,
-    )
+    const experiment = reviewOf({ ...question, isQuick: quick === true, budget }, report)
+    const result = await performWith(experiment, trials.run).finally(trials.close)
     terminal.write(await write(result, { ...cardOptionsOf(base), notes }, base))
     return EXIT_BY_STATUS[statusOfReview(result)]
   },

@@ -78,7 +78,7 @@ ${SCENARIO_HELP}\n\n${describeOptions(options)}
 Example: timeout-lab sweep killed-or-shut-down --vary broker.session.timeout.ms=3s..12s --require 'outage<=10s'
 
 Exit codes: 0 with or without a safe range, 2 no value was tested, or wrong usage.`,
-  async run(args, terminal) {
+  async run(args, terminal, budget) {
     const { values, positionals } = parseArguments(args, options)
     const { format, settings } = outputOf(values, formats, terminal.warn)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
@@ -86,11 +86,8 @@ Exit codes: 0 with or without a safe range, 2 no value was tested, or wrong usag
     const skipped = describeSkippedSides(given)
     if (skipped) terminal.warn(skipped)
     const complete = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
-    const swept = await performWithProgress(
-      sweepOf(accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete), values)),
-      'Sweep',
-      terminal,
-    )
+    const question = accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete), values)
+    const swept = await performWithProgress(sweepOf({ ...question, budget }), 'Sweep', terminal)
     terminal.write(await format.write(swept, settings))
     return isNothingTested(swept) ? EXIT_BY_STATUS['not tested'] : EXIT.fine
   },

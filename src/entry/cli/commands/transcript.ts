@@ -8,5 +8,5 @@ export const transcript: Command = {
   options: run.options,
   takes: 'scenario',
   help: `The same as 'timeout-lab run --events'.\n${run.help}`,
-  run: (args, terminal) => run.run(['--events', ...args], terminal),
+  run: (args, terminal, budget) => run.run(['--events', ...args], terminal, budget),
 }

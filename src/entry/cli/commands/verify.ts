@@ -46,7 +46,7 @@ ${SCENARIO_HELP}\n\n${describeOptions(options)}
 Example: timeout-lab verify killed-or-shut-down --require 'outage<=15s'
 
 Exit codes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong usage.`,
-  async run(args, terminal) {
+  async run(args, terminal, budget) {
     const { values, positionals } = parseArguments(args, options)
     const write = choiceOf('--format', values.format ?? 'text', formats)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
@@ -58,7 +58,7 @@ Exit codes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong
       throw new InputError(
         'The scenario has no requirements. Add a list of "requirements" to its file, or use --require.',
       )
-    const sweep = await performWithProgress(sweepOf(question), 'Verifying', terminal)
+    const sweep = await performWithProgress(sweepOf({ ...question, budget }), 'Verifying', terminal)
     terminal.write(write(sweep, values.base))
     return EXIT_BY_STATUS[verifyReportOf(sweep).status]
   },
