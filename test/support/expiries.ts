@@ -3,7 +3,7 @@ import { expiredTimerOf } from '../../src/labs/quorum/trace/rows.ts'
 import { CLOSE, POLL } from '../../src/simulation/client/trace/events.ts'
 import { REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../../src/simulation/cluster/trace/consumerEvents.ts'
 import { NO_HEARTBEAT_RESPONSE } from '../../src/simulation/cluster/trace/consumerRules.ts'
-import { PARTITION, SESSION } from '../../src/simulation/cluster/trace/events.ts'
+import { LOCKED, PARTITION, SESSION } from '../../src/simulation/cluster/trace/events.ts'
 import { HEARTBEAT_TIMEOUT, REGISTRATION_TIMEOUT, SHUTDOWN_TIMEOUT } from '../../src/simulation/cluster/trace/rules.ts'
 import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, STATE } from '../../src/simulation/group/trace/events.ts'
 import { REQUEST_TIMEOUT, ROLE } from '../../src/simulation/quorum/trace/events.ts'
@@ -22,7 +22,7 @@ function isFailoverExpiry(trace: Trace, row: number): boolean {
     )
   )
     return true
-  return isGroupExpiry(trace, row, [SESSION, PARTITION, CLOSE, WAIT_EXPIRED, REMOVED_BY_REPLACED])
+  return isGroupExpiry(trace, row, [SESSION, PARTITION, LOCKED, CLOSE, WAIT_EXPIRED, REMOVED_BY_REPLACED])
 }
 
 const isQuorumExpiry = (trace, row) =>

@@ -402,6 +402,12 @@ export const corrections: readonly Correction[] = [
     labs: ['quorum'],
     needs: [hasFault('cut link', 'pause', 'stop', 'shut down')],
   },
+  {
+    id: 'shrink-blocks-appends',
+    text: 'Up to Kafka 2.6, an isolated leader blocks writes and reads once it tries to shrink its ISR, because it waits for ZooKeeper.',
+    labs: ['failover'],
+    needs: [before('2.7.0'), hasFault('isolate')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -26,6 +26,7 @@ export const fixes: readonly (readonly [kafka: string, reference: string, ids: s
   ['2.5', 'KIP-537', 'replica.lag.time.max.ms'],
   ['2.5', 'KAFKA-8421', 'nonBlockingPoll'],
   ['2.6', 'KIP-602', 'client.dns.lookup'],
+  ['2.7', 'KIP-497', 'shrinkBlocksAppends'],
   ['2.7', 'KIP-601', 'socket.connection.setup.timeout.ms socket.connection.setup.timeout.max.ms setupTimeout nodeChoice'],
   ['3.0', 'KIP-679', 'acks enable.idempotence'],
   ['3.0', 'KIP-735', 'session.timeout.ms'],

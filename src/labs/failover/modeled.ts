@@ -21,8 +21,9 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Replication',
     models:
-      'Followers fetch with long polls and truncate to the leader’s log. With acks=all, a write waits for the whole ISR, and blocks the later requests of its connection. The leader removes a follower that lags.',
-    leavesOut: 'Bandwidth. The startup time and the catch-up time are inputs, and do not depend on the size of a log.',
+      'Followers fetch with long polls and truncate to the leader’s log. With acks=all, a write waits for the whole ISR, and blocks the later requests of its connection. The leader removes a follower that lags. Up to 2.6, an isolated leader then waits for ZooKeeper, and blocks the writes and reads of the first partition that it checks.',
+    leavesOut:
+      'Bandwidth. The startup time and the catch-up time are inputs, and do not depend on the size of a log. A real leader can block a partition of another topic instead, including the offsets topic.',
     held: 'real failovers',
   },
   {

@@ -103,7 +103,7 @@ export const presetTexts: PresetTexts = {
     problem: RECORDS_WRONG,
     keywords: ['network partition', 'split brain', 'zombie leader', 'data loss'],
     background:
-      'A leader that loses its followers and the controller does not resign. With acks=1, it keeps acknowledging, so the producer has no reason to look for the new leader. When it returns, it truncates those records. With acks=all, it acknowledges nothing, because it needs the controller to shrink its ISR.',
+      'A leader that loses its followers and the controller does not resign. With acks=1, it keeps acknowledging, so the producer has no reason to look for the new leader. When it returns, it truncates those records. With acks=all, it acknowledges nothing, because it needs the controller to shrink its ISR. Up to Kafka 2.6, the loss ends after 30 s to 45 s, when the leader tries to shrink the ISR and blocks until ZooKeeper answers.',
   },
   'failover-duplicates': {
     problem: RECORDS_WRONG,

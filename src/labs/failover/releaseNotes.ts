@@ -18,6 +18,7 @@ const changes: ReleaseNotes = {
     {
       text: 'Removing a lagging follower no longer releases waiting writes (KAFKA-13091). Connection attempts have a setup timeout (KIP-601).',
     },
+    { text: 'An isolated leader no longer stops accepting records when it tries to shrink its ISR (KIP-497).' },
   ],
   '3.0': [{ text: 'The producer’s defaults are acks=all and idempotence (KIP-679).', appliesTo: producers }],
   '3.1': [{ text: 'Removing a lagging follower releases waiting writes again (KAFKA-13091).' }],

@@ -44,6 +44,8 @@ export class Cluster implements Brokers {
   private readonly writes: (Writes | undefined)[] = []
   /** By partition, in a reduced run: when the requests that its latest one stands for would have been handled. */
   private readonly handledAt: number[] = []
+  /** By broker, the replica that it has locked last. */
+  private readonly lastLocked = new Map<BrokerProcess, Replica>()
   /** The latest change that `writes` reflects. */
   private reviewedRow = 0
   /** Called after anything that can have changed what blocks writes. */
@@ -145,6 +147,9 @@ export class Cluster implements Brokers {
     if (!process.isListening || !request.produce) return
     const { batches, partitions, sizes, sequences } = request.produce
     const { scale, workload, ackTimeout = request.timeout } = this.context.input
+    const locked = this.lockedReplicaOf(process)
+    if (locked && partitions.some((partition) => partition % workload.partitions === locked.partition))
+      return locked.afterUnlock(() => this.produce(answer, respond))
     const codes: number[] = partitions.map(() => errorCodes.REQUEST_TIMED_OUT)
     let open = partitions.length
     const finish = (cause?: number): void => {
@@ -194,6 +199,12 @@ export class Cluster implements Brokers {
     return this.replicas[partition].find(({ process }) => process.id === broker)
   }
 
+  /** The replica whose lock a broker holds while it waits for ZooKeeper. It has at most one. */
+  lockedReplicaOf(process: BrokerProcess): Replica | undefined {
+    const replica = this.lastLocked.get(process)
+    return replica?.isLocked ? replica : undefined
+  }
+
   /**
    * A request of a reduced run can hold more records than fit into one. The time of the requests that it stands for
    * delays the next response for its partitions. So a backlog takes as long to send as it really does.
@@ -221,11 +232,23 @@ export class Cluster implements Brokers {
     const { context } = this
     const { config } = context.input
     context.at(nextTick(context.now, context.phases[process.id].lagCheck, Math.floor(config.lagTime / 2)), () => {
-      if (process.isWorking)
-        for (const partition of this.replicas.keys())
-          this.replicaOf(partition, process.id)?.removeLaggingFollowers((broker) => this.processes[broker].faultRow)
+      this.checkLags(process)
       this.scheduleLagCheck(process)
     })
+  }
+
+  /** One thread checks all partitions of a broker, so it gets no further than the first one that waits for ZooKeeper. */
+  private checkLags(process: BrokerProcess): void {
+    if (this.lockedReplicaOf(process)) return
+    for (const partition of this.replicas.keys()) {
+      const replica = this.replicaOf(partition, process.id)
+      const isOfTopic = partition < this.context.input.assignments.length
+      if (process.isWorking) replica?.removeLaggingFollowers((broker) => this.processes[broker].faultRow)
+      else if (process.blocksOnShrink && isOfTopic) replica?.lockForShrink()
+      if (!replica?.isLocked) continue
+      this.lastLocked.set(process, replica)
+      return
+    }
   }
 
   private watchLags(): void {

@@ -6,6 +6,7 @@
 // heartbeats fail (BrokerLifecycleManager). It cannot shrink an ISR either, because the old ISR counts until the controller
 // confirms the change (PendingShrinkIsr.maximalIsr). So it acknowledges each write with acks=1, and none with acks=all. Its
 // metadata still names it as the leader, so a client learns of the election only from another broker.
+// Up to Kafka 2.6, its attempt to shrink the ISR ends those acknowledgments (`lockForShrink` in replica.ts).
 
 import { INJECTED_FAULT } from '../../base/core/trace/rules.ts'
 import { word } from '../../base/core/trace/words.ts'
@@ -24,6 +25,8 @@ export type Lifecycle = {
   shutDown(): void
   /** Called after the process has ended by the rule `why`. */
   end?(why: number): void
+  /** Runs an action when an isolated broker is connected to ZooKeeper again, unless the process has ended. */
+  afterReconnect?(action: () => void): void
   /** The latest row of a heartbeat without a response, until one arrives. */
   readonly failureRow?: number | undefined
 }
@@ -84,6 +87,13 @@ export class BrokerProcess {
 
   get isIsolated(): boolean {
     return this.faults.isolated > 0
+  }
+
+  /** Whether it runs, and would have to wait for ZooKeeper to shrink an ISR. */
+  get blocksOnShrink(): boolean {
+    if (!this.isIsolated || !this.isReady || this.faults.silent > 0) return false
+    const { mode, shrinkBlocksAppends } = this.context.input.behavior
+    return mode === 'ZooKeeper' && shrinkBlocksAppends
   }
 
   get faultRow(): number {

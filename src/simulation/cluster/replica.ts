@@ -13,7 +13,7 @@ import { type BatchSequence, followsSequence } from '../producer/batch.ts'
 import type { PartitionState } from './election.ts'
 import { effectiveMinIsr } from './input/world.ts'
 import type { BrokerProcess } from './process.ts'
-import { HIGH_WATERMARK, ROLE, toBits } from './trace/events.ts'
+import { HIGH_WATERMARK, LOCKED, ROLE, toBits, UNLOCKED } from './trace/events.ts'
 import * as rule from './trace/rules.ts'
 
 /** Replicas share their entries, so 2 logs agree up to the last entry that both have at the same offset. */
@@ -56,6 +56,8 @@ export class Replica {
   private followers: Follower[] = []
   /** By the broker of each follower that it has had. */
   private readonly lagStopwatches: (Stopwatch | undefined)[] = []
+  /** The requests that wait for the partition's lock. Undefined while it is free. */
+  private blocked: (() => void)[] | undefined
   private waiting: { readonly end: number; readonly complete: Complete }[] = []
 
   constructor(
@@ -69,6 +71,10 @@ export class Replica {
 
   get isLeader(): boolean {
     return this.state?.leader === this.process.id
+  }
+
+  get isLocked(): boolean {
+    return this.blocked !== undefined
   }
 
   get minIsr(): number {
@@ -96,6 +102,12 @@ export class Replica {
   stop(): void {
     this.state = undefined
     this.waiting = []
+    this.blocked = undefined
+  }
+
+  /** Lets a request wait for a partition that is locked. */
+  afterUnlock(request: () => void): void {
+    this.blocked?.push(request)
   }
 
   produce(entry: Omit<LogEntry, 'end'>, size: number, cause: number, complete: Complete): void {
@@ -142,27 +154,50 @@ export class Replica {
     if (hasAdvanced) this.advanceHighWatermark(cause)
   }
 
-  /** maybeShrinkIsr. A follower that has the whole log stays. `causeOf` gives the row of a broker's fault. */
+  /** maybeShrinkIsr. `causeOf` gives the row of a broker's fault. */
   removeLaggingFollowers(causeOf: (broker: number) => number): void {
-    const { id, context } = this.process
-    if (!this.state || !this.isLeader) return
-    const lagging = this.state.isr.filter((broker) => {
-      const { logEnd, caughtUpAt } = this.followers[broker]
-      return broker !== id && logEnd !== this.log.length && context.now - caughtUpAt > context.input.config.lagTime
-    })
+    const lagging = this.findLaggingFollowers()
+    if (!this.state || lagging.length === 0) return
     const isr = this.state.isr.filter((broker) => !lagging.includes(broker))
-    if (lagging.length === 0) return
     this.alterIsr(isr, rule.FOLLOWER_LAGS, causeOf(lagging[0]))
     for (const broker of lagging)
       if (!this.state.isr.includes(broker)) this.lagStopwatches[broker]?.expire(this.state.row)
   }
 
-  /** Records the lag time of a follower. It runs while a working leader has that follower in its ISR. */
+  /**
+   * maybeShrinkIsr of an isolated leader up to Kafka 2.6. It writes the new ISR to ZooKeeper while it holds the write lock
+   * leaderIsrUpdateLock, and that write has no timeout. appendRecordsToLeader and readRecords need the read lock. So with
+   * a lag time of 30 s, the partition stops serving clients 30 s to 45 s into the isolation. When ZooKeeper is back, the
+   * write fails if the broker was replaced. The blocked requests then go on, before the broker learns of its successor.
+   */
+  lockForShrink(): void {
+    const { state, process, partition, subject } = this
+    const lagging = this.findLaggingFollowers()
+    if (!state || lagging.length === 0) return
+    const { context } = process
+    const row = context.recordChange(subject, LOCKED, rule.SHRINK_BLOCKS, process.faultRow, [
+      partition,
+      toBits(lagging),
+    ])
+    for (const broker of lagging) this.lagStopwatches[broker]?.expire(row)
+    const blocked: (() => void)[] = []
+    this.blocked = blocked
+    process.lifecycle.afterReconnect?.(() => {
+      if (this.blocked !== blocked) return
+      this.blocked = undefined
+      const unlockRow = context.recordChange(subject, UNLOCKED, rule.SHRINK_RESUMES, row, [partition])
+      const isr = state.isr.filter((broker) => !lagging.includes(broker))
+      if (this.state === state) this.alterIsr(isr, rule.SHRINK_RESUMES, unlockRow)
+      for (const request of blocked) request()
+    })
+  }
+
+  /** Records the lag time of a follower. It runs while its expiry would make the leader act. */
   watchLag(broker: number): void {
     const { id, context } = this.process
     if (!context.periods || broker === id) return
-    if (!this.isLeader || !this.process.isWorking || !this.state?.isr.includes(broker))
-      return this.lagStopwatches[broker]?.stop()
+    const canAct = (this.process.isWorking || this.process.blocksOnShrink) && !this.isLocked
+    if (!this.isLeader || !canAct || !this.state?.isr.includes(broker)) return this.lagStopwatches[broker]?.stop()
     this.lagStopwatches[broker] ??= context.periods.watch({
       timer: 'replica-lag',
       node: context.nameOf(id),
@@ -172,6 +207,16 @@ export class Replica {
     })
     const { caughtUpAt } = this.followers[broker]
     if (caughtUpAt >= 0) this.lagStopwatches[broker].start(context.input.config.lagTime, context.now - caughtUpAt)
+  }
+
+  /** getOutOfSyncReplicas. A follower that has the whole log does not lag. */
+  private findLaggingFollowers(): number[] {
+    const { id, context } = this.process
+    if (!this.state || !this.isLeader) return []
+    return this.state.isr.filter((broker) => {
+      const { logEnd, caughtUpAt } = this.followers[broker]
+      return broker !== id && logEnd !== this.log.length && context.now - caughtUpAt > context.input.config.lagTime
+    })
   }
 
   private alterIsr(isr: readonly number[], why: number, cause: number): void {

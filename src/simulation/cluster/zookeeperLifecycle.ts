@@ -1,6 +1,6 @@
 // Models      how a broker registers in ZooKeeper, keeps its session and shuts down.
 // Kafka       KafkaZkClient.registerBroker; KafkaServer.controlledShutdown. ZooKeeper: ClientCnxn.SendThread.
-// Leaves out  requests other than pings. A process that exits during its startup is started again at once.
+// Leaves out  the time that a request takes. A process that exits during its startup is started again at once.
 
 import { uniform } from '../../base/core/random.ts'
 import { nextTick } from './input/phases.ts'
@@ -15,6 +15,8 @@ const RECONNECT_SLEEP_MS = 1000
 
 export class ZooKeeperLifecycle implements Lifecycle {
   private reconnects = 0
+  /** What waits for the connection (KafkaZkClient.retryRequestsUntilConnected). */
+  private waiting: (() => void)[] = []
 
   constructor(private readonly process: BrokerProcess) {}
 
@@ -55,22 +57,39 @@ export class ZooKeeperLifecycle implements Lifecycle {
     })
   }
 
+  end(): void {
+    this.waiting = []
+  }
+
+  afterReconnect(action: () => void): void {
+    this.process.afterIsolation(() => {
+      if (this.isConnected) action()
+      else this.waiting.push(action)
+    })
+  }
+
+  /** A client that has heard nothing for two thirds of the session timeout drops its connection. */
+  private get isConnected(): boolean {
+    const { id, controller, context } = this.process
+    return controller.silenceOf(id) < (2 * context.input.config.sessionTimeout) / 3
+  }
+
   private schedulePing(): void {
     const { context } = this.process
     this.process.connectedAt(context.now + context.input.config.heartbeatInterval, () => this.ping())
   }
 
-  /** A client that has heard nothing for two thirds of the session timeout drops its connection. */
   private ping(): void {
-    const { id, controller, context } = this.process
-    const { config, seed, jitter } = context.input
-    if (controller.silenceOf(id) < (2 * config.sessionTimeout) / 3) return this.renew()
+    const { id, context } = this.process
+    const { seed, jitter } = context.input
+    if (this.isConnected) return this.renew()
     const roll = jitter ? uniform(seed, String(id), 'reconnect', this.reconnects++) : 0.5
     this.process.connectedAt(context.now + Math.floor((1 + roll) * RECONNECT_SLEEP_MS), () => this.renew())
   }
 
   private renew(): void {
     const { id, controller, faultRow, state } = this.process
+    for (const action of this.waiting.splice(0)) action()
     if (!controller.isFenced(id)) controller.touch(id)
     else if (state !== 'stopping') controller.register(id, true, faultRow)
     this.schedulePing()

@@ -57,9 +57,13 @@ const saturated = {
   workload: { rate: '100/s', recordSize: 9000, detail: 'exact' },
   config: { acks: '1', ...shortDelivery },
 }
+const oldIsolation = { kafka: '2.6', until: 100_000, faults: [fault('isolate', 0, 5000)] }
 
 // biome-ignore format: a case is one line.
 test.each([
+  ['It stops only when it tries to shrink the ISR after replica.lag.time.max.ms=30000', 'lost', oldIsolation],
+  ['Broker 1 blocks all writes while it waits for ZooKeeper', 'outage', oldIsolation],
+  ['which blocks all reads while it waits for ZooKeeper', 'readGap', { ...oldIsolation, workload: { consumers: 1, coordinator: 2 } }],
   ['Only 1 replica is in sync, and min.insync.replicas=2 requires more.', 'outage', { faults: [fault('kill', 1, 5000), fault('kill', 2, 5000)], config: minIsr(2) }],
   ['The topic has only 3 replicas', 'outage', { kafka: '3.5', config: minIsr(4) }],
   ['The rolling restart waits only for an open port', 'outage', probesPort],

@@ -4,10 +4,12 @@ import '../../support/smallReview.ts'
 import { expect, test } from 'vitest'
 import { exampleOf } from '../../../src/analysis/review/example.ts'
 import { absentFailuresOf, failuresIn, withRow } from '../../../src/analysis/review/rows.ts'
-import { rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { hasRule, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
-import { COPIED, HEARTBEAT, ROLE } from '../../../src/simulation/cluster/trace/events.ts'
+import { APPENDED } from '../../../src/simulation/client/trace/producerEvents.ts'
+import { COPIED, HEARTBEAT, PARTITION, ROLE } from '../../../src/simulation/cluster/trace/events.ts'
+import { SHRINK_RESUMES } from '../../../src/simulation/cluster/trace/rules.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, randomSetupWithConsumers, seeds } from './random.ts'
 import { fault, run } from './run.ts'
@@ -65,4 +67,61 @@ test('a review has the row only if it is asked for', () => {
   expect(idsOf(absentFailuresOf(system))).toEqual(['two-brokers-fail', 'leader-isolated'])
   const asked = failuresIn(withRow(system, 'leader-isolated'), 0)
   expect(idsOf(asked)).toEqual([...idsOf(failuresIn(system, 0)), 'leader-isolated'])
+})
+
+const LAG_MS = 10_000
+const withShortLag = (kafka, config = {}, world = {}) =>
+  run({
+    kafka,
+    until: 100_000,
+    config: { acks: 1, 'replica.lag.time.max.ms': LAG_MS, ...config },
+    faults: [fault('isolate', 0, 10_000)],
+    ...world,
+  })
+
+const appendTimesOf = (trace, broker) =>
+  rowsOfKind(trace, APPENDED)
+    .filter((row) => subjectAt(trace, row).host === broker)
+    .map((row) => timeOfRow(trace, row))
+
+test.each(seeds(sampledRuns(60)))('case %i: up to Kafka 2.6, the appends end with the check of the ISR', (seed) => {
+  const { below, pick } = dice(seed)
+  const [at, lagMs] = [1000 + below(10_000), 3000 + below(20_000)]
+  const until = at + 2 * lagMs + below(40_000)
+  const config = { acks: 1, 'replica.lag.time.max.ms': lagMs }
+  const world = { seed, until: until + 60_000, faults: [fault('isolate', 0, at, until)] }
+  const { trace, input } = withShortLag(pick(['2.5', '2.6']), config, world)
+  const lastAppendAt = appendTimesOf(trace, 0).findLast((time) => time < until)
+  // The followers have last caught up at most a fetch before the fault, and the records are 200 ms apart.
+  expect(lastAppendAt - at).toBeGreaterThan(lagMs - 500 - 200)
+  expect(lastAppendAt - at).toBeLessThanOrEqual(1.5 * lagMs)
+  expect(engine.progress(trace, input, until)).toHaveProperty('settledAt')
+})
+
+test('like real brokers of 2.6.3, an isolated leader loses 30 s to 45 s of records, and then blocks for a request timeout', () => {
+  const faults = [fault('isolate', 0, 10_000, 120_000)]
+  // The real producer was new, so no periodic metadata update showed it the new leader.
+  const config = { acks: 1, 'metadata.max.age.ms': 86_400_000 }
+  const { values } = run({ kafka: '2.6', until: 140_000, workload: { rate: '10/s' }, config, faults })
+  expect(values.lost).toBeGreaterThanOrEqual(300)
+  expect(values.lost).toBeLessThanOrEqual(450)
+  expect(values.outage).toBeGreaterThanOrEqual(30_000)
+  expect(values.outage).toBeLessThan(32_000)
+})
+
+test('from Kafka 2.7, an isolated leader appends without end', () =>
+  expect(appendTimesOf(withShortLag('2.7').trace, 0).at(-1)).toBeGreaterThan(99_000))
+
+test('a leader that still has its session shrinks the ISR when it reaches ZooKeeper again, and loses nothing', () => {
+  const faults = [fault('isolate', 0, 10_000, 28_000)]
+  const { values, trace } = withShortLag('2.6', { 'zookeeper.session.timeout.ms': 40_000 }, { faults })
+  expect(values).toMatchObject({ lost: 0, failed: 0 })
+  expect(values.outage).toBeGreaterThan(3000)
+  const shrinks = rowsOfKind(trace, PARTITION).filter((row) => hasRule(trace, row, SHRINK_RESUMES))
+  expect(shrinks.map((row) => timeOfRow(trace, row) >= 28_000)).toEqual([true])
+})
+
+test('a leader that waits for ZooKeeper blocks fetches too, so a consumer finds the new leader after its request timeout', () => {
+  const world = { workload: { consumers: 1, coordinator: 2 } }
+  expect(withShortLag('2.6', {}, world).values.readGap).toBeLessThan(1.5 * LAG_MS + 35_000)
 })

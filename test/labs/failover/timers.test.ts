@@ -21,3 +21,12 @@ test('they hold if ZooKeeper limits the session, and the consumers have no setup
   const variants = [{ kafka: '2.5', config: { 'zookeeper.session.timeout.ms': 1800 } }]
   expectTimerLaws(parse({ lab: 'failover', until: 5000, world: { workload: { consumers: 1 } }, variants }))
 })
+
+test.each([
+  ['is replaced', 18_000, 1],
+  ['keeps its session', 40_000, 'all'],
+])('they hold if an isolated leader of Kafka 2.6 waits for ZooKeeper and %s', (_, sessionMs, acks) => {
+  const config = { acks, 'zookeeper.session.timeout.ms': sessionMs, 'replica.lag.time.max.ms': 5000 }
+  const world = { workload: { consumers: 1 }, faults: [{ kind: 'isolate', node: 0, at: 2000, until: 25_000 }] }
+  expectTimerLaws(parse({ lab: 'failover', until: 40_000, world, variants: [{ kafka: '2.6', config }] }))
+})

@@ -17,6 +17,7 @@ const first: ClusterBehavior = {
   joinNeedsSession: false,
   namesNewLeader: false,
   heartbeatsWaitForCommits: false,
+  shrinkBlocksAppends: true,
   shrinkBumpsEpoch: true,
   uncleanWithKRaft: false,
   periodicFencing: false,
@@ -27,7 +28,7 @@ const first: ClusterBehavior = {
 }
 
 const changes: readonly (readonly [since: string, change: Partial<ClusterBehavior>])[] = [
-  ['2.7.0', { shrinkReleasesWrites: false }],
+  ['2.7.0', { shrinkReleasesWrites: false, shrinkBlocksAppends: false }],
   ['3.1.0', { shrinkReleasesWrites: true }],
   [FIRST_WITH_KRAFT, { mode: 'KRaft', joinNeedsSession: true }],
   ['3.3.2', { heartbeatTimeout: 'half the session' }],

@@ -28,6 +28,10 @@ export const switchTexts: { readonly [name in keyof ClusterBehavior]: SwitchText
     help: 'The coordinator responds to a heartbeat only when all earlier writes to its offsets partition are replicated.',
     source: 'GroupCoordinatorService.heartbeat; CoordinatorRuntime (4.0)',
   },
+  shrinkBlocksAppends: {
+    help: 'Up to 2.6, the leader writes a smaller ISR to ZooKeeper itself, and serves neither writes nor reads of that partition until ZooKeeper answers. Later releases do the same if inter.broker.protocol.version is below 2.7.',
+    source: 'Partition.maybeShrinkIsr; KIP-497',
+  },
   shrinkBumpsEpoch: {
     help: 'The leader epoch rises when the controller removes a follower from the ISR, as it always does with ZooKeeper.',
     source: 'PartitionChangeBuilder; KAFKA-15021',

@@ -12,6 +12,7 @@ export const switches: { readonly [name in keyof ClusterBehavior]: BehaviorSwitc
   joinNeedsSession: flag('A follower needs a session to join the ISR'),
   namesNewLeader: flag('A former leader names the new one'),
   heartbeatsWaitForCommits: flag('Group heartbeats wait for commits'),
+  shrinkBlocksAppends: flag('ZooKeeper: an ISR shrink blocks the partition'),
   shrinkBumpsEpoch: flag('KRaft: an ISR shrink raises the leader epoch'),
   uncleanWithKRaft: flag('KRaft: unclean elections'),
   periodicFencing: flag('KRaft: sessions are checked periodically'),

@@ -81,6 +81,9 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
       return has(rule.OLD_NODE) || ['stopping', 'running'].includes(wordAt(trace, row, 'state'))
         ? { role: 'change' }
         : undefined
+    case kind.LOCKED:
+      return { role: 'expiry', effect: `its next check blocks ${partitionAt(trace, row)} until ZooKeeper answers` }
+    case kind.UNLOCKED:
     case kind.HEARTBEAT_WAITS:
       return { role: 'change' }
     case kind.HEARTBEAT_EXPIRED:

@@ -94,6 +94,16 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
     description:
       'The leader removes a follower that has been behind for longer than replica.lag.time.max.ms. It checks every half of that time.',
   },
+  'shrink-blocks': {
+    source: 'Partition.maybeShrinkIsr; KafkaZkClient.retryRequestsUntilConnected',
+    description:
+      'Up to Kafka 2.6, a leader locks the partition while it writes a smaller ISR to ZooKeeper. An isolated leader tries that after 1 to 1.5 times replica.lag.time.max.ms. Writes and reads then wait for the lock.',
+  },
+  'shrink-resumes': {
+    source: 'Partition.shrinkIsr',
+    description:
+      'When the leader reaches ZooKeeper again, it releases the lock. The ISR shrinks only if the partition has not changed in the meantime.',
+  },
   'follower-joins': {
     source: 'Partition.maybeExpandIsr',
     description:

@@ -112,7 +112,7 @@ function describePartition({ trace, row, field, has, broker, brokers }: Event): 
     return `The controller makes ${broker('leader')} the leader of ${partition}${although}. ${sets}`
   if (has(rule.NO_CANDIDATE)) return `No available replica may lead ${partition}. ${sets}`
   if (has(rule.FOLLOWER_JOINS)) return `The leader of ${partition} adds ${brokers('changed')} to the ISR. ${sets}`
-  if (has(rule.FOLLOWER_LAGS))
+  if (has(rule.FOLLOWER_LAGS) || has(rule.SHRINK_RESUMES))
     return `The leader of ${partition} removes ${brokers('changed')} from the ISR for lagging. ${sets}`
   if (field('changed') === 0) return `The ELR of ${partition} changes. ${sets}`
   return `The controller removes ${brokers('changed')} from the ISR of ${partition}. ${sets}`
@@ -170,6 +170,16 @@ const describers = new Map<number, (event: Event) => string | undefined>([
         : `${who} sends a heartbeat to controller ${field('controller') + 1}, which does not respond.`,
   ],
   [kind.HEARTBEAT_EXPIRED, ({ who }) => `${who}’s heartbeat times out.`],
+  [
+    kind.LOCKED,
+    ({ trace, row, who, brokers }) =>
+      `${who} tries to remove ${brokers('lagging')} from the ISR, and blocks ${partitionAt(trace, row)} until ZooKeeper answers.`,
+  ],
+  [
+    kind.UNLOCKED,
+    ({ trace, row, who }) =>
+      `${who} reaches ZooKeeper again, and handles the requests that wait for ${partitionAt(trace, row)}.`,
+  ],
   [
     kind.COPIED,
     ({ trace, row, who, field, broker }) =>

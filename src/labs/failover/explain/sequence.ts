@@ -25,6 +25,8 @@ const NOTED_KINDS = new Set([
   kind.SESSION,
   kind.PARTITION,
   kind.TRUNCATED,
+  kind.LOCKED,
+  kind.UNLOCKED,
   kind.QUORUM,
   kind.HEARTBEAT_EXPIRED,
 ])

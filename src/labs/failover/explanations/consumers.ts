@@ -19,7 +19,7 @@ import { sessionSuspectsOf, suspectsOf } from '../../shared/group/explain/suspec
 import { type ConsumerPart, consumerName, isOldMemberPart, type ReadPart } from '../consumers/results/parts.ts'
 import { formatLength, longestOf } from '../results/periods.ts'
 import { failoverTimers } from '../timers.ts'
-import { brokerName } from '../trace/rows.ts'
+import { brokerName, isLockedIn } from '../trace/rows.ts'
 import type { GroupFacts, Reason } from './facts.ts'
 
 /** Returns undefined if the consumer is ready, or waits for a broker without a timeout of its own. */
@@ -115,6 +115,8 @@ function describeWaitForBroker({ trace, nameOf }: GroupFacts, part: ConsumerPart
     return `${capitalize(consumer)} cannot join the group while it waits for ${broker} as its coordinator.`
   if (part.kind === 'setup')
     return `The partition has a working leader, but ${consumer} is still connecting to ${broker}.`
+  if (isLockedIn(trace, part.broker, part))
+    return `${capitalize(consumer)} still fetches from ${broker}, which blocks all reads while it waits for ZooKeeper to shrink the ISR.`
   return `The partition has a working leader, but ${consumer} still waits for a response from ${broker}.`
 }
 

@@ -11,7 +11,7 @@ import { isConnectionFault } from '../faults.ts'
 import { formatLength } from '../results/periods.ts'
 import { hasResponse, type ProducerWait, timerOf } from '../results/producerWaits.ts'
 import { backoffAfterMetadata, keepsReconnecting } from '../results/reconnectRace.ts'
-import { brokerName } from '../trace/rows.ts'
+import { brokerName, isLockedIn } from '../trace/rows.ts'
 import type { PartFacts, Reason } from './facts.ts'
 
 const RECONNECT_KEY = 'reconnect.backoff.ms'
@@ -34,11 +34,17 @@ export function reconnectsToOldLeader(facts: PartFacts): Reason | undefined {
   }
 }
 
+/** Returns whether the broker is already waiting for ZooKeeper when it gets the request. */
+function waitsForLock({ trace, usualWait }: PartFacts, { broker, from, batches }: ProducerWait): boolean {
+  return batches.length > 0 && isLockedIn(trace, broker, { from, to: from + usualWait })
+}
+
 /** A leader answers with an error when its followers have not fetched a batch within the producer's request timeout. */
 export function isolatedLeaderHoldsRequest(facts: PartFacts): WrittenExplanation | undefined {
   const { trace, input, part, parts, setting, faultOf, timersOf } = facts
   const { wait } = part
   if (!wait || wait.batches.length === 0 || input.ackTimeout !== undefined) return undefined
+  if (waitsForLock(facts, wait)) return undefined
   const { key, deadline } = timerOf(trace, wait)
   const isHeldToTheEnd = hasResponse(trace, wait) && wait.to >= deadline && wait.to === part.to
   if (faultOf(wait.broker, wait) !== 'isolate' || !isHeldToTheEnd || !hasOtherLeader(facts)) return undefined
@@ -80,6 +86,8 @@ function describeSilence(facts: PartFacts, wait: ProducerWait): string {
   if (fault === 'pause') return 'A frozen broker keeps its connections open, so the producer does not see an error.'
   if (fault === 'black hole')
     return 'An offline broker cannot reset a connection, so the producer does not see an error.'
+  if (waitsForLock(facts, wait))
+    return `${capitalize(broker)} blocks all writes while it waits for ZooKeeper to shrink the ISR.`
   if (fault === 'isolate' && wait.batches.length > 0)
     return `The isolated ${broker} still acts as the leader, and waits in vain for its followers.`
   if (isConnectionFault(fault) && !hasOtherLeader(facts))

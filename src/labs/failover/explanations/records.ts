@@ -7,7 +7,7 @@ import { APPENDED, AWAITS_MEMORY, KNOWN_AGAIN } from '../../../simulation/client
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { PARTITION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 import { expiredRequestsOf } from '../results/failoverRun.ts'
-import { brokerName } from '../trace/rows.ts'
+import { brokerName, isLockedIn } from '../trace/rows.ts'
 import type { Facts, Reason } from './facts.ts'
 
 const REQUEST_KEY = 'request.timeout.ms'
@@ -21,14 +21,7 @@ export function lossReasonsOf(facts: Facts): Reason[] {
   if (lossRow < 0) return []
   const acks = setting('acks')
   const isolated = input.config.waitsForIsr ? undefined : findIsolatedWriter(facts)
-  if (isolated !== undefined)
-    return [
-      {
-        text: `With ${acks}, the isolated ${brokerName(trace, isolated)} keeps accepting records that no follower gets. Another broker becomes the leader without those records.`,
-        suspects: ['acks'],
-        about: ['faults'],
-      },
-    ]
+  if (isolated !== undefined) return [isolatedLeaderLosesRecords(facts, isolated)]
   if (hasKind(trace, lossRow, TRUNCATED))
     return [
       {
@@ -60,6 +53,24 @@ export function lossReasonsOf(facts: Facts): Reason[] {
     suspects: [allowedBy, keys.minIsr],
   }
   return input.config.waitsForIsr ? [leadsOutOfSync] : [leadsOutOfSync, countsTooEarly]
+}
+
+function isolatedLeaderLosesRecords({ trace, input, lost, setting, timersOf }: Facts, broker: number): Reason {
+  const [acks, name] = [setting('acks'), brokerName(trace, broker)]
+  const sinceLoss = { from: timeOfRow(trace, lost[0]), to: trace.until }
+  // With acks=0, the records that wait at a locked partition are lost too.
+  if (input.producer.config.acknowledged && isLockedIn(trace, broker, sinceLoss))
+    return {
+      text: `With ${acks}, the isolated ${name} accepts records that the next leader never gets. It stops only when it tries to shrink the ISR after ${setting(keys.lagTime)}, and has to wait for ZooKeeper.`,
+      timers: timersOf(keys.lagTime),
+      suspects: ['acks', keys.lagTime],
+      about: ['faults'],
+    }
+  return {
+    text: `With ${acks}, the isolated ${name} keeps accepting records that no follower gets. Another broker becomes the leader without those records.`,
+    suspects: ['acks'],
+    about: ['faults'],
+  }
 }
 
 /** Returns the broker that appended the first lost record while it was isolated, if one did. */

@@ -6,11 +6,13 @@ import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import {
   fromBits,
+  LOCKED,
   PARTITION,
   PROCESS,
   type ProcessState,
   ROLE,
   SESSION,
+  UNLOCKED,
 } from '../../../simulation/cluster/trace/events.ts'
 import type { FailoverRun } from './failoverRun.ts'
 
@@ -30,12 +32,14 @@ type Facts = {
   leads: boolean
   isLeader: boolean
   isInIsr: boolean
+  /** It blocks a partition until ZooKeeper answers. */
+  isLocked: boolean
   readonly hasReplica: boolean
   /** By the index of each active fault, its kind. */
   readonly faults: Map<number, string>
 }
 
-const kinds = new Set([FAULT, HEALED, PROCESS, ROLE, SESSION, PARTITION])
+const kinds = new Set([FAULT, HEALED, PROCESS, ROLE, SESSION, PARTITION, LOCKED, UNLOCKED])
 
 /** Each state lasts until the next. Its role is that in the run's shown partition. */
 export function brokerStatesOf({ trace, input, partition }: FailoverRun, broker: number): BrokerState[] {
@@ -47,6 +51,7 @@ export function brokerStatesOf({ trace, input, partition }: FailoverRun, broker:
     leads,
     isLeader: leads,
     isInIsr: true,
+    isLocked: false,
     hasReplica,
     faults: new Map(),
   }
@@ -66,6 +71,7 @@ export function brokerStatesOf({ trace, input, partition }: FailoverRun, broker:
       facts.isLeader = field('leader') === broker
       facts.isInIsr = fromBits(field('isr')).includes(broker)
     }
+    if (isOwn && (kind === LOCKED || kind === UNLOCKED || facts.process === 'down')) facts.isLocked = kind === LOCKED
     const style = styleOf(facts)
     if (labelText(style.label) !== labelText(states[states.length - 1].label))
       states.push({ at: timeOfRow(trace, row), row, ...style })
@@ -79,6 +85,7 @@ function styleOf({
   leads,
   isLeader,
   isInIsr,
+  isLocked,
   hasReplica,
   faults,
 }: Facts): Pick<BrokerState, 'label' | 'tone'> {
@@ -93,6 +100,7 @@ function styleOf({
   if (has('black hole')) return failed('offline')
   if (process === 'starting') return failed('starting', 'changing')
   if (process === 'stopping') return { label: 'shutting down', tone: 'changing' }
+  if (isLocked) return { label: 'waits for ZooKeeper', tone: 'fault' }
   if (has('isolate')) return { label: leads ? detailed('isolated', 'acts as leader') : 'isolated', tone: 'fault' }
   if (leads) return isLeader ? { label: 'leader', tone: 'leads' } : { label: 'former leader', tone: 'failed' }
   if (!hasReplica) return { label: 'no replica', tone: 'plain' }

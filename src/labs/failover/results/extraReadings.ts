@@ -2,7 +2,7 @@ import { countReading, type Readings } from '../../../base/core/measure.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { hasRule, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
-import { FOLLOWER_LAGS } from '../../../simulation/cluster/trace/rules.ts'
+import { FOLLOWER_LAGS, SHRINK_RESUMES } from '../../../simulation/cluster/trace/rules.ts'
 import { timeoutReadingsOf } from '../../shared/client/results/timeoutReadings.ts'
 import type { extraFailoverMeasures } from '../measures.ts'
 import type { FailoverWordingId } from '../wordings.ts'
@@ -12,7 +12,9 @@ export function extraReadingsOf(
   trace: Trace,
   { failed }: Readings,
 ): Readings<typeof extraFailoverMeasures, FailoverWordingId> {
-  const shrinks = rowsOfKind(trace, PARTITION).filter((row) => hasRule(trace, row, FOLLOWER_LAGS))
+  const shrinks = rowsOfKind(trace, PARTITION).filter(
+    (row) => hasRule(trace, row, FOLLOWER_LAGS) || hasRule(trace, row, SHRINK_RESUMES),
+  )
   const [fault = 0] = rowsOfKind(trace, FAULT)
   return {
     ...timeoutReadingsOf(trace),

@@ -1,8 +1,25 @@
 // Reads the rows of a failover's trace.
 
+import type { Range } from '../../../base/core/range.ts'
 import { toSignificant } from '../../../base/core/text/number.ts'
-import { causeOf, fieldOf, hasKind, hasRule, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
-import { HEARTBEAT_EXPIRED, HEARTBEAT_WAITS } from '../../../simulation/cluster/trace/events.ts'
+import {
+  causeOf,
+  fieldOf,
+  hasKind,
+  hasRule,
+  rowsOfKind,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import {
+  HEARTBEAT_EXPIRED,
+  HEARTBEAT_WAITS,
+  LOCKED,
+  PROCESS,
+  UNLOCKED,
+} from '../../../simulation/cluster/trace/events.ts'
 import {
   CLEAN_ELECTION,
   ELR_ELECTION,
@@ -40,3 +57,12 @@ export const roundedCount = ({ reduction }: Trace, count: number): number =>
 export const isFencedWhileHealthy = (trace: Trace, row: number): boolean =>
   wordAt(trace, row, 'state') === 'fenced' &&
   [HEARTBEAT_WAITS, HEARTBEAT_EXPIRED].some((kind) => hasKind(trace, causeOf(trace, row), kind))
+
+/** Whether a broker blocks a partition at some moment of this time, because its ISR shrink waits for ZooKeeper. */
+export function isLockedIn(trace: Trace, broker: number, { from, to }: Range): boolean {
+  const changes = rowsOfKind(trace, LOCKED, UNLOCKED, PROCESS).filter((row) => subjectAt(trace, row).host === broker)
+  return changes.some((row, n) => {
+    const endsAt = n + 1 < changes.length ? timeOfRow(trace, changes[n + 1]) : Infinity
+    return hasKind(trace, row, LOCKED) && timeOfRow(trace, row) < to && from < endsAt
+  })
+}

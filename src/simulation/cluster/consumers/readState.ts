@@ -194,7 +194,9 @@ export class ReadStates {
     if (node === nodeId(leader))
       return reads(self.batchEndsAt - self.polledAt >= NOTABLE_MS ? 'processing' : 'reading', index)
     const former = this.group.cluster.processes.find(({ id, isIsolated }) => isIsolated && node === nodeId(id))
-    return former ? reads('metadata', index, former.id) : this.withoutLeader(network, index)
+    if (!former) return this.withoutLeader(network, index)
+    const wait = this.group.cluster.lockedReplicaOf(former) && network.waitFor(nodeId(former.id))
+    return wait ? reads(wait.state, index, former.id, wait) : reads('metadata', index, former.id)
   }
 
   private withoutLeader(network: ConsumerClient['network'], index: number): Reads {

@@ -79,6 +79,8 @@ export class TopicReads {
     const { call, broker, respond } = fetch
     const { cluster, now } = this.group
     if (broker.faults.silent > 0) return broker.at(now, () => this.complete(id))
+    const locked = cluster.lockedReplicaOf(broker)
+    if (locked && call.partitions.includes(locked.partition)) return locked.afterUnlock(() => this.complete(id))
     this.waiting.delete(id)
     if (!broker.isListening) return
     const ends = call.partitions.map((partition) => this.endOf(partition, broker))

@@ -12,6 +12,8 @@ export type ClusterBehavior = {
   readonly joinNeedsSession: boolean
   readonly namesNewLeader: boolean
   readonly heartbeatsWaitForCommits: boolean
+  /** Applies only to ZooKeeper. */
+  readonly shrinkBlocksAppends: boolean
   // The others apply only to KRaft.
   readonly shrinkBumpsEpoch: boolean
   readonly uncleanWithKRaft: boolean

@@ -89,3 +89,7 @@ export const QUORUM = kind('QUORUM', { active: 'count', running: 'count', voters
 /** A heartbeat gets no response. `controller` is the index of the silent one that it goes to, or NO_LEADER. */
 export const HEARTBEAT_WAITS = kind('HEARTBEAT_WAITS', { controller: 'count', expiresAt: 'instant' })
 export const HEARTBEAT_EXPIRED = kind('HEARTBEAT_EXPIRED', {})
+/** A leader locks a partition to shrink its ISR, and cannot reach ZooKeeper. `lagging` has the followers to remove. */
+export const LOCKED = kind('LOCKED', { partition: 'count', lagging: 'count' })
+/** The leader reaches ZooKeeper again. */
+export const UNLOCKED = kind('UNLOCKED', { partition: 'count' })

@@ -35,3 +35,5 @@ export const REGISTRATION_TIMEOUT = rule('registration-timeout', 'setting', keys
 /** Its setting depends on the variant (scenario/brokerTimeouts.ts). */
 export const HEARTBEAT_TIMEOUT = rule('broker-heartbeat-timeout', 'client')
 export const SHUTDOWN_TIMEOUT = rule('controlled-shutdown-timeout', 'client')
+export const SHRINK_BLOCKS = rule('shrink-blocks', 'setting', keys.lagTime)
+export const SHRINK_RESUMES = rule('shrink-resumes', 'world')
