@@ -5,6 +5,7 @@ import { assumptionOf } from '../../src/analysis/review/assumptions.ts'
 import { exampleOf, withFiles } from '../../src/analysis/review/example.ts'
 import { settingKeysIn } from '../../src/base/kafka/settings/form.ts'
 import { type OpenReason, openOf, withOpenSettings } from '../../src/base/scenario/edit/openSettings.ts'
+import { describeUnsimulated } from '../../src/base/scenario/openRules.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { review } from '../../src/labs/failover/review/system.ts'
 import '../../src/labs/failover/lab.ts'
@@ -38,4 +39,31 @@ test('no assumption says that a simulated setting has no effect', () => {
     )
     for (const system of [usualSystem, ...systems]) expect(assumptionOf(system, key)).not.toMatch(/no effect|undefined/)
   }
+})
+
+test.each([
+  { key: 'min.insync.replicas', reason: 'controller' },
+  { key: 'unread', reason: 'unread' },
+  { key: 'group.instance.id', reason: 'shared' },
+  { key: 'placeholders', reason: 'deployment' },
+  { key: 'acks', reason: 'differs', detail: 'producer' },
+  { key: 'acks', reason: 'ignored' },
+  { key: 'akcs', reason: 'ignored' },
+  { key: 'zookeeper.connect', reason: 'ignored' },
+] as const)('once $key is accepted, the user is no longer asked to settle it ($reason)', (open) => {
+  const system = withOpenSettings(review.usualSystem, [open])
+  const [[asked], [accepted]] = [system, { ...system, assume: [open.key] }].map(describeUnsimulated)
+  const request = /\. (Add|Correct|Write|Review|State|Check|List)\b/
+  expect(asked).toMatch(request)
+  expect(accepted).not.toMatch(request)
+  expect(asked).toContain(accepted)
+})
+
+test('the user is still asked for a setting that shares its sentence with an accepted one', () => {
+  const open = ['min.insync.replicas', 'default.replication.factor'].map(
+    (key) => ({ key, reason: 'controller' }) as const,
+  )
+  const system = { ...withOpenSettings(review.usualSystem, open), assume: ['min.insync.replicas'] }
+  const requests = describeUnsimulated(system).filter((text) => text.includes('Add the controller’s file'))
+  expect(requests).toEqual([expect.stringContaining('sets default.replication.factor, but')])
 })

@@ -60,6 +60,8 @@ type OpenRule = Partial<SettingEffect> & {
   readonly key?: string | ((key: string, value?: number) => boolean)
   /** `names` lists the key of `open`, and any others that share the sentences. */
   says(names: string, open: Open, scenario: Scenario): string
+  /** A sentence on how to settle the setting. A user who has accepted the assumption does not get it. */
+  readonly remedy?: string
   /** Decides in the failures that the row can affect. Undefined if the run stays within the bound. */
   bound?(run: RunFacts, open: Open): OpenVerdict | undefined
 }
@@ -131,12 +133,13 @@ const rules: readonly OpenRule[] = [
   {
     reason: 'unread',
     ...always,
-    says: () => 'A part of a configuration file could not be used. Correct it, and read it again.',
+    says: () => 'A part of a configuration file could not be used.',
+    remedy: 'Correct it, and read it again.',
   },
   {
     reason: 'controller',
-    says: (names) =>
-      `Only a broker sets ${names}. A separate controller uses its own value, which is not in the files. Add the controller’s file, or state the value.`,
+    says: (names) => `The broker’s file sets ${names}, but what counts is the controller’s file, which is missing.`,
+    remedy: 'Add the controller’s file, or state the value.',
   },
   {
     reason: 'keepsPolling',
@@ -162,7 +165,8 @@ const rules: readonly OpenRule[] = [
     on: 'reads',
     when: 'any',
     says: (names) =>
-      `The files give the consumers the same ${names}, so one fences the other. In the run, each has its own. Write a placeholder that differs in each process.`,
+      `The files give the consumers the same ${names}, so one fences the other. In the run, each has its own.`,
+    remedy: 'Write a placeholder that differs in each process.',
     bound: ({ usage, scenario }) =>
       usage().consumers > 1 && scenario.variants[0].config.cluster?.[INSTANCE_KEY] === 'per-consumer'
         ? NO_PASS
@@ -203,15 +207,16 @@ const rules: readonly OpenRule[] = [
     reason: 'deployment',
     key: 'placeholders',
     ...always,
-    says: () =>
-      'The files give a value to a placeholder of a setting, but the run has its default. Write the value in its place.',
+    says: () => 'The files give a value to a placeholder of a setting, but the run has its default.',
+    remedy: 'Write the value in its place.',
   },
   {
     reason: 'deployment',
     key: 'broker.rack',
     on: 'writes',
     when: 'zone fails',
-    says: () => 'The files have fewer racks than the system has zones. Correct the number of zones.',
+    says: () => 'The files have fewer racks than the system has zones.',
+    remedy: 'Correct the number of zones.',
   },
   {
     reason: ['ignored', 'differs'],
@@ -291,7 +296,8 @@ const rules: readonly OpenRule[] = [
   {
     reason: 'ignored',
     key: PROTOCOL_VERSION_KEY,
-    says: (names) => `The simulated brokers have the protocol of their release. With ZooKeeper, set ${names} to that.`,
+    says: (names) => `The simulated brokers have the protocol of their release, whatever ${names} says.`,
+    remedy: 'With ZooKeeper, set it to the brokers’ release.',
     // KafkaConfig.interBrokerProtocolVersion ignores it with KRaft.
     bound: ({ isKRaft }) => (isKRaft ? undefined : NO_PASS),
   },
@@ -300,8 +306,8 @@ const rules: readonly OpenRule[] = [
     key: ZOOKEEPER_ADDRESSES,
     on: 'writes',
     when: 'zone fails',
-    says: (names) =>
-      `${names} shows fewer than 3 servers, so the loss of a zone may stop ZooKeeper. List all its servers there.`,
+    says: (names) => `${names} shows fewer than 3 servers, so the loss of a zone may stop ZooKeeper.`,
+    remedy: 'List all its servers there.',
     bound: ({ isKRaft, scenario }) => (isKRaft || scenario.assume?.includes(ZOOKEEPER_SERVERS) ? undefined : NO_PASS),
   },
   {
@@ -309,7 +315,8 @@ const rules: readonly OpenRule[] = [
     key: CONTROLLER_ADDRESSES,
     on: 'writes',
     when: 'controller fails',
-    says: (names) => `${names} shows fewer than 3 controllers. The input "controllers" must state their number.`,
+    says: (names) => `${names} shows fewer than 3 controllers.`,
+    remedy: 'The input "controllers" must state their number.',
     bound: ({ isKRaft, scenario }) => (isKRaft && !('controllers' in scenario.world.workload) ? NO_PASS : undefined),
   },
   ageRule('reads', 'deletes', /retention/),
@@ -342,19 +349,21 @@ const rules: readonly OpenRule[] = [
   },
   {
     reason: 'differs',
-    says: (names, { detail }) => `The run lacks ${names} of another ${detail}. Review each on its own.`,
+    says: (names, { detail }) => `The run lacks ${names} of another ${detail}.`,
+    remedy: 'Review each on its own.',
   },
   {
     reason: 'ignored',
     key: (key) =>
       settingKeys.includes(settingIdOf(key)) || key === 'replication.factor' || key === 'default.replication.factor',
-    says: (names) =>
-      `The system can have another value of ${names} than the run, such as a default of its platform. State the value for the component that reads it.`,
+    says: (names) => `The system can have another value of ${names} than the run, such as a default of its platform.`,
+    remedy: 'State the value for the component that reads it.',
   },
   {
     reason: 'ignored',
     key: (key) => !isRealSetting(key) && !effectOfSetting(key),
-    says: (names) => `The run ignores ${names}, which could change the outcome. Check the spelling.`,
+    says: (names) => `The run ignores ${names}, which could change the outcome.`,
+    remedy: 'Check the spelling.',
   },
   { reason: 'ignored', says: (names) => `The run does not simulate ${names}, which could change the outcome.` },
 ]
@@ -392,21 +401,35 @@ export function effectOfOpen(open: Open): SettingEffect {
 
 /** What an open setting does to a requirement that it can affect. Undefined if its bound rules that out. */
 export function verdictOfOpen(open: Open, run: RunFacts): (OpenVerdict & { readonly text: string }) | undefined {
-  const { says, bound } = ruleOf(open)
+  const { bound } = ruleOf(open)
   const verdict = bound ? bound(run, open) : NO_PASS
-  return verdict && { text: says(withoutPrefix(open.key), open, run.scenario), ...verdict }
+  return verdict && { text: describeOpenSetting(withoutPrefix(open.key), open, run.scenario), ...verdict }
+}
+
+const isAccepted = ({ assume = [] }: Scenario, { key }: Open): boolean => assume.includes(key)
+
+/** Says what the run lacks, and how to settle that unless the user has accepted it. */
+function describeOpenSetting(names: string, open: Open, scenario: Scenario): string {
+  const { says, remedy } = ruleOf(open)
+  const lack = says(names, open, scenario)
+  return remedy === undefined || isAccepted(scenario, open) ? lack : `${lack} ${remedy}`
 }
 
 const MAX_NAMED = 4
 
 /** The sentences for a result, once for all open settings that share a row. */
 export function describeUnsimulated(scenario: Scenario): string[] {
-  const all = openOf(scenario).map((open) => ({ open, rule: ruleOf(open) }))
-  const texts = all.map(({ open, rule }) => {
-    const sharing = all.filter((other) => other.rule === rule && other.open.detail === open.detail)
+  const all = openOf(scenario).map((open) => {
+    const rule = ruleOf(open)
+    return { open, rule, hasRemedy: rule.remedy !== undefined && !isAccepted(scenario, open) }
+  })
+  const texts = all.map(({ open, rule, hasRemedy }) => {
+    const sharing = all.filter(
+      (other) => other.rule === rule && other.open.detail === open.detail && other.hasRemedy === hasRemedy,
+    )
     const names = [...new Set(sharing.map((other) => withoutPrefix(other.open.key)))]
     const more = names.length > MAX_NAMED ? [formatCount(names.length - MAX_NAMED, 'more setting')] : []
-    return rule.says(formatList([...names.slice(0, MAX_NAMED), ...more]), open, scenario)
+    return describeOpenSetting(formatList([...names.slice(0, MAX_NAMED), ...more]), open, scenario)
   })
   return [...new Set(texts)]
 }
