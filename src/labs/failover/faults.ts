@@ -71,6 +71,7 @@ const clusterFaults = {
   },
   'cut replication': {
     label: 'cannot fetch from its leaders',
+    plural: 'cannot fetch',
     asVariant: 'stalled replication',
     usual: ['Stop its replication', 'It cannot fetch, but still serves clients'],
     noun: 'replication stall',

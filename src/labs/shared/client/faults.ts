@@ -225,6 +225,7 @@ const kinds = {
   },
   'forget connections': {
     label: 'loses its connections',
+    plural: 'lose their connections',
     asVariant: 'lost connections',
     help: 'A firewall or a crashed host loses the state of open connections. They get no response or are reset. New connections work.',
     isMomentary: true,
