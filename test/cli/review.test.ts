@@ -112,3 +112,18 @@ test.each([
 test('the library refuses a scenario that it cannot convert', () => {
   expect(() => review(fromLink('#c1.five.1'))).toThrow(ScenarioError)
 })
+
+test('run and review say that they do not test bothSides', async () => {
+  const bothSides = { timeout: 'request.timeout.ms', limit: '20 s' }
+  const withSides = JSON.stringify(smallSystem([], { bothSides }))
+  for (const [file, isSaid] of [
+    [withSides, true],
+    [noFailure, false],
+  ] as const)
+    for (const name of ['run', 'review']) {
+      const { stdout, stderr } = await command([name, file, '--quick'])
+      expect(
+        `${stdout}${stderr}`.replace(/\s+/g, ' ').includes(`This ${name} does not test the scenario’s bothSides`),
+      ).toBe(isSaid)
+    }
+})

@@ -8,6 +8,7 @@ import { variantNamesOf } from '../results/headline/variantNames.ts'
 import { scenarioCaveatsOf } from '../results/notes/assumptions.ts'
 import { joinNotes } from '../results/notes/joinNotes.ts'
 import { isMethod, textsOf } from '../results/notes/note.ts'
+import { describeUntestedSides } from '../sweep/question.ts'
 import { keyOfCase } from '../trials/cases.ts'
 import { assumptionOf } from './assumptions.ts'
 import { withLocksOf } from './locks.ts'
@@ -68,6 +69,7 @@ export function variantReviewOf(question: ReviewQuestion, variant: number, work:
   }
   const sorted = (all: readonly FailureResult[]): FailureResult[] => order.map((row) => all[row])
   const review = labReviewOf(system)
+  const untestedSides = describeUntestedSides(question.system, 'review')
   const removed = today.removed.map(({ title }) => title)
   return {
     ...{ name: variantNamesOf(question.system)[variant], system, rejection, isTesting, rows: sorted(rows) },
@@ -92,6 +94,7 @@ export function variantReviewOf(question: ReviewQuestion, variant: number, work:
     leftOut: [
       ...describeUnusedProposals(question.system),
       ...(removed.length > 0 ? [`The review was asked to leave out these rows: ${removed.join('; ')}.`] : []),
+      ...(untestedSides ? [untestedSides] : []),
       ...describeUnsimulated(question.system),
       ...review.leftOutOf(system),
     ],

@@ -134,6 +134,11 @@ export function describeSkippedSides(scenario: Scenario): string | undefined {
   return 'This sweep does not test bothSides, because it varies another input. To test bothSides, vary only its timeout.'
 }
 
+/** Returns a sentence if the scenario has `bothSides`, which neither a run nor a review tests. */
+export const describeUntestedSides = ({ bothSides }: Scenario, work: 'run' | 'review'): string | undefined =>
+  bothSides &&
+  `This ${work} does not test the scenario’s bothSides. Use "timeout-lab verify" to test your value, or "timeout-lab sweep" to find a safe range.`
+
 /** A variant as a sweep tests it. */
 export type SweptVariant = {
   readonly name: string

@@ -1,4 +1,5 @@
 import { compareCheck } from '../../../analysis/export/compareCheck.ts'
+import { describeUntestedSides } from '../../../analysis/sweep/question.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, type Terminal } from '../command.ts'
 import { isLengthOpen, runToOutcome } from '../openLength.ts'
@@ -41,6 +42,8 @@ export const run: Command = {
       await format.write({ ...shown, analysis }, { ...settings, defaultRun: longer && result }, terminal.screen),
       terminal,
     )
+    const untestedSides = describeUntestedSides(scenario, 'run')
+    if (untestedSides) terminal.warn(untestedSides)
     if (check !== undefined) {
       const { text, details = [] } = compareCheck(check, result, source)
       for (const line of [text, ...details.map((detail) => `  ${detail}`)]) terminal.warn(line)
