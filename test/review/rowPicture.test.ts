@@ -171,9 +171,9 @@ test('a band that is not tested says so, and why, and gives no all-clear', () =>
 })
 
 test.each([
-  [{ name: 'Today', row: { runs: 62 } }, 1, 'the worst of 62 timings'],
-  [{ name: 'Proposed', row: { runs: 41 } }, 2, 'the proposal’s worst of 41 timings, the same in both'],
-  [undefined, 2, '1 timing, the same in both'],
+  [{ name: 'Today', row: { runs: 62 } }, 1, 'This is the worst of 62 runs.'],
+  [{ name: 'Proposed', row: { runs: 41 } }, 2, 'Both runs use the timing that is worst for the proposal.'],
+  [undefined, 2, 'Both runs use the same timing.'],
 ])('the title of %j says which case is drawn', (worstOf, bands, text) => {
   expect(describeDrawnCase({ worstOf }, bands)).toBe(text)
 })

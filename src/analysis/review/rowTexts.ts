@@ -51,12 +51,16 @@ export function bandHeadOf(review: Review, row: FailureResult, band: RanBand, in
   return { name: band.name, release: describeVerdict(row), figures, remark: hasLossLane ? '' : absenceIn(review, row) }
 }
 
-/** `the proposal’s worst of 41 timings, the same in both`. */
+/** Returns a sentence that says which of the row's runs the bands show. */
 export function describeDrawnCase({ worstOf }: DrawnCase, bands: number): string {
-  const both = bands > 1 ? ', the same in both' : ''
-  if (!worstOf) return `1 timing${both}`
-  const whose = bands === 1 ? 'the' : worstOf.name === 'Today' ? 'today’s' : 'the proposal’s'
-  return `${whose} worst of ${formatCount(worstOf.row.runs, 'timing')}${both}`
+  if (bands === 1) {
+    const runs = worstOf?.row.runs ?? 1
+    return runs > 1 ? `This is the worst of ${formatCount(runs, 'run')}.` : 'This is one run.'
+  }
+  if (!worstOf) return 'Both runs use the same timing.'
+  return worstOf.name === 'Today'
+    ? 'Both runs use the timing that is worst for today’s settings.'
+    : 'Both runs use the timing that is worst for the proposal.'
 }
 
 /** The caveats that all rows have, of those rows whose caveats are known. */

@@ -44,7 +44,7 @@ type FigureProps = { readonly image: RowImage; readonly notes: readonly RowNote[
 const Figure = ({ image, notes, name }: FigureProps) => (
   <figure>
     <figcaption>
-      <b>{name ? `${name}: ${image.failure.title}` : image.failure.title}</b> {image.runs}
+      <b>{name ? `${name}: ${image.failure.title}` : image.failure.title}</b>. {image.runs}
     </figcaption>
     {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the code of the images escapes each text. */}
     <div dangerouslySetInnerHTML={{ __html: image.svg }} />

@@ -126,7 +126,7 @@ function drawBar({ bar, earlier, tone }: DocumentCell): string {
 function writeFigure({ failure, runs, svg }: RowImage, notes: readonly RowNote[], { said }: Pictures): string {
   const problems = notes.filter(({ kind, text }) => kind === 'problem' && !said.some((each) => each.includes(text)))
   const parts = [
-    tag('figcaption', `${tag('strong', escapeXml(failure.title))} ${escapeXml(runs)}`),
+    tag('figcaption', `${tag('strong', escapeXml(failure.title))}. ${escapeXml(runs)}`),
     tag('div', svg, { tabindex: 0 }),
     ...problems.map(({ band, text }) => tag('p', (band ? `${tag('strong', `${band}:`)} ` : '') + escapeXml(text))),
   ]

@@ -119,7 +119,7 @@ function answerLines(
   const caveats = notes.filter(isCaveat)
   const other = actionIn(headlineOddsNotesOf(run, compared), 'case')
   const example = other && {
-    label: `A run ${other.isUsual ? 'without this problem' : 'with the problem of other runs'}`,
+    label: other.isUsual ? 'A run without this problem' : 'A run that goes wrong',
     url: `#${encode(inCase(scenario, other.show))}`,
   }
   const blocks = [

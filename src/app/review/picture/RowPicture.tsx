@@ -68,7 +68,7 @@ export function RowPicture({ review, variant, row, measure }: Props) {
           onFault={() => goToFirst('.row-form :is(input, [aria-haspopup])', 'nearest')}
         />
       )}
-      {!bands && isRunning && <p className="row-picture-waiting quiet">Running the first case…</p>}
+      {!bands && isRunning && <p className="row-picture-waiting quiet">Running the first test…</p>}
       <RowNotes row={row} notes={rowNotesOf(variant, failure)} />
       <RowForm row={row} />
     </section>
