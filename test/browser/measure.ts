@@ -108,3 +108,27 @@ export const layoutShiftOf = (page: Page): Promise<number> =>
     observer.observe({ type: 'layout-shift', buffered: true })
     return observer.takeRecords().reduce((sum, entry) => sum + entry.toJSON().value, 0)
   })
+
+/** Returns the values inside `part` that are cut off, and the numbers that are broken over two lines. */
+export const cutValuesOf = (part: Locator): Promise<string[]> =>
+  part.evaluate((root) => {
+    const cut: string[] = []
+    for (const element of root.querySelectorAll('*:not(.unseen, .unseen *, option)')) {
+      if (!element.checkVisibility()) continue
+      const isField = element.matches('input[type=text]')
+      const isClipped = isField || getComputedStyle(element).textOverflow === 'ellipsis'
+      const text = isField ? (element as HTMLInputElement).value : (element.textContent ?? '')
+      const isValue = isField || /\d/.test(text)
+      // A text without any width is only for screen readers, like the review's progress on a phone.
+      const isPartlyShown = element.clientWidth > 0 && element.scrollWidth > element.clientWidth
+      if (isClipped && isValue && isPartlyShown) cut.push(text)
+      for (const node of [...element.childNodes].filter((child) => child instanceof Text))
+        for (const { 0: digits, index } of node.data.matchAll(/\d[\d.,]*\d/g)) {
+          const range = new Range()
+          range.setStart(node, index)
+          range.setEnd(node, index + digits.length)
+          if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) cut.push(digits)
+        }
+    }
+    return cut
+  })

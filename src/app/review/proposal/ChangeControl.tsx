@@ -1,4 +1,4 @@
-import { type ReactNode, useId } from 'react'
+import { type CSSProperties, type ReactNode, useId } from 'react'
 import { appliedOf, ownerOf } from '../../../analysis/results/applied.ts'
 import { requirementTextsOf } from '../../../analysis/review/question.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
@@ -56,17 +56,18 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
     onEdit()
     proposeText(target, input, text, { kind, id: path })
   }
+  const shown = typeof to === 'number' ? readableValue(input, to) : ''
+  const fieldSize = { '--characters': (shown || String(from)).length } as CSSProperties
   const choices = input.choices?.(proposed, 0) ?? []
   return (
     <li className="proposal-change" aria-label={name}>
       <div className="proposal-control">
         <span>{name}</span>
-        <span className={input.note === 'bytes' ? 'proposal-values long' : 'proposal-values'}>
+        <span className={input.note === 'bytes' ? 'proposal-values long' : 'proposal-values'} style={fieldSize}>
           <span className="earlier">{today} →</span>
           {input.bounds ? (
             <Field
-              {...{ label, path, errorId }}
-              shown={typeof to === 'number' ? readableValue(input, to) : ''}
+              {...{ label, path, errorId, shown }}
               plain={typeof to === 'number' ? String(to) : ''}
               placeholder={String(from)}
               timeUnit={input.bounds.unit === 'ms' ? timeUnitOf(Number(to)) : undefined}
