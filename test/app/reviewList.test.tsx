@@ -12,12 +12,14 @@ import { asReview } from '../../src/analysis/review/rows.ts'
 import { verdictOf } from '../../src/analysis/review/words.ts'
 import { FailureList } from '../../src/app/review/list/FailureList.tsx'
 import { keepSelection, selectionIn, useSelection } from '../../src/app/review/list/selection.ts'
+import { Remaining } from '../../src/app/review/proposal/Remaining.tsx'
 import { useReview } from '../../src/app/state/review.ts'
 import { appState, setAppState } from '../../src/app/state/state.ts'
 import { applyView, linkOf, viewStateOf } from '../../src/app/state/view/storedView.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { setSeed } from '../../src/base/scenario/edit/edit.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
 import { decode } from '../../src/base/scenario/link/link.ts'
 import { checkFewCases } from '../support/fewCases.ts'
 import { openLab } from '../support/page.ts'
@@ -253,4 +255,75 @@ test('the headline of a running review counts a row once, even if it fails in bo
   expect(headlineWith([])).toMatch(/^Reviewing /)
   expect(headlineWith([1, 9])).toContain('in 1 row so far')
   expect(headlineWith([1, 10])).toContain('in 2 rows so far')
+})
+
+/** A finished review. `today` and `proposed` have a letter for each failure: it holds, holds in part, fails or is untested. */
+function finishedReview(today, proposed, changes = {}) {
+  const statuses = { h: 'holds', p: 'holds', f: 'fails', u: 'not tested' }
+  const review = emptyReviewOf(withProposal(one, 0, [{ id: 'linger.ms', value: 7 }]))
+  const [variant] = review.variants
+  const rowsOf = (letters) =>
+    variant.rows.map((row) => {
+      const letter = letters[FAILURES.indexOf(row.failure.id)] ?? 'h'
+      const uncounted = letter === 'p' ? { measures: ['failed'], harm: 'records fail', reason: '' } : undefined
+      return { ...rowWith(row, { status: statuses[letter], isFinal: true, wait: 1000 }), uncounted }
+    })
+  const finished = {
+    ...variant,
+    rows: rowsOf(today),
+    isTesting: { today: false, changes: false },
+    changes: { ...variant.changes, rows: rowsOf(proposed), ...changes },
+  }
+  return { ...review, variants: [finished] }
+}
+
+const TWO_OF_OURS = { isOwn: false, proposal: [{}, {}] }
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['hhf', 'hhf', {}, 'Records fail if a follower stalls. Your change does not fix that'],
+  ['hhf', 'hhh', TWO_OF_OURS, 'Records fail if a follower stalls. 2 changes fix that'],
+  ['hhf', 'hhp', {}, 'Records fail if a follower stalls. Your change fixes that only in part'],
+  ['hhf', 'hhu', {}, 'Records fail if a follower stalls. Your change could not be tested in full'],
+  ['hhf', 'phh', {}, 'Records fail if a follower stalls. Your change fixes that. The requirements hold only in part if a broker crashes'],
+  ['hhf', 'fff', {}, 'Records fail if a follower stalls. Your change does not fix that. It causes a new problem in 2 other failures'],
+  ['ffh', 'hpf', TWO_OF_OURS, 'Records fail in 2 of 3 failures. 2 changes fix 1 of them, and 1 only in part. They cause a new problem if a follower stalls'],
+  ['ffh', 'hhh', {}, 'Records fail in 2 of 3 failures. Your change fixes both'],
+  ['fff', 'hhf', {}, 'Records fail in 3 of 3 failures. Your change fixes 2 of them'],
+  ['fff', 'hhh', {}, 'Records fail in 3 of 3 failures. Your change fixes all 3'],
+])('the headline for %s today and %s as proposed says what the changes do', (today, proposed, changes, text) => {
+  expect(toPlainText(shortHeadlineOf(finishedReview(today, proposed, changes))).replace(/\s/g, ' ')).toBe(text)
+})
+
+test.each([
+  ['fff', 'hhf', false],
+  ['ffu', 'hhh', true],
+  ['fff', 'hhu', true],
+])(
+  'with %s today and %s as proposed, a setting is blamed only for a row without a verdict',
+  (today, proposed, isBlamed) => {
+    const review = finishedReview(today, proposed)
+    const [variant] = review.variants
+    for (const row of [...variant.rows, ...variant.changes.rows]) row.open = row.status === 'holds' ? [] : ['retries']
+    show(review)
+    render(<Remaining {...{ review, variant }} />)
+    expect(document.body.textContent.includes('not tested because')).toBe(isBlamed)
+  },
+)
+
+test.each([
+  [1, '1 record fails'],
+  [2, '2 records fail'],
+])('a line counts %i failed records in a clause, and leaves a wait to its column', (value, text) => {
+  const review = finishedReview('fhh', 'hhh')
+  const { outcomes } = review.variants[0].rows.find(({ status }) => status === 'fails')
+  outcomes.failed.reading.value = value
+  outcomes.outage.status = 'fails'
+  open(review)
+  expect(lineOf(FAILURES[0]).querySelector('small').textContent.replace(/\s/g, ' ')).toBe(text)
+})
+
+test('each loss has words for a single record', () => {
+  for (const { isLoss, harmOfOne } of Object.values(labOf(one).measures))
+    expect(Boolean(harmOfOne)).toBe(Boolean(isLoss))
 })

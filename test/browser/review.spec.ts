@@ -17,7 +17,7 @@ import {
   reopen,
 } from './lab.ts'
 import { linkTo } from './link.ts'
-import { boxOf, expectNoHorizontalScroll } from './measure.ts'
+import { boxOf, cutValuesOf, expectNoHorizontalScroll, overlappingTextsOf } from './measure.ts'
 import { test } from './sharedTab.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
@@ -43,7 +43,7 @@ test('3 files lead to tested changes and a document, and Back returns from a run
   await expect(page.getByRole('dialog')).not.toContainText('hunter2')
   await button(page, 'Done').click()
   await finished(page)
-  await expect(headline(page)).toContainText(/Records fail in 1 of 1 failure. 1.change fixes it/)
+  await expect(headline(page)).toContainText(/Records fail if.a.broker.crashes. 1.change fixes that/)
   await expect(verdicts(page)).toHaveText(['fails', 'holds'])
   await expect(page.locator('.review-line.selected')).toContainText(/A broker crashes.*records\sfail/)
   await expect(pictureOf(page, 'A broker crashes')).toHaveAttribute('aria-busy', 'false')
@@ -152,6 +152,26 @@ test.describe('before any result', () => {
     await button(page, 'I have corrected this').click()
     await expect(page.locator('.review > .notice')).toBeHidden()
   })
+
+  const LONG_VALUES = [
+    'retries=2147483647',
+    'socket.connection.setup.timeout.max.ms=127001',
+    'buffer.memory=1073741825',
+    'request.timeout.ms=15 s',
+    'replica.lag.time.max.ms=10 s',
+  ]
+  for (const count of [2, LONG_VALUES.length])
+    test(`no value of ${count} changes is cut off, broken or covered in any window`, async ({ page }) => {
+      await openLab(page, linkTo({ ...smallReview, proposals: [{ variant: 0, set: LONG_VALUES.slice(0, count) }] }))
+      await expect(page.locator('.proposal-change')).toHaveCount(count)
+      await expect(button(page, 'What if it is shorter or longer?')).toHaveCount(count > 2 ? 2 : 0)
+      for (const width of [1440, 1024, 390]) {
+        await page.setViewportSize({ width, height: 1200 })
+        await expect.poll(() => cutValuesOf(page.locator('.review'))).toEqual([])
+        await expect.poll(() => overlappingTextsOf(page)).toEqual([])
+        await expectNoHorizontalScroll(page)
+      }
+    })
 
   test('on a phone, a row opens its picture, and both ways back lead to that row', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 })

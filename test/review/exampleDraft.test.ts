@@ -19,7 +19,7 @@ test('the search finds the draft that the example opens with, and draws the same
   const review = perform(new ReviewWork(question).review(question, { focus: () => ({ needsAllCauses: false }) }))
   expect(sharedSystemOf(review).view).toEqual(example.view)
   expect(normalizeSpaces(toPlainText(shortHeadlineOf(review)))).toBe(
-    'Records fail in 1 of 12 failures. 1 change fixes it',
+    'Records fail if a follower stalls. 1 change fixes that',
   )
   expect(unlimitedStopOf(review, review.variants[0]).text).toMatch(/^Reads stop for up to 30\d\ss if a consumer hangs/)
 })

@@ -25,10 +25,10 @@ function shareOf(rows: readonly FailureResult[]): TextPiece {
   return { as: 'strong', isGood, text: `${isGood && holding > 1 ? 'all' : `${holding} of`} ${failures.length}` }
 }
 
-const holdsInPart = (row: FailureResult): boolean => verdictOf(row) === 'holds' && row.uncounted !== undefined
+export const holdsInPart = (row: FailureResult): boolean => verdictOf(row) === 'holds' && row.uncounted !== undefined
 
 /** It follows each share of these rows. */
-export function partOfShare(rows: readonly FailureResult[]): string {
+function partOfShare(rows: readonly FailureResult[]): string {
   const { length } = rows.filter(holdsInPart)
   return length > 0 ? ` (${formatCount(length, 'row')} only in part)` : ''
 }

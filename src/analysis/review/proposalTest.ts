@@ -88,7 +88,7 @@ export class ProposalTest {
     const warned = rows.flatMap(({ after, warning }) => (warning ? after : []))
     const broken = moved('fails', (status) => status !== 'fails').filter((test) => !warned.includes(test))
     const noLongerTested = moved('not tested', (status) => status === 'holds')
-    const noGain = isTested ? 'No further row holds' : ''
+    const noGain = isTested ? 'This does not fix any failure' : ''
     const result = fixed.length > 0 ? `Meets the requirements ${conditionsOf(fixed)}` : noGain
     const warnings = [
       broken.length > 0 && `The proposal is not safe. Unlike today, a requirement fails ${conditionsOf(broken)}.`,

@@ -1,7 +1,7 @@
 // What the page and the documents both derive from rows.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
-import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { median } from '../causes/gain.ts'
 import type { WaitBar } from '../export/document/blocks.ts'
@@ -40,18 +40,20 @@ export type Harm = { readonly id: string; readonly text: string }
 
 /** What a row misses, in a few words each: `25,000 records fail`, `Reads stop for 60 s`. */
 export function harmsOf(review: Review, row: FailureResult): Harm[] {
-  return Object.entries(labOf(review.system).measures).flatMap(([id, { harm, isLoss, isClause, column }]) => {
-    const outcome = row.outcomes[id]
-    if (outcome?.status !== 'fails') return []
-    const { reading } = outcome
-    const { text } = cellOf(review, row, id)
-    if (isLoss && harm && reading.value === 0) return { id, text: `Risk that ${harm}` }
-    if (harm && isGrowing(row.outcomes, id)) return { id, text: capitalize(`${harm} until the run ends`) }
-    if (isLoss && harm && reading.value > 1) return { id, text: capitalize(`${formatCounted(reading)} ${harm}`) }
-    if (isLoss && harm) return { id, text: `${column}: ${formatCount(1, 'record')}` }
-    if (isClause) return { id, text: reading.isEndless ? `${column} without end` : `${column} for ${text}` }
-    return { id, text: `${capitalize(column)}: ${text}` }
-  })
+  return Object.entries(labOf(review.system).measures).flatMap(
+    ([id, { harm, harmOfOne, isLoss, isClause, column }]) => {
+      const outcome = row.outcomes[id]
+      if (outcome?.status !== 'fails') return []
+      const { reading } = outcome
+      const { text } = cellOf(review, row, id)
+      if (isLoss && harm && reading.value === 0) return { id, text: `Risk that ${harm}` }
+      if (harm && isGrowing(row.outcomes, id)) return { id, text: capitalize(`${harm} until the run ends`) }
+      const counted = reading.value === 1 ? harmOfOne : harm
+      if (isLoss && counted) return { id, text: capitalize(`${formatCounted(reading)} ${counted}`) }
+      if (isClause) return { id, text: reading.isEndless ? `${column} without end` : `${column} for ${text}` }
+      return { id, text: `${capitalize(column)}: ${text}` }
+    },
+  )
 }
 
 /** A wait in ms that is drawn in full even if most rows have none. A failover or a stall fits into it. */

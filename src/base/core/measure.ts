@@ -30,6 +30,8 @@ export type Measure = {
   readonly needsWholeRun?: true
   /** A clause, if it is harm that this count is above 0, or that this wait fails: `records fail`. */
   readonly harm?: string
+  /** For a loss, the words after a count of 1: `record fails`. Any other count is followed by `harm`. */
+  readonly harmOfOne?: string
   /** A clause for the requirement that it is 0: `no records fail`. */
   readonly absence?: string
   /** Its column is a clause that a time can follow: `Writes stop` for 10 s. */

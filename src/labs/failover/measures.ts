@@ -8,6 +8,7 @@ export const failoverMeasures = {
   lost: {
     ...measureNames.lost,
     harm: 'records are lost',
+    harmOfOne: 'record is lost',
     absence: 'no records are lost',
     place: 3,
     unit: 'count',
@@ -32,6 +33,7 @@ export const failoverMeasures = {
   failed: {
     ...measureNames.failed,
     harm: 'records fail',
+    harmOfOne: 'record fails',
     absence: 'no records fail',
     place: 2,
     unit: 'count',

@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react'
 import { labReviewOf } from '../../../analysis/review/rows.ts'
-import { harmsOf } from '../../../analysis/review/shownRows.ts'
+import { type Harm, harmsOf } from '../../../analysis/review/shownRows.ts'
 import type { FailureResult, Review } from '../../../analysis/review/types.ts'
 import { remarkAbout } from '../../../analysis/review/uncounted.ts'
 import { cellOf, verdictOf } from '../../../analysis/review/words.ts'
@@ -49,7 +49,7 @@ export function FailureLine({ review, name, hasId, scale, measure, onSelect, onO
           {name ?? title}
         </button>
         {remark && (
-          <small className={remark.tone} title={remark.text} data-measure={remark.id}>
+          <small className={remark.tone} data-measure={remark.id}>
             {withNonBreakingSpaces(remark.text)}
           </small>
         )}
@@ -74,7 +74,7 @@ type Remark = { readonly text: string; readonly tone: 'failed' | 'near' | 'plain
 /** The line below the title: today's harm, or else that of the proposal, one that does not count, a limit that is near, or a length of the failure that the user has set. */
 function remarkOf(review: Review, row: FailureResult, proposed: FailureResult | undefined): Remark | undefined {
   for (const each of proposed ? [row, proposed] : [row]) {
-    const harms = harmsOf(review, each)
+    const harms = namedHarmsOf(review, each)
     const text = `${each === row ? '' : 'Proposed: '}${harms.map((harm) => lowerFirst(harm.text)).join(', ')}`
     if (harms.length > 0) return { text: capitalize(text), tone: 'failed', id: harms[0].id }
   }
@@ -92,6 +92,14 @@ function remarkOf(review: Review, row: FailureResult, proposed: FailureResult | 
     if (note) return { text: capitalize(isWithoutLoss ? note : `${measures[id].column}: ${note}`), tone: 'near', id }
   }
   return row.failure.hasOwnLength ? { text: row.failure.detail, tone: 'plain' } : undefined
+}
+
+/** A wait has its own column, so the line names it only if there is no other harm. That keeps the line short. */
+function namedHarmsOf(review: Review, row: FailureResult): Harm[] {
+  const { waits } = labReviewOf(review.system)
+  const harms = harmsOf(review, row)
+  const withoutColumn = harms.filter(({ id }) => !waits.includes(id))
+  return withoutColumn.length > 0 ? withoutColumn : harms.slice(0, 1)
 }
 
 const tones = { fails: 'bad', holds: 'good', 'not tested': 'plain', testing: 'open' }

@@ -12,7 +12,9 @@ type Props = { readonly review: Review; readonly variant: VariantReview }
 /** What the proposal does not settle: requirements that still fail, open settings, and changes that were not tested. */
 export function Remaining({ review, variant }: Props) {
   const { rows, changes } = variant
-  const open = [...rows, ...(changes?.rows ?? [])].flatMap((row) => row.open)
+  // A row that fails has its verdict, whatever the settings that the review lacks.
+  const untested = [...rows, ...(changes?.rows ?? [])].filter(({ status }) => status === 'not tested')
+  const open = untested.flatMap((row) => row.open)
   const titleOfRow = (id: string): string => rows.find(({ failure }) => failure.id === id)?.failure.title ?? id
   return (
     <div className="proposal-remaining">
