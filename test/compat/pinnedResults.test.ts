@@ -9,7 +9,7 @@ const withRareInputs = (scenario, kinds) => ({
   ...scenario,
   variants: scenario.variants.map((variant) => ({
     ...variant,
-    clients: { producer: 'librdkafka' },
+    clients: { producer: 'librdkafka', consumers: 'librdkafka' },
     config: { ...variant.config, cluster: { ...variant.config.cluster, 'offsets.topic.replication.factor': 9 } },
   })),
   until: 'auto',

@@ -408,6 +408,12 @@ export const corrections: readonly Correction[] = [
     labs: ['failover'],
     needs: [before('2.7.0'), hasFault('isolate')],
   },
+  {
+    id: 'librdkafka-idle-commits',
+    text: 'The commit timer of librdkafka sends only offsets that are above the committed ones. So an idle consumer does not send commits, and only its heartbeats keep its session alive.',
+    labs: ['failover', 'groups'],
+    needs: [hasConsumers, (variant) => usesLibrdkafka(variant, 'consumers')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

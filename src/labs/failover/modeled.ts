@@ -39,7 +39,7 @@ export const modeledFailover: readonly ModeledFact[] = [
     models:
       'A classic consumer ends its own session after session.timeout.ms without a successful heartbeat. It stops reading and joins as a new member, which waits until a new coordinator has removed the old one. A heartbeat times out after the session timeout, or after a shorter socket.timeout.ms. A poll returns 1 record.',
     leavesOut:
-      'Its own membership in the consumer protocol, which follows the Java client. Polls within 100 ms are joined into one. A rebalance waits for the next poll, as it does with a rebalance callback. An auto-commit is sent even if no offset has changed. The limits of its fetch queue.',
+      'Its own membership in the consumer protocol, which follows the Java client. Polls within 100 ms are joined into one. A rebalance waits for the next poll, as it does with a rebalance callback. The limits of its fetch queue.',
     held: 'recordings of librdkafka',
   },
   {

@@ -43,7 +43,7 @@ export type GroupRequest = {
   readonly member: number
   /** The member epoch in the consumer protocol, where only the special values are checked. */
   readonly generation: number
-  /** The partitions that the consumer holds, in ascending order. The array is never changed. */
+  /** The partitions that the consumer holds or commits, in ascending order. The array is never changed. */
   readonly owned: readonly number[]
   /** OffsetCommit: the next offset to read, for each of `owned` or for all of them. */
   readonly offsets?: readonly number[] | number | undefined
@@ -52,6 +52,10 @@ export type GroupRequest = {
   /** Its REQUEST row, or -1. */
   readonly row: number
 }
+
+/** The offset that an OffsetCommit has for the nth of its partitions. */
+export const committedOffsetOf = ({ offsets = [] }: GroupRequest, nth: number): number =>
+  typeof offsets === 'number' ? offsets : offsets[nth]
 
 /** A request to leave gets no response. The coordinator runs the assignor when the leader's SyncGroup arrives. */
 export type GroupResponse = {

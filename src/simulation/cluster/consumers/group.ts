@@ -172,6 +172,7 @@ export class ClusterGroup implements ClusterGroupContext {
       self.fetchedTo,
       self.batchStart,
       self.batchEnd,
+      self.knownCommitted,
     ])
     for (const list of [committed, delivered, repeated, processed, ...ofProcesses])
       list[partition] = Math.min(list[partition], offset)

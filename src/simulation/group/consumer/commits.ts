@@ -1,12 +1,12 @@
 // Models      auto-commit, and commitSync() after each batch.
 // Kafka       ConsumerCoordinator.sendOffsetCommitRequest, OffsetCommitResponseHandler and close; AsyncKafkaConsumer.close.
-// librdkafka  rd_kafka_cgrp_offset_commit_tmr_cb.
+// librdkafka  rd_kafka_cgrp_offset_commit_tmr_cb, rd_kafka_cgrp_update_committed_offsets.
 // Leaves out  the wait for the synchronous commit before a join, which arrives first in any case.
 
 import { INJECTED_FAULT, LATENCY } from '../../../base/core/trace/rules.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import type { GroupRequest, GroupResponse } from '../messages.ts'
-import { isRetriable } from '../messages.ts'
+import { committedOffsetOf, isRetriable } from '../messages.ts'
 import { COMMIT_FAILED, REQUEST } from '../trace/events.ts'
 import { CLOSING, COMMIT_FIRST, COMMIT_TIMEOUT, JOIN, NOT_A_MEMBER, SLOW_COMMIT } from '../trace/rules.ts'
 import { dropMembership, endsMembership } from './membership.ts'
@@ -120,8 +120,36 @@ export const backgroundCommitAt = (self: Process): number =>
 export function autoCommitIfDue(self: Process): boolean {
   if (self.context.now < nextAutoCommitAt(self)) return false
   restartAutoCommit(self)
-  if (self.commitsInFlight === 0 || !isBlocked(self)) commit(self)
+  if (self.commitsInFlight > 0 && isBlocked(self)) return true
+  if (self.context.world.behavior.commitsInBackground) commitNewOffsets(self)
+  else commit(self)
   return true
+}
+
+/**
+ * librdkafka's timer sends only the offsets above the committed ones (rd_kafka_topic_partition_list_set_offsets), so an
+ * idle consumer sends no request. The commit for revoked partitions does not make that check.
+ */
+function commitNewOffsets(self: Process): void {
+  const all = requestOf(self, 'OffsetCommit', -1, takeOffsets(self))
+  const owned: number[] = []
+  const offsets: number[] = []
+  for (const [nth, partition] of all.owned.entries()) {
+    const offset = committedOffsetOf(all, nth)
+    if (offset <= self.knownCommitted[partition]) continue
+    owned.push(partition)
+    offsets.push(offset)
+  }
+  if (owned.length === 0) return
+  self.commitsInFlight++
+  self.context.send({ ...all, owned, offsets })
+}
+
+/** Remembers the offsets of an accepted commit. A truncation can have moved a position back since the request. */
+function noteCommitted({ context, knownCommitted, position }: Process, request: GroupRequest): void {
+  if (!context.world.behavior.commitsInBackground) return
+  for (const [nth, partition] of request.owned.entries())
+    knownCommitted[partition] = Math.min(committedOffsetOf(request, nth), position[partition])
 }
 
 /** Reports the start and the end of a commitSync() that waits for a moving coordinator or a slow link. */
@@ -163,7 +191,7 @@ export function handleCommitResponse(self: Process, response: GroupResponse): vo
     if (self.reconciliation) self.reconciliation = { ...self.reconciliation, ...task }
     else self.join = { row: task.row, at: task.at, rule: JOIN }
   }
-  if (error === 'NONE') return
+  if (error === 'NONE') return noteCommitted(self, request)
   const rule = endsMembership(error) ? NOT_A_MEMBER : JOIN
   const latest = Math.max(cause, self.host.healedRow, self.batchDoneRow)
   const row = write(self, COMMIT_FAILED, rule, latest, [word(error), Number(self.commitsSync)])

@@ -17,6 +17,7 @@ export function assign(self: Process, partitions: readonly number[], rule: numbe
   for (const partition of added) {
     self.position[partition] = self.context.offsets.committed[partition]
     self.fetchedTo[partition] = self.position[partition]
+    self.knownCommitted[partition] = self.position[partition]
   }
   const next = writeStep(self, ASSIGNED, rule, task, [self.generation, ...added])
   for (const partition of added) noteNewOwner(self.context, partition, self.position[partition])

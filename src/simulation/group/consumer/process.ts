@@ -165,6 +165,8 @@ export type Process = {
   readTo: number
 
   autoCommitAt: number
+  /** By partition: the committed offset as far as this process knows. Only librdkafka keeps it (rktp_committed_pos). */
+  readonly knownCommitted: number[]
   commitsInFlight: number
   /** The request of commitSync(), or the auto-commit that a join or a reconciliation waits for. */
   awaitedCommit: GroupRequest | undefined
@@ -237,6 +239,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     keepsUp: true,
     readTo: -1,
     autoCommitAt: now + world.config.autoCommitInterval,
+    knownCommitted: Array(world.partitions).fill(0),
     commitsInFlight: 0,
     awaitedCommit: undefined,
     commitDeadline: Infinity,

@@ -6,7 +6,7 @@ import { FOREVER, NEVER } from '../../../base/core/time.ts'
 import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import type { CoordinatorContext, GroupTimer } from '../context.ts'
-import { type GroupApi, type GroupRequest, NO_MEMBER } from '../messages.ts'
+import { committedOffsetOf, type GroupApi, type GroupRequest, NO_MEMBER } from '../messages.ts'
 import {
   ADDED,
   COORDINATOR_SUBJECT,
@@ -161,10 +161,10 @@ export class Members<M extends Member> {
 
   /** Stores the offsets and responds. As in Kafka, a commit can move an offset back. */
   acceptCommit(request: GroupRequest): void {
-    const { owned, offsets = [], member, generation } = request
+    const { owned, member, generation } = request
     const { committed, committedAt } = this.context.offsets
     for (let n = 0; n < owned.length; n++) {
-      committed[owned[n]] = typeof offsets === 'number' ? offsets : offsets[n]
+      committed[owned[n]] = committedOffsetOf(request, n)
       committedAt[owned[n]] = this.context.now
     }
     this.context.respond({ request, error: 'NONE', member, generation, cause: -1 })

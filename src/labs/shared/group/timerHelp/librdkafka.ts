@@ -22,7 +22,8 @@ const ofConsumer: { readonly [id in GroupTimerId]?: Texts } = {
     source: 'rd_kafka_commit, rd_kafka_cgrp_defer_offset_commit',
   },
   'auto-commit': {
-    expiry: 'A background thread commits the stored offsets. By default, they include the record in progress.',
+    expiry:
+      'A background thread commits the stored offsets that are new. By default, they include the record in progress.',
     relation:
       'After a crash, the next owner skips that record if it was committed, and repeats those since the last commit. 0 turns this timer off.',
     source: 'rd_kafka_cgrp_offset_commit_tmr_cb',
