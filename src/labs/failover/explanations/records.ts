@@ -7,6 +7,7 @@ import { APPENDED, AWAITS_MEMORY, KNOWN_AGAIN } from '../../../simulation/client
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { PARTITION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
 import { expiredRequestsOf } from '../results/failoverRun.ts'
+import { findGapReporter } from '../results/renumbering.ts'
 import { brokerName, isLockedIn } from '../trace/rows.ts'
 import type { Facts, Reason } from './facts.ts'
 
@@ -95,12 +96,7 @@ export function oldLeaderCannotAcknowledge({ trace, input, lost, failed }: Facts
 export function retryWritesAgain(facts: Facts): Reason | undefined {
   const { duplicates, input, setting, timersOf } = facts
   if (duplicates.length === 0) return undefined
-  if (input.producer.config.idempotent)
-    return {
-      text: `When the producer gives up on a batch (${setting(DELIVERY_KEY)}), its other batches get new sequence numbers. So the leader does not recognize their retries.`,
-      timers: timersOf(DELIVERY_KEY),
-      suspects: [DELIVERY_KEY],
-    }
+  if (input.producer.config.idempotent) return retryHasNewNumber(facts)
   const suspects = [IDEMPOTENCE_KEY, REQUEST_KEY, 'retries']
   if (expiredRequestsOf(facts).length === 0)
     return {
@@ -111,6 +107,22 @@ export function retryWritesAgain(facts: Facts): Reason | undefined {
     text: `The producer sends a batch again after ${setting(REQUEST_KEY)}, although the leader writes it. With ${setting(IDEMPOTENCE_KEY)}, each retry adds a copy.`,
     timers: timersOf(REQUEST_KEY),
     suspects,
+  }
+}
+
+function retryHasNewNumber(facts: Facts): Reason {
+  const { setting, timersOf } = facts
+  const reporter = findGapReporter(facts)
+  if (reporter === undefined)
+    return {
+      text: `When the producer gives up on a batch (${setting(DELIVERY_KEY)}), its other batches get new sequence numbers. So the leader does not recognize their retries.`,
+      timers: timersOf(DELIVERY_KEY),
+      suspects: [DELIVERY_KEY],
+    }
+  return {
+    text: `${capitalize(reporter)} rejects a batch with OUT_OF_ORDER_SEQUENCE_NUMBER, so the producer gives its unacknowledged batches new sequence numbers. A leader that already has such a batch writes the retry too.`,
+    timers: expiredRequestsOf(facts).length > 0 ? timersOf(REQUEST_KEY) : [],
+    suspects: [REQUEST_KEY, 'metadataDelay', 'metadataSpread'],
   }
 }
 

@@ -11,7 +11,9 @@ import { librdkafkaNotes } from '../../shared/client/explain/librdkafkaNote.ts'
 import { describeLastingStall } from '../../shared/client/results/stalledHandshake.ts'
 import { groupRemarks, scaleNotes, settingMarks } from '../scenario/remarks.ts'
 import { coverageNotes } from './coverage.ts'
+import type { FailoverRun } from './failoverRun.ts'
 import { knownDifferencesOf } from './knownDifferences.ts'
+import { findGapReporter } from './renumbering.ts'
 import { untriedRisksOf } from './untriedRisks.ts'
 import { runOf } from './variantRun.ts'
 
@@ -30,12 +32,7 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
     ...asNotes([
       ...settingMarks(scenario, variant).map(({ key, text, isUnused }) => (!isUnused || isGiven(key)) && text),
       run.duplicates.length > 0 &&
-        producer.config.idempotent && {
-          counts: ['duplicates'],
-          text: [
-            'Idempotence does not prevent these duplicates: after a batch fails, the others get new sequence numbers.',
-          ],
-        },
+        producer.config.idempotent && { counts: ['duplicates'], text: [describeIdempotentDuplicates(run)] },
       // KafkaApis.handleProduceRequest.
       !producer.config.acknowledged &&
         run.lost.length > 0 &&
@@ -51,4 +48,11 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
       hasLibrdkafkaConsumers && config.cluster?.[PROTOCOL_KEY] === 'consumer' && 'the consumer protocol',
     ]),
   ]
+}
+
+function describeIdempotentDuplicates(run: FailoverRun): string {
+  const reporter = findGapReporter(run)
+  if (reporter === undefined)
+    return 'Idempotence does not prevent these duplicates: after a batch fails, the others get new sequence numbers.'
+  return `Idempotence does not prevent these duplicates: after ${reporter} rejects a batch with OUT_OF_ORDER_SEQUENCE_NUMBER, the producer retries its unacknowledged batches with new sequence numbers.`
 }

@@ -1,0 +1,31 @@
+// Finds the event that makes an idempotent producer write a batch twice.
+//
+// A leader recognizes a retry by its sequence number, so a copy needs a new number. The producer numbers its batches anew
+// after a gap in the sequence, which an expired batch leaves. librdkafka also does so, for all partitions, whenever a
+// leader reports a gap (rd_kafka_handle_idempotent_Produce_error). For example, broker 5 rejects the first of 2 requests
+// because it is not the leader yet. It then becomes the leader, and rejects the second with OUT_OF_ORDER_SEQUENCE_NUMBER.
+// Meanwhile, broker 2 has written a batch of another partition, whose request times out. Its retry has a new number.
+
+import { causeOf, fieldOf, hasRule, rowsOfKind, subjectAt } from '../../../base/core/trace/trace.ts'
+import { BATCH } from '../../../simulation/client/trace/producerEvents.ts'
+import { BATCH_EXPIRED } from '../../../simulation/client/trace/producerRules.ts'
+import { errorOf } from '../../shared/client/results/batchError.ts'
+import { brokerName } from '../trace/rows.ts'
+import type { FailoverRun } from './failoverRun.ts'
+
+/**
+ * Returns the name of the broker that reports a gap while the first duplicated batch is unacknowledged. Undefined if no
+ * broker does, or if a batch expires in that time.
+ */
+export function findGapReporter({ trace, duplicates }: FailoverRun): string | undefined {
+  if (duplicates.length === 0) return undefined
+  const [copyRow] = duplicates
+  const batch = fieldOf(trace, copyRow, 'batch')
+  const earlier = rowsOfKind(trace, BATCH).filter((row) => row < copyRow)
+  const meanwhile = earlier.slice(earlier.findIndex((row) => fieldOf(trace, row, 'batch') === batch))
+  if (meanwhile.some((row) => hasRule(trace, row, BATCH_EXPIRED))) return undefined
+  const rejected = meanwhile.find((row) => errorOf(trace, row) === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
+  if (rejected === undefined) return undefined
+  const { host } = subjectAt(trace, causeOf(trace, rejected))
+  return host === undefined ? undefined : brokerName(trace, host)
+}
