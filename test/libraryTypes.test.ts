@@ -2,11 +2,8 @@
 
 import { expect, expectTypeOf, test } from 'vitest'
 import type schema from '../public/scenario.schema.json'
-import { parse, review, run, type Scenario, type ScenarioFile } from '../src/entry/library/index.ts'
-import { command } from './support/command.ts'
-import { checkFewCases } from './support/fewCases.ts'
-
-checkFewCases()
+import { parse, run, type Scenario, type ScenarioFile } from '../src/entry/library/index.ts'
+import { command, review } from './support/smallBudgetEntries.ts'
 
 test('ScenarioFile has each field of the schema, nodes without names, and only real labs', () => {
   expectTypeOf<keyof ScenarioFile>().toEqualTypeOf<keyof typeof schema.properties>()

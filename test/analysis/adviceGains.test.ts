@@ -12,6 +12,7 @@ import { reviewOf } from '../../src/analysis/review/review.ts'
 import { setSetting } from '../../src/base/scenario/edit/edit.ts'
 import { withSourcePreset } from '../../src/base/scenario/findPreset.ts'
 import { parse } from '../../src/entry/library/index.ts'
+import { fullBudgetTest } from '../support/fullBudget.ts'
 import { analyzed } from '../support/results.ts'
 import { presetScenario } from '../support/run.ts'
 
@@ -38,7 +39,7 @@ test('advice starts from the figure in the table, although its trials are reduce
   expect([...new Set(starts)]).toEqual([`Reads stop: ${cellOf(run, 0, 'readGap').value}`])
 })
 
-test('a review names the bug that its changes work around, and the upgrade', () => {
+fullBudgetTest('a review names the bug that its changes work around, and the upgrade', () => {
   const { advice } = perform(reviewOf(readReview(read('old-release')))).variants[0].changes
   const needed = advice.filter(({ note = '' }) => !/KAFKA-13091.*upgrade to Kafka 3\.1/.test(note))
   expect(needed.map(({ settings }) => settings[0].id)).toEqual(['replica.lag.time.max.ms'])

@@ -6,11 +6,8 @@ import { appliedOf } from '../../src/analysis/results/applied.ts'
 import { verdictOf } from '../../src/base/kafka/librdkafka/verdict.ts'
 import { librdkafkaVersions } from '../../src/base/kafka/librdkafka/versions.ts'
 import { parse } from '../../src/entry/library/index.ts'
-import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { modelOf } from '../support/run.ts'
-
-checkFewCases()
+import { command } from '../support/smallBudgetEntries.ts'
 
 const clients = { producer: 'librdkafka' }
 

@@ -12,14 +12,12 @@ import { textsOf } from '../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { runFormats } from '../../src/entry/cli/output.ts'
-import { fromLink, parse, review, run, verify } from '../../src/entry/library/index.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { fromLink, parse, run } from '../../src/entry/library/index.ts'
 import { withTable } from '../support/results.ts'
 import { latestScenario } from '../support/run.ts'
 import { sampledRuns } from '../support/sample.ts'
+import { review, verify } from '../support/smallBudgetEntries.ts'
 import { smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const read = (input) => parse(input, { onWarning() {} })
 const file = (name) => read(readFileSync(new URL(`untested/${name}.json`, import.meta.url)))

@@ -5,13 +5,10 @@ import { describe, expect, test } from 'vitest'
 import { reportOf } from '../../src/analysis/export/report.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { tableOf } from '../../src/analysis/results/table.ts'
-import { fromLink, parse, run, sweep, toLink, verify } from '../../src/entry/library/index.ts'
-import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { fromLink, parse, run, toLink } from '../../src/entry/library/index.ts'
 import { withTable } from '../support/results.ts'
 import { editedPreset, latestScenario } from '../support/run.ts'
-
-checkFewCases()
+import { command, sweep, verify } from '../support/smallBudgetEntries.ts'
 
 const read = (input) => parse(input, { onWarning() {} })
 const file = (name) => read(readFileSync(new URL(`untested/${name}.json`, import.meta.url)))

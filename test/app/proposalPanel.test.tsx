@@ -14,13 +14,11 @@ import { undo } from '../../src/app/state/undo.ts'
 import { parseTypedNumber } from '../../src/base/core/text/typedNumber.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
 import { inputsOf } from '../../src/base/scenario/inputs/inputs.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { currentScenario, openLab } from '../support/page.ts'
 import { sampledRuns } from '../support/sample.ts'
+import { SMALL_BUDGET } from '../support/smallBudget.ts'
 import { smallReview } from '../support/smallReview.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const systemWith = (rest) => asReview(fromFile(JSON.stringify(smallSystem(['broker-crashes'], rest))).scenario)
 const failing = systemWith({ variants: [{ kafka: '3.9', config: SHORT_TIMEOUTS }] })
@@ -52,7 +50,7 @@ const finished = () =>
 async function open(system, variant = 0) {
   openLab()
   await navigateToScenario(system)
-  stop = followSystem()
+  stop = followSystem(SMALL_BUDGET)
   render(<Panels variant={variant} />)
 }
 

@@ -12,11 +12,9 @@ import { undo } from '../../src/app/state/undo.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
 import { setNodeCount, setSeed, setTitle } from '../../src/base/scenario/edit/edit.ts'
 import { firstPresetOf } from '../../src/base/scenario/findPreset.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { currentScenario, openLab } from '../support/page.ts'
+import { SMALL_BUDGET } from '../support/smallBudget.ts'
 import { smallReview } from '../support/smallReview.ts'
-
-checkFewCases()
 
 afterEach(() => vi.restoreAllMocks())
 
@@ -36,7 +34,7 @@ test('an edited scenario becomes the system once, and a run of the review never 
   openLab(firstPresetOf('failover').scenario)
   edit((scenario) => setNodeCount(scenario, 4))
   await goToReview()
-  const stop = followSystem()
+  const stop = followSystem(SMALL_BUDGET)
   expect(currentScenario().world.nodes).toHaveLength(4)
   edit((system) => setTitle(system, 'Orders'))
   await goToLab('failover')
@@ -54,7 +52,7 @@ test('an edit cancels the trials, and undo continues with the same batch', async
   openLab()
   // The page keeps the reviews of earlier tests, so this one has seeds of its own.
   await navigateToScenario(setSeed(smallReview, 7001))
-  const stop = followSystem()
+  const stop = followSystem(SMALL_BUDGET)
   changeView({ row: 'broker-crashes' })
   expect(calls).toHaveLength(1)
   edit((system) => setSeed(system, 7002))
@@ -68,7 +66,7 @@ test('the example opens with its draft, which a new length keeps and other setti
   holdTrials()
   openLab()
   await navigateToScenario(setSeed(exampleOf(labReviewOf(smallReview)), 7003))
-  const stop = followSystem()
+  const stop = followSystem(SMALL_BUDGET)
   const variant = () => useReview.getState().review.variants[0]
   const draft = { isDraft: true, proposal: [{ id: 'delivery.timeout.ms', value: 60_000 }] }
   expect(variant().changes).toMatchObject(draft)

@@ -21,14 +21,11 @@ import { setSeed } from '../../src/base/scenario/edit/edit.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'
 import { decode } from '../../src/base/scenario/link/link.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { openLab } from '../support/page.ts'
 import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import '../support/smallReview.ts'
 import { smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const FAILURES = ['broker-crashes', 'broker-pauses', 'follower-stalls']
 const systemWith = (rest = {}) => fromFile(JSON.stringify(smallSystem(FAILURES, rest))).scenario

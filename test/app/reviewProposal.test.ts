@@ -1,12 +1,11 @@
 // What the store of the review offers while the user edits the system and the proposal.
 
-import { checkFewCases } from '../support/fewCases.ts'
+import { readSmallReview, SMALL_BUDGET } from '../support/smallBudget.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { perform, runTrialsHere } from '../../src/analysis/results/runScenario.ts'
 import { ownProposalOf, withProposal, withProposedValue } from '../../src/analysis/review/proposal.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { asReview } from '../../src/analysis/review/rows.ts'
 import { pool } from '../../src/analysis/workers/pagePool.ts'
@@ -23,8 +22,6 @@ import { currentScenario, openLab } from '../support/page.ts'
 import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const DELIVERY = 'delivery.timeout.ms'
 
@@ -49,7 +46,7 @@ async function openReview(number: number) {
   await navigateToScenario(asReview(fromValue(file).scenario))
   // Undo must not leave the review, because the other actions exist only there.
   setAppState({ past: [] })
-  stop = followSystem()
+  stop = followSystem(SMALL_BUDGET)
   async function respond(batches = Infinity, check = () => {}) {
     for (let n = 0; n < batches && waiting.length > 0; n++) {
       waiting.shift()()
@@ -64,7 +61,7 @@ const propose = (value, gesture?) => edit((system) => withProposedValue(system, 
 const returnToOurs = () => edit((system) => withProposal(system, 0, undefined))
 const shown = () => useReview.getState().review.variants[0]
 
-const completeReviewOf = memoizeByValue((link: string) => perform(reviewOf(readReview(decode(link).scenario))))
+const completeReviewOf = memoizeByValue((link: string) => perform(reviewOf(readSmallReview(decode(link).scenario))))
 
 /** Each run on screen has the values on screen, and each final verdict is that of a complete review of them. */
 function expectOnlyCurrentVerdicts() {

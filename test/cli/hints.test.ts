@@ -6,9 +6,6 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { readRecordings } from '../../src/entry/cli/replay/read.ts'
 import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
-
-checkFewCases()
 
 const folder = mkdtempSync(join(tmpdir(), 'hints-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -4,12 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { fromLink, review, ScenarioError } from '../../src/entry/library/index.ts'
-import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { fromLink, ScenarioError } from '../../src/entry/library/index.ts'
+import { command, review } from '../support/smallBudgetEntries.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const folder = mkdtempSync(join(tmpdir(), 'review-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -2,11 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { run } from '../../src/entry/library/index.ts'
-import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { labs } from '../support/labs.ts'
-
-checkFewCases()
+import { command } from '../support/smallBudgetEntries.ts'
 
 const withConsumer = { lab: 'failover', until: '10 s', world: { workload: { consumers: 1 } } }
 

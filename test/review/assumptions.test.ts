@@ -5,15 +5,12 @@ import { describe, expect, test } from 'vitest'
 import { candidatesIn } from '../../src/analysis/causes/valueSearch.ts'
 import { appliedOf } from '../../src/analysis/results/applied.ts'
 import { scenarioCaveatsOf } from '../../src/analysis/results/notes/assumptions.ts'
-import { parse, review } from '../../src/entry/library/index.ts'
+import { parse } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { failoverOf } from '../../src/labs/failover/scenario/types.ts'
-import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { modelOf } from '../support/run.ts'
+import { command, review } from '../support/smallBudgetEntries.ts'
 import { smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const pathsIn = (folder: string): string[] =>
   readdirSync(`test/review/files/${folder}`).map((name) => `test/review/files/${folder}/${name}`)

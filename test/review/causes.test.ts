@@ -9,6 +9,7 @@ import { verdictOf } from '../../src/analysis/review/words.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { failureIds } from '../../src/labs/failover/review/failures.ts'
+import { fullBudgetTest } from '../support/fullBudget.ts'
 
 /** The only variant of a review with these rows. */
 function reviewWith(rows, { nodes = 3, kafka = '3.9', config = {}, workload = {}, lengths, isQuick, ...rest }) {
@@ -44,7 +45,7 @@ test('a race that few runs have is named once, and the proposal reverses it', ()
 
 const REGISTRATION = 'initial.broker.registration.timeout.ms'
 
-test.each([
+fullBudgetTest.each([
   [
     'broker-drops-packets',
     { retries: 3 },

@@ -7,15 +7,16 @@ import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { failureScenarioOf } from '../../src/analysis/review/rowTest.ts'
 import { statusOfReview, verdictOf } from '../../src/analysis/review/words.ts'
+import { FULL_BUDGET } from '../../src/analysis/trials/budget.ts'
 import { formatResultDuration } from '../../src/base/core/text/duration.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
-import { parse, verify } from '../../src/entry/library/index.ts'
+import { parse } from '../../src/entry/library/index.ts'
 import { failureIds } from '../../src/labs/failover/review/failures.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { fullBudgetTest } from '../support/fullBudget.ts'
+import { SMALL_BUDGET } from '../support/smallBudget.ts'
+import { verify } from '../support/smallBudgetEntries.ts'
 
-checkFewCases()
-
-function reviewWith({ rows, config = {}, workload = {}, ...rest }, onProgress) {
+function reviewWith({ rows, config = {}, workload = {}, budget = SMALL_BUDGET, ...rest }, onProgress) {
   const system = parse({
     lab: 'failover',
     title: 'Orders',
@@ -24,7 +25,7 @@ function reviewWith({ rows, config = {}, workload = {}, ...rest }, onProgress) {
     review: { without: failureIds.filter((id) => !rows.includes(id)) },
     ...rest,
   })
-  return perform(reviewOf(readReview(system), onProgress))
+  return perform(reviewOf({ ...readReview(system), budget }, onProgress))
 }
 const linesOf = ({ advice, system }) =>
   appliedOf(
@@ -66,8 +67,8 @@ test('the changes hold together, also in a row that only the first of them break
   expect(early.flatMap((step) => step.variants[0].rows.map(verdictOf))).not.toContain('holds')
 })
 
-test('what no setting meets gets a change of the design, and no advice', () => {
-  const review = reviewWith({ rows: ['broker-crashes'], workload: { replicas: 1 } })
+fullBudgetTest('what no setting meets gets a change of the design, and no advice', () => {
+  const review = reviewWith({ rows: ['broker-crashes'], workload: { replicas: 1 }, budget: FULL_BUDGET })
   const { advice, unmet } = review.variants[0].changes
   expect([statusOfReview(review), advice]).toEqual(['fails', []])
   expect(unmet).toMatchObject([{ failure: 'broker-crashes', design: { settings: [{ id: 'replicas', to: 3 }] } }])
@@ -98,11 +99,12 @@ test('a row that no requirement is about is no all-clear', () => {
   expect(verdictsOf(review.variants[0].rows)).toEqual({ 'no-failure': 'holds', 'broker-crashes': 'not tested' })
 })
 
-test('a limit that the tried settings miss gets their best result, and one of them', () => {
+fullBudgetTest('a limit that the tried settings miss gets their best result, and one of them', () => {
   const review = reviewWith({
     rows: ['consumer-hangs'],
     workload: { partitions: 2, consumers: 2 },
     requirements: ['readGap <= 10 s'],
+    budget: FULL_BUDGET,
   })
   expect(JSON.stringify(review.variants[0].changes.unmet)).toMatch(/^(?=.*\b2\d.s\b).*max.poll/i)
 })
@@ -110,13 +112,14 @@ test('a limit that the tried settings miss gets their best result, and one of th
 const slowGroup = { partitions: 6, recordEvery: 1200, consumers: 2, timePerRecord: 100 }
 const rowIn = (review, id) => review.variants[0].rows.find(({ failure }) => failure.id === id)
 
-test('a backlog that can overrun the poll interval gets smaller batches as a tested change', () => {
+fullBudgetTest('a backlog that can overrun the poll interval gets smaller batches as a tested change', () => {
   const config = { 'max.poll.interval.ms': 10_000, 'enable.auto.commit': false }
   const review = reviewWith({
     rows: ['consumer-crashes'],
     workload: slowGroup,
     config,
     requirements: ['readGap <= 90 s'],
+    budget: FULL_BUDGET,
   })
   const [{ changes }] = review.variants
   expect(rowIn(review, 'consumer-crashes').status).toBe('fails')

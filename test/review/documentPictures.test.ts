@@ -7,11 +7,10 @@ import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
 import { drawnCaseOf, drawnRowsOf } from '../../src/analysis/review/rowPicture.ts'
 import { cellOf } from '../../src/analysis/review/words.ts'
 import { isSameCase } from '../../src/analysis/trials/compare.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
 import '../support/labs.ts'
 import '../support/propertySeed.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { mainMeasureOf } from '../../src/analysis/review/shownRows.ts'
 import { runBand } from '../../src/analysis/workers/runBand.ts'
@@ -22,12 +21,10 @@ import { rowImagesOf } from '../../src/drawing/image/rowImages.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
 
-checkFewCases()
-
 await loadAll('review')
 
 async function documentOf(file) {
-  const review = perform(reviewOf({ ...readReview(fromValue(file).scenario), isQuick: true }))
+  const review = perform(reviewOf({ ...readSmallReview(fromValue(file).scenario), isQuick: true }))
   const html = reviewDocumentOf(
     review,
     { date: '2026-01-02', urlOf: () => undefined },

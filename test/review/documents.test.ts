@@ -8,7 +8,6 @@ import { perform } from '../../src/analysis/results/runScenario.ts'
 import { withAssumedSizes } from '../../src/analysis/review/assumedSizes.ts'
 import { reviewMarkdownOf, reviewTextOf } from '../../src/analysis/review/formats/documents.ts'
 import { reviewReportOf } from '../../src/analysis/review/formats/report.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { asReview } from '../../src/analysis/review/rows.ts'
 import { sharedSystemOf } from '../../src/analysis/review/sharedDraft.ts'
@@ -17,10 +16,8 @@ import { fromValue } from '../../src/base/scenario/file.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { toHtmlFile } from '../../src/drawing/htmlFile/htmlFile.ts'
 import { reviewDocumentOf } from '../../src/drawing/htmlFile/reviewDocument.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const TYPED = '<img src=x> | *a* [b](c) </main> &amp;'
 const options = { date: '2026-01-02', urlOf: (scenario) => `https://example.org/#${encode(scenario)}` }
@@ -28,7 +25,7 @@ let review: Review
 
 beforeAll(() => {
   const file = smallSystem(['broker-crashes'], { title: TYPED, variants: [{ kafka: '3.9', config: SHORT_TIMEOUTS }] })
-  review = perform(reviewOf(readReview(fromValue(file).scenario)))
+  review = perform(reviewOf(readSmallReview(fromValue(file).scenario)))
 })
 
 const bodyOf = (html: string) => new JSDOM(html).window.document.body
@@ -205,7 +202,7 @@ test.each([
   [[], /The proposal is to change nothing\./, false],
   [['<img src=x>=1'], /It was not tested: The proposal has "<img src=x>=1"/, false],
 ])('all formats say that %j is the user’s proposal, and how it does', (set, verdict, holdsWithChanges) => {
-  const own = perform(reviewOf(readReview({ ...review.system, proposals: [{ variant: 0, set }] })))
+  const own = perform(reviewOf(readSmallReview({ ...review.system, proposals: [{ variant: 0, set }] })))
   for (const text of textsInAllFormats(own)) {
     expect(text).toContain('This is the user’s own proposal.')
     expect(text).toMatch(verdict)

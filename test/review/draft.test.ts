@@ -3,7 +3,6 @@
 import fc from 'fast-check'
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { reviewReportOf } from '../../src/analysis/review/formats/report.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { ReviewWork, reviewOf } from '../../src/analysis/review/review.ts'
 import { bandOf, drawnCaseOf, drawnRowsOf } from '../../src/analysis/review/rowPicture.ts'
 import { caseOfDraft, sharedSystemOf } from '../../src/analysis/review/sharedDraft.ts'
@@ -14,16 +13,14 @@ import { performWith } from '../../src/base/runs/trial.ts'
 import { setReviewRows } from '../../src/base/scenario/edit/edit.ts'
 import { toFile } from '../../src/base/scenario/file/write.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { smallQuestion } from '../support/reviewedSystem.ts'
 import { sampledRuns } from '../support/sample.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
 import { SHORT_TIMEOUTS } from '../support/smallSystem.ts'
 import '../support/smallReview.ts'
 import '../support/propertySeed.ts'
 import { expect, test } from 'vitest'
 import { fromFile } from '../../src/base/scenario/file.ts'
-
-checkFewCases()
 
 const ROWS = ['broker-crashes', 'broker-drops-packets', 'follower-stalls']
 const anyDraft = fc.constantFrom([], ['delivery.timeout.ms=60000'], ['delivery.timeout.ms=31000'], ['acks=0'], ['what'])
@@ -78,7 +75,7 @@ test('a draft comes before any row holds, the selected row is tested first, and 
 })
 
 function opened(system) {
-  const question = readReview(system)
+  const question = readSmallReview(system)
   const work = new ReviewWork(question)
   work.startWith(question, 0, system.view.draft.set ?? [])
   return work.knownReviewOf(question)
@@ -120,6 +117,8 @@ test.each([
   [{ 'unclean.leader.election.enable': true }, [], ['fails']],
 ])('with %j and the added rows %j, a row of "ifFailing" is listed as %j', (config, added, statuses) => {
   const { system } = smallQuestion(['two-brokers-fail'], config, { proposals: [{}] })
-  const review = perform(reviewOf(readReview(setReviewRows(system, { with: added, ifFailing: ['two-brokers-fail'] }))))
+  const review = perform(
+    reviewOf(readSmallReview(setReviewRows(system, { with: added, ifFailing: ['two-brokers-fail'] }))),
+  )
   expect(review.variants[0].rows.slice(1).map(verdictOf)).toEqual(statuses)
 })

@@ -1,4 +1,4 @@
-// This file has the whole budget of cases, because the page does too.
+// This file has the full budget of cases, because the page does too.
 
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'

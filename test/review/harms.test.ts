@@ -1,11 +1,10 @@
 // Laws: a row says only what its runs show, and does not hold for a group that can never commit.
 
-import { checkFewCases } from '../support/fewCases.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { perform } from '../../src/analysis/results/runScenario.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { harmsOf } from '../../src/analysis/review/shownRows.ts'
 import { cellOf } from '../../src/analysis/review/words.ts'
@@ -14,8 +13,6 @@ import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 
-checkFewCases()
-
 function pausedSystem(kafka, cluster, seed = 1) {
   const file = smallSystem(['broker-pauses'], {
     seed,
@@ -23,7 +20,7 @@ function pausedSystem(kafka, cluster, seed = 1) {
     variants: [{ kafka, config: { cluster } }],
     requirements: ['lost = 0', 'failed = 0'],
   })
-  const review = perform(reviewOf({ ...readReview(fromValue(file).scenario), isQuick: true }))
+  const review = perform(reviewOf({ ...readSmallReview(fromValue(file).scenario), isQuick: true }))
   return { review, rows: review.variants[0].rows }
 }
 

@@ -4,11 +4,8 @@ import { expect, test } from 'vitest'
 import { readInput } from '../../src/analysis/doctor/input/read.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
-import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { command } from '../support/smallBudgetEntries.ts'
 import { smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const PRODUCER = '# producer\nacks=all\nmessage.timeout.ms=20000\n'
 const TOPIC = '# topic\nmin.insync.replicas=2\n'

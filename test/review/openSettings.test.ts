@@ -8,13 +8,10 @@ import { settingKeys } from '../../src/base/kafka/settings/form.ts'
 import { javaEquivalents } from '../../src/base/kafka/settings/librdkafkaKeys.ts'
 import { keysOf } from '../../src/base/kafka/verdicts/definitions.ts'
 import { configComponents } from '../../src/base/kafka/verdicts/types.ts'
-import { fromLink, review, toLink, verify } from '../../src/entry/library/index.ts'
-import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { fromLink, toLink } from '../../src/entry/library/index.ts'
 import { sampledRuns } from '../support/sample.ts'
+import { command, review, verify } from '../support/smallBudgetEntries.ts'
 import { smallSystem, systemFile } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 function reviewOf(row, text, { kafka = '3.9', requirements = ['failed = 0'], workload = {}, ...rest } = {}) {
   const world = { workload: { recordEvery: 1000, ...workload } }

@@ -1,12 +1,11 @@
 // Law: the user's proposal names each row and measure that it makes worse, and the risks that no run shows.
 
-import { checkFewCases } from '../support/fewCases.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { describeMove } from '../../src/analysis/causes/effects.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { ReviewWork, reviewOf } from '../../src/analysis/review/review.ts'
 import { differsIn } from '../../src/analysis/review/shownRows.ts'
 import { conditionOf } from '../../src/analysis/review/words.ts'
@@ -15,8 +14,6 @@ import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 
-checkFewCases()
-
 function questionOf(ids, cluster, entry, seed = 1) {
   const file = smallSystem(ids, {
     seed,
@@ -24,7 +21,7 @@ function questionOf(ids, cluster, entry, seed = 1) {
     variants: [{ kafka: '3.9', config: { cluster } }],
     proposals: [{ variant: 0, set: [entry] }],
   })
-  return { ...readReview(fromValue(file).scenario), isQuick: true }
+  return { ...readSmallReview(fromValue(file).scenario), isQuick: true }
 }
 
 test('each value that the list shows as worse is a cost, with its row', () => {

@@ -1,22 +1,19 @@
 // The user's own proposal in a review. The statuses are model-labelled.
 
-import { checkFewCases } from '../support/fewCases.ts'
 import { sampledRuns } from '../support/sample.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
+import { command } from '../support/smallBudgetEntries.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { ownProposalOf, shownProposalOf, withProposal } from '../../src/analysis/review/proposal.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { ReviewWork, reviewOf } from '../../src/analysis/review/review.ts'
 import { copyVariant, removeVariant } from '../../src/base/scenario/edit/edit.ts'
 import { fromFile, fromValue, toFile } from '../../src/base/scenario/file.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
-import { command } from '../support/command.ts'
 import '../support/propertySeed.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const fileOf = (rows, cluster, rest = {}) =>
   smallSystem(rows, {
@@ -26,7 +23,7 @@ const fileOf = (rows, cluster, rest = {}) =>
   })
 const systemOf = (rows, cluster, rest = {}) => fromValue(fileOf(rows, cluster, rest)).scenario
 const proposalOf = (values) => Object.entries(values).map(([id, value]) => ({ id, value }))
-const reviewed = (system, isQuick = false) => perform(reviewOf({ ...readReview(system), isQuick }))
+const reviewed = (system, isQuick = false) => perform(reviewOf({ ...readSmallReview(system), isQuick }))
 const CRASH = ['broker-crashes']
 
 /** The proposal has all cases of the changed system's own review, and also today's worst. Only those can add a failure. */
@@ -73,10 +70,10 @@ test('a review is the same whatever was proposed or locked before', () => {
   const system = systemOf(CRASH, SHORT_TIMEOUTS)
   const own = withProposal(system, 0, proposalOf({ 'delivery.timeout.ms': 9000 }))
   const locked = { ...system, keep: ['delivery.timeout.ms'] }
-  const work = new ReviewWork(readReview(system))
+  const work = new ReviewWork(readSmallReview(system))
   const plain = ({ variants }) => JSON.parse(JSON.stringify(variants))
   for (const each of [system, own, locked, system]) {
-    const review = perform(work.review(readReview(each)))
+    const review = perform(work.review(readSmallReview(each)))
     expect(plain(review)).toEqual(plain(reviewed(each)))
     expect(review.variants[0].rows[1].scenario.keep).toEqual(each.keep)
   }

@@ -3,15 +3,15 @@
 import { expect, test } from 'vitest'
 import { candidatesIn } from '../../src/analysis/causes/valueSearch.ts'
 import { appliedOf } from '../../src/analysis/results/applied.ts'
+import { FULL_BUDGET } from '../../src/analysis/trials/budget.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { fullBudgetTest } from '../support/fullBudget.ts'
 import { modelOf } from '../support/run.ts'
+import { SMALL_BUDGET } from '../support/smallBudget.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 import { python, spring, strimzi, textOf } from '../support/targetFiles.ts'
-
-checkFewCases()
 
 const IN_SPRING = '# In application.properties, or at the top level of application.yml. Remove any earlier value.'
 const RECORDS = 'queue.buffering.max.messages'
@@ -23,8 +23,8 @@ function read(file, workload = {}) {
     .system
 }
 
-const reviewed = async (system, flags: string) =>
-  await command(`review - ${flags}`, JSON.stringify(system)).then(({ stdout, stderr }) => stdout || stderr)
+const reviewed = async (system, flags: string, budget = SMALL_BUDGET) =>
+  await command(`review - ${flags}`, JSON.stringify(system), budget).then(({ stdout, stderr }) => stdout || stderr)
 
 const offeredFor = (system) =>
   candidatesIn(modelOf(system), system)
@@ -32,7 +32,7 @@ const offeredFor = (system) =>
     .flatMap(({ scenario, settings }) => appliedOf(scenario, settings))
 
 // biome-ignore format: a case is one line.
-test.each([
+fullBudgetTest.each([
   [{ [RECORDS]: 20 }, { recordSize: 500 }, [`${RECORDS}=100000`]],
   [{ [RECORDS]: 2000 }, { recordSize: 0, rate: 500 }, [`${RECORDS}=100000`]],
   [{ [RECORDS]: 200 }, { recordSize: 0 }, []],
@@ -41,7 +41,7 @@ test.each([
 ])('a change raises the limit that binds: %j, %j', async (settings, workload, lines) => {
   const system = read(producer(settings), workload)
   expect(system.unsimulated).toBeUndefined()
-  const { changes, failures } = JSON.parse(await reviewed(system, '--quick --format json'))
+  const { changes, failures } = JSON.parse(await reviewed(system, '--quick --format json', FULL_BUDGET))
   expect(changes.flatMap(({ applied }) => applied.flatMap((each) => each.lines))).toEqual(lines)
   for (const line of lines) expect(JSON.stringify(failures)).toContain(line.split('=')[0])
 })

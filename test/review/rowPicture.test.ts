@@ -1,6 +1,6 @@
 import { drawnCaseOf } from '../../src/analysis/review/rowPicture.ts'
 import { describeDrawnCase } from '../../src/analysis/review/rowTexts.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
 import '../support/labs.ts'
 import '../support/propertySeed.ts'
 import fc from 'fast-check'
@@ -8,7 +8,6 @@ import { expect, test } from 'vitest'
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { withProposal } from '../../src/analysis/review/proposal.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { rowLanesOf } from '../../src/analysis/review/rowLanes.ts'
 import { bandOf } from '../../src/analysis/review/rowPicture.ts'
@@ -22,8 +21,6 @@ import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 
-checkFewCases()
-
 await loadAll('review')
 
 const named = (rows) => rows.map((row, n) => ({ name: n > 0 ? 'Proposed' : 'Today', row }))
@@ -36,7 +33,7 @@ function bandsOf(review, rows, measure) {
 function reviewed(id, set, proposal, rest = {}) {
   const { scenario } = withOptions(fromFile(JSON.stringify(smallSystem([id], rest))).scenario, { set })
   const review = perform(
-    reviewOf({ ...readReview(withProposal(scenario, 0, proposal)), isQuick: true }, () => undefined),
+    reviewOf({ ...readSmallReview(withProposal(scenario, 0, proposal)), isQuick: true }, () => undefined),
   )
   const [variant] = review.variants
   const rowsOf = (failure) =>

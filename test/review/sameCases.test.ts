@@ -5,7 +5,6 @@ import { describeMove } from '../../src/analysis/causes/effects.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { resultsTable } from '../../src/analysis/review/formats/tables.ts'
 import { withProposal } from '../../src/analysis/review/proposal.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { ReviewWork, reviewOf } from '../../src/analysis/review/review.ts'
 import { RowComparison } from '../../src/analysis/review/rowComparison.ts'
 import { bandOf, drawnCaseOf, drawnRowsOf } from '../../src/analysis/review/rowPicture.ts'
@@ -15,15 +14,13 @@ import { cellOf } from '../../src/analysis/review/words.ts'
 import { keyOfCase } from '../../src/analysis/trials/cases.ts'
 import { runBand } from '../../src/analysis/workers/runBand.ts'
 import { groupBy } from '../../src/base/core/groupBy.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { smallQuestion } from '../support/reviewedSystem.ts'
 import { sampledRuns } from '../support/sample.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
 import { SHORT_TIMEOUTS } from '../support/smallSystem.ts'
 import '../support/smallReview.ts'
 import '../support/propertySeed.ts'
 import { describe, expect, test } from 'vitest'
-
-checkFewCases()
 
 const proposing = (...set) => ({ proposals: [{ set }] })
 
@@ -41,7 +38,7 @@ test('a proposal whose settings cannot affect a row shows no arrow there, at any
         { seed, requirements: [required], ...proposing(entry) },
       )
       const work = new ReviewWork(question)
-      perform(work.review(readReview(withProposal(question.system, 0, []))))
+      perform(work.review(readSmallReview(withProposal(question.system, 0, []))))
       const steps = []
       const last = perform(work.review(question, { onProgress: (review) => steps.push(review) }))
       expect(steps.length).toBeGreaterThan(1)

@@ -6,10 +6,7 @@ import { expect, test } from 'vitest'
 import { labOf } from '../../src/base/scenario/labs.ts'
 import { fromLink, parse, run } from '../../src/entry/library/index.ts'
 import { model } from '../../src/labs/failover/model.ts'
-import { command } from '../support/command.ts'
-import { checkFewCases } from '../support/fewCases.ts'
-
-checkFewCases()
+import { command } from '../support/smallBudgetEntries.ts'
 
 const FAULTS = ['kill', 'restart', 'stop zone', 'close', 'slow batch']
 const wait = { value: 20_000, severity: 'problem' }

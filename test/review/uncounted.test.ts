@@ -1,7 +1,7 @@
 // Laws: no output of a review reads as an all-clear if a row holds only in part, or if no failure could be tested.
 
 import { shortHeadlineOf } from '../../src/analysis/review/pageHeadline.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -9,7 +9,6 @@ import { perform } from '../../src/analysis/results/runScenario.ts'
 import { reviewMarkdownOf, reviewTextOf } from '../../src/analysis/review/formats/documents.ts'
 import { reviewReportOf } from '../../src/analysis/review/formats/report.ts'
 import { headlineNotesOf, headlineOf } from '../../src/analysis/review/headline.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { rowNotesOf } from '../../src/analysis/review/rowTexts.ts'
 import { holds } from '../../src/analysis/trials/requirement.ts'
@@ -19,8 +18,6 @@ import { reviewDocumentOf } from '../../src/drawing/htmlFile/reviewDocument.ts'
 import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
-
-checkFewCases()
 
 const TWO = 'two-brokers-fail'
 const options = { date: '2026-01-02', urlOf: () => undefined }
@@ -33,7 +30,7 @@ function reviewed(id, cluster, rest, isQuick = false) {
     ...rest,
   })
   const review = { ...file.review, ...(id === TWO && { with: [TWO] }) }
-  return perform(reviewOf({ ...readReview(fromValue({ ...file, review }).scenario), isQuick }))
+  return perform(reviewOf({ ...readSmallReview(fromValue({ ...file, review }).scenario), isQuick }))
 }
 
 const headlinesOf = (review): string[] => [headlineOf, shortHeadlineOf].map((of) => plain(toPlainText(of(review))))

@@ -2,25 +2,22 @@
 
 import { cellOf } from '../../src/analysis/review/words.ts'
 import { model } from '../../src/labs/failover/model.ts'
-import { checkFewCases } from '../support/fewCases.ts'
+import { readSmallReview } from '../support/smallBudget.ts'
+import { command } from '../support/smallBudgetEntries.ts'
 import '../support/smallReview.ts'
 import { describe, expect, test } from 'vitest'
 import { perform } from '../../src/analysis/results/runScenario.ts'
-import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewedVariantOf } from '../../src/analysis/review/rows.ts'
 import { rowTestsOf } from '../../src/analysis/review/rowTest.ts'
 import { runJobs } from '../../src/analysis/trials/check.ts'
 import { fromValue } from '../../src/base/scenario/file.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
-import { command } from '../support/command.ts'
-
-checkFewCases()
 
 function rowsOf(text, required, { kafka = '3.9', latency = 1, review, assume, name = 'pasted', ...workload } = {}) {
   const world = { faults: [], latency, workload: { rate: 1, ...workload } }
   const file = { lab: 'failover', world, variants: [{ kafka }], requirements: required.split(', '), review, assume }
   const { system } = withConfigurations(fromValue(JSON.parse(JSON.stringify(file))).scenario, [{ name, text }])
-  const question = readReview(system)
+  const question = readSmallReview(system)
   return rowTestsOf(question, reviewedVariantOf(system, 0), question.failures[0])
 }
 const rowOf = (id, ...system) => rowsOf(...system).find(({ failure }) => failure.id === id)

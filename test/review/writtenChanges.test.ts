@@ -7,15 +7,13 @@ import { readInput } from '../../src/analysis/doctor/input/read.ts'
 import { type Applied, appliedOf, withSteps } from '../../src/analysis/results/applied.ts'
 import { uniform } from '../../src/base/core/random.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { fromLink, parse, review } from '../../src/entry/library/index.ts'
+import { fromLink, parse } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
-import { checkFewCases } from '../support/fewCases.ts'
 import { SEED } from '../support/propertySeed.ts'
 import { modelOf } from '../support/run.ts'
+import { review } from '../support/smallBudgetEntries.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 import { java, msk, python, type SettingsFile, spring, strimzi, textOf } from '../support/targetFiles.ts'
-
-checkFewCases()
 
 const world = { workload: { zones: 3, partitions: 3, rate: 3, recordSize: 1000, consumers: 3, timePerRecord: 50 } }
 const weak = { acks: 1, retries: 3, 'request.timeout.ms': 20_000, 'delivery.timeout.ms': 25_000 }

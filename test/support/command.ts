@@ -1,12 +1,13 @@
 import { Readable } from 'node:stream'
+import type { CaseBudget } from '../../src/analysis/trials/budget.ts'
 import { PLAIN_SCREEN } from '../../src/base/core/text/terminal.ts'
 import { runCommandLine } from '../../src/entry/cli/commands.ts'
 import { unwrapped } from './unwrapped.ts'
 
-/** Runs `timeout-lab` in this process, with `input` as stdin. */
-export async function command(line: string | string[], input = '') {
+/** Runs `timeout-lab` in this process, with `input` as stdin. By default, it has the full budget of cases. */
+export async function command(line: string | string[], input = '', budget?: CaseBudget) {
   const [out, messages, progress]: string[][] = [[], [], []]
-  const code = await runCommandLine(typeof line === 'string' ? line.split(' ') : line, {
+  const terminal = {
     screen: PLAIN_SCREEN,
     write: (text) => out.push(text),
     flush: async () => true,
@@ -14,7 +15,8 @@ export async function command(line: string | string[], input = '') {
     progress: (message) => progress.push(message),
     isInteractive: () => false,
     stdin: () => Readable.from([Buffer.from(input)]),
-  })
+  }
+  const code = await runCommandLine(typeof line === 'string' ? line.split(' ') : line, terminal, budget)
   const args = [line].flat().join(' ')
   const isReport = /^(doctor|diagnose) /.test(args) && !/--format (?!text)|--help/.test(args)
   const stdout = isReport ? unwrapped(out.join('')) : out.join('')

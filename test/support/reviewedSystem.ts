@@ -1,16 +1,16 @@
-import { readReview } from '../../src/analysis/review/question.ts'
 import { fromValue } from '../../src/base/scenario/file.ts'
+import { readSmallReview } from './smallBudget.ts'
 import { smallSystem } from './smallSystem.ts'
 import './smallReview.ts'
 
-/** The question about a system with 1 record per second, these rows and these settings. */
+/** The question about a system with 1 record per second, these rows and these settings. It has the small budget. */
 export function smallQuestion(rows, config, { workload = {}, client = 'java', ...rest } = {}) {
   const file = smallSystem(rows, {
     world: { faults: [], workload: { rate: 1, partitions: 1, ...workload } },
     variants: [{ kafka: '3.9', client, config }],
     ...rest,
   })
-  return readReview(fromValue(file).scenario)
+  return readSmallReview(fromValue(file).scenario)
 }
 
 /** The proposed values of the first variant, by the ids of their inputs. */

@@ -6,15 +6,12 @@ import { outlastsIdleFetch } from '../../../src/base/kafka/idleFetch.ts'
 import { controllerReleases } from '../../../src/base/kafka/releases.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
-import { fromLink, parse, review, run, verify } from '../../../src/entry/library/index.ts'
+import { fromLink, parse, run } from '../../../src/entry/library/index.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { convert } from '../../../src/labs/quorum/convert.ts'
-import { command } from '../../support/command.ts'
-import { checkFewCases } from '../../support/fewCases.ts'
 import { sampledRuns } from '../../support/sample.ts'
+import { command, review, verify } from '../../support/smallBudgetEntries.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
-
-checkFewCases()
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 

@@ -1,11 +1,8 @@
 // The lag of groups that start with a backlog, and the advice for them.
 
 import { expect, test } from 'vitest'
-import { run, sweep } from '../../../src/entry/library/index.ts'
-import { command } from '../../support/command.ts'
-import { checkFewCases } from '../../support/fewCases.ts'
-
-checkFewCases()
+import { run } from '../../../src/entry/library/index.ts'
+import { command, sweep } from '../../support/smallBudgetEntries.ts'
 
 const groupWith = (until: string, workload: object) => ({
   lab: 'groups',

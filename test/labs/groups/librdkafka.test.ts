@@ -1,7 +1,6 @@
 // librdkafka's commits, in both labs that have consumers.
 
 import { effectOfSetting } from '../../../src/base/kafka/settings/effects.ts'
-import { checkFewCases } from '../../support/fewCases.ts'
 import '../../support/smallReview.ts'
 import { describe, expect, test } from 'vitest'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -10,11 +9,10 @@ import { readReview } from '../../../src/analysis/review/question.ts'
 import { reviewOf } from '../../../src/analysis/review/review.ts'
 import * as library from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
+import { fullBudgetTest } from '../../support/fullBudget.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 import { dice, seeds } from '../failover/random.ts'
-
-checkFewCases()
 
 const STORE = 'enable.auto.offset.store'
 
@@ -131,7 +129,7 @@ test('a skipped record does not count as processed', async () => {
   expect(processed).toBe(all - lag - 1)
 })
 
-test('a review names the risk, and fails only if the user requires it', () => {
+fullBudgetTest('a review names the risk, and fails only if the user requires it', () => {
   const reviewWith = (...requirements) => {
     const { world, variants } = fileOf('failover', [], { 'session.timeout.ms': 10_000 })
     const system = library.parse(smallSystem(['consumer-crashes'], { world, variants, requirements }))
