@@ -1,4 +1,4 @@
-// Laws: a draft comes early, and neither it nor the order of the work changes a result.
+// Laws: a draft comes early and stays until other values have passed. Neither it nor the order of the work changes a result.
 
 import fc from 'fast-check'
 import { perform } from '../../src/analysis/results/runScenario.ts'
@@ -34,6 +34,17 @@ const anySystem = fc.record({
 const poolOf = (size) =>
   new Pool((onResponse) => ({ post: createJobHost(onResponse), terminate: () => undefined }), size)
 
+/** Returns a listener that throws if a draft gives way to values that lack the full test in a row that fails today. */
+function watchDrafts() {
+  let shown: string | undefined
+  return ({ variants: [{ rows, changes }] }) => {
+    const values = JSON.stringify(changes?.proposal)
+    const isReplaced = shown !== undefined && values !== shown
+    if (isReplaced) expect(rows.filter((row, n) => row.status === 'fails' && !changes.rows[n].isFinal)).toHaveLength(0)
+    shown = values
+  }
+}
+
 test('the draft, the order of the work and the number of workers change no final result', async () => {
   const anyOrder = fc.array(fc.constantFrom(...ROWS, 'no-failure', undefined), { minLength: 1, maxLength: 5 })
   const law = fc.asyncProperty(
@@ -47,7 +58,7 @@ test('the draft, the order of the work and the number of workers change no final
       work.startWith(question, 0, draft)
       let chunks = 0
       const focus = () => ({ row: order[chunks++ % order.length], needsAllCauses: false })
-      await performWith(work.review(question, { onProgress: () => undefined, focus }), (trials) =>
+      await performWith(work.review(question, { onProgress: watchDrafts(), focus }), (trials) =>
         pool.runTrials(trials, undefined, { isLong: true }),
       )
       expect(reviewReportOf(perform(work.review(question)))).toEqual(reviewReportOf(perform(reviewOf(question))))

@@ -4,6 +4,9 @@
 // values fail or lack their margin. That case becomes a probe, and the values are chosen again. For example, a stall lasts
 // 32 s in the first cases, so a deadline of 45 s seems enough. The full test finds 44 s, and the deadline becomes 60 s.
 //
+// The user sees a draft meanwhile. Values from a few runs are often replaced a moment later, so the draft stays until
+// other values have passed the full test of each row that fails today.
+//
 // It reads only copies of the tests from the end of a stage. So its result is the same whichever row the page tests first.
 
 import { type Experiment, together } from '../../base/runs/trial.ts'
@@ -39,10 +42,9 @@ export class ProposalSearch {
   private rounds = 0
   /** By their values. A draft that the search arrives at too is tested only once. */
   private readonly tests = new Map<string, ProposalTest>()
-  /** The latest values of the search, and what is shown in their place: the draft of a link, or the first draft. */
+  /** The latest values of the search, and what is shown until the search ends. */
   private latest: ProposalTest | undefined
-  private given: ProposalTest | undefined
-  private first: ProposalTest | undefined
+  private draft: ProposalTest | undefined
   private isDraft = true
   private explained: Pick<Changes, 'advice' | 'unmet'> | undefined
 
@@ -61,7 +63,8 @@ export class ProposalSearch {
 
   /** The changes to show. Undefined until there is a draft. */
   get shown(): ProposalTest | undefined {
-    return this.isDraft ? [this.given, this.latest ?? this.first].find((each) => each?.hasChanges) : this.latest
+    if (!this.isDraft) return this.latest
+    return this.draft?.hasChanges ? this.draft : undefined
   }
 
   get found(): FoundChanges | undefined {
@@ -71,11 +74,16 @@ export class ProposalSearch {
 
   /** Shows entries such as `delivery.timeout.ms=60000` until the search's own values have passed the failing rows. */
   startWith(entries: readonly string[]): void {
-    if (!this.shown && this.today.rejection === undefined) this.given = this.testOf(stepsOfDraft(this.system, entries))
+    if (this.today.rejection === undefined) this.offerDraft(stepsOfDraft(this.system, entries))
   }
 
   *findDraft(): Experiment<void> {
-    if (!this.shown && !this.first && !this.latest) this.first = this.testOf(yield* this.firstSteps())
+    if (!this.shown && !this.latest) this.offerDraft(yield* this.firstSteps())
+  }
+
+  /** Untested values become the draft only if there is none. */
+  private offerDraft(steps: readonly ValueChange[]): void {
+    if (!this.shown) this.draft = this.testOf(steps)
   }
 
   private testOf(steps: readonly ValueChange[]): ProposalTest {
@@ -92,7 +100,11 @@ export class ProposalSearch {
     const sample: Stage = (proposal) => proposal.sample()
     const failingRows: Stage = (proposal) =>
       testRows(proposal, (row) => [...this.failing].some((need) => need.row === row))
-    const allRows: Stage = (proposal) => testRows(proposal, () => true)
+    const allRows: Stage = (proposal) => {
+      // These values have passed the other stages.
+      this.draft = proposal
+      return testRows(proposal, () => true)
+    }
 
     yield* this.learnFromToday(yield* together(accepted.map((test) => test.runSample())))
     // A draft need not wait for the rows that hold today.
@@ -103,9 +115,6 @@ export class ProposalSearch {
         ROWS_AT_ONCE,
       ),
     )
-    // The values are unlikely to change after these stages, so they then replace the draft of a link.
-    yield* this.improve([sample, failingRows])
-    this.given = undefined
     yield* this.improve([sample, failingRows, allRows])
     this.latest ??= this.testOf([])
     yield* this.latest.test()
@@ -148,7 +157,9 @@ export class ProposalSearch {
     values.probes.learnFrom(tests, barelyMet)
     yield* values.run([...this.failing])
     this.rounds++
-    this.latest = this.testOf(stepsOf(values.chosen))
+    const steps = stepsOf(values.chosen)
+    this.latest = this.testOf(steps)
+    this.offerDraft(steps)
   }
 
   private *explainChanges(): Experiment<void> {
