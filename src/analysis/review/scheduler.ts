@@ -15,7 +15,7 @@ const CHUNK = 16
 const KNOWN_BETWEEN_PAUSES = 64
 
 export class Scheduler {
-  /** The results for the batches that are waiting. Unlike `known`, it also has those with a trace. */
+  /** The results for the batches that are waiting. `known` can drop a result, or refuse one with a trace. */
   private readonly results = new WeakMap<Trial, TrialResult>()
 
   constructor(private readonly known: KnownTrials) {}
