@@ -11,7 +11,7 @@ import { asReview } from '../../src/analysis/review/rows.ts'
 import { pool } from '../../src/analysis/workers/pagePool.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { edit, endGesture } from '../../src/app/state/edits.ts'
-import { followSystem, useReview } from '../../src/app/state/review.ts'
+import { followSystem, reviewWithCauses, useReview } from '../../src/app/state/review.ts'
 import { setAppState } from '../../src/app/state/state.ts'
 import { redo, undo } from '../../src/app/state/undo.ts'
 import { memoizeByValue } from '../../src/base/core/memoize.ts'
@@ -137,4 +137,26 @@ test('an edit of the proposal keeps today’s rows, a drag runs nothing, and our
   expect([waiting.length, statuses(shown().changes.rows)]).toEqual([0, ['holds', 'fails']])
   edit((system) => ({ ...withProposal(system, 0, undefined), keep: [DELIVERY] }))
   expect([statuses(shown().rows), shown().changes]).toEqual([['holds', 'fails'], undefined])
+})
+
+async function respondUntilComplete(respond) {
+  while (useReview.getState().review.activity !== undefined) await respond(1)
+}
+
+test('the causes are tested in the background, so that a later export does not wait', async () => {
+  const { waiting, respond } = await openReview(-2)
+  await respondUntilComplete(respond)
+  expect(waiting.length).toBe(1)
+  await respond(Infinity, () => expect(useReview.getState().review.activity).toBeUndefined())
+  expect(reviewWithCauses().variants[0].rows[1].decidedBy).toBeDefined()
+  expect(waiting.length).toBe(0)
+})
+
+test('an edit ends the work in the background', async () => {
+  const { respond } = await openReview(-3)
+  await respondUntilComplete(respond)
+  const [, signal] = pool.runTrials.mock.lastCall
+  expect(signal.aborted).toBe(false)
+  propose(20_000, { kind: 'drag', id: DELIVERY })
+  expect(signal.aborted).toBe(true)
 })

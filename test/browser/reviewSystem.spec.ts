@@ -82,6 +82,19 @@ test('the link has the settings that a configuration leaves open', async ({ page
   await expect(page.locator('.system-problems')).toBeHidden()
 })
 
+test('the dialog asks at once about a value that only the controllers can confirm', async ({ page }) => {
+  await openLab(page, linkTo(smallReview))
+  await dropFile(page, 'main', 'server.properties', 'process.roles=broker\nmin.insync.replicas=2')
+  const dialog = page.getByRole('dialog')
+  const assume = dialog.getByRole('button', { name: 'Assume that the controllers have min.insync.replicas=2' })
+  const applied = dialog.locator('code', { hasText: 'min.insync.replicas=2' })
+  await expect(assume).toBeVisible()
+  await expect(applied).toBeHidden()
+  await assume.click()
+  await expect(applied).toBeVisible()
+  await expect.poll(() => linkedScenario(page).assume).toContain('min.insync.replicas')
+})
+
 test('on a phone, a dropped file and its problem stay with the system', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openLab(page, 'review')

@@ -9,6 +9,7 @@ import { appState } from '../state/state.ts'
 import { FailureList } from './list/FailureList.tsx'
 import { ListActions } from './list/ListActions.tsx'
 import { keepSelection, type Selection } from './list/selection.ts'
+import { OpenSettingsNotice } from './OpenSettingsNotice.tsx'
 import { PremiseNotice } from './PremiseNotice.tsx'
 import { RowPicture } from './picture/RowPicture.tsx'
 import { Assumptions } from './proposal/Assumptions.tsx'
@@ -46,6 +47,7 @@ export function Results({ review, selection }: Props) {
     <>
       {variant.rejection && <p className="notice fail">Kafka does not start. {variant.rejection}</p>}
       <PremiseNotice system={variant.system} />
+      <OpenSettingsNotice />
       <div className="review-columns">
         <section className="review-rows" aria-label="Failures" hidden={isNarrow && openedBy !== undefined}>
           <div className="review-scroll">

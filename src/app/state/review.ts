@@ -5,17 +5,20 @@
 // belong to the work on their system, as do the locks, so an edit of either keeps today's rows.
 //
 // Each edit replaces the review before its listeners return. During a drag, no trial is run, so that the picture can follow.
+//
+// The screen needs the cause of only the selected row, but a document needs all. So the others are tested in the
+// background once the review is complete. Whatever the user asks for ends that work, which continues afterward.
 
 import { create } from 'zustand'
 import { readReview } from '../../analysis/review/question.ts'
-import { type Focus, ReviewWork } from '../../analysis/review/review.ts'
+import { type Focus, knownTrialsForEdits, ReviewWork } from '../../analysis/review/review.ts'
 import type { Review } from '../../analysis/review/types.ts'
 import { type CaseBudget, FULL_BUDGET } from '../../analysis/trials/budget.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
 import { yieldToMessages } from '../../analysis/workers/slices.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import type { Problem } from '../../base/core/problem.ts'
-import { KnownTrials } from '../../base/runs/knownTrials.ts'
+import type { Experiment, TrialResult } from '../../base/runs/trial.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { setTitle } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
@@ -48,13 +51,13 @@ const useExported = create<{ readonly system?: Scenario }>()(() => ({}))
 
 /** By the key of the system. The least recently used comes first. */
 const kept = new Map<string, ReviewWork>()
-const knownTrials = new KnownTrials()
+const knownTrials = knownTrialsForEdits()
 
 /** It leaves out what changes no result of today's system. */
 const keyOf = ({ proposals, keep, example, assumedSizes, ...system }: Scenario): string => encode(setTitle(system, ''))
 
-/** If this stays the same, an edit has changed only the failures. Our last proposal is then still a good draft. */
-const keyWithoutFailures = ({ review, ...system }: Scenario): string => encode(withWorld(system, { faults: [] }))
+/** If this stays the same, an edit has changed only the failures or the assumptions. Our last proposal is then still a good draft. */
+const keyOfDraft = ({ review, assume, ...system }: Scenario): string => encode(withWorld(system, { faults: [] }))
 
 const hasValues = ({ variants }: Review): boolean =>
   variants.every(({ rows, changes }) => [...rows, ...(changes?.rows ?? [])].every(({ status }) => status !== undefined))
@@ -102,7 +105,7 @@ export function followSystem(budget: CaseBudget = FULL_BUDGET): () => void {
     const last = hasChanged && shown.review && hasValues(shown.review) ? shown.review : shown.earlier
     // The example's values say nothing about the user's own system.
     const earlier = isEdit && last?.system.example === system.example ? last : undefined
-    const keepsDraft = !isEdit || (before && keyWithoutFailures(before.draft.scenario) === keyWithoutFailures(system))
+    const keepsDraft = !isEdit || (before && keyOfDraft(before.draft.scenario) === keyOfDraft(system))
     start(state, earlier, keepsDraft ? state.view.chosen.draft?.set : undefined)
   }
 
@@ -115,7 +118,7 @@ export function followSystem(budget: CaseBudget = FULL_BUDGET): () => void {
   }
 }
 
-/** Tests the causes of all rows. Returns the review at once if it has them. Rejects if the user edits or leaves it meanwhile. */
+/** Tests the remaining causes without delay. Returns the review at once if it has them. Rejects if the user edits or leaves it meanwhile. */
 export function reviewWithCauses(): Review | Promise<Review> {
   const system = appState().draft.scenario
   useExported.setState({ system })
@@ -163,6 +166,20 @@ async function runReview(
     step = experiment.next(results)
   }
   show(step.value)
+  const withAllCauses = await performInBackground(work.review(question), signal)
+  if (!signal.aborted) show(withAllCauses)
+}
+
+/** Each batch waits until the pictures have run, because it would compete with them for the cores. */
+async function performInBackground(experiment: Experiment<Review>, signal: AbortSignal): Promise<Review> {
+  let results: readonly TrialResult[] = []
+  for (;;) {
+    await whenPicturesHaveRun()
+    signal.throwIfAborted()
+    const step = experiment.next(results)
+    if (step.done) return step.value
+    results = await pool.runTrials(step.value, signal, { isLong: true })
+  }
 }
 
 function keepWork(key: string, work: ReviewWork): void {

@@ -14,7 +14,8 @@ export function Remaining({ review, variant }: Props) {
   const { rows, changes } = variant
   // A row that fails has its verdict, whatever the settings that the review lacks.
   const untested = [...rows, ...(changes?.rows ?? [])].filter(({ status }) => status === 'not tested')
-  const open = untested.flatMap((row) => row.open)
+  // The notice above the results asks about the others.
+  const open = untested.flatMap((row) => row.open).filter((key) => !review.openSettings.keys.includes(key))
   const titleOfRow = (id: string): string => rows.find(({ failure }) => failure.id === id)?.failure.title ?? id
   return (
     <div className="proposal-remaining">

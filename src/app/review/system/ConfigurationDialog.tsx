@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { ConfiguredSystem } from '../../../analysis/review/configured.ts'
 import { withFiles } from '../../../analysis/review/example.ts'
+import { isAskedAbout } from '../../../analysis/review/openQuestions.ts'
 import { assert } from '../../../base/core/assert.ts'
 import { errorMessage } from '../../../base/core/errorMessage.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -14,8 +15,10 @@ import { useReloadWarning } from '../../controls/useReload.ts'
 import { edit } from '../../state/edits.ts'
 import { addFileRemarks, type FileRemarks } from '../../state/fileRemarks.ts'
 import { readTextFile, type TextFile } from '../../state/readTextFile.ts'
+import { useReview } from '../../state/review.ts'
 import { appState, useAppState } from '../../state/state.ts'
 import { changeView } from '../../state/view/changeView.ts'
+import { OpenSettingsNotice } from '../OpenSettingsNotice.tsx'
 import '../../styles/forms.css'
 
 type Props = { readonly dropped: readonly File[] | undefined; onClose(): void }
@@ -115,6 +118,7 @@ export function ConfigurationDialog({ dropped, onClose }: Props) {
           </small>
         </p>
         <div role="status">
+          {outcomes.length > 0 && <OpenSettingsNotice />}
           {outcomes.map((outcome, n) => (
             <OutcomeView key={outcomes.length - n} {...outcome} />
           ))}
@@ -124,7 +128,10 @@ export function ConfigurationDialog({ dropped, onClose }: Props) {
   )
 }
 
-function OutcomeView({ applied, notes, problems }: Outcome) {
+/** A setting that the review asks about counts as applied only after the answer. */
+function OutcomeView({ applied: read, notes, problems }: Outcome) {
+  const questions = useReview(({ review }) => review?.openSettings)
+  const applied = read.filter((setting) => !questions || !isAskedAbout(questions, setting))
   const groups = groupBy(applied, ({ file, component }) => `${file}, ${component}`)
   return (
     <section className="part">

@@ -1,14 +1,16 @@
 import { basename } from 'node:path'
 import { RELEASE, sizeValuesOf, withAssumedSizes } from '../../../analysis/review/assumedSizes.ts'
+import { assumptionOf } from '../../../analysis/review/assumptions.ts'
 import type { ConfigurationFile, WithConfigurations } from '../../../analysis/review/configured.ts'
 import { withFiles } from '../../../analysis/review/example.ts'
 import type { DocumentOptions } from '../../../analysis/review/formats/blocks.ts'
 import { reviewMarkdownOf, reviewTextOf } from '../../../analysis/review/formats/documents.ts'
 import { reviewReportOf } from '../../../analysis/review/formats/report.ts'
+import { NEEDS_ANSWER } from '../../../analysis/review/openQuestions.ts'
 import { readReview } from '../../../analysis/review/question.ts'
-import { reviewOf } from '../../../analysis/review/review.ts'
+import { ReviewWork } from '../../../analysis/review/review.ts'
 import { sharedSystemOf } from '../../../analysis/review/sharedDraft.ts'
-import type { Review } from '../../../analysis/review/types.ts'
+import type { OpenQuestions, Review } from '../../../analysis/review/types.ts'
 import { statusOfReview } from '../../../analysis/review/words.ts'
 import { runBand } from '../../../analysis/workers/runBand.ts'
 import { performWith } from '../../../base/runs/trial.ts'
@@ -102,14 +104,22 @@ Exit codes, for the system without the changes: 0 all requirements hold, 1 one f
       terminal,
     )
     const { scenario } = applyOptions({ scenario: system }, others, terminal)
-    const question = accepted(readReview(withGiven(scenario, values)), values)
-    const report = (known: Review): void => terminal.progress(describeProgress(known))
+    const question = { ...accepted(readReview(withGiven(scenario, values)), values), isQuick: quick === true, budget }
+    const work = new ReviewWork(question)
+    const { openSettings } = work.knownReviewOf(question)
+    if (openSettings.keys.length > 0) terminal.warn(describeQuestions(question.system, openSettings))
+    const onProgress = (known: Review): void => terminal.progress(describeProgress(known))
     const trials = createTrialRunner({ isLong: true })
-    const experiment = reviewOf({ ...question, isQuick: quick === true, budget }, report)
-    const result = await performWith(experiment, trials.run).finally(trials.close)
+    const result = await performWith(work.review(question, { onProgress }), trials.run).finally(trials.close)
     terminal.write(await write(result, { ...cardOptionsOf(base), notes }, base))
     return EXIT_BY_STATUS[statusOfReview(result)]
   },
+}
+
+/** It comes before the first run, so that the user can stop the command and answer. */
+function describeQuestions(system: Scenario, { keys, reasons }: OpenQuestions): string {
+  const answers = keys.map((key) => `To assume that ${assumptionOf(system, key)}, add --assume ${key}`)
+  return [NEEDS_ANSWER, ...reasons, ...answers].join('\n')
 }
 
 /** `Testing today: 3 of 13 rows done. Draft: delivery.timeout.ms=60000`. */
