@@ -16,6 +16,10 @@ const withRareInputs = (scenario, kinds) => ({
   world: {
     ...scenario.world,
     kernel: { ...scenario.world.kernel, dataRetries: 20 },
+    workload:
+      scenario.lab === 'failover'
+        ? { ...scenario.world.workload, placement: 'kafka without racks' }
+        : scenario.world.workload,
     faults: Object.keys(kinds).map((kind) => ({ kind, node: 0, at: 0, on: true })),
   },
 })

@@ -8,10 +8,12 @@ import { releaseInput, variableInputsOf } from '../../base/scenario/inputs/input
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice } from '../results/analysis.ts'
 import {
+  addsRacks,
   appliedOf,
   isKept,
   librdkafkaClientOf,
   ownerOf,
+  RACKS_CHANGE,
   settingsOf,
   type ValueChange,
   withSteps,
@@ -62,6 +64,14 @@ export function optionOf(
   return isAccepted ? { scenario: changed, settings, apply } : undefined
 }
 
+function labelOfStep(changed: Scenario, step: ValueChange): string {
+  if (addsRacks(step)) return RACKS_CHANGE
+  if (!librdkafkaClientOf(changed, ownerOf(changed, step.id))) return describeValue(step.input, step.to, [step.to])
+  return Object.entries(settingsOf(changed, [step]))
+    .flat()
+    .join('=')
+}
+
 /** The parts of an advice that say what to set, and what that costs. */
 export function changeOf({
   scenario,
@@ -72,15 +82,7 @@ export function changeOf({
   Advice,
   'settings' | 'applied' | 'apply' | 'label' | 'costs'
 > {
-  const label = formatList(
-    settings.map((step) =>
-      librdkafkaClientOf(scenario, ownerOf(scenario, step.id))
-        ? Object.entries(settingsOf(scenario, [step]))
-            .flat()
-            .join('=')
-        : describeValue(step.input, step.to, [step.to]),
-    ),
-  )
+  const label = formatList(settings.map((step) => labelOfStep(scenario, step)))
   return {
     settings,
     applied: appliedOf(scenario, settings),

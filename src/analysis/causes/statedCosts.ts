@@ -66,6 +66,8 @@ const endsOwnSession = ({ isLibrdkafka, value }: System): boolean =>
 
 const BLOCKS = 'The calling thread can block for this long.'
 const GIVES_UP_SOONER = 'A call that has to wait longer than this fails, even if the brokers come back later.'
+const REASSIGNMENT =
+  'Racks do not move the replicas that exist. You must also reassign the partitions, which copies their data between brokers.'
 const WHOLE_HOST = 'It applies to all connections of the host.'
 
 // biome-ignore format: a cost is one line.
@@ -80,6 +82,7 @@ const costs: readonly StatedCost[] = [
   { key: 'unclean.leader.election.enable', if: 'higher', text: 'Without an in-sync replica, the partition is offline.' },
   { key: 'replica.lag.time.max.ms', if: 'lower', text: 'A follower that lags for this long can leave the ISR.' },
   { key: 'replicas', if: 'higher', text: 'The topic needs more disk space and replication traffic.' },
+  { key: 'placement', if: 'higher', text: REASSIGNMENT, applies: ({ value }) => value('placement') === 'kafka' && Number(value('zones')) > 1 },
   { key: 'broker.session.timeout.ms', if: 'lower', text: describeFencing },
   { key: 'zookeeper.session.timeout.ms', if: 'lower', text: 'A broker that pauses for two thirds of this time can lose its session.' },
   { key: QUEUE_RECORDS_KEY, if: 'higher', text: 'The producer needs memory for this many records, up to queue.buffering.max.kbytes.' },

@@ -23,7 +23,7 @@ import { rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import type { Remedy } from '../results/remedy.ts'
 import { MARGIN } from '../results/remedy.ts'
 import { faultsOf } from '../trials/faults.ts'
-import { allRemediesOf } from './causeRemedies.ts'
+import { allRemediesOf, presentIn } from './causeRemedies.ts'
 import type { TriedChange } from './change.ts'
 import { isRaised, optionOf } from './change.ts'
 import { pauseHarms } from './pauseHarm.ts'
@@ -188,7 +188,19 @@ export class ValueSearch {
     const rankOf = (candidate: Candidate): number =>
       candidate.remedy.givesUp ? 8 : 4 * Number(isOfServer(system, candidate)) + Number(isShorterTime(candidate))
     const safe = yield* together(all.map((candidate) => this.withoutHarm(system, candidate)))
-    return safe.filter(({ changes }) => changes.length > 0).sort((a, b) => rankOf(a) - rankOf(b))
+    const settings = safe.filter(({ changes }) => changes.length > 0).sort((a, b) => rankOf(a) - rankOf(b))
+    return [...this.reassignmentsFor(system, open), ...settings]
+  }
+
+  /** Returns the move of replicas that the faults of an open need ask for, or an empty list. */
+  private reassignmentsFor(system: Scenario, open: readonly RowRequirement[]): Candidate[] {
+    const { model, rows } = this.probes
+    const now = presentIn(system)
+    const remedy = [...new Set(open.map(({ row }) => row))]
+      .flatMap((row) => model.remedies(rows[row].scenarioOf(system), now))
+      .find(({ movesReplicas }) => movesReplicas)
+    const change = remedy && optionOf(system, model, variableInputsOf(system), remedy.options[0])
+    return remedy && change ? [{ remedy, changes: [change] }] : []
   }
 
   /** Leaves out the shortest timeouts if an ordinary pause does harm with them that it does not do today. */
@@ -225,10 +237,11 @@ export class ValueSearch {
       )
 
     // If writes never resume, a longer deadline only makes the runs longer.
-    const today = yield* probes.probe(this.systemWith([]), needs)
+    const reassignments = candidates.filter(({ remedy }) => remedy.movesReplicas).map(atEnd)
+    const today = yield* probes.probe(this.systemWith(reassignments), needs)
     const stuck = needs.filter((_, n) => today[n].readings.outage?.atLeast)
     const isUsual = ({ remedy }: Candidate): boolean =>
-      !remedy.isLastResort && !remedy.givesUp && stuck.length < needs.length
+      remedy.movesReplicas || (!remedy.isLastResort && !remedy.givesUp && stuck.length < needs.length)
     let best = candidates
       .filter(isUsual)
       .reduce((chosen: Chosen[], each) => (this.isAccepted(toggled(chosen, each)) ? toggled(chosen, each) : chosen), [])

@@ -414,6 +414,15 @@ export const corrections: readonly Correction[] = [
     labs: ['failover', 'groups'],
     needs: [hasConsumers, (variant) => usesLibrdkafka(variant, 'consumers')],
   },
+  {
+    id: 'zone-without-racks',
+    text: 'Without racks, a zone that fails has as many replicas of one partition as it can. Before, the order of the brokers could put each replica into another zone.',
+    labs: ['failover'],
+    needs: [
+      hasFault('stop zone', 'cut zone'),
+      (_, { workload }) => 'placement' in workload && workload.placement === 'kafka without racks',
+    ],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -22,7 +22,7 @@ import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { type LineSyntax, placeInWrapper, placeOf } from './text/placedLines.ts'
+import { type LineSyntax, placeInWrapper, placeOf, rackLinesOf } from './text/placedLines.ts'
 
 /** Who sets a value. `design` is for what no configuration file has, such as the number of consumers. */
 export type Owner =
@@ -87,6 +87,7 @@ export function ownerOf(scenario: Scenario, id: string): Owner {
   if (id.startsWith('tcp_')) return 'host'
   if (id === DNS_TTL_KEY) return 'JVM'
   if (id === 'replicas') return 'topic'
+  if (id === 'placement') return 'brokers'
   if (id === 'kafka' && component === 'topic') return 'brokers'
   // These labs have one release for the clients and the brokers.
   if (component === 'cluster' || component === 'group') return 'design'
@@ -132,6 +133,12 @@ function boundsFor(kafka: string, given: Settings): Settings {
   )
 }
 
+/** Whether a step gives the brokers their racks, and reassigns the partitions. */
+export const addsRacks = ({ id, from, to }: ValueChange): boolean =>
+  id === 'placement' && from === 'kafka without racks' && to === 'kafka'
+
+export const RACKS_CHANGE = 'racks and a reassignment of the partitions'
+
 /** One part for each owner. `changed` has the steps in its first variant. */
 export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): Applied[] {
   return [...groupBy(steps, ({ id }) => ownerOf(changed, id))].map(([owner, own]) => {
@@ -157,8 +164,9 @@ export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): App
       lines: linesOf(key, key === INSTANCE_KEY && hasFiles ? INSTANCE_PLACEHOLDER : value, entries[n - 1]?.[0]),
     }))
     const removals = own.flatMap(({ id, to }) => (realValueOf(id, to) === undefined ? `# Remove ${id}.` : []))
-    const lines = [...settings.flatMap((each) => [...each.comments, ...each.lines]), ...removals]
-    const comments = settings.flatMap((each) => each.comments)
+    const parts = own.some(addsRacks) ? [...settings, rackLinesOf(changed, settings.length === 0)] : settings
+    const lines = [...parts.flatMap((each) => [...each.comments, ...each.lines]), ...removals]
+    const comments = parts.flatMap((each) => each.comments)
     return { owner, heading: `${capitalize(owner)}: ${described}`, steps: described, lines, comments, syntax }
   })
 }
@@ -191,7 +199,9 @@ export function testedSettingsOf(changed: Scenario, steps: readonly ValueChange[
 const MIB = 1024 * 1024
 
 /** `request timeout 30 s → 10 s`. */
-function describeStep({ input, from, to }: ValueChange): string {
+function describeStep(step: ValueChange): string {
+  if (addsRacks(step)) return RACKS_CHANGE
+  const { input, from, to } = step
   const name = input.label
     .replace(/^Consumer /, '')
     .replace(/^(?!Kafka)[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())

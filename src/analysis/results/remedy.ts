@@ -20,6 +20,8 @@ export type Remedy = {
   optionsWithin?(deadline: number): RemedyValues[]
   /** It changes what the system is made of, so no configuration file has it. */
   readonly isDesign?: true
+  /** The faults take too many replicas where those are now. No timeout makes up for that, so a search starts with this design. */
+  readonly movesReplicas?: true
   /** For an upgrade that fixes a bug: the switch that the fix turns on. */
   readonly fixes?: SwitchName
   /** The sentence that says which guarantee it gives up. Such a change is tried last. */

@@ -20,7 +20,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { keyInForce } from '../causes/changes.ts'
 import { canBeWritten } from '../causes/targets.ts'
-import { isKept, type ValueChange, withSteps } from '../results/applied.ts'
+import { addsRacks, isKept, type ValueChange, withSteps } from '../results/applied.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import { failuresIn, reviewedVariantOf } from './rows.ts'
 import type { Failure, Proposal, Review } from './types.ts'
@@ -151,7 +151,8 @@ export function proposedIn(whole: Scenario, variant: number, known?: readonly Fa
 export function stepsOfDraft(system: Scenario, entries: readonly string[]): ValueChange[] {
   const { proposal, mistakes } = readEntries(system, entries)
   const steps = stepsIn(system, proposal)
-  const isFree = ({ id }: ValueChange): boolean => settingKeys.includes(settingIdOf(id)) && !isKept(system, id)
+  const isSearched = (step: ValueChange): boolean => settingKeys.includes(settingIdOf(step.id)) || addsRacks(step)
+  const isFree = (step: ValueChange): boolean => isSearched(step) && !isKept(system, step.id)
   const isValid = mistakes.length === 0 && steps.every(isFree) && !rejectionOf(withSteps(system, 0, steps), steps)
   return isValid ? steps : []
 }

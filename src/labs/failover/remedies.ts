@@ -12,13 +12,16 @@ import { IN_FLIGHT } from '../shared/client/commonRemedies.ts'
 import { clientRemedies } from '../shared/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
 import { backoffAfterMetadata } from './results/reconnectRace.ts'
-import { failoverOf } from './scenario/types.ts'
+import { doRacksMatter, failingZoneWithoutRacks } from './scenario/sharedZone.ts'
+import { failoverOf, hasConsumers } from './scenario/types.ts'
 import { tooShortQuorumTimeoutOf } from './scenario/unstableQuorum.ts'
 import { brokerFaultsOf, controllersOf } from './scenario/zones.ts'
 
 /** In ms, for the key of KRaft or of ZooKeeper. With its heartbeat, such a session outlasts a pause of 3 s. */
 export const leastSessionOf = (key: string): number => (key === keys.session ? 5000 : 8000)
 export const LEAST_LAG_MS = 5000
+
+const WITH_RACKS = { placement: 'kafka' }
 
 /** `otherRequestKeys` are the request timeouts of clients other than the producer. */
 export function remedies(scenario: Scenario, now: Present, otherRequestKeys: readonly string[] = []): Remedy[] {
@@ -66,6 +69,7 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
       exposes: () => lasting('if a follower pauses for', 'pause', 5000, 'outage', 1),
     },
     { ...largerQuorumOf(scenario), avoids, reduces, isDesign: true },
+    { ...racksOf(scenario, now), avoids, reduces: [...reduces, 'readGap'], isDesign: true },
     ...designsOf(scenario, minIsr).map((design) => ({ ...design, avoids, reduces, isDesign: true as const })),
     {
       // Only the Java producer can reconnect before it asks for metadata.
@@ -125,6 +129,20 @@ function countFailedControllers(scenario: Scenario): number {
   return new Set([...outages.map(({ controller }) => controller), ...ofCombinedNodes.map(({ node }) => node)]).size
 }
 
+/** Returns the change that spreads the replicas across the zones, if the brokers have no racks. */
+function racksOf(scenario: Scenario, now: Present): Pick<Remedy, 'options' | 'movesReplicas'> {
+  const { placement, zones } = failoverOf(scenario)
+  const options = placement === 'kafka without racks' && zones > 1 ? [WITH_RACKS] : []
+  const zone = failingZoneWithoutRacks(scenario, 0)
+  if (!zone) return { options }
+  const lacksReplicas = (replicas: number, minIsr: number): boolean =>
+    doRacksMatter(scenario, replicas) && replicas - zone.brokers.length < minIsr
+  const isNeeded =
+    lacksReplicas(now('replicas'), now(keys.minIsr)) ||
+    (hasConsumers(scenario) && lacksReplicas(now(keys.offsetsReplicas), now(keys.offsetsMinIsr)))
+  return isNeeded ? { options, movesReplicas: true } : { options }
+}
+
 /** Without a requirement, only the designs are offered that need no further broker. */
 function designsOf(scenario: Scenario, minIsr: number): Pick<Remedy, 'options' | 'range'>[] {
   const { zones, replicas, placement, restartWaitsFor, controllers } = failoverOf(scenario)
@@ -132,7 +150,6 @@ function designsOf(scenario: Scenario, minIsr: number): Pick<Remedy, 'options' |
   // With 2 more replicas than writes need, a broker can fail while another is down.
   const spare = faultsOf(scenario).length > 1 ? minIsr + 2 : 0
   const usual = [
-    placement === 'kafka without racks' && zones > 1 && { placement: 'kafka' },
     restartWaitsFor === 'port' && { restartWaitsFor: 'ISR' },
     controllers < 3 && !tooShortQuorumTimeoutOf(scenario, 0) && { controllers: 3 },
     zones === 2 && brokers > 2 && { zones: 3 },
@@ -142,6 +159,7 @@ function designsOf(scenario: Scenario, minIsr: number): Pick<Remedy, 'options' |
   // Each zone has a third of the brokers and 1 replica, and writes need 2 of those.
   const balanced = {
     nodes: 3 * Math.ceil(brokers / 3),
+    ...(placement === 'kafka without racks' && zones > 1 && WITH_RACKS),
     ...Object.assign({}, ...usual),
     replicas: 3,
     ...(zones > 1 && { zones: 3 }),

@@ -161,6 +161,8 @@ export type FileFact = { readonly line: number } & (
   /** A broker runs in Docker Compose, and so on the same host as the others. */
   | { readonly kind: 'single host' }
   | { readonly kind: 'rack'; readonly hash: number }
+  /** A placeholder, a command or an operator gives each broker its rack. */
+  | { readonly kind: 'computed rack' }
   /** A group.instance.id that is the same in each process that reads the file. */
   | { readonly kind: 'instance id'; readonly hash: number }
   | { readonly kind: 'new topic'; readonly replicas: number | undefined }

@@ -146,3 +146,21 @@ export function placeOf({ targets = {} }: Scenario, owner: string): Place {
     (isServer && brokerPlace)
   return stored ? withPrefixes(stored) : flat((key) => key)
 }
+
+const REASSIGN = '# After all brokers have restarted, reassign the partitions, also those of __consumer_offsets.'
+
+/** Returns the lines that give each broker its rack. `isFirst` is true if no earlier comment says where the lines go. */
+export function rackLinesOf(scenario: Scenario, isFirst: boolean): { comments: string[]; lines: string[] } {
+  // Strimzi sets broker.rack itself, from a label of the Kubernetes node.
+  if (scenario.targets?.brokers === 'strimzi')
+    return {
+      comments: [REASSIGN, '# Under spec.kafka of the Kafka resource:'],
+      lines: ['rack:', '  topologyKey: topology.kubernetes.io/zone'],
+    }
+  const { comment, linesOf } = placeOf(scenario, 'brokers')
+  const place = isFirst && comment ? [comment] : []
+  return {
+    comments: [...place, `# Replace \${ZONE} with the zone of each broker.`, REASSIGN],
+    lines: linesOf('broker.rack', `\${ZONE}`),
+  }
+}

@@ -5,6 +5,7 @@ import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { withDetail } from '../../../base/scenario/detail.ts'
 import { groupKinds } from '../../../labs/failover/consumerFaults.ts'
 import { compile } from '../../../labs/failover/scenario/compile.ts'
+import { failingZoneWithoutRacks } from '../../../labs/failover/scenario/sharedZone.ts'
 import { failoverOf, hasConsumers } from '../../../labs/failover/scenario/types.ts'
 import { zoneOf } from '../../../labs/failover/scenario/zones.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
@@ -91,6 +92,9 @@ export const realFailover: RealLab = {
     const { count = 1, active = 0, outages = [] } = controllers ?? {}
     const kills = outages.map((outage): ClusterFault => ({ ...outage, kind: 'kill', broker: outage.controller }))
     const { partitions, recordSize, producers, oneThread, startupTime } = workload
+    // Real Kafka would draw another placement than the worst one for the zone that fails.
+    const hasGivenReplicas =
+      workload.placement === 'in order' || failingZoneWithoutRacks(scenario, variant) !== undefined
     const plan: RealPlan = {
       until,
       controllers: { count, active, areCombined: workload.combinedNodes },
@@ -113,9 +117,7 @@ export const realFailover: RealLab = {
       // The first record connects the producer. It has no id, so it does not count.
       workload: {
         brokers: brokers.length,
-        ...(workload.placement === 'in order'
-          ? { assignments: assignments.join(' ') }
-          : { replicas: workload.replicas }),
+        ...(hasGivenReplicas ? { assignments: assignments.join(' ') } : { replicas: workload.replicas }),
         ...(!workload.keys && { withoutKeys: 1 }),
         partitions,
         recordEvery: recordIntervalOf(failoverOf(scenario)),

@@ -97,7 +97,7 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
     applied,
     problems,
   } = withReadFiles(usual, withNewTopic(file), undefined, ['partitions', 'replicas'])
-  // The zones are ours, so a file without broker.rack is not to blame for them.
+  // The zones are ours, so the check does not blame a file without broker.rack for them. Its review lets the user state them.
   const system = withWorkload(read, { placement: 'kafka' })
   const components = new Set(applied.map(({ component }) => component))
   components.delete('cluster')
@@ -109,7 +109,7 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
     failing.map(({ title }) => lowerFirst(title)),
     'or',
   )
-  const marked = withOpenSettings(system, openOfFacts([file], system))
+  const marked = withOpenSettings(read, openOfFacts([file], read))
   const open = openOf(marked).flatMap(({ key, reason }) => (reason === 'ignored' ? key : []))
   const lack = open.length > 0 ? ` Its runs lack ${formatList(open)}, which can change a result.` : ''
   return {

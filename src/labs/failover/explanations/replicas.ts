@@ -2,12 +2,14 @@
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
-import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { hasOneReplica } from '../results/failoverRun.ts'
 import { isrStatesOf } from '../results/isrStates.ts'
 import { formatLength } from '../results/periods.ts'
+import { failingZoneWithoutRacks, sharesFailingZone } from '../scenario/sharedZone.ts'
 import { hasRollingRestart } from '../stateLane.ts'
+import { brokerName } from '../trace/rows.ts'
 import type { Facts, PartFacts } from './facts.ts'
 
 export const HASTY_RESTART =
@@ -18,6 +20,16 @@ export function isHastyRestart({ input }: Facts, partition: number): boolean {
   const isOnlyRolling = hasRollingRestart(input) && input.faults.every(({ kind }) => kind === 'rolling restart')
   const hasSpareReplica = input.assignments[partition].length > input.config.minIsr
   return isOnlyRolling && hasSpareReplica && input.workload.restartWaitsFor === 'port'
+}
+
+/** Returns a sentence if the zone that fails has several replicas of the partition only because the brokers have no racks. */
+export function describeSharedZone({ scenario, trace, input, partition }: PartFacts): string | undefined {
+  const replicas = input.assignments[partition]
+  const zone = failingZoneWithoutRacks(scenario, 0)
+  if (!zone || !sharesFailingZone(scenario, replicas)) return undefined
+  const inZone = zone.brokers.filter((broker) => replicas.includes(broker))
+  const names = formatList(inZone.map((broker) => brokerName(trace, broker)))
+  return `Without broker.rack, Kafka can put ${inZone.length} of the ${replicas.length} replicas of a partition into one zone. Here they are on ${names} in zone ${zone.name}.`
 }
 
 export function tooFewReplicas(facts: PartFacts): WrittenExplanation {
@@ -34,6 +46,9 @@ export function tooFewReplicas(facts: PartFacts): WrittenExplanation {
     return { text: `The topic has only ${formatCount(replicas, 'replica')}, but ${minIsr} requires more. ${effect}` }
   if (exceedsReplicas)
     return { text: `With ${minIsr}, every replica must be in sync, and at least one is not. ${effect}` }
+
+  const sharedZone = describeSharedZone(facts)
+  if (sharedZone) return { text: `${sharedZone} The rest cannot meet ${minIsr}. ${effect}` }
 
   const states = isrStatesOf(facts, partition)
   const sizes = states.filter(({ from, to }) => from < part.to && part.from < to).map(({ isr }) => isr.length)
@@ -55,6 +70,8 @@ export function onlyReplicaFails(facts: PartFacts): WrittenExplanation | undefin
 export function noReplicaMayLead(facts: PartFacts): WrittenExplanation {
   const { input, scenario, partition, setting } = facts
   if (isHastyRestart(facts, partition)) return { text: `${HASTY_RESTART} No in-sync replica is left to lead.` }
+  const sharedZone = describeSharedZone(facts)
+  if (sharedZone) return { text: `${sharedZone} No in-sync replica is left to lead.` }
   if (input.config.allowsUnclean)
     return { text: 'No replica of the partition is available, so it cannot have a leader.' }
   // Some releases do not act on the setting at once.

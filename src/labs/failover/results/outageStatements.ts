@@ -11,7 +11,7 @@ import { endsWithLag, followsNewController } from '../explanations/detection.ts'
 import { asStatement, type PartFacts } from '../explanations/facts.ts'
 import { controllerKeepsReplicaOut, explainPart } from '../explanations/parts.ts'
 import { reconnectsToOldLeader } from '../explanations/producer.ts'
-import { isHastyRestart } from '../explanations/replicas.ts'
+import { describeSharedZone, isHastyRestart } from '../explanations/replicas.ts'
 import { hasOneReplica } from './failoverRun.ts'
 import { lacksMajorityIn } from './outages.ts'
 import { timerOf } from './producerWaits.ts'
@@ -28,6 +28,7 @@ function testedFor(facts: PartFacts): Tested | undefined {
   const restart = ['startupTime', 'catchUpTime', facts.sessionKey]
   // A lower minimum would also end the wait, but the restart is what takes the replicas away.
   const hasty = isHastyRestart(facts, facts.partition) ? ['restartWaitsFor'] : []
+  const placement = describeSharedZone(facts) ? ['placement'] : []
   switch (facts.part.kind) {
     case 'leader failed':
     case 'follower failed':
@@ -37,14 +38,14 @@ function testedFor(facts: PartFacts): Tested | undefined {
     case 'too few replicas':
       return (
         controllerKeepsReplicaOut(facts) ?? {
-          suspects: [...hasty, keys.minIsr, 'replicas', ...restart],
+          suspects: [...hasty, ...placement, keys.minIsr, 'replicas', ...restart],
           about: ['faults'],
         }
       )
     case 'no leader':
       return (
         controllerKeepsReplicaOut(facts) ?? {
-          suspects: [...hasty, 'replicas', keys.unclean, ...restart],
+          suspects: [...hasty, ...placement, 'replicas', keys.unclean, ...restart],
           about: ['faults'],
         }
       )

@@ -46,7 +46,9 @@ type Roles = {
   nameRoles(broker: number): string
 }
 
-function rolesOf(scenario: Scenario): Roles {
+function rolesOf(system: Scenario): Roles {
+  // A zone fault of the user can move replicas, and the usual rows do not have that fault.
+  const scenario = withWorld(system, { faults: [] })
   const workload = failoverOf(scenario)
   const brokers = scenario.world.nodes.length
   const assignments = assignmentsIn(scenario, 0)
@@ -222,9 +224,9 @@ export const failureIds = Object.keys(declared)
  * Without acks=all, a leader that fails loses what its followers have not fetched. Simulated followers fetch within 1 ms,
  * so hardly any run would show that, and the row would pass. Here they are a little behind, by at least 1 record.
  */
-function lagBefore({ scenario, workload }: Roles, broker: number | undefined): Fault[] {
-  if (waitsForIsrIn(withWorld(scenario, { faults: [] }))) return []
-  const replicas = assignmentsIn(scenario, 0).find(([leader]) => leader === broker) ?? []
+function lagBefore({ scenario, workload }: Roles, faults: readonly Fault[], broker: number | undefined): Fault[] {
+  if (waitsForIsrIn(scenario)) return []
+  const replicas = assignmentsIn(withWorld(scenario, { faults }), 0).find(([leader]) => leader === broker) ?? []
   const lag = Math.min(
     Math.max(FOLLOWER_LAG_MS, Math.ceil(recordIntervalOf(workload) * workload.producers)),
     START_AT / 2,
@@ -247,8 +249,10 @@ export function failuresOf(scenario: Scenario, lengths: ReadonlyMap<string, numb
       at: START_AT,
       ...(length && length < Infinity && { until: START_AT + length }),
     }
-    const lag = lagBefore(roles, failure.abrupt)
-    const faults = [...failure.faults, ...lag].map((fault) => normalizeFault(labOf(scenario), { ...common, ...fault }))
+    const complete = (fault: Partial<Fault>): Fault => normalizeFault(labOf(scenario), { ...common, ...fault })
+    const mainFaults = failure.faults.map(complete)
+    const lag = lagBefore(roles, mainFaults, failure.abrupt)
+    const faults = [...mainFaults, ...lag.map(complete)]
     const detail = [
       failure.detail,
       length && length < Infinity && `for ${formatPreciseDuration(length)}`,

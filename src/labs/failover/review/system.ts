@@ -18,6 +18,7 @@ import { modeOf } from '../behavior/releases.ts'
 import { describeLibrdkafkaClients } from '../scenario/librdkafka.ts'
 import { describeMissingOffsets } from '../scenario/offsetsTopic.ts'
 import { describeKeys, describeReplicas } from '../scenario/remarks.ts'
+import { doRacksMatter } from '../scenario/sharedZone.ts'
 import { failoverOf, hasConsumers, withKafkaPlacement } from '../scenario/types.ts'
 import { combinedCountOf } from '../scenario/zones.ts'
 import { description, draftOfExample, exampleSystem, usualSystem } from './description.ts'
@@ -65,6 +66,9 @@ function describeClients(system: Scenario): string {
   return `The ${own} are ${name}, and the ${others} are Java clients of the same release as the brokers.`
 }
 
+const WITHOUT_RACKS =
+  'If your brokers have no racks, the loss of a zone can stop writes. To test that, set the replica placement to "kafka without racks".'
+
 function assumedIn(system: Scenario): string[] {
   const workload = failoverOf(system)
   const count = workload.controllers
@@ -82,6 +86,7 @@ function assumedIn(system: Scenario): string[] {
       ? `There is 1 controller, ${combinedNodes ? 'on the first broker' : 'on a host of its own'}.`
       : `There are ${count} controllers, ${combinedNodes ? onBrokers : 'on hosts of their own'}.`
   const [downtime, gap] = [DEFAULT_DOWNTIME, DEFAULT_GAP].map(formatPreciseDuration)
+  const reliesOnRacks = workload.placement === 'kafka' && doRacksMatter(system, workload.replicas)
   const sizes = assumedSizesOf(system).map(({ text }) => text)
   return [
     system.example
@@ -90,14 +95,15 @@ function assumedIn(system: Scenario): string[] {
     `A broker starts in ${startup} and catches up in ${catchUp}. The one-way latency is ${latency}.`,
     `${formatCount(producers, 'producer')} ${producers > 1 ? 'send' : 'sends'} ${recordSize > 0 ? `records of ${formatCount(recordSize, 'byte')}` : 'records without a size'}, from ${oneThread ? '1 thread' : 'many threads'}.`,
     describeKeys(workload),
-    describeReplicas(workload),
+    describeReplicas(system),
+    reliesOnRacks && WITHOUT_RACKS,
     isKRaft && controllers,
     `A rolling restart waits until each broker ${workload.restartWaitsFor === 'ISR' ? 'is back in all its ISRs' : 'has opened its port'}.`,
     consumers > 0 &&
       (describeMissingOffsets(system, 0) ??
         `The offsets topic has ${formatCount(Math.min(offsetsReplicas, system.world.nodes.length), 'replica')} and ${keys.minIsr}=${offsetsMinIsr}.`),
     zones > 1 &&
-      'Brokers, controllers and consumers are spread across the zones. The producers are outside the zone that fails.',
+      'Brokers, controllers and consumers are spread evenly across the zones. The producers are outside the zone that fails.',
     consumers > 0 && `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`,
     consumers > 0 && describeOffsetStore(system),
     ...describeLibrdkafkaClients(system),

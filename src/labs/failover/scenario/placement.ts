@@ -9,6 +9,7 @@ import { scaleToInt, uniform } from '../../../base/core/random.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { seedOf } from '../../../base/scenario/variantWorld.ts'
 import { modeOf } from '../behavior/releases.ts'
+import { failingZoneWithoutRacks, withReplicasInZone } from './sharedZone.ts'
 import { failoverOf } from './types.ts'
 
 export type Assignments = readonly (readonly number[])[]
@@ -31,12 +32,14 @@ export function assignmentsIn(scenario: Scenario, variant: number, other?: NewTo
   const topic = other ?? { name: 'topic', partitions, replicas, leader: 0 }
   const ofKafka = modeOf(scenario.variants[variant]) === 'KRaft' ? striped : shifted
   let draws = 0
-  return (placement === 'in order' ? inOrder : ofKafka)(
+  const assignments = (placement === 'in order' ? inOrder : ofKafka)(
     { ...topic, replicas: Math.min(topic.replicas, brokers) },
     brokers,
     placement === 'kafka without racks' ? 1 : Math.min(zones, brokers),
     (bound) => scaleToInt(uniform(seedOf(scenario, variant), topic.name, 'placement', draws++), bound),
   )
+  const zone = failingZoneWithoutRacks(scenario, variant)
+  return zone ? withReplicasInZone(assignments, zone) : assignments
 }
 
 const rotated = <Item>(items: readonly Item[], by: number): Item[] =>

@@ -24,6 +24,7 @@ import { groupSpecOf } from '../consumers/compile.ts'
 import { compile } from './compile.ts'
 import { electionTimersOf } from './electionTimers.ts'
 import { describeMissingOffsets } from './offsetsTopic.ts'
+import { doRacksMatter, mostReplicasInZone } from './sharedZone.ts'
 import type { CompleteFailover } from './types.ts'
 import { failoverOf, hasConsumers, zoneNames } from './types.ts'
 import { controllersOf, zoneOf } from './zones.ts'
@@ -92,10 +93,17 @@ export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] 
   return steps && records > 1 ? [{ id: 'reduced', amount: records, text: [rounded] }, ...others] : others
 }
 
-export const describeReplicas = ({ placement, zones }: CompleteFailover): string =>
-  placement === 'in order'
-    ? 'The replicas are placed in order, so a broker follows fewer leaders than in most real clusters.'
-    : `The replicas are placed as Kafka does it${zones === 1 ? '' : placement === 'kafka' ? ' with broker.rack' : ' without broker.rack, so several can share a zone'}.`
+export function describeReplicas(scenario: Scenario): string {
+  const { placement, zones, replicas } = failoverOf(scenario)
+  if (placement === 'in order')
+    return 'The replicas are placed in order, so a broker follows fewer leaders than in most real clusters.'
+  if (zones === 1) return 'The replicas are placed as Kafka does it.'
+  if (placement === 'kafka')
+    return 'Each broker has its zone as broker.rack, and Kafka has spread the replicas of each partition across the zones.'
+  if (!doRacksMatter(scenario, replicas))
+    return 'The brokers have no broker.rack. With so few brokers or replicas, racks would not spread the topic any better.'
+  return `The brokers have no broker.rack, so a zone can have ${mostReplicasInZone(scenario, replicas)} of the ${replicas} replicas of a partition. A zone that fails is simulated with such a placement.`
+}
 
 export const describeKeys = (workload: CompleteFailover): string =>
   workload.keys
@@ -126,7 +134,7 @@ function describePlacement(scenario: Scenario): string[] {
   const times = timers.flatMap(({ least, spread }) => [least, least + spread])
   return [
     zones > 1 && zoneNames.slice(0, zones).map(inZone).join(' '),
-    placement !== 'in order' && describeReplicas(workload),
+    placement !== 'in order' && describeReplicas(scenario),
     controllers &&
       times.length > 0 &&
       `The active KRaft controller is ${placeOf(controllers.active)}. ${controllers.count > 1 ? `An election takes ${formatPreciseDuration(Math.min(...times))} to ${formatPreciseDuration(Math.max(...times))}` : 'It is the only one, so it needs no election'}.`,

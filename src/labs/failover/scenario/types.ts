@@ -223,7 +223,9 @@ export const failoverFields = {
   }),
   placement: choice(['in order', 'kafka', 'kafka without racks'], {
     label: 'Replica placement',
-    help: 'In order, the brokers lead in turn, and the next ones follow. Kafka draws the replicas, so they vary with the seed. Without broker.rack, it does not know the zones.',
+    help: 'In order, the brokers lead in turn, and the next ones follow. Kafka draws the replicas, so they vary with the seed. Without broker.rack, it does not know the zones, so a zone that fails has as many replicas of one partition as it can.',
+    labelOf: (placement) => (placement === 'kafka' ? 'kafka with racks' : placement),
+    isFactor: true,
     usual: 'in order',
     before: 'combinedNodes',
   }),

@@ -15,6 +15,9 @@ const BEHAVIORS: readonly { behavior: Behavior; name: RegExp; harmless: RegExp }
 
 export const QUOTA = /(produc|consum)er_?byte_?rate|request_?percentage/i
 
+/** Such as `spec.kafka.rack.topologyKey` of Strimzi, `RACK_COMMAND` of an image, or `brokerRackAssignment` of a chart. */
+const RACK_SOURCE = /(brokerrack|kafkarack(topologykey|envvarname)|rackcommand|rackawarenessenabled)$|rackassignment/
+
 function factOf({ name: written, value: text = '?', line }: FileKey): FileFact | undefined {
   const name = squash(written.slice(-MAX_KEY_LENGTH)).replace(/\]$/, '')
   const known = (): string | undefined => resolved(text)?.trim()
@@ -29,7 +32,9 @@ function factOf({ name: written, value: text = '?', line }: FileKey): FileFact |
   if (/zookeeperreplica(s|count)$/.test(name) && Number(known()) > 0)
     return { kind: 'zookeeper', servers: Number(known()), line }
   const rack = name.endsWith('brokerrack') && known()
-  return rack ? { kind: 'rack', hash: fnvText(FNV_START, rack), line } : undefined
+  if (rack) return { kind: 'rack', hash: fnvText(FNV_START, rack), line }
+  const computesRack = RACK_SOURCE.test(name) && !['', 'false'].includes(known() ?? text)
+  return computesRack ? { kind: 'computed rack', line } : undefined
 }
 
 const PROVISIONING = /^(kafka\.)?provisioning\./

@@ -28,6 +28,7 @@ import { canRead, withClientsOf } from './clients.ts'
 import { withExpressValues } from './express.ts'
 import { accountOfKey, accountsOf, type FileSetting, rowOf, settingIn } from './fileSettings.ts'
 import { refusedKeysOf, writtenKeyOf } from './librdkafka.ts'
+import { withRacksOfFiles } from './racks.ts'
 import { type ReadFile, Remarks } from './remarks.ts'
 import { clusterKeys, isOnlyBroker, withCluster, withWorkload } from './servers.ts'
 import { formatNames, type Source, sourcesOf } from './sources.ts'
@@ -268,7 +269,8 @@ export function withReadFiles(
   const sources = withExpressValues(sourcesOf(files, given.variants[0].kafka, remarks), remarks)
   const withOwnClients = withClientsOf(given, sources, remarks)
   const values = valuesOf(withOwnClients, sources, remarks)
-  let system = withValues(withCluster(withOwnClients, sources, omitted, remarks), values, remarks)
+  const cluster = withCluster(withOwnClients, sources, omitted, remarks)
+  let system = withValues(withRacksOfFiles(cluster, files, sources, remarks), values, remarks)
   const consumer = sources.find(({ owner }) => owner === 'consumer')
   if (consumer && !hasConsumers(system)) {
     system = withWorkload(system, { consumers: ADDED_CONSUMERS })

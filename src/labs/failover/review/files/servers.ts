@@ -19,15 +19,15 @@ import type { Mode } from '../../../../simulation/cluster/input/behavior.ts'
 import { modeOf, modesOf } from '../../behavior/releases.ts'
 import { modeIn } from '../../doctor/timers.ts'
 import { withMode } from '../../scenario/inputs.ts'
-import { type Failover, failoverFields, failoverOf, MAX_CONTROLLERS, withKafkaPlacement } from '../../scenario/types.ts'
+import { type Failover, failoverFields, failoverOf, MAX_CONTROLLERS } from '../../scenario/types.ts'
 import { createdSizesOf } from './createdTopic.ts'
 import { isExpress } from './express.ts'
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'
 
 const VOTERS = 'controller.quorum.voters'
-const RACK = 'broker.rack'
-const ROLES = 'process.roles'
+export const RACK = 'broker.rack'
+export const ROLES = 'process.roles'
 
 /** The keys that this file reads, by component. */
 export const clusterKeys: { readonly [component: string]: readonly string[] | undefined } = {
@@ -66,7 +66,7 @@ function withStatedMode(system: Scenario, servers: readonly Source[], remarks: R
 }
 
 /** Whether the user has set a key, in the file or in its env_file. */
-const states = ({ entries, defaults }: Source['section'], key: string): boolean =>
+export const states = ({ entries, defaults }: Source['section'], key: string): boolean =>
   [...entries, ...defaults.filter(({ source }) => source === INCLUDED)].some((each) => each.key === key)
 
 /** A broker whose controllers are other processes, with a configuration of their own. */
@@ -103,18 +103,6 @@ function withLayout(system: Scenario, servers: readonly Source[], remarks: Remar
   // The address that a chart or an operator sets is a stand-in, so only entries count.
   for (const { key, value } of servers.flatMap(({ section }) => section.entries))
     if (suggestsSmallQuorum(key, value)) remarks.open.push({ key, reason: 'ignored' })
-
-  const has = ({ config, section }: Source, key: string): boolean =>
-    key in config.given || section.unresolved?.includes(key) === true
-  // Only the whole file of a broker shows that it has no rack.
-  const isWhole = ({ section }: Source): boolean =>
-    section.lacksRack === true || [ROLES, 'node.id', 'broker.id'].some((key) => states(section, key))
-  const brokers = servers.filter(({ config }) => mayHaveRole(config, 'broker'))
-  const rackless = brokers.some((each) => has(each, RACK)) ? undefined : brokers.find(isWhole)
-  if (rackless && failoverOf(changed).zones > 1 && failoverOf(withKafkaPlacement(changed)).placement === 'kafka') {
-    remarks.note(rackless.file, `It has no ${RACK}, so Kafka places the replicas without regard to the zones.`)
-    changed = withWorkload(changed, { placement: 'kafka without racks' })
-  }
   return changed
 }
 
