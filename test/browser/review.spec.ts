@@ -150,7 +150,8 @@ test.describe('before any result', () => {
     await button(page, 'Done').click()
     await expect.poll(() => linkedScenario(page).unsimulated).toEqual(['acks'])
     await button(page, 'I have corrected this').click()
-    await expect(page.locator('.review > .notice')).toBeHidden()
+    await expect(page.locator('.system-problems')).toBeHidden()
+    await expect(page.getByRole('region', { name: 'Questions' })).toContainText('acks')
   })
 
   const LONG_VALUES = [
