@@ -60,6 +60,7 @@ const mayLoseController = anyOf(
 )
 /** The workload of Consumer groups has no such number. */
 const hasConsumers: Condition = (_, { workload }) => !('startupTime' in workload) || Boolean(workload.consumers)
+const hasAcksZero: Condition = ({ config }) => Object.values(config).some((settings) => String(settings?.acks) === '0')
 const maySkipTime: Condition = (_, __, until) => until === 'auto' || until > 30 * 60_000
 /** With the defaults, 2 full batches exceed max.poll.interval.ms from 300 ms per record. */
 const mayPollLate = anyOf(
@@ -422,6 +423,12 @@ export const corrections: readonly Correction[] = [
       hasFault('stop zone', 'cut zone'),
       (_, { workload }) => 'placement' in workload && workload.placement === 'kafka without racks',
     ],
+  },
+  {
+    id: 'close-after-rejected-record',
+    text: 'A broker that rejects a record with acks=0 closes the connection, so the producer updates its metadata.',
+    labs: ['requests', 'failover'],
+    needs: [hasAcksZero],
   },
 ]
 

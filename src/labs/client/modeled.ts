@@ -133,7 +133,7 @@ export const modeledProducer: readonly ModeledFact[] = [
   {
     title: 'Requests at the broker',
     models:
-      'A broker serves 1 request per connection at a time, even with acks=0. The others wait, and the wait counts toward request.timeout.ms. After the client closes the connection, the broker continues until the RST makes a send fail. A broker that stops loses the requests that wait.',
+      'A broker serves 1 request per connection at a time, even with acks=0. The others wait, and the wait counts toward request.timeout.ms. After the client closes the connection, the broker continues until the RST makes a send fail. A broker that stops loses the requests that wait. So does one that rejects a record with acks=0, because it closes the connection.',
     leavesOut: 'The limits of handler threads, the request queue and socket buffers.',
     held: 'real incidents',
   },

@@ -1,6 +1,7 @@
 // Models      how a broker works through the requests of a connection: one at a time, in order.
 // Kafka       network/SocketServer. Processor.processCompletedReceives mutes the channel, and the response unmutes it
 //             (with acks=0, a NoOpResponse). Selector.close keeps reading a closed connection until a send fails.
+//             KafkaApis.handleProduceRequest closes the connection after an error with acks=0.
 // Leaves out  the limits of handler threads and socket buffers. Connections do not delay each other.
 
 import { type Engine, RANK_NETWORK } from '../../base/core/engine/engine.ts'
@@ -11,6 +12,7 @@ import type { HostCondition } from '../client/input/world.ts'
 import { QUEUED, REACHED } from '../client/trace/events.ts'
 import * as rule from '../client/trace/rules.ts'
 import type { TraceContext } from '../client/trace/subjects.ts'
+import { errorCodes } from './brokers.ts'
 import type { BrokerResponse, Channel } from './channel.ts'
 import type { Hosts } from './hosts.ts'
 import { apiWord } from './requestName.ts'
@@ -27,6 +29,8 @@ type BrokerListener = {
   canWait(request: InFlightRequest): boolean
   /** The broker writes the response now. The client may have closed the connection. */
   respond(answer: BrokerResponse): void
+  /** The broker closes the connection now, because of the event `cause`. */
+  close(channel: Channel, cause: number): void
 }
 
 export class Broker {
@@ -80,8 +84,7 @@ export class Broker {
     this.exchange.process(later(condition.pausedUntil, now), answer)
     // A request that takes no time delays no other. In a pause, they all wait for its end.
     if (work > 0) channel.busyUntil = doneAt
-    if (work > 0 || (channel.open && expectsResponse(request)))
-      engine.schedule(doneAt, RANK_NETWORK, this.onFinished, answer.index, 0, answer.row)
+    if (work > 0 || channel.open) engine.schedule(doneAt, RANK_NETWORK, this.onFinished, answer.index, 0, answer.row)
   }
 
   /** A request without a response keeps the channel muted, so no later request gets one. */
@@ -99,7 +102,10 @@ export class Broker {
     if (channel.pending === answer) return
     const responds = expectsResponse(request)
     const sendFails = responds && channel.resetArrivesAt <= now
-    if (sendFails || this.hasLost(channel)) channel.unread.length = 0
+    // Without a response, only the end of the connection can make the producer update its metadata.
+    const closes = !responds && answer.codes.some((code) => code !== errorCodes.NONE)
+    if (sendFails || closes || this.hasLost(channel)) channel.unread.length = 0
+    if (closes) this.exchange.close(channel, request.row)
     if (responds) this.exchange.respond(answer)
     while (channel.unread.length > 0 && channel.busyUntil <= now) this.start(channel.unread.shift() as BrokerResponse)
   }

@@ -7,6 +7,7 @@ import type { Instant } from '../../base/core/time.ts'
 import type { KernelTimers } from '../../base/kafka/kernel/types.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 import type { ScriptedBroker } from '../client/input/world.ts'
+import { BROKER_CLOSED_ON_ERROR } from '../client/trace/rules.ts'
 import type { TraceContext } from '../client/trace/subjects.ts'
 import { Broker, expectsResponse, respondsTo, serviceTimeOf } from './broker.ts'
 import type { Brokers } from './brokers.ts'
@@ -55,6 +56,7 @@ export class Exchange {
       process: (at, answer) => this.scheduleHandling(at, answer),
       canWait: ({ produce }) => produce !== undefined && this.brokers?.canWait === true,
       respond: (answer) => this.sendResponse(answer),
+      close: (channel, cause) => this.transport.closeAtBroker(channel, BROKER_CLOSED_ON_ERROR, cause),
     })
     this.broker = broker
     this.transport = new Transport(kernel, hosts, engine, tracing, channels, responseOf, unreachables, {

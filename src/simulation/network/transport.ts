@@ -78,17 +78,24 @@ export class Transport {
     this.checkBrokerIdle(channel)
   }
 
-  /** The broker's Selector.maybeCloseOldestConnection. If its FIN is lost, the next request gets an RST. */
+  /** The broker's Selector.maybeCloseOldestConnection. */
   private checkBrokerIdle(channel: Channel): void {
     const { engine, hosts } = this
     const close = hosts.idleCloseOf(channel, channel.brokerActiveAt)
     if (!close || !channel.open || channel.forgotten !== undefined) return
     if (close.at > engine.now) return engine.schedule(close.at, RANK_NETWORK, this.onBrokerIdle, channel.id, 0, -1)
+    this.closeAtBroker(channel, rule.BROKER_CLOSED_IDLE, hosts.faultRow(close.fault, channel.row))
+  }
+
+  /** The broker closes a connection by the rule `why`. If its FIN is lost, the next request gets an RST. */
+  closeAtBroker(channel: Channel, why: number, cause: number): void {
+    const { engine, hosts } = this
+    if (channel.forgotten !== undefined) return
     this.checkIdleLimit(channel)
-    channel.forgotten = hosts.faultRow(close.fault, channel.row)
-    channel.resetRule = rule.BROKER_CLOSED_IDLE
+    channel.forgotten = cause
+    channel.resetRule = why
     const arrivesAt = plus(engine.now, hosts.conditionAt(channel, engine.now).latencyBack)
-    engine.schedule(arrivesAt, RANK_NETWORK, this.onReset, channel.id, 0, channel.forgotten)
+    engine.schedule(arrivesAt, RANK_NETWORK, this.onReset, channel.id, 0, cause)
   }
 
   /** Sends the request or the response of an exchange. */
@@ -356,14 +363,10 @@ export class Transport {
   }
 
   private handleReset(channel: Channel, cause: number): void {
-    if (this.isPathOpen(channel, this.hosts.conditionAt(channel, this.engine.now), 'answer'))
-      this.reportDisconnect(
-        channel,
-        channel.resetRule,
-        cause,
-        -1,
-        channel.resetRule === rule.BROKER_CLOSED_IDLE ? word('EOF') : ECONNRESET,
-      )
+    if (!this.isPathOpen(channel, this.hosts.conditionAt(channel, this.engine.now), 'answer')) return
+    const { resetRule } = channel
+    const isClosed = resetRule === rule.BROKER_CLOSED_IDLE || resetRule === rule.BROKER_CLOSED_ON_ERROR
+    this.reportDisconnect(channel, resetRule, cause, -1, isClosed ? word('EOF') : ECONNRESET)
   }
 
   private reportDisconnect(channel: Channel, why: number, cause: number, armedBy: number, error: number): void {

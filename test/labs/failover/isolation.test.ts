@@ -12,7 +12,7 @@ import { COPIED, HEARTBEAT, PARTITION, ROLE } from '../../../src/simulation/clus
 import { SHRINK_RESUMES } from '../../../src/simulation/cluster/trace/rules.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, randomSetupWithConsumers, seeds } from './random.ts'
-import { fault, run } from './run.ts'
+import { fault, run, runFile } from './run.ts'
 
 function isolationOf(seed) {
   const { below } = dice(seed + 1e6)
@@ -41,9 +41,7 @@ test.each(seeds(sampledRuns(150)))('case %i: with acks=all and a minimum ISR of 
 test.each(seeds(sampledRuns(40)))('case %i: the producer and the consumers recover after an isolation', (seed) => {
   const setup = randomSetupWithConsumers(seed)
   const isolation = { ...isolationOf(seed), node: seed % 2 ? 0 : setup.workload.coordinator - 1 }
-  // With acks=0, the simulated producer finds the new leader only after metadata.max.age.ms. The result says so.
-  const until = setup.config.acks === '0' ? 400_000 : setup.until
-  const { trace, input } = run({ ...setup, until, faults: [isolation, ...setup.faults.slice(2)] })
+  const { trace, input } = run({ ...setup, faults: [isolation, ...setup.faults.slice(2)] })
   expect(engine.progress(trace, input, isolation.until)).toHaveProperty('settledAt')
 })
 
@@ -88,7 +86,7 @@ test.each(seeds(sampledRuns(60)))('case %i: up to Kafka 2.6, the appends end wit
   const { below, pick } = dice(seed)
   const [at, lagMs] = [1000 + below(10_000), 3000 + below(20_000)]
   const until = at + 2 * lagMs + below(40_000)
-  const config = { acks: 1, 'replica.lag.time.max.ms': lagMs }
+  const config = { acks: pick([0, 1]), 'replica.lag.time.max.ms': lagMs }
   const world = { seed, until: until + 60_000, faults: [fault('isolate', 0, at, until)] }
   const { trace, input } = withShortLag(pick(['2.5', '2.6']), config, world)
   const lastAppendAt = appendTimesOf(trace, 0).findLast((time) => time < until)
@@ -125,3 +123,21 @@ test('a leader that waits for ZooKeeper blocks fetches too, so a consumer finds 
   const world = { workload: { consumers: 1, coordinator: 2 } }
   expect(withShortLag('2.6', {}, world).values.readGap).toBeLessThan(1.5 * LAG_MS + 35_000)
 })
+
+test.each(seeds(sampledRuns(60)))(
+  'case %i: with acks=0, the loss ends when the former leader rejects a record',
+  (seed) => {
+    const { below, pick } = dice(seed)
+    const at = 1000 + below(10_000)
+    const until = at + 25_000 + below(20_000)
+    const variant = {
+      kafka: pick(['2.8', '3.5', '4.4']),
+      clients: { producer: seed % 2 ? 'librdkafka' : 'java' },
+      config: { producer: { acks: 0 } },
+    }
+    const world = { faults: [fault('isolate', 0, at, until)] }
+    const { trace, lost } = runFile({ lab: 'failover', seed, until: until + 20_000, world, variants: [variant] })
+    // The broker needs up to 2.4 s to learn of its successor, and the producer then asks for metadata.
+    expect(timeOfRow(trace, lost.at(-1))).toBeLessThan(until + 4000)
+  },
+)

@@ -12,8 +12,11 @@ export const fault = (kind, node, at, until) => ({ kind, node, at, ...(until && 
 export const read = ({ until = 60_000, seed = 1, kafka = '4.4', config = {}, knobs = {}, ...world }) =>
   fromValue({ lab: 'failover', until, seed, world, variants: [{ kafka, config, knobs }] })
 
-export function run(setup) {
-  const { scenario, problems } = read(setup)
+export const run = (setup) => runParsed(read(setup))
+
+export const runFile = (file) => runParsed(fromValue(file))
+
+function runParsed({ scenario, problems }) {
   if (!scenario) throw new Error(JSON.stringify(problems))
   const input = model.compile(scenario, 0)
   const { trace } = runToEnd(engine.begin(input, scenario.until))

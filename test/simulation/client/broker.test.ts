@@ -3,14 +3,14 @@
 
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { rowsOfKind, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { run } from '../../../src/entry/library/index.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
 import { produceWorkload, produceWorld } from '../../../src/labs/client/requests/presets/parts.ts'
 import { recordIntervalsOf } from '../../../src/labs/shared/client/results/recordIntervals.ts'
-import { CLOSE } from '../../../src/simulation/client/trace/events.ts'
+import { CLOSE, DROPPED, REACHED } from '../../../src/simulation/client/trace/events.ts'
 import { APPENDED, CALLBACK } from '../../../src/simulation/client/trace/producerEvents.ts'
 import { fault } from '../../support/client/scenario.ts'
 import { runOf, traceOf } from '../../support/run.ts'
@@ -49,6 +49,18 @@ test.each<[string, Scenario, number[]]>([
 ])('%s', (_, scenario, appendedAt) => {
   expect(timesOf(traceOf(scenario), APPENDED)).toEqual(appendedAt)
 })
+
+test.each([0, 1000])(
+  'with acks=0, a broker that needs %i ms closes the connection at a record that it rejects',
+  (service) => {
+    const scenario = scenarioOf({ acks: '0' }, [fault(1, 'answer error', 0)])
+    const trace = traceOf({ ...scenario, world: { ...scenario.world, service } })
+    const [dropped] = rowsOfKind(trace, DROPPED)
+    expect(wordAt(trace, dropped, 'error')).toBe('EOF')
+    const rejected = rowsOfKind(trace, REACHED).find((row) => wordAt(trace, row, 'api') === 'PRODUCE')
+    expect(timeOfRow(trace, dropped) - timeOfRow(trace, rejected ?? 0)).toBe(service + 1)
+  },
+)
 
 test('an automatic run lasts until the broker has written what waits', () => {
   const [{ measures }] = run({ ...scenarioOf({ acks: '0' }), until: 'auto' }).variants

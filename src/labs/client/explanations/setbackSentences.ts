@@ -2,8 +2,9 @@
 
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { code, type RichText, toPlainText } from '../../../base/core/text/richText.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
+import { hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
+import { BROKER_CLOSED_ON_ERROR } from '../../../simulation/client/trace/rules.ts'
 import { faultBehind, type Setback } from './setbacks.ts'
 
 export const IDLE_DROP =
@@ -48,6 +49,8 @@ export function describeSetback(trace: Trace, setback: Setback): string {
     case 'slow response':
       return `${Broker} answers, but its response takes longer than the client waits.`
     case 'reset':
+      if (hasRule(trace, setback.attempt.endRow, BROKER_CLOSED_ON_ERROR))
+        return `${Broker} rejects a record. With acks=0, it cannot respond with an error, so it closes the connection.`
       if (has('stop', 'new address')) return `${Broker} goes down, so its host resets the connection.`
       return `The connection to ${broker} is reset.`
   }

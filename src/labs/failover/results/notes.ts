@@ -33,10 +33,6 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
       ...settingMarks(scenario, variant).map(({ key, text, isUnused }) => (!isUnused || isGiven(key)) && text),
       run.duplicates.length > 0 &&
         producer.config.idempotent && { counts: ['duplicates'], text: [describeIdempotentDuplicates(run)] },
-      // KafkaApis.handleProduceRequest.
-      !producer.config.acknowledged &&
-        run.lost.length > 0 &&
-        'With acks=0, a real broker closes the connection when it rejects a record. That is not simulated, so a real producer can find a new leader sooner, and lose fewer records.',
       behavior.mode === 'ZooKeeper' &&
         (workload.combinedNodes || workload.zones > 1) &&
         'ZooKeeper and its controller do not fail in this simulation.',

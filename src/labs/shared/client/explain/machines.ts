@@ -58,6 +58,7 @@ const endingsIn = (trace: Trace): { readonly [rule: string]: string | undefined 
   'icmp-unreachable': 'ICMP error',
   'tls-mismatch': 'TLS error',
   'broker-closed-idle': 'broker closes',
+  'broker-closed-on-error': 'broker closes',
   'rebootstrap-triggered': 'rebootstrap',
   'rebootstrap-required': 'rebootstrap',
 })

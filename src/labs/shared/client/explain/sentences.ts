@@ -253,6 +253,8 @@ function describeDropped(trace: Trace, row: number): string {
   const unreachable = error === 'ETIMEDOUT' ? '' : ' The host was last reported as unreachable.'
   if (hasRule(trace, row, rule.BROKER_CLOSED_IDLE))
     return `${capitalize(peerOf(trace, row))} closes the idle connection. The client connects again when it needs to.`
+  if (hasRule(trace, row, rule.BROKER_CLOSED_ON_ERROR))
+    return `${capitalize(peerOf(trace, row))} closes the connection, because it has rejected a record with acks=0.`
   if (hasRule(trace, row, rule.TLS_MISMATCH))
     return `${capitalize(peerOf(trace, row))} closes the connection, because only one side uses TLS.`
   if (hasRule(trace, row, rule.DATA_GAVE_UP)) return `${kernel} No retransmission was acknowledged.${unreachable}`

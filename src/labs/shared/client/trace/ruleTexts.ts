@@ -343,6 +343,11 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
     source: 'Selector.maybeCloseOldestConnection',
     description: 'A broker closes a connection that is idle for longer than its connections.max.idle.ms.',
   },
+  'broker-closed-on-error': {
+    source: 'KafkaApis.handleProduceRequest',
+    description:
+      'With acks=0, a broker cannot respond with an error. So it closes the connection when it rejects a record, and the producer updates its metadata.',
+  },
   'old-address-cached': {
     source: 'InetAddress.getAllByName',
     description:
