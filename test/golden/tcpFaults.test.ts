@@ -4,6 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import { instant } from '../../src/base/core/time.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../src/base/core/trace/trace.ts'
+import { dataSchedule, retransmissionTimeout } from '../../src/base/kafka/kernel/dataSchedule.ts'
 import { timersOf } from '../../src/base/kafka/kernel/timerWheel.ts'
 import type { Kernel } from '../../src/base/kafka/kernel/types.ts'
 import type { Fault } from '../../src/base/scenario/faults.ts'
@@ -228,6 +229,15 @@ describe('measured Linux behavior', () => {
     expect(each.ms.min).toBeGreaterThanOrEqual(Math.min(...took) - WITHIN)
     expect(each.ms.max).toBeLessThanOrEqual(Math.max(...took) + WITHIN)
   })
+
+  test.each(named.filter(([, { scenario }]) => /^unacked_(blackhole|rto_max)/.test(scenario)))(
+    'without the timer wheel, the time is within 5 percent in %s',
+    (_, { params, ms }) => {
+      const data = { retries: Number(params.retries2), rtoMax: Number(params.rto_max_ms ?? 120_000), userTimeout: 0 }
+      const { givesUpAfter } = dataSchedule(data, retransmissionTimeout(2))
+      expect(Math.abs(givesUpAfter / ms.min - 1)).toBeLessThan(0.05)
+    },
+  )
 
   const repeatsOf = (scenario: string): readonly Repeat[] =>
     measured.filter((each) => each.scenario === scenario).flatMap(({ repeats }) => repeats)

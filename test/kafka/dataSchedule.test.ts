@@ -20,7 +20,7 @@ test.each([
   ['tcp_retries2 = 8', kernel(8), 106_496],
   ['tcp_retries2 = 15 (default)', kernel(15), 932_992],
   ['tcp_rto_max_ms = 4000 bounds the doubling', kernel(8, 4000), 22_656],
-  ['tcp_rto_max_ms = 1000', kernel(15, 1000), 15_664],
+  ['tcp_rto_max_ms = 1000', kernel(15, 1000), 14_816],
   ['TCP_USER_TIMEOUT of 1 s counts from the second timeout', kernel(15, 120_000, 1000), 1416],
   ['TCP_USER_TIMEOUT of 5 s', kernel(15, 120_000, 5000), 5416],
   ['TCP_USER_TIMEOUT of 10 s', kernel(15, 120_000, 10_000), 10_416],
@@ -28,7 +28,7 @@ test.each([
 
 // biome-ignore format: a case is one line.
 test.each([
-  ['exact timers miss it by 76 ms with a round trip of 2 ms', 2, undefined, 26],
+  ['by default, it is reached although exact timers would miss it by 76 ms', 2, undefined, 13],
   ['exact timers reach it with a round trip of 4 ms', 4, undefined, 13],
   ['late timers reach it at 250 Hz', 2, { hz: 250, phase: 0 }, 13],
   ['late timers reach it at 1000 Hz', 2, { hz: 1000, phase: 0 }, 13],
@@ -36,6 +36,27 @@ test.each([
   const { givesUpAfter } = dataSchedule(kernel(5), retransmissionTimeout(roundTrip, wheel), timersOf(wheel))
   expect(Math.round(givesUpAfter / 1000)).toBe(seconds)
 })
+
+const PHASES = Array.from({ length: 64 }, (_, n) => (n * 171) % 4096)
+
+test.each([0, 1, 2, 3, 4, 10, 40])(
+  'after a round trip of %i ms, the default retransmits as often as real timers usually do',
+  (roundTrip) => {
+    for (let retries = 0; retries <= 20; retries++) {
+      const { sends } = dataSchedule(kernel(retries), retransmissionTimeout(roundTrip))
+      const agreeing = PHASES.filter((phase) => {
+        const wheel = { hz: 250, phase }
+        const real = dataSchedule(kernel(retries), retransmissionTimeout(roundTrip, wheel), timersOf(wheel))
+        return real.sends.length === sends.length
+      })
+      // Where the limit is close, the phase of the wheel decides between 2 counts, and both are usual.
+      expect(agreeing.length, `tcp_retries2=${retries}`).toBeGreaterThanOrEqual(PHASES.length / 3)
+    }
+  },
+)
+
+test('with tcp_retries2=15, Linux sends the data 16 more times: 1 loss probe and 15 retransmissions', () =>
+  expect(dataSchedule(kernel(15), retransmissionTimeout(2)).sends).toHaveLength(16))
 
 test('a loss probe goes first, then the timeout doubles', () =>
   expect(dataSchedule(kernel(5), 208).sends).toEqual([208, 416, 832, 1664, 3328, 6656]))

@@ -61,6 +61,7 @@ const mayLoseController = anyOf(
 /** The workload of Consumer groups has no such number. */
 const hasConsumers: Condition = (_, { workload }) => !('startupTime' in workload) || Boolean(workload.consumers)
 const hasAcksZero: Condition = ({ config }) => Object.values(config).some((settings) => String(settings?.acks) === '0')
+const hasExactTimers: Condition = (_, { kernel }) => !('wheel' in kernel && kernel.wheel)
 const maySkipTime: Condition = (_, __, until) => until === 'auto' || until > 30 * 60_000
 /** With the defaults, 2 full batches exceed max.poll.interval.ms from 300 ms per record. */
 const mayPollLate = anyOf(
@@ -429,6 +430,12 @@ export const corrections: readonly Correction[] = [
     text: 'A broker that rejects a record with acks=0 closes the connection, so the producer updates its metadata.',
     labs: ['requests', 'failover'],
     needs: [hasAcksZero],
+  },
+  {
+    id: 'late-retransmission-timer',
+    text: 'The kernel gives up on unacknowledged data when real timers, which fire late, would pass the limit of tcp_retries2. With tcp_retries2=5, that is after 13 s instead of 26 s.',
+    labs: ['client', 'requests', 'failover'],
+    needs: [hasExactTimers, (_, { faults }) => faults.some(({ on }) => on)],
   },
 ]
 

@@ -46,7 +46,7 @@ export const modeledTcp: readonly ModeledFact[] = [
   {
     title: 'Data on an established connection',
     models:
-      'Unacknowledged data is retransmitted as a loss probe after 200 ms plus the round trip. The next interval is the same, and later ones double. Data is delivered in order. tcp_retries2 or TCP_USER_TIMEOUT decides when the kernel times out. It checks that only when the timer fires, so exact timers can take 1 interval more than real ones. With a latency of 1 ms, tcp_retries2=5 takes 26 s with exact timers, and 13 s with late ones. A host that does not have the connection responds with RST. The broker’s kernel treats responses in the same way.',
+      'Unacknowledged data is retransmitted as a loss probe after 200 ms plus the round trip. The next interval is the same, and later ones double. Data is delivered in order. tcp_retries2 or TCP_USER_TIMEOUT decides when the kernel times out. It checks that only when the timer fires. Real timers are slightly late, so an exact timer that misses the limit by less than their usual delay fires at the limit. tcp_retries2=5 thus takes 13 s. A host that does not have the connection responds with RST. The broker’s kernel treats responses in the same way.',
     leavesOut:
       'Sizes, windows, congestion and bandwidth. Smoothed round-trip times (that of the handshake is used). Separate sysctls for the broker’s kernel, and how it handles a client that is gone.',
     held: 'tables',

@@ -3,7 +3,7 @@
 
 import { type Ms, ms } from '../../core/time.ts'
 import { modelTimeout } from './synSchedule.ts'
-import { type TimerExpiry, timersOf, type Wheel } from './timerWheel.ts'
+import { type TimerExpiry, timersOf, USUAL_JIFFY_MS, usualDelayOf, type Wheel } from './timerWheel.ts'
 import type { DataTimers } from './types.ts'
 
 /** TCP_RTO_MIN: the minimum retransmission timeout for data, in ms. */
@@ -28,12 +28,17 @@ export type DataTimer = {
   fired: number
   /** When the first retransmission after the loss probe was sent. The connection timeout counts from then. */
   first: number
+  /** By how many ms real timers would have fallen behind since `first`. It stays 0 with the timer wheel, which delays them. */
+  omittedDelay: number
+  /** The share by which a real kernel's first timeout is longer, because it has whole jiffies. Doubling keeps that share. */
+  readonly roundingShare: number
 }
 
 /** Starts the retransmission timer for data sent at `sentAt`. */
 export function dataTimer(sentAt: number, timeout: number, { rtoMax }: DataTimers, timers: TimerExpiry): DataTimer {
   const rto = Math.min(timeout, rtoMax)
-  return { at: timers(sentAt, rto), rto, fired: 0, first: Number.POSITIVE_INFINITY }
+  const roundingShare = (Math.ceil(rto / USUAL_JIFFY_MS) * USUAL_JIFFY_MS) / rto - 1
+  return { at: timers(sentAt, rto), rto, fired: 0, first: Number.POSITIVE_INFINITY, omittedDelay: 0, roundingShare }
 }
 
 /**
@@ -41,14 +46,13 @@ export function dataTimer(sentAt: number, timeout: number, { rtoMax }: DataTimer
  *
  * Linux does not count retransmissions. tcp_model_timeout turns tcp_retries2 into a time, such as 12.6 s for 5. When the
  * timer fires, retransmits_timed_out compares that with the time since retrans_stamp (`>=`). tcp_retransmit_skb sets the
- * stamp, and the loss probe bypasses that function. So a small difference can double the result. With a timeout of 204 ms,
- * 12.648 s have passed at the timer at 13 s, which ends the connection. With 202 ms, only 12.524 s have passed, and it
- * ends at 26 s. Real timers fire late (timerWheel.ts), which usually makes up for those 76 ms.
+ * stamp, and the loss probe bypasses that function.
  */
-export function timesOutNext({ at, first }: DataTimer, { retries, rtoMax, userTimeout }: DataTimers): boolean {
-  const limit = userTimeout > 0 ? userTimeout : modelTimeout(retries, RTO_MIN, rtoMax)
-  return at > first && at - first >= limit
-}
+export const timesOutNext = ({ at, first }: DataTimer, kernel: DataTimers): boolean =>
+  at > first && at - first >= limitOf(kernel)
+
+const limitOf = ({ retries, rtoMax, userTimeout }: DataTimers): number =>
+  userTimeout > 0 ? userTimeout : modelTimeout(retries, RTO_MIN, rtoMax)
 
 /**
  * Fires the timer for a retransmission and restarts it. The first one is a loss probe, which does not double the
@@ -64,6 +68,23 @@ export function fireDataTimer(timer: DataTimer, kernel: DataTimers, timers: Time
   const wait = timer.fired < 2 ? timer.rto : backOffRto(timer, rtoMax, errorAt)
   const left = userTimeout > 0 ? timer.first + userTimeout - at : wait
   timer.at = timers(at, Math.min(wait, left))
+  const isExact = timer.at <= at + wait
+  if (isExact && userTimeout === 0 && timer.fired >= 2) reachLimitIfLate(timer, kernel, wait)
+}
+
+/**
+ * Lets an exact timer fire at the limit of tcp_retries2, if a real one would be late enough to pass that limit.
+ *
+ * Missing the limit by a few ms costs a whole further interval, which can double the result. With tcp_retries2=5 and a
+ * first timeout of 202 ms, exact timers have used 12.524 s of the 12.6 s at 13 s, and would go on until 26 s. No kernel
+ * has such timers. Whole jiffies add 124 ms, and the timer wheel 304 ms on average, so Linux gives up at 13 s. Only this
+ * last timer moves, and by less than its own interval, so that all retransmissions keep their nominal times.
+ */
+function reachLimitIfLate(timer: DataTimer, kernel: DataTimers, wait: number): void {
+  const rounding = wait < kernel.rtoMax ? wait * timer.roundingShare : 0
+  timer.omittedDelay += rounding + usualDelayOf(wait)
+  const missing = timer.first + limitOf(kernel) - timer.at
+  if (missing > 0 && missing <= timer.omittedDelay && missing < wait) timer.at += missing
 }
 
 /** Doubles the timeout unless an error reverts that. Returns the time until the timer fires again. */

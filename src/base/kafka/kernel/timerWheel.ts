@@ -23,9 +23,23 @@ export function timersOf(wheel: Wheel | undefined): TimerExpiry {
   return (at, wait) => {
     const armed = Math.floor(phase + (at * hz) / 1000 + JIFFY_EPSILON)
     const length = Math.ceil((wait * hz) / 1000 - JIFFY_EPSILON)
-    let grain = 1
-    for (let reach = LEVEL_RANGE; length >= reach; reach *= LEVEL_FACTOR) grain *= LEVEL_FACTOR
+    const grain = bucketOf(length)
     const fires = (Math.floor((armed + length) / grain) + 1) * grain
     return ((fires - phase) * 1000) / hz
   }
+}
+
+/** The length of a jiffy with 250, the default of CONFIG_HZ (kernel/Kconfig.hz). */
+export const USUAL_JIFFY_MS = 1000 / 250
+
+/** Returns by how many ms a real timer with the timeout `wait` is late on average. That is half of its bucket. */
+export function usualDelayOf(wait: number): number {
+  return (bucketOf(Math.ceil(wait / USUAL_JIFFY_MS)) * USUAL_JIFFY_MS) / 2
+}
+
+/** Returns the width of the bucket for a timeout. Both are in jiffies. */
+function bucketOf(length: number): number {
+  let grain = 1
+  for (let reach = LEVEL_RANGE; length >= reach; reach *= LEVEL_FACTOR) grain *= LEVEL_FACTOR
+  return grain
 }

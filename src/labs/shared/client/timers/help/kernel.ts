@@ -56,7 +56,8 @@ export const kernelHelp = (
     stops: 'when the other host acknowledges it.',
     expiry:
       'The kernel sends the packet again. The wait doubles, up to 120 s by default. Since Linux 6.5, the first waits of a SYN are equal.',
-    relation: 'The SYN retries and the data retries limit how often that happens.',
+    relation:
+      'The SYN retries and the data retries limit how often that happens. The first retransmission of data is a loss probe, which comes on top, so tcp_retries2=15 usually gives 16 retransmissions.',
     default: 'for data, the round trip plus at least 200 ms',
     source: 'tcp_retransmit_timer in net/ipv4/tcp_timer.c; RFC 6298',
     sourceIn: null,
