@@ -15,7 +15,7 @@ import {
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { PARTITION, QUORUM, SESSION } from '../../../simulation/cluster/trace/events.ts'
 import { FOLLOWER_LAGS } from '../../../simulation/cluster/trace/rules.ts'
-import { brokerName, isSessionExpiry } from '../trace/rows.ts'
+import { brokerName, isLockedIn, isSessionExpiry } from '../trace/rows.ts'
 import type { PartFacts } from './facts.ts'
 
 /** The entries for a part of the kind `leader failed`. */
@@ -23,6 +23,7 @@ export const failedLeaderEntries: readonly ExplanationEntry<PartFacts>[] = [
   newControllerRestartsSession,
   restartedLeaderIsRefused,
   sessionOfLeaderExpires,
+  leaderWaitsForZooKeeper,
   leaderIsBackInTime,
   sessionOfLeaderStillRuns,
 ]
@@ -105,6 +106,16 @@ function sessionOfLeaderExpires(facts: PartFacts): WrittenExplanation | undefine
   return {
     text: `The controller gives up on ${nameOf(part.broker, part)} only after ${session} without a heartbeat. Until then, no other broker can become the leader.`,
     ...bySession,
+  }
+}
+
+/** With acks=all, the writes have stopped before, because no follower fetches them. */
+function leaderWaitsForZooKeeper(facts: PartFacts): WrittenExplanation | undefined {
+  const { trace, input, part, setting, sessionKey, timersOf } = facts
+  if (input.config.waitsForIsr || !isLockedIn(trace, part.broker, part)) return undefined
+  return {
+    text: `${capitalize(brokerName(trace, part.broker))} blocks writes and reads while it waits for ZooKeeper to shrink the ISR. It stays the leader as long as its session has not expired (${setting(sessionKey)}).`,
+    timers: timersOf(keys.lagTime, sessionKey),
   }
 }
 

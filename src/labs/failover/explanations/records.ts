@@ -74,14 +74,14 @@ function isolatedLeaderLosesRecords({ trace, input, lost, setting, timersOf }: F
   }
 }
 
-/** Returns the broker that appended the first lost record while it was isolated, if one did. */
-function findIsolatedWriter({ trace, input, records, lost }: Facts): number | undefined {
+/** Returns the broker that appended the first lost record while it was isolated, or too shortly before to replicate it. */
+function findIsolatedWriter({ trace, input, records, lost, usualWait }: Facts): number | undefined {
   const { batch } = records.find(({ ended }) => ended === lost[0]) ?? {}
   const row = rowsOfKind(trace, APPENDED).findLast((each) => fieldOf(trace, each, 'batch') === batch)
   if (row === undefined) return undefined
   const [{ host }, now] = [subjectAt(trace, row), timeOfRow(trace, row)]
   return input.faults.find(
-    ({ kind, broker, at, until }) => kind === 'isolate' && broker === host && at <= now && now < until,
+    ({ kind, broker, at, until }) => kind === 'isolate' && broker === host && at - usualWait <= now && now < until,
   )?.broker
 }
 

@@ -195,7 +195,9 @@ export class ReadStates {
       return reads(self.batchEndsAt - self.polledAt >= NOTABLE_MS ? 'processing' : 'reading', index)
     const former = this.group.cluster.processes.find(({ id, isIsolated }) => isIsolated && node === nodeId(id))
     if (!former) return this.withoutLeader(network, index)
-    const wait = this.group.cluster.lockedReplicaOf(former) && network.waitFor(nodeId(former.id))
+    const locked = this.group.cluster.lockedReplicaOf(former)?.partition
+    const fetchesLocked = locked !== undefined && self.owned.includes(locked) && network.topic.leader(locked) === node
+    const wait = fetchesLocked && network.waitFor(nodeId(former.id))
     return wait ? reads(wait.state, index, former.id, wait) : reads('metadata', index, former.id)
   }
 
