@@ -89,13 +89,13 @@ const bindImportsOnce = (): Plugin => ({
 })
 
 /** These unload all modules. In a shared worker, the files after them would have to load and optimize them again. */
-const UNLOADING_TESTS = ['test/worker/loadEngine.test.ts', 'test/kafka/nextRelease.test.ts']
+const UNLOADING_TESTS = ['test/analysis/workers/loadEngine.test.ts', 'test/base/kafka/nextRelease.test.ts']
 
 /** These replace modules with mocks. In a shared worker, the files after them would get those mocks too. */
 const MOCKING_TESTS = ['test/app/frame.test.tsx']
 
 /** These share no analysis with the others, so the second lane of test:all takes them before any file of the core. */
-const TEXT_TESTS = ['test/{doctor,diagnose}/**/*.test.ts']
+const TEXT_TESTS = ['test/analysis/{doctor,diagnose}/**/*.test.ts']
 
 /** In a lane of test:all, Vitest runs only the files that it can take from the queue. */
 const laneOptions = process.env.TEST_QUEUE

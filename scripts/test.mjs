@@ -25,7 +25,14 @@ const isSample = !isQuick && !process.argv.includes('--all')
 const selectedPaths = process.argv.slice(2).filter((argument) => !argument.startsWith('--'))
 const maySkip = process.platform !== 'linux'
 /** Parts of paths: the digests of the released links, and the tests that need no analysis, sweep, recording or DOM. */
-const QUICK_TESTS = ['compat/links', 'test/core/', 'test/kafka/', '/simulation', 'test/export/', 'test/timeline/']
+const QUICK_TESTS = [
+  'compat/links',
+  'test/base/core/',
+  'test/base/kafka/',
+  '/simulation',
+  'test/analysis/export/',
+  'test/drawing/timeline/',
+]
 /**
  * The unit tests allocate much, and run the same code with many kinds of scenario. By default, V8 spends a fifth of
  * the time on optimizing it again. A flag that this version of Node.js does not have is left out.

@@ -16,7 +16,7 @@ import verdicts from './verdicts.json'
 
 export const documents: readonly KafkaDocument[] = [kip601, kip19, kip1236, kafka1555]
 
-/** The verdict and the moment of each claim in the run of its preset, by address. test/documents/claims.test.ts writes them. */
+/** The verdict and the moment of each claim in the run of its preset, by address. test/analysis/documents/claims.test.ts writes them. */
 export const claimResults = verdicts as Readonly<Record<string, ClaimJudgment & { readonly moment: EventRef }>>
 
 export type ListedClaim = { readonly entry: KafkaDocument; readonly claim: Claim; readonly address: DocumentAddress }

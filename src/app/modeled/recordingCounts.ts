@@ -1,4 +1,4 @@
-// The number of recordings that the simulations are tested against. Written by test/scenario/evidence.test.ts. Do not edit.
+// The number of recordings that the simulations are tested against. Written by test/base/scenario/evidence.test.ts. Do not edit.
 
 /** Recorded cases of Kafka's NetworkClient by the release that they were recorded from. */
 export const recordedCases: { readonly [release: string]: number } = {

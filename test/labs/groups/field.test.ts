@@ -30,7 +30,7 @@ test('if 1 of 50 consumers crashes, its 2 partitions wait for the session timeou
 })
 
 test('the reason for a long stop names the batch that the rebalance waits for', async () => {
-  const file = { ...fileAt('../../analysis/cases/rebalance-waits.json'), measure: 'stopped' }
+  const file = { ...fileAt('../../analysis/causes/cases/rebalance-waits.json'), measure: 'stopped' }
   const { headline, reason } = await reportOf(file)
   expect(headline).toMatch(/^Other consumers stop for 200 s in “Dynamic”/)
   expect(reason).toMatch(/Dynamic: .*the slow batch of consumer 1/)

@@ -4,7 +4,7 @@
 //   c1.e.two-dead.1&v2.request.timeout.ms=5000.4f2a9c31    readable changes to a preset, and a checksum
 //   c1.z.rVbLbtswEPwVg2c5kGTHDpJT0UvRQw9FbwX….4f2a9c31     anything else: compressed JSON, and a checksum
 //
-// c1 is the codec. A new format needs a new codec, and c1 must keep working. test/scenario/links.fixture.json checks
+// c1 is the codec. A new format needs a new codec, and c1 must keep working. test/base/scenario/links.fixture.json checks
 // that. A digest of the results may follow a link (check.ts). Decoding ignores it.
 
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'

@@ -1,0 +1,142 @@
+// Causes and advice follow from what the runs found, and say no more than that.
+
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { analyze, fromLink, parse, run } from '../../../src/entry/library/index.ts'
+import { analyzed } from '../../support/results.ts'
+import { transcript } from '../../support/transcript.ts'
+
+const read = (name: string) => JSON.parse(readFileSync(new URL(`advice/${name}.json`, import.meta.url), 'utf8'))
+const textOf = (file: object) => transcript(analyzed(runScenario(parse(file)))).replace(/\s+/g, ' ')
+const changesOf = (file: object) => analyze(file).variants[0].changes
+const withWorld = (file, world: object) => ({ ...file, world: { ...file.world, ...world } })
+
+const SETUP = 'socket.connection.setup.timeout.ms'
+
+describe('causes', () => {
+  test.each(['auto', '600 s'])('a producer that keeps reconnecting to its old leader, in a run of %s', (until) => {
+    const { reason, variants } = analyze({ ...read('reconnect-race'), until, requirements: [] })
+    expect(variants[0].cause.inputs[0]).toBe('reconnect.backoff.ms')
+    expect(reason).toContain('already reconnecting to the old leader when its metadata request is due')
+    expect(variants[0].changes[0]).toMatchObject({
+      set: { 'reconnect.backoff.ms': 250 },
+      result: expect.stringContaining('→ 32 s'),
+    })
+  })
+
+  test('a producer that keeps reconnecting to a paused leader', () => {
+    const [{ cause, changes }] = analyze(
+      fromLink(
+        'c1.e.broker-dies.1&title=Worst+run:+Request+timeout+30,000+ms&seed=34&until=150000&latency=3&f1=pause,1,4800&measure=outage.ca36a0ae',
+      ),
+    ).variants
+    expect(cause.inputs[0]).toBe('reconnect.backoff.ms')
+    expect(changes[0].set).toMatchObject({ 'reconnect.backoff.ms': 250 })
+  })
+
+  test('a long backoff that outlasts the fault is the cause of the wait and of the failure', () => {
+    const { metadata, blocked } = analyze(read('late-brokers')).variants[0].measures
+    expect(metadata.cause.inputs).toEqual(['reconnect.backoff.max.ms'])
+    expect(blocked.cause.inputs).toEqual(['reconnect.backoff.max.ms', 'max.block.ms'])
+  })
+
+  test('a broker that starts behind a firewall exits, and the result names the assumed restart', () =>
+    expect(run(read('start-behind-firewall')).caveats.join()).toMatch(
+      /initial.broker.registration.timeout.ms=60000, and exits. The run assumes/,
+    ))
+})
+
+describe('advice', () => {
+  test('a session that avoids an unnecessary removal is offered, with the longer wait as its cost', () =>
+    expect(changesOf(read('long-consumer-pause'))[0]).toMatchObject({
+      set: { 'session.timeout.ms': 30_000 },
+      result: expect.stringContaining('Processed twice: 38 → 0'),
+      cost: expect.stringContaining('Unread: 9.7 s → 14 s'),
+    }))
+
+  test.each([
+    ['black hole', '5 s', { [SETUP]: 1000 }],
+    ['black hole', '3 s', { [SETUP]: 500 }],
+  ])('with the fault "%s", a call of %s gets %j, or more time', (kind, timeout, set) => {
+    const world = { faults: [{ kind, node: 0 }], workload: { kind: 'admin', timeout } }
+    const changes = changesOf(withWorld(read('health-check'), world))
+    expect(changes.map((each) => each.set)).toEqual([set, { 'call.timeout': expect.any(Number) }])
+    expect(changes[0].result).toContain('→ succeeds after')
+  })
+
+  test('a send() of 8 s gets a request timeout that fits, if its first broker does not respond', () => {
+    const world = { firstBroker: 0, faults: [{ kind: 'mute', node: 0 }] }
+    const changes = changesOf({ lab: 'client', world, variants: [{ kafka: '3.8', config: { 'max.block.ms': 8000 } }] })
+    expect(changes[0]).toMatchObject({
+      set: { 'request.timeout.ms': 2000 },
+      result: expect.stringContaining('→ succeeds'),
+    })
+  })
+
+  test('the release of another variant comes first if it does best', () => {
+    const changes = changesOf(read('tls-stall'))
+    expect(changes.map(({ set }) => set)).toEqual([{ kafka: '3.6' }, { 'connections.max.idle.ms': 30_000 }])
+    expect(changes[0].result).toContain('540 s → 10 s')
+  })
+
+  test.each([
+    [
+      'does not help with this variant’s settings',
+      { [SETUP]: 600_000, 'socket.connection.setup.timeout.max.ms': 600_000 },
+      '3.6',
+    ],
+    ['has not shipped', {}, '9.0'],
+  ])('a release that %s is not offered', (_, config, kafka) => {
+    const changes = changesOf({ ...read('tls-stall'), variants: [{ kafka: '2.8', config }, { kafka }] })
+    expect(changes.map(({ set }) => set)).toEqual([{ 'connections.max.idle.ms': 30_000 }])
+  })
+
+  test('a harmless expiry during a pause gets no advice, and a wait of 1 ms no cause', () => {
+    const [withElection, without] = analyze(read('standby-pauses')).variants
+    expect([withElection.changes.length, without.changes.length]).toEqual([2, 0])
+    expect(withElection.measures.leaderless.value).toBe(1)
+    expect(withElection.measures.leaderless.cause).toBeUndefined()
+  })
+
+  test('a harmless expiry that keeps repeating gets advice', () => {
+    const faults = [{ kind: 'slow link', node: 2, at: '2 s', slower: 850 }]
+    const [{ measures, changes }] = analyze({ lab: 'quorum', until: '40 s', world: { faults } }).variants
+    expect(measures.elections.value).toBe(0)
+    expect(changes[0].result).toMatch(/^Fetch timeouts: \d+ → 0/)
+  })
+
+  test('in a run that does not settle, advice starts from the figure in the table', () => {
+    const [{ measures, changes }] = analyze(read('slow-api')).variants
+    const start = `Lag per minute: ${measures.lagGrowth.value}`
+    expect(changes.map(({ result }) => result.split(' → ')[0])).toEqual([start, start])
+    expect(changes[0].result).toMatch(/in a run of 35 min$/)
+  })
+})
+
+describe('sentences', () => {
+  test('a change that is not verified has no claim about other timings', () =>
+    expect(textOf(read('wan-backlog'))).toMatch(/batch.size=131072 Failed: 736 → 0, [^.]+\. ==/))
+
+  test('waits that differ by 6 ms in 90 s are a tie, and the text names the real difference', () => {
+    const text = textOf(read('scale-out'))
+    expect(text).toContain('KIP-848: about equal (Others stop: 79 s → 0')
+    expect(text).not.toMatch(/Chance decides|Better in|Others stop: decided by/)
+    const reasons = text.match(/Why: .*? Cause/g)
+    expect(reasons.map((each) => each.match(/needs 90 s for one batch/g).length)).toEqual([1, 1])
+  })
+
+  test.each([
+    [false, 'over 50 random seeds with jitter on: 25 to 36 s'],
+    [true, 'over 50 random seeds: 25 to 36 s'],
+  ])('with jitter=%s, the range is "%s"', (jitter, range) =>
+    expect(analyze(withWorld(read('dead-addresses'), { jitter })).chance).toContain(range),
+  )
+
+  test('a step that the release lacks names the one that it has', () => {
+    const file = read('lagging-followers')
+    expect(run(file).caveats.join()).toContain('Use the step "remove slow follower"')
+    const schedule = file.world.workload.schedule.replaceAll('lagging', 'slow')
+    expect(run(withWorld(file, { workload: { schedule } })).variants[0].measures.lost.value).toBe(2)
+  })
+})

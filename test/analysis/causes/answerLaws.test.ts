@@ -1,0 +1,63 @@
+// Further runs must not contradict the causes, the ranges and the advice of an answer.
+
+import { expect } from 'vitest'
+import { inputOf, releaseInput } from '../../../src/base/scenario/inputs/inputs.ts'
+import { labOf } from '../../../src/base/scenario/labs.ts'
+import { analyze, run } from '../../../src/entry/library/index.ts'
+import { conditionalLaws } from '../../support/conditionalLaws.ts'
+
+const isWait = ({ unit, value, atLeast }) => unit === 'ms' && value >= 1000 && !atLeast
+
+const withChange = (scenario, variant, { set }) =>
+  Object.entries(set).reduce(
+    (after, [id, value]) => (id === releaseInput.id ? releaseInput : inputOf(after, id)).set(after, [variant], value),
+    scenario,
+  )
+
+const includes = (large, small) => Object.entries(small.set).every(([id, value]) => large.set[id] === value)
+
+const minimums = { range: 15, cause: 15, 'several changes': 2, 'first change': 3 }
+
+conditionalLaws('the answer agrees with further runs', { cases: 40, minimums }, checkAnswer)
+
+// Two measures of the same wait are rare outside of Connections.
+conditionalLaws('one wait has one cause', { cases: 10, lab: 'client', minimums: { 'one cause': 1 } }, checkAnswer)
+
+function checkAnswer(scenario, applies) {
+  const answer = analyze(scenario)
+  for (const variant of answer.variants.keys()) checkVariant(scenario, answer, variant, applies)
+}
+
+function checkVariant(scenario, { measure: id, variants }, variant, applies) {
+  const { measures, changes } = variants[variant]
+  const main = measures[id]
+
+  for (const { value, range, atLeast } of Object.values(measures))
+    if (range && !atLeast) {
+      applies('range')
+      expect(range.min <= value && value <= range.max, 'a value is in its range').toBe(true)
+    }
+
+  if (!main) return
+  if (main.cause) applies('cause')
+
+  const same = Object.values(measures).filter((each) => isWait(each) && each.value === main.value && each.cause)
+  if (same.length > 1) applies('one cause')
+  expect(new Set(same.map(({ cause }) => cause.inputs[0])).size, 'one wait has one cause').toBeLessThanOrEqual(1)
+
+  if (changes.length > 1) applies('several changes')
+  for (const large of changes)
+    for (const small of changes.filter((each) => each !== large && includes(large, each)))
+      expect(large.result, 'a larger change gains more').not.toBe(small.result)
+
+  const harmsRecords = ['failed', 'lost', 'unwritten'].some((each) => measures[each]?.range?.max > 0)
+  if (id === 'margin' || !isWait(main) || harmsRecords || changes.length === 0) return
+  applies('first change')
+  const after = run(withChange(scenario, variant, changes[0])).variants[variant].measures
+  if (after[id].value <= 1.25 * main.range.max) return
+  const avoided = ['removals', 'elections', 'rebalances', 'expired'].filter(
+    (each) => after[each]?.value < measures[each]?.value,
+  )
+  expect(avoided, 'the first change lengthens the wait only to avoid a disruption').not.toEqual([])
+  expect(changes[0].cost, 'the longer wait is a stated cost').toContain(`${labOf(scenario).measures[id].column}: `)
+}

@@ -1,0 +1,71 @@
+// The headline keeps its measure after an edit, and adds what would make that measure alone misleading.
+
+import { describe, expect, test } from 'vitest'
+import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { measuresBySeverity } from '../../../src/analysis/results/measures.ts'
+import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
+import { presetOf } from '../../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { withWorld } from '../../../src/base/scenario/scenario.ts'
+import { analyzed } from '../../support/results.ts'
+
+/** Returns the run that the page has after an edit of an example. */
+function runAfter(id: string, change) {
+  const { scenario, picture } = presetOf(id)
+  return { ...runScenario({ ...change(scenario), preset: id }), question: picture, was: runScenario(scenario) }
+}
+
+const withFaultKind = (kind: string) => (scenario) => {
+  const [{ node, at }] = scenario.world.faults
+  return withWorld({ ...scenario, until: 'auto' }, { faults: [{ kind, node, at, on: true }] })
+}
+const withValue = (id: string, value: number) => (scenario) =>
+  inputOf(scenario, id).set(scenario, [...scenario.variants.keys()], value)
+
+const textOf = (headline): string => normalizeSpaces(headlineText(headline))
+const tonesOf = ({ sentence }): string[] => sentence.flatMap((piece) => piece.tone ?? [])
+
+describe('with a frozen broker in the example of KIP-19', () => {
+  const run = runAfter('unanswered-request', withFaultKind('pause'))
+
+  test('the record waits forever, which is a failure, and nothing is added', () => {
+    const headline = headlineOf(run, [0, 1])
+    expect(textOf(headline)).toBe('The record waits forever with Kafka 0.8.2, and fails after 30 s with Kafka 0.9')
+    expect(tonesOf(headline)).toEqual(['bad', 'setting'])
+  })
+
+  test('the wait that never ends is more serious than the error', () =>
+    expect(measuresBySeverity(run)[0]).toBe('slowest'))
+})
+
+test('an all-clear is followed by the harm of the edit, whose words lead to its measure', () => {
+  const headline = headlineOf(runAfter('duplicates', withFaultKind('black hole')), [0, 1])
+  expect(textOf(headline)).toBe('In both variants, the log has no duplicates, but the record fails after 120 s')
+  expect(tonesOf(headline)).toEqual(['plain', 'bad'])
+  const [{ from, to, action }] = headline.linkedWords
+  expect(textOf({ sentence: headline.sentence.slice(from, to) })).toBe('the record fails after 120 s')
+  expect(action).toEqual({ kind: 'measure', measure: 'slowest' })
+})
+
+test('a new problem is added although no record is lost', () =>
+  expect(
+    textOf(headlineOf(runAfter('thousand-at-200', withValue('controller.quorum.request.timeout.ms', 200)), [0, 1])),
+  ).toMatch(/\. The quorum never has a leader again with Kafka 3\.9\.1$/))
+
+test('a failure that the example already had is not added', () =>
+  expect(headlineOf(runAfter('missing-topic', withValue('max.block.ms', 6000)), [0, 1]).linkedWords).toBeUndefined())
+
+test('if other seeds disagree, the headline loses its green, says in how many runs, and replaces the note', () => {
+  const run = runAfter('return-of-a-node', withValue('controller.quorum.fetch.timeout.ms', 10_000))
+  expect(tonesOf(headlineOf(run, [1, 2]))).toEqual(['good'])
+  const tested = analyzed(run, [1, 2])
+  const headline = headlineOf(tested, [1, 2])
+  expect(textOf(headline)).toMatch(
+    /the quorum holds no elections, but in \d+ of \d+ runs the quorum holds 1 unnecessary/,
+  )
+  expect(tonesOf(headline)).toEqual(['plain', 'bad'])
+  expect(headline.linkedWords.map(({ action }) => action.kind)).toEqual(['case'])
+  expect(notesOf(tested, [1, 2]).map(({ id }) => id)).not.toContain('odds')
+})

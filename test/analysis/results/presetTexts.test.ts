@@ -1,0 +1,48 @@
+// The wording of results and events, on the presets. test/stories has their data.
+
+import { expect, test } from 'vitest'
+import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
+import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { notableRows } from '../../../src/analysis/results/story/notableEvents.ts'
+import { tableTextOf } from '../../../src/analysis/results/text/tableText.ts'
+import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { declarationOf, ruleOf } from '../../../src/base/core/trace/trace.ts'
+import { allPresets } from '../../../src/base/scenario/findPreset.ts'
+import { labs } from '../../support/labs.ts'
+import { analyzedPreset } from '../../support/presetRuns.ts'
+import { transcript } from '../../support/transcript.ts'
+
+const presetsOf = (lab: string) => allPresets().filter(({ scenario }) => scenario.lab === lab)
+const expectLines = (lines: string[], file: string) =>
+  expect(`${normalizeSpaces(lines.join('\n'))}\n`).toMatchFileSnapshot(`texts/${file}.txt`)
+
+test.each(labs)('the headlines and tables of $name', async ({ name }) => {
+  const lines = presetsOf(name).flatMap(({ id, scenario }) => {
+    const run = analyzedPreset(scenario)
+    expect(transcript(run), id).not.toMatch(/undefined|NaN|Infinity|\[object/)
+    for (const { sentence, decidingInputs } of run.analysis.answers.flatMap(({ explanations }) =>
+      Object.values(explanations),
+    )) {
+      for (const { key = '' } of decidingInputs)
+        expect(toPlainText(sentence), id).toContain(key.replace(/^consumer\./, ''))
+    }
+    return [
+      id,
+      `  ${headlineText(headlineOf(run, comparedOf(run)))}`,
+      ...tableTextOf(run).map((row) => `  ${row.map(toPlainText).join(' | ')}`),
+    ]
+  })
+  await expectLines(lines, `${name}.answers`)
+})
+
+test.each(labs)('a sentence for each kind of event and rule of $name', async ({ name }) => {
+  const lines = new Map<string, string>()
+  for (const { model, traces } of presetsOf(name).map(({ scenario }) => analyzedPreset(scenario)))
+    for (const trace of traces)
+      for (const row of notableRows(trace)) {
+        const key = `${declarationOf(trace, row).name} (${ruleOf(trace, row).id})`
+        if (!lines.has(key)) lines.set(key, `${key}: ${model.events.sentence(trace, row)}`)
+      }
+  await expectLines([...lines.values()].sort(), `${name}.events`)
+})

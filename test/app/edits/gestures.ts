@@ -1,0 +1,113 @@
+// Lists what a user can do to the page's scenario in one gesture, and does it through the page's own store.
+
+import { barFieldsOf } from '../../../src/app/scenario/inputs/barFields.ts'
+import { sliderRangeOf } from '../../../src/app/scenario/inputs/InputSlider.tsx'
+import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
+import { shownInputsOf } from '../../../src/app/scenario/inputs/shownInputs.ts'
+import { edit, endGesture } from '../../../src/app/state/edits.ts'
+import { askForFault, closeFaultMenu, useFaultMenu } from '../../../src/app/state/faultMenu.ts'
+import { comparedIn } from '../../../src/app/state/results.ts'
+import { appState } from '../../../src/app/state/state.ts'
+import { applyNamedInput } from '../../../src/app/state/typing.ts'
+import { visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
+import { editSteps } from '../../../src/app/steps/editSteps.ts'
+import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
+import { addFault } from '../../../src/base/scenario/edit/edit.ts'
+import { removeFaults, updateFaults } from '../../../src/base/scenario/edit/faultGroups.ts'
+import { kindsToAdd, preselectedSubjectOf, usualKindsOf } from '../../../src/base/scenario/faultChoices.ts'
+import { faultSubjectsOf } from '../../../src/base/scenario/faultSubjects.ts'
+import { formatInputValue, parseInput } from '../../../src/base/scenario/inputs/input.ts'
+import { setInput } from '../../../src/base/scenario/inputs/inputs.ts'
+import { labOf } from '../../../src/base/scenario/labs.ts'
+
+export type UserEdit = { readonly name: string; readonly perform: () => void }
+
+const WINDOW_WIDTH = 1440
+
+/** Returns the edits of the scenario that the page shows now. */
+export const listEdits = (): UserEdit[] => [...changedFaults(), ...addedFaults(), ...removedSteps(), ...movedSliders()]
+
+const commandOf = (scenario, kind): string => labOf(scenario).faults[kind].usual?.[0] ?? kind
+
+function changedFaults(): UserEdit[] {
+  const { scenario } = appState().draft
+  const { faults: sharedLane, groups } = visibleLanes(appState())
+  const bars = [sharedLane, ...groups.flatMap(({ lanes }) => lanes)].flatMap((lane) => lane?.bars ?? [])
+  return bars.flatMap(({ faults, label }) => {
+    const current = scenario.world.faults[faults[0]].kind
+    const offered = faultSubjectsOf(scenario).find(({ kinds }) => kinds.includes(current))?.kinds ?? [current]
+    const kinds = usualKindsOf(labOf(scenario), offered, current).filter((kind) => kind !== current)
+    const bar = `fault ${faults[0] + 1} (${label})`
+    const changes = kinds.map((kind) => ({
+      name: `Change ${bar}: ${commandOf(scenario, kind)}`,
+      perform: () => edit((before) => updateFaults(before, faults, { kind })),
+    }))
+    return [...changes, { name: `Remove ${bar}`, perform: () => edit((before) => removeFaults(before, faults)) }]
+  })
+}
+
+function addedFaults(): UserEdit[] {
+  const { scenario } = appState().draft
+  askForFault()
+  const { request } = useFaultMenu.getState()
+  closeFaultMenu()
+  if (!request) return []
+  const { site, at } = request
+  const subject = preselectedSubjectOf(scenario, site, at)
+  return usualKindsOf(labOf(scenario), kindsToAdd(scenario, site, subject, at)).map((kind) => ({
+    name: `Add a fault to ${subject.name} at ${at / 1000} s: ${commandOf(scenario, kind)}`,
+    perform: () => edit((before) => addFault(before, { kind, node: 0, ...subject.fields, at, on: true })),
+  }))
+}
+
+function removedSteps(): UserEdit[] {
+  const { run } = appState()
+  const { steps } = run.model
+  if (!steps) return []
+  return steps.headingsOf(run).map(({ description }, index) => ({
+    name: `Remove step ${index + 1} (${description})`,
+    perform: () => editSteps((scenario) => steps.withSteps(scenario, index, 1)),
+  }))
+}
+
+function movedSliders(): UserEdit[] {
+  const { draft, run, view } = appState()
+  const { scenario } = draft
+  const drawn = comparedIn(run, view.chosen.compared).filter((variant) => variant !== undefined)
+  const shown = shownInputsOf(scenario, layOutInputs(scenario).rows)
+  const sliders = barFieldsOf(shown, scenario, drawn, WINDOW_WIDTH).filter(({ input }) => sliderRangeOf(input))
+  return sliders.flatMap(({ input, variants, isSplit }) => {
+    const [least, most] = sliderRangeOf(input)
+    const now = Number(input.get(scenario, variants[0]) ?? most)
+    const targets = [now / 10, now === 0 ? 1 : now * 10].map((value) =>
+      Math.round(Math.min(Math.max(value, least), most)),
+    )
+    const values = targets.map((target) => furthestAccepted(scenario, input, variants, now, target))
+    const where = isSplit ? ` in variant ${variants.map((variant) => variant + 1).join(' and ')}` : ''
+    return [...new Set(values)]
+      .filter((value) => value !== now)
+      .map((value) => ({
+        name: `Move ${input.label}${where} from ${formatInputValue(input, now)} to ${formatInputValue(input, value)}`,
+        perform: () => {
+          applyNamedInput(input, variants, String(value))
+          endGesture()
+        },
+      }))
+  })
+}
+
+/** A slider that is dragged too far stays at the last value that Kafka accepts. Returns that value. */
+function furthestAccepted(scenario, input, variants, from: number, target: number): number {
+  const isAccepted = (value: number): boolean =>
+    variants.every((variant) => 'value' in parseInput(input, scenario, variant, String(value), input.id)) &&
+    configRejectionsOf(setInput(scenario, input, variants, value)).length === 0
+  if (isAccepted(target)) return target
+  let accepted = from
+  let refused = target
+  while (Math.abs(refused - accepted) > 1) {
+    const middle = Math.round((accepted + refused) / 2)
+    if (isAccepted(middle)) accepted = middle
+    else refused = middle
+  }
+  return accepted
+}

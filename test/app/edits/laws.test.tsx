@@ -1,0 +1,81 @@
+// Makes every first edit of the gallery's examples, and pairs of edits. The files in texts/ have what the page then says.
+// After a change of any wording, write them again with `npx vitest run test/app/edits -u`, and read what differs.
+
+import { describe, expect, test } from 'vitest'
+import { documents } from '../../../src/analysis/documents/documents.ts'
+import { uniform } from '../../../src/base/core/random.ts'
+import { presetOf } from '../../../src/base/scenario/findPreset.ts'
+import { cardIds } from '../../support/examples.ts'
+import { labs } from '../../support/labs.ts'
+import { SEED } from '../../support/propertySeed.ts'
+import { sampledRuns } from '../../support/sample.ts'
+import { listEdits } from './gestures.ts'
+import { brokenLawsOf } from './laws.ts'
+import { formatScreen, readScreen } from './screen.ts'
+import { openExample, tryEdit } from './session.ts'
+
+const PAIRS_PER_EXAMPLE = 10
+
+function summarize(name, before, after) {
+  return {
+    name,
+    text: formatScreen(name, after),
+    problems: brokenLawsOf(before, after).map((problem) => `${name}: ${problem}`),
+    hasFallback: after.explanations.some(({ isFallback }) => isFallback),
+  }
+}
+
+const summariesById = new Map()
+
+/** Returns a summary of the example as it opens, and of each first edit. The runs are too large to keep. */
+async function firstEditsOf(id: string) {
+  if (!summariesById.has(id)) {
+    const opened = await openExample(id)
+    const edited = listEdits().map((edit) => tryEdit(edit, () => summarize(edit.name, opened, readScreen())))
+    summariesById.set(id, [summarize('As it opens', opened, opened), ...edited])
+  }
+  return summariesById.get(id)
+}
+
+function randomEdit(...keys) {
+  const edits = listEdits()
+  return edits[Math.floor(uniform(SEED, ...keys) * edits.length)]
+}
+
+describe.each(labs.map(({ name }) => ({ lab: name })))('lab $lab', ({ lab }) => {
+  const ids = cardIds.filter((id) => presetOf(id).scenario.lab === lab)
+
+  test.each(ids)('each first edit of %s keeps the laws', async (id) => {
+    const summaries = await firstEditsOf(id)
+    expect(summaries.length).toBeGreaterThan(5)
+    expect(summaries.flatMap(({ problems }) => problems)).toEqual([])
+  })
+
+  test.each(ids)('two edits in a row of %s keep the laws', async (id) => {
+    await openExample(id)
+    for (let pair = 0; pair < sampledRuns(PAIRS_PER_EXAMPLE); pair++) {
+      const first = randomEdit(id, 'first', pair)
+      const { problems } = tryEdit(first, () => {
+        const between = readScreen()
+        const second = randomEdit(id, 'second', pair)
+        return tryEdit(second, () => summarize(`${first.name}, then ${second.name}`, between, readScreen()))
+      })
+      expect(problems).toEqual([])
+    }
+  })
+
+  test('at most 1 of 20 edits needs the fallback, and none in the example of a document', async () => {
+    for (const id of ids) {
+      const summaries = await firstEditsOf(id)
+      const fallbacks = summaries.filter(({ hasFallback }) => hasFallback).map(({ name }) => name)
+      const isOfDocument = documents.some(({ example }) => example === id)
+      const allowed = isOfDocument ? 0 : Math.floor(summaries.length / 20)
+      expect(fallbacks.slice(allowed), id).toEqual([])
+    }
+  })
+})
+
+test.each(cardIds)('the texts after each first edit of %s', async (id) => {
+  const summaries = await firstEditsOf(id)
+  await expect(summaries.map(({ text }) => text).join('\n')).toMatchFileSnapshot(`texts/${id}.txt`)
+})

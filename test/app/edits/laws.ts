@@ -1,0 +1,127 @@
+// What holds for the page after any edit. Each function returns a sentence for each way in which a screen breaks its law.
+
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { headlineOf } from '../../../src/analysis/results/headline/headline.ts'
+import { describeNoResult } from '../../../src/analysis/results/headline/noResult.ts'
+import { mainStatementOf } from '../../../src/analysis/results/headline/sentences.ts'
+import { headlineVariantsOf } from '../../../src/analysis/results/headline/worstVariant.ts'
+import { isBad } from '../../../src/analysis/results/measures.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { storyMeasureOf } from '../../../src/analysis/results/story/story.ts'
+import { termOf } from '../../../src/base/core/timers.ts'
+import { isUnchangedPreset } from '../../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { labOf } from '../../../src/base/scenario/labs.ts'
+import { parse } from '../../../src/base/scenario/parse/parse.ts'
+import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
+import type { Screen } from './screen.ts'
+
+/** `before` is the screen before the edit. */
+export const brokenLawsOf = (before: Screen, after: Screen): string[] => [
+  ...measureChanges(before, after),
+  ...misleadingHeadline(after),
+  ...missingLanes(after),
+  ...settingsWithoutEffect(after),
+  ...stepsOutOfOrder(after),
+  ...brokenTexts(after),
+]
+
+const drawnVariantsOf = ({ compared }: Screen): number[] => compared.filter((variant) => variant !== undefined)
+
+function measureChanges(before: Screen, after: Screen): string[] {
+  const { measure } = before.run.question
+  const isHealthy = ({ readings }): boolean => readings.every((each) => !Object.values(each).some(isBad))
+  const startedHealthy = isHealthy(after.was ?? before.run)
+  const hasMeasure = drawnVariantsOf(after).every((variant) => after.run.readings[variant][measure])
+  if (startedHealthy || !hasMeasure) return []
+  const shown = [after.run.question.measure, storyMeasureOf(after.run, after.compared)]
+  return shown.filter((id) => id !== measure).map((id) => `The measure changes from ${measure} to ${id}.`)
+}
+
+/** The headline starts with the measure that is drawn. An all-clear in it is neither green nor alone next to another problem. */
+function misleadingHeadline(screen: Screen): string[] {
+  const { run, compared, headline } = screen
+  if (isUnchangedPreset(run.scenario) || describeNoResult(run, headlineVariantsOf(run, compared))) return []
+  const { measure } = run.question
+  const drawn = drawnVariantsOf(screen).map((variant) => run.readings[variant])
+  if (!drawn.some((readings) => readings[measure])) return []
+  if (mainStatementOf(run, compared).id !== measure) return [`The headline is not about ${measure}: ${headline}`]
+  const { measures } = labOf(run.scenario)
+  const isAllClear = drawn.every((readings) => !isBad(readings[measure]))
+  const isBroken = drawn.some((readings) =>
+    Object.keys(readings).some((id) => isBad(readings[id]) && !measures[id].isHarmless && !readings[id].isHealthy),
+  )
+  if (!isAllClear || !isBroken) return []
+  const { sentence, linkedWords } = headlineOf(run, compared)
+  const isGreen = sentence.every((piece) => piece.tone !== 'bad') && sentence.some((piece) => piece.tone === 'good')
+  return !linkedWords || isGreen ? [`An all-clear hides a problem: ${headline}`] : []
+}
+
+/** A timer counts as named if the line lists it, or if the text has its name or its key. */
+function missingLanes(screen: Screen): string[] {
+  const { run, explanations, groups } = screen
+  return explanations.flatMap(({ text, timers = [], variant }) => {
+    const index = variant?.index ?? screen.compared[0]
+    const declared = run.model.timers?.(run.scenario, index) ?? []
+    const hasLane = (id): boolean => groups[index].lanes.some((lane) => lane.id === `timer ${id}`)
+    const namesOf = (timer): string[] => [termOf(timer), timer.input].filter((name) => /[ ._]/.test(name ?? ''))
+    const drawnNames = declared.filter(({ id }) => hasLane(id)).flatMap(namesOf)
+    // "Broker session timeout" contains "session timeout", which is another timer.
+    const rest = drawnNames
+      .toSorted((a, b) => b.length - a.length)
+      .reduce((left, name) => left.replaceAll(name.toLowerCase(), '…'), text.toLowerCase())
+    const inText = declared.filter((timer) => namesOf(timer).some((name) => rest.includes(name.toLowerCase())))
+    const named = new Set([...timers, ...inText.map(({ id }) => id)])
+    return [...named].filter((id) => !hasLane(id)).map((id) => `The timer ${id} has no lane: ${text}`)
+  })
+}
+
+/** Each sentence is tried once for an example and a setting, whatever its numbers are. */
+const triedSentences = new Set<string>()
+
+function settingsWithoutEffect(screen: Screen): string[] {
+  const { run } = screen
+  const measure = storyMeasureOf(run, screen.compared)
+  return drawnVariantsOf(screen).flatMap((variant) => {
+    const { endedBy, text } = writtenExplanationOf(run, variant, measure) ?? {}
+    if (!endedBy) return []
+    const key = [run.scenario.title, endedBy, text.replace(/\d+/g, '')].join()
+    if (triedSentences.has(key)) return []
+    triedSentences.add(key)
+    return changesWait(run, variant, measure, endedBy) ? [] : [`Another ${endedBy} does not change the wait: ${text}`]
+  })
+}
+
+function changesWait(run, variant: number, measure: string, id: string): boolean {
+  const alone = { ...variantAlone(run.scenario, variant), until: run.until }
+  const input = inputOf(alone, id)
+  const value = input?.get(alone, 0)
+  if (typeof value !== 'number') return false
+  return [Math.floor(value / 2), Math.max(2 * value, 1)].some((other) => {
+    const parsed = parse(input.set(alone, [0], other))
+    if (!('scenario' in parsed)) return false
+    const [readings] = runScenario(parsed.scenario, { extend: false }).readings
+    return readings[measure]?.value !== run.readings[variant][measure]?.value
+  })
+}
+
+function stepsOutOfOrder({ why }: Screen): string[] {
+  return why.stories.flatMap(({ steps }) => {
+    const told = [...why.beginning, ...steps]
+    const early = told.filter(({ at }, n) => n > 0 && at < told[n - 1].at)
+    return early.map(({ text }) => `Why goes back in time: ${text}`)
+  })
+}
+
+function brokenTexts({ title, headline, explanations, why }: Screen): string[] {
+  const sentences = explanations.map(({ text }) => text)
+  const steps = [...why.beginning, ...why.stories.flatMap((story) => story.steps)].map(({ text }) => text)
+  const broken = [title, headline, ...sentences, ...steps].filter((text) =>
+    /undefined|NaN|Infinity|\[object/.test(text),
+  )
+  const problems = broken.map((text) => `A value is missing: ${text}`)
+  if (sentences.length === 0 || !sentences.every((text) => /\S\.$/.test(text)))
+    problems.push(`An explanation is no sentence: ${sentences}`)
+  if (headline.includes('“')) problems.push(`A variant has a quoted name: ${headline}`)
+  return problems
+}

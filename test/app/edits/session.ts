@@ -1,0 +1,28 @@
+// Opens an example in the page's store, as a click in the gallery does, and makes edits to it.
+
+import { loadPage } from '../../../src/app/state/loadPage.ts'
+import { startWorker } from '../../../src/app/state/run.ts'
+import { appState, initialAppState, setAppState } from '../../../src/app/state/state.ts'
+import { replaceScenario } from '../../../src/app/state/undo.ts'
+import { presetOf } from '../../../src/base/scenario/findPreset.ts'
+import { replyTo } from '../../support/worker.ts'
+import type { UserEdit } from './gestures.ts'
+import { readScreen, type Screen } from './screen.ts'
+
+export async function openExample(id: string): Promise<Screen> {
+  const { scenario } = presetOf(id)
+  const page = await loadPage(scenario.lab)
+  setAppState({ ...initialAppState, draft: { scenario, page, invalidInputs: {} } }, true)
+  startWorker((onReply) => ({ send: (request) => onReply(replyTo(request)), close: () => undefined }))
+  replaceScenario(scenario, page)
+  return readScreen()
+}
+
+/** Makes an edit, calls `read` while the page shows its result, and then puts the page back as it was. */
+export function tryEdit<Result>(edit: UserEdit, read: () => Result): Result {
+  const state = appState()
+  edit.perform()
+  const result = read()
+  setAppState(state, true)
+  return result
+}

@@ -1,0 +1,106 @@
+// A trial that is reused, or that ends once its system has recovered, has the result of a plain one.
+
+import { expect, test } from 'vitest'
+import { perform } from '../../../src/analysis/results/runScenario.ts'
+import { Cases } from '../../../src/analysis/trials/cases.ts'
+import { CaseCheck, runJobs } from '../../../src/analysis/trials/check.ts'
+import { absenceOf } from '../../../src/analysis/trials/requirement.ts'
+import { KnownTrials } from '../../../src/base/runs/knownTrials.ts'
+import { extend, finish, isSettled, Runner } from '../../../src/base/runs/outcome.ts'
+import { attemptsOf, runTrials } from '../../../src/base/runs/trials.ts'
+import { engine } from '../../../src/labs/failover/engine.ts'
+import { model } from '../../../src/labs/failover/model.ts'
+import { dice, randomSetup, randomSetupWithConsumers, seeds } from '../../labs/failover/random.ts'
+import { read, run } from '../../labs/failover/run.ts'
+import { sampledRuns } from '../../support/sample.ts'
+
+/** Every second system has consumers, and every fifth is so busy that its runs are reduced. */
+function setupOf(seed) {
+  const { workload, faults, ...setup } = (seed % 2 ? randomSetup : randomSetupWithConsumers)(seed)
+  const busy = seed % 5 === 0 && { recordEvery: undefined, rate: 3000, timePerRecord: 0 }
+  // A fault without an end is what makes a trial continue.
+  const endless = { kind: dice(seed).pick(['kill', 'black hole', 'pause']), node: 0, at: 10_000 }
+  return JSON.parse(
+    JSON.stringify({
+      ...setup,
+      until: 'auto',
+      workload: { ...workload, ...busy },
+      faults: workload.replicas > setup.config['min.insync.replicas'] ? [endless, ...faults.slice(3)] : faults,
+    }),
+  )
+}
+
+function trialOf(setup, config = {}) {
+  const cases = new Cases(model, read({ ...setup, config: { ...setup.config, ...config } }).scenario)
+  return cases.trialOf(cases.first(2)[1])
+}
+
+let freshTrials = 0
+/** A unique cache key forces a new run. */
+function freshResultOf(trial) {
+  const source = `fresh ${freshTrials++}`
+  return finish(runTrials(engine, [{ ...trial, source, deadline: { ...trial.deadline, source } }]))[0]
+}
+
+const delivery = (ms) => ({ 'delivery.timeout.ms': ms })
+
+test('a result that is reused for another delivery timeout equals a fresh one', () => {
+  let reused = 0
+  for (const seed of seeds(sampledRuns(200))) {
+    const [shorter, first, longer] = [11_000, 20_000, 300_000].map((ms) => trialOf(setupOf(seed), delivery(ms)))
+    const known = new KnownTrials()
+    known.add(first, freshResultOf(first))
+    expect(known.get(shorter)).toBeUndefined()
+    if (!known.get(longer)) continue
+    reused++
+    expect(known.get(longer), `seed ${seed}`).toEqual(freshResultOf(longer))
+  }
+  expect(reused).toBeGreaterThanOrEqual(sampledRuns(200) / 8)
+})
+
+test('a trial that ends when its system has recovered reports the same problems as a full-length one', () => {
+  const problemsOf = ({ readings: [readings] }) =>
+    Object.entries(readings).flatMap(([id, { value, severity }]) => (severity === 'none' ? [] : [[id, value]]))
+  let early = 0
+  for (let seed = 1; seed <= sampledRuns(300) || (early < 3 && seed <= 300); seed++) {
+    const trial = trialOf(setupOf(seed))
+    const short = finish(attemptsOf(engine, trial))
+    if (short.until === trial.plan.until) continue
+    const runner = new Runner(engine, trial.plan, trial.plan.inputs, false, true)
+    const whole = finish(extend(runner, finish(runner.runFor(trial.plan.until))))
+    early += Number(short.until < whole.until)
+    expect.soft([isSettled(short), problemsOf(short)], `seed ${seed}`).toEqual([isSettled(whole), problemsOf(whole)])
+  }
+  expect(early).toBeGreaterThanOrEqual(3)
+})
+
+test.each(seeds(sampledRuns(20)))('system %i: if all runs are equal, narrowing in on one finds no failure', (seed) => {
+  const { below, pick } = dice(seed)
+  const faults = [{ kind: pick(['kill', 'pause', 'black hole']), node: 0, at: 10_000 }]
+  const config = { 'request.timeout.ms': pick([2000, 5000]) }
+  const setup = { seed, kafka: pick(['2.8', '3.9', '4.4']), workload: { recordEvery: 50 }, faults, config }
+  // With a deadline near the outage, only some timings fail.
+  const deadline = delivery(run(setup).values.outage + below(4000))
+  const { scenario } = read({ ...setup, until: 'auto', config: { ...config, ...deadline } })
+  const check = new CaseCheck(new Cases(model, scenario), [absenceOf(scenario, 'failed')])
+  perform(runJobs(check.first()))
+  perform(check.testFully([]))
+  const [{ failed, worst }] = check.tallies
+  // A check always narrows in on a hint.
+  perform(check.testFully([worst]))
+  expect(check.tallies[0].failed > 0).toBe(failed > 0)
+})
+
+test('unmetFaults is empty if mayHaveUnmetFaults is false', () => {
+  for (const seed of seeds(sampledRuns(200))) {
+    const { trace, scenario } = run(randomSetup(seed))
+    if (!model.mayHaveUnmetFaults(scenario)) expect(model.unmetFaults(trace, scenario), `seed ${seed}`).toEqual([])
+  }
+})
+
+test('the oldest results are dropped at the limit of size', () => {
+  const known = new KnownTrials(1000)
+  const trials = seeds(100).map((n) => ({ plan: { until: 1 }, source: `scenario ${n}` }))
+  for (const trial of trials) known.add(trial, { events: 1 })
+  expect([known.get(trials[0]), known.get(trials[99])]).toEqual([undefined, { events: 1 }])
+})

@@ -1,0 +1,38 @@
+// The library's types accept what the docs describe. The type checker does a part of these tests.
+
+import { expect, expectTypeOf, test } from 'vitest'
+import type schema from '../../../public/scenario.schema.json'
+import { parse, run, type Scenario, type ScenarioFile } from '../../../src/entry/library/index.ts'
+import { command, review } from '../../support/smallBudgetEntries.ts'
+
+test('ScenarioFile has each field of the schema, nodes without names, and only real labs', () => {
+  expectTypeOf<keyof ScenarioFile>().toEqualTypeOf<keyof typeof schema.properties>()
+  const quorum: ScenarioFile = { lab: 'quorum', world: { nodes: [{}, {}, {}, { observer: true }] } }
+  expect(parse(quorum).world.nodes[3].observer).toBe(true)
+  // @ts-expect-error
+  expect(() => parse({ lab: 'failovr' } satisfies ScenarioFile)).toThrow('failover')
+})
+
+test('the nodes of a ScenarioFile can be read as those of a Scenario', () => {
+  const namesOf = (file: ScenarioFile): string[] =>
+    typeof file.world?.nodes === 'object' ? file.world.nodes.map((node) => node.name) : []
+  const nodesOf = (file: ScenarioFile): Scenario['world']['nodes'] | number | undefined => file.world?.nodes
+  const nodes = [{ name: 'a' }]
+  expect([namesOf({ world: { nodes } }), nodesOf({ world: { nodes } })]).toEqual([['a'], nodes])
+})
+
+test('a result has the values of targets in both places, and its scenario gives the same result', async () => {
+  const targets = { producer: 'librdkafka', ackTimeout: 4000, socketTimeout: 9000, queueRecords: 50 }
+  const result = run({ lab: 'failover', until: 2000, targets })
+  expect(result.scenario.targets).toEqual(targets)
+  expect(result.scenario.variants[0].config.cluster).toMatchObject({ 'topic.request.timeout.ms': 4000 })
+  expect(run(result.scenario)).toEqual(result)
+  const { stdout } = await command('run - --quick --format json', JSON.stringify(result.scenario))
+  expect(JSON.parse(stdout).scenario.targets).toEqual(targets)
+})
+
+test('a quick review is that of the command', async () => {
+  const system: ScenarioFile = { lab: 'failover', review: { without: ['brokers-restart'] } }
+  const { stdout } = await command('review - --quick --format json', JSON.stringify(system))
+  expect(review(system, { quick: true })).toEqual(JSON.parse(stdout))
+})
