@@ -1,7 +1,6 @@
 // Provides all labs at once, for the command and the library.
 
-import type { LabParts, PartName } from '../base/scenario/labs.ts'
-import { labSummaryOf, provideLabs, providePart } from '../base/scenario/labs.ts'
+import { type LabParts, labSummaryOf, type PartName, provideLabs, providePart } from '../base/scenario/labs.ts'
 import { choices as clientChoices } from './client/choices.ts'
 import { clusterOf as clientCluster } from './client/cluster.ts'
 import { doctor as clientDoctor } from './client/doctor/doctor.ts'

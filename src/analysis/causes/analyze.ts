@@ -1,13 +1,11 @@
 // The whole analysis of a run: its table, and then what to set. The page loads this file once the table is complete.
 
-import type { Experiment } from '../../base/runs/trial.ts'
-import { together } from '../../base/runs/trial.ts'
+import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Advice, Analysis } from '../results/analysis.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { adviceFor } from './advice.ts'
-import type { TestedTable } from './testTable.ts'
-import { testTable } from './testTable.ts'
+import { type TestedTable, testTable } from './testTable.ts'
 
 export function* withAdvice(run: Run, { table, variants }: TestedTable): Experiment<Analysis> {
   function* adviceOf(isTested: boolean, index: number): Experiment<Advice[]> {

@@ -2,15 +2,13 @@
 
 import { isTimeoutKey, type Timer } from '../../base/core/timers.ts'
 import { INJECTED_FAULT, rules } from '../../base/core/trace/rules.ts'
-import type { Trace } from '../../base/core/trace/trace.ts'
-import { armedByOf, causeOf, ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
+import { armedByOf, causeOf, ruleOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Share, WaitPart } from '../results/waits/wait.ts'
 import { type WaitContext, waitContextOf } from '../results/waits/waitContext.ts'
-import type { EndedPart } from '../results/waits/waitEnds.ts'
-import { endedPartsOf, endedSharesOf, withoutFillingBackoffs } from '../results/waits/waitEnds.ts'
+import { type EndedPart, endedPartsOf, endedSharesOf, withoutFillingBackoffs } from '../results/waits/waitEnds.ts'
 import { defaultValues, factorsOf, idInForce, isDuration, isLimit, keyInForce } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 

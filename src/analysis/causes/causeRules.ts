@@ -16,8 +16,7 @@ import {
   weakensGuarantee,
 } from './changes.ts'
 import { MAX_SEPARATE_FAULTS } from './neededFaults.ts'
-import type { Effect, Search } from './search.ts'
-import { FULL_GAIN, LARGE_GAIN, SMALL_GAIN } from './search.ts'
+import { type Effect, FULL_GAIN, LARGE_GAIN, type Search, SMALL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Evidence = Candidates & {

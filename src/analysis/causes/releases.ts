@@ -1,7 +1,6 @@
 // Names what a newer release changes about a result.
 
-import type { RichText } from '../../base/core/text/richText.ts'
-import { code, countWords, toPlainText } from '../../base/core/text/richText.ts'
+import { code, countWords, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { clientRoles, usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { releasesWith } from '../../base/kafka/settings/settings.ts'

@@ -1,8 +1,7 @@
 // Puts the result of a search for values into the form of advice.
 
 import type { Reading } from '../../base/core/measure.ts'
-import type { Experiment } from '../../base/runs/trial.ts'
-import { together, unless } from '../../base/runs/trial.ts'
+import { type Experiment, together, unless } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
 import { withSteps } from '../results/applied.ts'
@@ -15,10 +14,8 @@ import { parseRequirement } from '../trials/parseRequirement.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import { changeOf, goalOf, noteOf } from './change.ts'
 import { describeMove } from './effects.ts'
-import type { RowRequirement } from './probes.ts'
-import { Probes } from './probes.ts'
-import type { Chosen } from './valueSearch.ts'
-import { stepsOf, ValueSearch } from './valueSearch.ts'
+import { Probes, type RowRequirement } from './probes.ts'
+import { type Chosen, stepsOf, ValueSearch } from './valueSearch.ts'
 
 /** The cases in which a change is compared for its costs. */
 const COST_CASES = 2

@@ -9,15 +9,13 @@ import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
 import { inCase, type ShownCase } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
-import type { Run } from '../results/run.ts'
-import { isStopped } from '../results/run.ts'
+import { isStopped, type Run } from '../results/run.ts'
 import { explainedIn } from '../results/table.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
 import { holds } from '../trials/requirement.ts'
-import type { Length } from '../trials/tester.ts'
-import { trialOf } from '../trials/tester.ts'
+import { type Length, trialOf } from '../trials/tester.ts'
 
 export type CauseSubject = {
   readonly index: number

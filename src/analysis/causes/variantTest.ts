@@ -9,14 +9,19 @@ import type { Run } from '../results/run.ts'
 import { Cases, seedsFor } from '../trials/cases.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { Tester } from '../trials/tester.ts'
-import type { CauseFinding } from './cause.ts'
-import { findCause } from './cause.ts'
+import { type CauseFinding, findCause } from './cause.ts'
 import { explanationOf } from './explanation.ts'
 import { fixedBehaviorOf } from './releases.ts'
-import type { Sample } from './samples.ts'
-import { addSamples, isWide, worstOf } from './samples.ts'
-import type { CauseSubject } from './subject.ts'
-import { isMinorWait, isSameWait, missesRequirement, shownLengthOf, subjectInCase, subjectsOf } from './subject.ts'
+import { addSamples, isWide, type Sample, worstOf } from './samples.ts'
+import {
+  type CauseSubject,
+  isMinorWait,
+  isSameWait,
+  missesRequirement,
+  shownLengthOf,
+  subjectInCase,
+  subjectsOf,
+} from './subject.ts'
 
 /** The events that each part may take, if the variant is the only one. */
 const BUDGET = { seeds: 600_000, cause: 1_000_000 }

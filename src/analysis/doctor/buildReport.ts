@@ -9,8 +9,7 @@ import type { Run } from '../results/run.ts'
 import { barsOf } from './bars.ts'
 import { atMostRisky, unreadNotes, withCertainty, withCondition } from './certainty.ts'
 import { type CheckRunner, type Configuration, defaultAssumptions } from './check.ts'
-import type { Recheck } from './combinedFix.ts'
-import { withCombinedFix } from './combinedFix.ts'
+import { type Recheck, withCombinedFix } from './combinedFix.ts'
 import { conflictFindings } from './conflicts.ts'
 import { controllerFindings } from './controllerSettings.ts'
 import { type Examined, examine, examineLibrdkafka, withDiff } from './examine.ts'
@@ -18,15 +17,20 @@ import { bySeverity, rankFindings } from './findings.ts'
 import { componentNames, headlineOf } from './headline.ts'
 import { ignoredFindings } from './ignoredSettings.ts'
 import { shown } from './input/context.ts'
-import type { ConfigInput, Section } from './input/types.ts'
-import { isForLibrdkafka, isGuessed, keepsPolling, releaseOfSection } from './input/types.ts'
+import {
+  type ConfigInput,
+  isForLibrdkafka,
+  isGuessed,
+  keepsPolling,
+  releaseOfSection,
+  type Section,
+} from './input/types.ts'
 import { librdkafkaReport, librdkafkaVersionOf, unrecordedVersionOf } from './librdkafka/report.ts'
 import { namesCheck } from './names.ts'
 import { reauthenticationFindings, withSaslFindings } from './reauthentication.ts'
 import { repair } from './repair.ts'
 import { joinedByFix, withoutRepeats } from './repeats.ts'
-import type { Options, Report, SectionDraft, SectionReport } from './report.ts'
-import { failsInReview } from './report.ts'
+import { failsInReview, type Options, type Report, type SectionDraft, type SectionReport } from './report.ts'
 import { settingLinesOf, withOrigins } from './settingLines.ts'
 import { smallQuorumFindings } from './smallQuorum.ts'
 import { streamsFindings } from './streamsRules.ts'

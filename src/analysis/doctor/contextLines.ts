@@ -3,10 +3,8 @@
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { newestLibrdkafka } from '../../base/kafka/librdkafka/versions.ts'
 import { componentNames } from './headline.ts'
-import type { Fact } from './input/context.ts'
-import { frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
-import type { Section } from './input/types.ts'
-import { isGuessed, releaseOfSection } from './input/types.ts'
+import { type Fact, frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
+import { isGuessed, releaseOfSection, type Section } from './input/types.ts'
 import type { Report } from './report.ts'
 
 type ContextLine = {

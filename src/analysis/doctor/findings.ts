@@ -1,8 +1,9 @@
 // Runs the checks on a configuration, and ranks their findings.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
-import type { Check, CheckResult, SmokeTest } from './check.ts'
 import {
+  type Check,
+  type CheckResult,
   type CheckRunner,
   type Configuration,
   type Finding,
@@ -10,6 +11,7 @@ import {
   isAtLeast,
   type LabDoctor,
   type Setup,
+  type SmokeTest,
   severities,
 } from './check.ts'
 import { describeSources, isSetByFile } from './frameworkDefaults.ts'

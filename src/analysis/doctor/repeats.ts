@@ -3,8 +3,7 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
-import type { RichText } from '../../base/core/text/richText.ts'
-import { joinRichText } from '../../base/core/text/richText.ts'
+import { joinRichText, type RichText } from '../../base/core/text/richText.ts'
 import type { Report, ReportedFinding, SectionReport } from './report.ts'
 
 /** What Kafka rejects is stated for each of its lines. */

@@ -20,17 +20,18 @@ import { Baseline } from '../trials/compare.ts'
 import { type FixGoal, firstFix } from '../trials/fix.ts'
 import { absenceOf, holds } from '../trials/requirement.ts'
 import { trialOf } from '../trials/tester.ts'
-import type {
-  CheckResult,
-  CheckRunner,
-  Configuration,
-  Fix,
-  SettingChange,
-  Setup,
-  SmokeResult,
-  SmokeTest,
+import {
+  type AllReadings,
+  type CheckResult,
+  type CheckRunner,
+  CORRECTED,
+  type Configuration,
+  type Fix,
+  type SettingChange,
+  type Setup,
+  type SmokeResult,
+  type SmokeTest,
 } from './check.ts'
-import { type AllReadings, CORRECTED } from './check.ts'
 import { frameworkDefaultOf } from './frameworkDefaults.ts'
 import { keepingKeys } from './guessedKeys.ts'
 import { harmOf } from './harm.ts'

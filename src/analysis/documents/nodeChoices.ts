@@ -4,13 +4,13 @@
 // broker 2, broker 1, broker 3, and none is in its reconnect backoff. The KIP's pick is broker 3, and the trace says
 // which one the client took. This layer cannot import the client's model, so it finds events by name, as values.ts does.
 
-import type { Trace } from '../../base/core/trace/trace.ts'
 import {
   declarationOf,
   fieldOf,
   restFieldsOf,
   ruleOf,
   subjectAt,
+  type Trace,
   timeOfRow,
   wordAt,
 } from '../../base/core/trace/trace.ts'

@@ -1,14 +1,12 @@
 // The result of a run as plain data, for JSON, CSV and the library.
 
 import type { Readings } from '../../base/core/measure.ts'
-import type { RichText } from '../../base/core/text/richText.ts'
-import { toPlainText } from '../../base/core/text/richText.ts'
+import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { declarationOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Advice, Analysis, Spread, VariantAnswer } from '../results/analysis.ts'
-import { inCase } from '../results/analysis.ts'
+import { type Advice, type Analysis, inCase, type Spread, type VariantAnswer } from '../results/analysis.ts'
 import { writtenTextsOf } from '../results/explanations/lines.ts'
 import { headlineOf, headlineText } from '../results/headline/headline.ts'
 import { variantName } from '../results/headline/variantNames.ts'

@@ -10,8 +10,7 @@ import { timelineLanesOf } from '../results/picture/timelineLanes.ts'
 import { storyMomentOf } from '../results/shownMachine.ts'
 import { selectsOtherStory } from '../results/story/defaultSelection.ts'
 import { isStepBased } from '../results/text/instantText.ts'
-import type { ShownRun } from '../results/view.ts'
-import { detailsOf, initialEvent, initialRange, leavesRangeOpen, showsRealRun } from '../results/view.ts'
+import { detailsOf, initialEvent, initialRange, leavesRangeOpen, type ShownRun, showsRealRun } from '../results/view.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** The run with the question of its view, or else with the one that the page chooses for it. */

@@ -1,7 +1,6 @@
 // What the image and the Markdown card say about a run.
 
-import type { RichText } from '../../base/core/text/richText.ts'
-import { code } from '../../base/core/text/richText.ts'
+import { code, type RichText } from '../../base/core/text/richText.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { type ChangedValue, changedValuesOf } from '../../base/scenario/inputs/changedValues.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'

@@ -11,8 +11,7 @@ import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isExactIn } from '../results/measures.ts'
-import type { Moments, ValueSource } from '../results/values.ts'
-import { amountIn, isTrue, withValues } from '../results/values.ts'
+import { amountIn, isTrue, type Moments, type ValueSource, withValues } from '../results/values.ts'
 import type { SidesKey } from '../sweep/sides/tradeOff.ts'
 
 /** The kernel of KIP-601 and of the first screen, which ends a connection attempt after 127 s. */

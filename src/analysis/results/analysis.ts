@@ -1,8 +1,7 @@
 // What many runs show about a scenario: the cause of each result, the role of chance, and what to set.
 
 import type { Reading } from '../../base/core/measure.ts'
-import type { RichText } from '../../base/core/text/richText.ts'
-import { code } from '../../base/core/text/richText.ts'
+import { code, type RichText } from '../../base/core/text/richText.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'

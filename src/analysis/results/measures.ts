@@ -1,7 +1,6 @@
 // Chooses the measure that a run is about and the variants to compare, and formats readings.
 
-import type { Measure, Reading } from '../../base/core/measure.ts'
-import { severities } from '../../base/core/measure.ts'
+import { type Measure, type Reading, severities } from '../../base/core/measure.ts'
 import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber, toSignificant } from '../../base/core/text/number.ts'
@@ -14,8 +13,7 @@ import { amountsDiffer, thresholds } from './compare.ts'
 import { neverEnds, writeFigure } from './headline/readingWords.ts'
 import { toneOf } from './headline/resultTone.ts'
 import type { Compared, ShortResult } from './result.ts'
-import type { Run } from './run.ts'
-import { isStopped } from './run.ts'
+import { isStopped, type Run } from './run.ts'
 import { formatStop } from './text/instants.ts'
 
 export type Results = Pick<Run, 'scenario' | 'readings' | 'question'>

@@ -8,8 +8,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Analysis } from './analysis.ts'
 import type { LabModel } from './labModel.ts'
 import type { OwnRun } from './picture/realRun.ts'
-import type { Wait } from './waits/wait.ts'
-import { withoutOverlaps } from './waits/wait.ts'
+import { type Wait, withoutOverlaps } from './waits/wait.ts'
 
 export type Run = Outcome & {
   /** The measure and the timers to draw, which the page keeps across edits. By default, they are derived from the run. */

@@ -1,7 +1,6 @@
 // Runs a scenario or an experiment in this thread, for the command and the library.
 
-import type { Steps } from '../../base/runs/outcome.ts'
-import { finish } from '../../base/runs/outcome.ts'
+import { finish, type Steps } from '../../base/runs/outcome.ts'
 import { planOf } from '../../base/runs/plan.ts'
 import { runPlan } from '../../base/runs/runPlan.ts'
 import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'

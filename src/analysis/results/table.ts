@@ -1,7 +1,6 @@
 // The answer as a table: a row for each variant, a column for each measure that matters, and what decides.
 
-import type { Measure } from '../../base/core/measure.ts'
-import { failureWords } from '../../base/core/measure.ts'
+import { failureWords, type Measure } from '../../base/core/measure.ts'
 import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
@@ -10,7 +9,6 @@ import type { Spread } from './analysis.ts'
 import { toneOf } from './headline/resultTone.ts'
 import { topicsOf } from './headline/topics.ts'
 import { variantNamesOf } from './headline/variantNames.ts'
-import type { Results } from './measures.ts'
 import {
   amountOf,
   comparedOf,
@@ -21,14 +19,14 @@ import {
   isProblem,
   measureOf,
   measuresBySeverity,
+  type Results,
   rankOf,
 } from './measures.ts'
 import { rejectedClientOf } from './notes/rejectedClient.ts'
 import { formatRunLength, growsWithRun } from './notes/runLength.ts'
 import { isOpenCount, isTested } from './notes/untested.ts'
 import type { ResultTone } from './result.ts'
-import type { Run } from './run.ts'
-import { isStopped } from './run.ts'
+import { isStopped, type Run } from './run.ts'
 import { type ProblemCause, problemCausesOf } from './text/decidedBy.ts'
 import { formatStop } from './text/instants.ts'
 

@@ -1,8 +1,7 @@
 // What a run shows before the user chooses: the selected event, its causes and the visible range.
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
-import type { Range } from '../../base/core/range.ts'
-import { clipRange, lengthOf, spanning } from '../../base/core/range.ts'
+import { clipRange, lengthOf, type Range, spanning } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
@@ -15,8 +14,7 @@ import { differenceOf, isBad, measureOf, rankOf } from './measures.ts'
 import type { ExpandedLane } from './picture/shownLanes.ts'
 
 import type { Compared, EventRef } from './result.ts'
-import type { Run } from './run.ts'
-import { waitsIn } from './run.ts'
+import { type Run, waitsIn } from './run.ts'
 import { explainedIn } from './table.ts'
 import { extentOf } from './waits/extent.ts'
 import { partsOf, sharesOf } from './waits/wait.ts'

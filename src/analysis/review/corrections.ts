@@ -8,8 +8,7 @@
 //
 // Each such change is a correction: the search keeps it, and looks for the other values again.
 
-import type { Experiment } from '../../base/runs/trial.ts'
-import { together } from '../../base/runs/trial.ts'
+import { type Experiment, together } from '../../base/runs/trial.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { candidatesOf } from '../causes/candidates.ts'
@@ -18,8 +17,7 @@ import { optionOf } from '../causes/change.ts'
 import { readingGain } from '../causes/gain.ts'
 import { keysToChangeIn, type Probed, type ProbedRow, Probes, type RowRequirement } from '../causes/probes.ts'
 import { LARGE_GAIN } from '../causes/search.ts'
-import type { Target } from '../causes/valueSearch.ts'
-import { type Candidate, type Chosen, candidatesIn, stepsOf, ValueSearch } from '../causes/valueSearch.ts'
+import { type Candidate, type Chosen, candidatesIn, stepsOf, type Target, ValueSearch } from '../causes/valueSearch.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { Cases } from '../trials/cases.ts'
 import type { CaseCheck } from '../trials/check.ts'

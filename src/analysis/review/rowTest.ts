@@ -2,8 +2,7 @@
 // 20 to 80 runs. The test of a row ends early once it fails.
 
 import type { Reading, Readings } from '../../base/core/measure.ts'
-import type { Experiment, TrialResult } from '../../base/runs/trial.ts'
-import { unless } from '../../base/runs/trial.ts'
+import { type Experiment, type TrialResult, unless } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'

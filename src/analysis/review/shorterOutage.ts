@@ -9,7 +9,6 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { pauseHarms } from '../causes/pauseHarm.ts'
 import type { Probes, RowRequirement } from '../causes/probes.ts'
-import type { Target } from '../causes/valueSearch.ts'
 import {
   type Candidate,
   type Chosen,
@@ -17,6 +16,7 @@ import {
   isShorterTime,
   stepOf,
   stepsOf,
+  type Target,
   type ValueSearch,
   withoutMargin,
 } from '../causes/valueSearch.ts'

@@ -13,12 +13,10 @@ import type { Requirement } from '../results/requirementTypes.ts'
 import type { Headline } from '../results/result.ts'
 import { formatCondition, formatRequirement } from '../trials/requirement.ts'
 import { statusOfTally } from '../trials/tally.ts'
-import type { SweepAxis } from './axis.ts'
-import { formatPosition, nameOfAxis, ownPositionOf } from './axis.ts'
+import { formatPosition, nameOfAxis, ownPositionOf, type SweepAxis } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { ineffectiveOf } from './noEffect.ts'
-import type { PointFinding } from './points.ts'
-import { pointVerdictOf } from './points.ts'
+import { type PointFinding, pointVerdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { formatRoundRange, roundedInward } from './rangeWords.ts'
 import {
@@ -29,8 +27,7 @@ import {
   type Remark,
   scenarioOfRun,
 } from './runs.ts'
-import type { Sweep, VariantSweep } from './sweep.ts'
-import { isNothingTested, overlapOf, rareFailuresOf, safeRangesOf } from './sweep.ts'
+import { isNothingTested, overlapOf, rareFailuresOf, type Sweep, safeRangesOf, type VariantSweep } from './sweep.ts'
 
 /** A headline lists at most this many ranges, and the details explain as many. */
 const MAX_RANGES = 3

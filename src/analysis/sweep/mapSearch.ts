@@ -4,8 +4,7 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { runJobs } from '../trials/check.ts'
 import { gridOf } from './grid.ts'
-import type { Points, SweepPoint } from './points.ts'
-import { checksOf, holdsAt, witnessesOf } from './points.ts'
+import { checksOf, holdsAt, type Points, type SweepPoint, witnessesOf } from './points.ts'
 
 const MOST_COLUMNS = 31
 const MOST_ROWS = 21

@@ -1,7 +1,6 @@
 // Finds the axes of a sweep that change nothing.
 
-import type { PointFinding } from './points.ts'
-import { pointVerdictOf } from './points.ts'
+import { type PointFinding, pointVerdictOf } from './points.ts'
 import type { Sweep, TestedValue, VariantSweep } from './sweep.ts'
 
 /** Whether the values that were run have the same verdict, and the same results in the cases that they all have. */

@@ -8,8 +8,7 @@ import { statusOfTally } from '../trials/tally.ts'
 import type { Curve, CurvePoint, CurveResult } from './curve.ts'
 import type { Question } from './question.ts'
 import { describeReading, scenarioOfRun } from './runs.ts'
-import type { Sweep } from './sweep.ts'
-import { safeRangesOf, type TestedValue } from './sweep.ts'
+import { type Sweep, safeRangesOf, type TestedValue } from './sweep.ts'
 
 const withoutValue = (figure: string, clause = figure): CurveResult => ({ value: undefined, figure, clause, harms: [] })
 

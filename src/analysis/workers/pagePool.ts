@@ -2,8 +2,7 @@
 
 import { createWorker } from './client.ts'
 import type { JobResponse } from './jobs.ts'
-import type { Spawn } from './pool.ts'
-import { Pool } from './pool.ts'
+import { Pool, type Spawn } from './pool.ts'
 
 const MAX_WORKERS = 4
 /** Long work, such as a review, repays the start of more workers. */

@@ -6,8 +6,7 @@
 
 import type { Simulation } from '../../base/core/engine/simulation.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
-import type { Trace } from '../../base/core/trace/trace.ts'
-import { kindOf, timeOfRow } from '../../base/core/trace/trace.ts'
+import { kindOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { ENTRIES_PER_STEP, reachesLimit } from '../../base/runs/outcome.ts'
 import { inputOfTrace, type Plan } from '../../base/runs/plan.ts'

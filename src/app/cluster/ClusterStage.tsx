@@ -9,8 +9,7 @@ import { VariantSwitch } from '../picture/VariantSwitch.tsx'
 import { stateReaderIn } from '../state/clusters.ts'
 import { usePanels } from '../state/panels.ts'
 import type { StoredRun } from '../state/state.ts'
-import type { PictureSource } from './ClusterPicture.tsx'
-import { ClusterPicture } from './ClusterPicture.tsx'
+import { ClusterPicture, type PictureSource } from './ClusterPicture.tsx'
 import './cluster.css'
 
 type Props = {

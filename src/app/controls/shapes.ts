@@ -1,8 +1,7 @@
 // Shows shapes in an SVG element, without a React render.
 
 import { select } from 'd3'
-import type { Palette } from '../../drawing/svg/palette.ts'
-import { palettes } from '../../drawing/svg/palette.ts'
+import { type Palette, palettes } from '../../drawing/svg/palette.ts'
 import type { Shape } from '../../drawing/svg/shapes.ts'
 
 /** The page's own colors, which follow its theme. */

@@ -1,5 +1,4 @@
-import type { RefObject } from 'react'
-import { useLayoutEffect } from 'react'
+import { type RefObject, useLayoutEffect } from 'react'
 import { isDrag, useAppState } from '../state/state.ts'
 
 /**

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { LabParts, PartName } from '../../base/scenario/labs.ts'
-import { loadPart, partOf } from '../../base/scenario/labs.ts'
+import { type LabParts, loadPart, type PartName, partOf } from '../../base/scenario/labs.ts'
 import { reportLoadError } from '../state/loadError.ts'
 
 /** Loads a part of a lab together with its declaration. Undefined until then, and without a lab. */

@@ -10,8 +10,7 @@ import { InputField } from '../controls/InputField.tsx'
 import { openFault } from '../scenario/showFault.ts'
 import { usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
-import type { FinishMenu } from './MenuParts.tsx'
-import { KindChoice, Repair, SubjectChoice } from './MenuParts.tsx'
+import { type FinishMenu, KindChoice, Repair, SubjectChoice } from './MenuParts.tsx'
 
 type Props = { readonly faults: readonly number[]; readonly at: number; readonly finish: FinishMenu }
 

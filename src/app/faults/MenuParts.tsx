@@ -1,7 +1,6 @@
 // The parts that the fault menu has both for a new fault and for an existing one.
 
-import type { ReactNode } from 'react'
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { asHeading } from '../../analysis/results/headline/variantNames.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'

@@ -1,18 +1,14 @@
-import type { ReactNode } from 'react'
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { Problem } from '../../base/core/problem.ts'
 import { addFault } from '../../base/scenario/edit/edit.ts'
 import { kindsToAdd, preselectedSubjectOf } from '../../base/scenario/faultChoices.ts'
 import type { FaultSubject } from '../../base/scenario/faultKind.ts'
-import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
-import { faultSubjectsOf, faultsInForce } from '../../base/scenario/faultSubjects.ts'
+import { type FaultSite, faultSubjectsOf, faultsInForce } from '../../base/scenario/faultSubjects.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import type { Parsed } from '../../base/scenario/parse/bounds.ts'
-import { parseField } from '../../base/scenario/parse/bounds.ts'
+import { type Parsed, parseField } from '../../base/scenario/parse/bounds.ts'
 import { type FaultMenuRequest, instantAfterShown } from '../state/faultMenu.ts'
 import { useAppState } from '../state/state.ts'
-import type { FinishMenu } from './MenuParts.tsx'
-import { KindChoice, Repair, SubjectChoice, showEditAt } from './MenuParts.tsx'
+import { type FinishMenu, KindChoice, Repair, SubjectChoice, showEditAt } from './MenuParts.tsx'
 
 type Props = { readonly request: FaultMenuRequest; readonly site: FaultSite; readonly finish: FinishMenu }
 

@@ -1,4 +1,10 @@
-import { isAboutWholeRun, leadsToQuestion } from '../../analysis/learn/lesson.ts'
+import {
+  instantOf,
+  isAboutWholeRun,
+  type Lesson,
+  leadsToQuestion,
+  scenarioOfScene,
+} from '../../analysis/learn/lesson.ts'
 import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { useKeptState } from '../controls/useReload.ts'
@@ -9,8 +15,6 @@ import { resumeRuns, runAhead, slowPictureRun, useRunsStopped } from '../state/p
 import './lesson.css'
 import { lazy, useEffect, useMemo, useRef, useState } from 'react'
 import { addressOf, lessons } from '../../analysis/learn/course.ts'
-import type { Lesson } from '../../analysis/learn/lesson.ts'
-import { instantOf, scenarioOfScene } from '../../analysis/learn/lesson.ts'
 import { stopPresenting, usePresenting, useStepKeys } from '../present/presenting.ts'
 import { navigateToCourse, navigateToScenario } from '../state/addressBar.ts'
 import { recordProgress } from '../state/course.ts'

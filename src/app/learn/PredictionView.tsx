@@ -1,5 +1,4 @@
-import type { Prediction } from '../../analysis/learn/lesson.ts'
-import { rightChoiceOf } from '../../analysis/learn/lesson.ts'
+import { type Prediction, rightChoiceOf } from '../../analysis/learn/lesson.ts'
 import type { ValueSource } from '../../analysis/results/values.ts'
 import { LessonText } from './LessonText.tsx'
 

@@ -1,6 +1,5 @@
 import { type ComponentProps, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
-import type { Lesson, LessonStep } from '../../analysis/learn/lesson.ts'
-import { isAboutWholeRun, timersHiddenIn } from '../../analysis/learn/lesson.ts'
+import { isAboutWholeRun, type Lesson, type LessonStep, timersHiddenIn } from '../../analysis/learn/lesson.ts'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatClockInstant, isStepBased } from '../../analysis/results/text/instantText.ts'
 import { STILL } from '../../drawing/cluster/stillCursor.ts'

@@ -2,8 +2,7 @@
 
 import { rejectedClientOf } from '../../analysis/results/notes/rejectedClient.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
-import type { Input } from '../../base/scenario/inputs/input.ts'
-import { parseInput } from '../../base/scenario/inputs/input.ts'
+import { type Input, parseInput } from '../../base/scenario/inputs/input.ts'
 import { raisedValueOf } from '../../base/scenario/inputs/raisedValue.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { formatFieldDuration, roundedValue } from '../controls/values.ts'

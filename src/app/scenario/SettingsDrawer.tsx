@@ -1,5 +1,4 @@
-import type { KeyboardEvent, ReactNode } from 'react'
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { Dialog } from '../controls/Dialog.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'

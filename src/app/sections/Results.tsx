@@ -7,8 +7,7 @@ import { Lazy } from '../controls/Lazy.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { showTab } from '../state/panels.ts'
 import { bandResultsOf, comparedIn } from '../state/results.ts'
-import type { StoredRun } from '../state/state.ts'
-import { useAppState } from '../state/state.ts'
+import { type StoredRun, useAppState } from '../state/state.ts'
 import { selectEvent } from '../state/view/view.ts'
 
 /** All measures of each variant, its full result with links to its events, and the difference between the compared variants. */

@@ -1,8 +1,15 @@
 // Runs the points of a curve in the pool. An edit of its input keeps the points, since they do not depend on that value.
 
 import type { Run } from '../../analysis/results/run.ts'
-import type { Curve, CurveQuestion } from '../../analysis/sweep/curve.ts'
-import { curveQuestionOf, headlineMeasureOf, pointAt, pointsFor, positionsOf } from '../../analysis/sweep/curve.ts'
+import {
+  type Curve,
+  type CurveQuestion,
+  curveQuestionOf,
+  headlineMeasureOf,
+  pointAt,
+  pointsFor,
+  positionsOf,
+} from '../../analysis/sweep/curve.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
 import { arrayOf } from '../../base/core/arrays.ts'
 import type { Problem } from '../../base/core/problem.ts'

@@ -1,7 +1,6 @@
 // Lets the browser's Back close a dialog. While any dialog is open, the history has one more entry.
 
-import type { OpenPanels } from './panels.ts'
-import { usePanels } from './panels.ts'
+import { type OpenPanels, usePanels } from './panels.ts'
 
 type DialogEntry = { readonly dialog: Pick<OpenPanels, 'dialog' | 'hasSettings'>; readonly below: string }
 

@@ -1,7 +1,13 @@
 // Loads what the page needs to show a scenario of a lab.
 
-import type { PartName } from '../../base/scenario/labs.ts'
-import { loadedLabs, loadPart, NotLoadedError, providePart, relatedLabNames } from '../../base/scenario/labs.ts'
+import {
+  loadedLabs,
+  loadPart,
+  NotLoadedError,
+  type PartName,
+  providePart,
+  relatedLabNames,
+} from '../../base/scenario/labs.ts'
 import type { LabPage } from '../labPage.ts'
 import { loadStepsPicture } from '../picture/loadSteps.ts'
 

@@ -1,7 +1,6 @@
 // The edits that an analysis suggests.
 
-import type { Advice, ShownCase } from '../../analysis/results/analysis.ts'
-import { inCase } from '../../analysis/results/analysis.ts'
+import { type Advice, inCase, type ShownCase } from '../../analysis/results/analysis.ts'
 import { copyVariant, removeVariant } from '../../base/scenario/edit/edit.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'

@@ -11,8 +11,7 @@ import {
   withChosenVariant,
 } from '../../analysis/sweep/question.ts'
 import { isIncomplete, showsHarmWithoutFault, withSuggestions } from '../../analysis/sweep/suggest.ts'
-import type { Sweep } from '../../analysis/sweep/sweep.ts'
-import { sweepOf } from '../../analysis/sweep/sweep.ts'
+import { type Sweep, sweepOf } from '../../analysis/sweep/sweep.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { Problem } from '../../base/core/problem.ts'
@@ -24,8 +23,7 @@ import { startingKeyOf, withShownVariant } from '../sweep/sides/shownKey.ts'
 import { performInPool } from './analysis.ts'
 import { completeCurve, readCurveQuestion, resumed } from './curve.ts'
 import { runCurrentScenario } from './run.ts'
-import type { AppState } from './state.ts'
-import { appState, isDrag, setAppState, useAppState } from './state.ts'
+import { type AppState, appState, isDrag, setAppState, useAppState } from './state.ts'
 import { showsSafeRange, withShownCurve } from './sweepTab.ts'
 
 type SweepState = {

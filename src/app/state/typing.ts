@@ -1,16 +1,14 @@
 // Handles text typed into fields.
 
 import type { Value } from '../../base/kafka/settings/types.ts'
-import type { Input } from '../../base/scenario/inputs/input.ts'
-import { parseInput } from '../../base/scenario/inputs/input.ts'
+import { type Input, parseInput } from '../../base/scenario/inputs/input.ts'
 import { setInput } from '../../base/scenario/inputs/inputs.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture, typingIn } from '../../drawing/timeline/editGesture.ts'
 import { applyChange, type ScenarioEdit, withValidInputs } from './edits.ts'
 import { withoutInvalidInput } from './staleInputs.ts'
-import type { Draft } from './state.ts'
-import { appState, isDrag } from './state.ts'
+import { appState, type Draft, isDrag } from './state.ts'
 import { commitDraft } from './undo.ts'
 
 /**

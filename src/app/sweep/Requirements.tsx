@@ -1,6 +1,5 @@
 import { parseRequirement, parseScope, splitRequirement } from '../../analysis/trials/parseRequirement.ts'
-import type { RequirementParts } from '../../analysis/trials/requirement.ts'
-import { formatScope, joinRequirement } from '../../analysis/trials/requirement.ts'
+import { formatScope, joinRequirement, type RequirementParts } from '../../analysis/trials/requirement.ts'
 import { nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'

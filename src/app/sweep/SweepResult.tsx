@@ -1,7 +1,6 @@
 import { describeOwnValue, describeRange, remarksOf } from '../../analysis/sweep/answer.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
-import type { Remark } from '../../analysis/sweep/runs.ts'
-import { scenarioOfRun } from '../../analysis/sweep/runs.ts'
+import { type Remark, scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import { describeTests } from '../../analysis/sweep/scope.ts'
 import type { VariantSweep } from '../../analysis/sweep/sweep.ts'
 import { formatTally } from '../../analysis/sweep/table.ts'

@@ -1,5 +1,4 @@
-import type { StoredRun } from '../state/state.ts'
-import { useAppState } from '../state/state.ts'
+import { type StoredRun, useAppState } from '../state/state.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { VariantHead } from './VariantHead.tsx'
 

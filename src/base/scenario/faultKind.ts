@@ -1,8 +1,7 @@
 // How a lab declares a kind of fault. The parser, the form, the inputs and all descriptions are built from it.
 
 import { formatDuration } from '../core/text/duration.ts'
-import type { Fault } from './faults.ts'
-import { DEFAULT_EXTRA_LATENCY } from './faults.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault } from './faults.ts'
 import type { FieldSet } from './fields/field.ts'
 
 export type FaultKindRecord = {

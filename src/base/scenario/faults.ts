@@ -1,7 +1,6 @@
 // The common fields of the faults of a broker, node or link. The labs define the kinds and their effects.
 
-import type { Field, ValuesOf } from './fields/field.ts'
-import { refuse } from './fields/field.ts'
+import { type Field, refuse, type ValuesOf } from './fields/field.ts'
 import { choice, count, duration, index } from './fields/scalars.ts'
 import { limits } from './limits.ts'
 

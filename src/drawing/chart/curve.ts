@@ -4,10 +4,20 @@ import { scaleLinear } from 'd3'
 import type { SweepAxis } from '../../analysis/sweep/axis.ts'
 import type { Span } from '../../analysis/sweep/findRanges.ts'
 import type { Palette } from '../svg/palette.ts'
-import type { Rect, Shape } from '../svg/shapes.ts'
-import { path } from '../svg/shapes.ts'
-import type { ChartLegendEntry, CurvePlot, Look } from './frame.ts'
-import { boxPath, crossPath, edgesOf, isShort, linePath, numberTicks, scaleOf, verticalLabels } from './frame.ts'
+import { path, type Rect, type Shape } from '../svg/shapes.ts'
+import {
+  boxPath,
+  type ChartLegendEntry,
+  type CurvePlot,
+  crossPath,
+  edgesOf,
+  isShort,
+  type Look,
+  linePath,
+  numberTicks,
+  scaleOf,
+  verticalLabels,
+} from './frame.ts'
 
 /** `values` is the range of the measure. A value outside it is drawn at the edge. The ticks are about `distance` pixels apart. */
 export function curvePlotOf(

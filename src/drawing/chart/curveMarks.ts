@@ -5,8 +5,7 @@ import { formatAmount } from '../../analysis/trials/requirement.ts'
 import type { Palette } from '../svg/palette.ts'
 import { path, type Shape, text } from '../svg/shapes.ts'
 import { columnPath } from './curve.ts'
-import type { Look } from './frame.ts'
-import { type CurvePlot, horizontalTicks, labelRow, linePath } from './frame.ts'
+import { type CurvePlot, horizontalTicks, type Look, labelRow, linePath } from './frame.ts'
 
 const verticalLines = (positions: readonly number[], { x, box }: CurvePlot): string =>
   positions.map((at) => linePath(x(at), box.y, x(at), box.y + box.height)).join('')

@@ -1,15 +1,13 @@
 // What the charts of a sweep share: their scales, axes, legend and marks.
 
 import { scaleLinear } from 'd3'
-import type { SweepAxis } from '../../analysis/sweep/axis.ts'
-import { formatPosition } from '../../analysis/sweep/axis.ts'
+import { formatPosition, type SweepAxis } from '../../analysis/sweep/axis.ts'
 import type { Curve } from '../../analysis/sweep/curve.ts'
 import type { Span } from '../../analysis/sweep/findRanges.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Palette } from '../svg/palette.ts'
-import type { Rect, Shape } from '../svg/shapes.ts'
-import { path, text } from '../svg/shapes.ts'
+import { path, type Rect, type Shape, text } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
 
 /** A tested point. A click near its box opens its run, or the worst of its runs, unless it was rejected. */

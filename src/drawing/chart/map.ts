@@ -1,24 +1,25 @@
 // Draws where the requirements hold over 2 axes. Each kind of cell has a color and a sign.
 
 import { ownPositionOf } from '../../analysis/sweep/axis.ts'
-import type { PointFinding, PointVerdict } from '../../analysis/sweep/points.ts'
-import { pointVerdictOf } from '../../analysis/sweep/points.ts'
+import { type PointFinding, type PointVerdict, pointVerdictOf } from '../../analysis/sweep/points.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
 import { describePositions, scenarioOfRun, worstRequirementOf } from '../../analysis/sweep/runs.ts'
 import type { SweptMap, VariantSweep } from '../../analysis/sweep/sweep.ts'
 import { formatCell, verdictTexts } from '../../analysis/sweep/table.ts'
 import { formatRequirement } from '../../analysis/trials/requirement.ts'
 import type { Palette } from '../svg/palette.ts'
-import type { Rect, Shape } from '../svg/shapes.ts'
-import { path } from '../svg/shapes.ts'
-import type { Chart, ChartLegendEntry, ChartPoint, Look } from './frame.ts'
+import { path, type Rect, type Shape } from '../svg/shapes.ts'
 import {
   BELOW,
   boxPath,
+  type Chart,
+  type ChartLegendEntry,
+  type ChartPoint,
   circlePath,
   crossPath,
   edgesOf,
   horizontalAxis,
+  type Look,
   legendOf,
   linePath,
   plotOf,

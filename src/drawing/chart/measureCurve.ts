@@ -3,12 +3,17 @@
 
 import { asHeading } from '../../analysis/results/headline/variantNames.ts'
 import { hasInput, ownPositionOf } from '../../analysis/sweep/axis.ts'
-import type { Curve, CurveResult } from '../../analysis/sweep/curve.ts'
-import { curveTitleOf, describePoint, ownPositionsOf, scenarioOfPoint } from '../../analysis/sweep/curve.ts'
+import {
+  type Curve,
+  type CurveResult,
+  curveTitleOf,
+  describePoint,
+  ownPositionsOf,
+  scenarioOfPoint,
+} from '../../analysis/sweep/curve.ts'
 import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import type { Palette } from '../svg/palette.ts'
-import type { Rect, Shape } from '../svg/shapes.ts'
-import { path, text } from '../svg/shapes.ts'
+import { path, type Rect, type Shape, text } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
 import {
   areaEntry,
@@ -25,8 +30,18 @@ import {
   through,
 } from './curve.ts'
 import { drawLimit, drawSafeRanges, drawValueAxis } from './curveMarks.ts'
-import type { Chart, ChartLegendEntry, CurvePlot, Look } from './frame.ts'
-import { boxPath, circlePath, isShort, legendOf, linePath, plotOf } from './frame.ts'
+import {
+  boxPath,
+  type Chart,
+  type ChartLegendEntry,
+  type CurvePlot,
+  circlePath,
+  isShort,
+  type Look,
+  legendOf,
+  linePath,
+  plotOf,
+} from './frame.ts'
 
 /** The accent color is for what can be changed, so the lines are in ink. */
 const lineStyles: readonly (readonly [color: keyof Palette, dashes: string])[] = [

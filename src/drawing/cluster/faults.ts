@@ -2,8 +2,7 @@
 
 import { addFault } from '../../base/scenario/edit/edit.ts'
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
-import type { Fault } from '../../base/scenario/faults.ts'
-import { isLinkFault } from '../../base/scenario/faults.ts'
+import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
 import type { Words } from './card.ts'
 import type { Action, ClusterSource, LinkState } from './cluster.ts'

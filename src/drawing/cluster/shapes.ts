@@ -1,8 +1,7 @@
 // The click targets and the geometry of the cluster picture.
 
 import type { Palette } from '../svg/palette.ts'
-import type { Point, Rect, Shape } from '../svg/shapes.ts'
-import { rect, text } from '../svg/shapes.ts'
+import { type Point, type Rect, rect, type Shape, text } from '../svg/shapes.ts'
 import type { TextStyle } from '../svg/text.ts'
 import type { ShownLink, ShownMessage, ShownNode } from './state.ts'
 

@@ -1,8 +1,7 @@
 // SVG elements as data. The page joins them to the document, and an image writes them out.
 
 import { firstLine, type TextStyle, textAttributes, textWidth } from './text.ts'
-import type { Attributes } from './xml.ts'
-import { element, escapeXml } from './xml.ts'
+import { type Attributes, element, escapeXml } from './xml.ts'
 
 export type Shape<Target = never> = {
   /** It stays the same while the shape changes. */

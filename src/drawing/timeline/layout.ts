@@ -4,8 +4,15 @@
 
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { nameColumnWidth, nameHeightAbove } from './laneNames.ts'
-import type { LaneRows, RaceBox } from './laneRows.ts'
-import { type Box, laneRowsOf, pictureRowsOf, type Spacing, USUAL_SPACING } from './laneRows.ts'
+import {
+  type Box,
+  type LaneRows,
+  laneRowsOf,
+  pictureRowsOf,
+  type RaceBox,
+  type Spacing,
+  USUAL_SPACING,
+} from './laneRows.ts'
 
 export type { Box }
 

@@ -9,8 +9,7 @@ import { hasOnlyGenericKeys, readInput } from '../../analysis/doctor/input/read.
 import { rewrite } from '../../analysis/doctor/input/rewrite.ts'
 import { groupNotes } from '../../analysis/doctor/noteGroups.ts'
 import type { Options, Report } from '../../analysis/doctor/report.ts'
-import type { Terminal } from './command.ts'
-import { InputError } from './command.ts'
+import { InputError, type Terminal } from './command.ts'
 import { openInput, readText } from './readText.ts'
 import { runnerOf } from './simulate.ts'
 

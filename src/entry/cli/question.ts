@@ -1,8 +1,7 @@
 // The question of `sweep`, `verify` and `review`: that of the scenario, with the command's options in its place.
 
 import type { CardOptions } from '../../analysis/sweep/card.ts'
-import type { Question } from '../../analysis/sweep/question.ts'
-import { readQuestion } from '../../analysis/sweep/question.ts'
+import { type Question, readQuestion } from '../../analysis/sweep/question.ts'
 import type { Problem } from '../../base/core/problem.ts'
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { partOf } from '../../base/scenario/labs.ts'

@@ -1,7 +1,6 @@
 // The cluster of a client: its card, its brokers, and its link to each.
 
-import type { MessageType, SequenceMessage } from '../../analysis/results/sequence.ts'
-import { isReply } from '../../analysis/results/sequence.ts'
+import { isReply, type MessageType, type SequenceMessage } from '../../analysis/results/sequence.ts'
 import { kindOf, restFieldsOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
 import type { ClusterBuilder, ClusterMessage, ClusterNode } from '../../drawing/cluster/cluster.ts'

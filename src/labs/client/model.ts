@@ -2,8 +2,7 @@
 
 import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
 import { asNotes } from '../../analysis/results/notes/note.ts'
-import type { Wait } from '../../analysis/results/waits/wait.ts'
-import { partsWithin } from '../../analysis/results/waits/wait.ts'
+import { partsWithin, type Wait } from '../../analysis/results/waits/wait.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../base/kafka/clients.ts'

@@ -1,7 +1,6 @@
 // What an operator can set in the Connections and Requests labs.
 
-import type { Present, Remedy } from '../../analysis/results/remedy.ts'
-import { adjustable, only, roundTimeUpTo } from '../../analysis/results/remedy.ts'
+import { adjustable, only, type Present, type Remedy, roundTimeUpTo } from '../../analysis/results/remedy.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../base/scenario/faults.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'

@@ -1,8 +1,7 @@
 // The faults of a broker, a zone and a controller, and those of the producer's connections to it.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
-import type { FaultKindRecord, FaultKinds } from '../../base/scenario/faultKind.ts'
-import { restartWording } from '../../base/scenario/faultKind.ts'
+import { type FaultKindRecord, type FaultKinds, restartWording } from '../../base/scenario/faultKind.ts'
 import type { ValuesOf } from '../../base/scenario/fields/field.ts'
 import { choice, count } from '../../base/scenario/fields/scalars.ts'
 import { limits } from '../../base/scenario/limits.ts'

@@ -1,7 +1,15 @@
 // What an operator can set for a failover.
 
-import type { RemedyValues } from '../../analysis/results/remedy.ts'
-import { adjustable, atLeast, atMost, lasting, only, type Present, type Remedy } from '../../analysis/results/remedy.ts'
+import {
+  adjustable,
+  atLeast,
+  atMost,
+  lasting,
+  only,
+  type Present,
+  type Remedy,
+  type RemedyValues,
+} from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'
 import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'

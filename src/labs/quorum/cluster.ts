@@ -4,8 +4,7 @@ import type { SequenceMessage } from '../../analysis/results/sequence.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
 import { fieldOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
 import { type FaultSite, hostIdOf } from '../../base/scenario/faultSubjects.ts'
-import type { Fault } from '../../base/scenario/faults.ts'
-import { isLinkFault } from '../../base/scenario/faults.ts'
+import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
 import type { Words } from '../../drawing/cluster/card.ts'
 import type {
   ClusterBuilder,

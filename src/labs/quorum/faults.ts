@@ -2,12 +2,14 @@
 
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { formatOrdinal } from '../../base/core/text/grammar.ts'
-import type { FaultKindRecord, FaultKinds } from '../../base/scenario/faultKind.ts'
-import { formatExtraLatency, restartWording } from '../../base/scenario/faultKind.ts'
-import type { Fault } from '../../base/scenario/faults.ts'
-import { linkFields, lostMessageField, messageLabel } from '../../base/scenario/faults.ts'
-import type { Field, FieldValues, ValuesOf } from '../../base/scenario/fields/field.ts'
-import { refuse } from '../../base/scenario/fields/field.ts'
+import {
+  type FaultKindRecord,
+  type FaultKinds,
+  formatExtraLatency,
+  restartWording,
+} from '../../base/scenario/faultKind.ts'
+import { type Fault, linkFields, lostMessageField, messageLabel } from '../../base/scenario/faults.ts'
+import { type Field, type FieldValues, refuse, type ValuesOf } from '../../base/scenario/fields/field.ts'
 import { choice, duration } from '../../base/scenario/fields/scalars.ts'
 import { isResponse, messageKinds } from '../../simulation/quorum/input/world.ts'
 

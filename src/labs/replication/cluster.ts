@@ -6,7 +6,6 @@ import { limits } from '../../base/scenario/limits.ts'
 import type { Card } from '../../drawing/cluster/card.ts'
 import type { Action, ClusterBuilder, ClusterLink, ClusterMessage, ClusterNode } from '../../drawing/cluster/cluster.ts'
 import { BROKER_NAMES } from '../../simulation/replication/brokerSet.ts'
-import type { Step } from '../../simulation/replication/input/schedule.ts'
 import {
   CRASH,
   DETECT,
@@ -16,6 +15,7 @@ import {
   kindOf,
   PRODUCE,
   RESTART,
+  type Step,
   stepOf,
 } from '../../simulation/replication/input/schedule.ts'
 import { STEP_MS, stepOfInstant } from '../../simulation/replication/input/world.ts'

@@ -1,7 +1,6 @@
 // The search for a broken guarantee, as a job of the pool.
 
-import type { PromiseInput, PromiseResult } from './promises/promise.ts'
-import { checkPromise } from './promises/promise.ts'
+import { checkPromise, type PromiseInput, type PromiseResult } from './promises/promise.ts'
 import type { CheckProgress } from './promises/search.ts'
 
 declare module '../../analysis/workers/jobs.ts' {

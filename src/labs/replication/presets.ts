@@ -3,13 +3,11 @@
 // extra steps at the end to show more.
 
 import type { Config } from '../../base/kafka/settings/types.ts'
-import type { Preset } from '../../base/scenario/preset.ts'
-import { preset } from '../../base/scenario/preset.ts'
+import { type Preset, preset } from '../../base/scenario/preset.ts'
 import { noClientDefaults, type Scenario, type Variant } from '../../base/scenario/scenario.ts'
 import type { Assignment } from '../../simulation/replication/input/world.ts'
 import { endOfSchedule } from './scenario/scheduleField.ts'
-import type { Replication } from './scenario/types.ts'
-import { replicas } from './scenario/types.ts'
+import { type Replication, replicas } from './scenario/types.ts'
 
 type Settings = NonNullable<Config['topic']>
 

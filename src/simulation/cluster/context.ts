@@ -6,8 +6,7 @@ import { instant } from '../../base/core/time.ts'
 import type { PeriodLog } from '../../base/core/trace/periodLog.ts'
 import type { TraceContext } from '../client/trace/subjects.ts'
 import { seededPhases } from './input/phases.ts'
-import type { FailoverInput, Phases, Timing } from './input/world.ts'
-import { allAssignmentsOf } from './input/world.ts'
+import { allAssignmentsOf, type FailoverInput, type Phases, type Timing } from './input/world.ts'
 import { KnownLeaders } from './trace/knownLeaders.ts'
 
 export class Context {

@@ -5,8 +5,7 @@ import { FAULT, HEALED } from '../../base/core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../base/core/trace/rules.ts'
 import { word } from '../../base/core/trace/words.ts'
 import type { Consumer, Coordinator, GroupContext, GroupTimer } from './context.ts'
-import type { GroupFault } from './input/world.ts'
-import { endsProcess, type GroupFaultKind } from './input/world.ts'
+import { endsProcess, type GroupFault, type GroupFaultKind } from './input/world.ts'
 import { COORDINATOR_SUBJECT, FIRST_CONSUMER_SUBJECT } from './trace/events.ts'
 
 export type FaultTargets = GroupContext & {

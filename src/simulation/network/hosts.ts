@@ -3,8 +3,7 @@
 // Leaves out  how a broker spends its service time.
 
 import { type Engine, RANK_WORLD } from '../../base/core/engine/engine.ts'
-import type { Instant, Ms } from '../../base/core/time.ts'
-import { later, ms, NEVER, plus } from '../../base/core/time.ts'
+import { type Instant, later, type Ms, ms, NEVER, plus } from '../../base/core/time.ts'
 import { FAULT, HEALED } from '../../base/core/trace/eventKinds.ts'
 import { RUN_SUBJECT } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'

@@ -15,8 +15,16 @@ import type { HostCondition } from '../client/input/world.ts'
 import { LOST, RETRANSMIT } from '../client/trace/events.ts'
 import * as rule from '../client/trace/rules.ts'
 import type { TraceContext } from '../client/trace/subjects.ts'
-import type { BrokerResponse, Channel, Stream } from './channel.ts'
-import { type Direction, isAwaitingAck, latencyOf, markReceived, streamOf } from './channel.ts'
+import {
+  type BrokerResponse,
+  type Channel,
+  type Direction,
+  isAwaitingAck,
+  latencyOf,
+  markReceived,
+  type Stream,
+  streamOf,
+} from './channel.ts'
 import type { Hosts } from './hosts.ts'
 import { apiWord } from './requestName.ts'
 import type { Reachability } from './unreachable.ts'

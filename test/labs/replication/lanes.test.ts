@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Lane, LaneGroup } from '../../../src/base/core/lanes/lane.ts'
-import { tones } from '../../../src/base/core/lanes/lane.ts'
+import { type Lane, type LaneGroup, tones } from '../../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { partitionLanes } from '../../../src/labs/replication/lanes.ts'
 import { writeLabel } from '../../support/lanes.ts'

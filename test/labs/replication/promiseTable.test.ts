@@ -13,10 +13,10 @@ import {
   promiseRows,
 } from '../../../src/labs/replication/promises/table.ts'
 import { replicationBehaviors } from '../../../src/simulation/replication/input/behavior.ts'
-import type { PartitionInput } from '../../../src/simulation/replication/input/world.ts'
 import {
   effectiveBehavior,
   historyClasses,
+  type PartitionInput,
   type PartitionWorld,
 } from '../../../src/simulation/replication/input/world.ts'
 import { snapshotsOf } from '../../../src/simulation/replication/snapshots.ts'

@@ -12,8 +12,11 @@ import type { Scenario, Variant } from '../../../src/base/scenario/scenario.ts'
 import { changedSwitches, setSwitch, switchValue } from '../../../src/base/scenario/switches.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import { formatSchedule } from '../../../src/simulation/replication/input/schedule.ts'
-import type { PartitionInput } from '../../../src/simulation/replication/input/world.ts'
-import { assignments, type PartitionSpec } from '../../../src/simulation/replication/input/world.ts'
+import {
+  assignments,
+  type PartitionInput,
+  type PartitionSpec,
+} from '../../../src/simulation/replication/input/world.ts'
 import { presetScenario, runInputOf } from '../../support/run.ts'
 
 const start = presetScenario('kip-101-two-crashes')

@@ -1,7 +1,6 @@
 // Reads roles, epochs, messages and timers from a quorum trace.
 
-import type { Trace } from '../../../src/base/core/trace/trace.ts'
-import { fieldOf, kindOf, subjectOf, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { gapsAndOverlaps, leadershipsOf, quorumHistory } from '../../../src/labs/quorum/results/history.ts'
 import { FETCH_TIMER, ROLE, SENT, SPIN, TICK } from '../../../src/simulation/quorum/trace/events.ts'
 

@@ -8,8 +8,7 @@
 import type { Hit } from '../log/hits.ts'
 import type { Found } from '../log/keywords.ts'
 import { widened } from '../log/times.ts'
-import type { ConnectFailure } from '../logEvents.ts'
-import { logEventOf } from '../logEvents.ts'
+import { type ConnectFailure, logEventOf } from '../logEvents.ts'
 import { type NodeLine, nodeLineOf } from './nodeLines.ts'
 
 /** A node at which a connection attempt has failed. The numbers other than `node` are lines. */

@@ -8,18 +8,22 @@ import { blocksToMarkdown, inlineTargets } from '../../export/document/markdown.
 import { blocksToText } from '../../export/document/text.ts'
 import { formatLimit } from '../bars/parts.ts'
 import { ABOUT_GUESSES } from '../certainty.ts'
-import type { FindingSeverity, Fix } from '../check.ts'
-import { CORRECTED, isAtLeast } from '../check.ts'
+import { CORRECTED, type FindingSeverity, type Fix, isAtLeast } from '../check.ts'
 import { contextLinesOf } from '../contextLines.ts'
 import { writtenChangeOf } from '../input/diff.ts'
 import { isGuessed } from '../input/types.ts'
 import { nameOf } from '../names.ts'
 import { groupNotes, MAX_FIRST_NOTES } from '../noteGroups.ts'
-import type { Bar, Report, ReportedFinding, SectionReport, SettingLine } from '../report.ts'
-import { hasSeveralFixes } from '../report.ts'
+import {
+  type Bar,
+  hasSeveralFixes,
+  type Report,
+  type ReportedFinding,
+  type SectionReport,
+  type SettingLine,
+} from '../report.ts'
 import { describeUnchecked } from '../settingLines.ts'
-import type { CheckedFile, FormatOptions } from './format.ts'
-import { linksTo, urlsAt } from './format.ts'
+import { type CheckedFile, type FormatOptions, linksTo, urlsAt } from './format.ts'
 
 const verification: { readonly [by in Fix['verifiedBy']]: string } = {
   run: 'Fix, verified by a run:',

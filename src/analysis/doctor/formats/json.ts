@@ -5,8 +5,7 @@ import { version } from '../../export/version.ts'
 import type { CheckResult } from '../check.ts'
 import { writtenChangeOf } from '../input/diff.ts'
 import { nameOf } from '../names.ts'
-import type { CheckedFile, FormatOptions } from './format.ts'
-import { runLink } from './format.ts'
+import { type CheckedFile, type FormatOptions, runLink } from './format.ts'
 
 function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
   const { kafka, librdkafka, to, context, sections, fix, notes, failures, caveats } = report

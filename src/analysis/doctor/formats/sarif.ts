@@ -8,8 +8,7 @@ import type { CheckTexts, FindingSeverity } from '../check.ts'
 import { nameOf } from '../names.ts'
 import type { Report, ReportedFinding } from '../report.ts'
 import { unknownKeyTexts } from '../unknownKeys.ts'
-import type { CheckedFile, FormatOptions } from './format.ts'
-import { runLink } from './format.ts'
+import { type CheckedFile, type FormatOptions, runLink } from './format.ts'
 
 type Problem = Omit<ReportedFinding, 'keys' | 'problem'>
 

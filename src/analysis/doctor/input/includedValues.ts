@@ -3,8 +3,7 @@
 import { keysOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import { isChecked, isKafkaKey } from './keys.ts'
-import type { Pair, Source } from './pair.ts'
-import { lineNumberAt } from './pair.ts'
+import { lineNumberAt, type Pair, type Source } from './pair.ts'
 import { entryOf } from './redact.ts'
 import type { Default } from './types.ts'
 

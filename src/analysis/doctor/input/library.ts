@@ -8,8 +8,7 @@ import { assumed, chosen, type Fact, guessed, type Library, type Syntax, shown }
 import { libraryUsedIn } from './imports.ts'
 import { hasKey, isChecked, isJavaClientKey, isLibrdkafkaOnly, keyOfProperty } from './keys.ts'
 import { splitName } from './librdkafka/names.ts'
-import type { Pair, Source } from './pair.ts'
-import { lineNumberAt } from './pair.ts'
+import { lineNumberAt, type Pair, type Source } from './pair.ts'
 
 /** The start of a file is enough to recognize its library. */
 const MAX_LENGTH = 256_000

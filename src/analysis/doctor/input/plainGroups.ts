@@ -20,8 +20,7 @@ import {
   SERVER_VARIABLE,
   squash,
 } from './keys.ts'
-import type { Pair } from './pair.ts'
-import { lineNumberAt } from './pair.ts'
+import { lineNumberAt, type Pair } from './pair.ts'
 import { type FileReading, MAX_GROUPS, TOO_MANY } from './settings.ts'
 import { isSpringKey } from './spring.ts'
 

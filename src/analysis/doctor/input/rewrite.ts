@@ -15,8 +15,7 @@
 // diff only if the settings that come out are the intended ones.
 
 import type { ReadOptions } from './context.ts'
-import type { Edit } from './diff.ts'
-import { lineOf, shownValueOf } from './diff.ts'
+import { type Edit, lineOf, shownValueOf } from './diff.ts'
 import { childrenOf, mapStartOf, parentsOf } from './indentation.ts'
 import { readInput } from './read.ts'
 import type { ConfigInput, Entry } from './types.ts'

@@ -1,8 +1,7 @@
 // Chooses what a sequence diagram shows if a range has too many messages or notes.
 
 import { kindOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
-import type { SequenceMessage, SequenceNote } from '../../results/sequence.ts'
-import { seriesKeyOf } from '../../results/sequence.ts'
+import { type SequenceMessage, type SequenceNote, seriesKeyOf } from '../../results/sequence.ts'
 
 /** Divides `limit` among one or two sections of these sizes. Each gets what the other leaves of its half. */
 export function shareLimit(limit: number, [first, second = 0]: readonly number[]): readonly number[] {

@@ -1,8 +1,7 @@
 // The timer that ends a drawn wait, or that would have ended it without a repair. It is the one that a user would change.
 
 import { joinRanges } from '../../../base/core/range.ts'
-import type { Timer } from '../../../base/core/timers.ts'
-import { type TimerPeriod, timerOfRule, timerWithKey } from '../../../base/core/timers.ts'
+import { type Timer, type TimerPeriod, timerOfRule, timerWithKey } from '../../../base/core/timers.ts'
 import { endingOf } from '../compare.ts'
 import { isBad } from '../measures.ts'
 import type { Run } from '../run.ts'

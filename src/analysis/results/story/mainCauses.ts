@@ -16,8 +16,7 @@ import { amountOf, isBad } from '../measures.ts'
 import { isIdleIn } from '../notes/untested.ts'
 import { faultEntries } from '../picture/faultLane.ts'
 import type { CauseLink, EventRef } from '../result.ts'
-import type { Run } from '../run.ts'
-import { waitsIn } from '../run.ts'
+import { type Run, waitsIn } from '../run.ts'
 import { partsOf } from '../waits/wait.ts'
 
 type MainCause = {

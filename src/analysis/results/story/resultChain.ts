@@ -1,12 +1,10 @@
 // The events that lead to a variant's result. Pictures draw these first.
 
 import { lengthOf } from '../../../base/core/range.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { armedByOf, causeOf } from '../../../base/core/trace/trace.ts'
+import { armedByOf, causeOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { measuresBySeverity } from '../measures.ts'
-import type { Run } from '../run.ts'
-import { waitsIn } from '../run.ts'
+import { type Run, waitsIn } from '../run.ts'
 import { explainedIn } from '../table.ts'
 import { chainOf, keyRowOf } from '../view.ts'
 import { partsOf } from '../waits/wait.ts'

@@ -4,8 +4,7 @@ import type { Range } from '../../../base/core/range.ts'
 import { formatDuration, formatMillis, formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { endOf } from '../../../base/scenario/scenario.ts'
+import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { formatInstantIn } from './instants.ts'
 
 type ScenarioTiming = Pick<Scenario, 'lab' | 'until'> | undefined

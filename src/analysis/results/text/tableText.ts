@@ -1,7 +1,6 @@
 // The answer's table as text.
 
-import type { RichText } from '../../../base/core/text/richText.ts'
-import { joinRichText } from '../../../base/core/text/richText.ts'
+import { joinRichText, type RichText } from '../../../base/core/text/richText.ts'
 import type { Run } from '../run.ts'
 import { tableOf } from '../table.ts'
 import { withProblem } from './decidedBy.ts'

@@ -8,8 +8,7 @@
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { type Timer, timerOfRule } from '../../../base/core/timers.ts'
 import { INJECTED_FAULT, NO_RULE, rules } from '../../../base/core/trace/rules.ts'
-import type { Share, Wait, WaitPart } from './wait.ts'
-import { endsAtLimit, sharesOf, withoutOverlaps } from './wait.ts'
+import { endsAtLimit, type Share, sharesOf, type Wait, type WaitPart, withoutOverlaps } from './wait.ts'
 import type { WaitContext } from './waitContext.ts'
 
 /**

@@ -9,8 +9,7 @@ import { pageAddress } from '../../share/pageAddress.ts'
 import { toPng } from '../../share/png.ts'
 import ShareMenu, { type ShareMenuItem } from '../../share/ShareMenu.tsx'
 import { documentOptions } from '../../share/snapshot.ts'
-import type { StoredRun } from '../../state/state.ts'
-import { appState } from '../../state/state.ts'
+import { appState, type StoredRun } from '../../state/state.ts'
 
 /** `run` is undefined while the figure has not run with this state. */
 type Props = { readonly close: () => void; readonly state: FigureState; readonly run: StoredRun | undefined }

@@ -1,19 +1,19 @@
 import { labOf } from '../../../base/scenario/labs.ts'
-import { switchesOf } from '../../../base/scenario/switches.ts'
+import {
+  changedSwitches,
+  releaseSwitchValue,
+  resetSwitches,
+  setSwitch,
+  switchesOf,
+  switchNamed,
+  switchValue,
+} from '../../../base/scenario/switches.ts'
 import type { VariantProps } from '../VariantFields.tsx'
 import './behavior.css'
 import { useRef, useState } from 'react'
 import { variantName, variantNamesOf } from '../../../analysis/results/headline/variantNames.ts'
 import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
 import type { Scenario, SwitchName, Variant } from '../../../base/scenario/scenario.ts'
-import {
-  changedSwitches,
-  releaseSwitchValue,
-  resetSwitches,
-  setSwitch,
-  switchNamed,
-  switchValue,
-} from '../../../base/scenario/switches.ts'
 import { formatSwitchValue } from '../../../base/scenario/switchLabels.ts'
 import { isSwitchOfOtherClient } from '../../../base/scenario/variantClients.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'

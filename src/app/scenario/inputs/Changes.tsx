@@ -1,6 +1,5 @@
 import { useMemo } from 'react'
-import type { ChangedValue } from '../../../base/scenario/inputs/changedValues.ts'
-import { changedValuesOf } from '../../../base/scenario/inputs/changedValues.ts'
+import { type ChangedValue, changedValuesOf } from '../../../base/scenario/inputs/changedValues.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { edit, resetEdits } from '../../state/edits.ts'
 import { openSettings } from '../../state/panels.ts'

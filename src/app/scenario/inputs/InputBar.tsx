@@ -1,6 +1,6 @@
 // The bar with the sliders of a scenario, and the buttons that lead to its other values.
 
-import { useMemo } from 'react'
+import { lazy, useId, useMemo, useRef } from 'react'
 import { AfterDrag } from '../../controls/AfterDrag.tsx'
 import { FieldError } from '../../controls/FieldError.tsx'
 import { Lazy } from '../../controls/Lazy.tsx'
@@ -17,7 +17,6 @@ import { InputSlider } from './InputSlider.tsx'
 import { ProtocolNotice } from './ProtocolNotice.tsx'
 import { useShownInputs } from './shownInputs.ts'
 import './inputs.css'
-import { lazy, useId, useRef } from 'react'
 
 const CompareChoices = lazy(() => import('../CompareChoices.tsx'))
 

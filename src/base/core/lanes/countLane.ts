@@ -2,8 +2,7 @@
 
 import type { Range } from '../range.ts'
 import { capitalize } from '../text/grammar.ts'
-import type { Trace } from '../trace/trace.ts'
-import { timeOfRow } from '../trace/trace.ts'
+import { type Trace, timeOfRow } from '../trace/trace.ts'
 import { finishTracks, Labels, TrackColumns } from './columns.ts'
 import type { Lane } from './lane.ts'
 

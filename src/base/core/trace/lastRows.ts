@@ -1,8 +1,7 @@
 // Finds the latest event of a kind and subject, for the state at an instant.
 
 import { countUpTo } from '../binarySearch.ts'
-import type { Trace } from './trace.ts'
-import { kindOf, subjectOf, timeOfRow } from './trace.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from './trace.ts'
 
 /** The last row at or before an instant in ms, or -1. */
 export type LastRow = (kind: number, subject: number, at: number) => number

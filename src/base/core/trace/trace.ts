@@ -4,8 +4,7 @@
 //                                                                               └─> pool[fieldsFrom ..]
 
 import type { TimerPeriod } from '../timers.ts'
-import type { EventKind } from './eventKinds.ts'
-import { kinds } from './eventKinds.ts'
+import { type EventKind, kinds } from './eventKinds.ts'
 import { type Rule, rules } from './rules.ts'
 import { type Word, words } from './words.ts'
 

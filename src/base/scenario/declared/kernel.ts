@@ -1,12 +1,18 @@
 // A client's kernel: a Linux release with its sysctls, or a fixed connect timeout.
 
 import { commonKernelDefaults, kernelDefaults, kernels } from '../../kafka/kernel/releases.ts'
-import type { Sysctl } from '../../kafka/kernel/sysctls.ts'
-import { sysctlNames } from '../../kafka/kernel/sysctls.ts'
-import type { Kernel } from '../../kafka/kernel/types.ts'
-import { defaultKernel, wheelHz } from '../../kafka/kernel/types.ts'
-import type { Field, FieldSet, Place } from '../fields/field.ts'
-import { declareField, placeIn, putField, refuse, required } from '../fields/field.ts'
+import { type Sysctl, sysctlNames } from '../../kafka/kernel/sysctls.ts'
+import { defaultKernel, type Kernel, wheelHz } from '../../kafka/kernel/types.ts'
+import {
+  declareField,
+  type Field,
+  type FieldSet,
+  type Place,
+  placeIn,
+  putField,
+  refuse,
+  required,
+} from '../fields/field.ts'
 import { takeFields, withoutFields } from '../fields/fieldSet.ts'
 import { definition } from '../fields/jsonSchema.ts'
 import { record } from '../fields/records.ts'

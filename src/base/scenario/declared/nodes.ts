@@ -1,10 +1,8 @@
 // The nodes of a world: brokers, controllers or consumers.
 
 import { memoizeByValue } from '../../core/memoize.ts'
-import type { Field, FieldSet, Place, Schema, ValuesOf } from '../fields/field.ts'
-import { placeIn, refuse } from '../fields/field.ts'
-import type { ListOptions } from '../fields/lists.ts'
-import { list } from '../fields/lists.ts'
+import { type Field, type FieldSet, type Place, placeIn, refuse, type Schema, type ValuesOf } from '../fields/field.ts'
+import { type ListOptions, list } from '../fields/lists.ts'
 import { record } from '../fields/records.ts'
 import { choice, count, flag, index, text } from '../fields/scalars.ts'
 import { limits } from '../limits.ts'

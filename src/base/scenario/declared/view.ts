@@ -1,7 +1,6 @@
 // What the page shows of a scenario, and the steps for presenting it. Neither affects a run.
 
-import type { Field, ValueOf, ValuesOf } from '../fields/field.ts'
-import { declareField, placeIn, refuse } from '../fields/field.ts'
+import { declareField, type Field, placeIn, refuse, type ValueOf, type ValuesOf } from '../fields/field.ts'
 import { definition } from '../fields/jsonSchema.ts'
 import { list, pair } from '../fields/lists.ts'
 import { record } from '../fields/records.ts'

@@ -14,8 +14,7 @@ import { DRAFT_KEY, formerNames, settingOf } from '../../kafka/settings/settings
 import type { Value } from '../../kafka/settings/types.ts'
 import { propertiesOf, validateProperties } from '../../kafka/settings/validation.ts'
 import { componentOf } from '../labs.ts'
-import type { Scenario } from '../scenario.ts'
-import { endOf } from '../scenario.ts'
+import { endOf, type Scenario } from '../scenario.ts'
 import { seedOf, worldOf } from '../variantWorld.ts'
 
 /** Phrases by the fact and form that they state. False or undefined if the variant gives no reason to say it. */

@@ -1,11 +1,19 @@
 // Reads, changes and writes the values of several fields together.
 
 import { memoize } from '../../core/memoize.ts'
-import type { PutParam, TakeParam } from '../link/text.ts'
-import { definedFields } from '../link/text.ts'
+import { definedFields, type PutParam, type TakeParam } from '../link/text.ts'
 import type { Fields } from '../parse/reader.ts'
-import type { Field, FieldSet, FieldValues, Place, ValuesOf } from './field.ts'
-import { placeIn, putField, readField, takeField } from './field.ts'
+import {
+  type Field,
+  type FieldSet,
+  type FieldValues,
+  type Place,
+  placeIn,
+  putField,
+  readField,
+  takeField,
+  type ValuesOf,
+} from './field.ts'
 
 const isStored = ({ omit, isRequired }: Field, value: unknown): boolean =>
   value !== undefined && value !== omit && (isRequired || !Array.isArray(value) || value.length > 0)

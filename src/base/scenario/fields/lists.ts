@@ -2,8 +2,16 @@
 
 import { listFromCount } from '../link/text.ts'
 import { readIfValid } from '../parse/reader.ts'
-import type { Field, FieldOptions } from './field.ts'
-import { declareField, placeIn, putField, readField, schemaOf, takeField } from './field.ts'
+import {
+  declareField,
+  type Field,
+  type FieldOptions,
+  placeIn,
+  putField,
+  readField,
+  schemaOf,
+  takeField,
+} from './field.ts'
 import { listSchema } from './jsonSchema.ts'
 
 export type ListOptions<Item, Default = never> = FieldOptions<readonly Item[], Default> & {

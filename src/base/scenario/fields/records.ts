@@ -1,8 +1,22 @@
 // The types of field that hold an object.
 
 import { formatChoices } from '../parse/reader.ts'
-import type { Field, FieldOptions, FieldSet, FieldValues, Place, ValuesOf } from './field.ts'
-import { declareField, placeIn, putField, readField, refuse, required, schemaOf, takeField } from './field.ts'
+import {
+  declareField,
+  type Field,
+  type FieldOptions,
+  type FieldSet,
+  type FieldValues,
+  type Place,
+  placeIn,
+  putField,
+  readField,
+  refuse,
+  required,
+  schemaOf,
+  takeField,
+  type ValuesOf,
+} from './field.ts'
 import { mapFields, putFields, readFields, storedValues, takeFields, withoutFields } from './fieldSet.ts'
 import { describedChoice, having, objectSchema, when } from './jsonSchema.ts'
 import { choice } from './scalars.ts'

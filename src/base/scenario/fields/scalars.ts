@@ -4,8 +4,7 @@ import { limits } from '../limits.ts'
 import { numberOrText, toZeroBased } from '../link/text.ts'
 import type { Bounds } from '../parse/bounds.ts'
 import { readIfValid } from '../parse/reader.ts'
-import type { FieldOptions, Schema } from './field.ts'
-import { declareField } from './field.ts'
+import { declareField, type FieldOptions, type Schema } from './field.ts'
 
 /** `name` starts the sentences about an invalid value: `The number of partitions`. `min` defaults to 0. */
 type NumberOptions<Default> = FieldOptions<number, Default> & {

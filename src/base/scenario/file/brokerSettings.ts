@@ -3,8 +3,7 @@
 import type { Fault } from '../faults.ts'
 import type { FieldSet } from '../fields/field.ts'
 import type { Lab } from '../lab.ts'
-import type { Scenario } from '../scenario.ts'
-import { withWorld } from '../scenario.ts'
+import { type Scenario, withWorld } from '../scenario.ts'
 
 /** `variant` is an index. */
 export type VariantFault = { readonly variant: number; readonly fault: Fault }

@@ -1,8 +1,7 @@
 // Checks and parses the numbers of a scenario that are not Kafka settings.
 
 import type { Problem } from '../../core/problem.ts'
-import type { Quantity } from '../../core/text/typedNumber.ts'
-import { parseTypedNumber } from '../../core/text/typedNumber.ts'
+import { parseTypedNumber, type Quantity } from '../../core/text/typedNumber.ts'
 
 export type Bounds = Quantity & { readonly min: number; readonly max: number }
 

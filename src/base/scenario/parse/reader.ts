@@ -7,8 +7,7 @@ import { formatCount, formatList } from '../../core/text/grammar.ts'
 import type { Clients } from '../../kafka/clients.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
-import type { Bounds, Parsed } from './bounds.ts'
-import { outOfBounds } from './bounds.ts'
+import { type Bounds, outOfBounds, type Parsed } from './bounds.ts'
 
 /** The own fields of an object. */
 export type Fields = { has(key: string): boolean; get(key: string): unknown }

@@ -2,8 +2,7 @@
 
 import { formatList } from '../../core/text/grammar.ts'
 import { kernelVersionIn } from '../../kafka/kernel/releases.ts'
-import type { Release } from '../../kafka/releases.ts'
-import { listedRelease } from '../../kafka/releases.ts'
+import { listedRelease, type Release } from '../../kafka/releases.ts'
 import { compareVersions, kafkaVersionIn, knownPatchOf, minorOf, patchesOf } from '../../kafka/versions.ts'
 import type { Parsed } from './bounds.ts'
 import { describeUnknown } from './reader.ts'

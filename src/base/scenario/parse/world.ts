@@ -1,8 +1,7 @@
 // Parses a scenario's world from untrusted input. Each lab declares its own fields.
 
 import { networkFields, optionalClientFields, overrideFields } from '../declared/world.ts'
-import type { FieldValues, Place } from '../fields/field.ts'
-import { placeIn, readField } from '../fields/field.ts'
+import { type FieldValues, type Place, placeIn, readField } from '../fields/field.ts'
 import { readFields } from '../fields/fieldSet.ts'
 import type { Lab } from '../lab.ts'
 import { noClientDefaults, type Variant, type World } from '../scenario.ts'

@@ -2,8 +2,7 @@
 
 import { faultFieldsOf, faultKindsWith } from '../faultFields.ts'
 import { faultLengthField } from '../faults.ts'
-import type { Schema } from '../fields/field.ts'
-import { schemaOf } from '../fields/field.ts'
+import { type Schema, schemaOf } from '../fields/field.ts'
 import { mapFields } from '../fields/fieldSet.ts'
 import { described, describedChoice, having, listSchema, objectSchema, when } from '../fields/jsonSchema.ts'
 import type { Lab } from '../lab.ts'

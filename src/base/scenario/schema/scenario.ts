@@ -6,11 +6,17 @@ import { connectTimeoutField, linuxFields } from '../declared/kernel.ts'
 import { optionalFields } from '../declared/optional.ts'
 import { viewRecord } from '../declared/view.ts'
 import { networkFields, optionalClientFields, seedField, untilField } from '../declared/world.ts'
-import type { Schema } from '../fields/field.ts'
-import { schemaOf } from '../fields/field.ts'
+import { type Schema, schemaOf } from '../fields/field.ts'
 import { mapFields } from '../fields/fieldSet.ts'
-import type { SchemaProperties } from '../fields/jsonSchema.ts'
-import { definition, described, describedChoice, having, objectSchema, when } from '../fields/jsonSchema.ts'
+import {
+  definition,
+  described,
+  describedChoice,
+  having,
+  objectSchema,
+  type SchemaProperties,
+  when,
+} from '../fields/jsonSchema.ts'
 import { text } from '../fields/scalars.ts'
 import { mainFields } from '../file.ts'
 import type { Lab } from '../lab.ts'
@@ -18,8 +24,7 @@ import { limits } from '../limits.ts'
 import { fieldIn } from '../parse/reader.ts'
 import { faultsSchema } from './faults.ts'
 import { settingsSchema } from './settings.ts'
-import type { AllSwitchTexts } from './variants.ts'
-import { variantsSchema } from './variants.ts'
+import { type AllSwitchTexts, variantsSchema } from './variants.ts'
 
 const WORLD = 'The cluster, the network, the faults and the workload. All variants share them.'
 

@@ -2,16 +2,14 @@
 // the event.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
-import type { FindSnapTargets, SnapTarget } from '../axis/snap.ts'
-import { nearestSnapTarget, roundInstant, roundTimeNear } from '../axis/snap.ts'
+import { type FindSnapTargets, nearestSnapTarget, roundInstant, roundTimeNear, type SnapTarget } from '../axis/snap.ts'
 import type { Gesture } from '../editGesture.ts'
 import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { LayerHost } from '../overlay/layer.ts'
 import { createElementWithClass } from '../overlay/overlay.ts'
 import type { FaultActions } from './actions.ts'
 import type { FaultBarControl } from './bar.ts'
-import type { BarPart, FaultInterval } from './interval.ts'
-import { edgeOf, moveBarPart } from './interval.ts'
+import { type BarPart, edgeOf, type FaultInterval, moveBarPart } from './interval.ts'
 
 /** An edge this close to the end of the axis goes there, whether or not that is a round time. */
 const END_PIXELS = 6

@@ -3,8 +3,7 @@
 import type { Axis } from '../axis/axis.ts'
 import type { Layout } from '../layout.ts'
 import { createElementWithClass } from '../overlay/overlay.ts'
-import type { TimerSetting } from './actions.ts'
-import { lengthWith, roundestBetween, valueFor } from './actions.ts'
+import { lengthWith, roundestBetween, type TimerSetting, valueFor } from './actions.ts'
 import type { TimerEnd } from './timerEnds.ts'
 
 /** A dragged grip takes a round value within this many pixels of the pointer. */

@@ -1,8 +1,7 @@
 // Draws a state or a wait as a pale bar with a label.
 
 import type { Label } from '../../../base/core/lanes/label.ts'
-import type { Tone, Track } from '../../../base/core/lanes/lane.ts'
-import { tones } from '../../../base/core/lanes/lane.ts'
+import { type Tone, type Track, tones } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { Axis } from '../axis/axis.ts'

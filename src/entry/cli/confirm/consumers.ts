@@ -10,8 +10,7 @@ import { POLL_TIMEOUT_MS } from '../../../simulation/cluster/consumers/coordinat
 import { eventsOfKind, numbersIn, type RealEvent } from './events.ts'
 import { groupPlanOf, processedTwice } from './groups.ts'
 import { givenSettings, type RealPlan, type RealResult } from './plan.ts'
-import type { RealGap } from './spans.ts'
-import { longestGap, spansOfGaps } from './spans.ts'
+import { longestGap, type RealGap, spansOfGaps } from './spans.ts'
 
 export function planWithConsumers(plan: RealPlan, scenario: Scenario, variant: number): RealPlan {
   const { world, offsetsReplicas } = compileWithGroup(withDetail(scenario, 'exact'), variant).group

@@ -11,14 +11,20 @@ import { zoneOf } from '../../../labs/failover/scenario/zones.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import type { ClusterFault } from '../../../simulation/cluster/input/world.ts'
 import { planWithConsumers, resultWithConsumers } from './consumers.ts'
-import type { RealEvent } from './events.ts'
-import { eventsOfKind, numbersIn } from './events.ts'
+import { eventsOfKind, numbersIn, type RealEvent } from './events.ts'
 import { realGroups } from './groups.ts'
-import type { PlanStep, RealLab, RealPlan } from './plan.ts'
-import { brokerProcess, controllerProcess, endsEffect, givenSettings, type RealResult } from './plan.ts'
+import {
+  brokerProcess,
+  controllerProcess,
+  endsEffect,
+  givenSettings,
+  type PlanStep,
+  type RealLab,
+  type RealPlan,
+  type RealResult,
+} from './plan.ts'
 import { expiredSessions } from './sessions.ts'
-import type { RealGap } from './spans.ts'
-import { longestGap, spansOfGaps } from './spans.ts'
+import { longestGap, type RealGap, spansOfGaps } from './spans.ts'
 
 const CLUSTER_KEYS: readonly string[] = Object.values(keys)
 const TOPIC_KEYS: readonly string[] = [keys.minIsr, keys.unclean]

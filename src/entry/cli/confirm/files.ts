@@ -5,8 +5,7 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
-import type { JavaProperties, RealPlan } from './plan.ts'
-import { brokerProcess, controllerProcess } from './plan.ts'
+import { brokerProcess, controllerProcess, type JavaProperties, type RealPlan } from './plan.ts'
 
 const CONTROLLER_ID = 100
 

@@ -4,14 +4,18 @@ import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { GapFinder } from '../../../labs/groups/results/gaps.ts'
 import { groupWorldOf } from '../../../labs/groups/scenario/compile.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
-import type { GroupFault, GroupWorld } from '../../../simulation/group/input/world.ts'
-import { endsProcess } from '../../../simulation/group/input/world.ts'
-import type { RealEvent } from './events.ts'
-import { eventsOfKind, numbersIn } from './events.ts'
-import type { PlanStep, RealLab, RealPlan } from './plan.ts'
-import { CLIENTS, endsEffect, givenSettings, type JavaProperties } from './plan.ts'
-import type { RealGap } from './spans.ts'
-import { longestGap, spansOfGaps } from './spans.ts'
+import { endsProcess, type GroupFault, type GroupWorld } from '../../../simulation/group/input/world.ts'
+import { eventsOfKind, numbersIn, type RealEvent } from './events.ts'
+import {
+  CLIENTS,
+  endsEffect,
+  givenSettings,
+  type JavaProperties,
+  type PlanStep,
+  type RealLab,
+  type RealPlan,
+} from './plan.ts'
+import { longestGap, type RealGap, spansOfGaps } from './spans.ts'
 
 const isServerKey = (key: string): boolean =>
   /^(group|offsets)\./.test(key) && key !== keys.protocol && key !== keys.instanceId

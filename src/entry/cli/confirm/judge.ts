@@ -3,8 +3,7 @@
 import type { Run } from '../../../analysis/results/run.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import type { RealEvent } from './events.ts'
-import { eventsOfKind } from './events.ts'
+import { eventsOfKind, type RealEvent } from './events.ts'
 import type { RealLab, RealPlan, RealResult } from './plan.ts'
 
 /** Real processes are often 0.1 to 1 s later than Kafka's rules say. */

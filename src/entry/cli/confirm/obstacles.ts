@@ -12,8 +12,7 @@ import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { describeMissingOffsets } from '../../../labs/failover/scenario/offsetsTopic.ts'
-import type { RealLab, RealPlan } from './plan.ts'
-import { clientProcessesOf } from './plan.ts'
+import { clientProcessesOf, type RealLab, type RealPlan } from './plan.ts'
 
 /** Up to this many ms, a latency changes the results by much less than the tolerance. */
 const MAX_LATENCY = 5

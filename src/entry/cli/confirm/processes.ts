@@ -3,8 +3,7 @@
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { InputError } from '../command.ts'
-import type { RealEvent } from './events.ts'
-import { readEvent } from './events.ts'
+import { type RealEvent, readEvent } from './events.ts'
 import type { Java } from './installation.ts'
 import type { Child } from './workspace.ts'
 

@@ -1,15 +1,13 @@
 // The result of `timeout-lab confirm`, and its formats.
 
 import { variantName } from '../../../analysis/results/headline/variantNames.ts'
-import type { OwnRun } from '../../../analysis/results/picture/realRun.ts'
-import { realSetupOf } from '../../../analysis/results/picture/realRun.ts'
+import { type OwnRun, realSetupOf } from '../../../analysis/results/picture/realRun.ts'
 import type { Run } from '../../../analysis/results/run.ts'
 import { formatRange, tableOf } from '../../../analysis/results/table.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { formatColumns } from '../arguments.ts'
 import { toHtml } from '../output.ts'
-import type { JudgedRun } from './judge.ts'
-import { simulatedRange } from './judge.ts'
+import { type JudgedRun, simulatedRange } from './judge.ts'
 
 /** `problems` are sentences on why a run did not start or did not end. */
 export type ConfirmedVariant = { readonly variant: number; readonly runs: JudgedRun[]; readonly problems: string[] }

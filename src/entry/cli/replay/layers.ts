@@ -20,8 +20,15 @@ import { validateCellCase, validateCountCase, validatePartitionCase } from './pa
 import { replayPartition } from './partition/layer.ts'
 import { validateQuorumCase } from './quorum/input.ts'
 import { replayQuorum } from './quorum/layer.ts'
-import type { Difference, Layer, Recording } from './recording.ts'
-import { type AgreeingShare, type CaseShares, formatShare, meetsMark } from './recording.ts'
+import {
+  type AgreeingShare,
+  type CaseShares,
+  type Difference,
+  formatShare,
+  type Layer,
+  meetsMark,
+  type Recording,
+} from './recording.ts'
 import { listOf, number, object, oneOf, text, tuple } from './shape.ts'
 
 const layers: { readonly [layer: string]: Layer } = {

@@ -1,8 +1,7 @@
 // Builds the lanes of the client lab: the caller, the poll loop, and one lane per broker. Makes one pass over the
 // trace, chunk by chunk.
 
-import type { Label, LabelSource } from '../../../base/core/lanes/label.ts'
-import { detailed } from '../../../base/core/lanes/label.ts'
+import { detailed, type Label, type LabelSource } from '../../../base/core/lanes/label.ts'
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import {
   builderAtOnce,

@@ -1,8 +1,7 @@
 // Draws the packets of one connection as arrows, and its losses as dots. connectionSpans.ts draws its states.
 
 import { type Labels, MemoizedLabel, type TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { LabelSource } from '../../../base/core/lanes/label.ts'
-import { detailed } from '../../../base/core/lanes/label.ts'
+import { detailed, type LabelSource } from '../../../base/core/lanes/label.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, hasFieldNamed, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'

@@ -1,8 +1,7 @@
 // Presets about connections: how long it takes to get metadata, and which timeout ends an attempt. The page opens with
 // the first one.
 
-import type { Preset } from '../../../base/scenario/preset.ts'
-import { preset } from '../../../base/scenario/preset.ts'
+import { type Preset, preset } from '../../../base/scenario/preset.ts'
 import { kernelBefore65, SETUP, SETUP_MAX, variant, world } from './world.ts'
 
 export const connectionPresets: readonly Preset[] = [

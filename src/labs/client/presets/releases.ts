@@ -3,8 +3,7 @@
 import { DRAFT_KEY } from '../../../base/kafka/settings/settings.ts'
 import { defaultBrokerNode } from '../../../base/scenario/declared/nodes.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import type { Preset } from '../../../base/scenario/preset.ts'
-import { preset } from '../../../base/scenario/preset.ts'
+import { type Preset, preset } from '../../../base/scenario/preset.ts'
 import type { Variant } from '../../../base/scenario/scenario.ts'
 import { kernelBefore65, SETUP, variant, world } from './world.ts'
 

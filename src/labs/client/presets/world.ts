@@ -2,8 +2,7 @@
 
 import { defaultKernelOf } from '../../../base/kafka/kernel/releases.ts'
 import type { Config } from '../../../base/kafka/settings/types.ts'
-import type { Node } from '../../../base/scenario/declared/nodes.ts'
-import { defaultBrokerNode } from '../../../base/scenario/declared/nodes.ts'
+import { defaultBrokerNode, type Node } from '../../../base/scenario/declared/nodes.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Variant, World } from '../../../base/scenario/scenario.ts'
 

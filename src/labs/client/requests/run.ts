@@ -1,12 +1,10 @@
 // Runs a client with any application: a producer, one API call, or the caller of the client lab.
 
 import type { RandomSource } from '../../../base/core/engine/randomSource.ts'
-import type { Simulation } from '../../../base/core/engine/simulation.ts'
-import { runToEnd } from '../../../base/core/engine/simulation.ts'
+import { runToEnd, type Simulation } from '../../../base/core/engine/simulation.ts'
 import { createApiCall } from '../../../simulation/client/calls/apiCall.ts'
 import type { ClientWorld } from '../../../simulation/client/input/world.ts'
-import type { ClientRun, CreateApplication } from '../../../simulation/client/simulation.ts'
-import { simulate } from '../../../simulation/client/simulation.ts'
+import { type ClientRun, type CreateApplication, simulate } from '../../../simulation/client/simulation.ts'
 import { Partitions } from '../../../simulation/producer/partitions.ts'
 import { Producer } from '../../../simulation/producer/producer.ts'
 

@@ -6,8 +6,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { METADATA } from '../../../simulation/client/trace/events.ts'
 import { setupTimeoutRule } from '../../shared/client/explain/sysctlValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
-import type { ConnectionPart } from '../../shared/client/results/waits.ts'
-import { connectionPartsOf } from '../../shared/client/results/waits.ts'
+import { type ConnectionPart, connectionPartsOf } from '../../shared/client/results/waits.ts'
 import {
   connectionResult,
   type ProducerIdOutcome,
@@ -15,8 +14,7 @@ import {
   type SendOutcome,
   sendOutcomeOf,
 } from './connections.ts'
-import type { ConnectionGoal } from './goal.ts'
-import { goalOf, retryOf } from './goal.ts'
+import { type ConnectionGoal, goalOf, retryOf } from './goal.ts'
 
 export type ConnectionAnalysis = {
   readonly goal: ConnectionGoal

@@ -1,9 +1,7 @@
 // Reads the measures of a run in the Connections lab, and whether its outcome is known.
 
-import type { Progress, Reading, Readings } from '../../../base/core/measure.ts'
-import { countReading } from '../../../base/core/measure.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
+import { ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { attemptSchedule } from '../../../base/kafka/kernel/synSchedule.ts'
 import { limits } from '../../../base/scenario/limits.ts'

@@ -3,8 +3,7 @@
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { wasFaultEncountered } from '../../../analysis/results/notes/faultEffect.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { rowsOfKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import {
   describeNoEffect,
   type FaultRemark,

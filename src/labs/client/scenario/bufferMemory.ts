@@ -4,8 +4,7 @@
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { QUEUE_RECORDS_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { endOf } from '../../../base/scenario/scenario.ts'
+import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import type { ProduceCall } from '../../shared/client/scenario/types.ts'
 
 /** The number of records that a call sends during the run. It is 0 if the partition does not exist. */

@@ -12,8 +12,7 @@ import {
   type RemarkText,
 } from '../../../base/scenario/faultRemarks.ts'
 import { type Fault, linkDirections } from '../../../base/scenario/faults.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { endOf } from '../../../base/scenario/scenario.ts'
+import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import type { ClientFaultKind } from '../../../simulation/network/faultKinds.ts'
 import { drops, faultPrecedence, refuses, takesPrecedence } from '../../shared/client/compile/hostConditions.ts'
 import { brokerFaults } from '../../shared/client/faults.ts'

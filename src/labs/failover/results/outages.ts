@@ -13,8 +13,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { BATCH, HELD } from '../../../simulation/client/trace/producerEvents.ts'
-import type { WriteState } from '../../../simulation/cluster/trace/events.ts'
-import { QUORUM } from '../../../simulation/cluster/trace/events.ts'
+import { QUORUM, type WriteState } from '../../../simulation/cluster/trace/events.ts'
 import { errorOf } from '../../shared/client/results/batchError.ts'
 import { isBacklogRule } from '../../shared/client/results/recordTime.ts'
 import { lacksMajority } from '../trace/rows.ts'

@@ -1,7 +1,6 @@
 // The outages of the partition that is shown, as waits.
 
-import type { Wait, WaitPart, WaitTimer } from '../../../analysis/results/waits/wait.ts'
-import { partsWithin } from '../../../analysis/results/waits/wait.ts'
+import { partsWithin, type Wait, type WaitPart, type WaitTimer } from '../../../analysis/results/waits/wait.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import type { Timer } from '../../../base/core/timers.ts'
@@ -15,10 +14,8 @@ import { FOLLOWER_LAGS } from '../../../simulation/cluster/trace/rules.ts'
 import { failingLimitOf } from '../../shared/client/results/deadline.ts'
 import { FULL_BUFFER } from '../../shared/client/results/recordTime.ts'
 import { brokerName } from '../trace/rows.ts'
-import type { FailoverRun } from './failoverRun.ts'
-import { hasOneReplica } from './failoverRun.ts'
-import type { OutagePart } from './outages.ts'
-import { lacksMajorityIn } from './outages.ts'
+import { type FailoverRun, hasOneReplica } from './failoverRun.ts'
+import { lacksMajorityIn, type OutagePart } from './outages.ts'
 import { hasResponse, type ProducerWait, timerOf } from './producerWaits.ts'
 
 const words: { readonly [kind in OutagePart['kind']]: readonly [label: string, tone?: Tone] } = {

@@ -12,8 +12,12 @@ import type { FaultRow } from '../../../simulation/client/input/world.ts'
 import type { ClusterBehavior } from '../../../simulation/cluster/input/behavior.ts'
 import { queuesOf } from '../../../simulation/cluster/input/scale.ts'
 import { AVAILABILITY_KEY, keys } from '../../../simulation/cluster/input/settingKeys.ts'
-import type { ClusterConfig, FailoverInput, Partitioning } from '../../../simulation/cluster/input/world.ts'
-import { requestTimeOf } from '../../../simulation/cluster/input/world.ts'
+import {
+  type ClusterConfig,
+  type FailoverInput,
+  type Partitioning,
+  requestTimeOf,
+} from '../../../simulation/cluster/input/world.ts'
 import { producerBehaviorOf } from '../../shared/client/behavior/resolveProducer.ts'
 import { compileClient } from '../../shared/client/compile/client.ts'
 import { withRandomness } from '../../shared/client/compile/compile.ts'

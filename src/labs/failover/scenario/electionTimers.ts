@@ -4,8 +4,7 @@ import type { Variant } from '../../../base/scenario/scenario.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import type { ElectionTimers } from '../../../simulation/cluster/input/world.ts'
 import { hasCheckQuorum } from '../behavior/releases.ts'
-import type { CompleteFailover } from './types.ts'
-import { failoverFields } from './types.ts'
+import { type CompleteFailover, failoverFields } from './types.ts'
 
 /** An election time or spread other than the default replaces what follows from the settings. */
 export function electionTimersOf({ electionTime, electionSpread }: CompleteFailover, variant: Variant): ElectionTimers {

@@ -25,8 +25,7 @@ import { compile } from './compile.ts'
 import { electionTimersOf } from './electionTimers.ts'
 import { describeMissingOffsets } from './offsetsTopic.ts'
 import { doRacksMatter, mostReplicasInZone } from './sharedZone.ts'
-import type { CompleteFailover } from './types.ts'
-import { failoverOf, hasConsumers, zoneNames } from './types.ts'
+import { type CompleteFailover, failoverOf, hasConsumers, zoneNames } from './types.ts'
 import { controllersOf, zoneOf } from './zones.ts'
 
 export function describe(scenario: Scenario): readonly string[] {

@@ -6,8 +6,7 @@ import { rateField } from '../../../base/scenario/declared/recordRate.ts'
 import { details } from '../../../base/scenario/detail.ts'
 import type { ValueOf } from '../../../base/scenario/fields/field.ts'
 import { storedValues, withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
-import type { RecordField } from '../../../base/scenario/fields/records.ts'
-import { workloads } from '../../../base/scenario/fields/records.ts'
+import { type RecordField, workloads } from '../../../base/scenario/fields/records.ts'
 import {
   bytes,
   choice,

@@ -2,8 +2,16 @@
 // Times are in ms, and consumers are identified by their index.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { fieldOf, hasRule, kindOf, restFieldsOf, subjectOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  fieldOf,
+  hasRule,
+  kindOf,
+  restFieldsOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { History } from '../../../drawing/cluster/history.ts'
 import { logEndAt } from '../../../simulation/group/consumer/records.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'

@@ -4,8 +4,14 @@ import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import type { Card, Chip, RunningTimer, TimerRow, Words } from '../../../drawing/cluster/card.ts'
-import { MAX_CHIPS } from '../../../drawing/cluster/card.ts'
+import {
+  type Card,
+  type Chip,
+  MAX_CHIPS,
+  type RunningTimer,
+  type TimerRow,
+  type Words,
+} from '../../../drawing/cluster/card.ts'
 import { faultWords } from '../../../drawing/cluster/faults.ts'
 import { NOTABLE_MS } from '../../../simulation/group/consumer/process.ts'
 import type { ConsumerActivity } from '../../../simulation/group/trace/events.ts'

@@ -11,8 +11,7 @@ import {
   type RowPass,
 } from '../../../base/core/lanes/laneBuilder.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { hasRule, restFieldsOf, subjectOf } from '../../../base/core/trace/trace.ts'
+import { hasRule, restFieldsOf, subjectOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import type { GroupSeries } from '../../../simulation/group/trace/events.ts'

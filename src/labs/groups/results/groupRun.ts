@@ -5,8 +5,7 @@ import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { causeOf, hasKind, hasRule, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
-import type { GroupTotals } from '../../../simulation/group/trace/events.ts'
-import { POLL_TIMEOUT } from '../../../simulation/group/trace/events.ts'
+import { type GroupTotals, POLL_TIMEOUT } from '../../../simulation/group/trace/events.ts'
 import {
   EAGER_REVOKE,
   LEFT_GROUP,

@@ -1,8 +1,7 @@
 // Reads the measures of a group's run, and whether its outcome is known.
 
 import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
-import type { Progress, Reading, Readings } from '../../../base/core/measure.ts'
-import { countReading } from '../../../base/core/measure.ts'
+import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'

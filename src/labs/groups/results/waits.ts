@@ -1,10 +1,8 @@
 // Divides the time in which nobody reads some partitions.
 
-import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
-import { partsWithin, sharesOf } from '../../../analysis/results/waits/wait.ts'
+import { partsWithin, sharesOf, type Wait, type WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
 import {
   causeOf,
   fieldOf,
@@ -13,6 +11,7 @@ import {
   rowsOfKind,
   ruleOf,
   subjectOf,
+  type Trace,
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'

@@ -1,8 +1,7 @@
 // The scenario types specific to a consumer group.
 
 import { assert } from '../../../base/core/assert.ts'
-import type { Node } from '../../../base/scenario/declared/nodes.ts'
-import { namedNode } from '../../../base/scenario/declared/nodes.ts'
+import { type Node, namedNode } from '../../../base/scenario/declared/nodes.ts'
 import { rateField } from '../../../base/scenario/declared/recordRate.ts'
 import type { ValueOf } from '../../../base/scenario/fields/field.ts'
 import { storedValues } from '../../../base/scenario/fields/fieldSet.ts'

@@ -1,8 +1,7 @@
 // What a message between the nodes of a quorum is.
 
 import type { MessageType } from '../../../analysis/results/sequence.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { wordAt } from '../../../base/core/trace/trace.ts'
+import { type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
 
 /** `row` is a SENT row. */

@@ -3,8 +3,7 @@
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import { detailed } from '../../../base/core/lanes/label.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { healthyTicksOf, isRepeat } from '../results/repeats.ts'
 
 /** Empty unless the run has the measure `repeats`. */

@@ -2,8 +2,7 @@
 
 import type { Config } from '../../../base/kafka/settings/types.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import type { Preset } from '../../../base/scenario/preset.ts'
-import { preset } from '../../../base/scenario/preset.ts'
+import { type Preset, preset } from '../../../base/scenario/preset.ts'
 import { noClientDefaults, type Variant, type World } from '../../../base/scenario/scenario.ts'
 import { defaultQuorumNode, type Quorum } from '../scenario/types.ts'
 

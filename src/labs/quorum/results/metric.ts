@@ -1,8 +1,7 @@
 // The main metric of a quorum run.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'

@@ -1,13 +1,11 @@
 // Reads the measures of a quorum's run, and whether its outcome is known.
 
-import type { Progress, Reading, Readings } from '../../../base/core/measure.ts'
-import { countReading } from '../../../base/core/measure.ts'
+import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import type { quorumMeasures } from '../measures.ts'
 import type { QuorumWordingId } from '../wordings.ts'
-import type { Election } from './elections.ts'
-import { electionsOf, fetchTimeouts } from './elections.ts'
+import { type Election, electionsOf, fetchTimeouts } from './elections.ts'
 import { observerRecovery, outageAt, quorumHistory } from './history.ts'
 import { busyLoopDuration, quorumMetric } from './metric.ts'
 import { healthyTicksOf, isRepeat } from './repeats.ts'

@@ -1,8 +1,7 @@
 // The BeginQuorumEpoch requests that a healthy leader repeats, because it takes a waiting voter for a silent one.
 
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { firstRowFrom, restFieldsOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { firstRowFrom, restFieldsOf, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { HAPPENED, TICK } from '../../../simulation/quorum/trace/events.ts'
 import { isSent } from '../trace/rows.ts'
 import { fetchTimeouts } from './elections.ts'

@@ -3,10 +3,8 @@
 import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
-import type { Rule } from '../../../base/core/trace/rules.ts'
-import { INJECTED_FAULT, LATENCY, NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { armedByOf, hasRule, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { INJECTED_FAULT, LATENCY, NO_RULE, type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
+import { armedByOf, hasRule, rowsOfKind, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import {

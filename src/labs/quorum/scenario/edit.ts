@@ -3,8 +3,7 @@
 import type { Node } from '../../../base/scenario/declared/nodes.ts'
 import { setWorkload } from '../../../base/scenario/inputs/fieldInputs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
-import type { Patch } from '../../../base/scenario/scenario.ts'
-import { type Scenario, type World, withWorld } from '../../../base/scenario/scenario.ts'
+import { type Patch, type Scenario, type World, withWorld } from '../../../base/scenario/scenario.ts'
 import { defaultQuorumNode, type Quorum, quorumWorkload, sortedLinks, voterCount } from './types.ts'
 
 export const quorumOf = ({ world: { workload } }: Scenario): Quorum | undefined =>

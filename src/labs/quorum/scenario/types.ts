@@ -1,10 +1,15 @@
 // The scenario types specific to a KRaft quorum.
 
-import type { Node } from '../../../base/scenario/declared/nodes.ts'
-import { namedNode, numberedNodes } from '../../../base/scenario/declared/nodes.ts'
+import { type Node, namedNode, numberedNodes } from '../../../base/scenario/declared/nodes.ts'
 import { latencyField } from '../../../base/scenario/declared/world.ts'
-import type { Place, ValueOf, ValuesOf } from '../../../base/scenario/fields/field.ts'
-import { placeIn, refuse, required } from '../../../base/scenario/fields/field.ts'
+import {
+  type Place,
+  placeIn,
+  refuse,
+  required,
+  type ValueOf,
+  type ValuesOf,
+} from '../../../base/scenario/fields/field.ts'
 import { list } from '../../../base/scenario/fields/lists.ts'
 import { record, workloads } from '../../../base/scenario/fields/records.ts'
 import { choice, duration, flag, index } from '../../../base/scenario/fields/scalars.ts'

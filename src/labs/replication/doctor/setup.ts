@@ -17,8 +17,7 @@ import { compareVersions } from '../../../base/kafka/versions.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { lostRecords, successWord } from '../results/recordOutcomes.ts'
 import { endOfSchedule } from '../scenario/scheduleField.ts'
-import type { Replication } from '../scenario/types.ts'
-import { replicas } from '../scenario/types.ts'
+import { type Replication, replicas } from '../scenario/types.ts'
 
 export const NOT_SIMULATED = 'These values are outside the limits of the replication lab.'
 

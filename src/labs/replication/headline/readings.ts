@@ -1,7 +1,6 @@
 // Reads the measures of a partition's run.
 
-import type { Readings } from '../../../base/core/measure.ts'
-import { countReading } from '../../../base/core/measure.ts'
+import { countReading, type Readings } from '../../../base/core/measure.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { PartitionMeasure, partitionMeasures } from '../measures.ts'
 import { partitionOutcomes, successWord } from '../results/recordOutcomes.ts'

@@ -11,8 +11,7 @@ import {
 } from '../../../simulation/replication/input/world.ts'
 import { endOfSchedule } from '../scenario/scheduleField.ts'
 import { settingNameIn } from '../scenario/settingNames.ts'
-import type { Replication } from '../scenario/types.ts'
-import { replicas } from '../scenario/types.ts'
+import { type Replication, replicas } from '../scenario/types.ts'
 import type { PromiseColumn, PromiseRow } from './table.ts'
 
 /** A cell of the promise table with its counterexample. */

@@ -1,8 +1,7 @@
 // Edits of a replication scenario. Like those in src/base/scenario/edit/edit.ts, they never fail and do not validate the
 // result.
 
-import type { Patch, Scenario } from '../../../base/scenario/scenario.ts'
-import { withWorld } from '../../../base/scenario/scenario.ts'
+import { type Patch, type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import type { Step } from '../../../simulation/replication/input/schedule.ts'
 import { endOfSchedule } from './scheduleField.ts'
 import { stepsOf } from './scheduleText.ts'

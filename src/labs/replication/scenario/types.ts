@@ -1,8 +1,7 @@
 // The scenario types that are specific to the replication lab.
 
 import { letterOf } from '../../../base/core/text/letter.ts'
-import type { Node } from '../../../base/scenario/declared/nodes.ts'
-import { namedNode, numberedNodes } from '../../../base/scenario/declared/nodes.ts'
+import { type Node, namedNode, numberedNodes } from '../../../base/scenario/declared/nodes.ts'
 import type { ValueOf } from '../../../base/scenario/fields/field.ts'
 import { workloads } from '../../../base/scenario/fields/records.ts'
 import { choice } from '../../../base/scenario/fields/scalars.ts'

@@ -1,16 +1,23 @@
 // The faults of a client's broker.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import type { FaultKindRecord, FaultWording } from '../../../base/scenario/faultKind.ts'
-import { formatExtraLatency, restartWording } from '../../../base/scenario/faultKind.ts'
-import type { Fault } from '../../../base/scenario/faults.ts'
-import { DEFAULT_IDLE_LIMIT, linkFields, lostMessageField, messageLabel } from '../../../base/scenario/faults.ts'
-import type { ValuesOf } from '../../../base/scenario/fields/field.ts'
-import { refuse } from '../../../base/scenario/fields/field.ts'
+import {
+  type FaultKindRecord,
+  type FaultWording,
+  formatExtraLatency,
+  restartWording,
+} from '../../../base/scenario/faultKind.ts'
+import {
+  DEFAULT_IDLE_LIMIT,
+  type Fault,
+  linkFields,
+  lostMessageField,
+  messageLabel,
+} from '../../../base/scenario/faults.ts'
+import { refuse, type ValuesOf } from '../../../base/scenario/fields/field.ts'
 import { choice, count, duration, flag, withDashes } from '../../../base/scenario/fields/scalars.ts'
 import { limits } from '../../../base/scenario/limits.ts'
-import type { TcpMessage } from '../../../simulation/network/faultKinds.ts'
-import { type ClientFaultKind, losableMessages } from '../../../simulation/network/faultKinds.ts'
+import { type ClientFaultKind, losableMessages, type TcpMessage } from '../../../simulation/network/faultKinds.ts'
 
 const killWording = restartWording('is killed')
 

@@ -1,8 +1,7 @@
 // The faults of a group's consumers and of its coordinator.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import type { FaultKindRecord } from '../../../base/scenario/faultKind.ts'
-import { formatExtraLatency, restartWording } from '../../../base/scenario/faultKind.ts'
+import { type FaultKindRecord, formatExtraLatency, restartWording } from '../../../base/scenario/faultKind.ts'
 import { linkFields } from '../../../base/scenario/faults.ts'
 import type { ValuesOf } from '../../../base/scenario/fields/field.ts'
 import { duration } from '../../../base/scenario/fields/scalars.ts'

@@ -1,10 +1,11 @@
-import type { Present, Remedy } from '../../../analysis/results/remedy.ts'
 import {
   adjustable,
   atMost,
   lasting,
   MARGIN,
   only,
+  type Present,
+  type Remedy,
   ROUND_COUNTS,
   roundTimeUpTo,
 } from '../../../analysis/results/remedy.ts'

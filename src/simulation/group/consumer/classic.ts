@@ -3,8 +3,7 @@
 // Leaves out  the leader's work, which the coordinator does here; changes of the subscription.
 
 import { LATENCY } from '../../../base/core/trace/rules.ts'
-import type { GroupResponse } from '../messages.ts'
-import { isRetriable } from '../messages.ts'
+import { type GroupResponse, isRetriable } from '../messages.ts'
 import {
   ASSIGNMENT_COMPLETE,
   EAGER_REVOKE,

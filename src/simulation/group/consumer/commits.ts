@@ -5,14 +5,13 @@
 
 import { INJECTED_FAULT, LATENCY } from '../../../base/core/trace/rules.ts'
 import { word } from '../../../base/core/trace/words.ts'
-import type { GroupRequest, GroupResponse } from '../messages.ts'
-import { committedOffsetOf, isRetriable } from '../messages.ts'
+import { committedOffsetOf, type GroupRequest, type GroupResponse, isRetriable } from '../messages.ts'
 import { COMMIT_FAILED, REQUEST } from '../trace/events.ts'
 import { CLOSING, COMMIT_FIRST, COMMIT_TIMEOUT, JOIN, NOT_A_MEMBER, SLOW_COMMIT } from '../trace/rules.ts'
 import { dropMembership, endsMembership } from './membership.ts'
 import { reportActivity, requestOf, write, writeResponse, writeStep } from './output.ts'
-import type { ConsumerTask } from './process.ts'
 import {
+  type ConsumerTask,
   isBlocked,
   isClassic,
   isInCommitSync,

@@ -18,8 +18,7 @@ import { autoCommitNow, commitFirst, restartAutoCommit } from './commits.ts'
 import { becomeStable, handleHeartbeatResponse, restartHeartbeatInterval } from './heartbeats.ts'
 import { assign, endsMembership, releaseAll, retryJoin, revokeOthers } from './membership.ts'
 import { reportActivity, sendRequest, writeResponse } from './output.ts'
-import type { Reconciliation } from './process.ts'
-import { type ConsumerTask, delayOf, isClassic, type Process } from './process.ts'
+import { type ConsumerTask, delayOf, isClassic, type Process, type Reconciliation } from './process.ts'
 
 export function joinWithHeartbeat(self: Process, rule: number, task: ConsumerTask): void {
   autoCommitNow(self)

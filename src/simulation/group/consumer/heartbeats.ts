@@ -4,8 +4,7 @@
 
 import { LATENCY } from '../../../base/core/trace/rules.ts'
 import type { GroupWorld } from '../input/world.ts'
-import type { GroupResponse } from '../messages.ts'
-import { isRetriable } from '../messages.ts'
+import { type GroupResponse, isRetriable } from '../messages.ts'
 import { POLL_TIMEOUT } from '../trace/events.ts'
 import { HEARTBEAT_INTERVAL, JOIN, MAX_POLL_INTERVAL, NO_COORDINATOR, SKIPPED_POLL_EVENT } from '../trace/rules.ts'
 import { dropMembership, endsMembership, leave } from './membership.ts'

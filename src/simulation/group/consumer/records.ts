@@ -6,8 +6,7 @@ import type { GroupWorld } from '../input/world.ts'
 import { REPEATED } from '../trace/events.ts'
 import { PREFETCHED, SINCE_AUTO_COMMIT, SINCE_SYNC_COMMIT } from '../trace/rules.ts'
 import { write } from './output.ts'
-import type { Process } from './process.ts'
-import { readable } from './process.ts'
+import { type Process, readable } from './process.ts'
 import { noteCrash, noteEarlyCommit, noteFinished, unfinishedRecordOf } from './skippedRecords.ts'
 
 /** With a fractional interval, this keeps `logEndAt` and `arrivalOf` in agreement despite rounding errors. */

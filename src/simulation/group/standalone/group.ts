@@ -28,8 +28,14 @@ import type { GroupRequest, GroupResponse } from '../messages.ts'
 import { ProgressLog } from '../progressLog.ts'
 import { createCoordinator, emptyOffsets, seededDraws, startGroup } from '../setup.ts'
 import { GroupStopwatches } from '../stopwatches.ts'
-import type { GroupSeries, GroupTotals } from '../trace/events.ts'
-import { FIRST_CONSUMER_SUBJECT, READING, REPEATED, SKIPPED } from '../trace/events.ts'
+import {
+  FIRST_CONSUMER_SUBJECT,
+  type GroupSeries,
+  type GroupTotals,
+  READING,
+  REPEATED,
+  SKIPPED,
+} from '../trace/events.ts'
 import { GroupClock } from './clock.ts'
 import { GroupChannel, type GroupConnection } from './network.ts'
 import { LONGEST_FULL_RUN, skipSteadyTime } from './skip.ts'

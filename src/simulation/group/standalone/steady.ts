@@ -2,8 +2,7 @@
 
 import { NOTABLE_MS } from '../consumer/process.ts'
 import { arrivalIntervalOf } from '../consumer/records.ts'
-import type { GroupWorld } from '../input/world.ts'
-import { endsProcess } from '../input/world.ts'
+import { endsProcess, type GroupWorld } from '../input/world.ts'
 import { longestRoundTripOf, type SkippableGroup } from './skip.ts'
 
 /** Whether the consumers that no fault has ended keep up, with no timeout near. Other lasting faults leave doubt. */

@@ -1,7 +1,6 @@
 // The values of a Helm chart for Kafka, at the top of the file or below the name of a subchart.
 
-import type { Fact } from '../context.ts'
-import { shown } from '../context.ts'
+import { type Fact, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
 import { resolved } from '../placeholders.ts'
 import type { Default } from '../types.ts'

@@ -3,8 +3,7 @@
 import { expressValues } from '../../../../base/kafka/platforms.ts'
 import { compareVersions } from '../../../../base/kafka/versions.ts'
 import { shown } from '../context.ts'
-import type { Deployment, Pair, Source } from '../pair.ts'
-import { lineNumberAt } from '../pair.ts'
+import { type Deployment, lineNumberAt, type Pair, type Source } from '../pair.ts'
 import { brokersFact } from './document.ts'
 
 const SOURCE = 'Amazon MSK'

@@ -3,8 +3,7 @@
 import { hasKey } from '../keys.ts'
 import { withClusterSizes } from './clusterSize.ts'
 import { containersIn } from './containers.ts'
-import type { Document, DocumentPart } from './document.ts'
-import { brokersFact, countIn } from './document.ts'
+import { brokersFact, countIn, type Document, type DocumentPart } from './document.ts'
 import { helmParts } from './helm.ts'
 import { isStrimzi, strimziParts } from './strimzi.ts'
 

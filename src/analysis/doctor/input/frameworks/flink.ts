@@ -1,7 +1,6 @@
 // The transaction timeout of Flink's Kafka sinks (KafkaSinkBuilder and FlinkKafkaProducer).
 
-import type { Source } from '../pair.ts'
-import { lineNumberAt } from '../pair.ts'
+import { lineNumberAt, type Source } from '../pair.ts'
 
 const EXACTLY_ONCE = /(?:DeliveryGuarantee|Semantic)\.EXACTLY_ONCE/
 

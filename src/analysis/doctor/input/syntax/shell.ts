@@ -1,8 +1,7 @@
 // Reads an env file, a shell script or a Dockerfile. Commands that hold no settings are left alone.
 
 import { componentIn, isChecked } from '../keys.ts'
-import type { AddNote, Pair } from '../pair.ts'
-import { lineNumberAt } from '../pair.ts'
+import { type AddNote, lineNumberAt, type Pair } from '../pair.ts'
 import { readLinesAfter } from './lines.ts'
 import { isContinued } from './properties.ts'
 import { variablesIn } from './variables.ts'

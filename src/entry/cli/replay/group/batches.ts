@@ -2,8 +2,15 @@
 // `expect`. The simulation starts with the first batches, at `batchesFrom` of the recording. Times are in ms.
 
 import { runToEnd } from '../../../../base/core/engine/simulation.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { kindOf, restFieldsOf, rowsOfKind, ruleOf, subjectOf, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import {
+  kindOf,
+  restFieldsOf,
+  rowsOfKind,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../../../base/core/trace/trace.ts'
 import type { Fault } from '../../../../base/scenario/faults.ts'
 import { withFields } from '../../../../base/scenario/fields/records.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -22,8 +29,7 @@ import {
 } from '../../../../simulation/group/trace/events.ts'
 import type { Difference, Recording } from '../recording.ts'
 import { fieldsOf, flag, integerAtLeast, listOf, object, oneOf, optional } from '../shape.ts'
-import type { MemberScript } from './input.ts'
-import { memberShape, membersOf, protocolShape, releaseOf, validateRelease } from './input.ts'
+import { type MemberScript, memberShape, membersOf, protocolShape, releaseOf, validateRelease } from './input.ts'
 
 const SEEDS = 20
 const SEEDS_TO_MATCH = 10

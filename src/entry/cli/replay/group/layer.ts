@@ -3,8 +3,15 @@
 
 import { runToEnd } from '../../../../base/core/engine/simulation.ts'
 import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { fieldOf, kindOf, restFieldsOf, subjectOf, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { simulateGroup } from '../../../../simulation/group/standalone/group.ts'
 import {
   ASSIGNED,
@@ -17,8 +24,7 @@ import {
   REVOKED,
 } from '../../../../simulation/group/trace/events.ts'
 import type { Difference, Event, PassRemark, Recording } from '../recording.ts'
-import type { GroupCase } from './input.ts'
-import { startsEarly, worldOfCase } from './input.ts'
+import { type GroupCase, startsEarly, worldOfCase } from './input.ts'
 import { OffsetComparison } from './offsets.ts'
 
 const TOLERANCE_MS = 150

@@ -1,8 +1,7 @@
 // Compares the offsets that the members of a recorded group have read with those of simulated runs.
 
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { fieldOf, restFieldsOf, rowsOfKind, subjectOf } from '../../../../base/core/trace/trace.ts'
+import { fieldOf, restFieldsOf, rowsOfKind, subjectOf, type Trace } from '../../../../base/core/trace/trace.ts'
 import { FIRST_CONSUMER_SUBJECT, READING, REPEATED } from '../../../../simulation/group/trace/events.ts'
 import type { Difference } from '../recording.ts'
 import type { GroupCase, ReadRange } from './input.ts'

@@ -31,8 +31,7 @@ import type {
   RaftMessageLoss,
   RecordedStart,
 } from '../../../../simulation/quorum/input/world.ts'
-import type { FinalNodeState, QuorumRun } from '../../../../simulation/quorum/quorum.ts'
-import { simulateQuorum } from '../../../../simulation/quorum/quorum.ts'
+import { type FinalNodeState, type QuorumRun, simulateQuorum } from '../../../../simulation/quorum/quorum.ts'
 import * as kind from '../../../../simulation/quorum/trace/events.ts'
 import * as rule from '../../../../simulation/quorum/trace/rules.ts'
 import {

@@ -1,26 +1,26 @@
 // Checks whether the client closes an idle connection before a load balancer or the broker does.
 
-import type { CheckRunner, SettingChange } from '../../../../analysis/doctor/check.ts'
 import {
   type Check,
   type CheckResult,
+  type CheckRunner,
   type Configuration,
   defaultAssumptions,
+  type SettingChange,
 } from '../../../../analysis/doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../../analysis/doctor/sentences.ts'
-import type { FixResult } from '../../../../analysis/doctor/trial.ts'
-import { changeTo, runTrial } from '../../../../analysis/doctor/trial.ts'
+import { changeTo, type FixResult, runTrial } from '../../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { settingOf } from '../../../../base/kafka/settings/settings.ts'
 import { numberIn } from '../../../../base/kafka/verdicts/verdict.ts'
 import { REQUEST } from '../presets/parts.ts'
-import type { RecordResult } from './recordTrial.ts'
 import {
   describeRecord,
   isDelivered,
   lastRecordOf,
   NOT_SIMULATED,
+  type RecordResult,
   recordEvidenceOf,
   recordSetup,
 } from './recordTrial.ts'

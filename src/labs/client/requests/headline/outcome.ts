@@ -7,13 +7,11 @@ import { limits } from '../../../../base/scenario/limits.ts'
 import { endOf, type Scenario } from '../../../../base/scenario/scenario.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
-import type { BlockingCall } from '../results/blockingCalls.ts'
-import { blockingCallsOf } from '../results/blockingCalls.ts'
+import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { recordsByOutcome } from '../results/recordEnds.ts'
 import { apiCallIn, type CallRows } from '../timeSpent/apiCall.ts'
 import { longestCallOf } from './readings.ts'
-import type { DeliveryStatus } from './records.ts'
-import { durationOf, slowestRecordOf, statuses, statusOf } from './records.ts'
+import { type DeliveryStatus, durationOf, slowestRecordOf, statuses, statusOf } from './records.ts'
 
 export type CallerOutcome = {
   /** The most important status of any record, or that of the call. `stopped`: the run ended too early to tell. */

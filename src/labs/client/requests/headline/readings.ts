@@ -1,11 +1,15 @@
 // Reads the measures of a run in the Requests lab, and whether its outcome is known.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
-import type { Progress, Reading, Readings, Severity } from '../../../../base/core/measure.ts'
-import { countReading } from '../../../../base/core/measure.ts'
+import {
+  countReading,
+  type Progress,
+  type Reading,
+  type Readings,
+  type Severity,
+} from '../../../../base/core/measure.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { hasKind, rowsOfKind, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { hasKind, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kernel/dataSchedule.ts'
 import { errorPhrase, termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { ClientWorld } from '../../../../simulation/client/input/world.ts'
@@ -16,8 +20,7 @@ import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/lo
 import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
 import type { requestMeasures } from '../../measures.ts'
 import { connectionTimeOf } from '../../results/readings.ts'
-import type { BlockingCall } from '../results/blockingCalls.ts'
-import { blockingCallsOf } from '../results/blockingCalls.ts'
+import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { apiCallIn } from '../timeSpent/apiCall.ts'
 import { type RequestWordingId, SLOWEST_RECORD, THE_RECORD } from '../wordings.ts'

@@ -2,8 +2,14 @@
 
 import { Labels, TrackColumns } from '../../../../base/core/lanes/columns.ts'
 import { detailed } from '../../../../base/core/lanes/label.ts'
-import type { InnerLaneColumns, Lane, Mark, Tone, Track } from '../../../../base/core/lanes/lane.ts'
-import { tones } from '../../../../base/core/lanes/lane.ts'
+import {
+  type InnerLaneColumns,
+  type Lane,
+  type Mark,
+  type Tone,
+  type Track,
+  tones,
+} from '../../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
 import type { BatchTimeline, TimelineEntry } from './batch.ts'

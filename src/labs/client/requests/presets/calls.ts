@@ -1,8 +1,7 @@
 // Presets about consumer and admin client calls: how long they block and how many attempts they make.
 
 import type { Config } from '../../../../base/kafka/settings/types.ts'
-import type { Preset } from '../../../../base/scenario/preset.ts'
-import { preset } from '../../../../base/scenario/preset.ts'
+import { type Preset, preset } from '../../../../base/scenario/preset.ts'
 import type { Variant } from '../../../../base/scenario/scenario.ts'
 import { variant, world } from '../../presets/world.ts'
 import { unresponsiveBroker } from './parts.ts'

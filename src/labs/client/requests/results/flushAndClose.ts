@@ -4,8 +4,7 @@ import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../base/core/text/grammar.ts'
 import { code, linkedNumber, type RichText } from '../../../../base/core/text/richText.ts'
 import { type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
-import type { BlockingCall } from './blockingCalls.ts'
-import { blockingCallsOf } from './blockingCalls.ts'
+import { type BlockingCall, blockingCallsOf } from './blockingCalls.ts'
 import { joinSentences } from './phrases.ts'
 
 /** Further calls are only counted. */

@@ -2,10 +2,8 @@
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import { asNotes, type LabNote } from '../../../../analysis/results/notes/note.ts'
-import type { RichText } from '../../../../base/core/text/richText.ts'
-import { code } from '../../../../base/core/text/richText.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { hasRule, rowsOfKind, wordAt } from '../../../../base/core/trace/trace.ts'
+import { code, type RichText } from '../../../../base/core/text/richText.ts'
+import { hasRule, rowsOfKind, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'

@@ -1,12 +1,10 @@
 // The waits of the slowest record and of the caller.
 
-import type { Wait, WaitPart } from '../../../../analysis/results/waits/wait.ts'
-import { partsWithin, withoutOverlaps } from '../../../../analysis/results/waits/wait.ts'
+import { partsWithin, type Wait, type WaitPart, withoutOverlaps } from '../../../../analysis/results/waits/wait.ts'
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import type { Timer } from '../../../../base/core/timers.ts'
 import { NO_RULE, rules } from '../../../../base/core/trace/rules.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
 import {
   armedByOf,
   causeOf,
@@ -16,6 +14,7 @@ import {
   rowsOfKind,
   ruleOf,
   subjectOf,
+  type Trace,
   timeOfRow,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'

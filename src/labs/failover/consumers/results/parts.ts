@@ -1,7 +1,6 @@
 // Splits a time without reads into what the group waits for.
 
-import type { Wait, WaitPart, WaitTimer } from '../../../../analysis/results/waits/wait.ts'
-import { partsWithin } from '../../../../analysis/results/waits/wait.ts'
+import { partsWithin, type Wait, type WaitPart, type WaitTimer } from '../../../../analysis/results/waits/wait.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import { lengthOf } from '../../../../base/core/range.ts'

@@ -32,8 +32,7 @@ import type { failoverMeasures } from '../../measures.ts'
 import { NOTABLE_MS, progressOf, scopeOf, TAIL_MS } from '../../results/readings.ts'
 import { roundedCount } from '../../trace/rows.ts'
 import type { FailoverWordingId } from '../../wordings.ts'
-import type { ReadGap, ReadRun } from './readRun.ts'
-import { usualGapOf } from './readRun.ts'
+import { type ReadGap, type ReadRun, usualGapOf } from './readRun.ts'
 
 export function groupReadingsOf({
   trace,

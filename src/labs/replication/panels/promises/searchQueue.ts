@@ -7,8 +7,7 @@ import type { PoolTask } from '../../../../analysis/workers/pool.ts'
 import { errorMessage } from '../../../../base/core/errorMessage.ts'
 import { type HistoryClass, historyClasses } from '../../../../simulation/replication/input/world.ts'
 import type { PromiseResult } from '../../promises/promise.ts'
-import type { CheckProgress } from '../../promises/search.ts'
-import { maxCheckBytes } from '../../promises/search.ts'
+import { type CheckProgress, maxCheckBytes } from '../../promises/search.ts'
 import {
   type BoundOverrides,
   cellSpec,

@@ -1,7 +1,6 @@
 // Finds what decided the wait that an event ended, and the value of that setting in a variant.
 
-import type { DecidingFactor, SettingWithOrigin } from '../../../../analysis/results/result.ts'
-import { withSetting } from '../../../../analysis/results/result.ts'
+import { type DecidingFactor, type SettingWithOrigin, withSetting } from '../../../../analysis/results/result.ts'
 import { type Rule, ruleByNumber, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,

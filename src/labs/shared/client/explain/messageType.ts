@@ -1,8 +1,7 @@
 // What a message between a client and a broker is.
 
 import type { MessageType } from '../../../../analysis/results/sequence.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { hasFieldNamed, kindOf, wordAt } from '../../../../base/core/trace/trace.ts'
+import { hasFieldNamed, kindOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { CONNECTED, REFUSED, SYN } from '../../../../simulation/client/trace/events.ts'
 
 const apiLabels: { readonly [api: string]: string } = {

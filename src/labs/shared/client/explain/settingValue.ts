@@ -2,8 +2,7 @@
 
 import type { SettingWithOrigin } from '../../../../analysis/results/result.ts'
 import { settingValue } from '../../../../analysis/results/settingValue.ts'
-import type { TextPiece } from '../../../../base/core/text/richText.ts'
-import { code } from '../../../../base/core/text/richText.ts'
+import { code, type TextPiece } from '../../../../base/core/text/richText.ts'
 import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../../../base/kafka/dnsCache.ts'
 import { withoutPrefix } from '../../../../base/kafka/settings/consumerKeys.ts'
 import { effectiveSettings } from '../../../../base/kafka/settings/effective.ts'

@@ -1,7 +1,6 @@
 // The error with which a broker has answered a batch.
 
-import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { causeOf, fieldOf, hasKind, kindOf, restFieldsOf } from '../../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, hasKind, kindOf, restFieldsOf, type Trace } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 

@@ -1,8 +1,7 @@
 // The limit at which a record or a call fails.
 
 import { isTimeoutKey, type Timer, timerOfRule } from '../../../../base/core/timers.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { causeOf, ruleOf } from '../../../../base/core/trace/trace.ts'
+import { causeOf, ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
 
 /**
  * The key of the limit, or the id of its input if it is an argument of the call. `ended` is the event of the failure.

@@ -1,8 +1,7 @@
 // Names the parts of the wait of a record or a call.
 
 import type { WaitPart } from '../../../../analysis/results/waits/wait.ts'
-import type { Rule } from '../../../../base/core/trace/rules.ts'
-import { ruleByNumber } from '../../../../base/core/trace/rules.ts'
+import { type Rule, ruleByNumber } from '../../../../base/core/trace/rules.ts'
 import { MEMORY_FREED } from '../../../../simulation/client/trace/producerRules.ts'
 import { isBackoffRule } from './backoffs.ts'
 import type { IntervalKind, WaitInterval } from './batchIntervals.ts'

@@ -3,7 +3,6 @@
 
 import { endsAtLimit, partsWithin, type Wait, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../../base/core/trace/rules.ts'
-import type { Trace } from '../../../../base/core/trace/trace.ts'
 import {
   causeOf,
   fieldOf,
@@ -12,6 +11,7 @@ import {
   rowsOfKind,
   ruleOf,
   subjectAt,
+  type Trace,
   timeOfRow,
 } from '../../../../base/core/trace/trace.ts'
 import { CHOSEN, POLL, SEND } from '../../../../simulation/client/trace/events.ts'
@@ -25,9 +25,9 @@ import {
 import { CHOSEN_UNTRIED, WAIT_ATTEMPT_INTERVAL } from '../../../../simulation/client/trace/sparseRules.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
 import { isBackoffDropped, isBackoffRule, stateAfter } from './backoffs.ts'
-import type { ConnectionAttempt } from './connectionAttempts.ts'
 import {
   attemptDeadlineOf,
+  type ConnectionAttempt,
   connectionAttemptsIn,
   isSetupBeforeVersions,
   isSetupTimeoutFirst,

@@ -1,7 +1,6 @@
 // The calls that an application makes.
 
-import type { FieldValues } from '../../../../base/scenario/fields/field.ts'
-import { required } from '../../../../base/scenario/fields/field.ts'
+import { type FieldValues, required } from '../../../../base/scenario/fields/field.ts'
 import { record, tagged } from '../../../../base/scenario/fields/records.ts'
 import {
   choice,
@@ -12,8 +11,11 @@ import {
   interval,
 } from '../../../../base/scenario/fields/scalars.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
-import type { ConsumerMethod } from '../../../../simulation/client/input/consumerMethods.ts'
-import { consumerMethods, isLocalMethod } from '../../../../simulation/client/input/consumerMethods.ts'
+import {
+  type ConsumerMethod,
+  consumerMethods,
+  isLocalMethod,
+} from '../../../../simulation/client/input/consumerMethods.ts'
 
 const at = duration({
   name: 'The time of a call',

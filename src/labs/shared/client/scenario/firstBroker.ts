@@ -2,8 +2,7 @@
 
 import { firstBrokerField, inOrderField } from '../../../../base/scenario/declared/world.ts'
 import type { Choice, Input } from '../../../../base/scenario/inputs/input.ts'
-import type { Scenario, Workload, World } from '../../../../base/scenario/scenario.ts'
-import { withWorld } from '../../../../base/scenario/scenario.ts'
+import { type Scenario, type Workload, type World, withWorld } from '../../../../base/scenario/scenario.ts'
 
 const RANDOM = 'random'
 

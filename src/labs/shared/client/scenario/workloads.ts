@@ -1,8 +1,7 @@
 // What the application of a client does.
 
 import { brokerIndex } from '../../../../base/scenario/declared/nodes.ts'
-import type { Field } from '../../../../base/scenario/fields/field.ts'
-import { refuse, required } from '../../../../base/scenario/fields/field.ts'
+import { type Field, refuse, required } from '../../../../base/scenario/fields/field.ts'
 import { list } from '../../../../base/scenario/fields/lists.ts'
 import { workloads } from '../../../../base/scenario/fields/records.ts'
 import { bytes, count, duration, flag } from '../../../../base/scenario/fields/scalars.ts'

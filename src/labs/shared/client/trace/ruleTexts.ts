@@ -1,7 +1,6 @@
 // The explanation and source of each trace rule of a client run.
 
-import type { RuleText } from '../../../../base/core/trace/rules.ts'
-import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../../base/core/trace/rules.ts'
+import { createRuleTextLookup, type RuleIds, type RuleText, type RuleTexts } from '../../../../base/core/trace/rules.ts'
 import { sparseRuleTexts } from './sparseRuleTexts.ts'
 
 /** The producer's rules that both client labs have. */

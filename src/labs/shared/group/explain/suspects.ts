@@ -1,8 +1,7 @@
 // The inputs that act in each event of a group, the deciding one first. All labs with consumers name these.
 
 import { keyInForce, settingKeys as keys } from '../../../../simulation/group/input/settingKeys.ts'
-import type { GroupWorld } from '../../../../simulation/group/input/world.ts'
-import { endsProcess } from '../../../../simulation/group/input/world.ts'
+import { endsProcess, type GroupWorld } from '../../../../simulation/group/input/world.ts'
 
 const suspects = {
   'poll timeout': [keys.maxPollInterval, keys.maxPollRecords, 'timePerRecord'],

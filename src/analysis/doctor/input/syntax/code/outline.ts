@@ -1,8 +1,7 @@
 // Cuts source code of any language into statements, arguments and entries. It knows only strings, comments, brackets
 // and indentation.
 
-import type { AddNote } from '../../pair.ts'
-import { lineNumberAt, noNote } from '../../pair.ts'
+import { type AddNote, lineNumberAt, noNote } from '../../pair.ts'
 
 /** A line that has more deeply indented lines below it. */
 export type CodeBlock = {
