@@ -12,7 +12,7 @@ import { setSysctl, sysctlNames } from '../../../src/base/kafka/kernel/sysctls.t
 import { minorOf } from '../../../src/base/kafka/versions.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
-import { worstCaseOf } from '../../../src/labs/client/requests/timeSpent/worstCase.ts'
+import { worstCaseOf } from '../../../src/labs/client/requests/results/worstCase.ts'
 import { unmetFaults } from '../../../src/labs/failover/results/unmetFaults.ts'
 import { sysctlInForce } from '../../../src/labs/shared/client/explain/sysctlValue.ts'
 import { command } from '../../support/command.ts'

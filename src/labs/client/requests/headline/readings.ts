@@ -22,7 +22,7 @@ import type { requestMeasures } from '../../measures.ts'
 import { connectionTimeOf } from '../../results/readings.ts'
 import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
-import { apiCallIn } from '../timeSpent/apiCall.ts'
+import { apiCallIn } from '../results/callIntervals.ts'
 import { type RequestWordingId, SLOWEST_RECORD, THE_RECORD } from '../wordings.ts'
 import { type DeliveryStatus, durationOf, slowestRecordOf, statusOf } from './records.ts'
 

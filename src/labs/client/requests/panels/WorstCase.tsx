@@ -3,7 +3,7 @@ import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
-import { OWN_TIMEOUT, type WorstCaseTerm, worstCaseOf } from '../timeSpent/worstCase.ts'
+import { OWN_TIMEOUT, type WorstCaseTerm, worstCaseOf } from '../results/worstCase.ts'
 
 /** Such as `Worst case: max.block.ms=60000 + delivery.timeout.ms=120000, in total 180 s.` */
 export default function WorstCase({ run, variant }: { readonly run: Run; readonly variant: number }) {

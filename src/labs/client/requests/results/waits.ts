@@ -35,7 +35,7 @@ import { connectionPartsOf, withRespondingNode } from '../../../shared/client/re
 import { JITTER } from '../../../shared/client/timers/periodList.ts'
 import { longestCallOf } from '../headline/readings.ts'
 import { slowestRecordOf, statusOf } from '../headline/records.ts'
-import { apiCallIn, callIntervalsOf } from '../timeSpent/apiCall.ts'
+import { apiCallIn, callIntervalsOf } from './callIntervals.ts'
 
 export const waitsOf = memoize((trace: Trace, timers: readonly Timer[]): Wait[] =>
   dividedWaitsOf(trace, timers).map((wait) => withRespondingNode(trace, wait)),
