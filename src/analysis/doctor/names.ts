@@ -1,5 +1,8 @@
 // The readable names of the checks whose IDs are numbers. Any other ID is its own name.
 
+/** The id of the check for a value that has the wrong type or unit, such as `linger.ms=5s`. */
+export const INVALID_VALUE_CHECK = 'M21'
+
 const checkNames: ReadonlyMap<string, string> = new Map(
   Object.entries({
     M1: 'delivery-timeout',
@@ -22,7 +25,7 @@ const checkNames: ReadonlyMap<string, string> = new Map(
     M18: 'bootstrap',
     M19: 'broker-heartbeat',
     M20: 'replica-lag',
-    M21: 'units',
+    [INVALID_VALUE_CHECK]: 'units',
     M22: 'unknown-setting',
     'M1-upgrade': 'delivery-timeout-upgrade',
     'M6-setup': 'setup-maximum',

@@ -2,6 +2,7 @@
 
 import type { Rejection } from '../../base/kafka/verdicts/types.ts'
 import type { CheckTexts } from './check.ts'
+import { INVALID_VALUE_CHECK } from './names.ts'
 
 export const deliveryTimeoutTexts: CheckTexts = {
   id: 'M1',
@@ -44,7 +45,7 @@ const byShape: { readonly [shape: string]: CheckTexts } = {
     source: 'ProducerConfig, KIP-98',
   },
   'not-a-number': {
-    id: 'M21',
+    id: INVALID_VALUE_CHECK,
     title: 'Number format',
     problem: 'Kafka cannot read a value as a number',
     rule: 'A number consists of digits and an optional sign, and must fit its type. Units, separators, quotes and trailing comments are not allowed.',

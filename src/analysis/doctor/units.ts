@@ -8,6 +8,7 @@ import { configComponents } from '../../base/kafka/verdicts/types.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import type { Check, CheckResult, Configuration, LabDoctor, SettingChange } from './check.ts'
 import { KRAFT_KEY, usesZooKeeper } from './cluster.ts'
+import { INVALID_VALUE_CHECK } from './names.ts'
 import { runTrial, simulates, withChanges } from './trial.ts'
 
 /** What a rejected text probably means: `30000` for `30s`, `3e4`, `30,000`, `"30000"` and `30000 # comment`. */
@@ -87,7 +88,7 @@ export function unitOutcomeOf(config: Configuration): CheckResult | undefined {
 
 /** The labs repeat this check with a run, for the settings that they simulate. */
 export const unitCheck: Check = {
-  id: 'M21',
+  id: INVALID_VALUE_CHECK,
   title: 'Units of timeouts',
   problem: 'A timeout looks like seconds, but Kafka reads milliseconds',
   rule: 'A setting that ends in .ms is a whole number of milliseconds. A timeout below 100 ms was probably meant in seconds.',

@@ -1,6 +1,7 @@
 // The title, rule and source of each check for librdkafka. A check that the Java clients have too keeps its ID.
 
 import type { CheckTexts } from '../check.ts'
+import { INVALID_VALUE_CHECK } from '../names.ts'
 
 export const texts = {
   unknown: {
@@ -39,14 +40,14 @@ export const texts = {
     source: 'librdkafka, rd_kafka_new',
   },
   number: {
-    id: 'M21',
+    id: INVALID_VALUE_CHECK,
     title: 'Number format',
     problem: 'librdkafka reads another number than the file shows',
     rule: 'A number ends at its first other character, such as a unit or a separator. An integer with a leading 0 is octal.',
     source: 'librdkafka, rd_kafka_conf_set',
   },
   unit: {
-    id: 'M21',
+    id: INVALID_VALUE_CHECK,
     title: 'Units of timeouts',
     problem: 'A timeout looks like seconds, but librdkafka reads milliseconds',
     rule: 'A setting that ends in .ms is in milliseconds. A timeout below 100 ms was probably meant in seconds.',

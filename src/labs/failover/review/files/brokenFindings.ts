@@ -2,6 +2,7 @@
 
 import { quickReport } from '../../../../analysis/doctor/buildReport.ts'
 import { isForLibrdkafka } from '../../../../analysis/doctor/input/types.ts'
+import { INVALID_VALUE_CHECK } from '../../../../analysis/doctor/names.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { mainNameOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
@@ -10,8 +11,6 @@ import { accountFor } from '../../../../base/scenario/file/accounts.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import type { ReadFile } from './remarks.ts'
 import { ignoredLineOf } from './sources.ts'
-
-const INVALID_VALUE = 'M21'
 
 type Broken = { readonly open: Open; readonly note: string }
 
@@ -30,7 +29,7 @@ function brokenIn({ name, input }: ReadFile, kafka: string): Broken[] {
       .filter(({ line }) => line !== ignoredLineOf(input))
       .filter(
         ({ id, keys }) =>
-          component === 'producer' || component === 'consumer' || (id === INVALID_VALUE && keys.length === 1),
+          component === 'producer' || component === 'consumer' || (id === INVALID_VALUE_CHECK && keys.length === 1),
       )
       .map(({ keys: [written], sentence }): Broken => {
         const key = isForLibrdkafka(input.context, { component }) ? storedKeyOf(written, component, kafka) : written
