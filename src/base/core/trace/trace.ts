@@ -8,6 +8,12 @@ import { type EventKind, kinds } from './eventKinds.ts'
 import { type Rule, rules } from './rules.ts'
 import { type Word, words } from './words.ts'
 
+/** The position of an event in its trace, from 0. Events are in the order of their times, and each is one row of the columns. */
+export type EventIndex = number
+
+/** Stands for "no such event" where an `EventIndex` is expected. The columns hold only numbers, so it cannot be undefined. */
+export const NO_EVENT: EventIndex = -1
+
 const CHUNK_BITS = 16
 /** The number of rows in a full chunk, and of values in a full chunk of the pool. */
 export const CHUNK_SIZE = 1 << CHUNK_BITS
@@ -15,8 +21,8 @@ export const CHUNK_SIZE = 1 << CHUNK_BITS
 export const SLOT_MASK = CHUNK_SIZE - 1
 
 /**
- * Up to CHUNK_SIZE rows as columns. `at` fits in 32 bits because no run lasts for weeks. `cause` and `armedBy` are row
- * indexes, or -1 for none. `fieldsFrom` is an index in the pool.
+ * Up to CHUNK_SIZE rows as columns. `at` fits in 32 bits because no run lasts for weeks. `cause` and `armedBy` are
+ * indexes of events, or `NO_EVENT`. `fieldsFrom` is an index in the pool.
  */
 export type Chunk = {
   readonly at: Int32Array
@@ -85,58 +91,62 @@ export type Trace = {
   readonly digest: number
 }
 
-const chunkOf = (trace: Trace, row: number): Chunk => trace.chunks[row >>> CHUNK_BITS]
+const chunkOf = (trace: Trace, event: EventIndex): Chunk => trace.chunks[event >>> CHUNK_BITS]
 
-export const timeOfRow = (trace: Trace, row: number): number => chunkOf(trace, row).at[row & SLOT_MASK]
-export const subjectOf = (trace: Trace, row: number): number => chunkOf(trace, row).subject[row & SLOT_MASK]
-export const kindOf = (trace: Trace, row: number): number => chunkOf(trace, row).kind[row & SLOT_MASK]
-export const causeOf = (trace: Trace, row: number): number => chunkOf(trace, row).cause[row & SLOT_MASK]
-export const armedByOf = (trace: Trace, row: number): number => chunkOf(trace, row).armedBy[row & SLOT_MASK]
-export const ruleNumberOf = (trace: Trace, row: number): number => chunkOf(trace, row).rule[row & SLOT_MASK] as number
-export const ruleOf = (trace: Trace, row: number): Rule => rules[ruleNumberOf(trace, row)]
-export const hasRule = (trace: Trace, row: number, rule: number): boolean =>
-  row >= 0 && ruleOf(trace, row) === rules[rule]
+export const timeOfRow = (trace: Trace, event: EventIndex): number => chunkOf(trace, event).at[event & SLOT_MASK]
+export const subjectOf = (trace: Trace, event: EventIndex): number => chunkOf(trace, event).subject[event & SLOT_MASK]
+export const kindOf = (trace: Trace, event: EventIndex): number => chunkOf(trace, event).kind[event & SLOT_MASK]
+export const causeOf = (trace: Trace, event: EventIndex): EventIndex => chunkOf(trace, event).cause[event & SLOT_MASK]
+export const armedByOf = (trace: Trace, event: EventIndex): EventIndex =>
+  chunkOf(trace, event).armedBy[event & SLOT_MASK]
+export const ruleNumberOf = (trace: Trace, event: EventIndex): number =>
+  chunkOf(trace, event).rule[event & SLOT_MASK] as number
+export const ruleOf = (trace: Trace, event: EventIndex): Rule => rules[ruleNumberOf(trace, event)]
+export const hasRule = (trace: Trace, event: EventIndex, rule: number): boolean =>
+  event >= 0 && ruleOf(trace, event) === rules[rule]
 
-export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[subjectOf(trace, row)]
+export const subjectAt = (trace: Trace, event: EventIndex): Subject => trace.subjects[subjectOf(trace, event)]
 
-/** False for the row -1. */
-export const hasKind = (trace: Trace, row: number, kind: number): boolean => row >= 0 && kindOf(trace, row) === kind
+/** Returns whether an event is of this kind. It is false for `NO_EVENT`. */
+export const hasKind = (trace: Trace, event: EventIndex, kind: number): boolean =>
+  event >= 0 && kindOf(trace, event) === kind
 
-export const declarationOf = (trace: Trace, row: number): EventKind => kinds[kindOf(trace, row)]
+export const declarationOf = (trace: Trace, event: EventIndex): EventKind => kinds[kindOf(trace, event)]
 
-const fieldsFromOf = (trace: Trace, row: number): number => chunkOf(trace, row).fieldsFrom[row & SLOT_MASK]
+const fieldsFromOf = (trace: Trace, event: EventIndex): number => chunkOf(trace, event).fieldsFrom[event & SLOT_MASK]
 
 const poolValue = (trace: Trace, index: number): number => trace.pool[index >>> CHUNK_BITS][index & SLOT_MASK]
 
 /** The n-th field of a row, for code that visits all fields. Use `fieldOf` to read a certain one. */
-export const fieldAt = (trace: Trace, row: number, n: number): number => poolValue(trace, fieldsFromOf(trace, row) + n)
+export const fieldAt = (trace: Trace, event: EventIndex, n: number): number =>
+  poolValue(trace, fieldsFromOf(trace, event) + n)
 
-export const hasFieldNamed = (trace: Trace, row: number, name: string): boolean =>
-  declarationOf(trace, row).positions.has(name)
+export const hasFieldNamed = (trace: Trace, event: EventIndex, name: string): boolean =>
+  declarationOf(trace, event).positions.has(name)
 
 /** A field of a row, by the name that its kind declares. Throws if the kind has no such field. */
-export function fieldOf(trace: Trace, row: number, name: string): number {
-  const kind = declarationOf(trace, row)
+export function fieldOf(trace: Trace, event: EventIndex, name: string): number {
+  const kind = declarationOf(trace, event)
   const n = kind.positions.get(name)
   if (n === undefined) throw new Error(`the event ${kind.name} has no field ${name}`)
-  return fieldAt(trace, row, n)
+  return fieldAt(trace, event, n)
 }
 
 /** Like `fieldOf`, for a field of the type `word`. */
-export const wordAt = (trace: Trace, row: number, name: string): Word => words[fieldOf(trace, row, name)]
+export const wordAt = (trace: Trace, event: EventIndex, name: string): Word => words[fieldOf(trace, event, name)]
 
 /** The values after the declared fields. */
-export function restFieldsOf(trace: Trace, row: number): number[] {
-  const from = fieldsFromOf(trace, row) + declarationOf(trace, row).fields.length
-  const to = row + 1 < trace.rows ? fieldsFromOf(trace, row + 1) : trace.fields
+export function restFieldsOf(trace: Trace, event: EventIndex): number[] {
+  const from = fieldsFromOf(trace, event) + declarationOf(trace, event).fields.length
+  const to = event + 1 < trace.rows ? fieldsFromOf(trace, event + 1) : trace.fields
   const rest: number[] = []
   for (let i = from; i < to; i++) rest.push(poolValue(trace, i))
   return rest
 }
 
 /** The rows of up to 3 event kinds, in order. */
-export function rowsOfKind(trace: Trace, kind: number, second = kind, third = kind): number[] {
-  const rows: number[] = []
+export function rowsOfKind(trace: Trace, kind: number, second = kind, third = kind): EventIndex[] {
+  const rows: EventIndex[] = []
   trace.chunks.forEach(({ kind: column }, n) => {
     // Most kinds are rare, and the engine's own search skips the other rows much faster than a loop.
     if (kind === second && kind === third)
@@ -150,7 +160,7 @@ export function rowsOfKind(trace: Trace, kind: number, second = kind, third = ki
 }
 
 /** The first row at or after an instant, or the row count if there is none. Rows are sorted by time. */
-export function firstRowFrom(trace: Trace, at: number): number {
+export function firstRowFrom(trace: Trace, at: number): EventIndex {
   let low = 0
   let high = trace.rows
   while (low < high) {
