@@ -30,8 +30,8 @@ beforeEach(() => {
 })
 
 const changes = () => {
-  const { before } = appState()
-  return before && changesOf(before, shown())
+  const { baselineRun } = appState()
+  return baselineRun && changesOf(baselineRun, shown())
 }
 
 test('there are no changes before the first edit', () => expect(changes()).toBeUndefined())
@@ -77,7 +77,7 @@ test('undo is reported like an edit', () => {
   edit((scenario) => setWorld(scenario, { latency: 5 }))
   edit((scenario) => updateFault(scenario, 1, { on: false }))
   undo()
-  expect(appState().before).toBe(was)
+  expect(appState().baselineRun).toBe(was)
 })
 
 test('undoing all edits clears the changes, and redo restores them', () => {

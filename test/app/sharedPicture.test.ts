@@ -7,11 +7,11 @@ import { runCurrentScenario } from '../../src/app/state/run.ts'
 import { appState, initialAppState, setAppState } from '../../src/app/state/state.ts'
 import { applyNamedInput } from '../../src/app/state/typing.ts'
 import { redo, replaceScenario, undo } from '../../src/app/state/undo.ts'
+import { baselineScenarioIn } from '../../src/app/state/view/baseline.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
 import { applyView, linkOf, viewStateOf } from '../../src/app/state/view/storedView.ts'
 import { selectedEvent, shownMachine, visibleRange } from '../../src/app/state/view/view.ts'
 import { visibleLaneGroups, visibleLanes } from '../../src/app/state/view/visibleLanes.ts'
-import { wasIn } from '../../src/app/state/view/was.ts'
 import { copyVariant, setWorld, updateFault } from '../../src/base/scenario/edit/edit.ts'
 import { sourcePresetOf } from '../../src/base/scenario/findPreset.ts'
 import { changedValuesOf } from '../../src/base/scenario/inputs/changedValues.ts'
@@ -58,10 +58,10 @@ function picture() {
       ),
     ),
   })
-  const was = wasIn(state)
+  const was = baselineScenarioIn(state)
   return {
     range,
-    runs: [state.run, state.before].map(digestsOf),
+    runs: [state.run, state.baselineRun].map(digestsOf),
     question: [shown().question, state.view.fitted.extraTimers],
     compared: comparedIn(shown(), state.view.chosen.compared),
     why: [selectedEvent(state), shownMachine(shown(), state).title],
@@ -120,7 +120,7 @@ test.each(
   open(`c1.${name}`)
   // An even seed starts from an old link with a change, so that "was" is no preset.
   if (seed % 2 === 0) open(encode({ ...setWorld(currentScenario(), { latency: 3 }), preset: name.split('.')[0] }))
-  expect(appState().before).toBeUndefined()
+  expect(appState().baselineRun).toBeUndefined()
   for (let round = 0; round < 2; round++) {
     editAtRandom(random)
     editAtRandom(random)
@@ -178,14 +178,14 @@ test('undoing an edit keeps the tab and the zoom', () => {
   const chosen = { tab: 'cluster', range: { from: 1000, to: 2000 } }
   changeView(chosen)
   undo()
-  expect(appState().view.chosen).toMatchObject({ ...chosen, was: undefined })
+  expect(appState().view.chosen).toMatchObject({ ...chosen, baselineScenario: undefined })
 })
 
 test('all edits compare with the scenario before the first, and Reset returns to its short link', () => {
   open('c1.frozen.1')
   const [first, run] = [picture(), shown()]
   for (const timeout of [20_000, 10_000]) set('request.timeout.ms', timeout)
-  expect(appState().before).toBe(run)
+  expect(appState().baselineRun).toBe(run)
   expect(picture().changes).toMatchObject([{ was: expect.stringMatching(/^30\ss$/) }])
   expect(linkOf(appState())).toMatch(/&range=\d+,\d+&was=frozen\.1\.\w{8}$/)
   open(linkOf(appState()))
@@ -224,7 +224,7 @@ test.each([
   'x'.repeat(3000),
 ])('a link opens without a "was" that cannot be used (%#)', (was) => {
   open(withChecksum(`c1.e.offline.1&latency=9&question=gone,gone&was=${was}`))
-  expect([shown().scenario.world.latency, appState().before, appState().notice]).toEqual([9, undefined, undefined])
+  expect([shown().scenario.world.latency, appState().baselineRun, appState().notice]).toEqual([9, undefined, undefined])
 })
 
 test.each([

@@ -2,13 +2,13 @@ import { useMemo } from 'react'
 import type { Compared } from '../../analysis/results/result.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { type StoredRun, useAppState } from '../state/state.ts'
-import { wasIn } from '../state/view/was.ts'
+import { baselineScenarioIn } from '../state/view/baseline.ts'
 import { givenValuesOf } from './givenValues.ts'
 import './given.css'
 
 /** The limits and the other values below the opening question. */
 export function Given({ run, compared }: { readonly run: StoredRun; readonly compared: Compared }) {
-  const was = useAppState(wasIn)
+  const was = useAppState(baselineScenarioIn)
   const groups = useMemo(() => {
     // The draft, which `was` belongs to, can be ahead of the run.
     const earlier = was?.variants.length === run.scenario.variants.length ? was : undefined

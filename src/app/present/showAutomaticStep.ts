@@ -11,9 +11,17 @@ import { beginSteps } from './showStep.ts'
 /** Turns off the options of the view, such as a real run, which has the answer. Returns the function that ends the steps. */
 export function beginAutomaticSteps(): () => void {
   const { view, openings } = appState()
-  const { was, question, compared } = view.chosen
+  const { baselineScenario, question, compared } = view.chosen
   const endSteps = beginSteps()
-  changeView({ ...initialView.chosen, was, question, compared, revealed: [], trail: [], showsAllFaults: true })
+  changeView({
+    ...initialView.chosen,
+    baselineScenario,
+    question,
+    compared,
+    revealed: [],
+    trail: [],
+    showsAllFaults: true,
+  })
   return () => {
     endSteps()
     if (appState().openings === openings) restoreView(view)

@@ -29,7 +29,7 @@ export function currentView(state: AppState): View {
 
 /** The part of the view that belongs to the values, and not to a step. */
 const editsIn = ({ view: { chosen, fitted } }: AppState): ViewChange => ({
-  was: chosen.was,
+  baselineScenario: chosen.baselineScenario,
   question: chosen.question,
   extraTimers: fitted.extraTimers,
 })
@@ -72,7 +72,7 @@ export const openStep = (step: PresentedStep): void =>
 export const presentStep = (step: PresentedStep): void =>
   showStep(step, (wanted) => {
     setAppState(({ draft, setAside = draft }) => ({ draft: wanted, setAside }))
-    changeView(wanted === appState().setAside ? ownEdits : { was: undefined, question: undefined })
+    changeView(wanted === appState().setAside ? ownEdits : { baselineScenario: undefined, question: undefined })
     requestRun('opened')
   })
 

@@ -48,7 +48,7 @@ function withoutDrawnMisses(run: StoredRun, analysis: Analysis, compared: Compar
 export function Caveats({ run, isEditable, only, statesOdds }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const analysis = useAnalysis((state) => (only === 'run' ? undefined : state.analysis))
-  const was = useAppState((state) => state.before)
+  const was = useAppState((state) => state.baselineRun)
   const all = useMemo(
     () => notesOf({ ...run, was, analysis: analysis && withoutDrawnMisses(run, analysis, compared) }, compared),
     [run, was, analysis, compared],

@@ -6,7 +6,7 @@ import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useLabPart } from '../controls/useLabPart.ts'
 import { useExperiment } from '../frame/useExperiment.ts'
 import { type AppState, appState, isDrag, useAppState } from '../state/state.ts'
-import { wasIn } from '../state/view/was.ts'
+import { baselineScenarioIn } from '../state/view/baseline.ts'
 import { BothSidesLink } from '../sweep/BothSidesLink.tsx'
 import { openWithWayBack } from '../sweep/openRun.ts'
 
@@ -23,7 +23,7 @@ export function OtherSide() {
   const run = useAppState(({ run, draft, gesture }) =>
     run?.scenario === draft.scenario && !isDrag(gesture) ? run : undefined,
   )
-  const was = useAppState(wasIn)
+  const was = useAppState(baselineScenarioIn)
   const isDeclared = useLabPart(run?.scenario.lab, 'tradeOffs') !== undefined
   const last = useMemo(
     () => (run && was && isDeclared ? lastEditIn(appState(), run.scenario, was) : undefined),

@@ -1,13 +1,15 @@
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { useAppState } from '../state/state.ts'
 import { showsSafeRange } from '../state/sweepTab.ts'
-import { wasIn } from '../state/view/was.ts'
+import { baselineScenarioIn } from '../state/view/baseline.ts'
 
 const otherSide = new OnDemand(() => import('./OtherSide.tsx'))
 
 /** The line about the other side of an edited timeout. Its script is loaded with the first edit. */
 export function OtherSideLine() {
-  const isEdited = useAppState((state) => wasIn(state) !== undefined && !showsSafeRange(state) && !state.playing)
+  const isEdited = useAppState(
+    (state) => baselineScenarioIn(state) !== undefined && !showsSafeRange(state) && !state.playing,
+  )
   const loaded = useOnDemand(otherSide, isEdited)
   return isEdited && loaded && <loaded.OtherSide />
 }

@@ -13,7 +13,7 @@ import './outcomeBars.css'
 /** The headline's measure as a bar for each compared variant. The settings sheet has them, since it covers the picture. */
 export function OutcomeBars() {
   const run = useAppState((state) => (showsSafeRange(state) || hidesFuture(state) ? undefined : state.run))
-  const before = useAppState((state) => state.before)
+  const baselineRun = useAppState((state) => state.baselineRun)
   const compared = useAppState((state) => state.view.chosen.compared)
   const isOutdated = useAppState((state) => endsRun(state.notice))
   if (!run || isOutdated) return null
@@ -23,7 +23,7 @@ export function OutcomeBars() {
     readings?.[variant]?.[id]?.value ?? 0
   const most = Math.max(
     1,
-    ...[run.readings, before?.readings].flatMap((each) => variants.map((variant) => valueIn(each, variant))),
+    ...[run.readings, baselineRun?.readings].flatMap((each) => variants.map((variant) => valueIn(each, variant))),
   )
   const widthOf = (of: StoredRun | undefined, variant: number): CSSProperties => ({
     width: `${(100 * Math.max(valueIn(of?.readings, variant), 0)) / most}%`,
@@ -33,7 +33,7 @@ export function OutcomeBars() {
     <ul className="outcome-bars" aria-label={column}>
       {variants.map((variant) => {
         const { value, tone } = cellOf(run, variant, id)
-        const earlier = changePrefix(before, run, variant, id)
+        const earlier = changePrefix(baselineRun, run, variant, id)
         return (
           <li key={variant} className={`tone-${tone}`}>
             <span>{asHeading(variantName(run.scenario, variant))}</span>
@@ -44,7 +44,7 @@ export function OutcomeBars() {
               <b>{value}</b>
             </span>
             <i style={widthOf(run, variant)} />
-            {earlier && <i className="outline" style={widthOf(before, variant)} />}
+            {earlier && <i className="outline" style={widthOf(baselineRun, variant)} />}
           </li>
         )
       })}

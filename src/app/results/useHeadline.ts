@@ -10,7 +10,7 @@ import { hidesFuture } from '../state/view/hiddenFuture.ts'
 export function useHeadline(): Headline | undefined {
   const run = useAppState((state) => (hidesFuture(state) ? undefined : state.run))
   const compared = useAppState((state) => state.view.chosen.compared)
-  const was = useAppState((state) => state.before)
+  const was = useAppState((state) => state.baselineRun)
   const analysis = useAnalysis((state) => state.analysis)
   return useMemo(
     () => run && headlineOf({ ...run, was, analysis }, comparedIn(run, compared)),

@@ -4,16 +4,18 @@ import { withSourcePreset } from '../../base/scenario/findPreset.ts'
 import { comparedIn } from '../state/results.ts'
 import { type AppState, appState, useAppState } from '../state/state.ts'
 import { commitDraft } from '../state/undo.ts'
+import { baselineScenarioIn, withoutEdits } from '../state/view/baseline.ts'
 import { changedView } from '../state/view/viewState.ts'
-import { wasIn, withoutEdits } from '../state/view/was.ts'
 
 /** Of the variants with changes, the one whose result has moved most. Drawn ones come first. */
 function changedVariantIn(state: AppState): number | undefined {
-  const { draft, run, before, view } = state
-  const was = wasIn(state)
+  const { draft, run, baselineRun, view } = state
+  const was = baselineScenarioIn(state)
   const drawn: readonly (number | undefined)[] = run ? comparedIn(run, view.chosen.compared) : []
   const gapOf = (variant: number): number => {
-    const [earlier, now] = [before, run].map((each) => each?.readings[variant]?.[run?.question?.measure ?? '']?.value)
+    const [earlier, now] = [baselineRun, run].map(
+      (each) => each?.readings[variant]?.[run?.question?.measure ?? '']?.value,
+    )
     return Math.abs(Number(now ?? 0) - Number(earlier ?? 0)) || 0
   }
   return [...draft.scenario.variants.keys()]
@@ -25,7 +27,7 @@ function changedVariantIn(state: AppState): number | undefined {
 /** The first entry of the Compare menu, if there are changes. The comparison is the start for further ones. */
 export function BeforeAndAfter({ close }: { readonly close: () => void }) {
   const { scenario } = useAppState((state) => state.draft)
-  const [was, variant] = [useAppState(wasIn), useAppState(changedVariantIn)]
+  const [was, variant] = [useAppState(baselineScenarioIn), useAppState(changedVariantIn)]
   if (!was || variant === undefined) return null
   const result = beforeAndAfter(scenario, was, variant)
   const compare = (): void => {

@@ -24,7 +24,7 @@ export function currentSnapshot(): Snapshot {
     shown: visibleLanes(state).groups,
     faults: visibleLanes(state).faults,
     drawn: drawnVariantsIn(run, state),
-    was: state.before,
+    was: state.baselineRun,
     compared: comparedIn(run, state.view.chosen.compared),
     overlay: activeOverlay(state),
     range: visibleRange(state),

@@ -319,7 +319,7 @@ function writeUrl(): void {
 
 /** The first run of a scenario chooses a question, which is no change of its link. The run of an edit can be one. */
 function hasSameLink(now: AppState, before: AppState): boolean {
-  if (now.run !== before.run && now.view.chosen.was) return false
+  if (now.run !== before.run && now.view.chosen.baselineScenario) return false
   return isEqual({ ...now.view.chosen, question: undefined }, { ...before.view.chosen, question: undefined })
 }
 

@@ -9,10 +9,10 @@ import { requestRun } from './run.ts'
 import { remainingInvalidInputs, withoutInvalidInput } from './staleInputs.ts'
 import { appState, type Draft, isDrag, setAppState } from './state.ts'
 import { commitDraft, returnTo } from './undo.ts'
+import { originalIn, withoutEdits } from './view/baseline.ts'
 import { changeView } from './view/changeView.ts'
 import { extraTimersIn } from './view/question.ts'
 import { changedView } from './view/viewState.ts'
-import { originalIn, withoutEdits } from './view/was.ts'
 
 export type ScenarioEdit = (scenario: Scenario) => Scenario
 

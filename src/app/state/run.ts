@@ -1,5 +1,9 @@
-// Sends the scenario to the worker after each valid edit and stores the latest result. Reports progress in data
-// attributes of the root element.
+// Sends the scenario to the worker after each valid edit, and stores the latest result. It also reports its progress in
+// data attributes of the root element, which the browser tests wait for.
+//
+// A new run is compared with two earlier ones. If the user opens an example with a timeout of 30 s, and drags it first to
+// 20 s and then to 10 s, the baseline is the run with 30 s, and is drawn as a dashed outline. The run before the gesture
+// is the one with 20 s. It decides what the picture keeps, such as its measure and its time axis.
 
 import { createWorkerClient, type WorkerPort, type WorkerResponse } from '../../analysis/workers/client.ts'
 import type { RunOutput, WorkerRequest } from '../../analysis/workers/messages.ts'
@@ -11,7 +15,18 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import { lengthAfterEdit } from './longerRun.ts'
 import { SlowRun } from './slowRun.ts'
-import { appState, cannotRun, type Draft, endsRun, isDrag, isReview, type StoredRun, setAppState } from './state.ts'
+import {
+  type AppState,
+  appState,
+  cannotRun,
+  type Draft,
+  endsRun,
+  isDrag,
+  isReview,
+  type StoredRun,
+  setAppState,
+} from './state.ts'
+import { baselineScenarioIn } from './view/baseline.ts'
 import { withViewChanged } from './view/changeView.ts'
 import { playIfLive } from './view/playback.ts'
 import { extraTimersIn } from './view/question.ts'
@@ -19,31 +34,42 @@ import { questionFor } from './view/questionAfterRun.ts'
 import { axisEnd, keptAxisEnd, visibleRange } from './view/view.ts'
 import { isSameExample, keepsAxis, type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
 import type { ViewState } from './view/viewState.ts'
-import { wasIn } from './view/was.ts'
-
-let workerClient: ReturnType<typeof createWorkerClient> | undefined
-let lastId = 0
 
 type RunRequest = Pick<Draft, 'scenario' | 'page'> & {
   readonly id: number
+  /** These three are the store's values at the time of the request. */
   readonly edits: number
   readonly gesture: Gesture | undefined
   readonly openings: number
   readonly reason: RunReason
   /** The scenario before all of the user's edits. Its result is drawn as a dashed outline. */
-  readonly was: Scenario | undefined
+  readonly baselineScenario: Scenario | undefined
   /** After Undo or Redo, the view that the scenario had. */
   readonly restored: ViewState | undefined
 }
 
-/** The requests whose result is still wanted: the latest one, and earlier ones of its drag, so that the picture follows. */
-let pending: readonly RunRequest[] = []
+/** What is remembered between a request and its reply. No component reads it, so it is not in the store. */
+type RunTracker = {
+  client: ReturnType<typeof createWorkerClient> | undefined
+  lastRequestId: number
+  /** The requests whose result is still wanted: the latest one, and earlier ones of its drag, so that the picture follows. */
+  pending: readonly RunRequest[]
+  /** The last baseline that was run, so that further edits do not run it again. `run` is undefined if it has crashed. */
+  baseline: { readonly scenario: Scenario; readonly run: StoredRun | undefined } | undefined
+  /** The run before the last edit, or before the whole drag or typing that this edit is part of. */
+  runBeforeGesture: StoredRun | undefined
+}
 
-/** A cache of the run of `was`. `run` is undefined if it has crashed. */
-let unedited: { readonly scenario: Scenario; readonly run: StoredRun | undefined } | undefined
+const tracker: RunTracker = {
+  client: undefined,
+  lastRequestId: 0,
+  pending: [],
+  baseline: undefined,
+  runBeforeGesture: undefined,
+}
 
-/** The run before the last edit or gesture. */
-let runBeforeGesture: StoredRun | undefined
+/** The reply to a request whose run has not crashed. */
+type RunReply = Exclude<WorkerResponse, { kind: 'crashed' }>
 
 const setRootData = (name: 'ready' | 'asked' | 'drawn', value: number): void => {
   document.documentElement.dataset[name] = String(value)
@@ -51,8 +77,8 @@ const setRootData = (name: 'ready' | 'asked' | 'drawn', value: number): void => 
 
 /** Stop keeps the scenario and the last run. It ends the worker, because a busy one may not read a message. */
 export const slowLabRun: SlowRun = new SlowRun(() => {
-  workerClient?.close()
-  pending = []
+  tracker.client?.close()
+  tracker.pending = []
   slowLabRun.end()
   setAppState({ notice: { kind: 'stopped' } })
   resolveFirstResult()
@@ -60,10 +86,10 @@ export const slowLabRun: SlowRun = new SlowRun(() => {
 
 /** Starts the worker. Nothing runs until a run is requested. */
 export function startWorker(open: typeof createWorkerClient = createWorkerClient): void {
-  workerClient = open(receive)
+  tracker.client = open(receive)
 }
 
-export const releaseWorker = (): WorkerPort | undefined => workerClient?.release()
+export const releaseWorker = (): WorkerPort | undefined => tracker.client?.release()
 
 /** Counts the edit and sends the scenario to the worker, unless it cannot run. */
 export function requestRun(reason: RunReason, restored?: ViewState): void {
@@ -76,7 +102,10 @@ export function requestRun(reason: RunReason, restored?: ViewState): void {
 }
 
 /** Runs the current scenario without counting an edit: at the start, or again after a crash or Stop. */
-export const runCurrentScenario = (): void => (cannotRun(appState()) ? skipRun() : send('repeated'))
+export function runCurrentScenario(): void {
+  if (cannotRun(appState())) skipRun()
+  else send('repeated')
+}
 
 /** After an edit, the last valid run stays. A scenario that was opened with problems has none. */
 function skipRun(): void {
@@ -94,102 +123,157 @@ export function lengthenRun(until: number): void {
 
 /** For a scenario without a run in the lab, such as a review. The last run must not reappear under the next one. */
 function dropRun(): void {
-  pending = []
+  tracker.pending = []
   slowLabRun.end()
-  setAppState({ run: undefined, before: undefined })
+  setAppState({ run: undefined, baselineRun: undefined })
 }
 
 function send(reason: RunReason, restored?: ViewState): void {
   if (isReview(appState())) return
   if (endsRun(appState().notice)) setAppState({ notice: undefined })
-  const id = ++lastId
-  const {
-    draft: { scenario, page },
-    gesture,
-    edits,
-    openings,
-    run,
-  } = appState()
-  const continues = isSameGesture(gesture, pending[0]?.gesture) && openings === pending[0].openings
-  const was = runnableWas()
-  if (was && run?.scenario === was) unedited = { scenario: was, run }
-  pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, openings, reason, restored, was }]
-  const held =
-    isDrag(gesture) && run ? (scenario.until === 'auto' ? Math.ceil(axisEnd(appState())) : run.until) : undefined
-  const plan = planOf(page.model, scenario, { extend: held === undefined })
+  const { draft, gesture, edits, openings, run } = appState()
+  const { scenario, page } = draft
+
+  const baselineScenario = findRunnableBaseline()
+  if (baselineScenario && run?.scenario === baselineScenario) tracker.baseline = { scenario: baselineScenario, run }
+  const id = ++tracker.lastRequestId
+  addPendingRequest({ id, scenario, page, edits, gesture, openings, reason, restored, baselineScenario })
+
+  const heldLengthMs = findLengthDuringDrag()
+  const plan = planOf(page.model, scenario, { extend: heldLengthMs === undefined })
   const request: WorkerRequest = {
     kind: 'run',
     id,
-    plan: held === undefined ? plan : { ...plan, until: held },
+    plan: heldLengthMs === undefined ? plan : { ...plan, until: heldLengthMs },
     toAxisEnd: planToAxisEnd(plan, reason, restored),
-    was: was && was !== unedited?.scenario ? planOf(page.model, was) : undefined,
+    was: isNewBaseline(baselineScenario) ? planOf(page.model, baselineScenario) : undefined,
   }
-  workerClient?.send(request, slowLabRun.begin())
+  tracker.client?.send(request, slowLabRun.begin())
 }
 
-/** A scenario can be opened with a configuration that Kafka rejects. It then has no earlier result. */
-function runnableWas(): Scenario | undefined {
-  const was = wasIn(appState())
-  return was && draftProblemsOf(was).length === 0 ? was : undefined
+/** Adds a request, and gives up on the earlier ones unless they belong to the same drag. */
+function addPendingRequest(request: RunRequest): void {
+  const [oldest] = tracker.pending
+  const continuesGesture = isSameGesture(request.gesture, oldest?.gesture) && request.openings === oldest.openings
+  tracker.pending = continuesGesture ? [...tracker.pending, request] : [request]
+}
+
+/** Returns the length that a run keeps during a drag, so that the time axis holds still. Undefined at any other time. */
+function findLengthDuringDrag(): number | undefined {
+  const state = appState()
+  if (!isDrag(state.gesture) || !state.run) return undefined
+  return state.draft.scenario.until === 'auto' ? Math.ceil(axisEnd(state)) : state.run.until
+}
+
+/** Returns the baseline, unless it cannot run. A scenario can be opened with a configuration that Kafka rejects. */
+function findRunnableBaseline(): Scenario | undefined {
+  const baselineScenario = baselineScenarioIn(appState())
+  if (!baselineScenario || draftProblemsOf(baselineScenario).length > 0) return undefined
+  return baselineScenario
+}
+
+/** Returns whether there is a baseline that has not been run yet. */
+function isNewBaseline(scenario: Scenario | undefined): scenario is Scenario {
+  return scenario !== undefined && scenario !== tracker.baseline?.scenario
 }
 
 /** An edit keeps the time axis, so a shorter run needs a second plan that lasts to its end. Undefined if the run is long enough. */
 function planToAxisEnd(plan: Plan, reason: RunReason, restored: ViewState | undefined): WorkerRequest['toAxisEnd'] {
   const state = appState()
   const { scenario, page } = state.draft
-  const last = reason !== 'opened' && !restored && state.run?.openings === state.openings ? state.run : undefined
-  const getsNewAxis = last && !keepsAxis(state.view, last, scenario)
-  const until = Math.ceil(Math.max(keptAxisEnd(restored ?? state.view), last ? visibleRange(state).to : 0))
-  return getsNewAxis ? undefined : planToTime(page.model, scenario, plan, until)
+  let axisEndMs = keptAxisEnd(restored ?? state.view)
+  const isEdit = reason !== 'opened' && !restored
+  if (isEdit && state.run?.openings === state.openings) {
+    if (!keepsAxis(state.view, state.run, scenario)) return undefined
+    axisEndMs = Math.max(axisEndMs, visibleRange(state).to)
+  }
+  return planToTime(page.model, scenario, plan, Math.ceil(axisEndMs))
 }
 
-function runOf({ outcome, variants, drawnUntil }: RunOutput, scenario: Scenario, request: RunRequest): StoredRun {
+/** Handles a reply of the worker in three steps: it accepts the reply, chooses the view, and stores the run. */
+function receive(reply: WorkerResponse): void {
+  const request = acceptReply(reply)
+  if (!request) return
+  if (reply.kind === 'crashed') return reportFailure(reply, request.scenario)
+
+  rememberEarlierRuns(reply, request)
+  const result = toStoredRun(reply, request.scenario, request)
+  const run: StoredRun = { ...result, question: questionFor(result, tracker.runBeforeGesture, request) }
+  const longerMs = findLongerLength(run, request)
+  if (longerMs) return repeatWithLength(longerMs)
+
+  storeRun(run, request, chooseView(run, request))
+}
+
+/** Returns the request that a reply answers, or undefined if nobody wants its result any more. */
+function acceptReply(reply: WorkerResponse): RunRequest | undefined {
+  resolveFirstResult()
+  if (reply.id === tracker.lastRequestId) slowLabRun.end()
+  const request = tracker.pending.find(({ id }) => id === reply.id)
+  if (!request) return undefined
+  tracker.pending = tracker.pending.filter(({ id }) => id >= reply.id)
+  // The user can edit a scenario before its first result arrives. This result then counts as its first.
+  const isFirstResult = appState().run?.openings !== request.openings
+  return isFirstResult ? { ...request, reason: 'opened' } : request
+}
+
+/** Updates the two runs that the new one is compared with. */
+function rememberEarlierRuns(reply: RunReply, request: RunRequest): void {
+  const { baselineScenario, scenario, reason } = request
+  if (isNewBaseline(baselineScenario)) {
+    const run = reply.was && toStoredRun(reply.was, baselineScenario, request)
+    tracker.baseline = { scenario: baselineScenario, run }
+  }
+
+  const { run: lastRun, past } = appState()
+  const isEditOfLastRun =
+    reason !== 'opened' && lastRun && isSameExample(lastRun, toStoredRun(reply, scenario, request))
+  if (!isEditOfLastRun) {
+    tracker.runBeforeGesture = undefined
+    return
+  }
+  // All edits of a gesture share one step of Undo, which has the scenario from before the gesture.
+  const scenarioBeforeGesture = past.at(-1)?.draft.scenario
+  const continuesGesture = tracker.runBeforeGesture && tracker.runBeforeGesture.scenario === scenarioBeforeGesture
+  const isRepeatedRun = lastRun.scenario === scenario
+  if (!continuesGesture && !isRepeatedRun) tracker.runBeforeGesture = lastRun
+}
+
+function toStoredRun({ outcome, variants, drawnUntil }: RunOutput, scenario: Scenario, request: RunRequest): StoredRun {
   const { page, edits, openings } = request
   return { ...outcome, variants, drawnUntil, model: page.model, scenario, edits, openings }
 }
 
-function receive(reply: WorkerResponse): void {
-  resolveFirstResult()
-  if (reply.id === lastId) slowLabRun.end()
-  const request = pending.find(({ id }) => id === reply.id)
-  if (!request) return
-  pending = pending.filter(({ id }) => id >= reply.id)
-  const { scenario, was, gesture, restored } = request
-  if (reply.kind === 'crashed') return reportFailure(reply, scenario)
-  const state = appState()
-  const { notice, run: last } = state
-  // The user can edit a scenario before its first result arrives. This result then counts as its first.
-  const reason = last?.openings === request.openings ? request.reason : 'opened'
-  if (was && was !== unedited?.scenario) unedited = { scenario: was, run: reply.was && runOf(reply.was, was, request) }
-  const before = was && unedited?.run
-  const result = runOf(reply, scenario, request)
-  runBeforeGesture =
-    reason === 'opened' || !last || !isSameExample(last, result) ? undefined : runBeforeEdit(last, scenario)
-  const question = questionFor(result, runBeforeGesture, { ...request, reason })
-  const run: StoredRun = { ...result, question }
-  const mayGrow = reason === 'edited' && !state.view.fitted.hasOwnLength && scenario === state.draft.scenario
-  const until = mayGrow && runBeforeGesture && lengthAfterEdit(run, runBeforeGesture)
-  if (until) {
-    // This is part of the edit, so it adds no step of Undo.
-    setAppState({ draft: { ...state.draft, scenario: setUntil(scenario, until) } })
-    return send('repeated')
-  }
-  const next = withViewChanged(state, viewAfterRun({ ...state, gesture }, run, reason, runBeforeGesture, restored))
-  const extraTimers = state.gesture ? state.view.fitted.extraTimers : extraTimersIn(run, next.view.chosen.compared)
-  setAppState({
-    ...withViewChanged(next, { question, extraTimers }),
-    run,
-    before,
-    ...(endsRun(notice) && { notice: undefined }),
-  })
-  if (reason === 'opened' && !restored) playIfLive()
+/** Returns the length in ms that the run needs to show the outcome of the latest edit, or undefined if it keeps its length. */
+function findLongerLength(run: StoredRun, { reason, scenario }: RunRequest): number | undefined {
+  const { view, draft } = appState()
+  const isLatestEdit = reason === 'edited' && scenario === draft.scenario
+  if (!isLatestEdit || view.fitted.hasOwnLength || !tracker.runBeforeGesture) return undefined
+  return lengthAfterEdit(run, tracker.runBeforeGesture)
 }
 
-/** The last run, or the one before the current gesture. */
-function runBeforeEdit(last: StoredRun, scenario: Scenario): StoredRun | undefined {
-  const continues =
-    runBeforeGesture !== undefined && runBeforeGesture.scenario === appState().past.at(-1)?.draft.scenario
-  return continues || last.scenario === scenario ? runBeforeGesture : last
+/** Runs the scenario again for `until` ms. This is part of the edit, so it adds no step of Undo. */
+function repeatWithLength(until: number): void {
+  const { draft } = appState()
+  setAppState({ draft: { ...draft, scenario: setUntil(draft.scenario, until) } })
+  send('repeated')
+}
+
+/** Returns the state with the range, the measure and the timers that the picture of a new run shows. */
+function chooseView(run: StoredRun, { gesture, reason, restored }: RunRequest): AppState {
+  const state = appState()
+  const change = viewAfterRun({ ...state, gesture }, run, reason, tracker.runBeforeGesture, restored)
+  const next = withViewChanged(state, change)
+  // New lanes would move the picture under the pointer, so they wait for the end of a gesture.
+  const extraTimers = state.gesture ? state.view.fitted.extraTimers : extraTimersIn(run, next.view.chosen.compared)
+  return withViewChanged(next, { question: run.question, extraTimers })
+}
+
+function storeRun(run: StoredRun, request: RunRequest, viewState: AppState): void {
+  const baselineRun = request.baselineScenario && tracker.baseline?.run
+  const { notice } = appState()
+  setAppState({ ...viewState, run, baselineRun, notice: endsRun(notice) ? undefined : notice })
+  if (request.reason === 'opened' && !request.restored) playIfLive()
 }
 
 function reportFailure(

@@ -102,8 +102,8 @@ export type AppState = {
   /** The number of scenarios that were opened after the first. */
   readonly openings: number
   readonly run: StoredRun | undefined
-  /** The run of the scenario before all of the user's edits, with the same variants. Undefined if no value differs. */
-  readonly before: StoredRun | undefined
+  /** The run of the baseline, which is the scenario before all of the user's edits, with the same variants. Undefined if no value differs. */
+  readonly baselineRun: StoredRun | undefined
 
   readonly notice: AppError | undefined
   readonly carried: Carried | undefined
@@ -140,7 +140,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   edits: 0,
   openings: 0,
   run: undefined,
-  before: undefined,
+  baselineRun: undefined,
 
   notice: undefined,
   carried: undefined,

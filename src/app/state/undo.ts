@@ -6,10 +6,10 @@ import type { LabPage } from '../labPage.ts'
 import { usePanels } from './panels.ts'
 import { requestRun } from './run.ts'
 import { type AppState, appState, type Draft, endsRun, setAppState, type UndoStep } from './state.ts'
+import { baselineAfterEdit } from './view/baseline.ts'
 import { viewStateOf, withoutView } from './view/storedView.ts'
 import type { RunReason } from './view/viewAfterRun.ts'
 import { changedView, type ViewState } from './view/viewState.ts'
-import { wasAfterEdit } from './view/was.ts'
 
 const MAX_UNDO_STEPS = 200
 
@@ -29,7 +29,11 @@ export function commitDraft(
     view:
       opened ??
       changedView(view, {
-        was: wasAfterEdit(view.chosen.was ?? before.scenario, before.scenario, draft.scenario),
+        baselineScenario: baselineAfterEdit(
+          view.chosen.baselineScenario ?? before.scenario,
+          before.scenario,
+          draft.scenario,
+        ),
         palesFuture: false,
         ...(setsLength && { hasOwnLength: true }),
       }),
@@ -64,7 +68,10 @@ export function returnTo(step: UndoStep, history: Pick<AppState, 'past' | 'futur
     ...history,
     draft: step.draft,
     gesture: undefined,
-    view: changedView(isOther ? step.view : view, { was: step.view.chosen.was, palesFuture: false }),
+    view: changedView(isOther ? step.view : view, {
+      baselineScenario: step.view.chosen.baselineScenario,
+      palesFuture: false,
+    }),
     ...(isOther && { openings: openings + 1, playing: false }),
   })
   if (isOther || step.draft.scenario !== draft.scenario) requestRun('undone', step.view)

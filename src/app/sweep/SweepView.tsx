@@ -13,7 +13,7 @@ import { reportDrawn } from '../state/run.ts'
 import { appState, type StoredRun, useAppState } from '../state/state.ts'
 import { finishedSweep, followScenario, useSweep } from '../state/sweep.ts'
 import { useShowsSides } from '../state/sweepTab.ts'
-import { wasIn } from '../state/view/was.ts'
+import { baselineScenarioIn } from '../state/view/baseline.ts'
 import { NowGrips } from './NowGrips.tsx'
 import { openSweptRun } from './openRun.ts'
 import { SweepChart } from './SweepChart.tsx'
@@ -41,7 +41,7 @@ const CURVE_HEIGHT = { rest: 470, least: 200 }
 /** Opens the run of a curve's point as an edit of what is shown: with the same question, and the earlier values. */
 function openPoint(scenario: Scenario): void {
   const { run, draft } = appState()
-  const earlier = wasIn(appState()) ?? draft.scenario
+  const earlier = baselineScenarioIn(appState()) ?? draft.scenario
   const was = isComparable(earlier, scenario) && writeWas(earlier, scenario)
   openSweptRun({ ...scenario, view: { ...(run?.question && viewOfQuestion(run.question)), ...(was && { was }) } })
 }

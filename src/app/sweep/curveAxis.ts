@@ -20,7 +20,7 @@ import { unitOfTyped } from '../controls/values.ts'
 import { barFieldsOf } from '../scenario/inputs/barFields.ts'
 import { layOutInputs, panelInputsOf } from '../scenario/inputs/layout.ts'
 import type { AppState } from '../state/state.ts'
-import { wasIn } from '../state/view/was.ts'
+import { baselineScenarioIn } from '../state/view/baseline.ts'
 
 /** The inputs that a sweep can vary, as the page names and edits them. Those of the input bar come first. */
 export function sweptInputsOf(scenario: Scenario): Input[] {
@@ -49,7 +49,7 @@ function lastMovedIn(state: AppState, inputs: readonly Input[]): Input | undefin
     .filter((step) => step.view.fitted.opening === view.fitted.opening)
     .map((step) => step.draft.scenario)
   // A link has no history, but it has the values before its edits.
-  const was = draft.scenario.vary ? undefined : wasIn(state)
+  const was = draft.scenario.vary ? undefined : baselineScenarioIn(state)
   const history = [...(was ? [was] : []), ...steps, draft.scenario]
   for (let n = history.length - 1; n > 0; n--) {
     const [before, after] = [history[n - 1], history[n]]

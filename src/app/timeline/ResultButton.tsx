@@ -11,7 +11,7 @@ import { stopPointerPropagation } from './LaneOpener.tsx'
 /** Makes the name of a result's lane a button that leads to its Why. Screen readers get the figure from it. */
 export function ResultButton({ variant }: { readonly variant: number }) {
   const run = useAppState((state) => state.run)
-  const before = useAppState((state) => state.before)
+  const baselineRun = useAppState((state) => state.baselineRun)
   const analysis = useAnalysis((state) => state.analysis)
   const isHidden = useAppState((state) => shownUntilIn(state, variant) < Infinity)
   if (isHidden || !run?.readings[variant]) return null
@@ -27,7 +27,7 @@ export function ResultButton({ variant }: { readonly variant: number }) {
       ref={stopPointerPropagation}
       onClick={() => explainCell(run, variant, id)}
     >
-      <span className="unseen">{`${measure.column} ${changePrefix(before, run, variant, id)}${value}`}</span>
+      <span className="unseen">{`${measure.column} ${changePrefix(baselineRun, run, variant, id)}${value}`}</span>
     </button>
   )
 }

@@ -156,14 +156,14 @@ function Strip({ run, isEmbedded }: Props) {
   const connected = useConnected(run)
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const narrow = useScreenSize() === 'narrow'
-  const before = useAppState((state) => state.before)
+  const baselineRun = useAppState((state) => state.baselineRun)
   const shownUntil = useAppState((state) => state.view.fitted.shownUntil)
   const hasGrips = useHasGrips(isEmbedded)
   const lanes = useMemo(() => {
-    const strip = stripOf(run, { open: compared, was: before, shownUntil, isBrief: !narrow })
+    const strip = stripOf(run, { open: compared, was: baselineRun, shownUntil, isBrief: !narrow })
     const isHealthy = hasGrips && run.scenario.world.faults.length === 0 && !isStepBased(run.scenario)
     return isHealthy ? { ...strip, faults: emptyFaultLane } : strip
-  }, [run, before, shownUntil, compared, narrow, hasGrips])
+  }, [run, baselineRun, shownUntil, compared, narrow, hasGrips])
   const faultEdits = hasGrips ? labFaults : undefined
   return <RunTimeline {...connected} {...lanes} faultEdits={faultEdits} spacing={SPACINGS.at(-2)} isCompact />
 }

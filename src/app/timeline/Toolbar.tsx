@@ -100,8 +100,8 @@ function RunControls({ run }: { readonly run: StoredRun }) {
 function RealRunSwitch({ run }: { readonly run: StoredRun }) {
   const evidence = useAppState((state) => (state.view.chosen.tab ? undefined : state.draft.page.evidence))
   const realRun = useAppState((state) => state.view.chosen.realRun)
-  const before = useAppState((state) => state.before)
-  if (![run, before].some((each) => each && evidence?.hasRealRun(each))) return null
+  const baselineRun = useAppState((state) => state.baselineRun)
+  if (![run, baselineRun].some((each) => each && evidence?.hasRealRun(each))) return null
   return (
     <label className="timelines-switch">
       <input type="checkbox" checked={realRun} onChange={() => changeView({ realRun: !realRun })} />

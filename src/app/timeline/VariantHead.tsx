@@ -22,7 +22,7 @@ type Props = {
 
 export function VariantHead({ run, isEditable, hasResultLane, at, ...form }: Props & Omit<HeadOptions, 'was'>) {
   const analysis = useAnalysis((state) => (isStepBased(run.scenario) ? state.analysis : undefined))
-  const was = useAppState((state) => state.before)
+  const was = useAppState((state) => state.baselineRun)
   const hidesResult = useAppState((state) => shownUntilIn(state, form.variant) < Infinity)
   // The figures sum up the whole run, unless the head is for one instant, as in Cluster.
   const isResultPale = useAppState((state) => at === undefined && paleAfterIn(state) < Infinity)

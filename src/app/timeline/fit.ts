@@ -9,10 +9,10 @@ import { visibleLanes } from '../state/view/visibleLanes.ts'
 const asked = new WeakMap<StoredRun, StoredRun>()
 
 /** The earlier run with the present question. It stays the same object, so a drag does not build its lanes again. */
-function withQuestionOf({ question }: StoredRun, before: StoredRun): StoredRun {
-  const found = asked.get(before)
-  const run = found && isEqual(found.question, question) ? found : { ...before, question }
-  asked.set(before, run)
+function withQuestionOf({ question }: StoredRun, baselineRun: StoredRun): StoredRun {
+  const found = asked.get(baselineRun)
+  const run = found && isEqual(found.question, question) ? found : { ...baselineRun, question }
+  asked.set(baselineRun, run)
   return run
 }
 
@@ -20,9 +20,11 @@ let last: { readonly lanes: TimelineLanes; readonly room: Room; readonly fit: Fi
 
 /** The fit of the question's lanes before the user's edits. So an edit keeps it, and so does the recipient of its link. */
 export function fitIn(state: AppState): Fit {
-  const { run, before, room } = state
+  const { run, baselineRun, room } = state
   if (!run || !room) return UNLIMITED
-  const lanes = visibleLanes(before ? { ...state, run: withQuestionOf(run, before), before: undefined } : state)
+  const lanes = visibleLanes(
+    baselineRun ? { ...state, run: withQuestionOf(run, baselineRun), baselineRun: undefined } : state,
+  )
   if (last?.lanes !== lanes || last.room !== room) last = { lanes, room, fit: fitOf(lanes, room, state.view.fitted) }
   return last.fit
 }

@@ -8,24 +8,24 @@ import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { whyOf } from '../../../src/analysis/results/story/why.ts'
 import { comparedIn } from '../../../src/app/state/results.ts'
 import { appState } from '../../../src/app/state/state.ts'
+import { baselineScenarioIn } from '../../../src/app/state/view/baseline.ts'
 import { visibleRange } from '../../../src/app/state/view/view.ts'
 import { visibleLanes } from '../../../src/app/state/view/visibleLanes.ts'
-import { wasIn } from '../../../src/app/state/view/was.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { shownTitle } from '../../../src/base/scenario/shownTitle.ts'
 
 export function readScreen() {
   const state = appState()
-  const { run, before, draft, view } = state
+  const { run, baselineRun, draft, view } = state
   const compared = comparedIn(run, view.chosen.compared)
   return {
     run,
-    was: before,
+    was: baselineRun,
     compared,
-    title: shownTitle(draft.scenario, { marksEdits: !wasIn(state) }),
-    headline: headlineText(headlineOf({ ...run, was: before }, compared)),
+    title: shownTitle(draft.scenario, { marksEdits: !baselineScenarioIn(state) }),
+    headline: headlineText(headlineOf({ ...run, was: baselineRun }, compared)),
     explanations: explanationLinesOf(run, compared),
-    notes: notesOf({ ...run, was: before }, compared).filter((note) => !isMethod(note)),
+    notes: notesOf({ ...run, was: baselineRun }, compared).filter((note) => !isMethod(note)),
     why: whyOf(run, compared, compared[0]),
     groups: visibleLanes(state).groups,
     range: visibleRange(state),

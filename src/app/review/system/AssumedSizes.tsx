@@ -16,7 +16,7 @@ function editAndMoveOn(change: ScenarioEdit): void {
 
 function leaveExample(): void {
   editAndMoveOn(withoutExample)
-  changeView({ was: undefined })
+  changeView({ baselineScenario: undefined })
 }
 
 /** Says, beside the verdict, that it is about the example or about sizes that nobody has stated. */

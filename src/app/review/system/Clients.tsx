@@ -13,7 +13,7 @@ export function Clients({ system, name, onPaste }: Props) {
   const choose = (role: ClientRole, client: Client): void => {
     edit((before) => withChosenClient(before, role, client))
     // Settings must not offer a way back to a value of the example.
-    if (system.example) changeView({ was: undefined })
+    if (system.example) changeView({ baselineScenario: undefined })
   }
   return (
     <Menu label={`${name} clients`} button={name} className="system-value" align="start">

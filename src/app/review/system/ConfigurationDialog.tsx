@@ -38,7 +38,7 @@ async function applyFiles(files: readonly (TextFile | File)[]): Promise<Outcome>
   const { system, applied, notes, problems } = withFiles(given, texts, withConfigurations)
   if (texts.length > 0) edit(({ view }) => setView(system, view))
   // Settings must not offer a way back to a value of the example.
-  if (given.example) changeView({ was: undefined })
+  if (given.example) changeView({ baselineScenario: undefined })
   const unread = read.flatMap((file) => ('problem' in file ? file.problem : []))
   const remarks = { notes, problems: [...unread, ...problems.map(describeProblem)] }
   addFileRemarks(remarks)

@@ -10,7 +10,7 @@ import { InputField } from '../../controls/InputField.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
-import { wasIn } from '../../state/view/was.ts'
+import { baselineScenarioIn } from '../../state/view/baseline.ts'
 import { NextSeedButton } from '../form/WorldFields.tsx'
 import { subtitleOf } from '../inputs/InputSlider.tsx'
 import { type Groups, groupVariants } from '../inputs/layout.ts'
@@ -97,7 +97,7 @@ type FieldProps = Pick<Props, 'input' | 'scenario'> & {
 
 function VariantsField({ input, scenario, variants, isSplit, label, onEdited }: FieldProps) {
   const errorId = useId()
-  const was = useAppState(wasIn)
+  const was = useAppState(baselineScenarioIn)
   const isChanged = Boolean(resetOf({ input, scenario, variants }) ?? (was && changeOf(input, scenario, variants, was)))
   const paths = variants.map((variant) => input.path(scenario, variant))
   return (

@@ -4,11 +4,11 @@ import { Icon } from '../../controls/Icon.tsx'
 import { edit, resetEdits } from '../../state/edits.ts'
 import { openSettings } from '../../state/panels.ts'
 import { useAppState } from '../../state/state.ts'
-import { originalIn, wasIn } from '../../state/view/was.ts'
+import { baselineScenarioIn, originalIn } from '../../state/view/baseline.ts'
 
 function useChangedValues(): readonly ChangedValue[] {
   const scenario = useAppState((state) => state.draft.scenario)
-  const was = useAppState(wasIn)
+  const was = useAppState(baselineScenarioIn)
   return useMemo(() => (was ? changedValuesOf(scenario, was) : []), [scenario, was])
 }
 
@@ -20,7 +20,7 @@ const withoutExtension = (changes: readonly ChangedValue[]): readonly ChangedVal
 export function ChangeCount() {
   // Some edits have no input, such as a new call of the application.
   const count = Math.max(withoutExtension(useChangedValues()).length, 1)
-  const was = useAppState(wasIn)
+  const was = useAppState(baselineScenarioIn)
   const original = useAppState(originalIn)
   return (
     original && (

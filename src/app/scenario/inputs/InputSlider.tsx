@@ -10,7 +10,7 @@ import { DottedName } from '../../controls/RichTextView.tsx'
 import { Slider } from '../../controls/Slider.tsx'
 import { useAppState } from '../../state/state.ts'
 import { applyNamedInput } from '../../state/typing.ts'
-import { wasIn } from '../../state/view/was.ts'
+import { baselineScenarioIn } from '../../state/view/baseline.ts'
 import { ResetButton } from './Changes.tsx'
 import { capOf } from './cap.ts'
 import { shownKeysOf } from './shownKeys.ts'
@@ -46,7 +46,7 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
   const refused = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const range = sliderRangeOf(input)
   const value = Number(refused) || Number(input.get(scenario, variants[0]) ?? range?.[1])
-  const was = useAppState(wasIn)
+  const was = useAppState(baselineScenarioIn)
   const change = was && changeOf(input, scenario, variants, was)
   const cap = capOf(scenario, variants, input.id)
   return (

@@ -18,10 +18,10 @@ import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, isReview, type Range, setAppState } from '../state.ts'
 import { withShownCurve } from '../sweepTab.ts'
+import { baselineScenarioIn } from './baseline.ts'
 import { writeQuestion } from './question.ts'
 import { isSelectionAutomatic, pickedMoment, rangeWithin, visibleRange } from './view.ts'
 import { type ChosenView, changedView, initialView, type ViewChange, type ViewState } from './viewState.ts'
-import { wasIn } from './was.ts'
 
 /** Rounds a range outward to whole milliseconds and clips it to the run. Undefined if it is outside the run. */
 const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
@@ -81,7 +81,7 @@ export function viewOf(state: AppState): View | undefined {
 /** The keys for what a recipient cannot tell from the scenario: what it was, and the question that it has kept. */
 function editKeysOf(state: AppState): View {
   const { run, draft, openings } = state
-  const earlier = wasIn(state)
+  const earlier = baselineScenarioIn(state)
   const was = earlier && writeWas(earlier, draft.scenario)
   return { ...(run?.openings === openings && writeQuestion(run)), ...(was && { was }) }
 }
@@ -95,7 +95,8 @@ function keptRangeOf(state: AppState, until: number): View | undefined {
   const shown = visibleRange(state)
   const automatic = rangeWithin(initialRange(run, comparedIn(run, compared)), run.until)
   // A recipient takes `from` and `to` for a zoom, and shows the minimap.
-  const isKept = range === opens ? !sameRange(shown, automatic) || wasIn(state) : shown.to > until && run.until <= until
+  const isKept =
+    range === opens ? !sameRange(shown, automatic) || baselineScenarioIn(state) : shown.to > until && run.until <= until
   return isKept ? { range: [Math.floor(shown.from), Math.ceil(shown.to)] } : undefined
 }
 
@@ -137,7 +138,7 @@ export function viewStateOf(scenario: Scenario, opening: number): ViewState {
   return changedView(initialView, {
     ...plain,
     opening,
-    was: readWas(scenario),
+    baselineScenario: readWas(scenario),
     question: readQuestion(view),
     opens,
     given: range,

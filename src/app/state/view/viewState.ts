@@ -18,7 +18,7 @@ export type KeptPicture = {
 /** The part of the view that a link stores. */
 export type ChosenView = {
   /** The scenario before the user's edits. Undefined until the first edit. */
-  readonly was: Scenario | undefined
+  readonly baselineScenario: Scenario | undefined
   /** What the picture is about. Undefined until the first run, unless the link names it. */
   readonly question: PictureQuestion | undefined
   /** The visible time range. Undefined means the whole run. */
@@ -103,7 +103,7 @@ export type ViewState = { readonly chosen: ChosenView; readonly fitted: FittedVi
 
 export const initialView: ViewState = {
   chosen: {
-    was: undefined,
+    baselineScenario: undefined,
     question: undefined,
     range: undefined,
     brush: undefined,

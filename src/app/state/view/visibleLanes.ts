@@ -44,7 +44,7 @@ const withEmptyAdditions = (group: LaneGroup, simulated: LaneGroup): LaneGroup =
   ),
 })
 
-type CacheEntry = Pick<AppState, 'before'> & {
+type CacheEntry = Pick<AppState, 'baselineRun'> & {
   readonly inputs: readonly unknown[]
   readonly key: string
   readonly lanes: TimelineLanes
@@ -55,7 +55,7 @@ const nothing: TimelineLanes = { groups: [], faults: undefined }
 
 /** The lanes of the timeline. Returns the same object until they change. */
 export function visibleLanes(state: AppState): TimelineLanes {
-  const { run, before, draft } = state
+  const { run, baselineRun, draft } = state
   if (run === undefined) return nothing
   const { chosen, fitted } = state.view
   const eachNode = hasNodeLanes(state)
@@ -75,7 +75,7 @@ export function visibleLanes(state: AppState): TimelineLanes {
     revealed,
     selected,
     extraTimers,
-    before,
+    baselineRun,
     evidence,
     shownUntil,
     showsAllFaults,
@@ -94,16 +94,16 @@ export function visibleLanes(state: AppState): TimelineLanes {
   const key = JSON.stringify([choice, !evidence])
   const build = (): TimelineLanes => {
     const sent = run.variants.map(({ group }) => group)
-    const { groups, faults } = timelineLanesOf(run, sent, { ...choice, was: before })
+    const { groups, faults } = timelineLanesOf(run, sent, { ...choice, was: baselineRun })
     const withReal = evidence
-      ?.withRealRuns(groups, run, before)
+      ?.withRealRuns(groups, run, baselineRun)
       .map((group, variant) =>
         shownUntilIn(state, variant) < Infinity ? withEmptyAdditions(group, groups[variant]) : group,
       )
     return { groups: withReal ?? groups, faults }
   }
-  const lanes = found?.key === key && found.before === before ? found.lanes : build()
-  cache.set(run, { inputs, key, before, lanes })
+  const lanes = found?.key === key && found.baselineRun === baselineRun ? found.lanes : build()
+  cache.set(run, { inputs, key, baselineRun, lanes })
   return lanes
 }
 
