@@ -249,4 +249,5 @@ for (const { name, problem } of failed) console.log(`${name} failed: ${problem}`
 for (const { name, get } of missing) console.log(`${name} is not installed (${get}).`)
 // The last line must not suggest success if an engine is missing.
 if (missing.length > 0) console.log('Some engines were not tested.')
-process.exitCode = !same || failed.length > 0 ? 1 : missing.length > 0 ? 2 : 0
+if (!same || failed.length > 0) process.exitCode = 1
+else if (missing.length > 0) process.exitCode = 2

@@ -22,8 +22,13 @@ const has = (release, component) =>
 const excluded = `com.sun.jmx com.sun.jdmk javax.jms io.netty com.github.luben org.xerial.snappy
 com.fasterxml.jackson.module com.fasterxml.jackson.dataformat com.fasterxml.jackson.datatype`.split(/\s/)
 
+function findScalaVersion(release) {
+  if (isBefore(release, '0.9.0.0')) return '2.10'
+  return isBefore(release, '2.4.0') ? '2.11' : '2.13'
+}
+
 function dependencyOn(release) {
-  const scala = isBefore(release, '0.9.0.0') ? '2.10' : isBefore(release, '2.4.0') ? '2.11' : '2.13'
+  const scala = findScalaVersion(release)
   // 3.8.0 reads the compression levels from zstd-jni.
   const groups = excluded.filter((group) => group !== 'com.github.luben' || release !== '3.8.0')
   const exclusions = tag('exclusions', ...groups.map((group) => tag('exclusion', artifact(group, '*'))))

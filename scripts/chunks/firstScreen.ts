@@ -70,7 +70,8 @@ function scriptNames(modules: Modules): Map<string, string> {
     const users = screens.filter(({ page, worker }) => page.has(id) || worker.has(id))
     const [inPage, inWorker] = [users.some(({ page }) => page.has(id)), forWorkers.has(id)]
     const labs = users.map(({ lab }) => lab).join('-')
-    const threads = inPage && inWorker ? 'shared' : inPage ? 'page' : 'engine'
+    let threads = 'engine'
+    if (inPage) threads = inWorker ? 'shared' : 'page'
     if (threads === 'page' && !screens.some(({ sweep }) => sweep.has(id))) return 'page-run'
     // A view or a dialog that needs this module in any lab must not load the labs whose first screens have it.
     if (users.length >= MOST_LABS || (shared.has(id) && users.length > 1)) return `${threads}-start`

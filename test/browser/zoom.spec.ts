@@ -57,9 +57,10 @@ test('in a low window, the tick of an expiry stands out of its grip, and the pla
     (canvas: HTMLCanvasElement, point) => {
       const { left, top } = canvas.getBoundingClientRect()
       const { data } = canvas.getContext('2d').getImageData(point.x - left, point.y - top - 18, 1, 36)
-      return Array.from({ length: 36 }, (_, n) =>
-        data[4 * n + 3] < 255 ? ' ' : data[4 * n] > 2 * data[4 * n + 2] ? 'r' : '.',
-      ).join('')
+      return Array.from({ length: 36 }, (_, n) => {
+        if (data[4 * n + 3] < 255) return ' '
+        return data[4 * n] > 2 * data[4 * n + 2] ? 'r' : '.'
+      }).join('')
     },
     { x, y },
   )

@@ -2,7 +2,10 @@
 
 import assert from 'node:assert/strict'
 
-export const typeOf = (value): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
+export function typeOf(value): string {
+  if (value === null) return 'null'
+  return Array.isArray(value) ? 'array' : typeof value
+}
 
 export const assertIncludes = (found, wanted): void =>
   assert.deepEqual({ missing: wanted.filter((each) => !found.includes(each)) }, { missing: [] })

@@ -30,7 +30,8 @@ export function* flawsOfResults({ run, groups, variants, question: { measure } }
     const before =
       result.form === 'wait' && to.at(-1) === value && from[0] > 0 ? extentOf(run, variant, measure).from : 0
     const amount = amountOf(run, measure, variant)
-    const figure = before === 0 || isEndless ? amount : atLeast ? 'still waits' : `at ${amount}`
+    let figure = amount
+    if (before !== 0 && !isEndless) figure = atLeast ? 'still waits' : `at ${amount}`
     if (before + drawn !== expected) yield `the marks add up to ${before + drawn}, not ${expected}`
     const isMeasuredWait = result.form === 'wait' && before === 0 && !(isEndless && never)
     const hasGaps = isMeasuredWait && from.some((at, i) => at > to[i - 1])

@@ -101,7 +101,10 @@ function expectOnlyProven(text) {
   for (const [, digits, unit] of figures.matchAll(/(\d+(?:\.\d+)?)( s\b| ms\b)?/g)) {
     // In floating point, 1.1 - 1.05 is slightly more than 0.05.
     const rounding = 0.5 * 10 ** -(digits.split('.')[1]?.length ?? 0) + 1e-9
-    const inText = numbersIn(text).flatMap((n) => (unit === ' s' ? [n, n / 1000] : unit ? [n, 1000 * n] : n))
+    const inText = numbersIn(text).flatMap((n) => {
+      if (!unit) return [n]
+      return unit === ' s' ? [n, n / 1000] : [n, 1000 * n]
+    })
     expect(Math.min(...inText.map((n) => Math.abs(n - digits))), `${proven}\n${text}`).toBeLessThanOrEqual(rounding)
   }
   const opening = `${proven} ${diagnosis.provenNote ?? ''}`

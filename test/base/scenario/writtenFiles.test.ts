@@ -27,14 +27,11 @@ function rewrite(data: unknown, choices: Iterator<number>, key = ''): string {
   if (isObject(data))
     return `{${join(Object.entries(data).map(([name, value]) => `"${spell(name)}": ${rewrite(value, choices, name)}`))}}`
   if (typeof data === 'boolean') return pick(`${data}`, `"${spell(`${data}`)}"`, data ? "'yes'" : '"Off"')
-  if (typeof data === 'string')
-    return JSON.stringify(
-      ['name', 'title', ''].includes(key)
-        ? data
-        : key === 'schedule'
-          ? pick(data, data.toUpperCase(), data.toLowerCase())
-          : spell(data),
-    )
+  if (typeof data === 'string') {
+    if (['name', 'title', ''].includes(key)) return JSON.stringify(data)
+    if (key === 'schedule') return JSON.stringify(pick(data, data.toUpperCase(), data.toLowerCase()))
+    return JSON.stringify(spell(data))
+  }
   if (typeof data !== 'number') return 'null'
   const isTime = /^(at|until|latency|.*\.ms)$/.test(key) && data >= 0 && data < 1e9
   const times = isTime ? [data.toLocaleString('en-US'), `"${data / 1000} s"`, `${data}ms`] : []

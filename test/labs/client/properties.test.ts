@@ -275,7 +275,7 @@ test('a lost message arrives only after a retransmission', () => {
         expect(halves.size, `row ${row}`).toBeGreaterThan(0)
         again.add(`${subjectOf(trace, row)} ${correlation}`)
       }
-      const half = what === REACHED ? 'request' : what === RECEIVE ? 'answer' : undefined
+      const half = { [REACHED]: 'request', [RECEIVE]: 'answer' }[what]
       if (half && halves.get(`${half} ${correlation}`) === 'lost')
         expect(again.has(`${subjectOf(trace, row)} ${correlation}`), `row ${row}`).toBe(true)
     })

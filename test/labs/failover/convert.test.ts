@@ -54,7 +54,9 @@ test.for<readonly [string, object, 'offered' | 'said' | 'nothing']>([
 ])('%s', ([, file, expected]) => {
   const run = runOf(read(file))
   const lab = actionIn(notesOf(run, comparedOf(run)), 'lab')?.lab
-  expect(lab ? (partOf(lab, 'convert')?.(run.scenario) ? 'offered' : 'said') : 'nothing').toBe(expected)
+  let offer = 'nothing'
+  if (lab) offer = partOf(lab, 'convert')?.(run.scenario) ? 'offered' : 'said'
+  expect(offer).toBe(expected)
   expect(reasonOf(run, comparedOf(run)).includes('No other broker takes over')).toBe(lab !== undefined)
 })
 

@@ -29,8 +29,7 @@ const holding = <T extends { from: string; to: string }>(ranges: readonly T[], r
   ranges.find(({ from, to }) => place(from) <= place(release) && place(release) <= place(to))
 
 /** The Kafka component that defines a setting. */
-const owner = (key: string): string =>
-  key === 'acks' ? 'producer' : key === 'request.required.acks' ? 'old-producer' : 'broker'
+const owner = (key: string): string => ({ acks: 'producer', 'request.required.acks': 'old-producer' })[key] ?? 'broker'
 
 const rangesOf = (key: string): Range[] => recorded.components[owner(key)]?.[key] ?? []
 

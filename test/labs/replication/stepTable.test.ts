@@ -87,8 +87,12 @@ function checkLogs(scenario, layout): void {
       expect(cell.content.highWatermark).toBe(highWatermarks[broker])
       const said = texts.map(({ text }) => text).join(' ')
       role = /leader|in sync|out of sync|eligible|down/.exec(said)?.[0] ?? role
-      const member = isr.includes(name) ? 'in sync' : elr.includes(name) ? 'eligible' : 'out of sync'
-      expect(role).toBe(!up.includes(name) ? 'down' : leader === name ? 'leader' : member)
+      let expectedRole = 'out of sync'
+      if (!up.includes(name)) expectedRole = 'down'
+      else if (leader === name) expectedRole = 'leader'
+      else if (isr.includes(name)) expectedRole = 'in sync'
+      else if (elr.includes(name)) expectedRole = 'eligible'
+      expect(role).toBe(expectedRole)
     }
   }
 }

@@ -101,10 +101,9 @@ describe('laws', () => {
         if (kind === BATCH) {
           const to = wordAt(trace, row, 'to')
           const others = (queues.get(subjectOf(trace, row)) ?? []).filter((other) => other !== batch)
-          queues.set(
-            subjectOf(trace, row),
-            to === 'OPEN' ? [...others, batch] : to === 'RETRYING' ? [batch, ...others] : others,
-          )
+          if (to === 'OPEN') others.push(batch)
+          if (to === 'RETRYING') others.unshift(batch)
+          queues.set(subjectOf(trace, row), others)
           said.delete(batch)
         }
         if (kind === POLL && fieldOf(trace, row, 'callerWait') > 0)
