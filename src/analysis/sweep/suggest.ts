@@ -1,4 +1,8 @@
-// Completes a question: a scenario without one gets an input, a range and a requirement that show something.
+// A sweep runs a scenario with many values of one input, and needs a question: which input to vary, over which range, and
+// which requirement a safe value meets. This file suggests the parts that the user has not chosen, from the present run.
+//
+// For example, writes stop for 10 s, and the lab blames request.timeout.ms. The suggestion is then to vary that setting
+// around its present value, with the requirement `outage <= 30 s`.
 
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { basePresetOf, enabledFaultsOf, sourcePresetOf } from '../../base/scenario/findPreset.ts'
@@ -14,57 +18,104 @@ import { formatAxis, usualAxisOf } from './axis.ts'
 import { asksBothSides, readQuestion } from './question.ts'
 import { readSides } from './sides/sides.ts'
 
-/** The inputs that the scenario is about, then all others. Kafka's settings come first, and numbers before lists. */
-export function likelyInputsOf(scenario: Scenario): Input[] {
-  const main = [...(basePresetOf(scenario)?.inputs ?? []), ...labOf(scenario).mainInputs]
-  const rank = ({ id, keyIn, bounds }: Input): number =>
-    main.includes(id) ? main.indexOf(id) + (keyIn ? 0 : 200) + (bounds || labOf(scenario).steps ? 0 : 100) : 1000
-  return variableInputsOf(scenario)
-    .filter((input) => usualAxisOf(input, scenario).to > 0)
-    .sort((a, b) => rank(a) - rank(b))
+/** These are added to the rank of an input, which is its position among the main inputs. The lowest rank comes first. */
+const LIST_PENALTY = 100
+const NOT_A_SETTING_PENALTY = 200
+/** The rank of all inputs that the scenario is not about. */
+const LAST_RANK = 1000
+
+/** With other timings, a wait can be longer than in the present run. A suggested limit allows for this many times as long. */
+const WAIT_ALLOWANCE = 2
+
+/** Returns whether `withSuggestions` has something to add. */
+export function isIncomplete(scenario: Scenario): boolean {
+  // The lab declares the question about both sides of a timeout: a failure to end, and a delay to outlast.
+  if (asksBothSides(scenario)) return false
+  if (!scenario.requirements || !scenario.vary) return true
+  // An input with a range is written as `request.timeout.ms=7000..90000`.
+  return scenario.vary.some((axisText) => !axisText.includes('='))
 }
 
-/**
- * Whether an example shows the harm that a short timeout does without any fault, such as elections in a healthy quorum.
- * Its Sweep then starts with the curve of that harm, and not with the wait after a failure that the example does not have.
- */
-export function showsHarmWithoutFault(scenario: Scenario, timeout: string): boolean {
-  const harm = readSides(scenario, { timeout })?.tradeOff.delay.measure
-  if (harm === undefined || enabledFaultsOf(scenario).length > 0) return false
-  return sourcePresetOf(scenario)?.picture?.measure === harm
-}
-
-/** Whether `withSuggestions` has something to add. */
-export const isIncomplete = (scenario: Scenario): boolean =>
-  !asksBothSides(scenario) && !(scenario.requirements && scenario.vary?.every((text) => text.includes('=')))
-
-/**
- * Adds the input, the range or the requirement that is missing. They are the setting and the measure of the run's
- * answer. A question with a problem stays as it is.
- */
+/** Returns the run's scenario with the missing input, range or requirement. A question with a problem gets only the input. */
 export function withSuggestions(run: Run): Scenario {
   const { scenario } = run
-  const { measures } = labOf(scenario)
-  const [main, first] = [measureOf(run), Object.keys(measures)[0]]
-  // Without a problem, the question is which values keep the lab's most serious one away.
-  const isFine = run.readings.every((each) => !isBad(each[main]) && each[first]?.value === 0)
-  const id = isFine || measures[main].better === 'more' ? first : main
-  const values = run.readings.map((each) => each[id]?.value ?? 0)
-  const worst = values.indexOf(Math.max(...values))
-  const alone = variantAlone(run.scenario, worst)
-  const settings = likelyInputsOf(scenario).filter(({ keyIn }) => keyIn)
-  const named = run.model
-    .statements(run.traces[worst], alone, main)
-    .flatMap(({ suspects }) =>
-      suspects.flatMap((key) => settings.filter((input) => input.id === key && input.get(alone, 0) !== undefined)),
-    )
-  const vary = scenario.vary ?? [(named[0] ?? settings[0]).id]
-  const question = readQuestion(run.model, setQuestion(scenario, { vary }))
-  if ('problems' in question) return setQuestion(scenario, { vary })
-  // The other cases can take longer than the run that is shown.
-  const usual = usualRequirementOf(scenario, id, measures[id].unit === 'ms' ? 2 * values[worst] : 0)
+  const headlineMeasureId = measureOf(run)
+  const limitedMeasureId = chooseMeasureToLimit(run, headlineMeasureId)
+  const valuesByVariant = run.readings.map((readings) => readings[limitedMeasureId]?.value ?? 0)
+  const worstValue = Math.max(...valuesByVariant)
+  const worstVariant = valuesByVariant.indexOf(worstValue)
+
+  const vary = scenario.vary ?? [chooseSettingToVary(run, worstVariant, headlineMeasureId).id]
+  const withInput = setQuestion(scenario, { vary })
+  // Reading the question gives each input without a range its usual one.
+  const question = readQuestion(run.model, withInput)
+  if ('problems' in question) return withInput
+
+  // A wait must stay below a limit, and a count must be 0.
+  const isWait = labOf(scenario).measures[limitedMeasureId].unit === 'ms'
+  const requirement = usualRequirementOf(scenario, limitedMeasureId, isWait ? WAIT_ALLOWANCE * worstValue : 0)
   return setQuestion(scenario, {
     vary: question.axes.map(formatAxis),
-    requirements: scenario.requirements ?? [formatRequirement(usual)],
+    requirements: scenario.requirements ?? [formatRequirement(requirement)],
   })
 }
+
+/** Returns the id of the measure that the requirement limits. It is usually the one that the run's headline is about. */
+function chooseMeasureToLimit(run: Run, headlineMeasureId: string): string {
+  const { measures } = labOf(run.scenario)
+  const [mostSeriousId] = Object.keys(measures)
+  // Without a problem, the question is which values keep the lab's most serious one away.
+  const isHealthy = run.readings.every(
+    (readings) => !isBad(readings[headlineMeasureId]) && readings[mostSeriousId]?.value === 0,
+  )
+  const isMoreBetter = measures[headlineMeasureId].better === 'more'
+  return isHealthy || isMoreBetter ? mostSeriousId : headlineMeasureId
+}
+
+/** Returns the first setting that the lab blames for a measure in a variant, or else the most likely setting. */
+function chooseSettingToVary(run: Run, variant: number, measureId: string): Input {
+  const settings = likelyInputsOf(run.scenario).filter(isSetting)
+  const variantScenario = variantAlone(run.scenario, variant)
+  const statements = run.model.statements(run.traces[variant], variantScenario, measureId)
+  for (const suspectId of statements.flatMap(({ suspects }) => suspects)) {
+    const setting = settings.find((input) => input.id === suspectId && input.get(variantScenario, 0) !== undefined)
+    if (setting) return setting
+  }
+  return settings[0]
+}
+
+/**
+ * Returns the inputs that a sweep can vary. Those that the scenario is about come first. Among them, Kafka's settings
+ * come before other inputs, and numbers before lists of choices.
+ */
+export function likelyInputsOf(scenario: Scenario): Input[] {
+  const lab = labOf(scenario)
+  const presetInputIds = basePresetOf(scenario)?.inputs ?? []
+  const mainInputIds = [...presetInputIds, ...lab.mainInputs]
+
+  function rankInput(input: Input): number {
+    if (!mainInputIds.includes(input.id)) return LAST_RANK
+    let rank = mainInputIds.indexOf(input.id)
+    if (!isSetting(input)) rank += NOT_A_SETTING_PENALTY
+    // In a lab that counts steps instead of time, a list ranks like a number.
+    const isList = !input.bounds
+    if (isList && !lab.steps) rank += LIST_PENALTY
+    return rank
+  }
+
+  const inputsWithRange = variableInputsOf(scenario).filter((input) => usualAxisOf(input, scenario).to > 0)
+  return inputsWithRange.sort((a, b) => rankInput(a) - rankInput(b))
+}
+
+/**
+ * Returns whether an example shows the harm that a short timeout does without any fault, such as elections in a healthy
+ * quorum. Its sweep then starts with the curve of that harm, and not with the wait after a failure that it does not have.
+ */
+export function showsHarmWithoutFault(scenario: Scenario, timeout: string): boolean {
+  const harmMeasureId = readSides(scenario, { timeout })?.tradeOff.delay.measure
+  if (harmMeasureId === undefined || enabledFaultsOf(scenario).length > 0) return false
+  return sourcePresetOf(scenario)?.picture?.measure === harmMeasureId
+}
+
+/** Returns whether an input has a key in Kafka or Linux. The latency of the network, for example, has none. */
+const isSetting = (input: Input): boolean => input.keyIn !== undefined

@@ -1,7 +1,9 @@
-// Finds out whether another timeout ends a delay before the chosen one can. Times are in ms.
+// The user is choosing a timeout that must outlast a passing delay. This file finds out whether another timeout expires
+// first, so that no value of the chosen one can help. That other timeout is the "earlier limit".
 //
-// For example, a producer that has lost all its brokers drops its metadata, so send() blocks until max.block.ms expires. Then no
-// delivery timeout gets the records through an outage of 90 s. The run that shows it is the same one with a longer max.block.ms.
+// For example, a producer that has lost all its brokers drops its metadata, so send() blocks until max.block.ms expires.
+// With max.block.ms at 60 s, no delivery timeout gets the records through an outage of 90 s. To prove that, the failing
+// run is repeated with a longer max.block.ms. If the harm is then gone, max.block.ms was the cause.
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -14,7 +16,10 @@ import { ceilToStep, floorToStep } from '../../trials/round.ts'
 import { harmfulRunOf } from './longestDelay.ts'
 import type { EarlierLimit, Sides } from './tradeOff.ts'
 
-/** `harmfulCase` is a run of `system` in which a delay of `delayMs` does harm. Undefined if the lab's other timer does not explain that. */
+/**
+ * Returns the other timeout that explains why a delay of `delayMs` does harm, with a value that is long enough. Returns
+ * undefined if there is none. `system` is a scenario with one variant, and `harmfulCase` is a timing that has the harm.
+ */
 export function* findEarlierLimit(
   model: LabModel,
   system: Scenario,
@@ -22,25 +27,37 @@ export function* findEarlierLimit(
   delayMs: number,
   harmfulCase: Case,
 ): Experiment<EarlierLimit | undefined> {
-  const input = tooShortInputOf(model, system, sides, delayMs)
-  if (!input) return undefined
-  const enough = enoughFor(delayMs, sides)
-  const harmfulRun = yield* harmfulRunOf(model, input.set(system, [0], enough), sides, delayMs, [harmfulCase])
-  return harmfulRun ? undefined : { input, delay: delayMs, enough }
+  const otherTimeout = tooShortInputOf(model, system, sides, delayMs)
+  if (!otherTimeout) return undefined
+
+  const enoughMs = chooseLongerValue(delayMs, sides.limit)
+  const raisedSystem = otherTimeout.set(system, [0], enoughMs)
+  const stillHarmfulRun = yield* harmfulRunOf(model, raisedSystem, sides, delayMs, [harmfulCase])
+  if (stillHarmfulRun) return undefined
+  return { input: otherTimeout, delay: delayMs, enough: enoughMs }
 }
 
-/** Returns the input of the lab's other timer, if `system` has that timer, and its value has no margin above the delay. */
+/** Returns the other timeout that the lab names, if `system` has it and its value has no margin above the delay. */
 export function tooShortInputOf(model: LabModel, system: Scenario, sides: Sides, delayMs: number): Input | undefined {
-  const timerId = sides.tradeOff.delay.alsoLimitedBy
-  const timer = model.timers?.(system, 0).find(({ id, absence }) => id === timerId && !absence)
-  const input = timer?.input ? inputOf(system, timer.input) : undefined
-  return input && Number(input.get(system, 0)) < enoughFor(delayMs, sides) ? input : undefined
+  const otherTimerId = sides.tradeOff.delay.alsoLimitedBy
+  const timers = model.timers?.(system, 0) ?? []
+  const otherTimer = timers.find((timer) => timer.id === otherTimerId && !timer.absence)
+  if (!otherTimer?.input) return undefined
+
+  const otherTimeout = inputOf(system, otherTimer.input)
+  if (!otherTimeout) return undefined
+  const currentMs = Number(otherTimeout.get(system, 0))
+  return currentMs < chooseLongerValue(delayMs, sides.limit) ? otherTimeout : undefined
 }
 
-/** Returns a round value with a margin above the delay. It stays below the user's limit, because it also delays the error. */
-function enoughFor(delayMs: number, { limit = Infinity }: Sides): number {
-  const leastMs = MARGIN * delayMs
-  const roundMs = ROUND_TIMES.find((time) => time >= leastMs) ?? ceilToStep(leastMs)
-  const halfwayMs = (delayMs + limit) / 2
-  return delayMs < halfwayMs && halfwayMs < roundMs ? floorToStep(halfwayMs) : roundMs
+/**
+ * Returns a round value in ms with a margin above the delay, such as 120 s for 90 s. A longer timeout also postpones the
+ * error after a real failure, so the value goes at most halfway to the user's limit for that wait.
+ */
+function chooseLongerValue(delayMs: number, limitMs = Infinity): number {
+  const withMarginMs = MARGIN * delayMs
+  const roundMs = ROUND_TIMES.find((timeMs) => timeMs >= withMarginMs) ?? ceilToStep(withMarginMs)
+  const halfwayToLimitMs = (delayMs + limitMs) / 2
+  const isTooCloseToLimit = delayMs < halfwayToLimitMs && halfwayToLimitMs < roundMs
+  return isTooCloseToLimit ? floorToStep(halfwayToLimitMs) : roundMs
 }

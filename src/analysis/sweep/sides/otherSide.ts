@@ -1,10 +1,14 @@
-// What an edit of a timeout does on the side that the scenario does not show. For example, a shorter request timeout ends
-// the wait for a frozen leader sooner. Its cost is that a broker's pause of 7 s now times out a request.
+// Tells the user what an edit of a timeout does in the situation that the scenario does not show.
+//
+// A timeout has two sides: it must end a real failure soon, and it must outlast a passing delay. A scenario shows at most
+// one of them. For example, it shows that a shorter request timeout ends the wait for a frozen leader sooner. This file
+// runs the other side, and finds the drawback: a broker's pause of 7 s now times out a request.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
@@ -12,81 +16,114 @@ import type { LabModel } from '../../results/labModel.ts'
 import { Cases } from '../../trials/cases.ts'
 import { CaseCheck, runJobs } from '../../trials/check.ts'
 import { delayBoundOf, harmfulRunOf } from './longestDelay.ts'
-import { inFailure, readSides, requirementsOfSides, twoSidedTimersOf } from './sides.ts'
+import { FAILURE, inFailure, readSides, requirementsOfSides, twoSidedTimersOf } from './sides.ts'
 import { describeHarm, describeSurvival, failureClauseOf } from './situationWords.ts'
 import type { Sides } from './tradeOff.ts'
 
-/** `before` and `after` have 1 variant, and differ only in the timeout, unless it had to be edited together with another. Values are in ms. */
+/** A change of one timeout in one variant. */
 export type TimeoutEdit = {
   readonly sides: Sides
   /** The index of the edited variant. */
   readonly variant: number
+  /** These have only that variant. They differ only in the timeout, unless it had to be edited together with another. */
   readonly before: Scenario
   readonly after: Scenario
+  /** The earlier and the present value, in ms. */
   readonly from: number
   readonly to: number
 }
 
-/** The timeouts with 2 sides that differ from those of `was`, which has the same variants. */
-export function timeoutEditsOf(scenario: Scenario, was: Scenario): TimeoutEdit[] {
-  const ids = new Set(twoSidedTimersOf(scenario).flatMap(({ timer }) => timer.input ?? []))
-  return [...ids].flatMap((timeout) => {
-    const [input, sides] = [
-      inputOf(scenario, timeout),
-      readSides(scenario, { ...(scenario.bothSides?.timeout === timeout && scenario.bothSides), timeout }),
-    ]
-    return scenario.variants.flatMap(({ kafka, clients }, variant) => {
-      const [from, to] = [was, scenario].map((each) => Number(input?.get(each, variant)))
-      // Another release or client brings other defaults, which nobody has edited.
-      const isSameClient = isEqual([kafka, clients], [was.variants[variant].kafka, was.variants[variant].clients])
-      if (!input || !sides || !isSameClient || !(from > 0 && to > 0) || from === to) return []
-      const after = withOnlyVariant(scenario, variant)
-      const before = input.set(after, [0], from)
-      // The earlier value can conflict with another edit.
-      return {
-        sides,
-        variant,
-        before: configRejectionsOf(before).length > 0 ? withOnlyVariant(was, variant) : before,
-        after,
-        from,
-        to,
-      }
-    })
-  })
+/** Returns the edits of timeouts with two sides that lead from `earlier` to `scenario`. Both have the same variants. */
+export function timeoutEditsOf(scenario: Scenario, earlier: Scenario): TimeoutEdit[] {
+  const inputIds = twoSidedTimersOf(scenario).map(({ timer }) => timer.input)
+  const timeouts = new Set(inputIds.filter((id) => id !== undefined))
+  const edits: TimeoutEdit[] = []
+  for (const timeout of timeouts) {
+    const input = inputOf(scenario, timeout)
+    // The scenario can store the limit and the delay that the user has chosen for one timeout.
+    const userChoices = scenario.bothSides?.timeout === timeout ? scenario.bothSides : undefined
+    const sides = readSides(scenario, { ...userChoices, timeout })
+    if (!input || !sides) continue
+    for (const variant of scenario.variants.keys()) {
+      const edit = findEdit(scenario, earlier, variant, input, sides)
+      if (edit) edits.push(edit)
+    }
+  }
+  return edits
 }
 
-/** A sentence that starts with `Drawback:` or `Benefit:`. Undefined if the runs show no difference. */
+/** Returns a sentence that starts with `Drawback:` or `Benefit:`, or undefined if the runs show no difference. */
 export function* describeOtherSide(model: LabModel, edit: TimeoutEdit): Experiment<string | undefined> {
-  const { sides, from, to } = edit
-  const isAboutDelay = sides.faultsAre === 'unused' ? to < from : sides.faultsAre === 'failure'
-  return yield* (isAboutDelay ? describeDelay : describeFailure)(model, edit)
+  if (isDelayTheOtherSide(edit)) return yield* describeEffectOnDelay(model, edit)
+  return yield* describeEffectOnFailure(model, edit)
 }
 
-function* describeDelay(
-  model: LabModel,
-  { sides, before, after, from, to }: TimeoutEdit,
-): Experiment<string | undefined> {
-  const isCost = to < from
-  // One failing run proves a cost. A gain needs the full test.
-  const bound = yield* delayBoundOf(model, after, sides, to, { shouldVerify: !isCost })
-  const length = isCost ? bound?.harmful : bound?.outlasted
-  if (!bound || length === undefined) return undefined
-  const didHarm = (yield* harmfulRunOf(model, before, sides, length, [bound.harmfulRun])) !== undefined
-  // There is nothing to say if the earlier value had the same outcome.
-  if (didHarm === isCost) return undefined
-  return isCost ? `Drawback: ${describeHarm(sides, length)}.` : `Benefit: ${describeSurvival(sides, length)}.`
+/** Returns the edit of the timeout `input` in one variant, or undefined if the user has not changed it there. */
+function findEdit(
+  scenario: Scenario,
+  earlier: Scenario,
+  variant: number,
+  input: Input,
+  sides: Sides,
+): TimeoutEdit | undefined {
+  // Another release or client brings other defaults, which nobody has edited.
+  const { kafka, clients } = scenario.variants[variant]
+  const earlierVariant = earlier.variants[variant]
+  if (!isEqual([kafka, clients], [earlierVariant.kafka, earlierVariant.clients])) return undefined
+
+  const from = Number(input.get(earlier, variant))
+  const to = Number(input.get(scenario, variant))
+  const hasBothValues = from > 0 && to > 0
+  if (!hasBothValues || from === to) return undefined
+
+  const after = withOnlyVariant(scenario, variant)
+  const withEarlierValue = input.set(after, [0], from)
+  const conflictsWithOtherEdit = configRejectionsOf(withEarlierValue).length > 0
+  const before = conflictsWithOtherEdit ? withOnlyVariant(earlier, variant) : withEarlierValue
+  return { sides, variant, before, after, from, to }
 }
 
-function* describeFailure(model: LabModel, { sides, before, after }: TimeoutEdit): Experiment<string | undefined> {
-  const [failure] = requirementsOfSides(after, sides)
-  const checks = [before, after].map(
-    (system) => new CaseCheck(new Cases(model, inFailure(system, sides)), [failure], { isVerdict: false }),
-  )
-  yield* runJobs(checks.flatMap((check) => check.first()))
-  const [was, is] = checks.map(({ own }) => own?.[failure.id])
-  if (!was || !is || was.atLeast || is.atLeast) return undefined
-  const [earlier, now] = [was, is].map(({ value }) => formatResultDuration(value))
-  if (earlier === now) return undefined
-  const change = sides.tradeOff.words.waitChanges(failureClauseOf(sides), now, earlier)
-  return is.value > was.value ? `Drawback: ${change}.` : `Benefit: ${change}.`
+function isDelayTheOtherSide({ sides, from, to }: TimeoutEdit): boolean {
+  // If the scenario shows neither side, the user hears of the one that can get worse.
+  if (sides.faultsAre === 'unused') return to < from
+  return sides.faultsAre === 'failure'
+}
+
+/** Names a delay that does harm only since the edit, or that is harmless only since the edit. */
+function* describeEffectOnDelay(model: LabModel, edit: TimeoutEdit): Experiment<string | undefined> {
+  const { sides, before, after, from, to } = edit
+  const isShortened = to < from
+  // One failing run proves a drawback. A benefit needs the full test.
+  const bound = yield* delayBoundOf(model, after, sides, to, { shouldVerify: !isShortened })
+  if (!bound) return undefined
+  const delayMs = isShortened ? bound.harmful : bound.outlasted
+  if (delayMs === undefined) return undefined
+
+  // There is nothing to say if that delay had the same outcome with the earlier value.
+  const harmfulRunBefore = yield* harmfulRunOf(model, before, sides, delayMs, [bound.harmfulRun])
+  if (isShortened) return harmfulRunBefore ? undefined : `Drawback: ${describeHarm(sides, delayMs)}.`
+  return harmfulRunBefore ? `Benefit: ${describeSurvival(sides, delayMs)}.` : undefined
+}
+
+/** Compares the wait after a failure in one run before the edit and one after it. */
+function* describeEffectOnFailure(model: LabModel, edit: TimeoutEdit): Experiment<string | undefined> {
+  const { sides, before, after } = edit
+  const requirement = requirementsOfSides(after, sides)[FAILURE]
+  const createCheck = (system: Scenario): CaseCheck =>
+    new CaseCheck(new Cases(model, inFailure(system, sides)), [requirement], { isVerdict: false })
+  const checkBefore = createCheck(before)
+  const checkAfter = createCheck(after)
+  yield* runJobs([...checkBefore.first(), ...checkAfter.first()])
+
+  const waitBefore = checkBefore.own?.[requirement.id]
+  const waitAfter = checkAfter.own?.[requirement.id]
+  if (!waitBefore || !waitAfter) return undefined
+  const outlastsRun = waitBefore.atLeast || waitAfter.atLeast
+  if (outlastsRun) return undefined
+
+  const textBefore = formatResultDuration(waitBefore.value)
+  const textAfter = formatResultDuration(waitAfter.value)
+  if (textBefore === textAfter) return undefined
+  const change = sides.tradeOff.words.waitChanges(failureClauseOf(sides), textAfter, textBefore)
+  return waitAfter.value > waitBefore.value ? `Drawback: ${change}.` : `Benefit: ${change}.`
 }

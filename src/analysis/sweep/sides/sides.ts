@@ -1,8 +1,11 @@
-// Reads the 2 sides of a timeout for a scenario, and turns them into requirements of an ordinary sweep.
+// A timeout has two sides. It must end a real failure soon, and it must outlast a passing delay. This file works out both
+// situations for a scenario, and turns them into requirements, so that an ordinary sweep can find the values that meet both.
 //
-// The scenario's own faults are one side, and the lab's declaration (tradeOff.ts) supplies the other. For example,
+// The scenario's own faults are one side, and the lab's declaration (a `TradeOff`) supplies the other. For example,
 // a consumer is killed and does not return. That is the failure, so the delay is the declared pause, in the same group
 // with the same settings. Faults that the timeout has nothing to do with are unused, and both sides are the declared ones.
+//
+// A `system` is a scenario with only one variant.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { settingIdOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
@@ -18,144 +21,205 @@ import { absenceOf, requirableMeasuresOf } from '../../trials/requirement.ts'
 import { hasUsualDelay, labelRequirements, nameFaults } from './situationWords.ts'
 import type { Sides, SidesKey, TradeOff } from './tradeOff.ts'
 
-/** The places of the sides among the requirements of their question. */
+/** The indexes of the two sides in the result of `requirementsOfSides`. */
 export const FAILURE = 0
 export const DELAY = 1
-/** Only a question without any delay has this one, if its lab declares a side effect. */
+/** The index of a lesser harm that a short timeout does by itself. It is measured only if the delay is 0. */
 export const SIDE_EFFECT = 2
 
-const tradeOffsIn = (system: Scenario): readonly TradeOff[] => partOf(system.lab, 'tradeOffs')?.(system) ?? []
+/**
+ * Returns the two sides of a timeout in a scenario, or undefined if the lab declares none. `key` names the timeout, and
+ * can have the user's choices: the limit for the failure, the length of the delay, and which side the faults are.
+ */
+export function readSides(scenario: Scenario, key: SidesKey): Sides | undefined {
+  const settingId = settingIdNamed(scenario, key.timeout)
+  const declared = twoSidedTimersOf(scenario).find(({ timer }) => timer.input === settingId)
+  if (!declared) return undefined
 
-/** The timers that have 2 sides in any variant. The lab's part `tradeOffs` must be loaded. */
-export const twoSidedTimersOf = memoize((scenario: Scenario): Pick<Sides, 'timer' | 'tradeOff'>[] =>
-  scenario.variants.flatMap((_, variant) => {
+  const ownFaults = listEnabledFaults(scenario)
+  let faultsAre: Sides['faultsAre'] = 'unused'
+  if (ownFaults.length > 0) faultsAre = key.faultsAre ?? classifyFaults(scenario, declared.tradeOff)
+
+  const defaultDelayMs = faultsAre === 'delay' ? findLongestFaultMs(ownFaults) : declared.tradeOff.delay.length
+  // If the delay consists of faults without an end, it has no length that the user could change.
+  const delayMs = defaultDelayMs === undefined ? undefined : (key.delay ?? defaultDelayMs)
+  const ownFaultsClause = nameFaults(scenario, ownFaults)
+  return { ...key, ...declared, faultsAre, length: delayMs, ownFaults, ownFaultsClause }
+}
+
+/** Returns the requirements that a safe value meets, in the order `FAILURE`, `DELAY` and perhaps `SIDE_EFFECT`. */
+export function requirementsOfSides(scenario: Scenario, sides: Sides): Requirement[] {
+  const labels = labelRequirements(sides)
+  const applyDelay = (system: Scenario): Scenario => inDelay(system, sides)
+  const requirements: Requirement[] = [
+    requireShortFailure(scenario, sides, labels.failure),
+    { ...requireHarmlessDelay(scenario, sides), label: labels.delay, situation: applyDelay },
+  ]
+  const { sideEffect } = sides.tradeOff.delay
+  if (sides.length === 0 && sideEffect) {
+    requirements.push({ ...absenceOf(scenario, sideEffect), situation: applyDelay, isOnlyShown: true })
+  }
+  return requirements
+}
+
+/** Returns the requirement that the wait after the failure stays within the user's limit. Without one, it is only measured. */
+function requireShortFailure(scenario: Scenario, sides: Sides, label: string): Requirement {
+  const { failure } = sides.tradeOff
+  const limitMs = sides.limit ?? Infinity
+  const requirement: Requirement = {
+    id: failure.measure,
+    measure: requirableMeasuresOf(scenario)[failure.measure],
+    operator: '<=',
+    limit: limitMs,
+    faults: undefined,
+    label,
+    situation: (system) => inFailure(system, sides),
+    isOnlyShown: limitMs === Infinity,
+    ignoresRareRace: failure.hasRareRace === true,
+  }
+  return failure.endsInError ? requirement : { ...requirement, mustSucceed: true }
+}
+
+/**
+ * Returns the requirement that the delay does no harm. A timeout that is not longer than the delay fails it even if all
+ * runs pass. For example, a producer with 5 records per second wakes up too seldom to notice that 4.9 s have passed in
+ * a pause of 5 s, but a busier one does.
+ */
+function requireHarmlessDelay(scenario: Scenario, sides: Sides): Requirement {
+  const harmless = absenceOf(scenario, sides.tradeOff.delay.measure)
+  const delayMs = sides.length
+  const settingId = sides.timer.input
+  if (!delayMs || !settingId || !hasUsualDelay(sides)) return harmless
+
+  const reason = `The timeout must be longer than the delay of ${readableDuration(delayMs)}. Otherwise, it depends on the load and on luck whether the timeout expires.`
+  const certainFailureIn = (system: Scenario): string | undefined => {
+    const timeoutMs = Number(inputOf(system, settingId)?.get(system, 0))
+    return timeoutMs <= delayMs ? reason : undefined
+  }
+  return { ...harmless, certainFailureIn }
+}
+
+/** Returns a scenario that opens on both sides of a timeout. It keeps a limit and a delay that it has for that timeout. */
+export function withBothSides(scenario: Scenario, key: SidesKey): Scenario {
+  const { requirements: _, bothSides, ...rest } = scenario
+  const earlierChoices = bothSides?.timeout === key.timeout ? bothSides : undefined
+  return { ...rest, vary: [key.timeout], bothSides: { ...earlierChoices, ...key }, view: { tab: 'sweep' } }
+}
+
+// Which timeouts have two sides
+
+type TwoSidedTimer = Pick<Sides, 'timer' | 'tradeOff'>
+
+/** Returns the timers that have two sides, once for each variant that has them. The lab's `tradeOffs` must be loaded. */
+export const twoSidedTimersOf = memoize((scenario: Scenario): TwoSidedTimer[] => {
+  const found: TwoSidedTimer[] = []
+  for (const variant of scenario.variants.keys()) {
     const timers = partOf(scenario.lab, 'model').timers?.(scenario, variant) ?? []
-    return tradeOffsIn(withOnlyVariant(scenario, variant)).flatMap((tradeOff) => {
-      const timer = timers.find(({ id, input, absence }) => id === tradeOff.timer && input && !absence)
-      return timer ? { timer, tradeOff } : []
-    })
-  }),
-)
+    const settableTimers = timers.filter((timer) => timer.input && !timer.absence)
+    for (const tradeOff of listTradeOffs(withOnlyVariant(scenario, variant))) {
+      const timer = settableTimers.find(({ id }) => id === tradeOff.timer)
+      if (timer) found.push({ timer, tradeOff })
+    }
+  }
+  return found
+})
 
-/** False until the lab's part `tradeOffs` is loaded. */
-export const hasTwoSides = (scenario: Scenario, timeout: string): boolean =>
-  isLoaded(scenario.lab, 'tradeOffs') &&
-  twoSidedTimersOf(scenario).some(({ timer }) => timer.input === settingIdOf(timeout))
+/** Returns whether a timeout has two sides. It is false until the lab's `tradeOffs` are loaded. */
+export function hasTwoSides(scenario: Scenario, timeout: string): boolean {
+  if (!isLoaded(scenario.lab, 'tradeOffs')) return false
+  return twoSidedTimersOf(scenario).some(({ timer }) => timer.input === settingIdOf(timeout))
+}
 
 /** Returns the id of the setting that a user's spelling stands for: `SESSION_TIMEOUT_MS` is `session.timeout.ms`. */
 export const settingIdNamed = (scenario: Scenario, name: string): string =>
   settingIdOf(inputNamed(scenario, name)?.id ?? name)
 
-/** The indexes of the faults that any variant has. */
-const ownFaultsOf = ({ world, variants }: Scenario): number[] =>
-  world.faults.flatMap((fault, n) => (variants.some((variant) => isFaultEnabledIn(variant, n, fault)) ? n : []))
+/** Returns the lab's declaration for one system. Another client or protocol can have another one. */
+export const tradeOffIn = (system: Scenario, sides: Sides): TradeOff => findTradeOff(system, sides) ?? sides.tradeOff
 
-const faultsIn = (scenario: Scenario): Fault[] => ownFaultsOf(scenario).map((n) => scenario.world.faults[n])
-
-/** Undefined if the lab declares no sides for the key's timeout. */
-export function readSides(scenario: Scenario, key: SidesKey): Sides | undefined {
-  const id = settingIdNamed(scenario, key.timeout)
-  const declared = twoSidedTimersOf(scenario).find(({ timer }) => timer.input === id)
-  if (!declared) return undefined
-  const faults = faultsIn(scenario)
-  const faultsAre = faults.length === 0 ? 'unused' : (key.faultsAre ?? usualSideOf(scenario, declared.tradeOff))
-  const own = faults.flatMap(({ at, until }) => (until === undefined ? [] : until - at)).sort((a, b) => b - a)
-  const usual = faultsAre === 'delay' ? own.at(0) : declared.tradeOff.delay.length
-  const length = usual === undefined ? undefined : (key.delay ?? usual)
-  return { ...key, ...declared, faultsAre, length, ownFaults: faults, ownFaultsClause: nameFaults(scenario, faults) }
+function findTradeOff(system: Scenario, { timer }: Sides): TradeOff | undefined {
+  return listTradeOffs(system).find((tradeOff) => tradeOff.timer === timer.id)
 }
 
-/** A fault without an end is the failure. One that ends is too if it has no end in the scenario's preset, or if that preset has `showsFailure`. */
-function usualSideOf(scenario: Scenario, { failure, delay }: TradeOff): Sides['faultsAre'] {
-  const faults = faultsIn(scenario)
-  const example = sourcePresetOf(scenario)
-  const failures = [
-    ...faults.filter(({ until }) => until === undefined),
-    ...(example ? faultsIn(example.scenario).filter(({ until }) => until === undefined || example.showsFailure) : []),
-  ]
-  if (failures.some(({ kind }) => failure.kinds.includes(kind) && faults.some((own) => own.kind === kind)))
-    return 'failure'
-  return faults.some(({ kind }) => delay.kinds.includes(kind)) ? 'delay' : 'unused'
+function listTradeOffs(system: Scenario): readonly TradeOff[] {
+  return partOf(system.lab, 'tradeOffs')?.(system) ?? []
 }
 
-/** Variants that differ only in their faults get the same scenario, so they share their runs. */
+// Which side the scenario's own faults are
+
+/** Returns the side that the faults stand for if the user has not chosen one. */
+function classifyFaults(scenario: Scenario, { failure, delay }: TradeOff): Sides['faultsAre'] {
+  const faults = listEnabledFaults(scenario)
+  const presetFailures = listPresetFailures(scenario)
+  // A fault that ends is still the failure if it is one in the preset from which the user has started.
+  const isFailure = ({ kind, until }: Fault): boolean => {
+    if (!failure.kinds.includes(kind)) return false
+    return until === undefined || presetFailures.some((fault) => fault.kind === kind)
+  }
+  if (faults.some(isFailure)) return 'failure'
+  if (faults.some(({ kind }) => delay.kinds.includes(kind))) return 'delay'
+  return 'unused'
+}
+
+/** Returns the faults of the scenario's preset that have no end, or all of them if the preset says that it shows a failure. */
+function listPresetFailures(scenario: Scenario): Fault[] {
+  const preset = sourcePresetOf(scenario)
+  if (!preset) return []
+  const faults = listEnabledFaults(preset.scenario)
+  return preset.showsFailure ? faults : faults.filter(({ until }) => until === undefined)
+}
+
+/** Returns the faults that are on in any variant. */
+function listEnabledFaults({ world, variants }: Scenario): Fault[] {
+  return world.faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
+}
+
+/** Returns the length of the longest fault that ends, or undefined if none ends. */
+function findLongestFaultMs(faults: readonly Fault[]): number | undefined {
+  const lengthsMs: number[] = []
+  for (const { at, until } of faults) {
+    if (until !== undefined) lengthsMs.push(until - at)
+  }
+  return lengthsMs.length > 0 ? Math.max(...lengthsMs) : undefined
+}
+
+// The scenarios in which the sides are tested
+
+/** Returns the system with the failure. */
+export function inFailure(system: Scenario, sides: Sides): Scenario {
+  if (sides.faultsAre === 'failure') return system
+  return inDeclaredWorld(system, sides, ({ failure }) => failure.world)
+}
+
+/** Returns the system with the lab's related failure, which looks similar, but which another timer ends. */
+export function inRelatedFailure(system: Scenario, sides: Sides): Scenario {
+  return inDeclaredWorld(system, sides, ({ related }) => related?.world ?? {})
+}
+
+/** Returns the system with a delay of `delayMs`. If that is undefined, the delay keeps its declared or its own length. */
+export function inDelay(system: Scenario, sides: Sides, delayMs = sides.delay): Scenario {
+  if (sides.faultsAre !== 'delay') {
+    return inDeclaredWorld(system, sides, ({ delay }) => delay.worldFor(delayMs ?? delay.length))
+  }
+  if (delayMs === undefined) return system
+  return withWorld(system, { faults: system.world.faults.map((fault) => resizeFault(fault, delayMs)) })
+}
+
+/** Returns the fault with another length. A length of 0 turns it off, and a fault without an end stays as it is. */
+function resizeFault(fault: Fault, lengthMs: number): Fault {
+  if (fault.until === undefined) return fault
+  return lengthMs > 0 ? { ...fault, until: fault.at + lengthMs } : { ...fault, on: false }
+}
+
+/** Returns the system with one of the lab's declared situations in place of its own faults. */
 function inDeclaredWorld(
   system: Scenario,
-  { timer }: Sides,
-  worldOf: (tradeOff: TradeOff) => Partial<World>,
+  sides: Sides,
+  chooseWorld: (tradeOff: TradeOff) => Partial<World>,
 ): Scenario {
-  const healthy = withWorld(
-    { ...system, until: 'auto', variants: [{ ...system.variants[0], name: '' }] },
-    { faults: [] },
-  )
-  const tradeOff = tradeOffsIn(healthy).find((each) => each.timer === timer.id)
-  return tradeOff ? withWorld(healthy, worldOf(tradeOff)) : healthy
-}
-
-/** Applies the failure to `system`, which has 1 variant. */
-export const inFailure = (system: Scenario, sides: Sides): Scenario =>
-  sides.faultsAre === 'failure' ? system : inDeclaredWorld(system, sides, ({ failure }) => failure.world)
-
-/** Returns the declaration for `system`, which has 1 variant. Another client or protocol can have another one. */
-export const tradeOffIn = (system: Scenario, { timer, tradeOff }: Sides): TradeOff =>
-  tradeOffsIn(system).find((each) => each.timer === timer.id) ?? tradeOff
-
-/** Applies the lab's related failure to `system`, which has 1 variant. */
-export const inRelatedFailure = (system: Scenario, sides: Sides): Scenario =>
-  inDeclaredWorld(system, sides, ({ related }) => related?.world ?? {})
-
-/** Applies the delay to `system`, which has 1 variant. Without `length` in ms, the user's faults keep their lengths. */
-export function inDelay(system: Scenario, sides: Sides, length = sides.delay): Scenario {
-  if (sides.faultsAre !== 'delay')
-    return inDeclaredWorld(system, sides, ({ delay }) => delay.worldFor(length ?? delay.length))
-  if (length === undefined) return system
-  const resized = (fault: Fault): Fault =>
-    length > 0 ? { ...fault, until: fault.at + length } : { ...fault, on: false }
-  return withWorld(system, {
-    faults: system.world.faults.map((fault) => (fault.until === undefined ? fault : resized(fault))),
-  })
-}
-
-export function requirementsOfSides(scenario: Scenario, sides: Sides): Requirement[] {
-  const { limit = Infinity, length } = sides
-  const { failure, delay } = sides.tradeOff
-  const labels = labelRequirements(sides)
-  const ofFailure: Requirement = {
-    id: failure.measure,
-    measure: requirableMeasuresOf(scenario)[failure.measure],
-    operator: '<=',
-    limit,
-    faults: undefined,
-    label: labels.failure,
-    situation: (variant) => inFailure(variant, sides),
-    isOnlyShown: limit === Infinity,
-    ignoresRareRace: failure.hasRareRace === true,
-    ...(!failure.endsInError && { mustSucceed: true }),
-  }
-  const situation = (variant: Scenario): Scenario => inDelay(variant, sides)
-  const requirements = [ofFailure, { ...requirementOfDelay(scenario, sides, length), label: labels.delay, situation }]
-  if (length === 0 && delay.sideEffect)
-    requirements.push({ ...absenceOf(scenario, delay.sideEffect), situation, isOnlyShown: true })
-  return requirements
-}
-
-/**
- * Returns the requirement that a delay of `lengthMs` does no harm. A timeout that is not longer than the delay fails it
- * even if all runs pass. For example, a producer with 5 records per second wakes up too seldom to notice that 4.9 s
- * have passed in a pause of 5 s, but a busier one does.
- */
-function requirementOfDelay(scenario: Scenario, sides: Sides, lengthMs: number | undefined): Requirement {
-  const harmless = absenceOf(scenario, sides.tradeOff.delay.measure)
-  const id = sides.timer.input
-  if (!lengthMs || !id || !hasUsualDelay(sides)) return harmless
-  const reason = `The timeout must be longer than the delay of ${readableDuration(lengthMs)}. Otherwise, it depends on the load and on luck whether the timeout expires.`
-  const isTooShort = (system: Scenario): boolean => Number(inputOf(system, id)?.get(system, 0)) <= lengthMs
-  return { ...harmless, certainFailureIn: (system) => (isTooShort(system) ? reason : undefined) }
-}
-
-/** The scenario that opens with both sides of a timeout. It keeps the limit and the delay that it has for the same one. */
-export function withBothSides(scenario: Scenario, key: SidesKey): Scenario {
-  const { requirements: _, bothSides, ...rest } = scenario
-  const kept = bothSides?.timeout === key.timeout && bothSides
-  return { ...rest, vary: [key.timeout], bothSides: { ...kept, ...key }, view: { tab: 'sweep' } }
+  // Without their names, variants that differ only in their faults get the same scenario, so they share their runs.
+  const unnamed: Scenario = { ...system, until: 'auto', variants: [{ ...system.variants[0], name: '' }] }
+  const healthy = withWorld(unnamed, { faults: [] })
+  const tradeOff = findTradeOff(healthy, sides)
+  return tradeOff ? withWorld(healthy, chooseWorld(tradeOff)) : healthy
 }

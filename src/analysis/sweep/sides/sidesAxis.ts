@@ -1,4 +1,8 @@
-// Chooses the values of a timeout that a sweep of both sides starts with. Times are in ms.
+// Chooses which values of a timeout a sweep tests first, if the user has given no range.
+//
+// A safe value outlasts a passing delay, and ends a real failure within the user's limit. So the axis must cover the delay,
+// the limit and Kafka's default. For example, with a delay of 10 s, a limit of 30 s and a default of 45 s, it goes from
+// 5 s to 60 s. The values are closer together between 10 s and 30 s, where the safe ones are.
 
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -7,41 +11,70 @@ import { ownPositionOf, type SweepAxis } from '../axis.ts'
 import { gridOf } from '../grid.ts'
 import type { Sides } from './tradeOff.ts'
 
-/** The axis reaches ROOM times the default, and ROOM² times the delay. It starts at LEAST_SHARE of the default, or sooner. */
-const [ROOM, LEAST_SHARE] = [1.3, 1 / 8]
-/** It reaches this many times the limit, because a value that equals the limit can still meet it. */
+/** The axis goes on to this multiple of a value that it must show. The delay gets that room twice. */
+const ROOM = 1.3
+/** The axis goes beyond the limit, because a value that equals the limit can still meet it. */
 const ROOM_ABOVE_LIMIT = 1.1
-/** About the most values of a grid over the whole axis, and of one between the delay and the limit. */
-const [AXIS_VALUES, CANDIDATE_VALUES] = [13, 13]
+/** The axis starts at this share of the default, or lower. */
+const START_SHARE_OF_DEFAULT = 1 / 8
+/** About the most values of the grid over the whole axis. */
+const COARSE_GRID_SIZE = 13
+/** About the most values of the grid between the delay and the limit. */
+const FINE_GRID_SIZE = 13
 
-/**
- * The range for both sides, if the user has chosen none. It covers Kafka's default, the delay and the limit. The user's own
- * value changes it only if it lies outside, so that a drag does not move the axis.
- */
-export function sidesAxisOf(axis: SweepAxis, scenario: Scenario, { length = 0, limit, tradeOff }: Sides): SweepAxis {
-  const valuesIn = (of: Scenario): number[] =>
-    of.variants
-      .flatMap((_, variant) => ownPositionOf(axis, of, variant) ?? [])
-      .filter((at) => at > 0 && at < limits.untilMs)
-  const own = valuesIn(scenario)
-  const [usual = axis.to] = [
-    ...valuesIn({ ...scenario, variants: scenario.variants.map((each) => ({ ...each, config: {} })) }),
-    ...own,
-  ]
-  const from = roundDown(Math.min(LEAST_SHARE * usual, (length || usual) / 2, (limit ?? usual) / 3))
-  const testedLimit = Math.min(limit ?? 0, tradeOff.longestDelay)
-  const to = roundUp(Math.max(ROOM * usual, ROOM * ROOM * length, ROOM_ABOVE_LIMIT * testedLimit))
-  return {
-    ...axis,
-    from: Math.max(1, Math.min(from, ...own.map(roundDown))),
-    to: Math.min(limits.untilMs, Math.max(to, ...own.map((at) => (at > to ? roundUp(ROOM * at) : 0)))),
+/** Returns the axis with a range that covers Kafka's default, the delay, the limit and the user's values. */
+export function sidesAxisOf(axis: SweepAxis, scenario: Scenario, sides: Sides): SweepAxis {
+  const userValuesMs = listTimeoutValues(axis, scenario)
+  const defaultValuesMs = listTimeoutValues(axis, withDefaultSettings(scenario))
+  const defaultMs = defaultValuesMs.at(0) ?? userValuesMs.at(0) ?? axis.to
+  let fromMs = chooseStart(defaultMs, sides)
+  const usualToMs = chooseEnd(defaultMs, sides)
+  let toMs = usualToMs
+
+  // A user's value changes the range only if it lies outside, so that a drag does not move the axis.
+  for (const valueMs of userValuesMs) {
+    fromMs = Math.min(fromMs, roundDown(valueMs))
+    if (valueMs > usualToMs) toMs = Math.max(toMs, roundUp(ROOM * valueMs))
   }
+  return { ...axis, from: Math.max(1, fromMs), to: Math.min(limits.untilMs, toMs) }
 }
 
-/** Returns the first values to test. Safe ones lie between the delay and the limit, so the grid is finer there. */
-export function sidesGridOf(axis: SweepAxis, { length = 0, limit = axis.to }: Sides): number[] {
-  const between = { from: Math.max(axis.from, length), to: Math.min(axis.to, limit) }
-  const candidates = between.from < between.to ? gridOf(between, CANDIDATE_VALUES).map(floorToStep) : []
-  const values = new Set([...gridOf(axis, AXIS_VALUES), ...candidates.filter((at) => at > axis.from)])
+/** Returns the first values to test, in ms and in ascending order. */
+export function sidesGridOf(axis: SweepAxis, sides: Sides): number[] {
+  const { length: delayMs = 0, limit: limitMs = axis.to } = sides
+  const values = new Set(gridOf(axis, COARSE_GRID_SIZE))
+
+  const promisingRange = { from: Math.max(axis.from, delayMs), to: Math.min(axis.to, limitMs) }
+  if (promisingRange.from < promisingRange.to) {
+    for (const valueMs of gridOf(promisingRange, FINE_GRID_SIZE).map(floorToStep)) {
+      if (valueMs > axis.from) values.add(valueMs)
+    }
+  }
   return [...values].sort((a, b) => a - b)
+}
+
+/** Returns a round value in ms that is well below the default, the delay and the limit. */
+function chooseStart(defaultMs: number, sides: Sides): number {
+  // The default stands in for a delay or a limit that the user does not have.
+  const delayMs = sides.length || defaultMs
+  const limitMs = sides.limit ?? defaultMs
+  return roundDown(Math.min(START_SHARE_OF_DEFAULT * defaultMs, delayMs / 2, limitMs / 3))
+}
+
+/** Returns a round value in ms that is above the default, the delay and the limit. */
+function chooseEnd(defaultMs: number, sides: Sides): number {
+  const delayMs = sides.length ?? 0
+  // Runs that are longer than the lab's longest delay take too much time and memory.
+  const limitMs = Math.min(sides.limit ?? 0, sides.tradeOff.longestDelay)
+  return roundUp(Math.max(ROOM * defaultMs, ROOM * ROOM * delayMs, ROOM_ABOVE_LIMIT * limitMs))
+}
+
+/** Returns the timeout in ms of each variant that has it, except for values that are 0 or too long to simulate. */
+function listTimeoutValues(axis: SweepAxis, scenario: Scenario): number[] {
+  const valuesMs = scenario.variants.map((_, variant) => ownPositionOf(axis, scenario, variant) ?? 0)
+  return valuesMs.filter((valueMs) => valueMs > 0 && valueMs < limits.untilMs)
+}
+
+function withDefaultSettings(scenario: Scenario): Scenario {
+  return { ...scenario, variants: scenario.variants.map((variant) => ({ ...variant, config: {} })) }
 }

@@ -1,7 +1,9 @@
-// Names the system in which a range was found, because the range holds only there. For example:
+// Names the system in which the safe range of a timeout was found, because the range holds only there. For example:
 //
 //   Tested with Kafka 4.4, 3 Java consumers, the classic protocol and default settings.
 //   Tested with Kafka 3.7, 3 brokers, 6 partitions, a Java producer, acks=1, retries=3 and 2 more changed settings.
+//
+// A `system` is a scenario with only one variant, so the index of its variant is always 0.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
@@ -23,52 +25,62 @@ const MAX_NAMED_SETTINGS = 3
 /** The ids of the timers that a consumer's settings decide. */
 const CONSUMER_TIMERS = ['session', 'poll']
 const AUTO_COMMIT_KEY = 'enable.auto.commit'
-/** The values of a new scenario, which need no mention. */
-const [USUAL_LATENCY_MS, USUAL_REPLICAS] = [1, 3]
+/** These two are the values of a new scenario, so they need no mention. */
+const USUAL_LATENCY_MS = 1
+const USUAL_REPLICAS = 3
 
-/** Returns one sentence about `system`, which has one variant. */
+/** Returns one sentence about the system. `sides` says which timeout was tested. */
 export function describeTestedSystem(system: Scenario, sides: Sides): string {
   const isAboutConsumers = CONSUMER_TIMERS.includes(sides.timer.id)
-  const members = isAboutConsumers ? nameGroup(system) : nameProducer(system)
-  const conditions = nameConditions(system)
-  if (isAboutConsumers && valueIn(system, AUTO_COMMIT_KEY) === 'false') conditions.unshift(nameManualCommit(system))
-  const namedKeys = isAboutConsumers ? [PROTOCOL_KEY, AUTO_COMMIT_KEY] : []
-  const settings = nameSettings(changedSettingsOf(system, sides, namedKeys), conditions.length > 0)
-  return `Tested with ${formatList([nameRelease(system), ...nameServers(system), ...members, ...conditions, ...settings])}.`
+  const clients = isAboutConsumers ? nameConsumerGroup(system) : nameProducer(system)
+
+  const conditions = nameUnusualConditions(system)
+  const commitsManually = isAboutConsumers && readValue(system, AUTO_COMMIT_KEY) === 'false'
+  if (commitsManually) conditions.unshift(nameManualCommit(system))
+
+  const keysAlreadyNamed = isAboutConsumers ? [PROTOCOL_KEY, AUTO_COMMIT_KEY] : []
+  const changedSettings = listChangedSettings(system, sides, keysAlreadyNamed)
+  const settings = summarizeSettings(changedSettings, conditions.length > 0)
+
+  const parts = [nameRelease(system), ...nameServers(system), ...clients, ...conditions, ...settings]
+  return `Tested with ${formatList(parts)}.`
 }
 
-const valueIn = (system: Scenario, id: string): Value | undefined => inputOf(system, id)?.get(system, 0)
-
-const libraryOf = ({ variants }: Scenario, role: ClientRole): string =>
-  usesLibrdkafka(variants[0], role) ? 'librdkafka' : 'Java'
-
+/** Returns `Kafka 4.4`, or `Kafka 3.7 on ZooKeeper`. */
 function nameRelease(system: Scenario): string {
   const release = releaseName(system.variants[0].kafka)
-  return valueIn(system, 'mode') === 'ZooKeeper' ? `${release} on ZooKeeper` : release
+  return readValue(system, 'mode') === 'ZooKeeper' ? `${release} on ZooKeeper` : release
 }
 
+/** Returns parts such as `3 controllers`, or `3 brokers` and `6 partitions with 2 replicas`. */
 function nameServers(system: Scenario): string[] {
-  const { host } = labOf(system)
-  if (host === 'consumer') return []
-  if (host === 'node') return [formatCount(Number(valueIn(system, 'nodes')), 'controller')]
+  // The nodes of a scenario are consumers, controllers (`node`) or brokers, depending on its lab.
+  const nodeKind = labOf(system).host
+  if (nodeKind === 'consumer') return []
+  if (nodeKind === 'node') return [formatCount(Number(readValue(system, 'nodes')), 'controller')]
+
   const brokers = formatCount(system.world.nodes.length, 'broker')
-  const replicas = valueIn(system, 'replicas')
+  const replicas = readValue(system, 'replicas')
   if (replicas === undefined) return [brokers]
-  const partitions = formatCount(Number(valueIn(system, 'partitions')), 'partition')
-  return [
-    brokers,
-    replicas === USUAL_REPLICAS ? partitions : `${partitions} with ${formatCount(Number(replicas), 'replica')}`,
-  ]
+  const partitions = formatCount(Number(readValue(system, 'partitions')), 'partition')
+  if (replicas === USUAL_REPLICAS) return [brokers, partitions]
+  return [brokers, `${partitions} with ${formatCount(Number(replicas), 'replica')}`]
 }
 
 function nameProducer(system: Scenario): string[] {
-  return clientRolesOf(system).includes('producer') ? [`a ${libraryOf(system, 'producer')} producer`] : []
+  if (!clientRolesOf(system).includes('producer')) return []
+  return [`a ${nameLibrary(system, 'producer')} producer`]
 }
 
-function nameGroup(system: Scenario): string[] {
-  const count = Number(valueIn(system, 'consumers') ?? system.world.nodes.length)
-  const protocol = String(valueIn(system, PROTOCOL_KEY) ?? 'classic').toLowerCase()
-  return [formatCount(count, `${libraryOf(system, 'consumers')} consumer`), `the ${protocol} protocol`]
+function nameConsumerGroup(system: Scenario): string[] {
+  const consumerCount = Number(readValue(system, 'consumers') ?? system.world.nodes.length)
+  const consumers = formatCount(consumerCount, `${nameLibrary(system, 'consumers')} consumer`)
+  const protocol = String(readValue(system, PROTOCOL_KEY) ?? 'classic').toLowerCase()
+  return [consumers, `the ${protocol} protocol`]
+}
+
+function nameLibrary({ variants }: Scenario, role: ClientRole): string {
+  return usesLibrdkafka(variants[0], role) ? 'librdkafka' : 'Java'
 }
 
 function nameManualCommit({ variants }: Scenario): string {
@@ -76,34 +88,45 @@ function nameManualCommit({ variants }: Scenario): string {
   return `${call} instead of auto-commit`
 }
 
-/** Returns the unusual values that are not settings, but can move a range. Jitter is not among them, because the tests turn it on. */
-function nameConditions(system: Scenario): string[] {
-  const latencyMs = Number(valueIn(system, 'latency') ?? USUAL_LATENCY_MS)
-  const followerOffsetMs = Number(valueIn(system, 'followerOffset') ?? 0)
+/** Returns the unusual values that are not settings, but can move a range. Jitter is left out, because the tests turn it on. */
+function nameUnusualConditions(system: Scenario): string[] {
+  const latencyMs = Number(readValue(system, 'latency') ?? USUAL_LATENCY_MS)
+  const followerOffsetMs = Number(readValue(system, 'followerOffset') ?? 0)
   const conditions: string[] = []
   if (latencyMs !== USUAL_LATENCY_MS) conditions.push(`a latency of ${readableDuration(latencyMs)}`)
   if (followerOffsetMs > 0) conditions.push(`followers that fetch ${readableDuration(followerOffsetMs)} apart`)
   return conditions
 }
 
-/** Returns a `key=value` for each setting that differs from its default, except for the timeout itself and `namedKeys`. */
-function changedSettingsOf(system: Scenario, { timer }: Sides, namedKeys: readonly string[]): string[] {
-  const sweptKey = inputOf(system, timer.input ?? '')?.keyIn?.(system, 0)
-  const lines = new Map<string, string>()
+/** Returns a `key=value` for each setting that differs from its default, except for the timeout and `keysAlreadyNamed`. */
+function listChangedSettings(system: Scenario, { timer }: Sides, keysAlreadyNamed: readonly string[]): string[] {
+  const timeoutKey = inputOf(system, timer.input ?? '')?.keyIn?.(system, 0)
+  const linesByKey = new Map<string, string>()
   for (const input of changedInputsOf(system)) {
     const key = input.keyIn?.(system, 0)
     const value = input.get(system, 0)
-    if (key === undefined || value === undefined || key === sweptKey || namedKeys.includes(key)) continue
-    const withoutIt = resetSetting(system, key)
-    const isSetToDefault = !isEqual(withoutIt, system) && input.get(withoutIt, 0) === value
-    if (!isSetToDefault) lines.set(key, `${realKeyOf(key)}=${input.writtenIn?.(system, 0, value) ?? value}`)
+    if (key === undefined || value === undefined) continue
+    if (key === timeoutKey || keysAlreadyNamed.includes(key)) continue
+
+    // A user can also set a key to the value that it has anyway.
+    const withoutSetting = resetSetting(system, key)
+    const isSetToDefault = !isEqual(withoutSetting, system) && input.get(withoutSetting, 0) === value
+    if (isSetToDefault) continue
+
+    const valueInFile = input.writtenIn?.(system, 0, value) ?? value
+    linesByKey.set(key, `${realKeyOf(key)}=${valueInFile}`)
   }
-  return [...lines.values()]
+  return [...linesByKey.values()]
 }
 
-function nameSettings(settings: readonly string[], hasConditions: boolean): readonly string[] {
-  if (settings.length === 0) return [hasConditions ? 'otherwise default settings' : 'default settings']
+/** Returns the last parts of the sentence: the first few changed settings and a count of the others, or that there are none. */
+function summarizeSettings(settings: readonly string[], followsConditions: boolean): readonly string[] {
+  if (settings.length === 0) return [followsConditions ? 'otherwise default settings' : 'default settings']
   if (settings.length <= MAX_NAMED_SETTINGS) return settings
   const others = formatCount(settings.length - MAX_NAMED_SETTINGS, 'more changed setting')
   return [...settings.slice(0, MAX_NAMED_SETTINGS), others]
+}
+
+function readValue(system: Scenario, inputId: string): Value | undefined {
+  return inputOf(system, inputId)?.get(system, 0)
 }

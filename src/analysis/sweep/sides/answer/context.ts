@@ -1,4 +1,8 @@
-// What each part of an answer about both sides starts from: one variant of a sweep.
+// What all parts of the answer to "Which values of this timeout are safe?" share: their input, and a few formats.
+//
+// A sweep has tested many values of the timeout against its two sides. The timeout must outlast a passing delay, such as
+// a pause of 10 s, which gives the lower end of the safe range. It must also end a real failure within the user's limit,
+// such as 30 s, which gives the upper end. So a range reads "11 s to 27 s", or "11 s or more" if there is no limit.
 
 import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { ceilToSeconds } from '../../../../base/core/time.ts'
@@ -12,37 +16,53 @@ import type { Question } from '../../question.ts'
 import type { Sweep, VariantSweep } from '../../sweep.ts'
 import type { Sides } from '../tradeOff.ts'
 
+/** One variant of a sweep, with all that is needed to write about it. */
 export type AnswerContext = {
   /** The sweep with only this variant. */
   readonly sweep: Sweep
+  /** What was asked: the setting to vary, and the requirements that a safe value meets. */
   readonly question: Question
+  /** The timeout, and the range of its values that was tested. */
   readonly axis: SweepAxis
+  /** The delay, the failure and the user's limit. */
   readonly sides: Sides
+  /** The results of the variant, such as its safe ranges. */
   readonly variant: VariantSweep
 }
 
-/** Whether only the delay bounds the range, so that it has no upper end. */
+/** Returns whether only the delay bounds the safe range, so that it has no upper end. */
 export function hasOnlyLowerBound({ sides, variant, question }: AnswerContext): boolean {
+  const hasUserRequirements = question.scenario.requirements !== undefined
+  if (hasUserRequirements) return false
+
+  const limitMs = sides.limit
+  if (limitMs === undefined) return true
+  // If no value ends the failure, the limit cannot tell the values apart.
+  if (variant.sidesFindings?.isFailureEndless) return true
+
   // If even a value above the limit meets it, something else ends the failure, as when librdkafka tries other brokers.
-  const longest = variant.safe.at(-1)?.to ?? 0
-  const isUnbounded = longest === question.axes[0].to && longest > (sides.limit ?? 0)
-  const hasLimit = sides.limit !== undefined && !isUnbounded && !variant.sidesFindings?.isFailureEndless
-  return !hasLimit && question.scenario.requirements === undefined
+  const longestSafeMs = variant.safe.at(-1)?.to ?? 0
+  const longestTestedMs = question.axes[0].to
+  return longestSafeMs === longestTestedMs && longestSafeMs > limitMs
 }
 
-/** `11 s to 27 s`, or `11 s or more` if nothing bounds it from above. */
+/** Formats a safe range as `11 s to 27 s`, or as `11 s or more` if nothing bounds it from above. */
 export function formatSafeRange(context: AnswerContext, { from, to }: Span): string {
-  if (to === context.axis.to && hasOnlyLowerBound(context)) return `${readableDuration(from)} or more`
+  const reachesEndOfAxis = to === context.axis.to
+  if (reachesEndOfAxis && hasOnlyLowerBound(context)) return `${readableDuration(from)} or more`
   if (from === to) return readableDuration(from)
   return `${readableDuration(from)} to ${readableDuration(to)}`
 }
 
-/** Returns the key that the variant's user writes for an input. */
-export const keyOfInput = ({ scenario }: VariantSweep, input: Input): string =>
-  realKeyOf(input.keyIn?.(scenario, 0) ?? input.id)
+/** Returns the key that the variant's user writes in a configuration file to set an input. It depends on the client. */
+export function keyOfInput({ scenario }: VariantSweep, input: Input): string {
+  const keyInScenario = input.keyIn?.(scenario, 0) ?? input.id
+  return realKeyOf(keyInScenario)
+}
 
 /** Formats a wait that a sentence promises not to exceed. It is rounded up, but never beyond a limit that it meets. */
 export function formatLongestWait(waitMs: number, limitMs = Infinity): string {
   const roundedMs = Math.min(ceilToStep(waitMs), ceilToSeconds(waitMs))
-  return formatPreciseDuration(waitMs <= limitMs ? Math.min(roundedMs, limitMs) : roundedMs)
+  const meetsLimit = waitMs <= limitMs
+  return formatPreciseDuration(meetsLimit ? Math.min(roundedMs, limitMs) : roundedMs)
 }

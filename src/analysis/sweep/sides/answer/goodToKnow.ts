@@ -1,4 +1,9 @@
-// What somebody who quotes a range should know about it. The most important remark comes first.
+// Writes the remarks that somebody who quotes the safe range of a timeout should know, such as "Values above 60 s were
+// not tested. They may be safe too."
+//
+// The range comes from a sweep, which tests many values against the timeout's two sides. A value must outlast a passing
+// delay, such as a pause of 10 s, and must end a real failure within the user's limit. Each function below writes one
+// remark, or returns undefined if it does not apply. Sentences about one timeout are the lab's (`tradeOff.words`).
 
 import { formatPreciseDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
@@ -14,108 +19,137 @@ import { SHOW_RUN, settingsForValue } from './values.ts'
 /** A range or a wait that is this many times what the user would expect needs an explanation. */
 const SURPRISING_FACTOR = 1.1
 
-const CHANCE_AT_ENDS =
-  'Kafka’s timing is partly random, so a value at either end of this range can fail in about 2% of the runs. Stay near the middle.'
-
-/** Empty until the sweep is complete. */
+/** Returns the remarks that apply, the most important one first. There are none until the sweep is complete. */
 export function goodToKnowOf(context: AnswerContext): Remark[] {
-  const { sweep, variant } = context
-  if (!sweep.isComplete) return []
-  const hasChanceAtEnds = variant.safe.length > 0 && variant.sidesFindings?.hasChanceAtEnds
+  if (!context.sweep.isComplete) return []
+  const warnings = [describeEarlierLimit(context), describeRelatedFailure(context), describeRareRace(context)]
   const sentences = [
-    explainFurtherLines(context),
+    explainFurtherSettings(context),
     describeOtherRanges(context),
-    describeOpenEnd(context),
+    describeUntestedValues(context),
     explainStartOfRange(context),
     explainLongWait(context),
     describeSideEffect(context),
-    hasChanceAtEnds ? CHANCE_AT_ENDS : undefined,
-    ...variant.caveats,
+    describeChanceAtEnds(context),
+    ...context.variant.caveats,
   ]
-  const remarks = [describeEarlierLimit(context), describeRelatedFailure(context), describeRareRace(context)].filter(
-    (remark) => remark !== undefined,
-  )
-  for (const text of sentences) if (text) remarks.push({ text })
+  const remarks = warnings.filter((warning) => warning !== undefined)
+  for (const text of sentences) {
+    if (text) remarks.push({ text })
+  }
   return remarks
 }
 
-/** Returns the value in ms from which the lab's side effect no longer happens, if the question has one that ends. */
+/**
+ * Returns the value in ms from which the timeout has no side effect. That is a lesser harm which a short timeout does even
+ * without any delay, such as repeats of BeginQuorumEpoch. Undefined if it is not measured, never occurs or never ends.
+ */
 export function sideEffectEndOf({ sides, question, variant, axis }: AnswerContext): number | undefined {
-  const isMeasured = sides.length === 0 && question.requirements[SIDE_EFFECT]?.situation !== undefined
-  const end = isMeasured ? variant.spans[SIDE_EFFECT].at(-1)?.from : undefined
-  return end === axis.from ? undefined : end
+  const isWithoutDelay = sides.length === 0
+  // A requirement without a situation is one of the user's own.
+  const hasRequirement = question.requirements[SIDE_EFFECT]?.situation !== undefined
+  if (!isWithoutDelay || !hasRequirement) return undefined
+  const rangesWithoutSideEffect = variant.spans[SIDE_EFFECT]
+  const endMs = rangesWithoutSideEffect.at(-1)?.from
+  return endMs === axis.from ? undefined : endMs
 }
 
-function describeSideEffect(context: AnswerContext): string | undefined {
-  const end = sideEffectEndOf(context)
-  return end === undefined ? undefined : context.sides.tradeOff.words.sideEffect?.explain(readableDuration(end))
-}
-
-function describeOtherRanges(context: AnswerContext): string | undefined {
-  const main = mainRangeOf(context.variant)
-  const others = context.variant.safe.filter((range) => range !== main)
-  if (others.length === 0) return undefined
-  return `These values are safe too: ${formatList(others.map((range) => formatSafeRange(context, range)))}.`
-}
-
-function describeOpenEnd(context: AnswerContext): string | undefined {
-  const { variant, axis } = context
-  if (variant.safe.at(-1)?.to !== axis.to || hasOnlyLowerBound(context)) return undefined
-  return `Values above ${readableDuration(axis.to)} were not tested. They may be safe too.`
-}
-
-function explainStartOfRange({ sides, variant }: AnswerContext): string | undefined {
-  const start = variant.safe.at(0)?.from
-  if (start === undefined || !sides.length || !hasUsualDelay(sides)) return undefined
-  const isBoundByDelay = variant.values.some(({ at, tallies }) => at < start && tallies[DELAY]?.failed > 0)
-  const startsWhereDelayIsOutlasted = isBoundByDelay && variant.spans[DELAY][0].from === start
-  const isSurprising = start > SURPRISING_FACTOR * sides.length
-  return startsWhereDelayIsOutlasted && isSurprising ? sides.tradeOff.words.whyAboveDelay : undefined
-}
-
-function explainLongWait({ sides, variant }: AnswerContext): string | undefined {
-  const { suggested, own } = variant.sidesFindings ?? {}
-  const findings = suggested ?? own
-  const reading = findings?.worstWait.reading
-  if (!findings || !reading || reading.atLeast) return undefined
-  return reading.value > SURPRISING_FACTOR * findings.at ? sides.tradeOff.words.whyWaitExceedsValue : undefined
-}
-
+/** Warns that another timeout, such as max.block.ms, expires during a delay whatever the value of this one is. */
 function describeEarlierLimit({ sides, variant }: AnswerContext): Remark | undefined {
-  const limit = variant.sidesFindings?.earlierLimit
-  if (!limit || variant.raised) return undefined
-  const text = sides.tradeOff.words.earlierLimit?.(formatPreciseDuration(limit.delay), keyOfInput(variant, limit.input))
+  const earlierLimit = variant.sidesFindings?.earlierLimit
+  // If the sweep has raised the other timeout, the answer already names both settings.
+  if (!earlierLimit || variant.raised) return undefined
+  const delay = formatPreciseDuration(earlierLimit.delay)
+  const text = sides.tradeOff.words.earlierLimit?.(delay, keyOfInput(variant, earlierLimit.input))
   return text ? { text } : undefined
 }
 
-/** `appliedOf` adds a line for each setting that Kafka needs before it accepts the value, such as a bound of the broker's. */
-function explainFurtherLines(context: AnswerContext): string | undefined {
-  const { axis, variant } = context
-  const at = variant.sidesFindings?.suggested?.at
-  if (at === undefined || variant.raised) return undefined
-  const ownKey = keyOfInput(variant, axis.input)
-  const otherKeys = Object.keys(settingsForValue(context, at)).filter((key) => key !== ownKey)
-  if (otherKeys.length === 0) return undefined
-  return `Kafka rejects the suggested value unless you also change ${formatList(otherKeys)}. The lines to paste include that.`
-}
-
+/** Warns of a similar failure that misses the limit with the suggested value, because another timer ends it. */
 function describeRelatedFailure({ question, sides, variant }: AnswerContext): Remark | undefined {
-  const { relatedFailure, suggested } = variant.sidesFindings ?? {}
-  const reading = relatedFailure?.run.reading
-  const input = inputOf(variant.scenario, relatedFailure?.timer.input ?? '')
-  if (!reading || !input) return undefined
-  const text = sides.tradeOff.words.relatedFailure?.(formatLongestWait(reading.value), keyOfInput(variant, input))
+  const findings = variant.sidesFindings
+  if (!findings?.relatedFailure) return undefined
+  const { run, timer } = findings.relatedFailure
+  const otherTimeout = inputOf(variant.scenario, timer.input ?? '')
+  if (!run.reading || !otherTimeout) return undefined
+
+  const wait = formatLongestWait(run.reading.value)
+  const text = sides.tradeOff.words.relatedFailure?.(wait, keyOfInput(variant, otherTimeout))
   if (!text) return undefined
-  const scenario = scenarioOfRun(question, FAILURE, relatedFailure.run, [suggested?.at])
+  const scenario = scenarioOfRun(question, FAILURE, run, [findings.suggested?.at])
   return { text, links: [{ label: SHOW_RUN, scenario }] }
 }
 
+/** Warns of a long wait that a rare timing causes, and that no value rules out. */
 function describeRareRace({ question, sides, variant }: AnswerContext): Remark | undefined {
   const race = variant.sidesFindings?.rareRace
   const reading = race?.run.reading
   if (!reading) return undefined
+
   const wait = formatResultDuration(reading.value)
   const text = sides.tradeOff.words.rareRace?.(reading.atLeast ? `at least ${wait}` : wait)
   if (!text) return undefined
-  return { text, links: [{ label: SHOW_RUN, scenario: scenarioOfRun(question, FAILURE, race.run, [race.at]) }] }
+  const scenario = scenarioOfRun(question, FAILURE, race.run, [race.at])
+  return { text, links: [{ label: SHOW_RUN, scenario }] }
+}
+
+/** Names the other settings that Kafka needs before it accepts the suggested value, such as a bound of the broker's. */
+function explainFurtherSettings(context: AnswerContext): string | undefined {
+  const { axis, variant } = context
+  const suggestedMs = variant.sidesFindings?.suggested?.at
+  if (suggestedMs === undefined || variant.raised) return undefined
+  const timeoutKey = keyOfInput(variant, axis.input)
+  const otherKeys = Object.keys(settingsForValue(context, suggestedMs)).filter((key) => key !== timeoutKey)
+  if (otherKeys.length === 0) return undefined
+  return `Kafka rejects the suggested value unless you also change ${formatList(otherKeys)}. The lines to paste include that.`
+}
+
+/** Lists the safe ranges besides the one that the headline names. */
+function describeOtherRanges(context: AnswerContext): string | undefined {
+  const mainRange = mainRangeOf(context.variant)
+  const otherRanges = context.variant.safe.filter((range) => range !== mainRange)
+  if (otherRanges.length === 0) return undefined
+  const formattedRanges = otherRanges.map((range) => formatSafeRange(context, range))
+  return `These values are safe too: ${formatList(formattedRanges)}.`
+}
+
+function describeUntestedValues(context: AnswerContext): string | undefined {
+  const { variant, axis } = context
+  const reachesEndOfAxis = variant.safe.at(-1)?.to === axis.to
+  if (!reachesEndOfAxis || hasOnlyLowerBound(context)) return undefined
+  return `Values above ${readableDuration(axis.to)} were not tested. They may be safe too.`
+}
+
+/** Explains why the range starts well above the delay, for example at 13 s for a pause of 10 s. */
+function explainStartOfRange({ sides, variant }: AnswerContext): string | undefined {
+  const startMs = variant.safe.at(0)?.from
+  const delayMs = sides.length
+  if (startMs === undefined || !delayMs || !hasUsualDelay(sides)) return undefined
+
+  const lowerValues = variant.values.filter((value) => value.at < startMs)
+  const failsDelayBelowStart = lowerValues.some((value) => value.tallies[DELAY]?.failed > 0)
+  const isStartDecidedByDelay = failsDelayBelowStart && variant.spans[DELAY][0].from === startMs
+  const isSurprising = startMs > SURPRISING_FACTOR * delayMs
+  return isStartDecidedByDelay && isSurprising ? sides.tradeOff.words.whyAboveDelay : undefined
+}
+
+/** Explains why the wait after the failure is much longer than the suggested timeout, or else than the user's. */
+function explainLongWait({ sides, variant }: AnswerContext): string | undefined {
+  const findings = variant.sidesFindings?.suggested ?? variant.sidesFindings?.own
+  if (!findings) return undefined
+  const timeoutMs = findings.at
+  const wait = findings.worstWait.reading
+  if (!wait || wait.atLeast) return undefined
+  const isSurprising = wait.value > SURPRISING_FACTOR * timeoutMs
+  return isSurprising ? sides.tradeOff.words.whyWaitExceedsValue : undefined
+}
+
+function describeSideEffect(context: AnswerContext): string | undefined {
+  const endMs = sideEffectEndOf(context)
+  if (endMs === undefined) return undefined
+  return context.sides.tradeOff.words.sideEffect?.explain(readableDuration(endMs))
+}
+
+function describeChanceAtEnds({ variant }: AnswerContext): string | undefined {
+  if (variant.safe.length === 0 || !variant.sidesFindings?.hasChanceAtEnds) return undefined
+  return 'Kafka’s timing is partly random, so a value at either end of this range can fail in about 2% of the runs. Stay near the middle.'
 }
