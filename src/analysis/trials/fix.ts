@@ -1,7 +1,13 @@
-// Finds the first change that meets a goal and does no harm, and what it costs. All advice goes through this.
+// Tests changes before they are offered as advice. It finds the first one that meets a goal and does no harm, and measures
+// what it costs. All advice goes through this.
+//
+// For example, a shorter session timeout ends the wait for a crashed consumer sooner. A value with which even a healthy
+// group has a problem is rejected. The next value passes, but has a cost under another fault: a consumer that pauses is now
+// removed. So each candidate is compared with the unchanged scenario (the `Baseline`) under the scenario's own faults,
+// without any fault, and under the lab's usual faults. Each measure that differs in such a comparison is a `Move`.
 
+import type { Reading } from '../../base/core/measure.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
-import { labOf } from '../../base/scenario/labs.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import { compareReadings, endingOf, thresholds } from '../results/compare.ts'
 import { isBad } from '../results/measures.ts'
@@ -9,119 +15,188 @@ import type { Remedy, UsualFault } from '../results/remedy.ts'
 import { Baseline, type Move } from './compare.ts'
 import { faultsOf } from './faults.ts'
 
-export type FixGoal<Tried> = Pick<Remedy, 'mayFail'> & {
-  /** The fault that a candidate makes worse. */
-  exposedBy?(candidate: Tried): UsualFault | undefined
-  /** A test with few runs, before the comparison. */
-  screens?(candidate: Tried): Experiment<boolean>
-  /** The test of a candidate that does no harm. */
-  confirms?(candidate: Tried, moves: readonly Move[]): Experiment<boolean>
+/** What a candidate must achieve. With `mayFail`, it may also cause failures, as when it fails a write that would be lost. */
+export type FixGoal<Candidate> = Pick<Remedy, 'mayFail'> & {
+  /** Returns the fault that a candidate makes worse. */
+  exposedBy?(candidate: Candidate): UsualFault | undefined
+  /** Returns whether a candidate passes a quick test with few runs. It comes before the comparison. */
+  screens?(candidate: Candidate): Experiment<boolean>
+  /** Returns whether a candidate meets the goal. Only one that does no harm gets this test. */
+  confirms?(candidate: Candidate, moves: readonly Move[]): Experiment<boolean>
 }
 
-/** What gets worse under a condition, such as `if the leader stops`. It is empty for the scenario as it is. */
+/** What a change makes worse under one condition. */
 export type MeasuredCost = {
+  /** A clause such as `if the leader stops`. It is empty for the scenario as it is. */
   readonly condition: string
   /** True if it occurs with the scenario's own faults. */
   readonly isOfScenario?: boolean
   readonly moves: readonly Move[]
-  /** In ms. The length of the run, if a count keeps growing. */
+  /** The length of the run in ms, if a count keeps growing. */
   readonly countedUntil: number | undefined
-  /** The run that shows it. */
+  /** The scenario whose run shows it. */
   readonly scenario: Scenario
 }
 
-export type Fixed<Tried> = Tried & { readonly moves: readonly Move[]; readonly costs: readonly MeasuredCost[] }
+/** A candidate that has passed, with all that it moves in the scenario, and its costs. */
+export type Fixed<Candidate> = Candidate & { readonly moves: readonly Move[]; readonly costs: readonly MeasuredCost[] }
 
 /** Nobody notices a wait that stays below this. */
 export const NOTICED_MS = 1000
 
-/** The cases with each other fault, and without any. */
-const OTHER_CASES = 4
+/** The number of timings that are compared under each other fault, and without any. */
+const CASES_PER_OTHER_FAULT = 4
 
-export function* firstFix<Tried extends { readonly scenario: Scenario }>(
-  own: Baseline,
-  candidates: Iterable<Tried>,
-  goal: FixGoal<Tried>,
-): Experiment<Fixed<Tried> | undefined> {
-  const { model, scenario } = own.cases
-  const fails = ({ id, isWorse, was, is }: Move): boolean =>
-    isWorse &&
-    is.severity === 'failure' &&
-    (was.severity !== 'failure' || endingOf(is) > endingOf(was) || labOf(scenario).measures[id].unit === 'count')
+/** Returns the first candidate that meets the goal and does no harm, or undefined if none does. */
+export function* firstFix<Candidate extends { readonly scenario: Scenario }>(
+  baseline: Baseline,
+  candidates: Iterable<Candidate>,
+  goal: FixGoal<Candidate>,
+): Experiment<Fixed<Candidate> | undefined> {
+  const hasFaults = faultsOf(baseline.cases.scenario).length > 0
   for (const candidate of candidates) {
+    const changed = candidate.scenario
     if (goal.screens && !(yield* goal.screens(candidate))) continue
-    const moves = yield* own.compare(candidate.scenario)
-    if (!moves || (!goal.mayFail && moves.some(fails))) continue
-    const healthy = faultsOf(scenario).length > 0 ? yield* withFault(own, candidate.scenario) : undefined
-    if (healthy?.worse.some(({ was, is }) => isBad(is) && !isBad(was))) continue
+
+    const moves = yield* baseline.compare(changed)
+    if (!moves) continue
+    if (!goal.mayFail && moves.some(addsFailure)) continue
+
+    const withoutFaults = hasFaults ? yield* compareUnderFault(baseline, changed, undefined) : undefined
+    const harmsHealthySystem = withoutFaults?.worseMoves.some(({ was, is }) => isBad(is) && !isBad(was))
+    if (harmsHealthySystem) continue
+
     if (goal.confirms && !(yield* goal.confirms(candidate, moves))) continue
-    const worse = moves.filter((move) => isCost(move) && !onlyReportsFailure(move, moves) && isNoticed(scenario, move))
-    const isShown = worse.every(({ where }) => where === own.runs[0].where)
-    const ofScenario = costOf(isShown ? '' : 'in some runs', own, candidate.scenario, worse)
-    const costs = [...ofScenario.map((cost) => ({ ...cost, isOfScenario: true })), ...(healthy?.costs ?? [])]
-    const others: MeasuredCost[] = []
-    for (const usual of [goal.exposedBy?.(candidate) ?? [], model.verification?.(scenario).usualFaults ?? []].flat()) {
-      const isNew = ({ id }: Move): boolean => others.every(({ moves }) => moves.every((move) => move.id !== id))
-      others.push(...(yield* withFault(own, candidate.scenario, usual)).costs.filter(({ moves }) => moves.some(isNew)))
-    }
-    return { ...candidate, moves, costs: [...costs, ...others] }
+
+    const scenarioCost = findCostInScenario(baseline, changed, moves)
+    const otherCosts = yield* findCostsUnderOtherFaults(baseline, changed, goal.exposedBy?.(candidate))
+    const costs = [scenarioCost, withoutFaults?.cost, ...otherCosts].filter((cost) => cost !== undefined)
+    return { ...candidate, moves, costs }
   }
   return undefined
 }
 
-/** What gets worse with another fault in place of the scenario's, or with none. */
-function* withFault(
+/** Returns whether the change causes a failure, gives one a worse ending, or makes failures more frequent. */
+function addsFailure({ measure, isWorse, was, is }: Move): boolean {
+  if (!isWorse || is.severity !== 'failure') return false
+  const isNewFailure = was.severity !== 'failure'
+  return isNewFailure || endsWorse(was, is) || measure.unit === 'count'
+}
+
+/** Returns what gets worse with the scenario's own faults, or undefined if nothing does. */
+function findCostInScenario(baseline: Baseline, changed: Scenario, moves: readonly Move[]): MeasuredCost | undefined {
+  const noticedMoves = listWorseMoves(moves).filter(isNoticed)
+  // The first run is the one that the user sees.
+  const isInFirstRun = noticedMoves.every(({ where }) => where === baseline.runs[0].where)
+  const cost = createCost(isInFirstRun ? '' : 'in some runs', baseline, changed, noticedMoves)
+  return cost && { ...cost, isOfScenario: true }
+}
+
+/** Returns the costs under `exposedFault` and the lab's usual faults. A cost is left out if it names no further measure. */
+function* findCostsUnderOtherFaults(
+  baseline: Baseline,
+  changed: Scenario,
+  exposedFault: UsualFault | undefined,
+): Experiment<MeasuredCost[]> {
+  const { model, scenario } = baseline.cases
+  const usualFaults = model.verification?.(scenario).usualFaults ?? []
+  const faults = exposedFault ? [exposedFault, ...usualFaults] : usualFaults
+
+  const costs: MeasuredCost[] = []
+  const namedMeasureIds = new Set<string>()
+  for (const fault of faults) {
+    const { cost } = yield* compareUnderFault(baseline, changed, fault)
+    if (!cost || cost.moves.every(({ id }) => namedMeasureIds.has(id))) continue
+    costs.push(cost)
+    for (const { id } of cost.moves) namedMeasureIds.add(id)
+  }
+  return costs
+}
+
+/** Returns what gets worse with `otherFault` in place of the scenario's faults, or with no fault if that is undefined. */
+function* compareUnderFault(
   { cases, isLarge }: Baseline,
   changed: Scenario,
-  usual?: UsualFault,
-): Experiment<{ worse: Move[]; costs: MeasuredCost[] }> {
-  const [before, after] = [cases.scenario, changed].map((each) =>
-    withWorld({ ...each, until: 'auto' }, { faults: usual ? [usual.fault] : [] }),
-  )
-  const baseline = yield* Baseline.of(cases.model, before, isLarge ? 1 : OTHER_CASES)
+  otherFault: UsualFault | undefined,
+): Experiment<{ worseMoves: Move[]; cost: MeasuredCost | undefined }> {
+  const replaceFaults = (scenario: Scenario): Scenario =>
+    withWorld({ ...scenario, until: 'auto' }, { faults: otherFault ? [otherFault.fault] : [] })
+  const before = replaceFaults(cases.scenario)
+  const after = replaceFaults(changed)
+  const baseline = yield* Baseline.of(cases.model, before, isLarge ? 1 : CASES_PER_OTHER_FAULT)
   const moves = (yield* baseline.compare(after)) ?? []
-  const worse = moves.filter(isCost).filter((move) => !onlyReportsFailure(move, moves))
-  const noticed = worse.filter((move) => isNoticed(after, move))
-  // The other measures mostly follow from these.
-  const stated = noticed.filter(
-    ({ id, was, is }) => id === usual?.measure || (is.severity === 'failure' && !isBad(was)),
+
+  const worseMoves = listWorseMoves(moves)
+  const statedMoves = chooseMovesToState(worseMoves.filter(isNoticed), otherFault)
+  const condition = otherFault?.label ?? 'without a fault'
+  return { worseMoves, cost: createCost(condition, baseline, after, statedMoves) }
+}
+
+/** Returns the move of the fault's own measure and any new failures, because the other measures mostly follow from these. */
+function chooseMovesToState(moves: readonly Move[], fault: UsualFault | undefined): Move[] {
+  const isNewFailure = ({ was, is }: Move): boolean => is.severity === 'failure' && !isBad(was)
+  const mainMoves = moves.filter((move) => move.id === fault?.measure || isNewFailure(move))
+  if (mainMoves.length > 0) return mainMoves
+  // Otherwise, it is the first measure that did not occur before, or that ends in an error.
+  const fallback = moves.find(({ was, is }) => was.value === 0 || is.fails)
+  return fallback ? [fallback] : []
+}
+
+/** Returns the moves that are real drawbacks of the change. */
+function listWorseMoves(moves: readonly Move[]): Move[] {
+  // If a wait without an end now ends in an error, more records fail. But that only reports what was wrong before.
+  const endsEndlessWait = moves.some(({ was, is }) => was.atLeast && is.fails && !is.atLeast)
+  const onlyReportsFailure = (move: Move): boolean => move.id === 'failed' && endsEndlessWait
+  return moves.filter((move) => isClearlyWorse(move) && !onlyReportsFailure(move))
+}
+
+/** A change also shifts the random timing, so a value close to one that occurs without it counts only if it becomes the rule. */
+function isClearlyWorse({ measure, isWorse, was, is, before, after }: Move): boolean {
+  if (!isWorse) return false
+  if (endsWorse(was, is)) return true
+  const hasShrunk = is.value < was.value
+  if (hasShrunk) return true
+
+  // `before` and `after` have the readings of all cases, in ascending order.
+  const largestAfter = after[after.length - 1]
+  const exceedsAllEarlierRuns = before.every(
+    (reading) => compareReadings(measure, reading, largestAfter, thresholds.sameCase) === 'worse',
   )
-  const [next] = noticed.filter(({ was, is }) => was.value === 0 || is.fails)
-  return {
-    worse,
-    costs: costOf(usual?.label ?? 'without a fault', baseline, after, stated.length > 0 || !next ? stated : [next]),
-  }
+  const medianBefore = before[Math.floor(before.length / 2)]
+  const becomesTheRule = after[0].value > medianBefore.value
+  return exceedsAllEarlierRuns || becomesTheRule
 }
 
-/** A change also shifts the random timing, so a value close to one that occurs without it too is a cost only if it becomes the rule. */
-const isCost = ({ measure, isWorse, was, is, before, after }: Move): boolean =>
-  isWorse &&
-  (endingOf(is) > endingOf(was) ||
-    is.value < was.value ||
-    before.every((each) => compareReadings(measure, each, after[after.length - 1], thresholds.sameCase) === 'worse') ||
-    after[0].value > before[before.length >> 1].value)
-
-/** Whether more records fail only because they no longer wait without an end. */
-function onlyReportsFailure({ id }: Move, all: readonly Move[]): boolean {
-  return id === 'failed' && all.some(({ was, is }) => was.atLeast && is.fails && !is.atLeast)
+function isNoticed({ measure, was, is }: Move): boolean {
+  return measure.unit === 'count' || endsWorse(was, is) || is.value >= NOTICED_MS
 }
 
-const isNoticed = (scenario: Scenario, { id, was, is }: Move): boolean =>
-  labOf(scenario).measures[id].unit === 'count' || endingOf(is) > endingOf(was) || is.value >= NOTICED_MS
+/** Returns whether a wait that succeeded now fails, or one that ended no longer does. */
+const endsWorse = (was: Reading, is: Reading): boolean => endingOf(is) > endingOf(was)
 
-function costOf(condition: string, { cases }: Baseline, changed: Scenario, moves: readonly Move[]): MeasuredCost[] {
-  if (moves.length === 0) return []
-  const [{ id: measure, where }] = moves
+/** Returns the moves as a cost, with a scenario that shows the first of them. Undefined if there are no moves. */
+function createCost(
+  condition: string,
+  { cases }: Baseline,
+  changed: Scenario,
+  moves: readonly Move[],
+): MeasuredCost | undefined {
+  if (moves.length === 0) return undefined
+  const [firstMove] = moves
+  const comparison = putSideBySide(cases.scenario, changed)
+  const scenario = { ...cases.shown(firstMove.where, comparison), title: 'The cost of a change', measure: firstMove.id }
+  const countedUntil = moves.find((move) => move.countedUntil)?.countedUntil
+  return { condition, moves, countedUntil, scenario }
+}
+
+/** Returns a scenario with one variant for the user's settings and one for the change. */
+function putSideBySide(original: Scenario, changed: Scenario): Scenario {
+  // Variants cannot differ in the cluster or the workload, so such a change is shown alone.
+  const changesOnlyWorld = changed.variants[0] === original.variants[0]
+  if (changesOnlyWorld) return changed
   const variants = [
-    { ...cases.scenario.variants[0], name: 'your settings' },
+    { ...original.variants[0], name: 'your settings' },
     { ...changed.variants[0], name: 'the change' },
   ]
-  // Variants cannot differ in the cluster or the workload, so such a change is shown alone.
-  const isShared = changed.variants[0] === cases.scenario.variants[0]
-  const scenario = {
-    ...cases.shown(where, isShared ? changed : { ...cases.scenario, variants }),
-    title: 'The cost of a change',
-    measure,
-  }
-  return [{ condition, moves, countedUntil: moves.find((move) => move.countedUntil)?.countedUntil, scenario }]
+  return { ...original, variants }
 }

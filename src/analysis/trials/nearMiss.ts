@@ -3,7 +3,7 @@
 // Writes that stop for 14 s fail no record if delivery.timeout.ms is 15 s, but a slightly longer fault would. A fault
 // often has no length that could be raised: a killed broker stays down, and a timer ends the wait. So the test is
 // the other way round. A wait that is 25% longer is like a limit that is 20% shorter. Each limit is lowered by that
-// much. If harm then occurs that no run had before, a search finds the value at which it starts.
+// much. If harm then occurs that no run had before, a binary search finds the value at which it starts.
 
 import type { Readings } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
@@ -18,7 +18,8 @@ import type { NearMiss } from '../results/analysis.ts'
 import { librdkafkaClientOf, ownerOf } from '../results/applied.ts'
 import type { Case, Cases } from './cases.ts'
 
-const SHORTER = 0.8
+/** Each limit is first tried at this share of its value. */
+const LOWERED_SHARE = 0.8
 /** The search ends when it knows the margin within this fraction. */
 const PRECISION = 0.1
 
@@ -38,78 +39,146 @@ export const limitKeys = [
   'controller.quorum.fetch.timeout.ms',
 ]
 
-/** `known` are the readings of the runs so far, and `tested` is the case among them that comes closest to a limit. `only` are the measures that count. */
+/** The limits on a producer's waits. One that is far above the longest wait needs no run. */
+const PRODUCER_WAIT_LIMITS = ['delivery.timeout.ms', 'max.block.ms']
+
+/** The run in which the limits are lowered. */
+type WorstRun = {
+  readonly cases: Cases
+  /** Its timing: the seed, the start of the faults and the leader. */
+  readonly worstCase: Case
+  /** Its readings with the user's settings. */
+  readonly readings: Readings
+  /** The ids of the measures of harm that no run has had so far. */
+  readonly absentHarms: readonly string[]
+}
+
+/** The result of the search for one limit. Harm starts between the two values, which are in the setting's unit. */
+type HarmBoundary = { readonly measureId: string; readonly harmfulValue: number; readonly safeValue: number }
+
+/**
+ * Returns at most one near miss for each kind of harm. `knownReadings` are those of the runs so far, and `worstCase` is
+ * the timing among them that comes closest to a limit. With `measureIds`, only those measures count as harm.
+ */
 export function* nearMissesOf(
   cases: Cases,
-  tested: Case,
-  known: readonly Readings[],
-  only?: readonly string[],
+  worstCase: Case,
+  knownReadings: readonly Readings[],
+  measureIds?: readonly string[],
 ): Experiment<NearMiss[]> {
   const { scenario } = cases
   const { measures, steps } = labOf(scenario)
-  const occurs = (id: string, { [id]: reading }: Readings): boolean =>
-    measures[id].unit === 'ms' ? reading?.fails === true : (reading?.value ?? 0) > 0
-  const sparedIn = (all: readonly Readings[]): string[] =>
-    Object.keys(measures).filter(
-      (id) => measures[id].harm && (only?.includes(id) ?? true) && !all.some((each) => occurs(id, each)),
-    )
-  if (steps || sparedIn(known).length === 0) return []
+  // A lab that counts steps instead of time has no limits to lower.
+  if (steps) return []
+  const countedIds = Object.keys(measures).filter((id) => !measureIds || measureIds.includes(id))
+  const harmIds = countedIds.filter((id) => measures[id].harm)
+  const unseenHarms = harmIds.filter((id) => !knownReadings.some((readings) => hasHarm(scenario, readings, id)))
+  if (unseenHarms.length === 0) return []
+
   // A trial runs until the outcome is known, so it can show more than a run of a fixed length.
-  const [{ measured: base }] = yield [cases.trialOf(tested)]
-  const spared = base ? sparedIn([...known, base.readings]) : []
-  if (!base || spared.length === 0) return []
-  const longest = Math.max(
-    ...Object.entries(base.readings).map(([id, reading]) => (measures[id].unit === 'ms' ? (reading?.value ?? 0) : 0)),
-  )
+  const [{ measured }] = yield [cases.trialOf(worstCase)]
+  if (!measured) return []
+  const absentHarms = unseenHarms.filter((id) => !hasHarm(scenario, measured.readings, id))
+  if (absentHarms.length === 0) return []
 
-  /** The id of the measure that shows harm with this value of a setting. */
-  function* harmWith(input: Input, value: number): Experiment<string | undefined> {
-    const changed = withLimit(scenario, input, value)
-    if (!changed) return undefined
-    const [{ measured }] = yield [cases.trialOf(tested, changed, spared)]
-    return measured && spared.find((id) => occurs(id, measured.readings))
+  const worstRun: WorstRun = { cases, worstCase, readings: measured.readings, absentHarms }
+  const limits = limitKeys.map((key) => inputOf(scenario, key)).filter((limit) => limit !== undefined)
+  const results = yield* together(limits.map((limit) => findNearMiss(worstRun, limit)))
+  const nearMisses: NearMiss[] = []
+  for (const result of results) {
+    if (result && !nearMisses.some(({ measure }) => measure === result.measure)) nearMisses.push(result)
   }
-
-  function* search(input: Input): Experiment<NearMiss[]> {
-    const value = Number(input.get(scenario, 0))
-    let [harmful, safe] = [Math.floor(SHORTER * value), value]
-    // A producer's limit that is far above the longest wait needs no run.
-    const isFar = ['delivery.timeout.ms', 'max.block.ms'].includes(input.id) && harmful > 2 * longest
-    const measure = value > 0 && !isFar ? yield* harmWith(input, harmful) : undefined
-    if (measure === undefined) return []
-    while (safe - harmful > Math.max(1, PRECISION * (value - harmful))) {
-      const middle = Math.floor((harmful + safe) / 2)
-      if (yield* harmWith(input, middle)) harmful = middle
-      else safe = middle
-    }
-    // The oldest record waits for the whole outage. Its timer shows this time left, even if the client checks it late.
-    const left = input.id === 'delivery.timeout.ms' ? value - (base?.readings.outage?.value ?? 0) : value
-    const isTimeLeft = left > 0 && left <= value - harmful
-    const margin = isTimeLeft ? left : toSignificant(value - harmful, 2)
-    const [now, room] = [value, margin].map((each) =>
-      input.bounds?.unit === 'ms' ? formatResultDuration(each) : formatInputValue(input, each),
-    )
-    const key = librdkafkaClientOf(scenario, ownerOf(scenario, input.id))
-      ? (input.keyIn?.(scenario, 0) ?? input.id)
-      : input.id
-    const { harm } = measures[measure]
-    const amount = safe - harmful > 1 ? `about ${room}` : room
-    // The trials show only what a lower value does. The timer itself may already expire with the user's value.
-    const text = isTimeLeft
-      ? `Near miss: ${key} (${now}) has only ${room} left in the worst run before ${harm}.`
-      : `Near miss: ${key} (${now}) is only just enough. If it is ${amount} lower, ${harm} in the worst run.`
-    return [{ key, margin, measure, text }]
-  }
-
-  const found = (yield* together(limitKeys.flatMap((key) => inputOf(scenario, key) ?? []).map(search))).flat()
-  return found.filter(({ measure }, n) => found.findIndex((each) => each.measure === measure) === n)
+  return nearMisses
 }
 
-/** Undefined if Kafka rejects the value. A producer's delivery timeout takes its request timeout down with it. */
-function withLimit(scenario: Scenario, input: Input, value: number): Scenario | undefined {
-  const changed = input.set(scenario, [0], value)
-  const [request, linger] = ['request.timeout.ms', 'linger.ms'].map((key) => inputOf(scenario, key))
-  const room = value - Number(linger?.get(scenario, 0) ?? 0)
-  const both = input.id === 'delivery.timeout.ms' && room > 0 ? request?.set(changed, [0], room) : undefined
-  return [changed, both].find((each) => each && configRejectionsOf(each).length === 0)
+/** Returns the near miss of one limit, or undefined if it has enough room. */
+function* findNearMiss(worstRun: WorstRun, limit: Input): Experiment<NearMiss | undefined> {
+  const userValue = Number(limit.get(worstRun.cases.scenario, 0))
+  const loweredValue = Math.floor(LOWERED_SHARE * userValue)
+  const hasValue = userValue > 0
+  const isFarAboveWaits = PRODUCER_WAIT_LIMITS.includes(limit.id) && loweredValue > 2 * findLongestWaitMs(worstRun)
+  if (!hasValue || isFarAboveWaits) return undefined
+  const measureId = yield* findHarmWith(worstRun, limit, loweredValue)
+  if (measureId === undefined) return undefined
+
+  let harmfulValue = loweredValue
+  let safeValue = userValue
+  while (safeValue - harmfulValue > Math.max(1, PRECISION * (userValue - harmfulValue))) {
+    const middleValue = Math.floor((harmfulValue + safeValue) / 2)
+    if (yield* findHarmWith(worstRun, limit, middleValue)) harmfulValue = middleValue
+    else safeValue = middleValue
+  }
+  return describeNearMiss(worstRun, limit, userValue, { measureId, harmfulValue, safeValue })
 }
+
+/** Repeats the run with another value of a limit. Returns the id of the first measure that shows new harm, if any does. */
+function* findHarmWith(worstRun: WorstRun, limit: Input, value: number): Experiment<string | undefined> {
+  const { cases, worstCase, absentHarms } = worstRun
+  const changed = withLimit(cases.scenario, limit, value)
+  if (!changed) return undefined
+  const [{ measured }] = yield [cases.trialOf(worstCase, changed, absentHarms)]
+  if (!measured) return undefined
+  return absentHarms.find((id) => hasHarm(cases.scenario, measured.readings, id))
+}
+
+function describeNearMiss(worstRun: WorstRun, limit: Input, userValue: number, boundary: HarmBoundary): NearMiss {
+  const { scenario } = worstRun.cases
+  const { measureId, harmfulValue, safeValue } = boundary
+  const { harm } = labOf(scenario).measures[measureId]
+  const key = findUserKey(scenario, limit)
+  const format = (value: number): string =>
+    limit.bounds?.unit === 'ms' ? formatResultDuration(value) : formatInputValue(limit, value)
+  const testedMargin = userValue - harmfulValue
+
+  // The oldest record waits for the whole outage. Its timer shows this time left, even if the client checks it late.
+  const outageMs = worstRun.readings.outage?.value ?? 0
+  const timeLeft = limit.id === 'delivery.timeout.ms' ? userValue - outageMs : userValue
+  if (timeLeft > 0 && timeLeft <= testedMargin) {
+    const text = `Near miss: ${key} (${format(userValue)}) has only ${format(timeLeft)} left in the worst run before ${harm}.`
+    return { key, margin: timeLeft, measure: measureId, text }
+  }
+
+  // The trials show only what a lower value does. The timer itself may already expire with the user's value.
+  const margin = toSignificant(testedMargin, 2)
+  const isApproximate = safeValue - harmfulValue > 1
+  const amount = isApproximate ? `about ${format(margin)}` : format(margin)
+  const text = `Near miss: ${key} (${format(userValue)}) is only just enough. If it is ${amount} lower, ${harm} in the worst run.`
+  return { key, margin, measure: measureId, text }
+}
+
+/** Returns the name by which the user knows a limit. librdkafka has its own names for some. */
+function findUserKey(scenario: Scenario, limit: Input): string {
+  const librdkafkaClient = librdkafkaClientOf(scenario, ownerOf(scenario, limit.id))
+  if (!librdkafkaClient) return limit.id
+  return limit.keyIn?.(scenario, 0) ?? limit.id
+}
+
+/** Returns whether a wait ends in an error, or a count is above 0. */
+function hasHarm(scenario: Scenario, readings: Readings, measureId: string): boolean {
+  const reading = readings[measureId]
+  if (!reading) return false
+  const isWait = labOf(scenario).measures[measureId].unit === 'ms'
+  return isWait ? reading.fails === true : reading.value > 0
+}
+
+function findLongestWaitMs({ cases, readings }: WorstRun): number {
+  const { measures } = labOf(cases.scenario)
+  const waitIds = Object.keys(readings).filter((id) => measures[id].unit === 'ms')
+  return Math.max(0, ...waitIds.map((id) => readings[id]?.value ?? 0))
+}
+
+/** Returns the scenario with another value of a limit, or undefined if Kafka rejects that value. */
+function withLimit(scenario: Scenario, limit: Input, value: number): Scenario | undefined {
+  const changed = limit.set(scenario, [0], value)
+  if (isAccepted(changed)) return changed
+  if (limit.id !== 'delivery.timeout.ms') return undefined
+
+  // The delivery timeout must cover linger.ms and request.timeout.ms, so it takes the request timeout down with it.
+  const lingerMs = Number(inputOf(scenario, 'linger.ms')?.get(scenario, 0) ?? 0)
+  const requestTimeoutMs = value - lingerMs
+  if (requestTimeoutMs <= 0) return undefined
+  const bothChanged = inputOf(scenario, 'request.timeout.ms')?.set(changed, [0], requestTimeoutMs)
+  return bothChanged && isAccepted(bothChanged) ? bothChanged : undefined
+}
+
+const isAccepted = (scenario: Scenario): boolean => configRejectionsOf(scenario).length === 0

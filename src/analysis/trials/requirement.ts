@@ -1,4 +1,7 @@
-// A requirement limits a measure: `elections = 0`, `leaderless <= 7 s with fault 2`.
+// A requirement says what the user needs of a run, as a limit on one measure. For example, `elections = 0` allows no
+// election, and `leaderless <= 7 s with fault 2` allows 7 s without a leader when only the second fault is on.
+//
+// This file checks a reading against a requirement, builds the usual requirements, and writes them as text.
 
 import type { Measure, Measures, Reading } from '../../base/core/measure.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
@@ -11,64 +14,81 @@ import { roundUp } from './round.ts'
 /** The text of a requirement in its parts, which may be invalid: `leaderless`, `<= 7 s`, `fault 2`. */
 export type RequirementParts = { readonly name: string; readonly condition: string; readonly scope: string }
 
-export const joinRequirement = ({ name, condition, scope }: RequirementParts): string =>
-  `${name} ${condition}${scope && ` with ${scope}`}`
+/** A suggested limit is at least this many times the measured value. */
+const ROOM_ABOVE_VALUE = 1.2
 
-export const unitOf = ({ unit }: Measure): 'ms' | '' => (unit === 'ms' ? unit : '')
+/** Returns whether a reading meets a requirement. A measure without a value meets none. */
+export function holds(requirement: Requirement, reading: Reading | undefined): boolean {
+  if (!reading) return false
+  if (reading.fails && requirement.mustSucceed) return false
 
-/** An exact amount of a measure: `7 s`, `1381 ms`, `2`. */
-export const formatAmount = (measure: Measure, value: number): string =>
-  formatInputValue({ bounds: { name: '', min: 0, max: value, unit: unitOf(measure) } }, value)
+  // If the run ends during a wait, its value is only a lower bound. That cannot show that it stays below a limit.
+  const asksForMinimum = requirement.operator.startsWith('>')
+  if (reading.atLeast && !asksForMinimum) return false
 
-/** `fault 2`, `faults 1 and 2`, `no faults`. Empty for all cases. */
-export function formatScope(faults: Requirement['faults']): string {
-  if (faults === undefined) return ''
-  if (faults.length === 0) return 'no faults'
-  return `${faults.length > 1 ? 'faults' : 'fault'} ${formatList(faults.map((index) => `${index + 1}`))}`
+  const excess = excessOf(requirement, reading.value)
+  const allowsLimitItself = requirement.operator.endsWith('=')
+  return allowsLimitItself ? excess <= 0 : excess < 0
 }
 
-/** `<= 7 s`. */
-export const formatCondition = ({ measure, operator, limit }: Requirement): string =>
-  `${operator} ${formatAmount(measure, limit)}`
-
-/** The text that `parseRequirement` reads back, or the label of one that we have made. */
-export const formatRequirement = (requirement: Requirement): string =>
-  requirement.label ??
-  joinRequirement({
-    name: requirement.id,
-    condition: formatCondition(requirement),
-    scope: formatScope(requirement.faults),
-  })
-
-/** How far a value is on the wrong side of the limit. The worst run has the largest excess. */
+/** Returns how far a value is on the wrong side of the limit: 2000 for 9 s and `<= 7 s`, and -2000 for 5 s. */
 export function excessOf({ operator, limit }: Requirement, value: number): number {
   if (operator === '=') return Math.abs(value - limit)
   return operator.startsWith('<') ? value - limit : limit - value
 }
 
-/** A wait that the run did not see end cannot be shown to stay below a limit. Nor can a measure without a value. */
-export function holds(requirement: Requirement, reading: Reading | undefined): boolean {
-  const { operator } = requirement
-  if (!reading || (reading.fails && requirement.mustSucceed) || (reading.atLeast && !operator.startsWith('>')))
-    return false
-  const excess = excessOf(requirement, reading.value)
-  return operator.endsWith('=') ? excess <= 0 : excess < 0
+/** Returns the requirement that a measure stays within a round limit with some room above `value`, or stays 0 if that is 0. */
+export function usualRequirementOf(scenario: Scenario, measureId: string, value: number): Requirement {
+  const measure = requirableMeasuresOf(scenario)[measureId]
+  const limit = value > 0 ? roundUp(ROOM_ABOVE_VALUE * value) : 0
+  const operator = limit > 0 ? '<=' : '='
+  return { id: measureId, measure, operator, limit, faults: undefined }
 }
 
-/** That a measure is 0, or else stays below a round limit with some room above `value`. */
-export function usualRequirementOf(scenario: Scenario, id: string, value: number): Requirement {
-  const limit = value > 0 ? roundUp(1.2 * value) : 0
-  return { id, measure: requirableMeasuresOf(scenario)[id], operator: limit > 0 ? '<=' : '=', limit, faults: undefined }
+/** Returns the requirement that a count is 0, or that a wait ends without an error, however long it takes. */
+export function absenceOf(scenario: Scenario, measureId: string): Requirement {
+  const mustBeZero = usualRequirementOf(scenario, measureId, 0)
+  if (mustBeZero.measure.unit === 'count') return mustBeZero
+  return { ...mustBeZero, operator: '<=', limit: Infinity, mustSucceed: true }
 }
 
-/** That a count is 0, or that a wait ends without an error. */
-export function absenceOf(scenario: Scenario, id: string): Requirement {
-  const none = usualRequirementOf(scenario, id, 0)
-  return none.measure.unit === 'ms' ? { ...none, operator: '<=', limit: Infinity, mustSucceed: true } : none
+/** Returns all measures that a requirement can name. */
+export function requirableMeasuresOf(scenario: Pick<Scenario, 'lab'>): Measures {
+  const { measures, extraMeasures } = labOf(scenario)
+  return { ...measures, ...extraMeasures }
 }
 
-/** All measures that a requirement can name. */
-export const requirableMeasuresOf = (scenario: Pick<Scenario, 'lab'>): Measures => ({
-  ...labOf(scenario).measures,
-  ...labOf(scenario).extraMeasures,
-})
+/** Returns the text that `parseRequirement` reads back. A requirement that we have made ourselves can have a label instead. */
+export function formatRequirement(requirement: Requirement): string {
+  if (requirement.label !== undefined) return requirement.label
+  const condition = formatCondition(requirement)
+  const scope = formatScope(requirement.faults)
+  return joinRequirement({ name: requirement.id, condition, scope })
+}
+
+export function joinRequirement({ name, condition, scope }: RequirementParts): string {
+  return scope ? `${name} ${condition} with ${scope}` : `${name} ${condition}`
+}
+
+/** Returns the operator and the limit, such as `<= 7 s`. */
+export function formatCondition({ measure, operator, limit }: Requirement): string {
+  return `${operator} ${formatAmount(measure, limit)}`
+}
+
+/** Returns `fault 2`, `faults 1 and 2` or `no faults`. It is empty if the requirement applies whichever faults are on. */
+export function formatScope(faultIndexes: Requirement['faults']): string {
+  if (faultIndexes === undefined) return ''
+  if (faultIndexes.length === 0) return 'no faults'
+  const noun = faultIndexes.length > 1 ? 'faults' : 'fault'
+  const faultNumbers = faultIndexes.map((index) => String(index + 1))
+  return `${noun} ${formatList(faultNumbers)}`
+}
+
+/** Formats an amount of a measure without rounding, like the value of an input: `7 s`, `1381 ms` or `2`. */
+export function formatAmount(measure: Measure, value: number): string {
+  const bounds = { name: '', min: 0, max: value, unit: unitOf(measure) }
+  return formatInputValue({ bounds }, value)
+}
+
+/** Returns the unit of a measure as an input has it. A count has none. */
+export const unitOf = ({ unit }: Measure): 'ms' | '' => (unit === 'ms' ? 'ms' : '')
