@@ -1,12 +1,13 @@
-// The work for one request of the page: the run, its lanes, and the run before the user's edits.
+// What the worker does for one request of the page. It simulates each variant, and builds the lanes that the page draws.
+// If the request asks for it, it also runs the baseline, which is the scenario before the user's edits.
 //
-// The time axis keeps its length when an edit shortens the run. For example, a fix ends a run at 19 s on an axis of 38 s. A second
-// simulation of 38 s then gives the lane of state, which would otherwise stop halfway. Nothing else is taken from it, so the
-// result and the digests do not depend on the axis.
+// The time axis keeps its length when an edit shortens the run. For example, a fix ends a run at 19 s on an axis of 38 s.
+// The lane that shows the system's state would then stop halfway, so a second simulation of 38 s supplies that lane.
+// Nothing else is taken from it, so the result and the digests do not depend on the axis.
 
 import type { Simulation } from '../../base/core/engine/simulation.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
-import { kindOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, kindOf, NO_EVENT, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { ENTRIES_PER_STEP, reachesLimit } from '../../base/runs/outcome.ts'
 import { inputOfTrace, type Plan } from '../../base/runs/plan.ts'
@@ -15,68 +16,96 @@ import type { Trial } from '../../base/runs/trial.ts'
 import { attemptsOf } from '../../base/runs/trials.ts'
 import type { RunOutput, VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
-/** Work that pauses often. It yields the running simulation, if there is one. */
+/**
+ * Work that pauses often, so that the worker can report its progress or drop it for a newer request. It yields the running
+ * simulation, if there is one.
+ */
 export type Work<Result> = Generator<{ readonly simulation?: Simulation }, Result>
 
-export function* runRequest(
-  engine: LabEngine,
-  { id, plan, trial, toAxisEnd, was }: WorkerRequest,
-): Work<WorkerResponse & RunOutput> {
-  const shown = yield* continuedTo(engine, yield* outputOf(engine, plan, trial), toAxisEnd)
-  return { kind: 'ran', id, ...shown, ...(was && { was: yield* optionalOutputOf(engine, was) }) }
+/** Does all the work for a request, and returns the response for the page. */
+export function* runRequest(engine: LabEngine, request: WorkerRequest): Work<WorkerResponse & RunOutput> {
+  const { id, plan, trial, toAxisEnd, was: baselinePlan } = request
+  const mainRun = yield* runWithLanes(engine, plan, trial)
+  const drawnRun = yield* continuedTo(engine, mainRun, toAxisEnd)
+  if (!baselinePlan) return { kind: 'ran', id, ...drawnRun }
+
+  const baselineRun = yield* tryRunWithLanes(engine, baselinePlan)
+  return { kind: 'ran', id, ...drawnRun, was: baselineRun }
 }
 
-/** A run whose lanes of state go on to the end of the axis. */
+/** Returns the run with lanes of state that go on to the end of the axis, or as it is if that is needless or impossible. */
 export function* continuedTo(
   engine: LabEngine,
-  own: RunOutput,
-  toAxisEnd: WorkerRequest['toAxisEnd'],
+  run: RunOutput,
+  planToAxisEnd: WorkerRequest['toAxisEnd'],
 ): Work<RunOutput> {
-  const endsEarly = toAxisEnd && toAxisEnd.until > own.outcome.until && !reachesLimit(own.outcome)
-  const longer = endsEarly ? yield* optionalOutputOf(engine, toAxisEnd) : undefined
-  return longer && !reachesLimit(longer.outcome) ? withStateOf(own, longer) : own
+  const endsBeforeAxis = planToAxisEnd !== undefined && planToAxisEnd.until > run.outcome.until
+  // A run that has reached a limit, such as that of its number of events, cannot go on.
+  if (!endsBeforeAxis || reachesLimit(run.outcome)) return run
+
+  const longerRun = yield* tryRunWithLanes(engine, planToAxisEnd)
+  if (!longerRun || reachesLimit(longerRun.outcome)) return run
+  return takeStateLanes(run, longerRun)
 }
 
-function* outputOf(engine: LabEngine, plan: Plan, trial?: Trial): Work<RunOutput> {
-  const outcome = yield* trial ? attemptsOf(engine, trial) : runPlan(engine, plan)
+/** Simulates all variants of a plan, and builds their lanes. With a `trial`, the run has that trial's length and readings. */
+function* runWithLanes(engine: LabEngine, plan: Plan, trial?: Trial): Work<RunOutput> {
+  const simulations = trial ? attemptsOf(engine, trial) : runPlan(engine, plan)
+  const outcome = yield* simulations
+
   const variants: VariantOutput[] = []
   for (const [variant, trace] of outcome.traces.entries()) {
-    const { builder, ...rest } = engine.lanes(trace, inputOfTrace(plan, variant, trace), 'main')
-    do yield {}
-    while (!builder.advance(ENTRIES_PER_STEP))
-    variants.push({ ...rest, group: builder.finish() })
+    const input = inputOfTrace(plan, variant, trace)
+    const { builder, ...viewHints } = engine.lanes(trace, input, 'main')
+    let isBuilt = false
+    while (!isBuilt) {
+      yield {}
+      isBuilt = builder.advance(ENTRIES_PER_STEP)
+    }
+    variants.push({ ...viewHints, group: builder.finish() })
   }
   return { outcome, variants }
 }
 
-/** Undefined after a crash. The user may have edited the scenario to avoid it, so it must not hide the new result. */
-function* optionalOutputOf(engine: LabEngine, plan: Plan): Work<RunOutput | undefined> {
+/**
+ * Does the same for an extra run, but returns undefined if that crashes. The user may have edited the scenario to avoid
+ * the crash, so it must not hide the new result.
+ */
+function* tryRunWithLanes(engine: LabEngine, plan: Plan): Work<RunOutput | undefined> {
   try {
-    return yield* outputOf(engine, plan)
+    return yield* runWithLanes(engine, plan)
   } catch {
     return undefined
   }
 }
 
-function withStateOf({ outcome, variants }: RunOutput, longer: RunOutput): RunOutput {
-  const continued = variants.map((each, n) => {
-    const { state } = longer.variants[n].group
-    if (!state) return each
-    return {
-      ...each,
-      group: { ...each.group, state: withEventsOf(outcome.traces[n], state, longer.outcome.traces[n]) },
-    }
+/** Returns `run` with each variant's lane of state replaced by that of `longerRun`. */
+function takeStateLanes(run: RunOutput, longerRun: RunOutput): RunOutput {
+  const { outcome } = run
+  const variants = run.variants.map((output, variant) => {
+    const longerLane = longerRun.variants[variant].group.state
+    if (!longerLane) return output
+    const state = keepSharedEvents(longerLane, outcome.traces[variant], longerRun.outcome.traces[variant])
+    return { ...output, group: { ...output.group, state } }
   })
-  return { outcome, variants: continued, drawnUntil: longer.outcome.until }
+  return { outcome, variants, drawnUntil: longerRun.outcome.until }
 }
 
-/** A lane of the longer trace, whose marks select only the events that the shown trace has too. */
-function withEventsOf(shown: Trace, lane: Lane, longer: Trace): Lane {
-  const isShared = (row: number): boolean =>
-    row >= 0 &&
-    row < shown.rows &&
-    timeOfRow(shown, row) === timeOfRow(longer, row) &&
-    kindOf(shown, row) === kindOf(longer, row)
-  const tracks = lane.tracks.map((track) => ({ ...track, row: track.row.map((row) => (isShared(row) ? row : -1)) }))
+/**
+ * Returns a lane of `longerTrace` that is safe to show with `trace`. A click on a mark selects its event by index, and the
+ * page has only `trace`. So a mark whose event is not in both traces selects nothing.
+ */
+function keepSharedEvents(lane: Lane, trace: Trace, longerTrace: Trace): Lane {
+  function isShared(event: EventIndex): boolean {
+    const isInTrace = event >= 0 && event < trace.rows
+    if (!isInTrace) return false
+    const hasSameTime = timeOfRow(trace, event) === timeOfRow(longerTrace, event)
+    return hasSameTime && kindOf(trace, event) === kindOf(longerTrace, event)
+  }
+
+  const tracks = lane.tracks.map((track) => {
+    const eventsOfMarks = track.row.map((event) => (isShared(event) ? event : NO_EVENT))
+    return { ...track, row: eventsOfMarks }
+  })
   return { ...lane, tracks }
 }
