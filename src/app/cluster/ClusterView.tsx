@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo } from 'react'
+import { type EventIndex, NO_EVENT } from '../../base/core/trace/trace.ts'
 import { isLive } from '../../base/scenario/findPreset.ts'
 import type { ClickTarget } from '../../drawing/cluster/shapes.ts'
 import { anchorOf, openFaultMenu } from '../state/faultMenu.ts'
@@ -33,6 +34,13 @@ const source: PictureSource = {
   subscribe: useAppState.subscribe,
 }
 
+/** Returns the event that a click on a node or a message selects, or `NO_EVENT` for any other target. */
+function findClickedEvent(target: ClickTarget, at: number): EventIndex {
+  if ('node' in target) return target.node.node.rowAt(at)
+  if ('message' in target) return target.message.row
+  return NO_EVENT
+}
+
 /** The drawn variants, in their state at the cursor. */
 export default function ClusterView({ run, isEditable, canBreak, children }: Props) {
   // The variants share the cursor, so while they are told in turn, only the selected one is drawn.
@@ -44,10 +52,10 @@ export default function ClusterView({ run, isEditable, canBreak, children }: Pro
   const preferred = useAppState((state) => selectedEvent(state)?.variant)
   const pick = (variant: number, target: ClickTarget, event: Event): void => {
     const at = shownInstant(cursorTime(appState()), variant)
-    const row = 'node' in target ? target.node.node.rowAt(at) : 'message' in target ? target.message.row : -1
+    const clickedEvent = findClickedEvent(target, at)
     changeView({
       playhead: at,
-      ...(row >= 0 && { selected: { variant, row }, isSelectionAutomatic: false }),
+      ...(clickedEvent >= 0 && { selected: { variant, row: clickedEvent }, isSelectionAutomatic: false }),
       ...('node' in target && { node: target.node.node.name }),
     })
     const { details, ...edits } = detailsOf(run, variant, target, at)

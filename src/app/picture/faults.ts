@@ -1,50 +1,75 @@
-// The bars of a picture's faults. Their times and snap targets follow from the run, so the owner of a picture says only
-// what a change does.
+// Connects the bars of a picture's faults to the screen that owns the picture. For example, the user drags the end of a
+// freeze from 20 s to 25 s. The timeline needs to know the fault's times, where its edges snap, and whom to tell.
+//
+// The first two follow from the run, so this file supplies them, and the owner only says what a change does (`FaultEdits`).
+// A bar is identified by a list of indexes in `world.faults`, because one bar can stand for several faults.
 
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { FaultActions } from '../../drawing/timeline/faults/actions.ts'
+import type { CurrentFault, FaultActions } from '../../drawing/timeline/faults/actions.ts'
 import type { StoredRun } from '../state/state.ts'
 import { snapTargetsOf } from './faultSnaps.ts'
 
-export type FaultEdits = Pick<FaultActions, 'setTimes' | 'endGesture' | 'cancelGesture' | 'open'> &
-  Partial<Pick<FaultActions, 'remove' | 'add' | 'shownUntil' | 'numbering'>> & {
-    /** The present faults, if they can be ahead of the run. Undefined while the run is of another scenario. */
+type RequiredEdits = Pick<FaultActions, 'setTimes' | 'endGesture' | 'cancelGesture' | 'open'>
+type OptionalEdits = Partial<Pick<FaultActions, 'remove' | 'add' | 'shownUntil' | 'numbering'>>
+
+/** What the owner of a picture provides, so that its faults can be edited. */
+export type FaultEdits = RequiredEdits &
+  OptionalEdits & {
+    /** Returns the edited scenario, which is ahead of the run during a drag. Undefined while the run is of another scenario. */
     scenario?(): Scenario | undefined
-    /** The scenario whose faults are drawn, if it is not the run's. The 2 bands of a review can differ in their faults. */
+    /** The scenario whose faults are drawn, if it is not the run's. The two bands of a review can differ in their faults. */
     readonly drawn?: Scenario
     /** If defined, no fault can be moved, and only the faults with these indexes have a grip, at their end. */
     readonly resizable?: readonly number[]
   }
 
-/** `read` returns the edits and the run that is drawn. Both can change during a gesture. */
-export function faultActionsOf(
-  read: () => { readonly edits: FaultEdits | undefined; readonly run: StoredRun },
-  panTo: FaultActions['panTo'],
-): FaultActions {
-  const present = (): Scenario | undefined => {
-    const { edits, run } = read()
-    return edits?.scenario ? edits.scenario() : run.scenario
-  }
+type PictureState = { readonly edits: FaultEdits | undefined; readonly run: StoredRun }
+
+/** Returns the actions for the timeline. Each calls `readLatest`, because the edits and the run can change during a gesture. */
+export function faultActionsOf(readLatest: () => PictureState, panTo: FaultActions['panTo']): FaultActions {
   return {
-    faultOf([index]) {
-      const scenario = present()
-      const fault = scenario?.world.faults.at(index)
-      const drawn = read().edits?.drawn ?? read().run.scenario
-      if (!scenario || !fault || scenario.world.faults.length !== drawn.world.faults.length) return undefined
-      const resizable = read().edits?.resizable
-      const lasts = isLasting(scenario, fault) && (resizable?.includes(index) ?? true)
-      return { at: fault.at, until: fault.until, lasts, ...(resizable && { hasFixedStart: true }) }
+    faultOf: ([firstIndex]) => findCurrentFault(readLatest(), firstIndex),
+    snaps(faults) {
+      const state = readLatest()
+      const scenario = findCurrentScenario(state) ?? state.run.scenario
+      return snapTargetsOf(state.run, scenario, faults)
     },
-    snaps: (faults) => snapTargetsOf(read().run, present() ?? read().run.scenario, faults),
+    numbering() {
+      // This value must change when indexes come to mean other faults. By default, it is the number of faults.
+      const state = readLatest()
+      return state.edits?.numbering?.() ?? String(findCurrentScenario(state)?.world.faults.length)
+    },
     panTo,
-    shownUntil: (group) => read().edits?.shownUntil?.(group) ?? Infinity,
-    numbering: () => read().edits?.numbering?.() ?? String(present()?.world.faults.length),
-    setTimes: (faults, times, gesture) => read().edits?.setTimes(faults, times, gesture),
-    endGesture: () => read().edits?.endGesture(),
-    cancelGesture: (gesture) => read().edits?.cancelGesture(gesture),
-    remove: (faults) => read().edits?.remove?.(faults),
-    open: (faults, event) => read().edits?.open(faults, event),
-    add: (lane, at, event) => read().edits?.add?.(lane, at, event),
+
+    // The rest is only passed on to the owner.
+    shownUntil: (group) => readLatest().edits?.shownUntil?.(group) ?? Infinity,
+    setTimes: (faults, times, gesture) => readLatest().edits?.setTimes(faults, times, gesture),
+    endGesture: () => readLatest().edits?.endGesture(),
+    cancelGesture: (gesture) => readLatest().edits?.cancelGesture(gesture),
+    remove: (faults) => readLatest().edits?.remove?.(faults),
+    open: (faults, event) => readLatest().edits?.open(faults, event),
+    add: (lane, at, event) => readLatest().edits?.add?.(lane, at, event),
   }
+}
+
+/** Returns the present times of a drawn fault, and which of its ends can move. Undefined if its index is out of date. */
+function findCurrentFault(state: PictureState, index: number): CurrentFault | undefined {
+  const scenario = findCurrentScenario(state)
+  const fault = scenario?.world.faults.at(index)
+  if (!scenario || !fault) return undefined
+
+  // After a fault is added or removed, the drawn indexes are wrong until the new run arrives.
+  const drawnScenario = state.edits?.drawn ?? state.run.scenario
+  if (scenario.world.faults.length !== drawnScenario.world.faults.length) return undefined
+
+  const { at, until } = fault
+  const canHaveEnd = isLasting(scenario, fault)
+  const resizable = state.edits?.resizable
+  if (!resizable) return { at, until, lasts: canHaveEnd }
+  return { at, until, lasts: canHaveEnd && resizable.includes(index), hasFixedStart: true }
+}
+
+function findCurrentScenario({ edits, run }: PictureState): Scenario | undefined {
+  return edits?.scenario ? edits.scenario() : run.scenario
 }

@@ -136,5 +136,6 @@ export function fitOf(
   if (extraTimers.length === 0) return full
   // A further lane moves the lanes below it anyway. It can tighten the spacing, but never changes their order.
   const usual = widestFitOf(ofQuestion, room)
-  return usual.resultsFirst === full.resultsFirst ? full : usual === LOWEST ? LOWEST : FITS[FITS.length - 1]
+  if (usual.resultsFirst === full.resultsFirst) return full
+  return usual === LOWEST ? LOWEST : FITS[FITS.length - 1]
 }
