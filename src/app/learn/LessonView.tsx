@@ -1,10 +1,20 @@
+// Shows one step of a lesson, with its text on one side and its picture on the other.
+//
+// Each step has a scene, which is a scenario that the page runs. The numbers in the text come from that run. Most steps
+// play the run up to a moment, such as the expiry of a timeout. A step can also ask the learner for a prediction before it
+// plays on, set a task with fields to change, or let the learner choose a timeout between its two `sides`.
+
+import { lazy, useEffect, useMemo, useRef, useState } from 'react'
+import { addressOf, lessons } from '../../analysis/learn/course.ts'
 import {
   instantOf,
   isAboutWholeRun,
   type Lesson,
+  type LessonStep,
   leadsToQuestion,
   scenarioOfScene,
 } from '../../analysis/learn/lesson.ts'
+import type { ValueSource } from '../../analysis/results/values.ts'
 import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { useKeptState } from '../controls/useReload.ts'
@@ -13,8 +23,6 @@ import { useRun } from '../frame/useRuns.ts'
 import { teamAddress } from '../share/pageAddress.ts'
 import { resumeRuns, runAhead, slowPictureRun, useRunsStopped } from '../state/pictureRuns.ts'
 import './lesson.css'
-import { lazy, useEffect, useMemo, useRef, useState } from 'react'
-import { addressOf, lessons } from '../../analysis/learn/course.ts'
 import { stopPresenting, usePresenting, useStepKeys } from '../present/presenting.ts'
 import { navigateToCourse, navigateToScenario } from '../state/addressBar.ts'
 import { recordProgress } from '../state/course.ts'
@@ -30,66 +38,81 @@ import { useAttempt, useTaskValues, withTaskValues } from './useAttempt.ts'
 
 const LessonSides = lazy(() => import('./LessonSides.tsx'))
 
+/** `step` is the index of the step that the page's address names. */
 type Props = { readonly lesson: Lesson; readonly step: number }
 
-/** A step of a lesson: its text on one side, and its picture on the other. */
-export function LessonView({ lesson, step: wanted }: Props) {
+/** The index of the choice that the learner has made for each prediction, by the index of its step. */
+type Answers = { readonly [step: number]: number }
+
+export function LessonView({ lesson, step: wantedIndex }: Props) {
   const { steps } = lesson
+  const lessonNumber = lessons.indexOf(lesson) + 1
   const isPresenting = usePresenting()
   const isStopped = useRunsStopped()
-  const { run, error } = useRun(scenarioOfScene(steps[wanted].scene))
-  // Text and picture change together, when the run of the new step is there.
-  const last = useRef(wanted)
-  if (run?.scenario === scenarioOfScene(steps[wanted].scene)) last.current = wanted
-  const index = last.current
+
+  // Text and picture change together. So the previous step stays until the run of the wanted one has arrived.
+  const wantedScenario = scenarioOfScene(steps[wantedIndex].scene)
+  const { run, error } = useRun(wantedScenario)
+  const lastReadyIndex = useRef(wantedIndex)
+  if (run?.scenario === wantedScenario) lastReadyIndex.current = wantedIndex
+  const index = lastReadyIndex.current
   const step = steps[index]
-  const [answers, setAnswers] = useKeptState<{ readonly [step: number]: number }>('predictions', {})
-  const [replays, setReplays] = useState(0)
-  const main = useRef<HTMLElement>(null)
-  const isAsking = steps[wanted].prediction !== undefined && answers[wanted] === undefined
-  const following = lessons[lessons.indexOf(lesson) + 1]
 
-  const go = (to: number): void => {
-    if (steps[to]) navigateToCourse(addressOf(lesson, to), { isSameLesson: true })
+  const [answers, setAnswers] = useKeptState<Answers>('predictions', {})
+  const [replayCount, setReplayCount] = useState(0)
+  const mainRef = useRef<HTMLElement>(null)
+
+  // The buttons and keys start from the wanted step, so that they also work while its run is on its way.
+  const isAsking = steps[wantedIndex].prediction !== undefined && answers[wantedIndex] === undefined
+  const hasNextStep = wantedIndex + 1 < steps.length
+  const nextLesson = lessons.at(lessons.indexOf(lesson) + 1)
+  const recordAnswer = (choice: number): void => setAnswers({ ...answers, [wantedIndex]: choice })
+  const goBack = (): void => goToStep(lesson, wantedIndex - 1)
+  function goOn(): void {
+    if (isAsking) recordAnswer(SKIPPED)
+    else if (hasNextStep) goToStep(lesson, wantedIndex + 1)
+    else navigateToCourse(nextLesson ? addressOf(nextLesson) : 'learn')
   }
-  const answer = (choice: number): void => setAnswers({ ...answers, [wanted]: choice })
-  const finish = (): void => navigateToCourse(following ? addressOf(following) : 'learn')
-  const next = (): void => (isAsking ? answer(SKIPPED) : wanted + 1 < steps.length ? go(wanted + 1) : finish())
-  useStepKeys({ next, back: () => go(wanted - 1) })
-  useEffect(() => main.current?.focus({ preventScroll: true }), [])
-  useEffect(() => {
-    recordProgress(lesson.id, index + 1)
-    scrollTo(0, 0)
-    const coming = lesson.steps[index + 1]
-    return coming && runAhead(scenarioOfScene(coming.scene))
-  }, [lesson, index])
+  function labelNextButton(): string {
+    if (isAsking) return 'Show me'
+    if (hasNextStep) return 'Next'
+    return nextLesson ? 'Next lesson' : 'Finish'
+  }
+  useStepKeys({ next: goOn, back: goBack })
+  useEffect(() => mainRef.current?.focus({ preventScroll: true }), [])
+  useEffect(() => enterStep(lesson, index), [lesson, index])
 
+  // The source supplies the numbers of the text and the instants of the picture. It is undefined until the run is there.
   const source = run?.scenario === scenarioOfScene(step.scene) ? { run, moments: step.scene.moments } : undefined
-  const values = useTaskValues()
-  const attempt = useAttempt(step, source?.run, values)
-  const drawn = step.task ? attempt?.run : source?.run
-  const shownRun = useMemo(() => {
+  const taskValues = useTaskValues()
+  const attempt = useAttempt(step, source?.run, taskValues)
+  const runOfStep = step.task ? attempt?.run : source?.run
+  const drawnRun = useMemo(() => {
     const question = questionOfStep(lesson, step)
-    return drawn && { ...drawn, question: { ...question, measure: drawn.scenario.measure ?? question.measure } }
-  }, [drawn, lesson, step])
+    if (!runOfStep) return undefined
+    const measure = runOfStep.scenario.measure ?? question.measure
+    return { ...runOfStep, question: { ...question, measure } }
+  }, [runOfStep, lesson, step])
+
   const isAnswered = answers[index] !== undefined
-  const before = steps[index - 1]
-  const at = source && instantOf(isAnswered ? step.prediction?.showsAt : step.at, source)
-  const earlier = isAnswered ? step.at : before?.scene === step.scene ? before.at : '0'
-  const openInLab = (): void => {
-    if (!shownRun) return
-    const view = isAboutWholeRun(step) ? writeQuestion(shownRun) : { tab: 'cluster' as const, playhead: at ?? 0 }
-    const label = `Lesson ${lessons.indexOf(lesson) + 1}, step ${index + 1}`
-    const scenario = { ...shownRun.scenario, title: lesson.title, view }
-    void navigateToScenario(step.sides ? withBothSides(withTaskValues(scenario, values.valid), step.sides) : scenario, {
-      wayBack: { page: 'learn', label, address: addressOf(lesson, index) },
-    })
+  const { startMoment, endMoment } = findMomentsToPlay(lesson, index, isAnswered)
+  const endAt = source && instantOf(endMoment, source)
+  const playsRun = !step.task && !step.sides
+
+  function openInLab(): void {
+    if (!drawnRun) return
+    const view = isAboutWholeRun(step) ? writeQuestion(drawnRun) : { tab: 'cluster' as const, playhead: endAt ?? 0 }
+    const scenario = { ...drawnRun.scenario, title: lesson.title, view }
+    const opened = step.sides ? withBothSides(withTaskValues(scenario, taskValues.valid), step.sides) : scenario
+    const label = `Lesson ${lessonNumber}, step ${index + 1}`
+    void navigateToScenario(opened, { wayBack: { page: 'learn', label, address: addressOf(lesson, index) } })
   }
+
   return (
-    <main className="lesson" ref={main} tabIndex={-1}>
+    <main className="lesson" ref={mainRef} tabIndex={-1}>
       <div className="card lesson-panel">
         <h1>
-          Lesson {lessons.indexOf(lesson) + 1}: {lesson.title}
+          Lesson {lessonNumber}: {lesson.title}
         </h1>
         <progress max={steps.length} value={index + 1} aria-label={`Step ${index + 1} of ${steps.length}`} />
         {error && (
@@ -97,55 +120,21 @@ export function LessonView({ lesson, step: wanted }: Props) {
             This step could not be run: {error}. Reload the page.
           </p>
         )}
-        {isStopped && (
-          <p role="alert">
-            You stopped the run.{' '}
-            <button type="button" className="link" onClick={resumeRuns}>
-              Run it again
-            </button>
-          </p>
-        )}
+        {isStopped && <StoppedNotice />}
         <div className="lesson-text" aria-live="polite">
-          {source && step.text && (
-            <p>
-              <LessonText text={step.text} source={source} />
-            </p>
-          )}
-          {source && step.prediction && (
-            <PredictionView
-              key={index}
-              prediction={step.prediction}
-              source={source}
-              chosen={answers[index]}
-              onChoose={answer}
-            />
-          )}
-          {source && step.summary && (
-            <>
-              <h2>To remember</h2>
-              <ul>
-                {step.summary.map((line) => (
-                  <li key={line}>
-                    <LessonText text={line} source={source} />
-                  </li>
-                ))}
-              </ul>
-            </>
+          {source && (
+            <StepText step={step} index={index} source={source} answer={answers[index]} onAnswer={recordAnswer} />
           )}
         </div>
         {attempt && <TaskView attempt={attempt} />}
         <div className="step-buttons">
-          <button type="button" aria-disabled={index === 0} onClick={() => go(wanted - 1)}>
+          <button type="button" aria-disabled={index === 0} onClick={goBack}>
             Back
           </button>
-          <button type="button" className="primary" onClick={next}>
-            {isAsking ? 'Show me' : wanted + 1 < steps.length ? 'Next' : following ? 'Next lesson' : 'Finish'}
+          <button type="button" className="primary" onClick={goOn}>
+            {labelNextButton()}
           </button>
-          <button
-            type="button"
-            disabled={(step.task ?? step.sides) !== undefined}
-            onClick={() => setReplays(replays + 1)}
-          >
+          <button type="button" disabled={!playsRun} onClick={() => setReplayCount(replayCount + 1)}>
             Replay
           </button>
           <button type="button" className="last" onClick={isPresenting ? stopPresenting : startPresenting}>
@@ -154,26 +143,26 @@ export function LessonView({ lesson, step: wanted }: Props) {
         </div>
       </div>
       <div className="card lesson-stage">
-        {attempt && shownRun && <LessonTimeline run={shownRun} was={attempt.was} grips={attempt.grips} />}
+        {attempt && drawnRun && <LessonTimeline run={drawnRun} was={attempt.was} grips={attempt.grips} />}
         {step.sides && source && (
           <Lazy>
-            <LessonSides run={source.run} sides={step.sides} values={values} />
+            <LessonSides run={source.run} sides={step.sides} values={taskValues} />
           </Lazy>
         )}
-        {!step.task && !step.sides && source && shownRun && at !== undefined && (
+        {playsRun && source && drawnRun && endAt !== undefined && (
           <Stage
-            run={shownRun}
+            run={drawnRun}
             lesson={lesson}
             step={step}
-            from={instantOf(earlier, source)}
-            to={at}
-            replays={replays}
+            from={instantOf(startMoment, source)}
+            to={endAt}
+            replays={replayCount}
             hidesAnswer={leadsToQuestion(lesson, step) && !isAnswered}
           />
         )}
         {!isPresenting && (
           <p className="lesson-links">
-            <button type="button" className="link" disabled={!shownRun} onClick={openInLab}>
+            <button type="button" className="link" disabled={!drawnRun} onClick={openInLab}>
               Open in the lab
             </button>
             <a href={`${teamAddress() ?? ''}#${addressOf(lesson, index)}`}>
@@ -184,5 +173,80 @@ export function LessonView({ lesson, step: wanted }: Props) {
       </div>
       <Computing run={slowPictureRun} />
     </main>
+  )
+}
+
+function goToStep(lesson: Lesson, index: number): void {
+  if (lesson.steps[index]) navigateToCourse(addressOf(lesson, index), { isSameLesson: true })
+}
+
+/** Records the progress, scrolls to the top, and runs the next step's scene in advance. Returns the cleanup of that run. */
+function enterStep(lesson: Lesson, index: number): (() => void) | undefined {
+  recordProgress(lesson.id, index + 1)
+  scrollTo(0, 0)
+  const nextStep = lesson.steps.at(index + 1)
+  return nextStep && runAhead(scenarioOfScene(nextStep.scene))
+}
+
+/** Returns from where to where a step plays its run. A moment is an expression for `instantOf`, or undefined for the run's end. */
+function findMomentsToPlay(
+  { steps }: Lesson,
+  index: number,
+  isAnswered: boolean,
+): { startMoment: string | undefined; endMoment: string | undefined } {
+  const step = steps[index]
+  // After a prediction, the run goes on from the question to its answer.
+  if (isAnswered) return { startMoment: step.at, endMoment: step.prediction?.showsAt }
+  const previousStep = steps[index - 1]
+  const continuesScene = previousStep?.scene === step.scene
+  return { startMoment: continuesScene ? previousStep.at : '0', endMoment: step.at }
+}
+
+type StepTextProps = {
+  readonly step: LessonStep
+  readonly index: number
+  readonly source: ValueSource
+  /** The learner's choice in the step's prediction, if there is one. */
+  readonly answer: number | undefined
+  onAnswer(choice: number): void
+}
+
+/** Renders those of a step's text, prediction and summary that it has. */
+function StepText({ step, index, source, answer, onAnswer }: StepTextProps) {
+  const { text, prediction, summary } = step
+  return (
+    <>
+      {text && (
+        <p>
+          <LessonText text={text} source={source} />
+        </p>
+      )}
+      {prediction && (
+        <PredictionView key={index} prediction={prediction} source={source} chosen={answer} onChoose={onAnswer} />
+      )}
+      {summary && (
+        <>
+          <h2>To remember</h2>
+          <ul>
+            {summary.map((line) => (
+              <li key={line}>
+                <LessonText text={line} source={source} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </>
+  )
+}
+
+function StoppedNotice() {
+  return (
+    <p role="alert">
+      You stopped the run.{' '}
+      <button type="button" className="link" onClick={resumeRuns}>
+        Run it again
+      </button>
+    </p>
   )
 }

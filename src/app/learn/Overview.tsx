@@ -35,15 +35,16 @@ function LessonLink({ lesson, number }: { readonly lesson: Lesson; readonly numb
   const { length } = lesson.steps
   const reached = progressIn(lesson.id)
   const isBegun = reached > 1 && reached < length
+  let status = `${length} steps`
+  if (isBegun) status = `Continue at step ${reached} of ${length}`
+  else if (reached >= length) status = '✓ Done'
   return (
     <li>
       <a className="card" href={`#${addressOf(lesson, isBegun ? reached - 1 : 0)}`}>
         <strong>
           {number}. {lesson.title}
         </strong>
-        <small>
-          {isBegun ? `Continue at step ${reached} of ${length}` : reached >= length ? '✓ Done' : `${length} steps`}
-        </small>
+        <small>{status}</small>
       </a>
     </li>
   )

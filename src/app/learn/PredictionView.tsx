@@ -17,21 +17,21 @@ export function PredictionView({ prediction, source, chosen, onChoose }: Props) 
   const { prompt, choices } = prediction
   const right = chosen === undefined ? undefined : rightChoiceOf(prediction, source)
   const explained = chosen === SKIPPED ? right : chosen
+  function judgeChoice(choice: number): 'right' | 'wrong' | undefined {
+    if (choice === right) return 'right'
+    return choice === chosen ? 'wrong' : undefined
+  }
   return (
     <>
       <h2>
         <LessonText text={prompt} source={source} />
       </h2>
       <div className="choices">
-        {choices.map(({ label }, n) => (
-          <button
-            key={label}
-            type="button"
-            className={n === right ? 'right' : n === chosen ? 'wrong' : undefined}
-            onClick={() => onChoose(n)}
-          >
+        {choices.map(({ label }, choice) => (
+          <button key={label} type="button" className={judgeChoice(choice)} onClick={() => onChoose(choice)}>
             <LessonText text={label} source={source} />
-            {n === right ? <strong> ✓ right</strong> : n === chosen && <strong> ✗ wrong</strong>}
+            {judgeChoice(choice) === 'right' && <strong> ✓ right</strong>}
+            {judgeChoice(choice) === 'wrong' && <strong> ✗ wrong</strong>}
           </button>
         ))}
       </div>

@@ -1,4 +1,9 @@
-// What the picture of a step shows.
+// Decides what the picture of a lesson's step shows. Usually that is the cluster at one instant, with a card for each node
+// and a strip of lanes below it. A step with a `figure` shows only some timers, nested in each other.
+//
+// Much of this file keeps the picture from giving away an answer. For example, a step asks which timeout expires first. Until
+// the learner has answered (`hidesAnswer`), the cards have no timers, the wait is gray, and the axis does not end where the
+// run does. All instants (`at`) are in ms.
 
 import { isAboutWholeRun, type Lesson, type LessonStep } from '../../analysis/learn/lesson.ts'
 import { measureOf } from '../../analysis/results/measures.ts'
@@ -13,103 +18,116 @@ import type { ClusterState, ShownNode, stateReader } from '../../drawing/cluster
 import type { StoredRun } from '../state/state.ts'
 import { stripOf } from '../timeline/strip.ts'
 
-/** A figure opens in the lab with its latest timers. */
+type Strip = ReturnType<typeof stripOf>
+
+/** A figure opens in the lab with this many of its latest timers. */
 const MAX_QUESTION_TIMERS = 3
+/** While the answer is hidden, the axis ends at this multiple of the present instant. */
+const HIDDEN_AXIS_FACTOR = 1.25
 
-/** The measure and the timers of a step's lanes. Below a cluster, those are only the timers that the step names. */
-export const questionOfStep = (lesson: Lesson, step: LessonStep): PictureQuestion => ({
-  ...lesson.picture,
-  ...step.scene.picture,
-  ...(!isAboutWholeRun(step) && { timers: step.lanes ?? [] }),
-  ...(step.figure && { timers: step.figure.timers.slice(-MAX_QUESTION_TIMERS) }),
-})
+/** Returns the measure and the timers of a step's lanes. Below a cluster, those are only the timers that the step names. */
+export function questionOfStep(lesson: Lesson, step: LessonStep): PictureQuestion {
+  const question = { ...lesson.picture, ...step.scene.picture }
+  if (step.figure) return { ...question, timers: step.figure.timers.slice(-MAX_QUESTION_TIMERS) }
+  if (isAboutWholeRun(step)) return question
+  return { ...question, timers: step.lanes ?? [] }
+}
 
-/** The ids of the timers in a step's figure, and of the highlighted one. The answer to a prediction adds its timer. */
+/** Returns the ids of the timers in a step's figure, and of the highlighted one. The answer to a prediction adds its timer. */
 export function figureOfStep(
   { figure, prediction }: LessonStep,
   hidesAnswer: boolean,
 ): { readonly nested?: readonly string[] | undefined; readonly selected?: string | undefined } {
-  const answer = hidesAnswer ? undefined : prediction?.timer
-  if (figure && answer) return { nested: [...figure.timers, answer], selected: answer }
+  const answerTimer = hidesAnswer ? undefined : prediction?.timer
+  if (figure && answerTimer) return { nested: [...figure.timers, answerTimer], selected: answerTimer }
   return { nested: figure?.timers, selected: figure?.selected }
 }
 
-/** In ms. A run ends soon after its answer, so an axis of that length would give the answer. */
-export const axisEndOf = (run: StoredRun, at: number, hidesAnswer: boolean): number =>
-  hidesAnswer && !isStepBased(run.scenario) ? Math.ceil(1.25 * at) : run.until
+/** Returns where the time axis ends, in ms. A run ends soon after its answer, so an axis of that length would give it away. */
+export function axisEndOf(run: StoredRun, at: number, hidesAnswer: boolean): number {
+  if (!hidesAnswer || isStepBased(run.scenario)) return run.until
+  return Math.ceil(HIDDEN_AXIS_FACTOR * at)
+}
 
-/** All variants, up to an instant in ms. */
-export const variantsUntil = ({ traces }: StoredRun, at: number): { open: number[]; shownUntil: number[] } => ({
-  open: [...traces.keys()],
-  shownUntil: traces.map(() => at),
-})
+/** Returns the options of a picture that draws all variants, each up to an instant. */
+export function variantsUntil({ traces }: StoredRun, at: number): { open: number[]; shownUntil: number[] } {
+  return { open: [...traces.keys()], shownUntil: traces.map(() => at) }
+}
 
-/** The lanes below the cluster at an instant in ms. */
+/** Returns the lanes below the cluster, as far as they have come at an instant. They have one group for each variant. */
 export function stripAt(
   run: StoredRun,
   at: number,
   { hidesAnswer, isBrief }: { readonly hidesAnswer: boolean; readonly isBrief: boolean },
-): ReturnType<typeof stripOf> {
-  const { scenario, readings, until } = run
-  // A healthy run says that writes do not stop, and not that this is still unknown.
-  const isHealthy =
-    scenario.world.faults.length === 0 &&
-    !isStepBased(scenario) &&
-    readings.every((each) => each[measureOf(run)]?.severity === 'none')
-  const shown = variantsUntil(run, isHealthy && !hidesAnswer ? until : at)
-  const isCompared = run.traces.length > 1
-  const strip = stripOf(run, { ...shown, hasTimers: !hidesAnswer, namesMeasure: !isCompared, isBrief })
-  // The name of a variant and the measure are too long for one line beside their lane.
-  const about = labOf(scenario).measures[measureOf(run)].column
-  const named = (lane: Lane): Lane => (isCompared && lane.kind === 'result' ? { ...lane, about } : lane)
-  const shownLane = (lane: Lane): Lane => named(hidesAnswer ? withGrayWait(lane, at) : lane)
-  const groups = strip.groups.map((each) => ({
-    ...each,
-    group: { ...each.group, lanes: each.group.lanes.map(shownLane) },
-  }))
+): Strip {
+  // A healthy run is drawn in full, so that it says that writes do not stop, and not that this is still unknown.
+  const drawnUntil = isHealthy(run) && !hidesAnswer ? run.until : at
+  const isComparison = run.traces.length > 1
+  const strip = stripOf(run, {
+    ...variantsUntil(run, drawnUntil),
+    hasTimers: !hidesAnswer,
+    namesMeasure: !isComparison,
+    isBrief,
+  })
+
+  const measureName = labOf(run.scenario).measures[measureOf(run)].column
+  function adaptLane(original: Lane): Lane {
+    const lane = hidesAnswer ? withGrayWait(original, at) : original
+    // The names of a variant and of the measure are too long for one line, so the measure becomes the lane's subtitle.
+    return isComparison && lane.kind === 'result' ? { ...lane, about: measureName } : lane
+  }
+  const groups = strip.groups.map((variant) => {
+    const lanes = variant.group.lanes.map(adaptLane)
+    return { ...variant, group: { ...variant.group, lanes } }
+  })
   return { ...strip, groups }
 }
 
-/** The color of a wait that goes on at an instant in ms would tell which timer ends it. */
+/** Returns whether a run has no fault, and the problem that it measures occurs in no variant. */
+function isHealthy(run: StoredRun): boolean {
+  if (run.scenario.world.faults.length > 0 || isStepBased(run.scenario)) return false
+  return run.readings.every((readings) => readings[measureOf(run)]?.severity === 'none')
+}
+
+/** Returns the lane with a wait that still goes on in gray, because its color would tell which timer ends it. */
 function withGrayWait(lane: Lane, at: number): Lane {
   if (lane.result?.form !== 'wait') return lane
   const gray = tones.indexOf('pending')
-  const tracks = lane.tracks.map((track) =>
-    track.to.at(-1) === at ? { ...track, tone: track.tone.map(() => gray) } : track,
-  )
+  const tracks = lane.tracks.map((track) => {
+    const isOngoing = track.to.at(-1) === at
+    return isOngoing ? { ...track, tone: track.tone.map(() => gray) } : track
+  })
   return { ...lane, tracks }
 }
 
-export const isAmong = (message: ClusterMessage, names: LessonStep['messages'] = []): boolean =>
-  names.some((name) => nameOfMessage(message).toLowerCase().includes(name.toLowerCase()))
-
-/** Without `ids`, all timers go. The place of a timer stays, so that the card keeps its size. */
-function withoutTimers({ node, card, strong, machine }: ShownNode, ids?: readonly string[]): ShownNode {
-  const isHidden = (id = ''): boolean => ids?.includes(id) ?? true
-  const shown = (row: CardRow): CardRow =>
-    row.kind === 'timer' && isHidden(row.running?.id ?? row.about)
-      ? { ...row, running: undefined, label: undefined, instead: undefined }
-      : row
-  const sections = card.sections.map((section) => ({ ...section, rows: section.rows.map(shown) }))
-  return { node, machine, card: { ...card, sections, facts: [] }, strong: strong.filter(({ id }) => !isHidden(id)) }
-}
-
-/** The state of the cluster at an instant in ms, without the timers with the ids `hidden`. While a question is open, it has none. */
+/** Returns the state of the cluster at an instant, without the timers in `hiddenTimerIds`. With `hidesAnswer`, it has none. */
 export function shownState(
-  stateAt: ReturnType<typeof stateReader>,
+  readState: ReturnType<typeof stateReader>,
   at: number,
   step: LessonStep,
   hidesAnswer: boolean,
-  hidden: readonly string[] = [],
+  hiddenTimerIds: readonly string[] = [],
 ): ClusterState {
-  const { timers, messages } = step
-  const state = stateAt(at, {
-    timers,
-    messages: (message) => isAmong(message, messages),
-  })
-  if (!hidesAnswer && hidden.length === 0) return state
-  return {
-    ...state,
-    nodes: state.nodes.map((node) => withoutTimers(node, hidesAnswer ? undefined : hidden)),
+  const state = readState(at, { timers: step.timers, messages: (message) => isAmong(message, step.messages) })
+  if (!hidesAnswer && hiddenTimerIds.length === 0) return state
+  const isHidden = (timerId = ''): boolean => hidesAnswer || hiddenTimerIds.includes(timerId)
+  return { ...state, nodes: state.nodes.map((node) => withoutTimers(node, isHidden)) }
+}
+
+/** Returns whether the name of a message contains one of `nameParts`, ignoring case: `fetch` matches `Fetch`. */
+export function isAmong(message: ClusterMessage, nameParts: LessonStep['messages'] = []): boolean {
+  return nameParts.some((part) => nameOfMessage(message).toLowerCase().includes(part.toLowerCase()))
+}
+
+/** Returns a node whose card lacks the hidden timers and its list of facts. */
+function withoutTimers(shownNode: ShownNode, isHidden: (timerId: string | undefined) => boolean): ShownNode {
+  const { node, card, strong: emphasizedTimers, machine } = shownNode
+  // The row of a timer stays and is empty, so that the card keeps its size.
+  function emptyIfHidden(row: CardRow): CardRow {
+    if (row.kind !== 'timer' || !isHidden(row.running?.id ?? row.about)) return row
+    return { ...row, running: undefined, label: undefined, instead: undefined }
   }
+  const sections = card.sections.map((section) => ({ ...section, rows: section.rows.map(emptyIfHidden) }))
+  const strong = emphasizedTimers.filter(({ id }) => !isHidden(id))
+  return { node, machine, card: { ...card, sections, facts: [] }, strong }
 }
