@@ -12,9 +12,12 @@ export function Answer() {
   const report = useDoctor((state) => state.report)
   const diagnosis = useDoctor(shownDiagnosis)
   const busy = useDoctor((state) => state.busy)
+  let content = <Invitation />
+  if (diagnosis) content = <LogAnswer diagnosis={diagnosis} />
+  else if (report) content = <FileAnswer report={report} />
   return (
     <div className="doctor-top" aria-busy={busy}>
-      {diagnosis ? <LogAnswer diagnosis={diagnosis} /> : report ? <FileAnswer report={report} /> : <Invitation />}
+      {content}
     </div>
   )
 }

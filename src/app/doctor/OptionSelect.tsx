@@ -9,13 +9,12 @@ const patches = exactVersions.toReversed()
 const releaseGroups = { 'Latest patch release': [...new Set(patches.map(minorOf))], 'Exact release': patches }
 const basisWords = { file: 'found', default: 'default', guess: 'guessed' }
 
-/** The label of the first choice. */
-export const unsetLabel = <Value,>(fact: Fact<Value> | undefined, labelOf: (value: Value) => string): string =>
-  !fact
-    ? 'Not known'
-    : fact.basis === 'option'
-      ? 'Find it in the text'
-      : `${labelOf(fact.value)} (${basisWords[fact.basis]})`
+/** Returns the label of the first choice, such as `Producer (guessed)`. */
+export function unsetLabel<Value>(fact: Fact<Value> | undefined, labelOf: (value: Value) => string): string {
+  if (!fact) return 'Not known'
+  if (fact.basis === 'option') return 'Find it in the text'
+  return `${labelOf(fact.value)} (${basisWords[fact.basis]})`
+}
 
 export type OptionProps<Value> = {
   readonly name: string

@@ -1,6 +1,8 @@
-// How the text was read, as a sentence whose values are changed in place.
+// The user has pasted a configuration or a log, and the check had to work out what it is. This sentence tells the user what
+// was concluded, such as "Read as a Java producer of Kafka 4.4." A click on a value, such as "Java producer", opens a list
+// in which the user can correct it. A value that is only a guess is marked.
 
-import { type ReactNode, useId, useState } from 'react'
+import { useId, useState } from 'react'
 import { describeReadClients } from '../../analysis/diagnose/describe.ts'
 import type { Diagnosis } from '../../analysis/diagnose/diagnosis.ts'
 import { clientOf, clients } from '../../analysis/diagnose/messages.ts'
@@ -9,77 +11,90 @@ import { type ConfigInput, isForLibrdkafka } from '../../analysis/doctor/input/t
 import { hasKnownSettings } from '../../analysis/doctor/report.ts'
 import { capitalize, withArticle } from '../../base/core/text/grammar.ts'
 import { librdkafkaVersions, newestLibrdkafka } from '../../base/kafka/librdkafka/versions.ts'
-import { configComponents } from '../../base/kafka/verdicts/types.ts'
+import { type ConfigComponent, configComponents } from '../../base/kafka/verdicts/types.ts'
 import { InlineValue } from '../review/system/InlineValue.tsx'
 import { shownDiagnosis, useDoctor } from '../state/doctor.ts'
 import { CheckOptions } from './CheckOptions.tsx'
 import { OptionSelect, ReleaseSelect, unsetLabel } from './OptionSelect.tsx'
 
+const CLIENT_COMPONENTS = ['producer', 'consumer', 'admin']
+
+/** Renders the sentence about a log, about a configuration or about both, and a button for further options. */
 export function ReadSentence() {
   const input = useDoctor((state) => state.input)
+  // There is a diagnosis if the text is read as a log.
   const diagnosis = useDoctor(shownDiagnosis)
   const hasSettings = useDoctor(({ report }) => report !== undefined && hasKnownSettings(report))
-  const [isOpened, setOpened] = useState<boolean>()
+  const [isOpenedByUser, setOpenedByUser] = useState<boolean>()
   const optionsId = useId()
-  const file = !diagnosis || hasSettings ? input : undefined
-  // If nothing was found, an option is the way to go on.
-  const isOpen = isOpened ?? file?.sections.length === 0
-  if (!file && !diagnosis) return null
+
+  const isLogWithoutSettings = diagnosis && !hasSettings
+  const config = isLogWithoutSettings ? undefined : input
+  if (!config && !diagnosis) return null
+
+  // If nothing was found, an option is the way to go on, so the options start open.
+  const hasFoundNothing = config?.sections.length === 0
+  const areOptionsOpen = isOpenedByUser ?? hasFoundNothing
   return (
     <>
       <p className="system-sentences doctor-read">
         {diagnosis && <LogSentence diagnosis={diagnosis} />}
-        {file && (
+        {config && (
           <>
             {diagnosis ? ' Its settings are read as ' : 'Read as '}
-            <FileSentence input={file} />{' '}
+            <ConfigClause config={config} />{' '}
             <button
               type="button"
               className="link"
-              aria-expanded={isOpen}
-              aria-controls={isOpen ? optionsId : undefined}
-              onClick={() => setOpened(!isOpen)}
+              aria-expanded={areOptionsOpen}
+              aria-controls={areOptionsOpen ? optionsId : undefined}
+              onClick={() => setOpenedByUser(!areOptionsOpen)}
             >
-              {isOpen ? 'Less' : 'More'}
+              {areOptionsOpen ? 'Less' : 'More'}
             </button>
           </>
         )}
       </p>
-      {file && isOpen && <CheckOptions id={optionsId} input={file} />}
+      {config && areOptionsOpen && <CheckOptions id={optionsId} input={config} />}
     </>
   )
 }
 
-/** `a Java producer of Kafka 4.4.` */
-function FileSentence({ input: { context, sections } }: { readonly input: ConfigInput }) {
-  const title = useDoctor((state) => state.section)
-  const component = useDoctor((state) => state.component)
-  const librdkafka = useDoctor((state) => state.librdkafka)
-  const to = useDoctor((state) => state.to)
-  const section = sections.find((each) => each.title === title) ?? sections.at(0)
-  const fact = section?.context.component
-  const kafka = section?.context.kafka ?? context.kafka
-  const hasSeveral = !component && new Set(sections.map((each) => each.component)).size > 1
+/** Renders `a Java producer of Kafka 4.4.` A text can have several sections, one for each client or broker. */
+function ConfigClause({ config: { context, sections } }: { readonly config: ConfigInput }) {
+  const chosenTitle = useDoctor((state) => state.section)
+  const chosenComponent = useDoctor((state) => state.component)
+  const chosenLibrdkafka = useDoctor((state) => state.librdkafka)
+  const upgradeRelease = useDoctor((state) => state.to)
+
+  const section = sections.find(({ title }) => title === chosenTitle) ?? sections.at(0)
   const isLibrdkafka = isForLibrdkafka(context, section ?? { component: 'producer' })
-  const isJavaClient = !isLibrdkafka && section && ['producer', 'consumer', 'admin'].includes(section.component)
-  const name = section ? `${isJavaClient ? 'Java ' : ''}${componentNames[section.component]}` : 'unknown component'
-  const labelOf = (each: keyof typeof componentNames): string => capitalize(componentNames[each])
+  const componentName = section ? nameComponent(section.component, isLibrdkafka) : 'unknown component'
+
+  // A fact is a value with its basis, which says whether it was found in the text, chosen, a default or a guess.
+  const componentFact = section?.context.component
+  const releaseFact = section?.context.kafka ?? context.kafka
+  const isComponentGuessed = componentFact?.basis === 'guess' || context.library.basis === 'guess'
+  const componentsInText = new Set(sections.map(({ component }) => component))
+  const checksSeveralComponents = !chosenComponent && componentsInText.size > 1
+  const mentionsUpgrade = upgradeRelease && !isLibrdkafka
+
   return (
     <>
-      {withArticle(name).slice(0, -name.length)}
-      <InlineValue text={name} isAssumed={fact?.basis === 'guess' || context.library.basis === 'guess'}>
+      {articleBefore(componentName)}
+      <InlineValue text={componentName} isAssumed={isComponentGuessed}>
         <OptionSelect
           name="Component"
           option="component"
           values={configComponents}
-          labelOf={labelOf}
-          unset={hasSeveral ? 'All in the text' : unsetLabel(fact, labelOf)}
+          labelOf={labelComponent}
+          unset={checksSeveralComponents ? 'All in the text' : unsetLabel(componentFact, labelComponent)}
         />
       </InlineValue>{' '}
       of{' '}
       <span className="system-part">
         {isLibrdkafka ? (
-          <InlineValue text={`librdkafka ${librdkafka ?? newestLibrdkafka}`}>
+          <InlineValue text={`librdkafka ${chosenLibrdkafka ?? newestLibrdkafka}`}>
             <OptionSelect
               name="librdkafka"
               option="librdkafka"
@@ -89,43 +104,58 @@ function FileSentence({ input: { context, sections } }: { readonly input: Config
             />
           </InlineValue>
         ) : (
-          <InlineValue text={`Kafka ${kafka.value}`} isAssumed={kafka.basis === 'guess'}>
-            <ReleaseSelect name="Kafka release" option="kafka" unset={unsetLabel(kafka, String)} />
+          <InlineValue text={`Kafka ${releaseFact.value}`} isAssumed={releaseFact.basis === 'guess'}>
+            <ReleaseSelect name="Kafka release" option="kafka" unset={unsetLabel(releaseFact, String)} />
           </InlineValue>
         )}
-        {to && !isLibrdkafka ? ',' : '.'}
+        {mentionsUpgrade ? ',' : '.'}
       </span>
-      {to && !isLibrdkafka && ` with an upgrade to ${to}.`}
+      {mentionsUpgrade && ` with an upgrade to ${upgradeRelease}.`}
     </>
   )
 }
 
-/** `Read as a log of a Java producer of Kafka 3.9.1.` The choice decides who wrote the lines that fit several clients. */
-function LogSentence({ diagnosis: { matches, mainMatch, kafka } }: { readonly diagnosis: Diagnosis }) {
-  const chosen = useDoctor((state) => state.client)
-  const match = matches.at(mainMatch)
-  const id = match?.message.client ?? chosen
-  const name = match ? describeReadClients(match) : id ? clientOf(id).name : 'unknown'
+/** Renders `Read as a log of a Java producer of Kafka 3.9.1.` The list decides who wrote the lines that fit several clients. */
+function LogSentence({ diagnosis }: { readonly diagnosis: Diagnosis }) {
+  const chosenClientId = useDoctor((state) => state.client)
+  // A match is a known message that was found in the log.
+  const match = diagnosis.matches.at(diagnosis.mainMatch)
+  const clientId = match?.message.client ?? chosenClientId
+
+  let clientName = 'unknown'
+  if (match) clientName = describeReadClients(match)
+  else if (clientId) clientName = clientOf(clientId).name
+
+  const isWriterUncertain = match !== undefined && (!match.isWriterShown || match.alternatives.length > 0)
   const role = match?.isRoleShown ? match.role : undefined
-  const choice: ReactNode = (
-    <InlineValue
-      text={name}
-      isAssumed={!chosen && match !== undefined && (!match.isWriterShown || match.alternatives.length > 0)}
-    >
-      <OptionSelect
-        name="Log of"
-        option="client"
-        values={clients.map((client) => client.id)}
-        labelOf={(each) => clientOf(each).name}
-        unset="Find it in the text"
-      />
-    </InlineValue>
-  )
+  const roleName = role === 'admin' ? componentNames.admin : (role ?? 'program')
+  const mentionsRelease = diagnosis.kafka && clientId === 'java'
+
   return (
     <>
-      Read as a log of {withArticle(name).slice(0, -name.length)}
-      {choice} {role === 'admin' ? componentNames.admin : (role ?? 'program')}
-      {kafka && id === 'java' && ` of Kafka ${kafka}`}.
+      Read as a log of {articleBefore(clientName)}
+      <InlineValue text={clientName} isAssumed={!chosenClientId && isWriterUncertain}>
+        <OptionSelect
+          name="Log of"
+          option="client"
+          values={clients.map((client) => client.id)}
+          labelOf={(id) => clientOf(id).name}
+          unset="Find it in the text"
+        />
+      </InlineValue>{' '}
+      {roleName}
+      {mentionsRelease && ` of Kafka ${diagnosis.kafka}`}.
     </>
   )
 }
+
+/** Returns a name such as `Java producer` or `broker`. For librdkafka, the rest of the sentence names the library. */
+function nameComponent(component: ConfigComponent, isLibrdkafka: boolean): string {
+  const isJavaClient = !isLibrdkafka && CLIENT_COMPONENTS.includes(component)
+  return isJavaClient ? `Java ${componentNames[component]}` : componentNames[component]
+}
+
+const labelComponent = (component: ConfigComponent): string => capitalize(componentNames[component])
+
+/** Returns `a ` or `an `. It is separate from the name, because only the name can be clicked. */
+const articleBefore = (name: string): string => withArticle(name).slice(0, -name.length)

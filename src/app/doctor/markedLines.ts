@@ -23,7 +23,16 @@ function linesAfterEdit(lines: readonly number[], oldText: string, newText: stri
   while (head + tail < common && before.at(-1 - tail) === after.at(-1 - tail)) tail++
   const added = after.length - before.length
   const isOneLine = added === 0 && head + tail === common - 1
-  return lines.flatMap((line) => (line <= head || isOneLine ? line : line > before.length - tail ? line + added : []))
+  if (isOneLine) return [...lines]
+
+  const newLines: number[] = []
+  for (const line of lines) {
+    const isAboveEdit = line <= head
+    const isBelowEdit = line > before.length - tail
+    if (isAboveEdit) newLines.push(line)
+    else if (isBelowEdit) newLines.push(line + added)
+  }
+  return newLines
 }
 
 useDoctor.subscribe(({ text }, before) => {

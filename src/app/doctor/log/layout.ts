@@ -88,16 +88,21 @@ function startOf(
   const timer = chosen?.kind === 'timer' ? chosen : timers.toSorted((a, b) => a.from - b.from).at(0)
   if (!timer || timer.from < axis.view.from || timer.from > axis.view.to) return undefined
   const [time, x] = [formatClock(timeline, timer.from), axis.x(timer.from)]
-  const count = timers.filter(({ from }) => formatClock(timeline, from) === time).length
-  const ofLine = timers.length === 1 ? '' : ` of line ${timer.line}`
-  const one = `The timer${ofLine}`
-  const text = timer.isSinceSend
-    ? `The request${ofLine} was sent here`
-    : `${count === 1 ? one : count === 2 && timers.length === 2 ? 'Both timers' : `${count} timers`} started here`
+  const startedCount = timers.filter(({ from }) => formatClock(timeline, from) === time).length
+  const text = describeStart(timer, startedCount, timers.length)
   const size = Math.min(textWidth(`${time} ${text}`, FONT), axis.width)
   const endsAtRight = x + size > axis.width && x > axis.width / 2
   const left = Math.max(Math.min(endsAtRight ? x - size : x, axis.width - size), 0)
   return { at: timer.from, x, time, text, left, right: Math.min(left + size, axis.width), endsAtRight }
+}
+
+/** Returns the label of the dashed line. `startedCount` of the picture's `timerCount` timers started at that time. */
+function describeStart(timer: LogPictureEntry, startedCount: number, timerCount: number): string {
+  const ofLine = timerCount === 1 ? '' : ` of line ${timer.line}`
+  if (timer.isSinceSend) return `The request${ofLine} was sent here`
+  if (startedCount === 1) return `The timer${ofLine} started here`
+  if (startedCount === 2 && timerCount === 2) return 'Both timers started here'
+  return `${startedCount} timers started here`
 }
 
 /** The first free place: after the entries, on a bar, or before an entry. */
