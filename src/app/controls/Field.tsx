@@ -1,3 +1,9 @@
+// The text field for a number, such as a timeout. It passes the text to its owner, which parses it and changes the scenario.
+//
+// The text applies on Enter, on leaving the field, or after a pause in typing. Invalid text stays as it was typed and shows
+// an error, while the last valid value remains in effect. A duration can keep its unit: if the field shows "30 s" and the
+// user types "20", the owner gets "20 s". So there are two texts, the one that is typed and the one that is meant.
+
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
 import { readableDuration, type TimeUnit } from '../../base/scenario/inputs/readableValue.ts'
@@ -14,10 +20,13 @@ type Props = {
   readonly label: string
   /** The value's path in the scenario. Invalid input is stored under this key. */
   readonly path: string
-  /** The current value: formatted in `shown`, digits only in `plain`. */
+  /** The current value as the user reads it, such as `30 s`. */
   readonly shown: string
+  /** The same value as digits, such as `30000`. It is empty if there is no value. */
   readonly plain: string
+  /** Highlights the value as edited. */
   readonly changed?: boolean
+  /** A fixed unit that stands beside the field. */
   readonly unit?: string
   /** The unit of a duration that is part of `shown`. A number that replaces the text keeps it. */
   readonly timeUnit?: TimeUnit | undefined
@@ -30,75 +39,90 @@ type Props = {
   readonly errorId?: string | undefined
 }
 
+/** The value that the user types over, and its unit if it is a duration. Both decide the unit of a bare number. */
+type ReplacedValue = { readonly timeUnit: TimeUnit | undefined; readonly value: number }
+
 /** Values with more characters than this get a wider field. */
 const LONG_VALUE_LENGTH = 10
+/** A unit beside the field counts as this many characters. */
+const UNIT_LENGTH = 3
 
-/** The number in a text with any unit, or NaN. The field's owner checks whether the unit fits. */
-function typedNumber(text: string, isRate: boolean): number {
-  const readings = (isRate ? (['/s'] as const) : (['ms', 'bytes'] as const)).map((unit) =>
-    parseTypedNumber(text, { unit, name: '', isInterval: true, allowsFraction: true }),
-  )
-  return readings.find((reading) => 'value' in reading)?.value ?? Number.NaN
-}
-
-/** A number field. Its text applies on Enter, on leaving it, or after a pause. Invalid input stays as typed and shows an error, while the last valid value remains in effect. */
 export function Field(props: Props) {
-  const { label, path, shown, plain, changed, unit, placeholder, onText, onFocus, showsProblem = true } = props
-  const error = useAppState((state) => state.draft.invalidInputs[path]?.text)
+  const { label, path, shown, plain, unit, placeholder, onText, onFocus, showsProblem = true } = props
+  const invalidText = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const problem = useProblem(path)
-  const [typing, setTyping] = useState<string>()
-  const typed = useTypedText(onText)
-  const id = useId()
-  const isRate = unit === '/s' || shown.endsWith('/s')
-  const [isPointed, setPointed] = useState(false)
+  // It is undefined unless the user is typing.
+  const [typedText, setTypedText] = useState<string>()
+  // This calls `onText` after a pause, or at once on `flush`.
+  const pendingText = useTypedText(onText)
+  const ownErrorId = useId()
+  const [isHovered, setHovered] = useState(false)
   const [isFocused, setFocused] = useState(false)
-  // The unit stays while the user types, although the value that is applied meanwhile can have another one.
-  const current = { timeUnit: props.timeUnit, value: plain === '' ? Infinity : Number(plain) }
-  const [beforeTyping, setBeforeTyping] = useState(current)
-  const replaced = typing === undefined ? current : beforeTyping
-  const { timeUnit } = replaced
-  const meant = useRef('')
-  // If the value changes elsewhere during typing, for example by undo, show the new value.
-  useEffect(() => {
-    if (error === undefined && typedNumber(meant.current, isRate) !== Number(plain)) setTyping(undefined)
-  }, [plain, error, isRate])
-  const shownUnit = unit ?? (timeUnit && typing !== undefined && unitOfTyped(typing, timeUnit, replaced.value))
 
-  const type = (text: string): void => {
-    meant.current =
-      timeUnit && text.trim() !== '' && unitOfTyped(text, timeUnit, replaced.value) === 's' ? `${text.trim()} s` : text
-    setBeforeTyping(replaced)
-    setTyping(text)
-    typed.type(meant.current)
+  // The unit stays while the user types, although the value that is applied meanwhile can have another one.
+  const currentValue: ReplacedValue = { timeUnit: props.timeUnit, value: plain === '' ? Infinity : Number(plain) }
+  const [valueBeforeTyping, setValueBeforeTyping] = useState(currentValue)
+  const replaced = typedText === undefined ? currentValue : valueBeforeTyping
+  const meantText = useRef('')
+
+  // If the value changes elsewhere during typing, for example by Undo, the field shows the new value.
+  const isRate = unit === '/s' || shown.endsWith('/s')
+  useEffect(() => {
+    if (invalidText !== undefined) return
+    if (parseNumber(meantText.current, isRate) !== Number(plain)) setTypedText(undefined)
+  }, [plain, invalidText, isRate])
+
+  function enterText(text: string): void {
+    const meansSeconds = text.trim() !== '' && inferTimeUnit(text, replaced) === 's'
+    meantText.current = meansSeconds ? `${text.trim()} s` : text
+    setValueBeforeTyping(replaced)
+    setTypedText(text)
+    pendingText.type(meantText.current)
   }
-  const apply = (text: string): void => {
-    type(text)
-    typed.flush()
+
+  function confirmText(): void {
+    pendingText.flush()
+    // A number that was taken as seconds then says so. Any other text stays as it was typed.
+    if (typedText !== meantText.current) setTypedText(undefined)
+    endGesture()
   }
-  const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
-    const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : undefined
-    const value = typedNumber(typing === undefined ? plain : meant.current, isRate)
-    if (event.key === 'Enter') {
-      typed.flush()
-      // A number that was taken as seconds then says so. Any other text stays as it was typed.
-      if (typing !== meant.current) setTyping(undefined)
-      endGesture()
-    } else if (event.key === 'Escape' && error !== undefined) {
-      typed.cancel()
-      // The dialog around the field stays open.
-      event.preventDefault()
-      discardInvalidInput(path)
-      setTyping(undefined)
-    } else if (direction !== undefined && Number.isFinite(value) && plain !== '') {
-      event.preventDefault()
-      apply((timeUnit ? readableDuration : String)(steppedValue(value, direction)))
-    }
+
+  function discardInvalidText(event: KeyboardEvent): void {
+    pendingText.cancel()
+    // The dialog around the field stays open.
+    event.preventDefault()
+    discardInvalidInput(path)
+    setTypedText(undefined)
   }
+
+  function stepValue(event: KeyboardEvent, direction: 1 | -1): void {
+    const value = parseNumber(typedText === undefined ? plain : meantText.current, isRate)
+    if (!Number.isFinite(value) || plain === '') return
+    event.preventDefault()
+    const nextValue = steppedValue(value, direction)
+    enterText(replaced.timeUnit ? readableDuration(nextValue) : String(nextValue))
+    pendingText.flush()
+  }
+
+  function handleKey(event: KeyboardEvent): void {
+    if (event.key === 'Enter') confirmText()
+    else if (event.key === 'Escape' && invalidText !== undefined) discardInvalidText(event)
+    else if (event.key === 'ArrowUp') stepValue(event, 1)
+    else if (event.key === 'ArrowDown') stepValue(event, -1)
+  }
+
+  const userText = typedText ?? invalidText
+  const visibleText = userText ?? shown
+  const inferredUnit = typedText === undefined ? undefined : inferTimeUnit(typedText, replaced)
+  const unitBeside = unit ?? inferredUnit
+  const hasTypedUnit = /[a-z]/i.test(userText ?? '')
+  const idOfOwnError = problem ? ownErrorId : undefined
+
   return (
     <>
-      <span className="field" onPointerEnter={() => setPointed(true)} onPointerLeave={() => setPointed(false)}>
+      <span className="field" onPointerEnter={() => setHovered(true)} onPointerLeave={() => setHovered(false)}>
         <input
-          className={`number${changed ? ' changed' : ''}${shown.length + (unit ? 3 : 0) > LONG_VALUE_LENGTH ? ' long' : ''}`}
+          className={chooseInputClass(props)}
           type="text"
           name={path}
           inputMode={shown.endsWith('s') ? 'text' : 'numeric'}
@@ -106,9 +130,9 @@ export function Field(props: Props) {
           spellCheck={false}
           aria-label={label}
           aria-invalid={problem !== undefined}
-          aria-describedby={showsProblem ? problem && id : props.errorId}
+          aria-describedby={showsProblem ? idOfOwnError : props.errorId}
           placeholder={placeholder}
-          value={typing ?? error ?? shown}
+          value={visibleText}
           onMouseDown={focusWithoutCaret}
           onFocus={({ target }) => {
             // A value is usually replaced, and not edited.
@@ -118,21 +142,44 @@ export function Field(props: Props) {
           }}
           onBlur={() => {
             setFocused(false)
-            typed.flush()
-            setTyping(undefined)
+            pendingText.flush()
+            setTypedText(undefined)
             endGesture()
           }}
-          onChange={(event) => type(event.target.value)}
-          // React reports no change if the text is typed over with the same one. The user has still stated the value.
-          onInput={({ currentTarget: { value } }) => value === (typing ?? error ?? shown) && type(value)}
-          onKeyDown={keyed}
+          onChange={(event) => enterText(event.target.value)}
+          onInput={({ currentTarget }) => {
+            // React reports no change if the text is typed over with the same one. The user has still stated the value.
+            if (currentTarget.value === visibleText) enterText(visibleText)
+          }}
+          onKeyDown={handleKey}
         />
-        {shownUnit && !/[a-z]/i.test(typing ?? error ?? '') && (
-          <span className={isRate ? 'unit' : `unit ${shownUnit}`}>{shownUnit}</span>
-        )}
-        {(isPointed || isFocused) && <SweepButton path={path} />}
+        {unitBeside && !hasTypedUnit && <span className={isRate ? 'unit' : `unit ${unitBeside}`}>{unitBeside}</span>}
+        {(isHovered || isFocused) && <SweepButton path={path} />}
       </span>
-      {problem && showsProblem && <FieldError id={id} path={path} />}
+      {problem && showsProblem && <FieldError id={ownErrorId} path={path} />}
     </>
   )
+}
+
+/** Returns the unit that a typed duration is taken to have. Undefined if the field does not hold a duration. */
+function inferTimeUnit(text: string, { timeUnit, value }: ReplacedValue): TimeUnit | undefined {
+  return timeUnit && unitOfTyped(text, timeUnit, value)
+}
+
+/** Returns the number in a text with any unit, such as 2000 for `2 s`, or NaN. The owner checks whether the unit fits. */
+function parseNumber(text: string, isRate: boolean): number {
+  const possibleUnits = isRate ? (['/s'] as const) : (['ms', 'bytes'] as const)
+  for (const unit of possibleUnits) {
+    const parsed = parseTypedNumber(text, { unit, name: '', isInterval: true, allowsFraction: true })
+    if ('value' in parsed) return parsed.value
+  }
+  return Number.NaN
+}
+
+function chooseInputClass({ shown, unit, changed }: Props): string {
+  const length = unit ? shown.length + UNIT_LENGTH : shown.length
+  let className = 'number'
+  if (changed) className += ' changed'
+  if (length > LONG_VALUE_LENGTH) className += ' long'
+  return className
 }

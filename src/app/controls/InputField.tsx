@@ -68,12 +68,13 @@ export function InputField({
       </select>
     )
   }
-  const shown = value === undefined ? '' : isPlain ? formatFieldValue(value) : readableValue(input, value)
+  let valueText = ''
+  if (value !== undefined) valueText = isPlain ? formatFieldValue(value) : readableValue(input, value)
   return (
     <Field
       label={label}
       path={path}
-      shown={shown}
+      shown={valueText}
       changed={isChanged}
       plain={String(value ?? '')}
       timeUnit={bounds.unit === 'ms' && !isPlain ? timeUnitOf(Number(value ?? 0)) : undefined}

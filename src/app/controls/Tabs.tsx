@@ -13,9 +13,9 @@ type Props<Tab extends string> = {
 /** A tab list. The arrow keys change the tab. */
 export function Tabs<Tab extends string>({ label, titles, tabs, current, panel, onChange }: Props<Tab>) {
   const onKeyDown = (event: KeyboardEvent): void => {
-    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
-    if (step === 0) return
+    if (event.key !== 'ArrowRight' && event.key !== 'ArrowLeft') return
     event.preventDefault()
+    const step = event.key === 'ArrowRight' ? 1 : -1
     const tab = tabs[(tabs.indexOf(current) + step + tabs.length) % tabs.length]
     onChange(tab)
     document.getElementById(`tab-${tab}`)?.focus()

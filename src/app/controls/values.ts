@@ -12,9 +12,10 @@ export const formatFieldValue = (value: Value): string =>
 /** The slider's step size near a value: a round number that is a few percent of it, and at least 1. */
 function stepSizeAt(value: number): number {
   if (value <= 10) return 1
-  const size = 10 ** Math.floor(Math.log10(value))
-  const grain = value < 2 * size ? size / 20 : value < 5 * size ? size / 10 : size / 5
-  return Math.max(1, grain)
+  const powerOfTen = 10 ** Math.floor(Math.log10(value))
+  if (value < 2 * powerOfTen) return Math.max(1, powerOfTen / 20)
+  if (value < 5 * powerOfTen) return powerOfTen / 10
+  return powerOfTen / 5
 }
 
 /** The nearest value that a slider stops at. */
@@ -64,9 +65,12 @@ export function valueAfterKey(key: string, value: number, from: number, to: numb
   const way = Object.hasOwn(KEYS, key) ? KEYS[key] : undefined
   if (way === undefined) return undefined
   const [direction, tenths] = way
-  const step = nextValue(value, direction)
-  const far = valueAtPosition(sliderPosition(value, from, to) + (direction * tenths * SLIDER_STEPS) / 10, from, to)
-  const target = tenths === 0 ? step : direction > 0 ? Math.max(far, step) : Math.min(far, step)
+  let target = nextValue(value, direction)
+  if (tenths > 0) {
+    const jumpPosition = sliderPosition(value, from, to) + (direction * tenths * SLIDER_STEPS) / 10
+    const jumpValue = valueAtPosition(jumpPosition, from, to)
+    target = direction > 0 ? Math.max(jumpValue, target) : Math.min(jumpValue, target)
+  }
   return Math.min(Math.max(target, from), to)
 }
 

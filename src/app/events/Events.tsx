@@ -267,11 +267,12 @@ type LineProps = {
 function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) {
   const { variant, row, at, description } = lineOf(run, events, line)
   const name = variantName(run.scenario, variant)
+  const chosenClass = exact ? 'line chosen' : 'line near'
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list box has the keys of all its lines.
     <div
       id={`line-${line}`}
-      className={`line${chosen ? (exact ? ' chosen' : ' near') : ''}`}
+      className={chosen ? chosenClass : 'line'}
       role="option"
       aria-selected={chosen}
       aria-setsize={events.length}

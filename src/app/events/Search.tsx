@@ -13,16 +13,18 @@ type SearchProps = {
   readonly onCycle: (direction: 1 | -1) => void
 }
 
+/** Returns `3 of 12` if the selected line is a match, or else only `12`. */
+function describeMatches(matchingLines: readonly number[], selectedLine: number): string {
+  if (matchingLines.length === 0) return 'no matches'
+  const total = formatNumber(matchingLines.length)
+  const selectedIndex = matchingLines.indexOf(selectedLine)
+  return selectedIndex >= 0 ? `${formatNumber(selectedIndex + 1)} of ${total}` : total
+}
+
 /** The search field of the event list. It shows the number of matches and which one is selected. */
 export function Search({ text, found, total, here, onText, onCycle }: SearchProps) {
   const from = useRef<Element>(null)
-  const nth = found.indexOf(here) + 1
-  const count =
-    found.length === 0
-      ? 'no matches'
-      : nth > 0
-        ? `${formatNumber(nth)} of ${formatNumber(found.length)}`
-        : formatNumber(found.length)
+  const count = describeMatches(found, here)
   const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === 'Enter') onCycle(event.shiftKey ? -1 : 1)
     if (event.key !== 'Escape') return

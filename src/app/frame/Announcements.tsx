@@ -40,13 +40,13 @@ function useUndoAnnouncement(): string {
         if (now.draft === was.draft) return
         const isUndo = now.draft === was.past.at(-1)?.draft && now.future[0]?.draft === was.draft
         const isRedo = now.draft === was.future[0]?.draft && now.past.at(-1)?.draft === was.draft
-        const done = isUndo ? 'Undo' : isRedo ? 'Redo' : undefined
         setWords('')
-        if (done)
-          import('./describeEdit.ts').then(
-            ({ describeEdit }) => setWords(`${done}: ${describeEdit(was.draft.scenario, now.draft.scenario)}`),
-            reportLoadError,
-          )
+        if (!isUndo && !isRedo) return
+        const action = isUndo ? 'Undo' : 'Redo'
+        import('./describeEdit.ts').then(
+          ({ describeEdit }) => setWords(`${action}: ${describeEdit(was.draft.scenario, now.draft.scenario)}`),
+          reportLoadError,
+        )
       }),
     [],
   )

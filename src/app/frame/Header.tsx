@@ -47,9 +47,10 @@ export function Header() {
 function LeaveButton() {
   const isLearning = usePanels(({ learn }) => learn !== undefined)
   const isReviewed = useAppState(isReview)
+  const scenarioScreen = isReviewed ? 'the review' : 'the lab'
   return (
     <button type="button" className="leave-screen" onClick={leaveScreen}>
-      Back to {isLearning ? 'Learn' : isReviewed ? 'the review' : 'the lab'}
+      Back to {isLearning ? 'Learn' : scenarioScreen}
     </button>
   )
 }

@@ -1,3 +1,12 @@
+// The column beside the picture. It shows one of these tabs:
+//
+//   Why           what has led to the result, with a state machine below it
+//   What to set   the advice
+//   Events        the list of all events
+//   Claims        the statements of the KIP or the ticket that the example is about, if the user has opened those
+//
+// While a timer is selected in the picture, its help covers the tabs. During a sweep, the only tab is "Safe range".
+
 import { Activity, lazy, useState } from 'react'
 import { hasMachinesInCluster } from '../../analysis/results/story/contrastMoment.ts'
 import { Lazy } from '../controls/Lazy.tsx'
@@ -25,38 +34,46 @@ const titles: { readonly [tab in SideTab]: string } = {
   events: 'Events',
 }
 
-const runTabs = ['why', 'advice', 'events'] as const
+const usualTabs = ['why', 'advice', 'events'] as const
 
-/** The column beside the picture. It shows one thing: Why with the state machine, the advice, the events, or a timer's help. */
 export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   const isSweep = useShowsSafeRange()
-  const number = useAppState(({ draft }) => documentOf(draft.scenario))
-  const hasClaims = usePanels(({ tab, claim }) => tab === 'claims' || claim !== undefined) && number !== undefined
+  // For example, `KIP-601`.
+  const documentNumber = useAppState(({ draft }) => documentOf(draft.scenario))
+  const wantsClaims = usePanels(({ tab, claim }) => tab === 'claims' || claim !== undefined)
+
   // A sweep has no events, and its result takes the place of Why.
-  const tabs: readonly SideTab[] = isPrinting || isSweep ? ['why'] : hasClaims ? ['claims', ...runTabs] : runTabs
-  const current = usePanels(
-    ({ tab, timer }) => tabs.find((each) => each === (tab === 'timer' ? timer?.replaces : tab)) ?? 'why',
-  )
+  const hasOnlyWhy = isPrinting || isSweep
+  const tabs = listTabs(hasOnlyWhy, wantsClaims && documentNumber !== undefined)
+  const currentTab = usePanels((panels) => {
+    // The tab that a timer's help covers stays the current one.
+    const wantedTab = panels.tab === 'timer' ? panels.timer?.replaces : panels.tab
+    return tabs.find((tab) => tab === wantedTab) ?? 'why'
+  })
+
   const timer = useSelectedTimer()
-  const help = useOnDemand(timerColumn, timer !== undefined)
-  const hasTimer = timer && help && !isPrinting && !isSweep
-  const shown = hasTimer ? 'timer' : current
+  const timerModule = useOnDemand(timerColumn, timer !== undefined)
+  const showsTimerHelp = timer && timerModule && !hasOnlyWhy
+  const content = showsTimerHelp ? 'timer' : currentTab
+
   const comparesMachines = useAppState(({ run }) => run !== undefined && hasMachinesInCluster(run))
-  const hasMachine = !isSweep && (shown === 'why' || (shown === 'claims' && comparesMachines))
-  // Once opened, the event list keeps its search and filters while another tab is shown.
-  const [hasEvents, setHasEvents] = useState(false)
-  if (current === 'events' && !hasEvents) setHasEvents(true)
+  const isAboutMachine = content === 'why' || (content === 'claims' && comparesMachines)
+
+  // Once opened, the event list stays mounted, so that it keeps its search and filters while another tab is shown.
+  const [wereEventsOpened, setEventsOpened] = useState(false)
+  if (currentTab === 'events' && !wereEventsOpened) setEventsOpened(true)
+
   return (
     <div className="side" ref={trackTop}>
-      <div className="side-column" data-tab={shown}>
-        {hasTimer ? (
-          <help.TimerColumn timer={timer} covered={titles[current]} />
+      <div className="side-column" data-tab={content}>
+        {showsTimerHelp ? (
+          <timerModule.TimerColumn timer={timer} covered={titles[currentTab]} />
         ) : (
           <Tabs
             label="Side panel"
             titles={isSweep ? { ...titles, why: 'Safe range' } : titles}
             tabs={tabs}
-            current={current}
+            current={currentTab}
             panel="side-panel"
             onChange={(tab) => usePanels.setState({ tab })}
           />
@@ -64,33 +81,33 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
         <div
           role="tabpanel"
           id="side-panel"
-          aria-labelledby={`tab-${current}`}
+          aria-labelledby={`tab-${currentTab}`}
           className="side-panel"
-          hidden={hasTimer}
+          hidden={showsTimerHelp}
         >
-          {shown === 'why' && (isSweep ? <SweepPanel /> : <Why />)}
-          {shown === 'advice' && <WhatToSet />}
-          {shown === 'claims' && (
+          {content === 'why' && (isSweep ? <SweepPanel /> : <Why />)}
+          {content === 'advice' && <WhatToSet />}
+          {content === 'claims' && (
             <Lazy>
-              <DocumentEntry number={number} />
+              <DocumentEntry number={documentNumber} />
             </Lazy>
           )}
           {isPrinting && <ChangeList />}
-          {hasEvents && (
-            <Activity mode={shown === 'events' ? 'visible' : 'hidden'}>
+          {wereEventsOpened && (
+            <Activity mode={content === 'events' ? 'visible' : 'hidden'}>
               <Lazy>
                 <Events />
               </Lazy>
             </Activity>
           )}
         </div>
-        {hasMachine && <StateMachine />}
+        {isAboutMachine && !isSweep && <StateMachine />}
       </div>
     </div>
   )
 }
 
-/** The column while a timeout is chosen. It has only one thing to show, so it has no tabs. */
+/** Renders the column while the user chooses a value for a timeout. It shows only the suggested value, so it has no tabs. */
 export const SuggestionColumn = () => (
   <div className="side" ref={trackTop}>
     <div className="side-column">
@@ -101,17 +118,26 @@ export const SuggestionColumn = () => (
   </div>
 )
 
-/** Tells the column how far down the window it starts, so that it can end where the window does. */
-function trackTop(side: HTMLDivElement): () => void {
-  const update = (): void => side.style.setProperty('--side-top', `${Math.max(side.getBoundingClientRect().top, 0)}px`)
-  update()
-  const observer = new ResizeObserver(update)
-  for (const element of [side, document.body]) observer.observe(element)
-  addEventListener('scroll', update, { passive: true })
-  return () => {
-    observer.disconnect()
-    removeEventListener('scroll', update)
-  }
+const SweepPanel = () => <WithSweep show={({ SweepResult }) => <SweepResult />} />
+
+function listTabs(hasOnlyWhy: boolean, hasClaims: boolean): readonly SideTab[] {
+  if (hasOnlyWhy) return ['why']
+  return hasClaims ? ['claims', ...usualTabs] : usualTabs
 }
 
-const SweepPanel = () => <WithSweep show={({ SweepResult }) => <SweepResult />} />
+/** Tells the column's CSS how far down the window it starts, so that it can end where the window does. Returns the cleanup. */
+function trackTop(column: HTMLDivElement): () => void {
+  function updateTop(): void {
+    const topPx = Math.max(column.getBoundingClientRect().top, 0)
+    column.style.setProperty('--side-top', `${topPx}px`)
+  }
+  updateTop()
+  const observer = new ResizeObserver(updateTop)
+  observer.observe(column)
+  observer.observe(document.body)
+  addEventListener('scroll', updateTop, { passive: true })
+  return () => {
+    observer.disconnect()
+    removeEventListener('scroll', updateTop)
+  }
+}

@@ -22,7 +22,8 @@ function size(): ScreenSize {
 
 function sizeNow(): ScreenSize {
   if (matches(LOW)) return 'narrow'
-  return matches(WIDE) ? 'wide' : matches(MIDDLE) ? 'middle' : 'narrow'
+  if (matches(WIDE)) return 'wide'
+  return matches(MIDDLE) ? 'middle' : 'narrow'
 }
 
 function subscribe(changed: () => void): () => void {

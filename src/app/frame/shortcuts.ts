@@ -1,4 +1,7 @@
-// Global keyboard shortcuts. Fields, buttons and lists keep their own keys. Letter shortcuts can be turned off.
+// The keyboard shortcuts of the whole page, such as + to zoom in and Space to play.
+//
+// A focused element keeps the keys that it needs. For example, Space presses a focused button and does not start playback,
+// but + still zooms. The user can turn off the shortcuts that are letters.
 
 import { focusSearch } from '../events/focusSearch.ts'
 import { navigateToScreen } from '../state/addressBar.ts'
@@ -11,14 +14,23 @@ import { toggleAxis } from '../state/view/view.ts'
 import { stepBy } from '../timeline/cursor/stepping.ts'
 import { centerSelection, fitAll, panBy, zoomIn, zoomOut } from '../timeline/zoom.ts'
 
-const PAN = 0.15
-
 type KeyAction = (event: KeyboardEvent) => void
 
-const panEarlier: KeyAction = () => panBy(-PAN)
-const panLater: KeyAction = () => panBy(PAN)
+/** Shortcuts that a component registers. Each overrides the default for its key while `when` returns true. */
+export type ConditionalShortcuts = { readonly [key: string]: { readonly when: () => boolean; readonly act: KeyAction } }
 
-/** Shortcuts that are not letters. They are always enabled. */
+/** An action is undefined if there is no such step. */
+export type UndoActions = Record<'undo' | 'redo', (() => void) | undefined>
+
+/** One key press moves the picture by this share of its width. */
+const PAN_SHARE = 0.15
+
+const panEarlier: KeyAction = () => panBy(-PAN_SHARE)
+const panLater: KeyAction = () => panBy(PAN_SHARE)
+const stepBackAlongLane: KeyAction = () => stepBy(-1, true)
+const stepForwardAlongLane: KeyAction = () => stepBy(1, true)
+
+/** Shortcuts that are not letters. They are always enabled. `stepBy` selects the previous or the next event. */
 const nonLetterShortcuts: { readonly [key: string]: KeyAction } = {
   '+': zoomIn,
   '=': zoomIn,
@@ -27,10 +39,11 @@ const nonLetterShortcuts: { readonly [key: string]: KeyAction } = {
   Home: fitAll,
   ',': () => stepBy(-1),
   '.': () => stepBy(1),
-  '<': () => stepBy(-1, true),
-  ';': () => stepBy(-1, true),
-  '>': () => stepBy(1, true),
-  ':': () => stepBy(1, true),
+  // Shift turns the comma and the period into < and > on some keyboards, and into ; and : on others.
+  '<': stepBackAlongLane,
+  ';': stepBackAlongLane,
+  '>': stepForwardAlongLane,
+  ':': stepForwardAlongLane,
   '/': focusSearch,
   ' ': playOrPause,
   Enter: (event) => stepBy(event.shiftKey ? -1 : 1),
@@ -54,88 +67,90 @@ const letterShortcuts: { readonly [key: string]: KeyAction } = {
   p: () => navigateToScreen('examples'),
 }
 
-/** Shortcuts that a component registers. Each overrides the default for its key while `when` returns true. */
-export type ConditionalShortcuts = { readonly [key: string]: { readonly when: () => boolean; readonly act: KeyAction } }
+/** Elements that take text input or handle keys themselves. */
+const FIELD_SELECTOR = 'input, select, textarea, [contenteditable], dialog'
+/** Elements that Space or Enter activates. */
+const BUTTON_SELECTOR = 'button, a, summary, label'
 
 let registeredShortcuts: ConditionalShortcuts = {}
 
+/** Starts listening for shortcuts. Returns a function that stops listening. */
+export function listenForShortcuts(showHelp: () => void): () => void {
+  return listenForKeys((event) => findAction(event, showHelp))
+}
+
+/**
+ * Starts listening only for Undo and Redo, for a screen without the other shortcuts. By default, they use the scenario's
+ * history. Returns a function that stops listening.
+ */
+export function listenForUndo(history?: UndoActions): () => void {
+  return listenForKeys((event) => (hasCommandKey(event) ? findUndoAction(event, history) : undefined))
+}
+
 /** Replaces the registered shortcuts. Returns a function that removes them. */
-export function registerShortcuts(keys: ConditionalShortcuts): () => void {
-  registeredShortcuts = keys
+export function registerShortcuts(shortcuts: ConditionalShortcuts): () => void {
+  registeredShortcuts = shortcuts
   return () => {
     registeredShortcuts = {}
   }
 }
 
-/** Elements that take text input or handle keys themselves. */
-const FIELD_SELECTOR = 'input, select, textarea, [contenteditable], dialog, [role=listbox]'
-/** Elements that Space or Enter activates. */
-const BUTTON_SELECTOR = 'button, a, summary, label'
-
-function isHandledElsewhere(event: KeyboardEvent): boolean {
-  const target = event.target instanceof Element ? event.target : undefined
-  if (event.defaultPrevented || document.querySelector('dialog[open]') !== null) return true
-  if (target?.closest('[popover]')) return true
-  const pressed = event.key === ' ' || event.key === 'Enter'
-  if (pressed && target?.closest(BUTTON_SELECTOR)) return true
-  const slider = target instanceof HTMLInputElement && target.type === 'range'
-  if (slider) return event.key.startsWith('Arrow') || event.key === 'Home'
-  return target?.closest(FIELD_SELECTOR) !== null && target !== undefined && !isIgnoredByList(event, target)
-}
-
-/** Whether a key pressed in a list box is left to the global shortcuts. */
-const isIgnoredByList = (event: KeyboardEvent, target: Element): boolean =>
-  target.closest('[role=listbox]') !== null && !event.key.startsWith('Arrow') && event.key !== 'Home'
-
-/** Starts listening for shortcuts. Returns a function that stops listening. */
-export function listenForShortcuts(help: () => void): () => void {
-  const keyed = (event: KeyboardEvent) => {
-    const act = actionFor(event, help)
-    if (act === undefined) return
+function listenForKeys(chooseAction: (event: KeyboardEvent) => KeyAction | undefined): () => void {
+  function handleKey(event: KeyboardEvent): void {
+    const action = chooseAction(event)
+    if (!action) return
     event.preventDefault()
-    act(event)
+    action(event)
   }
-  window.addEventListener('keydown', keyed)
-  return () => window.removeEventListener('keydown', keyed)
+  window.addEventListener('keydown', handleKey)
+  return () => window.removeEventListener('keydown', handleKey)
 }
 
-function actionFor(event: KeyboardEvent, help: () => void): KeyAction | undefined {
-  // Many keyboard layouts need AltGr or Option to type a bracket.
-  const composed = event.altKey && (event.key === '[' || event.key === ']')
-  if ((event.ctrlKey || event.metaKey) && !composed) return undoOrRedo(event)
-  if ((event.altKey && !composed) || isHandledElsewhere(event)) return undefined
-  if (event.key === '?') return help
-  const own = Object.hasOwn(registeredShortcuts, event.key) ? registeredShortcuts[event.key] : undefined
-  if (own?.when()) return own.act
-  if (event.key === 'Escape') return isPlaybackUnfinished(appState()) ? showWholeRun : undefined
-  const letter = appState().letters ? letterShortcuts[event.key.toLowerCase()] : undefined
-  return letter ?? (Object.hasOwn(nonLetterShortcuts, event.key) ? nonLetterShortcuts[event.key] : undefined)
+/** Returns what a key does, or undefined if it is left to the browser or the focused element. */
+function findAction(event: KeyboardEvent, showHelp: () => void): KeyAction | undefined {
+  const { key } = event
+  // Many keyboard layouts need AltGr or Option to type a bracket, so those do not count as modifiers then.
+  const isComposedBracket = event.altKey && (key === '[' || key === ']')
+  if (!isComposedBracket) {
+    if (hasCommandKey(event)) return findUndoAction(event)
+    if (event.altKey) return undefined
+  }
+  if (isHandledElsewhere(event)) return undefined
+  if (key === '?') return showHelp
+
+  const registered = Object.hasOwn(registeredShortcuts, key) ? registeredShortcuts[key] : undefined
+  if (registered?.when()) return registered.act
+  if (key === 'Escape') return isPlaybackUnfinished(appState()) ? showWholeRun : undefined
+  if (Object.hasOwn(nonLetterShortcuts, key)) return nonLetterShortcuts[key]
+  const areLettersOn = appState().letters
+  return areLettersOn ? letterShortcuts[key.toLowerCase()] : undefined
 }
 
 /**
- * Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y use the page's undo history even inside a field. Search fields and the
- * text of a configuration keep the browser's undo.
+ * Returns the action of Ctrl+Z, Ctrl+Shift+Z or Ctrl+Y. These use the page's history even inside a field. Only search fields
+ * and the text of a configuration keep the browser's undo.
  */
-function undoOrRedo(event: KeyboardEvent, history: UndoActions = { undo, redo }): KeyAction | undefined {
+function findUndoAction(event: KeyboardEvent, history: UndoActions = { undo, redo }): KeyAction | undefined {
+  const isInSearchField = event.target instanceof HTMLInputElement && event.target.type === 'search'
+  if (isInSearchField || document.querySelector('.review-paste')) return undefined
   const key = event.key.toLowerCase()
-  const target = event.target
-  if (target instanceof HTMLInputElement && target.type === 'search') return undefined
-  if (document.querySelector('.review-paste')) return undefined
   if (key === 'z') return event.shiftKey ? history.redo : history.undo
   return key === 'y' ? history.redo : undefined
 }
 
-/** An action is undefined if there is no such step. */
-export type UndoActions = Record<'undo' | 'redo', (() => void) | undefined>
+/** Returns whether a dialog, a menu or the focused element needs the key. */
+function isHandledElsewhere({ key, target, defaultPrevented }: KeyboardEvent): boolean {
+  if (defaultPrevented || document.querySelector('dialog[open]')) return true
+  if (!(target instanceof Element)) return false
+  if (target.closest('[popover]')) return true
 
-/** For a screen without the other shortcuts. By default, it uses the scenario's history. Returns a function that stops listening. */
-export function listenForUndo(history?: UndoActions): () => void {
-  const keyed = (event: KeyboardEvent): void => {
-    const act = (event.ctrlKey || event.metaKey) && undoOrRedo(event, history)
-    if (!act) return
-    event.preventDefault()
-    act(event)
-  }
-  addEventListener('keydown', keyed)
-  return () => removeEventListener('keydown', keyed)
+  const pressesButtons = key === ' ' || key === 'Enter'
+  if (pressesButtons && target.closest(BUTTON_SELECTOR)) return true
+
+  // Sliders and lists need only the keys that move within them.
+  const isSlider = target instanceof HTMLInputElement && target.type === 'range'
+  if (isSlider || target.closest('[role=listbox]')) return key.startsWith('Arrow') || key === 'Home'
+  return target.closest(FIELD_SELECTOR) !== null
 }
+
+const hasCommandKey = (event: KeyboardEvent): boolean => event.ctrlKey || event.metaKey
