@@ -1,4 +1,6 @@
-// The numbers and names that the captions of a timer's lane have slots for.
+// Prepares the numbers and names for the captions of a timer's lane. A caption is written as a template with slots, and
+// all templates share these values. For example, the lane of a setup timeout can have the limit `10 s ± 20%` and the
+// place ` on broker 1`. A period is one time that the timer runs.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -13,17 +15,17 @@ export type CaptionContext = { readonly run: Run; readonly variant: number; read
 
 /** What the templates have slots for. */
 export type CaptionSlots = {
-  /** `10 s ± 20%`. */
+  /** The length of the timer, such as `10 s ± 20%`. */
   readonly limit: string
   /** How the limit follows from a setting, with its parentheses: ` (1.5 × 2 s)`. May be empty. */
   readonly formula: string
-  /** The nodes that tell these periods from the timer's others, in order of time. Empty if it has only one. */
+  /** The nodes that tell these periods from the timer's others, in order of time. Empty if the timer has only one node. */
   readonly nodes: readonly string[]
-  /** These nodes run the timer. Otherwise it waits for them. */
+  /** Whether those nodes run the timer. Otherwise the timer waits for them. */
   readonly runsOnNodes: boolean
-  /** ` on broker 1`, or ` for metadata`. May be empty. */
+  /** The place or the purpose of the periods: ` on broker 1`, or ` for metadata`. May be empty. */
   readonly where: string
-  /** Times are shown in milliseconds. */
+  /** Whether times are shown in milliseconds. */
   readonly isExact: boolean
 }
 
@@ -36,50 +38,75 @@ export type CaptionOptions = {
 
 export const NO_LIMIT = 'no limit'
 
-/** Returns the limit of periods: `10 s ± 20%`, or `10 s to 30 s` for a limit that grows. */
-export function limitOf({ jitter, owner }: Timer, periods: readonly TimerPeriod[]): string {
-  const lengths = periods.map(({ nominal, armedAt, deadline }) => (jitter && nominal) || deadline - armedAt)
-  const [least, most] = [Math.min, Math.max].map((pick) => lengths.reduce((a, b) => pick(a, b)))
-  if (least === Infinity) return NO_LIMIT
-  // Nobody sets the kernel's limit, so it is rounded like the result.
-  const texts = [least, most].map((ms) => (owner === 'kernel' ? formatResultDuration(ms) : formatDuration(ms)))
-  const spread = jitter && periods[0].nominal ? ` ± ${Math.round(100 * jitter)}%` : ''
-  return [...new Set(texts)].join(' to ') + spread
-}
+/** A caption names up to this many nodes, and only counts more. */
+const MAX_NAMED_NODES = 2
 
 /** Returns the slots for a lane that has at least one period. */
 export function slotsOf(shown: ShownTimer, { run }: CaptionContext, options: CaptionOptions): CaptionSlots {
-  const { timer, periods, all, hidden = [] } = shown
-  const { purpose, drawn = periods } = options
-  const isShortened = drawn.every(({ shortenedBy }) => shortenedBy)
-  const reason = isShortened ? drawn[0].shortenedBy : timer.formula
-
-  const counts = nodeCountsOf(all)
-  const runsOnNodes = counts.nodes > 1 && counts.nodes >= counts.peers
-  const hasSeveralNodes = runsOnNodes || counts.peers > 1
-  const described = periods.length > 1 ? periods.concat(hidden) : periods
-  const nodes = hasSeveralNodes && !purpose ? namesIn(described, runsOnNodes ? 'node' : 'peer') : []
+  const { purpose, drawn = shown.periods } = options
+  const { nodes, runsOnNodes } = findNodesToName(shown)
   return {
-    limit: limitOf(timer, drawn),
-    formula: reason ? ` (${reason})` : '',
-    nodes,
+    limit: limitOf(shown.timer, drawn),
+    formula: explainLimit(shown.timer, drawn),
+    nodes: purpose ? [] : nodes,
     runsOnNodes,
-    where: purpose ? ` for ${purpose}` : onNodes(nodes),
+    where: purpose ? ` for ${purpose}` : describePlace(nodes),
     isExact: isExactIn(run.scenario),
   }
 }
 
-const namesIn = (periods: readonly TimerPeriod[], key: 'node' | 'peer'): string[] =>
-  [...new Set(periods.map((period) => period[key]))].filter((name) => name !== undefined)
+/** Returns the limit of one or more periods: `10 s ± 20%`, or `10 s to 30 s` for a limit that grows. */
+export function limitOf({ jitter, owner }: Timer, periods: readonly TimerPeriod[]): string {
+  let shortestMs = Infinity
+  let longestMs = -Infinity
+  for (const { nominal, armedAt, deadline } of periods) {
+    // `nominal` is the length before the random jitter was applied.
+    const limitMs = jitter && nominal ? nominal : deadline - armedAt
+    shortestMs = Math.min(shortestMs, limitMs)
+    longestMs = Math.max(longestMs, limitMs)
+  }
+  if (shortestMs === Infinity) return NO_LIMIT
 
-const MAX_NAMES = 2
-
-function onNodes(names: readonly string[]): string {
-  if (names.length === 0) return ''
-  return ` on ${names.length > MAX_NAMES ? formatCount(names.length, 'node') : formatList(names)}`
+  // Nobody sets the kernel's limit, so it is rounded like the result.
+  const format = owner === 'kernel' ? formatResultDuration : formatDuration
+  const shortest = format(shortestMs)
+  const longest = format(longestMs)
+  const range = shortest === longest ? shortest : `${shortest} to ${longest}`
+  if (jitter && periods[0].nominal) return `${range} ± ${Math.round(100 * jitter)}%`
+  return range
 }
 
-const nodeCountsOf = memoize((all: readonly TimerPeriod[]) => ({
-  nodes: new Set(all.map(({ node }) => node)).size,
-  peers: namesIn(all, 'peer').length,
+/** Returns why the limit differs from its setting, such as ` (ends with its record)`. It is empty if they are equal. */
+function explainLimit(timer: Timer, periods: readonly TimerPeriod[]): string {
+  const areAllShortened = periods.every((period) => period.shortenedBy)
+  const reason = areAllShortened ? periods[0].shortenedBy : timer.formula
+  return reason ? ` (${reason})` : ''
+}
+
+/**
+ * Returns the nodes that a caption names. A period has the `node` that runs it and the `peer` that it waits for, and the
+ * caption uses the one that varies more. If one producer waits for three brokers, it names the brokers.
+ */
+function findNodesToName({ periods, all, hidden = [] }: ShownTimer): Pick<CaptionSlots, 'nodes' | 'runsOnNodes'> {
+  const { nodeCount, peerCount } = countNodesAndPeers(all)
+  const describedPeriods = periods.length > 1 ? periods.concat(hidden) : periods
+  if (nodeCount > 1 && nodeCount >= peerCount) return { nodes: listNames(describedPeriods, 'node'), runsOnNodes: true }
+  if (peerCount > 1) return { nodes: listNames(describedPeriods, 'peer'), runsOnNodes: false }
+  return { nodes: [], runsOnNodes: false }
+}
+
+const countNodesAndPeers = memoize((periods: readonly TimerPeriod[]) => ({
+  nodeCount: listNames(periods, 'node').length,
+  peerCount: listNames(periods, 'peer').length,
 }))
+
+function listNames(periods: readonly TimerPeriod[], field: 'node' | 'peer'): string[] {
+  const names = new Set(periods.map((period) => period[field]))
+  return [...names].filter((name) => name !== undefined)
+}
+
+function describePlace(nodes: readonly string[]): string {
+  if (nodes.length === 0) return ''
+  if (nodes.length > MAX_NAMED_NODES) return ` on ${formatCount(nodes.length, 'node')}`
+  return ` on ${formatList(nodes)}`
+}

@@ -1,43 +1,37 @@
-// The lanes that show the faults of a scenario.
+// Builds the lanes that draw the faults of a scenario as bars, such as "Brokers 1 to 4 are offline".
+//
+// A fault that all drawn variants have is in one lane above them. A fault that only some of them have is in a lane of
+// each of those variants. A lane has several rows, so that bars do not cover each other.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { FaultBar, Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
+import type { FaultBar, Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
+import { NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { faultPartsOf } from '../../../base/scenario/faultFields.ts'
 import { isLasting } from '../../../base/scenario/faultSubjects.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import { equalFaultsKeyOf, nameEqualFaults, nameFault } from '../../../base/scenario/faultTexts.ts'
+import { equalFaultsKeyOf, nameEqualFaults } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Run } from '../run.ts'
 
-type Entry = {
-  readonly from: number
-  readonly to: number
-  readonly tone: Tone
-  readonly label: string
-  readonly faults: readonly number[]
-}
+/** A bar before it has a row. Its times are in ms, and `faults` are indexes in the scenario. */
+type FaultEntry = Omit<FaultBar, 'track'>
 
-type FaultEntry = Entry & { readonly fault: Fault }
+/** The time axis ends at `drawnUntil` ms if that is set, and otherwise with the run, at `until` ms. */
+type RunWithAxis = Pick<Run, 'scenario' | 'until' | 'drawnUntil'>
 
-const FAULT_LANE = 'faults'
+const FAULT_LANE_ID = 'faults'
 
-/** Up to this many entries have a row each, which no drag changes. More take turns, so that their labels have room. */
+/** Up to this many bars have a row each, which no drag changes. More take turns, so that their labels have room. */
 const USUAL_ROWS = 3
-/** Entries that overlap get more rows. */
+/** Bars that overlap get more rows, up to this many. */
 const MAX_ROWS = 6
-
-type Timed = Pick<Run, 'scenario' | 'until' | 'drawnUntil'>
-
-/** Whether all variants that have lanes have a fault. */
-const isShared = ({ variants, world }: Scenario, shown: readonly LaneGroup[], fault: number): boolean =>
-  variants.every((variant, n) => shown[n].lanes.length === 0 || isFaultEnabledIn(variant, fault, world.faults[fault]))
 
 /** The lane above the variants while it has no fault. */
 export const emptyFaultLane: Lane = {
-  id: FAULT_LANE,
+  id: FAULT_LANE_ID,
   name: 'Faults',
   about: '',
   placeholder: 'none',
@@ -46,86 +40,88 @@ export const emptyFaultLane: Lane = {
   bars: [],
 }
 
-/** The lane above the variants. Undefined if they share nothing. */
-export function faultLaneOf(
-  { scenario, until: end, drawnUntil: until = end }: Timed,
-  shown: readonly LaneGroup[],
-): Lane | undefined {
-  return laneOf(
-    faultEntries(scenario, until, (fault) => isShared(scenario, shown, fault)),
-    until,
-  )
+/** Returns the lane above the variants, or undefined if they share no fault. `groups` has the lanes of each variant. */
+export function faultLaneOf(run: RunWithAxis, groups: readonly LaneGroup[]): Lane | undefined {
+  return buildLane(run, (faultIndex) => isSharedFault(run.scenario, groups, faultIndex))
 }
 
-/** The lane of a variant for the faults that another one lacks. Undefined if it has none. */
-export function ownFaultLaneOf(
-  { scenario, until: end, drawnUntil: until = end }: Timed,
-  shown: readonly LaneGroup[],
-  variant: number,
-): Lane | undefined {
-  const { faults } = worldOf(scenario, variant)
-  return laneOf(
-    faultEntries(scenario, until, (fault) => faults[fault].on && !isShared(scenario, shown, fault)),
-    until,
-  )
+/** Returns the lane of a variant for the faults that another variant lacks, or undefined if there are none. */
+export function ownFaultLaneOf(run: RunWithAxis, groups: readonly LaneGroup[], variant: number): Lane | undefined {
+  const { faults } = worldOf(run.scenario, variant)
+  return buildLane(run, (faultIndex) => faults[faultIndex].on && !isSharedFault(run.scenario, groups, faultIndex))
 }
 
-function laneOf(entries: readonly Entry[], until: number): Lane | undefined {
+/** Returns whether all drawn variants have a fault. A variant without lanes is not drawn. */
+function isSharedFault({ variants, world }: Scenario, groups: readonly LaneGroup[], faultIndex: number): boolean {
+  const drawnVariants = variants.filter((_, index) => groups[index].lanes.length > 0)
+  return drawnVariants.every((variant) => isFaultEnabledIn(variant, faultIndex, world.faults[faultIndex]))
+}
+
+function buildLane(run: RunWithAxis, isIncluded: (faultIndex: number) => boolean): Lane | undefined {
+  const axisEndAt = run.drawnUntil ?? run.until
+  const entries = faultEntries(run.scenario, axisEndAt, isIncluded)
   if (entries.length === 0) return undefined
+  if (entries.length > USUAL_ROWS) entries.sort((a, b) => a.from - b.from)
+
   const labels = new Labels()
   const rows: TrackColumns[] = []
-  const endOf = (row: TrackColumns): number => row.endOf(row.length - 1)
   const bars: FaultBar[] = []
-  const inOrder = entries.length > USUAL_ROWS ? entries.toSorted((a, b) => a.from - b.from) : entries
-  for (const { from, to, tone, label, faults } of inOrder) {
-    const isFull = rows.length < MAX_ROWS && rows.every((row) => endOf(row) > from)
-    if (rows.length < USUAL_ROWS || isFull) rows.push(new TrackColumns('span', labels, undefined, { within: true }))
-    const row = rows.find(({ length }) => length === 0) ?? rows.reduce((a, b) => (endOf(b) < endOf(a) ? b : a))
-    row.push(from, to, tone, label, -1)
-    bars.push({ faults, track: rows.indexOf(row), from, to, label })
+  for (const { from, to, label, faults } of entries) {
+    const rowIndex = chooseRow(rows, from)
+    rows[rowIndex] ??= new TrackColumns('span', labels, undefined, { within: true })
+    rows[rowIndex].push(from, to, 'fault', label, NO_EVENT)
+    bars.push({ faults, track: rowIndex, from, to, label })
   }
   return {
-    id: FAULT_LANE,
+    id: FAULT_LANE_ID,
     name: 'Faults',
     about: '',
     labels: labels.all,
-    tracks: finishTracks(rows, until),
+    tracks: finishTracks(rows, axisEndAt),
     bars,
   }
 }
 
-/** The faults that start by `until` ms. Equal faults of several hosts are 1 entry. */
-export function faultEntries(scenario: Scenario, until: number, isShown: (fault: number) => boolean): Entry[] {
-  const { world, lab } = scenario
-  const endOf = (fault: Fault): number =>
-    faultPartsOf(scenario, fault).at(-1)?.until ?? (isLasting(scenario, fault) ? until : fault.at)
-  const entries = world.faults.flatMap((fault, index): FaultEntry[] => {
-    if (!isShown(index) || fault.node >= world.nodes.length || fault.at > until) return []
-    const label = capitalize(nameFault(fault, world.nodes, lab))
-    return [
-      {
-        from: fault.at,
-        to: endOf(fault),
-        tone: 'fault',
-        label,
-        faults: [index],
-        fault,
-      },
-    ]
-  })
-  return merged(entries, scenario)
+/** Returns the index of the row for a bar: a new row if one is needed, and otherwise the row that is free first. */
+function chooseRow(rows: readonly TrackColumns[], barStartAt: number): number {
+  const newRowIndex = rows.length
+  if (rows.length < USUAL_ROWS) return newRowIndex
+  const rowEnds = rows.map((row) => row.endOf(row.length - 1))
+  const firstFreeAt = Math.min(...rowEnds)
+  if (firstFreeAt > barStartAt && rows.length < MAX_ROWS) return newRowIndex
+  return rowEnds.indexOf(firstFreeAt)
 }
 
-/** Joins equal faults of several hosts. */
-function merged(entries: readonly FaultEntry[], { world, lab }: Scenario): Entry[] {
-  const keyOf = ({ from, to, fault }: FaultEntry): string =>
-    `${from} ${to} ${equalFaultsKeyOf(fault, world.nodes, lab)}`
-  return [...groupBy(entries, keyOf).values()].map((group) => {
-    const name = nameEqualFaults(
-      group.map(({ fault }) => fault),
-      world.nodes,
-      lab,
-    )
-    return { ...group[0], faults: group.flatMap(({ faults }) => faults), label: capitalize(name) }
+/** Returns an entry for each included fault that starts by `axisEndAt` ms. Equal faults of several hosts share one. */
+export function faultEntries(
+  scenario: Scenario,
+  axisEndAt: number,
+  isIncluded: (faultIndex: number) => boolean,
+): FaultEntry[] {
+  const { lab } = scenario
+  const { faults, nodes } = scenario.world
+  const drawnIndexes = [...faults.keys()].filter((index) => {
+    const isOutside = faults[index].node >= nodes.length || faults[index].at > axisEndAt
+    return isIncluded(index) && !isOutside
   })
+  const indexesByBar = groupBy(drawnIndexes, (index) => {
+    const fault = faults[index]
+    return `${fault.at} ${findBarEnd(scenario, fault, axisEndAt)} ${equalFaultsKeyOf(fault, nodes, lab)}`
+  })
+  return [...indexesByBar.values()].map((indexes) => {
+    const equalFaults = indexes.map((index) => faults[index])
+    return {
+      from: equalFaults[0].at,
+      to: findBarEnd(scenario, equalFaults[0], axisEndAt),
+      label: capitalize(nameEqualFaults(equalFaults, nodes, lab)),
+      faults: indexes,
+    }
+  })
+}
+
+/** Returns the time in ms at which a fault's bar ends. A fault without an end either lasts for good, or is an instant. */
+function findBarEnd(scenario: Scenario, fault: Fault, axisEndAt: number): number {
+  const faultEndAt = faultPartsOf(scenario, fault).at(-1)?.until
+  if (faultEndAt !== undefined) return faultEndAt
+  return isLasting(scenario, fault) ? axisEndAt : fault.at
 }

@@ -1,4 +1,5 @@
-// Finds the timer periods that contribute to a result.
+// Finds the timer periods that contribute to a result, so that the picture can draw and highlight them. A period is one
+// time that a timer runs. A measured wait is divided into parts, and a timer can end each part.
 //
 // For example, a zone fails with consumer 1 in it. The consumer's session timeout ends the first part of the wait, so
 // that period is `deciding`. The session of the zone's broker expires meanwhile. That expiry is one of the events of the
@@ -7,10 +8,11 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
+import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { chainOf, keyRowOf } from '../view.ts'
 import { type EndedPart, isTimed } from '../waits/waitEnds.ts'
-import { resultMarksOf } from './resultMarks.ts'
+import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
 import { shorterWaitsOf } from './shorterWaits.ts'
 
 export type Involvement = {
@@ -20,50 +22,90 @@ export type Involvement = {
   readonly involved: ReadonlySet<TimerPeriod>
 }
 
-/** The causes of this many counted events are looked up. Later ones mostly repeat them. */
-export const MAX_TRACED = 4
+/** If a result counts events, the causes of this many are looked up. Later ones mostly repeat them. */
+export const MAX_TRACED_EVENTS = 4
 
-/** A cache, because playback needs the same result in each frame. */
-const byMeasure = memoize((_: readonly TimerPeriod[]) => new Map<string, Involvement>())
+/** Returns the cache for a list of periods, by the id of the measure. Playback needs the same result in each frame. */
+const getCache = memoize((_: readonly TimerPeriod[]) => new Map<string, Involvement>())
 
-/** `periods` are those of all timers of the variant, and `id` is that of the measure. */
-export function involvementOf(run: Run, variant: number, periods: readonly TimerPeriod[], id: string): Involvement {
-  const found = byMeasure(periods).get(id) ?? findInvolvement(run, variant, periods, id)
-  byMeasure(periods).set(id, found)
-  return found
+/** Returns the periods that contribute to a measure. `periods` are those of all timers of the variant. */
+export function involvementOf(
+  run: Run,
+  variant: number,
+  periods: readonly TimerPeriod[],
+  measureId: string,
+): Involvement {
+  const cache = getCache(periods)
+  const involvement = cache.get(measureId) ?? findInvolvement(run, variant, periods, measureId)
+  cache.set(measureId, involvement)
+  return involvement
 }
 
-function findInvolvement(run: Run, variant: number, periods: readonly TimerPeriod[], id: string): Involvement {
-  const { form, marks, parts } = resultMarksOf(run, variant, id)
-  if (marks.length === 0 || periods.length === 0) return { deciding: new Set(), involved: new Set() }
-  const events = form === 'count' ? marks.slice(0, MAX_TRACED) : marks.slice(-1)
-  const causes = [keyRowOf(run, variant, id), ...events.map(({ row }) => row)].flatMap((row) =>
-    row < 0 ? [] : [...chainOf(run, { variant, row }).rows],
-  )
-  const steps = waitsIn(run, variant).flatMap((wait) => (wait.measure === id ? wait.parts : []))
-  const rows = new Set([...causes, ...[...marks, ...steps].map(({ row }) => row)])
-  const byTimer = groupBy(periods, ({ timer }) => timer)
-  const drawn = [...parts, ...shorterWaitsOf(run, variant, id, parts).flatMap((wait) => wait.parts)]
-  const deciding = drawn.flatMap((part) => periodEnding(part, byTimer.get(part.timerId ?? '') ?? []) ?? [])
-  const passed = periods.filter(({ endRow }) => endRow >= 0 && rows.has(endRow))
-  return { deciding: new Set(deciding), involved: new Set([...deciding, ...passed]) }
+function findInvolvement(run: Run, variant: number, periods: readonly TimerPeriod[], measureId: string): Involvement {
+  const result = resultMarksOf(run, variant, measureId)
+  if (result.marks.length === 0 || periods.length === 0) return { deciding: new Set(), involved: new Set() }
+
+  const shorterWaits = shorterWaitsOf(run, variant, measureId, result.parts)
+  const drawnParts = [...result.parts, ...shorterWaits.flatMap((wait) => wait.parts)]
+  const deciding = findDecidingPeriods(drawnParts, periods)
+
+  const resultEvents = collectResultEvents(run, variant, measureId, result)
+  const endedByResultEvent = periods.filter(({ endRow }) => endRow !== NO_EVENT && resultEvents.has(endRow))
+  return { deciding, involved: new Set([...deciding, ...endedByResultEvent]) }
 }
 
-/** Several nodes can have a timeout at the same time. The part's event or its own timer tells them apart. */
-export function periodEnding(part: EndedPart, periods: readonly TimerPeriod[]): TimerPeriod | undefined {
-  const { to, row, timer } = part
-  const current = periods.filter(({ armedAt, endedAt }) => armedAt < to && to <= endedAt)
-  const candidates = current.filter(({ end, deadline }) =>
-    isTimed(part) ? end === 'expired' && deadline <= to : end === 'running',
-  )
-  return (
-    candidates.find(({ endRow, armedRow }) => endRow === row || armedRow === row) ??
-    candidates.find(({ deadline }) => deadline === timer?.deadline) ??
-    candidates.find(({ endedAt }) => endedAt === to) ??
-    candidates.at(0) ??
-    // The part of a retransmission lasts until the response to that packet.
-    periods.findLast(
-      ({ end, endedAt }) => part.end === 'kernel' && end === 'expired' && part.from < endedAt && endedAt <= to,
-    )
-  )
+function findDecidingPeriods(parts: readonly EndedPart[], periods: readonly TimerPeriod[]): Set<TimerPeriod> {
+  const periodsByTimer = groupBy(periods, (period) => period.timer)
+  const deciding = new Set<TimerPeriod>()
+  for (const part of parts) {
+    if (part.timerId === undefined) continue
+    const period = findPeriodThatEnds(part, periodsByTimer.get(part.timerId) ?? [])
+    if (period) deciding.add(period)
+  }
+  return deciding
+}
+
+/** Returns the events that a result's lane marks, those that end the parts of its waits, and the result's causes. */
+function collectResultEvents(run: Run, variant: number, measureId: string, result: ResultMarks): Set<EventIndex> {
+  const { form, marks } = result
+  const events = new Set(marks.map((mark) => mark.row))
+  for (const wait of waitsIn(run, variant)) {
+    if (wait.measure !== measureId) continue
+    for (const part of wait.parts) events.add(part.row)
+  }
+
+  const tracedMarks = form === 'count' ? marks.slice(0, MAX_TRACED_EVENTS) : marks.slice(-1)
+  const tracedEvents = [keyRowOf(run, variant, measureId), ...tracedMarks.map((mark) => mark.row)]
+  for (const event of tracedEvents) {
+    if (event < 0) continue
+    for (const cause of chainOf(run, { variant, row: event }).rows) events.add(cause)
+  }
+  return events
+}
+
+/** Returns the period that ends a part of a wait, or would end it. `periods` are those of the part's timer. */
+export function findPeriodThatEnds(part: EndedPart, periods: readonly TimerPeriod[]): TimerPeriod | undefined {
+  const candidates = periods.filter((period) => canEndPart(period, part))
+  if (candidates.length > 0) return chooseBestMatch(candidates, part)
+
+  // The part of a retransmission lasts until the response to that packet, so its period has expired earlier.
+  if (part.end !== 'kernel') return undefined
+  return periods.findLast(({ end, endedAt }) => end === 'expired' && part.from < endedAt && endedAt <= part.to)
+}
+
+function canEndPart({ armedAt, deadline, endedAt, end }: TimerPeriod, part: EndedPart): boolean {
+  const coversEndOfPart = armedAt < part.to && part.to <= endedAt
+  if (!coversEndOfPart) return false
+  if (isTimed(part)) return end === 'expired' && deadline <= part.to
+  // The wait is still open when the run ends.
+  return end === 'running'
+}
+
+/** Several nodes can have a timeout at the same time. The part's event, deadline or end tells them apart. */
+function chooseBestMatch(candidates: readonly TimerPeriod[], part: EndedPart): TimerPeriod {
+  const withSameEvent = candidates.find(({ endRow, armedRow }) => endRow === part.row || armedRow === part.row)
+  if (withSameEvent) return withSameEvent
+  const withSameDeadline = candidates.find(({ deadline }) => deadline === part.timer?.deadline)
+  if (withSameDeadline) return withSameDeadline
+  return candidates.find(({ endedAt }) => endedAt === part.to) ?? candidates[0]
 }

@@ -1,9 +1,9 @@
-// The rows that "Each node" adds below a variant's picture: the lab's lanes by node, and below each node its own periods
-// of the drawn timers.
+// Builds the lanes that the option "Each node" adds below a variant's picture: the lab's lane for each node, and below it
+// that node's own periods of the picture's timers. A period is one time that a timer runs.
 //
-// For example, the picture has 1 lane for the broker session, with the period that expires. Here, each broker has that
-// lane, and the healthy ones show how far they stay from the limit. These lanes are pale and have no grip, because the
-// picture has the strong period and the control.
+// For example, the picture has one lane for the broker session, with the period that expires. Here, each broker has that
+// lane, and the healthy ones show how far they stay from the limit. These lanes are pale and cannot be dragged, because
+// the picture already highlights the period that matters, and has the grip that changes the timer.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
@@ -19,70 +19,101 @@ import { timerLaneOf } from './timerLane.ts'
 
 type NodeChoice = {
   /** The variant's lanes above the nodes. */
-  readonly picture: readonly Lane[]
-  /** The id of the question's measure. */
-  readonly measure: string
+  readonly pictureLanes: readonly Lane[]
+  /** The id of the measure that the picture is about. */
+  readonly measureId: string
+  /** Whether to keep the lanes that only repeat the result. */
   readonly allLanes: boolean
-  /** The time in ms up to which the timers are drawn. */
-  readonly at: number
+  /** The time up to which the timers are drawn. */
+  readonly shownUntilMs: number
 }
 
-/** The picture's lanes, followed by those of `byNode` and their timers. */
-export function withNodeLanes(run: Run, variant: number, byNode: LaneGroup, choice: NodeChoice): LaneGroup {
-  const { picture, measure, allLanes } = choice
-  const { lanes } = withWaitColors(run, variant, byNode)
-  const timers = nodeTimerLanesOf(run, variant, byNode, choice)
-  const below = lanes
-    .filter((lane) => allLanes || !repeatsResult(lane, measure))
-    .flatMap((lane) => [lane, ...(timers.get(lane.id) ?? [])])
-  const ids = [...picture, ...below].map(({ id }) => id)
-  const added = [...lanes, ...[...timers.values()].flat()].map((lane): Lane => ({ ...lane, isUnfolded: true }))
-  // Arrows name their destination by its index in `byNode`, so those lanes come first here.
-  return selectLanes({ ...byNode, lanes: [...added, ...picture] }, ids, ids)
+/** Returns the picture's lanes, followed by each lane of `labGroup` with the timers of its node. */
+export function withNodeLanes(run: Run, variant: number, labGroup: LaneGroup, choice: NodeChoice): LaneGroup {
+  const { pictureLanes, measureId, allLanes } = choice
+  const labLanes = withWaitColors(run, variant, labGroup).lanes
+  const timerLanesByLaneId = buildTimerLanes(run, variant, labGroup, choice)
+
+  const orderedLanes = [...pictureLanes]
+  for (const lane of labLanes) {
+    if (!allLanes && repeatsResult(lane, measureId)) continue
+    orderedLanes.push(lane, ...(timerLanesByLaneId.get(lane.id) ?? []))
+  }
+  const orderedIds = orderedLanes.map(({ id }) => id)
+
+  const timerLanes = [...timerLanesByLaneId.values()].flat()
+  const addedLanes = [...labLanes, ...timerLanes].map((lane): Lane => ({ ...lane, isUnfolded: true }))
+  // Arrows name their destination by its index in `labGroup`, so those lanes come first. `selectLanes` then reorders them.
+  return selectLanes({ ...labGroup, lanes: [...addedLanes, ...pictureLanes] }, orderedIds, orderedIds)
 }
 
-/** Whether a lane draws the result again: as its waits, or as a dot for each event that it counts. */
-const repeatsResult = ({ id, role, measures, tracks }: Lane, measure: string): boolean =>
-  role === 'summary'
-    ? measures?.includes(measure) === true
-    : id === measure && tracks.every(({ mark }) => mark === 'dot')
+/** Returns whether a lane draws the result again: as its waits, or as a dot for each event that it counts. */
+function repeatsResult({ id, role, measures = [], tracks }: Lane, measureId: string): boolean {
+  if (role === 'summary') return measures.includes(measureId)
+  return id === measureId && tracks.every(({ mark }) => mark === 'dot')
+}
 
-/** A period belongs to the node that runs it if several do, and otherwise to the one that it waits for. */
-const nodeOf = ({ isPerNode }: Timer, { node, peer }: TimerPeriod, nodes: ReadonlySet<string | undefined>): string =>
-  !(isPerNode && nodes.has(node)) && peer !== undefined && nodes.has(peer) ? peer : node
+/** Returns the lanes of each node's timers, by the id of the node's lane. */
+function buildTimerLanes(run: Run, variant: number, labGroup: LaneGroup, choice: NodeChoice): Map<string, Lane[]> {
+  const { lanes: labLanes, periods: variantPeriods = [] } = labGroup
+  const { pictureLanes, measureId, shownUntilMs } = choice
+  const result = {
+    ...resultMarksOf(run, variant, measureId),
+    ...involvementOf(run, variant, variantPeriods, measureId),
+  }
+  const failedConnections = variantPeriods.filter(hasFailed)
 
-/** The lanes of each node's timers, by the id of the node's lane. */
-function nodeTimerLanesOf(
-  run: Run,
-  variant: number,
-  { lanes, periods = [] }: LaneGroup,
-  { picture, measure, at }: NodeChoice,
-): Map<string, Lane[]> {
-  const nodes = new Set(lanes.map(({ node }) => node))
-  const declared = run.model.timers?.(run.scenario, variant) ?? []
-  const result = { ...resultMarksOf(run, variant, measure), ...involvementOf(run, variant, periods, measure) }
-  const failures = periods.filter(hasFailed)
-  const drawn = picture
-    .flatMap((lane) => declared.find(({ id }) => id === lane.timer?.id) ?? [])
-    .map(({ input: _, racesWith: __, ...timer }) => {
-      const own = periods.filter((period) => period.timer === timer.id && period.armedAt <= run.traces[variant].until)
-      return { timer, byNode: groupBy(own, (period) => nodeOf(timer, period, nodes)) }
-    })
-  const lanesBelow = ({ id, node }: Lane): Lane[] =>
-    drawn.flatMap(({ timer, byNode }) => {
-      const all = node === undefined ? undefined : byNode.get(node)
-      if (!all) return []
-      const shown = shownPeriodsOf(timer, all, result, failures)
-      const checks = checksIn(run, variant, timer)?.all.filter((period) => period.node === node)
-      const lane =
-        checkLaneOf(timer, checks ?? [], at) ??
-        timerLaneOf(run, variant, { timer, all, variantPeriods: periods, ...shown }, new Set(), at)
-      return {
-        ...lane,
-        id: `${id} ${lane.id}`,
-        about: `${all[0].node === node ? 'on' : 'for'} ${node}`,
-        ...(lane.timer && { timer: { ...lane.timer, race: undefined } }),
-      }
-    })
-  return new Map(lanes.map((lane) => [lane.id, lanesBelow(lane)]))
+  function buildPaleLane(timer: Timer, node: string, periodsOfNode: readonly TimerPeriod[]): Lane {
+    // A timer that checks something at each expiry has a special lane.
+    const checks = checksIn(run, variant, timer)?.all.filter((period) => period.node === node)
+    const checkLane = checkLaneOf(timer, checks ?? [], shownUntilMs)
+    if (checkLane) return checkLane
+    const drawnPeriods = shownPeriodsOf(timer, periodsOfNode, result, failedConnections)
+    const drawnTimer = { timer, all: periodsOfNode, variantPeriods, ...drawnPeriods }
+    return timerLaneOf(run, variant, drawnTimer, new Set(), shownUntilMs)
+  }
+
+  const nodesWithLane = new Set(labLanes.map(({ node }) => node))
+  const runEndAt = run.traces[variant].until
+  const timers = listPictureTimers(run, variant, pictureLanes).map((timer) => {
+    const periods = variantPeriods.filter((period) => period.timer === timer.id && period.armedAt <= runEndAt)
+    return { timer, periodsByNode: groupBy(periods, (period) => chooseNode(timer, period, nodesWithLane)) }
+  })
+
+  const timerLanesByLaneId = new Map<string, Lane[]>()
+  for (const { id: laneId, node } of labLanes) {
+    if (node === undefined) continue
+    const timerLanes: Lane[] = []
+    for (const { timer, periodsByNode } of timers) {
+      const periods = periodsByNode.get(node)
+      if (!periods) continue
+      const subtitle = periods[0].node === node ? `on ${node}` : `for ${node}`
+      timerLanes.push(placeBelow(laneId, buildPaleLane(timer, node, periods), subtitle))
+    }
+    timerLanesByLaneId.set(laneId, timerLanes)
+  }
+  return timerLanesByLaneId
+}
+
+/** Returns the timers that have a lane in the picture. They lose their input, so that their lanes get no grip. */
+function listPictureTimers(run: Run, variant: number, pictureLanes: readonly Lane[]): Timer[] {
+  const allTimers = run.model.timers?.(run.scenario, variant) ?? []
+  return pictureLanes
+    .map((lane) => allTimers.find(({ id }) => id === lane.timer?.id))
+    .filter((timer) => timer !== undefined)
+    .map(({ input: _input, racesWith: _racesWith, ...timer }) => timer)
+}
+
+/** Returns the node below which a period is drawn: the one that runs it if several do, or else the one that it waits for. */
+function chooseNode(timer: Timer, { node, peer }: TimerPeriod, nodesWithLane: ReadonlySet<string | undefined>): string {
+  if (timer.isPerNode && nodesWithLane.has(node)) return node
+  if (peer !== undefined && nodesWithLane.has(peer)) return peer
+  return node
+}
+
+/** Returns a timer's lane with an id of its own, and without its race, which is the row for the awaited request. */
+function placeBelow(nodeLaneId: string, timerLane: Lane, subtitle: string): Lane {
+  const lane = { ...timerLane, id: `${nodeLaneId} ${timerLane.id}`, about: subtitle }
+  if (!lane.timer) return lane
+  return { ...lane, timer: { ...lane.timer, race: undefined } }
 }

@@ -2,6 +2,9 @@
 //
 // For example, a Fetch takes 100 ms to the leader, waits there for 500 ms, and takes 100 ms back. Below a fetch timeout
 // of 500 ms, those 700 ms show why the timer expires although nothing has failed.
+//
+// A period is one time that the timer runs, and its exchange is that request with its response. Each label is a list of
+// forms from long to short, of which the picture draws one that fits.
 
 import type { Race } from '../../../base/core/lanes/lane.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -10,77 +13,95 @@ import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { hasExpired } from './shownPeriods.ts'
 
+type RaceStep = Race['steps'][number]
+type RaceEnd = Pick<Race, 'end' | 'captions'>
+
 /** A response is slow if it takes this share of the timeout. A faster one leaves no room for the words of the row. */
 const SLOW_SHARE = 0.2
-/** Each look-up reads the trace, and later periods mostly repeat the first ones. */
+/** Only this many periods are searched. Each look-up reads the trace, and later periods mostly repeat the first ones. */
 const MAX_LOOKUPS = 4
 
-const isSlow = ({ sentAt, receivedAt = sentAt }: TimerExchange, { armedAt, deadline, losses }: TimerPeriod): boolean =>
-  !losses?.length && receivedAt - sentAt >= SLOW_SHARE * (deadline - armedAt)
-
-/** The race of the first period that has one, cut off at the playback time `at`. */
-export function raceOf(
+/** Returns the race of the first period that has one, cut off at the playback time `now`. */
+export function findRace(
   { model, traces, scenario }: Run,
   variant: number,
   timer: Timer,
   periods: readonly TimerPeriod[],
-  at: number,
+  now: number,
 ): Race | undefined {
-  const isExact = isExactIn(scenario)
   for (const period of periods.slice(0, MAX_LOOKUPS)) {
     const exchange = model.exchangeOf?.(traces[variant], period, scenario, variant)
-    if (!exchange || !(timer.racesWith || isSlow(exchange, period))) continue
-    // An empty row reserves the space before the request is sent, so that the layout does not shift during playback.
-    if (at < Math.max(exchange.sentAt, period.armedAt, 0))
-      return { from: at, to: at, steps: [], end: 'open', captions: [] }
-    const steps = stepsOf(exchange, timer.racesWith?.peer ?? period.peer ?? 'the peer', isExact)
-      .filter(({ from }) => from <= at)
-      .map((step) => (step.to > at ? { ...step, to: at, labels: [] } : step))
-    const range = { from: exchange.sentAt, to: steps.at(-1)?.to ?? exchange.sentAt }
-    return { ...range, steps, ...endOf(exchange, period, at, isExact) }
+    if (!exchange) continue
+    // A timer that a response resets, such as the fetch timeout, always draws its request.
+    const isWorthDrawing = timer.racesWith !== undefined || isSlow(exchange, period)
+    if (isWorthDrawing) return buildRace(timer, period, exchange, now, isExactIn(scenario))
   }
   return undefined
 }
 
-function stepsOf(
-  { request, sentAt, arrivedAt, respondedAt, receivedAt }: TimerExchange,
-  peer: string,
-  isExact: boolean,
-): Race['steps'] {
-  const instants = [sentAt, arrivedAt, respondedAt, receivedAt]
-  const labelsOf = (time: string): string[][] => [
-    [`${request} to ${peer}: ${time}`, `${request}: ${time}`],
-    [`${peer} holds it for ${time}`, `held for ${time}`],
-    [`back: ${time}`],
-  ]
-  return instants.slice(1).flatMap((to, n) => {
-    const from = instants[n]
-    if (from === undefined || to === undefined || to <= from) return []
-    const time = formatResultDuration(to - from, isExact)
-    // The shortest label omits "ms", because the row's caption already shows that unit.
-    const bare = isExact && receivedAt !== undefined ? [String(to - from)] : []
-    return { from, to, isTrip: n !== 1, labels: [...labelsOf(time)[n], time, ...bare] }
-  })
+function isSlow({ sentAt, receivedAt = sentAt }: TimerExchange, { armedAt, deadline, losses }: TimerPeriod): boolean {
+  if (losses?.length) return false
+  return receivedAt - sentAt >= SLOW_SHARE * (deadline - armedAt)
 }
 
-function endOf(
-  exchange: TimerExchange,
-  period: TimerPeriod,
-  at: number,
-  isExact: boolean,
-): Pick<Race, 'end' | 'captions'> {
+/** With `isExact`, the labels show their times in milliseconds. */
+function buildRace(timer: Timer, period: TimerPeriod, exchange: TimerExchange, now: number, isExact: boolean): Race {
+  // An empty row reserves the space before the request is sent, so that the layout does not shift during playback.
+  const appearsAt = Math.max(exchange.sentAt, period.armedAt, 0)
+  if (now < appearsAt) return { from: now, to: now, steps: [], end: 'open', captions: [] }
+
+  const peer = timer.racesWith?.peer ?? period.peer ?? 'the peer'
+  const steps = listSteps(exchange, peer, isExact)
+    .filter((step) => step.from <= now)
+    .map((step) => (step.to > now ? { ...step, to: now, labels: [] } : step))
+  const { end, captions } = describeEnd(exchange, period, now, isExact)
+  return { from: exchange.sentAt, to: steps.at(-1)?.to ?? exchange.sentAt, steps, end, captions }
+}
+
+/** Returns the way out, the time at the peer, and the way back. It omits a step that takes no time or never ends. */
+function listSteps(exchange: TimerExchange, peer: string, isExact: boolean): RaceStep[] {
   const { request, sentAt, arrivedAt, respondedAt, receivedAt } = exchange
-  if ((receivedAt ?? period.endedAt) > at || (receivedAt === undefined && period.end === 'running'))
-    return { end: 'open', captions: [] }
-  if (receivedAt === undefined) {
-    const missing = arrivedAt === undefined ? request : respondedAt !== undefined && 'response'
-    const caption = missing ? `the ${missing} does not arrive` : `no response to the ${request}`
-    return { end: 'none', captions: [caption, 'no response'] }
+  const steps: RaceStep[] = []
+
+  function addStep(
+    kind: 'trip' | 'hold',
+    from: number | undefined,
+    to: number | undefined,
+    writeLongLabels: (time: string) => string[],
+  ): void {
+    if (from === undefined || to === undefined || to <= from) return
+    const time = formatResultDuration(to - from, isExact)
+    const labels = [...writeLongLabels(time), time]
+    // The shortest label omits "ms", because the row's caption already shows that unit.
+    if (isExact && receivedAt !== undefined) labels.push(String(to - from))
+    steps.push({ from, to, isTrip: kind === 'trip', labels })
   }
+
+  addStep('trip', sentAt, arrivedAt, (time) => [`${request} to ${peer}: ${time}`, `${request}: ${time}`])
+  addStep('hold', arrivedAt, respondedAt, (time) => [`${peer} holds it for ${time}`, `held for ${time}`])
+  addStep('trip', respondedAt, receivedAt, (time) => [`back: ${time}`])
+  return steps
+}
+
+/** Returns what has become of the response by `now`. */
+function describeEnd(exchange: TimerExchange, period: TimerPeriod, now: number, isExact: boolean): RaceEnd {
+  const { sentAt, receivedAt } = exchange
+  if (receivedAt === undefined) {
+    const isStillWaiting = period.endedAt > now || period.end === 'running'
+    if (isStillWaiting) return { end: 'open', captions: [] }
+    return { end: 'none', captions: [explainMissingResponse(exchange), 'no response'] }
+  }
+  if (receivedAt > now) return { end: 'open', captions: [] }
+
   const time = formatResultDuration(receivedAt - sentAt, isExact)
-  const forms = [`response after ${time}`, `after ${time}`]
-  if (!hasExpired(period)) return { end: 'in time', captions: forms }
+  if (!hasExpired(period)) return { end: 'in time', captions: [`response after ${time}`, `after ${time}`] }
   // A response with an error arrives before the deadline, but the timer goes on.
   const verdict = receivedAt < period.deadline ? 'no reset' : 'too late'
-  return { end: 'late', captions: [...forms.map((form) => `${form}: ${verdict}`), verdict] }
+  return { end: 'late', captions: [`response after ${time}: ${verdict}`, `after ${time}: ${verdict}`, verdict] }
+}
+
+function explainMissingResponse({ request, arrivedAt, respondedAt }: TimerExchange): string {
+  if (arrivedAt === undefined) return `the ${request} does not arrive`
+  if (respondedAt === undefined) return `no response to the ${request}`
+  return 'the response does not arrive'
 }

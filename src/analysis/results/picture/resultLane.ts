@@ -1,114 +1,155 @@
-// The lane of a variant's result: its marks, its figure with the main cause, and what it was before the user's edits.
+// Builds the lane of a variant's result, which is the first lane of its picture. It has the marks of the result (bars for
+// a wait, dots for a count), a caption with the figure and its main cause, and what the result was before the user's
+// edits. For example, a bar says "10 s, until the request timeout expires", and a dashed outline says "was 30 s".
 
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { Lane } from '../../../base/core/lanes/lane.ts'
-import { joinRanges, totalLengthOf } from '../../../base/core/range.ts'
-import { hasFieldNamed, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
+import { joinRanges, lengthOf, totalLengthOf } from '../../../base/core/range.ts'
+import { type EventIndex, hasFieldNamed, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isError } from '../../../base/kafka/vocabulary.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { toneOfWait } from '../headline/resultTone.ts'
 import { amountOf, formatCounted } from '../measures.ts'
 import type { Run } from '../run.ts'
-import { endedSharesOf, isTimed } from '../waits/waitEnds.ts'
-import { resultCaptionsOf, shorterWaitCaptionsOf } from './resultCaptions.ts'
-import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
+import { type EndedPart, endedSharesOf, isTimed } from '../waits/waitEnds.ts'
+import { writeResultCaptions, writeShorterWaitCaptions } from './resultCaptions.ts'
+import { type ResultMark, type ResultMarks, resultMarksOf } from './resultMarks.ts'
 import { shorterWaitsOf } from './shorterWaits.ts'
 
-/** `id` is that of the measure. */
-export function resultLaneOf(run: Run, variant: number, id: string, result: ResultMarks, was: Run | undefined): Lane {
+/** The bar of a wait that is not the longest one of its measure. Its captions go from long to short. */
+type ShorterWaitMark = ResultMark & { readonly captions: readonly string[] }
+
+/** The outline and the label of the result before the user's edits. */
+type BaselineResult = NonNullable<Lane['result']>['was']
+
+/** A part below this share of a wait, such as a round trip, is too narrow to keep its neighbors apart. */
+const MIN_VISIBLE_SHARE = 0.02
+
+/** Returns the lane. Its first track has the result, and its second one the shorter waits or the prevented events. */
+export function resultLaneOf(
+  run: Run,
+  variant: number,
+  measureId: string,
+  result: ResultMarks,
+  baselineRun: Run | undefined,
+): Lane {
   const { form, marks } = result
-  const reading = run.readings[variant][id]
+  const reading = run.readings[variant][measureId]
+  const captions = writeResultCaptions(run, variant, measureId, result)
+  const shorterWaits = markShorterWaits(run, variant, measureId, result)
+
   const labels = new Labels()
-  const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, undefined, { refers: true })
-  const captions = resultCaptionsOf(run, variant, id, result)
-  for (const { from, to, tone, row } of marks) track.push(from, to, tone, captions[0], row)
-  const shorter = shorterMarksOf(run, variant, id, result)
-  const beside = form === 'count' ? preventedOf(run, variant, id, labels) : shorterTrackOf(shorter, labels)
-  const tracks = [track, beside].map((each) => each.finish(Infinity))
+  const mainTrack = buildMainTrack(result, captions[0], labels)
+  const minorTrack =
+    form === 'count' ? buildPreventedTrack(run, variant, measureId, labels) : buildShorterTrack(shorterWaits, labels)
   return {
     id: 'result',
     kind: 'result',
-    name: reading?.column ?? labOf(run.scenario).measures[id].column,
+    name: reading?.column ?? labOf(run.scenario).measures[measureId].column,
     about: '',
-    measures: [id],
+    measures: [measureId],
     labels: labels.all,
-    tracks,
+    tracks: [mainTrack, minorTrack],
     captions,
     result: {
       form,
-      dividers: dividersOf(result),
-      minorCaptions: shorter.map((each) => each.captions),
+      dividers: findDividers(result),
+      minorCaptions: shorterWaits.map((wait) => wait.captions),
       hasMarkForEach: marks.length === reading?.value && !reading.isRough,
       fails: reading?.fails === true,
-      error: reading?.fails ? errorAt(run.traces[variant], reading.row) : undefined,
-      was: was && earlierOf(run, was, variant, id),
+      error: reading?.fails ? findError(run.traces[variant], reading.row) : undefined,
+      was: baselineRun && describeBaseline(run, baselineRun, variant, measureId),
     },
   }
 }
 
-/** Returns the exception that the application gets at an event, if it gets one. */
-function errorAt(trace: Trace, row: number): string | undefined {
-  if (row < 0 || !hasFieldNamed(trace, row, 'outcome')) return undefined
-  const outcome = wordAt(trace, row, 'outcome')
-  return isError(outcome) ? outcome : undefined
+function buildMainTrack({ form, marks }: ResultMarks, caption: string, labels: Labels): Track {
+  const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, undefined, { refers: true })
+  for (const { from, to, tone, row: event } of marks) track.push(from, to, tone, caption, event)
+  return track.finish(Infinity)
 }
 
-/** A part below this share of a wait, such as a round trip, is too narrow to keep its neighbors apart. */
-const VISIBLE_SHARE = 0.02
-
-/** The times at which another timer takes over, although the color stays. */
-function dividersOf({ parts, marks }: ResultMarks): number[] {
-  const least = VISIBLE_SHARE * totalLengthOf(parts)
-  const visible = parts.flatMap((part, n) => (part.to - part.from < least ? [] : { part, tone: marks[n].tone }))
-  return visible.slice(1).flatMap(({ part, tone }, n) => {
-    const pair = [visible[n].part, part]
-    return tone === visible[n].tone && pair.every(isTimed) && endedSharesOf(pair).length > 1 ? part.from : []
-  })
-}
-
-function preventedOf({ readings, traces }: Run, variant: number, id: string, labels: Labels): TrackColumns {
+/** Returns a dot for each event that Kafka keeps from counting, such as a retry that the broker ignores. */
+function buildPreventedTrack({ readings, traces }: Run, variant: number, measureId: string, labels: Labels): Track {
   const track = new TrackColumns('dot', labels, undefined, { refers: true })
-  const { rows = [], label = '' } = readings[variant][id]?.prevented ?? {}
-  for (const row of rows) {
-    const at = timeOfRow(traces[variant], row)
-    track.push(at, at, 'healthy', label, row)
+  const { rows: events = [], label = '' } = readings[variant][measureId]?.prevented ?? {}
+  for (const event of events) {
+    const at = timeOfRow(traces[variant], event)
+    track.push(at, at, 'healthy', label, event)
   }
-  return track
+  return track.finish(Infinity)
 }
 
-type ShorterMark = ResultMarks['marks'][number] & { readonly captions: readonly string[] }
-
-/** In order of time. The captions go from long to short. */
-function shorterMarksOf(run: Run, variant: number, id: string, result: ResultMarks): ShorterMark[] {
-  const marks = shorterWaitsOf(run, variant, id, result.parts).map(({ from, to, row, wait, parts }): ShorterMark => {
-    const captions = shorterWaitCaptionsOf(run, variant, id, parts, to - from)
-    return { from, to, row, captions, tone: toneOfWait(run, variant, wait) ?? 'pending' }
-  })
+/** Returns the bars of the measure's other waits, in order of time. A rolling restart has several, for example. */
+function markShorterWaits(run: Run, variant: number, measureId: string, result: ResultMarks): ShorterWaitMark[] {
+  const marks: ShorterWaitMark[] = []
+  for (const { from, to, row, wait, parts } of shorterWaitsOf(run, variant, measureId, result.parts)) {
+    const captions = writeShorterWaitCaptions(run, variant, measureId, parts, to - from)
+    marks.push({ from, to, row, captions, tone: toneOfWait(run, variant, wait) ?? 'pending' })
+  }
   return marks.sort((a, b) => a.from - b.from)
 }
 
-function shorterTrackOf(marks: readonly ShorterMark[], labels: Labels): TrackColumns {
+function buildShorterTrack(marks: readonly ShorterWaitMark[], labels: Labels): Track {
   const track = new TrackColumns('span', labels, undefined, { refers: true, within: true })
-  for (const { from, to, tone, captions, row } of marks) track.push(from, to, tone, captions[0], row)
-  return track
+  for (const { from, to, tone, captions, row: event } of marks) track.push(from, to, tone, captions[0], event)
+  return track.finish(Infinity)
 }
 
-/** Undefined if the figure and the outcome are the same. Only a wait has an outline, because only its length can be compared. */
-function earlierOf(run: Run, was: Run, variant: number, id: string): NonNullable<Lane['result']>['was'] {
-  const [before, now] = [was.readings[variant]?.[id], run.readings[variant][id]]
-  const endsAlike = Boolean(before?.fails) === Boolean(now?.fails)
-  if (!before || (endsAlike && before.value === now?.value) || (before.isEndless && now?.isEndless)) return undefined
-  const { form, marks, isInstant } = resultMarksOf(was, variant, id)
-  if (form === 'count') return { bars: [], label: `was ${formatCounted(before)}` }
-  const amount = amountOf(was, id, variant)
-  if (marks.length === 0 ? now?.severity === 'none' : endsAlike && amount === amountOf(run, id, variant))
-    return undefined
+/** Returns the times in ms at which another timer takes over a wait, although the color of its bar stays the same. */
+function findDividers({ parts, marks }: ResultMarks): number[] {
+  const minVisibleMs = MIN_VISIBLE_SHARE * totalLengthOf(parts)
+  const visibleParts = parts
+    .map((part, index) => ({ part, tone: marks[index].tone }))
+    .filter(({ part }) => lengthOf(part) >= minVisibleMs)
 
+  const dividers: number[] = []
+  for (let index = 1; index < visibleParts.length; index++) {
+    const previous = visibleParts[index - 1]
+    const current = visibleParts[index]
+    const hasSameColor = previous.tone === current.tone
+    if (hasSameColor && areEndedByDifferentTimers(previous.part, current.part)) dividers.push(current.part.from)
+  }
+  return dividers
+}
+
+function areEndedByDifferentTimers(first: EndedPart, second: EndedPart): boolean {
+  if (!isTimed(first) || !isTimed(second)) return false
+  // The parts of one timer would be added up to one share.
+  return endedSharesOf([first, second]).length > 1
+}
+
+/** Returns the exception that the application gets at an event, if it gets one. */
+function findError(trace: Trace, event: EventIndex): string | undefined {
+  if (event < 0 || !hasFieldNamed(trace, event, 'outcome')) return undefined
+  const outcome = wordAt(trace, event, 'outcome')
+  return isError(outcome) ? outcome : undefined
+}
+
+/** Returns what the result was before the user's edits, or undefined if its figure and its outcome look the same. */
+function describeBaseline(run: Run, baselineRun: Run, variant: number, measureId: string): BaselineResult {
+  const before = baselineRun.readings[variant]?.[measureId]
+  const now = run.readings[variant][measureId]
+  if (!before) return undefined
+  const hasSameOutcome = Boolean(before.fails) === Boolean(now?.fails)
+  if (hasSameOutcome && before.value === now?.value) return undefined
+  if (before.isEndless && now?.isEndless) return undefined
+
+  const { form, marks, isInstant } = resultMarksOf(baselineRun, variant, measureId)
+  if (form === 'count') return { bars: [], label: `was ${formatCounted(before)}` }
+
+  const amount = amountOf(baselineRun, measureId, variant)
+  const wasAbsent = marks.length === 0
+  if (wasAbsent && now?.severity === 'none') return undefined
+  if (!wasAbsent && hasSameOutcome && amount === amountOf(run, measureId, variant)) return undefined
+
+  // Only a wait has an outline, because only its length can be compared.
   const bars = form === 'wait' ? joinRanges(marks) : []
   // Without this, a wait that now succeeds would only seem to have another length.
-  const nowSucceeds = before.fails && !endsAlike && !now?.atLeast
+  const nowSucceeds = before.fails && !now?.fails && !now?.atLeast
   if (nowSucceeds) return { bars, label: `used to fail after ${amount}` }
-  if (marks.length === 0) return { bars, label: 'was none' }
+  if (wasAbsent) return { bars, label: 'was none' }
   if (before.isEndless) return { bars, label: 'was endless' }
-  return { bars, label: isInstant && !before.atLeast ? `was at ${amount}` : `was ${amount}` }
+  if (isInstant && !before.atLeast) return { bars, label: `was at ${amount}` }
+  return { bars, label: `was ${amount}` }
 }

@@ -1,9 +1,13 @@
-// Where a result is on the time axis. Its marks add up to the value of its measure, or end at that instant.
+// Places a result on the time axis, as the marks that its lane draws.
+//
+// A wait has a bar for each of its parts. For example, a wait of 31 s from 5 s on can have one bar until a request timeout
+// expires at 35 s, and one for the retry. The bars add up to the value of the measure, or end at that value if it is an
+// instant. A count, such as 6 elections, has a dot for each event. All times are in ms.
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Measure, Reading } from '../../../base/core/measure.ts'
 import type { Range } from '../../../base/core/range.ts'
-import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, NO_EVENT, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { toneOf } from '../headline/resultTone.ts'
 import { isProblem } from '../measures.ts'
@@ -11,8 +15,8 @@ import type { Run } from '../run.ts'
 import { countedBeforeOf, measuredPartsOf, measuredWaitOf } from '../waits/measuredParts.ts'
 import { type EndedPart, ownerOfPart } from '../waits/waitEnds.ts'
 
-/** `row` is its event, or -1. */
-type ResultMark = Range & { readonly tone: Tone; readonly row: number }
+/** A bar or a dot. `tone` is its color, and `row` is its event or `NO_EVENT`. */
+export type ResultMark = Range & { readonly tone: Tone; readonly row: EventIndex }
 
 export type ResultMarks = {
   /** A margin is the time that a timer has left. */
@@ -23,55 +27,71 @@ export type ResultMarks = {
   readonly isLimited?: boolean
   /** The value is the time at which the wait ends, and not its length. */
   readonly isInstant?: boolean
-  /** In order of time. Those of a count are instants. */
+  /** The marks in order of time. Those of a count are instants. */
   readonly marks: readonly ResultMark[]
-  /** The parts behind the marks, if the lab divides this wait. */
+  /** The part of the wait behind each mark. Empty if the lab does not divide this wait. */
   readonly parts: readonly EndedPart[]
 }
 
-export function resultMarksOf(run: Run, variant: number, id: string): ResultMarks {
-  const [measure, reading, trace] = [labOf(run.scenario).measures[id], run.readings[variant][id], run.traces[variant]]
-  const form = measure.unit === 'count' ? 'count' : measure.better === 'more' ? 'margin' : 'wait'
-  if (!reading?.value || (form !== 'count' && reading.severity === 'none')) return { form, marks: [], parts: [] }
-  if (form === 'count')
-    return {
-      form,
-      marks: countedMarksOf(
-        trace,
-        reading,
-        toneOf(run, id, variant) === 'bad' || measure.isLoss ? 'failed' : 'changing',
-      ),
-      parts: [],
-    }
-  const parts = measuredPartsOf(run, variant, id)
-  const isHarmless = !isProblem(measure, reading)
-  if (parts.length === 0) return { form, isHarmless, marks: [undividedMarkOf(trace, measure, reading)], parts }
-  const isLimited = measuredWaitOf(run, variant, id)?.deadline !== undefined
-  const toneOfPart = (part: EndedPart): Tone => (isLimited ? 'setting' : (ownerOfPart(part) ?? 'pending'))
-  return {
-    form,
-    isHarmless,
-    isLimited,
-    isInstant: countedBeforeOf(run, variant, id, parts) > 0,
-    parts,
-    marks: parts.map((part) => ({ from: part.from, to: part.to, row: part.row, tone: toneOfPart(part) })),
+/** Returns the marks of a measure in a variant. A result that does not occur has none. */
+export function resultMarksOf(run: Run, variant: number, measureId: string): ResultMarks {
+  const measure = labOf(run.scenario).measures[measureId]
+  const reading = run.readings[variant][measureId]
+  const trace = run.traces[variant]
+  const form = chooseForm(measure)
+  if (!reading?.value) return { form, marks: [], parts: [] }
+
+  if (form === 'count') {
+    const isHarm = toneOf(run, measureId, variant) === 'bad' || measure.isLoss
+    return { form, marks: markCountedEvents(trace, reading, isHarm ? 'failed' : 'changing'), parts: [] }
   }
+  if (reading.severity === 'none') return { form, marks: [], parts: [] }
+
+  const parts = measuredPartsOf(run, variant, measureId)
+  const isHarmless = !isProblem(measure, reading)
+  if (parts.length === 0) return { form, isHarmless, marks: [markUndividedTime(trace, measure, reading)], parts }
+
+  const isLimited = measuredWaitOf(run, variant, measureId)?.deadline !== undefined
+  const isInstant = countedBeforeOf(run, variant, measureId, parts) > 0
+  const marks = parts.map((part) => markPart(part, isLimited))
+  return { form, isHarmless, isLimited, isInstant, parts, marks }
 }
 
-/** Nothing counts before the event that shows the result, such as a truncation. A count without events is at the end. */
-function countedMarksOf(trace: Trace, { row: first, rows }: Reading, tone: Tone): ResultMark[] {
-  const shownFrom = rows?.includes(first) ? -1 : first
-  return (rows?.length ? rows : [first])
-    .map((each): ResultMark => {
-      const row = Math.max(each, shownFrom)
-      const at = row < 0 ? trace.until : timeOfRow(trace, row)
-      return { from: at, to: at, row, tone }
-    })
-    .sort((a, b) => a.from - b.from)
+function chooseForm({ unit, better }: Measure): ResultMarks['form'] {
+  if (unit === 'count') return 'count'
+  return better === 'more' ? 'margin' : 'wait'
 }
 
-function undividedMarkOf(trace: Trace, { startsAtEvent }: Measure, { row, value, atLeast, tone }: Reading): ResultMark {
-  const end = row < 0 || atLeast ? trace.until : timeOfRow(trace, row) + (startsAtEvent ? value : 0)
-  const from = Math.max(end - value, 0)
-  return { from, to: from + value, row, tone: tone === 'kernel' || tone === 'setting' ? tone : 'pending' }
+/** Returns a dot for each counted event. A count without events has one dot at the end of the run. */
+function markCountedEvents(trace: Trace, reading: Reading, tone: Tone): ResultMark[] {
+  const countedEvents = reading.rows?.length ? reading.rows : [reading.row]
+  // The reading's own event can be one that only reveals the result, such as a truncation. Nothing counts before that.
+  const revealingEvent = countedEvents.includes(reading.row) ? NO_EVENT : reading.row
+  const marks = countedEvents.map((countedEvent): ResultMark => {
+    const event = Math.max(countedEvent, revealingEvent)
+    const at = event < 0 ? trace.until : timeOfRow(trace, event)
+    return { from: at, to: at, row: event, tone }
+  })
+  return marks.sort((a, b) => a.from - b.from)
+}
+
+/** Returns the bar of a part. It has the color of the timer that ends the part, or of the limit that ends the wait. */
+function markPart(part: EndedPart, isWaitLimited: boolean): ResultMark {
+  const ownTone = ownerOfPart(part) ?? 'pending'
+  return { from: part.from, to: part.to, row: part.row, tone: isWaitLimited ? 'setting' : ownTone }
+}
+
+/** Returns the only bar of a time that the lab does not divide into parts. */
+function markUndividedTime(trace: Trace, measure: Measure, reading: Reading): ResultMark {
+  const { row, value: lengthMs, tone } = reading
+  const from = Math.max(findEndTime(trace, measure, reading) - lengthMs, 0)
+  const hasTimerColor = tone === 'kernel' || tone === 'setting'
+  return { from, to: from + lengthMs, row, tone: hasTimerColor ? tone : 'pending' }
+}
+
+function findEndTime(trace: Trace, measure: Measure, reading: Reading): number {
+  // `atLeast` means that the run ends before the measured time does.
+  if (reading.row < 0 || reading.atLeast) return trace.until
+  const eventAt = timeOfRow(trace, reading.row)
+  return measure.startsAtEvent ? eventAt + reading.value : eventAt
 }

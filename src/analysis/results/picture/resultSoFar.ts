@@ -1,7 +1,7 @@
-// The lane of a result before the end of its run. Times are in ms.
+// Cuts the lane of a result at an instant, so that a picture that stops there does not reveal the outcome.
 //
-// A wait that goes on says "12 s so far", and its present part has the color of the timer that it waits for.
-// Once it is over, it has its usual label. A count says "so far" until the run ends.
+// A wait that goes on says "12 s so far", and its present part has the color of the timer that it waits for. Once it is
+// over, it has its usual label. A count says "3 so far" until the run ends. All times are in ms.
 
 import { toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
@@ -9,6 +9,7 @@ import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
 import { sum } from '../../../base/core/sum.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountOf, isInMillis } from '../measures.ts'
 import type { Run } from '../run.ts'
@@ -18,63 +19,96 @@ import { rowKnownAt } from './shownUntil.ts'
 
 const UNKNOWN = 'Not known yet'
 
-/** `id` is that of the measure. */
+/** `id` is that of the measure. `at` is the time at which the picture stops: Infinity for the whole run, -1 for nothing. */
 type Moment = { readonly run: Run; readonly variant: number; readonly id: string; readonly at: number }
 
-/** `whole` is the lane of the whole run. */
-export function resultSoFar(whole: Lane, result: ResultMarks, moment: Moment): Lane {
-  const { run, variant, id, at } = moment
-  if (at === Infinity || !whole.result || !run.readings[variant][id]) return whole
-  const knownRow = (row: number): number => rowKnownAt(run.traces[variant], row, at)
-  const lane = laneUntil(whole, { at, knownRow, tellsOutcomes: true })
-  const [main, minor] = lane.tracks
-  const hasEnded = hasEndedBy(result, moment)
-  if (hasEnded && !canGrow(result, moment)) return { ...lane, tracks: [{ ...main, to: whole.tracks[0].to }, minor] }
-  const caption =
-    at < 0 || result.form === 'margin'
-      ? UNKNOWN
-      : result.form === 'count'
-        ? countSoFar(main, whole, moment)
-        : waitSoFar(lane, moment)
-  const tone = whole.tracks[0].tone.slice(0, main.tone.length)
+/** Returns the lane as it is known at a moment. Its first track has the result, and its second one the shorter waits. */
+export function resultSoFar(wholeLane: Lane, result: ResultMarks, moment: Moment): Lane {
+  const { run, variant, id: measureId, at } = moment
+  if (at === Infinity) return wholeLane
+  if (!wholeLane.result || !run.readings[variant][measureId]) return wholeLane
+
+  const knownRow = (event: EventIndex): EventIndex => rowKnownAt(run.traces[variant], event, at)
+  const cutLane = laneUntil(wholeLane, { at, knownRow, tellsOutcomes: true })
+  const [mainTrack, minorTrack] = cutLane.tracks
+  const [wholeMainTrack] = wholeLane.tracks
+
+  const hasEnded = hasEndedBy(result, at)
+  const isFinal = hasEnded && !canLongerWaitFollow(result, moment)
+  if (isFinal) return { ...cutLane, tracks: [{ ...mainTrack, to: wholeMainTrack.to }, minorTrack] }
+
+  const caption = writeCaption(cutLane, wholeLane, result, moment)
+  const labels = cutLane.labels.map((label, index) => {
+    const isCaptionOfResult = label.name !== '' && mainTrack.label.includes(index)
+    return isCaptionOfResult ? toLabel(caption) : label
+  })
+  // `laneUntil` takes the color from a part that goes on, and this puts it back.
+  const tone = wholeMainTrack.tone.slice(0, mainTrack.tone.length)
   return {
-    ...lane,
+    ...cutLane,
     captions: [caption],
-    labels: lane.labels.map((label, n) => (label.name && main.label.includes(n) ? toLabel(caption) : label)),
-    tracks: [{ ...main, tone }, minor],
+    labels,
+    tracks: [{ ...mainTrack, tone }, minorTrack],
     result: {
-      ...whole.result,
-      dividers: whole.result.dividers?.filter((each) => each < at) ?? [],
-      fails: hasEnded && whole.result.fails,
-      error: hasEnded ? whole.result.error : undefined,
+      ...wholeLane.result,
+      dividers: wholeLane.result.dividers?.filter((dividerAt) => dividerAt < at) ?? [],
+      fails: hasEnded && wholeLane.result.fails,
+      error: hasEnded ? wholeLane.result.error : undefined,
       was: undefined,
     },
   }
 }
 
-/** A margin is known when its timer is reset, which is where its mark begins. */
-function hasEndedBy({ form, marks }: ResultMarks, { at }: Moment): boolean {
-  const last = marks.at(-1)
-  return last !== undefined && form !== 'count' && (form === 'margin' ? last.from : last.to) <= at
+function hasEndedBy({ form, marks }: ResultMarks, at: number): boolean {
+  const lastMark = marks.at(-1)
+  if (!lastMark || form === 'count') return false
+  // A margin is the time that a timer has left. It is known when the timer is reset, which is where its mark begins.
+  if (form === 'margin') return lastMark.from <= at
+  return lastMark.to <= at
 }
 
-/** The usual label of an ordinary wait, or of one before a further fault, would tell that no longer one follows. */
-function canGrow({ form, isHarmless, marks }: ResultMarks, { run, id }: Moment): boolean {
-  const { isClause, isTotal } = labOf(run.scenario).measures[id]
-  const end = marks[marks.length - 1].to
-  const recurs = isClause || isTotal || run.traces.some((_, other) => (extentOf(run, other, id)?.from ?? 0) > end)
-  return form === 'wait' && ((isHarmless && recurs) || run.scenario.world.faults.some(({ at }) => at > end))
+/** Returns whether a viewer could expect a longer wait after this one. The usual label would reveal that none follows. */
+function canLongerWaitFollow({ form, isHarmless, marks }: ResultMarks, { run, id: measureId }: Moment): boolean {
+  if (form !== 'wait') return false
+  const waitEndAt = marks[marks.length - 1].to
+  const hasLaterFault = run.scenario.world.faults.some((fault) => fault.at > waitEndAt)
+  if (hasLaterFault) return true
+  if (!isHarmless) return false
+
+  // An ordinary wait can recur if its measure is about stops ("Writes stop") or adds up all its waits.
+  const { isClause, isTotal } = labOf(run.scenario).measures[measureId]
+  if (isClause || isTotal) return true
+  // It can also recur if another variant has its wait later.
+  return run.traces.some((_, otherVariant) => {
+    const otherStartAt = extentOf(run, otherVariant, measureId)?.from ?? 0
+    return otherStartAt > waitEndAt
+  })
 }
 
-function countSoFar({ from }: Track, whole: Lane, { run, variant, id }: Moment): string {
-  if (from.length === 0) return run.readings[variant][id]?.rows ? 'None so far' : UNKNOWN
-  if (whole.result?.hasMarkForEach) return `${formatNumber(from.length)} so far`
-  // One mark can stand for several records.
-  return `${from.length === whole.tracks[0].from.length ? amountOf(run, id, variant) : 'Some'} so far`
+function writeCaption(cutLane: Lane, wholeLane: Lane, { form }: ResultMarks, moment: Moment): string {
+  if (moment.at < 0 || form === 'margin') return UNKNOWN
+  if (form === 'count') return writeCountSoFar(cutLane, wholeLane, moment)
+  return writeWaitSoFar(cutLane, moment)
 }
 
-function waitSoFar({ tracks }: Lane, { run, id }: Moment): string {
-  const [parts, others] = tracks.map(({ from, to }) => Array.from(from, (start, i) => to[i] - start))
-  const waited = parts.length > 0 ? sum(parts) : Math.max(0, ...others)
-  return waited > 0 ? `${formatResultDuration(waited, isInMillis(run, id))} so far` : UNKNOWN
+function writeCountSoFar(cutLane: Lane, wholeLane: Lane, { run, variant, id: measureId }: Moment): string {
+  const markCount = cutLane.tracks[0].from.length
+  if (markCount === 0) {
+    const listsItsEvents = run.readings[variant][measureId]?.rows !== undefined
+    return listsItsEvents ? 'None so far' : UNKNOWN
+  }
+  if (wholeLane.result?.hasMarkForEach) return `${formatNumber(markCount)} so far`
+  // One mark can stand for several records, so the amount is known only with the last mark.
+  const hasAllMarks = markCount === wholeLane.tracks[0].from.length
+  return hasAllMarks ? `${amountOf(run, measureId, variant)} so far` : 'Some so far'
 }
+
+/** Returns how long the measured wait has lasted. Until it begins, the longest of the shorter waits stands for it. */
+function writeWaitSoFar(cutLane: Lane, { run, id: measureId }: Moment): string {
+  const [mainTrack, minorTrack] = cutLane.tracks
+  const hasBegun = mainTrack.from.length > 0
+  const waitedMs = hasBegun ? sum(listLengths(mainTrack)) : Math.max(0, ...listLengths(minorTrack))
+  return waitedMs > 0 ? `${formatResultDuration(waitedMs, isInMillis(run, measureId))} so far` : UNKNOWN
+}
+
+const listLengths = ({ from, to }: Track): number[] => Array.from(from, (startAt, index) => to[index] - startAt)

@@ -1,12 +1,16 @@
-// The lanes by node. Open variants have the same lanes, and the others have none. A selected
-// event opens the variant and the lane that it is in.
+// Chooses which of a lab's own lanes are visible, such as those of its brokers and clients.
+//
+// Only the open variants have lanes, and they all have the same ones, so that the user can compare them. A "detail" lane
+// is hidden unless the user asks for all lanes. If the user selects an event that is hidden, such as one of a third
+// variant, that variant and the event's lane are "revealed". A lane group has the lanes of one variant.
 
 import { innerLanesOf } from '../../../base/core/lanes/innerLanes.ts'
 import type { Lane, LaneGroup, Track } from '../../../base/core/lanes/lane.ts'
 import { selectLanes } from '../../../base/core/lanes/selectLanes.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Compared, EventRef } from '../result.ts'
 
-/** The id of the expanded lane and the index of the first inner lane shown. */
+/** A lane that summarizes many inner lanes, and that the user has expanded: its id, and the first inner lane to show. */
 export type ExpandedLane = { readonly lane: string; readonly first: number }
 
 /** A variant that was opened to show a selected event, and the ids of the detail lanes that this needed. */
@@ -15,78 +19,76 @@ export type Revealed = { readonly variant: number; readonly lanes: readonly stri
 export type LaneChoice = {
   /** The indexes of the open variants. */
   readonly open: readonly (number | undefined)[]
-  /** The ids of the headline's measures. */
+  /** The ids of the headline's measures. The lanes that draw them come first. */
   readonly measures: readonly string[]
+  /** Whether the detail lanes are visible too. */
   readonly allLanes: boolean
   readonly revealed: readonly Revealed[]
   readonly opened: ExpandedLane | undefined
 }
 
-const idsOf = (lanes: readonly Lane[]): string[] => lanes.map(({ id }) => id)
-
-const drawsMeasure = ({ measures }: Lane, ids: readonly string[]): boolean => ids.some((id) => measures?.includes(id))
-
-const longestSpanOf = ({ mark, from, to }: Track): number =>
-  mark === 'span' || mark === 'density' ? from.reduce((most, at, i) => Math.max(most, to[i] - at), 0) : 0
-
-/** A lane with its dots, and with the row that has the longest span. */
-export function asOneRow(lane: Lane): Lane {
-  const tracks = lane.tracks.filter(({ detail, within }) => !detail && !within)
-  const longest = Math.max(...tracks.map(longestSpanOf))
-  const row = tracks.find((track) => longestSpanOf(track) === longest)
-  return { ...lane, tracks: tracks.filter((track) => track === row || track.mark === 'dot') }
-}
-
-/** The indexes of the variants that have lanes. */
-export const openVariantsOf = ({ open, revealed }: LaneChoice): number[] =>
-  [...new Set([...open, ...revealed.map(({ variant }) => variant)])].filter((variant) => variant !== undefined)
-
-function openLanes(groups: readonly LaneGroup[], choice: LaneChoice): Lane[] {
-  const variants = openVariantsOf(choice)
-  return groups.flatMap((group, variant) => (variants.includes(variant) ? group.lanes : []))
-}
-
-/** The ids of the lanes that play a part in any of the open variants. */
-function mainLaneIds(groups: readonly LaneGroup[], choice: LaneChoice): string[] {
-  const lanes = openLanes(groups, choice).filter(
-    (lane) => lane.role !== 'detail' || drawsMeasure(lane, choice.measures),
-  )
-  return [...new Set(idsOf(lanes))]
-}
-
-/** The visible lanes of each variant. `groups` has all lanes. */
+/** Returns the visible lanes of each variant. `groups` has all lanes. */
 export function shownLanes(groups: readonly LaneGroup[], choice: LaneChoice): LaneGroup[] {
-  const { open, measures, allLanes, revealed, opened } = choice
-  const main = mainLaneIds(groups, choice)
+  const openVariants = listOpenVariants(choice)
+  const openGroups = groups.filter((_, variant) => openVariants.includes(variant))
+  const mainIds = collectMainLaneIds(openGroups, choice.measures)
   return withEqualScales(groups).map((group, variant) => {
-    const own = revealed.filter((each) => each.variant === variant)
-    if (own.length === 0 && !open.includes(variant)) return { ...group, lanes: [] }
-    const detailed = allLanes ? idsOf(group.lanes) : own.flatMap(({ lanes }) => lanes)
-    const first = group.lanes.filter((lane) => drawsMeasure(lane, measures))
-    const rest = group.lanes.filter(({ id }) => main.includes(id) || detailed.includes(id))
-    const shown = selectLanes(group, idsOf([...first, ...rest]), detailed)
-    return opened ? withInnerLanes(shown, opened) : shown
+    if (!openVariants.includes(variant)) return { ...group, lanes: [] }
+    return selectVisibleLanes(group, variant, mainIds, choice)
   })
 }
 
-/** The compared variants and that of the selected event, or all of them. */
-export const drawnVariants = (count: number, compared: Compared, selected: number | undefined, all = false): number[] =>
-  [...Array(count).keys()].filter((variant) => all || compared.includes(variant) || variant === selected)
+/** Returns the indexes of the variants that have lanes: the open ones and the revealed ones. */
+export function listOpenVariants({ open, revealed }: LaneChoice): number[] {
+  const variants = new Set([...open, ...revealed.map(({ variant }) => variant)])
+  return [...variants].filter((variant) => variant !== undefined)
+}
 
-/** Gives the curves of all variants the scale of the highest one. */
+/** Returns the ids of the lanes that play a part in any of the open variants. */
+function collectMainLaneIds(openGroups: readonly LaneGroup[], measureIds: readonly string[]): Set<string> {
+  const lanes = openGroups.flatMap((group) => group.lanes)
+  const mainLanes = lanes.filter((lane) => lane.role !== 'detail' || drawsAnyMeasure(lane, measureIds))
+  return new Set(listIds(mainLanes))
+}
+
+function selectVisibleLanes(
+  group: LaneGroup,
+  variant: number,
+  mainIds: ReadonlySet<string>,
+  { measures, allLanes, revealed, opened }: LaneChoice,
+): LaneGroup {
+  const revealedIds = revealed.filter((entry) => entry.variant === variant).flatMap((entry) => entry.lanes)
+  const detailedIds = allLanes ? listIds(group.lanes) : revealedIds
+  const resultLanes = group.lanes.filter((lane) => drawsAnyMeasure(lane, measures))
+  const visibleLanes = group.lanes.filter(({ id }) => mainIds.has(id) || detailedIds.includes(id))
+  // A lane that is in both lists keeps its first place.
+  const visibleGroup = selectLanes(group, listIds([...resultLanes, ...visibleLanes]), detailedIds)
+  return opened ? withInnerLanes(visibleGroup, opened) : visibleGroup
+}
+
+const listIds = (lanes: readonly Lane[]): string[] => lanes.map(({ id }) => id)
+
+const drawsAnyMeasure = (lane: Lane, measureIds: readonly string[]): boolean =>
+  measureIds.some((id) => lane.measures?.includes(id))
+
+/** Gives the curves of all variants the scale of the highest one. A curve is a track with values. */
 function withEqualScales(groups: readonly LaneGroup[]): readonly LaneGroup[] {
-  const curves = groups.flatMap(({ lanes }) => lanes.flatMap(({ tracks }) => tracks.filter(({ value }) => value)))
+  const allTracks = groups.flatMap((group) => group.lanes).flatMap((lane) => lane.tracks)
+  const curves = allTracks.filter((track) => track.value)
   if (curves.length < 2) return groups
-  const full = Math.max(...curves.map((curve) => curve.full ?? 0))
-  const scaled = (lane: Lane): Lane => ({
-    ...lane,
-    tracks: lane.tracks.map((track) => (track.value ? { ...track, full } : track)),
-  })
-  return groups.map((group) => ({ ...group, lanes: group.lanes.map(scaled) }))
+
+  const valueAtFullHeight = Math.max(...curves.map((curve) => curve.full ?? 0))
+  const scaleTrack = (track: Track): Track => (track.value ? { ...track, full: valueAtFullHeight } : track)
+  const scaleLane = (lane: Lane): Lane => ({ ...lane, tracks: lane.tracks.map(scaleTrack) })
+  return groups.map((group) => ({ ...group, lanes: group.lanes.map(scaleLane) }))
 }
 
-function withInnerLanes(group: LaneGroup, { lane, first }: ExpandedLane): LaneGroup {
-  const lanes = group.lanes.flatMap((each) => (each.id === lane ? [each, ...innerLanesOf(each, first)] : [each]))
+function withInnerLanes(group: LaneGroup, expanded: ExpandedLane): LaneGroup {
+  const lanes: Lane[] = []
+  for (const lane of group.lanes) {
+    lanes.push(lane)
+    if (lane.id === expanded.lane) lanes.push(...innerLanesOf(lane, expanded.first))
+  }
   return { ...group, lanes }
 }
 
@@ -94,22 +96,55 @@ function withInnerLanes(group: LaneGroup, { lane, first }: ExpandedLane): LaneGr
 export function withRevealed(
   groups: readonly LaneGroup[],
   choice: LaneChoice,
-  { variant, row }: EventRef,
+  { variant, row: event }: EventRef,
 ): readonly Revealed[] {
-  const { open, revealed } = choice
-  const isShownWith = (some: readonly Revealed[]): boolean =>
-    lanesWithEvent(shownLanes(groups, { ...choice, revealed: some })[variant], row).length > 0
-  if (isShownWith(revealed)) return revealed
-  const lanes = isShownWith([...revealed, { variant, lanes: [] }]) ? [] : lanesWithEvent(groups[variant], row)
-  const isOpen = open.includes(variant) || revealed.some((each) => each.variant === variant)
-  return isOpen && lanes.length === 0 ? revealed : [...revealed, { variant, lanes }]
+  function isEventVisibleWith(revealed: readonly Revealed[]): boolean {
+    const visibleGroup = shownLanes(groups, { ...choice, revealed })[variant]
+    return findLanesWithEvent(visibleGroup, event).length > 0
+  }
+  if (isEventVisibleWith(choice.revealed)) return choice.revealed
+
+  const isInMainLane = isEventVisibleWith([...choice.revealed, { variant, lanes: [] }])
+  const neededLaneIds = isInMainLane ? [] : findLanesWithEvent(groups[variant], event)
+  const isVariantOpen = listOpenVariants(choice).includes(variant)
+  if (isVariantOpen && neededLaneIds.length === 0) return choice.revealed
+  return [...choice.revealed, { variant, lanes: neededLaneIds }]
 }
 
-/** The id of the first lane that draws an event, and for an arrow that of its destination. Empty if no lane draws it. */
-function lanesWithEvent({ lanes }: LaneGroup, row: number): readonly string[] {
-  for (const { id, tracks } of lanes) {
-    const track = tracks.find((each) => each.row.includes(row) || each.arrival?.includes(row))
-    if (track) return track.other === undefined ? [id] : [id, lanes[track.other].id]
+/** Returns the id of the first lane that draws an event, and for an arrow also that of its destination. May be empty. */
+function findLanesWithEvent({ lanes }: LaneGroup, event: EventIndex): readonly string[] {
+  for (const lane of lanes) {
+    const track = lane.tracks.find(({ row, arrival }) => row.includes(event) || arrival?.includes(event))
+    if (!track) continue
+    const destinationIndex = track.other
+    return destinationIndex === undefined ? [lane.id] : [lane.id, lanes[destinationIndex].id]
   }
   return []
+}
+
+/** Returns the indexes of the variants to draw: the compared ones and that of the selected event, or else all of them. */
+export function drawnVariants(
+  variantCount: number,
+  compared: Compared,
+  selectedVariant: number | undefined,
+  drawsAll = false,
+): number[] {
+  const allVariants = [...Array(variantCount).keys()]
+  if (drawsAll) return allVariants
+  return allVariants.filter((variant) => compared.includes(variant) || variant === selectedVariant)
+}
+
+/** Returns a lane that needs only one row. It keeps its dots, and the track that has the longest span. */
+export function asOneRow(lane: Lane): Lane {
+  const mainTracks = lane.tracks.filter(({ detail, within }) => !detail && !within)
+  const longestSpanMs = Math.max(...mainTracks.map(measureLongestSpan))
+  const keptTrack = mainTracks.find((track) => measureLongestSpan(track) === longestSpanMs)
+  return { ...lane, tracks: mainTracks.filter((track) => track === keptTrack || track.mark === 'dot') }
+}
+
+function measureLongestSpan({ mark, from, to }: Track): number {
+  if (mark !== 'span' && mark !== 'density') return 0
+  let longestMs = 0
+  for (let index = 0; index < from.length; index++) longestMs = Math.max(longestMs, to[index] - from[index])
+  return longestMs
 }

@@ -1,17 +1,21 @@
-// Chooses the periods that a timer's lane draws.
+// Chooses the periods that a timer's lane draws. A period is one time that the timer runs.
 //
-// A timer can have thousands of periods, on several nodes at once, and its lane has 1 row. It draws each period that
-// ends a part of the wait, and the other expiries during the result for which there is room. For example, the fetch
-// timers of n2 and n3 both expire after the leader crashes. That of n3 starts the election, so the lane draws it.
+// A timer can have thousands of periods, on several nodes at once, and its lane has one row. It draws each period that
+// ends a part of the measured wait, and the other expiries during the result for which there is room. For example, the
+// fetch timers of n2 and n3 both expire after the leader crashes. That of n3 starts the election, so the lane draws it.
 // Without such an expiry, the lane draws the period that the result has waited for, or else the one that came closest
 // to its limit: during the result if that is a problem, and otherwise in the whole run.
+//
+// A result is a wait, a count, or a margin, which is the time that a timer has left. A "bar" is the time of a wait, and
+// for the other results the whole run. An "interval" is a timer whose expiry is no failure, such as a backoff.
 
-import { lowerBound, upperBound } from '../../../base/core/binarySearch.ts'
-import { joinRanges } from '../../../base/core/range.ts'
+import { upperBound } from '../../../base/core/binarySearch.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
+import { NO_EVENT } from '../../../base/core/trace/trace.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Run } from '../run.ts'
 import { type Involvement, involvementOf } from './involvement.ts'
+import { findResultBars } from './resultBars.ts'
 import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
 
 export type ShownPeriods = {
@@ -35,169 +39,243 @@ export type ShownTimer = ShownPeriods & {
   readonly resultError?: string | undefined
 }
 
-/** A time below this share of a limit can hardly be seen, and is not worth a figure. */
-export const NEGLIGIBLE_SHARE = 0.02
+/**
+ * A result with the periods behind it. The `deciding` ones end the parts of its wait, and the `involved` ones are also
+ * its other causes. An expiry after `decidedAt` ms changes nothing.
+ */
+type Result = ResultMarks & Involvement & { readonly decidedAt?: number }
 
-export const hasExpired = ({ end }: TimerPeriod): boolean => end === 'expired'
-
-export const hasFailed = ({ stoppedBy }: TimerPeriod): boolean =>
-  stoppedBy === 'refusal' || stoppedBy === 'connection reset' || stoppedBy === 'unreachable'
-
-const usedShareOf = (period: TimerPeriod): number =>
-  hasExpired(period) ? Infinity : (period.endedAt - period.armedAt) / (period.deadline - period.armedAt) || 0
-
-export const isUsed = (period: TimerPeriod): boolean => usedShareOf(period) >= NEGLIGIBLE_SHARE
-
-/** The timers of a question, in the order of their lanes. `periods` are those of the variant. */
+/** Returns the timers that a picture is about, in the order of their lanes, each with the periods to draw. */
 export function shownTimersOf(
   run: Run,
   variant: number,
-  periods: readonly TimerPeriod[],
-  { measure, timers }: PictureQuestion,
+  variantPeriods: readonly TimerPeriod[],
+  question: PictureQuestion,
 ): ShownTimer[] {
-  const declared = run.model.timers?.(run.scenario, variant) ?? []
-  const marks = resultMarksOf(run, variant, measure)
-  const result = { ...marks, ...involvementOf(run, variant, periods, measure), decidedAt: decidedAtOf(marks, periods) }
-  const failures = periods.filter(hasFailed)
-  return timers
-    .flatMap((id) => declared.find((timer) => timer.id === id) ?? [])
-    .map((timer) => {
-      const all = periods.filter((period) => period.timer === timer.id && period.armedAt <= run.traces[variant].until)
-      return { timer, all, variantPeriods: periods, ...shownPeriodsOf(timer, all, result, failures) }
-    })
+  const marks = resultMarksOf(run, variant, question.measure)
+  const involvement = involvementOf(run, variant, variantPeriods, question.measure)
+  const result = { ...marks, ...involvement, decidedAt: findDecisionTime(marks, variantPeriods) }
+  const failedConnections = variantPeriods.filter(hasFailed)
+  const allTimers = run.model.timers?.(run.scenario, variant) ?? []
+  const runEndAt = run.traces[variant].until
+
+  const shownTimers: ShownTimer[] = []
+  for (const timerId of question.timers) {
+    const timer = allTimers.find(({ id }) => id === timerId)
+    if (!timer) continue
+    const all = variantPeriods.filter((period) => period.timer === timerId && period.armedAt <= runEndAt)
+    shownTimers.push({ timer, all, variantPeriods, ...shownPeriodsOf(timer, all, result, failedConnections) })
+  }
+  return shownTimers
 }
 
 /**
- * For a count in a run in which timeouts fail records or calls: the time in ms of the last such error or counted event.
- * A client that reconnects after that can time out again, but this changes nothing.
+ * Returns the time in ms of a count's last event, or of the last timeout that fails a record or a call. A client that
+ * reconnects after that can time out again, but this changes nothing. It is Infinity without a count or such a timeout.
  */
-function decidedAtOf({ form, marks }: ResultMarks, periods: readonly TimerPeriod[]): number {
-  const failing = form === 'count' ? periods.filter(({ error }) => error) : []
-  if (failing.length === 0) return Infinity
-  return failing.reduce((last, { endedAt }) => Math.max(last, endedAt), marks.at(-1)?.to ?? 0)
+function findDecisionTime({ form, marks }: ResultMarks, variantPeriods: readonly TimerPeriod[]): number {
+  if (form !== 'count') return Infinity
+  const periodsWithError = variantPeriods.filter(({ error }) => error)
+  if (periodsWithError.length === 0) return Infinity
+  let decidedAt = marks.at(-1)?.to ?? 0
+  for (const { endedAt } of periodsWithError) decidedAt = Math.max(decidedAt, endedAt)
+  return decidedAt
 }
 
-type Miss = { readonly timer: Timer; readonly period: TimerPeriod }
-
-/** The drawn period that comes closest to its timeout without expiring. `periods` are those of the variant. */
-export const nearestToExpiryOf = (
-  run: Run,
-  variant: number,
-  periods: readonly TimerPeriod[],
-  question: PictureQuestion,
-): Miss | undefined => nearestToExpiryIn(shownTimersOf(run, variant, periods, question))
-
-export const nearestToExpiryIn = (shown: readonly ShownTimer[]): Miss | undefined =>
-  shown
-    .flatMap(({ timer, periods, next }) => periods.concat(next ?? []).map((period) => ({ timer, period })))
-    .filter(({ timer, period }) => !timer.isInterval && !hasExpired(period) && period.deadline < Infinity)
-    .sort((a, b) => usedShareOf(b.period) - usedShareOf(a.period))
-    .at(0)
-
-type PeriodTest = (period: TimerPeriod) => boolean
-type Bars = { readonly end: number; readonly endsInBar: PeriodTest; readonly meetsBar: PeriodTest }
-
-/** How periods lie to the bars of a wait. For any other result, the whole run counts as its bar. */
-export function barsOf({ form, marks }: ResultMarks): Bars {
-  const bars = form === 'wait' && marks.length > 0 ? joinRanges(marks) : [{ from: 0, to: Infinity }]
-  const ends = Float64Array.from(bars, ({ to }) => to)
-  return {
-    end: ends[ends.length - 1],
-    endsInBar: ({ endedAt }) => bars[lowerBound(ends, endedAt)]?.from <= endedAt,
-    meetsBar: ({ armedAt, endedAt }) => bars[lowerBound(ends, armedAt + 1)]?.from <= endedAt,
-  }
-}
-
-type Result = ResultMarks & Involvement & { readonly decidedAt?: number }
-
-/** `all` are the periods of this timer. `failures` are those of all timers whose connections fail. */
+/** Returns the periods to draw. `all` are those of this timer, and `failedConnections` are periods of any timer. */
 export function shownPeriodsOf(
   timer: Timer,
   all: readonly TimerPeriod[],
   result: Result,
-  failures: readonly TimerPeriod[],
+  failedConnections: readonly TimerPeriod[],
 ): ShownPeriods {
   if (all.length === 0) return { periods: [] }
-  const { form, marks, deciding, involved, decidedAt = Infinity } = result
-  const { endsInBar } = barsOf(result)
-  const ends = new Set(marks.map(({ to }) => to))
-  const expired = all.filter((period) => hasExpired(period) && period.endedAt <= decidedAt)
-  const ending = expired.filter((period) => deciding.has(period)).sort((a, b) => a.endedAt - b.endedAt)
-  const open = all.findLast((period) => deciding.has(period) && !hasExpired(period))
-  const named = expired.filter(
-    (period) =>
-      ends.has(form === 'margin' ? period.deadline : period.endedAt) ||
-      (!timer.isInterval && involved.has(period) && endsInBar(period)),
-  )
-  // A consumer that is cut off has timeouts too, but the wait is for the one that takes over.
-  const nodes = new Set([...ending, ...named].concat(open ?? []).map(({ node }) => node))
-  const isOnNode = ({ node }: TimerPeriod): boolean => form !== 'wait' || nodes.size === 0 || nodes.has(node)
-  const others = timer.isInterval ? [] : expired.filter((period) => endsInBar(period) && isOnNode(period))
-  const periods = [named, others].reduce(withThoseBetween, ending.concat(open ?? [])).filter(hasExpired)
-  const last = periods.at(-1)
-  if (!last) return open ? { periods: [open] } : closestOf(all, result, timer.isInterval ? [] : failures)
-  const drawn = new Set(periods)
-  const next = open ?? (timer.isInterval ? undefined : periodAfter(last, all, result))
-  // Beside a wait, the lane counts what it draws, as Why does.
-  return { periods, next, hidden: form === 'wait' ? [] : others.filter((period) => !drawn.has(period)) }
-}
+  // This period would end a wait that is still open when the run ends.
+  const awaitedPeriod = all.findLast((period) => result.deciding.has(period) && !hasExpired(period))
+  const { drawn, hidden } = chooseExpiries(timer, all, result, awaitedPeriod)
 
-/** The attempt that follows the last expiry of a wait, such as one with a doubled timeout. */
-function periodAfter(last: TimerPeriod, all: readonly TimerPeriod[], result: Result): TimerPeriod | undefined {
-  const { end, meetsBar } = barsOf(result)
-  const later = all.filter((period) => period.node === last.node && period.armedAt >= last.endedAt && meetsBar(period))
-  if (result.isLimited) {
-    const cut = later.find(({ endedAt }) => endedAt >= end)
-    return cut && { ...cut, endedAt: end, end: 'running', endRow: -1, stoppedBy: undefined }
+  const lastExpiry = drawn.at(-1)
+  if (!lastExpiry) {
+    if (awaitedPeriod) return { periods: [awaitedPeriod] }
+    return chooseWithoutExpiry(all, result, timer.isInterval ? [] : failedConnections)
   }
-  if (!result.deciding.has(last)) return undefined
-  return later.find((period) => period.end === 'stopped' && period.stoppedBy && period.endedAt <= end && isUsed(period))
+  if (awaitedPeriod || timer.isInterval) return { periods: drawn, next: awaitedPeriod, hidden }
+  return { periods: drawn, next: findNextAttempt(lastExpiry, all, result), hidden }
 }
 
-/** For a timer that does not expire during the result. */
-function closestOf(all: readonly TimerPeriod[], result: Result, failures: readonly TimerPeriod[]): ShownPeriods {
-  const { form, marks, involved, isHarmless } = result
-  const { endsInBar, meetsBar } = barsOf(result)
-  const during = all.filter(meetsBar)
-  const ended = form === 'wait' && marks.length > 0 && !isHarmless ? during.filter(endsInBar).filter(isUsed) : []
-  const choices = [
-    form === 'margin' ? all.filter(({ deadline }) => deadline === marks.at(0)?.to) : [],
-    ended.filter((period) => involved.has(period)),
-    during.filter(hasExpired),
-    all.filter(hasExpired),
-    ended,
-    isHarmless ? all : during,
-  ]
-  const closest = (choices.find((some) => some.length > 0) ?? all).reduce((best, period) =>
-    usedShareOf(period) > usedShareOf(best) ? period : best,
-  )
+/** Returns the expiries during a result. The most important ones get their place first, and the others fill the gaps. */
+function chooseExpiries(
+  timer: Timer,
+  all: readonly TimerPeriod[],
+  result: Result,
+  awaitedPeriod: TimerPeriod | undefined,
+): { readonly drawn: TimerPeriod[]; readonly hidden: TimerPeriod[] } {
+  const { form, marks, deciding, involved, decidedAt = Infinity } = result
+  const { endsInBar } = findResultBars(result)
+  const expiries = all.filter((period) => hasExpired(period) && period.endedAt <= decidedAt)
+
+  const decidingPeriods = expiries.filter((period) => deciding.has(period)).sort(byEndTime)
+  if (awaitedPeriod) decidingPeriods.push(awaitedPeriod)
+
+  const markEnds = new Set(marks.map((mark) => mark.to))
+  const relatedExpiries = expiries.filter((period) => {
+    const endsWithMark = markEnds.has(form === 'margin' ? period.deadline : period.endedAt)
+    return endsWithMark || (!timer.isInterval && involved.has(period) && endsInBar(period))
+  })
+
+  // A consumer that is cut off has timeouts too, but the wait is for the one that takes over.
+  const relatedNodes = new Set([...decidingPeriods, ...relatedExpiries].map(({ node }) => node))
+  const acceptsAnyNode = form !== 'wait' || relatedNodes.size === 0
+  const fitsResult = (period: TimerPeriod): boolean =>
+    endsInBar(period) && (acceptsAnyNode || relatedNodes.has(period.node))
+  const otherExpiries = timer.isInterval ? [] : expiries.filter(fitsResult)
+
+  const importantPeriods = withThoseBetween(decidingPeriods, relatedExpiries)
+  const drawn = withThoseBetween(importantPeriods, otherExpiries).filter(hasExpired)
+  // Beside a wait, the lane counts only what it draws, as the Why panel does.
+  if (form === 'wait') return { drawn, hidden: [] }
+  const drawnSet = new Set(drawn)
+  return { drawn, hidden: otherExpiries.filter((period) => !drawnSet.has(period)) }
+}
+
+/** Returns the attempt that follows the last expiry of a wait, such as one with a doubled timeout. */
+function findNextAttempt(expiry: TimerPeriod, all: readonly TimerPeriod[], result: Result): TimerPeriod | undefined {
+  const { endAt: waitEndAt, meetsBar } = findResultBars(result)
+  const laterAttempts = all
+    .filter(({ node, armedAt }) => node === expiry.node && armedAt >= expiry.endedAt)
+    .filter(meetsBar)
+  if (result.isLimited) {
+    // A limit on the whole wait, such as the delivery timeout, cuts the last attempt short.
+    const lastAttempt = laterAttempts.find(({ endedAt }) => endedAt >= waitEndAt)
+    if (!lastAttempt) return undefined
+    return { ...lastAttempt, endedAt: waitEndAt, end: 'running', endRow: NO_EVENT, stoppedBy: undefined }
+  }
+  if (!result.deciding.has(expiry)) return undefined
+  return laterAttempts.find((period) => {
+    const stopsForKnownReason = period.end === 'stopped' && period.stoppedBy !== undefined
+    return stopsForKnownReason && period.endedAt <= waitEndAt && isUsed(period)
+  })
+}
+
+/** Returns what to draw for a timer that does not expire during the result: the period that comes closest to its limit. */
+function chooseWithoutExpiry(
+  all: readonly TimerPeriod[],
+  result: Result,
+  failedConnections: readonly TimerPeriod[],
+): ShownPeriods {
+  const { meetsBar } = findResultBars(result)
+  const duringResult = all.filter(meetsBar)
+  const closest = findClosestToLimit(listCandidates(all, duringResult, result))
   if (hasExpired(closest)) return { periods: [closest] }
+
   // Attempts that lose their packets are behind the result too, although another timer ends them.
-  const lossy = during.filter((period) => period !== closest && !hasExpired(period) && period.losses?.length)
-  if (isUsed(closest) || lossy.length > 0) return { periods: withThoseBetween([closest], lossy) }
-  const failure = during.find(hasFailed) ?? failures.find((each) => each.node === closest.node && meetsBar(each))
-  const before =
-    failure &&
-    all.findLast(
-      ({ node, peer, endedAt }) => node === failure.node && peer === failure.peer && endedAt <= failure.endedAt,
-    )
+  const lossyAttempts = duringResult.filter(
+    (period) => period !== closest && !hasExpired(period) && period.losses?.length,
+  )
+  if (isUsed(closest) || lossyAttempts.length > 0) return { periods: withThoseBetween([closest], lossyAttempts) }
+
+  // The timer hardly runs. If a connection fails at once, the lane shows that as the reason.
+  const failure =
+    duringResult.find(hasFailed) ?? failedConnections.find((period) => period.node === closest.node && meetsBar(period))
+  if (!failure) return { periods: [closest] }
+  const periodAtFailure = all.findLast(
+    ({ node, peer, endedAt }) => node === failure.node && peer === failure.peer && endedAt <= failure.endedAt,
+  )
+  if (!periodAtFailure || isUsed(periodAtFailure)) return { periods: [closest] }
   // After many refusals, a setup timeout has grown far beyond the value of its slider.
-  return before && !isUsed(before) && before.nominal === closest.nominal
-    ? { periods: [before], failure }
-    : { periods: [closest] }
+  const hasSameLimit = periodAtFailure.nominal === closest.nominal
+  return hasSameLimit ? { periods: [periodAtFailure], failure } : { periods: [closest] }
+}
+
+/** Returns the periods that have the most to do with the result. The list is never empty. */
+function listCandidates(
+  all: readonly TimerPeriod[],
+  duringResult: readonly TimerPeriod[],
+  result: Result,
+): readonly TimerPeriod[] {
+  const { form, marks, involved, isHarmless } = result
+  const { endsInBar } = findResultBars(result)
+  const isHarmfulWait = form === 'wait' && marks.length > 0 && !isHarmless
+  const endingInWait = isHarmfulWait ? duringResult.filter(endsInBar).filter(isUsed) : []
+  const behindMargin = form === 'margin' ? all.filter(({ deadline }) => deadline === marks.at(0)?.to) : []
+  const listsByPreference = [
+    behindMargin,
+    endingInWait.filter((period) => involved.has(period)),
+    duringResult.filter(hasExpired),
+    all.filter(hasExpired),
+    endingInWait,
+    isHarmless ? all : duringResult,
+  ]
+  return listsByPreference.find((periods) => periods.length > 0) ?? all
+}
+
+function findClosestToLimit(periods: readonly TimerPeriod[]): TimerPeriod {
+  let closest = periods[0]
+  for (const period of periods) if (measureUsedShare(period) > measureUsedShare(closest)) closest = period
+  return closest
 }
 
 /** Adds each other period that overlaps neither a kept one nor an earlier one. All lists are in order of time. */
 export function withThoseBetween(kept: readonly TimerPeriod[], others: readonly TimerPeriod[]): TimerPeriod[] {
-  const ends = Float64Array.from(kept, ({ endedAt }) => endedAt)
-  const free = others.filter(
-    ({ armedAt, endedAt }) => endedAt <= (kept.at(upperBound(ends, armedAt))?.armedAt ?? Infinity),
-  )
-  return [...new Set([...kept, ...oneAfterAnother(free)])].sort((a, b) => a.endedAt - b.endedAt)
+  const keptEnds = Float64Array.from(kept, ({ endedAt }) => endedAt)
+  const periods = new Set(kept)
+  let lastAddedEndAt = -Infinity
+  for (const period of others) {
+    const nextKept = kept.at(upperBound(keptEnds, period.armedAt))
+    const overlapsKept = nextKept !== undefined && period.endedAt > nextKept.armedAt
+    if (overlapsKept || period.armedAt < lastAddedEndAt) continue
+    periods.add(period)
+    lastAddedEndAt = period.endedAt
+  }
+  return [...periods].sort(byEndTime)
 }
 
-function oneAfterAnother(periods: readonly TimerPeriod[]): TimerPeriod[] {
-  const kept: TimerPeriod[] = []
-  for (const period of periods) if (period.armedAt >= (kept.at(-1)?.endedAt ?? -Infinity)) kept.push(period)
-  return kept
+const byEndTime = (a: TimerPeriod, b: TimerPeriod): number => a.endedAt - b.endedAt
+
+/** Returns all periods that a lane draws, including the one after its expiries. */
+export const listDrawnPeriods = ({ periods, next }: ShownPeriods): TimerPeriod[] => periods.concat(next ?? [])
+
+type NearExpiry = { readonly timer: Timer; readonly period: TimerPeriod }
+
+/** Returns the period in a picture that comes closest to its timeout without expiring. */
+export function nearestToExpiryOf(
+  run: Run,
+  variant: number,
+  variantPeriods: readonly TimerPeriod[],
+  question: PictureQuestion,
+): NearExpiry | undefined {
+  return findNearestToExpiry(shownTimersOf(run, variant, variantPeriods, question))
+}
+
+/** Returns the period in these lanes that comes closest to its timeout without expiring. */
+export function findNearestToExpiry(shownTimers: readonly ShownTimer[]): NearExpiry | undefined {
+  let nearest: NearExpiry | undefined
+  for (const shownTimer of shownTimers) {
+    const { timer } = shownTimer
+    if (timer.isInterval) continue
+    for (const period of listDrawnPeriods(shownTimer)) {
+      if (hasExpired(period) || period.deadline === Infinity) continue
+      if (!nearest || measureUsedShare(period) > measureUsedShare(nearest.period)) nearest = { timer, period }
+    }
+  }
+  return nearest
+}
+
+export const hasExpired = ({ end }: TimerPeriod): boolean => end === 'expired'
+
+/** Returns whether a period stops because its connection fails. */
+export const hasFailed = ({ stoppedBy }: TimerPeriod): boolean =>
+  stoppedBy === 'refusal' || stoppedBy === 'connection reset' || stoppedBy === 'unreachable'
+
+/** A time below this share of a limit can hardly be seen, and is not worth a figure. */
+export const NEGLIGIBLE_SHARE = 0.02
+
+/** Returns whether a period uses a visible share of its limit. */
+export const isUsed = (period: TimerPeriod): boolean => measureUsedShare(period) >= NEGLIGIBLE_SHARE
+
+/** Returns the share of its limit that a period uses, such as 0.5 for 15 s of 30 s. It is Infinity after an expiry. */
+function measureUsedShare(period: TimerPeriod): number {
+  if (hasExpired(period)) return Infinity
+  const share = (period.endedAt - period.armedAt) / (period.deadline - period.armedAt)
+  return Number.isNaN(share) ? 0 : share
 }

@@ -1,5 +1,5 @@
 // Decides which timer periods are strong, that is, drawn in full color. The others are pale: they do not affect the
-// result.
+// result. A period is one time that a timer runs.
 //
 // For example, a frozen leader holds up the producer until its request timeout expires, so that period is strong. In
 // the other variant, the leader crashes and the request timer hardly runs. It is strong too, because it shows the
@@ -7,40 +7,82 @@
 
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { Involvement } from './involvement.ts'
+import { findResultBars, type ResultBars } from './resultBars.ts'
 import type { ResultMarks } from './resultMarks.ts'
-import { barsOf, hasExpired, isUsed, nearestToExpiryIn, type ShownTimer } from './shownPeriods.ts'
+import { findNearestToExpiry, hasExpired, isUsed, listDrawnPeriods, type ShownTimer } from './shownPeriods.ts'
 
-/** The periods whose expiries lead to a result, or would end it. */
-const causesOf = ({ deciding, involved }: Involvement): TimerPeriod[] => [
-  ...deciding,
-  ...[...involved].filter(hasExpired),
-]
+/** What is known about the result when a period of one timer is judged. */
+type Evidence = {
+  /** Its `deciding` periods end the parts of its wait. The `involved` ones end with any event that leads to it. */
+  readonly result: ResultMarks & Involvement
+  /** The time that the result takes. */
+  readonly bars: ResultBars
+  /** Whether any timer causes a problem in this variant. */
+  readonly hasProblemCause: boolean
+  readonly nearestToExpiry: TimerPeriod | undefined
+  /** The nodes on which this timer causes the result, in any drawn variant. */
+  readonly causingNodes: ReadonlySet<string>
+}
 
-/** `others` are for the other drawn variants. */
+/** Returns the strong periods in the lanes of one variant. `otherResults` are those of the other drawn variants. */
 export function strongPeriodsOf(
-  shown: readonly ShownTimer[],
+  shownTimers: readonly ShownTimer[],
   result: ResultMarks & Involvement,
-  others: readonly Involvement[],
+  otherResults: readonly Involvement[],
 ): TimerPeriod[] {
-  const { end, endsInBar, meetsBar } = barsOf(result)
-  const causes = causesOf(result)
+  const bars = findResultBars(result)
+  const causesHere = listCauses(result)
+  const causesInAnyVariant = [...causesHere, ...otherResults.flatMap(listCauses)]
   // In a harmless result, an expiry can be what prevents the problem, as when a client closes its idle connection.
-  const hasCause = causes.length > 0 && !result.isHarmless
-  const elsewhere = others.flatMap(causesOf)
-  const miss = nearestToExpiryIn(shown)?.period
-  return shown.flatMap(({ timer, periods, next, failure }) => {
-    const nodes = new Set([...causes, ...elsewhere].flatMap((each) => (each.timer === timer.id ? each.node : [])))
-    const isStrong = (period: TimerPeriod): boolean => {
-      if (result.deciding.has(period) || failure) return true
-      if (!hasExpired(period) && result.involved.has(period) && isUsed(period)) return true
-      if (!hasExpired(period))
-        return nodes.size > 0 || (period === miss && (!hasCause || (isUsed(period) && meetsBar(period))))
-      // Only the first counted events are traced to their causes. If a timer causes one, all its expiries are strong.
-      if (end === Infinity) return nodes.size > 0 || !hasCause
-      // An attempt that still loses packets after the wait has held up nothing.
-      if (period.outcome || (result.isHarmless && (endsInBar(period) || !period.losses?.length))) return true
-      return nodes.has(period.node) && (endsInBar(period) || result.involved.has(period))
-    }
-    return periods.concat(next ?? []).filter(isStrong)
+  const hasProblemCause = causesHere.length > 0 && !result.isHarmless
+  const nearestToExpiry = findNearestToExpiry(shownTimers)?.period
+
+  return shownTimers.flatMap((shownTimer) => {
+    const periods = listDrawnPeriods(shownTimer)
+    // A lane that shows a failed connection is always strong.
+    if (shownTimer.failure) return periods
+    const causesOfTimer = causesInAnyVariant.filter((cause) => cause.timer === shownTimer.timer.id)
+    const causingNodes = new Set(causesOfTimer.map((cause) => cause.node))
+    const evidence = { result, bars, hasProblemCause, nearestToExpiry, causingNodes }
+    return periods.filter((period) => isStrong(period, evidence))
   })
+}
+
+/** Returns the periods whose expiries lead to a result, or would end it. */
+function listCauses({ deciding, involved }: Involvement): TimerPeriod[] {
+  const involvedExpiries = [...involved].filter(hasExpired)
+  return [...deciding, ...involvedExpiries]
+}
+
+function isStrong(period: TimerPeriod, evidence: Evidence): boolean {
+  if (evidence.result.deciding.has(period)) return true
+  return hasExpired(period) ? isStrongExpiry(period, evidence) : isStrongWithoutExpiry(period, evidence)
+}
+
+function isStrongExpiry(period: TimerPeriod, { result, bars, hasProblemCause, causingNodes }: Evidence): boolean {
+  // Only the first events of a count are traced to their causes. If a timer causes one, all its expiries are strong.
+  const isWait = bars.endAt !== Infinity
+  if (!isWait) return causingNodes.size > 0 || !hasProblemCause
+
+  // An outcome is what the expiry does, such as failing a record.
+  if (period.outcome) return true
+  const endsDuringWait = bars.endsInBar(period)
+  // An attempt that still loses packets after the wait has held up nothing.
+  const losesPacketsAfterWait = !endsDuringWait && Boolean(period.losses?.length)
+  if (result.isHarmless && !losesPacketsAfterWait) return true
+
+  if (!causingNodes.has(period.node)) return false
+  return endsDuringWait || result.involved.has(period)
+}
+
+function isStrongWithoutExpiry(period: TimerPeriod, evidence: Evidence): boolean {
+  const { result, bars, hasProblemCause, nearestToExpiry, causingNodes } = evidence
+  const takesVisibleTime = isUsed(period)
+  if (result.involved.has(period) && takesVisibleTime) return true
+  // The timer causes the result elsewhere, so this period shows the difference.
+  if (causingNodes.size > 0) return true
+
+  if (period !== nearestToExpiry) return false
+  if (!hasProblemCause) return true
+  return takesVisibleTime && bars.meetsBar(period)
 }

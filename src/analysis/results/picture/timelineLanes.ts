@@ -1,12 +1,14 @@
-// The lanes of the timeline, for the page, its images and the command.
+// Puts together the lanes of the timeline, for the page, its images and the command.
 //
-// A variant of a timed lab has a lane for its result, one for each chosen timer, and one for its state. So a shorter timeout
-// changes lengths and figures, and no lane comes or goes. `allTimers` and `eachNode` only add lanes below
-// those. A lab without time has only its own lanes.
+// In a lab with time, each variant has a "picture": a lane for its result, one for each chosen timer, and one for its
+// state. So if the user shortens a timeout from 30 s to 10 s, lengths and figures change, but no lane comes or goes. The
+// options `allTimers` and `eachNode` only add lanes below those. A lab that counts steps has only its own lanes. In both
+// cases, the lanes of the faults come on top. A lane group has the lanes of one variant.
 
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
 import { withLanesAbove } from '../../../base/core/lanes/selectLanes.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Run } from '../run.ts'
 import { isStepBased } from '../text/instantText.ts'
 import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from './faultLane.ts'
@@ -14,7 +16,7 @@ import { withLabLanes } from './labLanes.ts'
 import { withNodeLanes } from './nodeLanes.ts'
 import { pictureOf } from './picture.ts'
 import { questionOf } from './pictureQuestion.ts'
-import { type LaneChoice, openVariantsOf, shownLanes } from './shownLanes.ts'
+import { type LaneChoice, listOpenVariants, shownLanes } from './shownLanes.ts'
 import { rowKnownAt, shownUntilOf } from './shownUntil.ts'
 
 export type TimelineChoice = Pick<LaneChoice, 'open'> &
@@ -29,7 +31,7 @@ export type TimelineChoice = Pick<LaneChoice, 'open'> &
     readonly eachNode?: boolean
     /** The ids of the timers that decide the result, and are drawn in addition to the chosen ones. */
     readonly extraTimers?: readonly string[] | undefined
-    /** The run before the user's edits. */
+    /** The baseline run, which is the one before the user's edits. */
     readonly was?: Run | undefined
     /** For each variant, the time in ms up to which its lanes are filled: -1 for nothing, Infinity for all. */
     readonly shownUntil?: readonly number[] | undefined
@@ -44,39 +46,27 @@ export type TimelineLanes = {
   readonly faults: Lane | undefined
 }
 
-/** `groups` has the lanes that the lab has built for each variant. */
-export function timelineLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineChoice): TimelineLanes {
-  const lanes = chosenLanesOf(run, groups, choice)
-  return choice.shownUntil ? lanesSoFar(run, lanes, choice) : lanes
+/** A time before the start of the run, up to which there is nothing to draw. */
+const BEFORE_START_MS = -1
+
+/** Returns the lanes to draw. `labGroups` has the lanes that the lab has built for each variant. */
+export function timelineLanesOf(run: Run, labGroups: readonly LaneGroup[], choice: TimelineChoice): TimelineLanes {
+  const groups = chooseLanes(run, labGroups, choice)
+  const baselineRun = isStepBased(run.scenario) ? undefined : choice.was
+  const timeline = addFaultLanes(run, groups, baselineRun)
+  return choice.shownUntil ? cutAtShownTimes(run, timeline, choice) : timeline
 }
 
-/** Cuts the lanes at `shownUntil`. Results and timers already end there. Shared faults end at the latest such time. */
-function lanesSoFar(
-  run: Run,
-  { groups, faults }: TimelineLanes,
-  { shownUntil, showsAllFaults }: TimelineChoice,
-): TimelineLanes {
-  const times = groups.map(({ lanes }, variant) => (lanes.length > 0 ? shownUntilOf(run, shownUntil, variant) : -1))
-  const cut = (lane: Lane, variant: number): Lane => {
-    const [at, { step }] = [times[variant], groups[variant]]
-    if (at === Infinity || lane.result || lane.timer) return lane
-    if (showsAllFaults && lane.id === emptyFaultLane.id) return lane
-    const knownRow = (row: number): number => rowKnownAt(run.traces[variant], row, at)
-    return laneUntil(lane, { at, step, knownRow, tellsOutcomes: !lane.kind && !step })
-  }
-  return {
-    groups: groups.map((group, variant) => ({ ...group, lanes: group.lanes.map((lane) => cut(lane, variant)) })),
-    faults: faults && cut(faults, times.indexOf(Math.max(...times))),
-  }
-}
-
-function chosenLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineChoice): TimelineLanes {
+/** Returns the lanes of each variant, without those of the faults. */
+function chooseLanes(run: Run, labGroups: readonly LaneGroup[], choice: TimelineChoice): LaneGroup[] {
   const { allTimers, nested, hasResult, eachNode, extraTimers, was, shownUntil } = choice
-  const question = questionOf(run, groups)
-  const nodes = { measures: [question.measure], allLanes: false, revealed: [], opened: undefined, ...choice }
-  if (isStepBased(run.scenario)) return withFaults(run, shownLanes(groups, nodes))
-  const picture = pictureOf(run, groups, {
-    variants: openVariantsOf(nodes),
+  // The question names the measure and the timers that the picture is about.
+  const question = questionOf(run, labGroups)
+  const laneChoice = { measures: [question.measure], allLanes: false, revealed: [], opened: undefined, ...choice }
+  if (isStepBased(run.scenario)) return shownLanes(labGroups, laneChoice)
+
+  const pictures = pictureOf(run, labGroups, {
+    variants: listOpenVariants(laneChoice),
     question,
     allTimers,
     nested,
@@ -85,32 +75,65 @@ function chosenLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineC
     was,
     shownUntil,
   })
-  if (!eachNode) return withFaults(run, picture, was)
-  const whole = groups.map((group, variant) =>
-    picture[variant].lanes.length > 0 ? withLabLanes(run, variant, group) : group,
+  if (!eachNode) return pictures
+
+  // The lanes of the nodes are built on demand, and only for the drawn variants.
+  const groupsWithNodes = labGroups.map((group, variant) =>
+    isDrawn(pictures[variant]) ? withLabLanes(run, variant, group) : group,
   )
-  const unfolded = shownLanes(whole, nodes).map((group, variant) =>
+  return shownLanes(groupsWithNodes, laneChoice).map((group, variant) =>
     withNodeLanes(run, variant, group, {
-      picture: picture[variant].lanes,
-      measure: question.measure,
-      allLanes: nodes.allLanes,
-      at: shownUntilOf(run, shownUntil, variant),
+      pictureLanes: pictures[variant].lanes,
+      measureId: question.measure,
+      allLanes: laneChoice.allLanes,
+      shownUntilMs: shownUntilOf(run, shownUntil, variant),
     }),
   )
-  return withFaults(run, unfolded, was)
 }
 
-/** The lane of a fault that the user has removed stays, so that the lanes below it do not move. */
-function withFaults(run: Run, shown: readonly LaneGroup[], was?: Run): TimelineLanes {
-  const earlier = was?.traces.length === shown.length ? was : undefined
-  const kept = (laneIn: (of: Run) => Lane | undefined): Lane | undefined =>
-    laneIn(run) ?? (earlier && laneIn(earlier) && emptyFaultLane)
+const isDrawn = (group: LaneGroup): boolean => group.lanes.length > 0
+
+/** Adds the lane of the shared faults, and above each variant a lane for the faults that another variant lacks. */
+function addFaultLanes(run: Run, groups: readonly LaneGroup[], baselineRun: Run | undefined): TimelineLanes {
+  function buildOrKeepLane(buildLane: (source: Run) => Lane | undefined): Lane | undefined {
+    const lane = buildLane(run)
+    if (lane) return lane
+    // If the user has removed a fault, an empty lane stays, so that the lanes below it do not move.
+    const hasSameVariants = baselineRun !== undefined && baselineRun.traces.length === groups.length
+    return hasSameVariants && buildLane(baselineRun) ? emptyFaultLane : undefined
+  }
+
+  const groupsWithFaults = groups.map((group, variant) => {
+    const faultLane = buildOrKeepLane((source) => ownFaultLaneOf(source, groups, variant))
+    if (!faultLane) return group
+    // Its bars say what the lane is, so a narrow timeline needs no name for it.
+    return withLanesAbove(group, [{ ...faultLane, isBrief: true }])
+  })
+  return { groups: groupsWithFaults, faults: buildOrKeepLane((source) => faultLaneOf(source, groups)) }
+}
+
+/** Cuts the lanes of each variant at its time in `shownUntil`. The shared faults end at the latest of those times. */
+function cutAtShownTimes(run: Run, { groups, faults }: TimelineLanes, choice: TimelineChoice): TimelineLanes {
+  const cutTimes = groups.map((group, variant) =>
+    isDrawn(group) ? shownUntilOf(run, choice.shownUntil, variant) : BEFORE_START_MS,
+  )
+
+  function cutLane(lane: Lane, variant: number): Lane {
+    const at = cutTimes[variant]
+    const isAlreadyCut = lane.result !== undefined || lane.timer !== undefined
+    if (at === Infinity || isAlreadyCut) return lane
+    if (choice.showsAllFaults && lane.id === emptyFaultLane.id) return lane
+
+    const { step } = groups[variant]
+    const knownRow = (event: EventIndex): EventIndex => rowKnownAt(run.traces[variant], event, at)
+    // In the lane of a node, a label such as `request, no response` would reveal how its span ends.
+    const tellsOutcomes = !lane.kind && !step
+    return laneUntil(lane, { at, step, knownRow, tellsOutcomes })
+  }
+
+  const latestVariant = cutTimes.indexOf(Math.max(...cutTimes))
   return {
-    groups: shown.map((group, variant) => {
-      const own = kept((of) => ownFaultLaneOf(of, shown, variant))
-      // Its bars say what the lane is, so a narrow timeline needs no name for it.
-      return withLanesAbove(group, own ? [{ ...own, isBrief: true }] : [])
-    }),
-    faults: kept((of) => faultLaneOf(of, shown)),
+    groups: groups.map((group, variant) => ({ ...group, lanes: group.lanes.map((lane) => cutLane(lane, variant)) })),
+    faults: faults && cutLane(faults, latestVariant),
   }
 }

@@ -1,82 +1,117 @@
-// The lane of one timer in one variant: its periods, their words, and the request that the timer waits for.
+// Builds the lane of one timer in one variant: a bar for each of its drawn periods, their captions, a tick for each
+// reset, and the request that the timer waits for. A period is one time that the timer runs.
+//
+// For example, the lane of a request timeout has a bar from 5 s to 35 s for a request that expires. The bar of the retry
+// follows it, and also shows how much of its 30 s was left.
 
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
+import type { Lane, TimerMarks, Track } from '../../../base/core/lanes/lane.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
 import type { Run } from '../run.ts'
+import type { CaptionContext } from './captionSlots.ts'
 import { periodsSoFar, resetsSoFar } from './periodsSoFar.ts'
-import { raceOf } from './race.ts'
-import type { ShownTimer } from './shownPeriods.ts'
+import { findRace } from './race.ts'
+import { listDrawnPeriods, type ShownTimer } from './shownPeriods.ts'
 import { rowKnownAt } from './shownUntil.ts'
 import { timerCaptionsOf } from './timerCaptions.ts'
 
-/** More periods share the lane's label. */
-const MAX_LABELED = 4
+/** Up to this many periods have a label each. More share the lane's caption. */
+const MAX_LABELED_PERIODS = 4
 
-/** The lane has nothing from after `at` ms. Until a period ends, it is not known to be pale. `shown` has the periods to draw. */
+/**
+ * Returns the lane, with nothing from after `shownUntilMs`. `inWholeRun` has the timer's periods for the whole run, and
+ * `soFar` has those to draw. The `strongPeriods` affect the result, so they are in full color, and the others are pale.
+ */
 export function timerLaneOf(
   run: Run,
   variant: number,
-  whole: ShownTimer,
-  strong: ReadonlySet<TimerPeriod>,
-  at: number,
-  shown: ShownTimer = knownAt(whole, at),
+  inWholeRun: ShownTimer,
+  strongPeriods: ReadonlySet<TimerPeriod>,
+  shownUntilMs: number,
+  soFar: ShownTimer = cutOffAt(inWholeRun, shownUntilMs),
 ): Lane {
-  const { timer, all } = whole
-  const { next } = shown
-  const periods = shown.periods.concat(next ?? [])
-  const context = { run, variant, at }
-  const periodLabels =
-    periods.length > MAX_LABELED
-      ? []
-      : periods.map((period) => timerCaptionsOf({ timer, all, periods: [period] }, context))
+  const { timer, all } = inWholeRun
+  const context = { run, variant, at: shownUntilMs }
+  const periods = listDrawnPeriods(soFar)
+  const labeledPeriods = periods.length > MAX_LABELED_PERIODS ? [] : periods
+  const periodLabels = labeledPeriods.map((period) => timerCaptionsOf({ timer, all, periods: [period] }, context))
   const labels = new Labels()
-  const track = new TrackColumns('timer', labels)
-  for (const [n, period] of periods.entries()) {
-    const { armedAt, endedAt, deadline, endRow, armedRow } = period
-    const from = Math.max(armedAt, periods[n - 1]?.endedAt ?? armedAt)
-    // Only the last period has its time left, which would lie under the next one.
-    const to = period === periods.at(-1) ? Math.max(endedAt, deadline) : endedAt
-    const label = periodLabels[n]?.[0] ?? ''
-    track.push(from, to, timer.owner, label, rowKnownAt(run.traces[variant], endRow < 0 ? armedRow : endRow, at))
-  }
-  // The words of a late response would stand below the next attempt, although that one succeeds.
-  const racing = whole.next?.end === 'stopped' && !timer.racesWith ? [whole.next] : whole.periods
+  const track = buildTrack(timer, periods, periodLabels, labels, context)
+
+  const coloredPeriods = periods.map((period): TimerMarks['periods'][number] => {
+    // Until a period ends, it is not known to be pale.
+    const hasEnded = period.endedAt < shownUntilMs
+    return hasEnded && !strongPeriods.has(period) ? { ...period, isPale: true } : period
+  })
   return {
     id: `timer ${timer.id}`,
     kind: 'timer',
     name: timer.name,
     about: timer.runBy,
     labels: labels.all,
-    tracks: [track.finish(Infinity)],
-    captions: timerCaptionsOf(shown, context),
+    tracks: [track],
+    captions: timerCaptionsOf(soFar, context),
     timer: {
       ...timer,
-      periods: periods.map((period) =>
-        strong.has(period) || period.endedAt >= at ? period : { ...period, isPale: true },
-      ),
-      resets: resetsSoFar(resetsOf(timer, periods, all), at),
+      periods: coloredPeriods,
+      resets: resetsSoFar(listResets(timer, periods, all), shownUntilMs),
       periodLabels,
-      race: raceOf(run, variant, timer, racing, at),
+      race: findRace(run, variant, timer, choosePeriodsForRace(inWholeRun), shownUntilMs),
     },
   }
 }
 
-/** Returns a timer with the periods that are known at `at` ms. */
-function knownAt(whole: ShownTimer, at: number): ShownTimer {
-  const { timer, all, variantPeriods, resultError } = whole
-  return { ...periodsSoFar(whole, all, at), timer, all, variantPeriods, resultError }
+/** Returns a timer with the periods that are known at a time. */
+function cutOffAt(inWholeRun: ShownTimer, timeMs: number): ShownTimer {
+  const { timer, all, variantPeriods, resultError } = inWholeRun
+  return { ...periodsSoFar(inWholeRun, all, timeMs), timer, all, variantPeriods, resultError }
 }
 
-/** The resets on the node of the drawn periods. Those of several nodes would not show the rhythm of any. */
-function resetsOf(timer: Timer, periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): TimerMarks['resets'] {
-  const [first] = periods
-  if (!first || !(timer.isInterval || all.some(({ end }) => end === 'reset'))) return []
-  const until = periods.find(({ node, peer }) => node !== first.node || peer !== first.peer)?.armedAt ?? Infinity
-  return all
-    .filter(({ node, peer, armedAt }) => node === first.node && peer === first.peer && armedAt < until)
-    .flatMap(({ routine, armedAt, endedAt, end }) => [
-      ...(routine && routine.from < armedAt ? [{ from: routine.from, to: armedAt, every: routine.every }] : []),
-      ...(end === 'reset' ? [{ from: endedAt, to: endedAt, every: 0 }] : []),
-    ])
+/** Returns a bar for each period. `periodLabels` has the forms of each period's label, from long to short. */
+function buildTrack(
+  timer: Timer,
+  periods: readonly TimerPeriod[],
+  periodLabels: TimerMarks['periodLabels'],
+  labels: Labels,
+  { run, variant, at }: CaptionContext,
+): Track {
+  const track = new TrackColumns('timer', labels)
+  let previousEndAt = -Infinity
+  for (const [index, period] of periods.entries()) {
+    const { armedAt, endedAt, deadline, endRow: endEvent, armedRow: armedEvent } = period
+    const from = Math.max(armedAt, previousEndAt)
+    // Only the last period shows its time left, which would otherwise lie under the next one.
+    const to = period === periods.at(-1) ? Math.max(endedAt, deadline) : endedAt
+    const label = periodLabels[index]?.[0] ?? ''
+    const eventToSelect = endEvent < 0 ? armedEvent : endEvent
+    track.push(from, to, timer.owner, label, rowKnownAt(run.traces[variant], eventToSelect, at))
+    previousEndAt = endedAt
+  }
+  return track.finish(Infinity)
+}
+
+/** Returns the periods whose request may be drawn in a row below the timer, which is called a race. */
+function choosePeriodsForRace({ timer, periods, next }: ShownTimer): readonly TimerPeriod[] {
+  // The words of a late response would stand below the next attempt, although that one succeeds.
+  if (next?.end === 'stopped' && !timer.racesWith) return [next]
+  return periods
+}
+
+/** Returns the resets on the node of the first drawn period. Those of several nodes would not show the rhythm of any. */
+function listResets(timer: Timer, drawn: readonly TimerPeriod[], all: readonly TimerPeriod[]): TimerMarks['resets'] {
+  if (drawn.length === 0) return []
+  const startsRepeatedly = timer.isInterval || all.some(({ end }) => end === 'reset')
+  if (!startsRepeatedly) return []
+
+  const isOnFirstNode = ({ node, peer }: TimerPeriod): boolean => node === drawn[0].node && peer === drawn[0].peer
+  const otherNodeStartAt = drawn.find((period) => !isOnFirstNode(period))?.armedAt ?? Infinity
+  const resets: TimerMarks['resets'][number][] = []
+  for (const period of all) {
+    const { routine, armedAt, endedAt, end } = period
+    if (!isOnFirstNode(period) || armedAt >= otherNodeStartAt) continue
+    // A routine stands for the many uneventful periods before this one, which start about `every` ms.
+    if (routine && routine.from < armedAt) resets.push({ from: routine.from, to: armedAt, every: routine.every })
+    if (end === 'reset') resets.push({ from: endedAt, to: endedAt, every: 0 })
+  }
+  return resets
 }

@@ -1,56 +1,77 @@
-// The timer that ends a drawn wait, or that would have ended it without a repair. It is the one that a user would change.
+// Finds the timer that ends a measured wait, because that is the one that a user would change.
+//
+// For example, a producer waits for a frozen broker until its request timeout expires after 30 s. If the broker is
+// repaired after 20 s, the repair ends the wait. The answer is then still the request timeout, which would have ended it.
+// A wait is divided into parts by what ends them, and a period is one time that a timer runs.
 
 import { joinRanges } from '../../../base/core/range.ts'
 import { type Timer, type TimerPeriod, timerOfRule, timerWithKey } from '../../../base/core/timers.ts'
-import { endingOf } from '../compare.ts'
 import { isBad } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { endingPartOf } from '../waits/endingPart.ts'
 import { measuredWaitOf } from '../waits/measuredParts.ts'
+import type { Wait } from '../waits/wait.ts'
 import { type EndedPart, isTimed, timerOfPart } from '../waits/waitEnds.ts'
-import { involvementOf, periodEnding } from './involvement.ts'
+import { findPeriodThatEnds, involvementOf } from './involvement.ts'
 import { resultMarksOf } from './resultMarks.ts'
 
 export type WaitEnding = {
   readonly parts: readonly EndedPart[]
-  /** One of `parts`. A timer or the end of a fault ends it. */
+  /** The part whose end lets the waiting side continue. A timer or a repair, which is the end of a fault, ends it. */
   readonly part: EndedPart
   /** After a repair, it is the waiting side's timer that was closest to expiring, if any was running. */
   readonly timer: Timer | undefined
-  /** Undefined also for a routine interval, such as a heartbeat, whose periods are not listed one by one. */
+  /** The period of that timer. Undefined also for a routine interval, such as a heartbeat, whose periods are not listed. */
   readonly period: TimerPeriod | undefined
 }
 
-/** Undefined unless the measure is a single wait that a timer or a repair ends without an error. `periods` are those of the variant. */
+/**
+ * Returns what ends the wait of a measure. `periods` are those of all timers of the variant. Returns undefined unless the
+ * measure is a single wait that is a problem, and that a timer or a repair ends without an error.
+ */
 export function waitEndingOf(
   run: Run,
   variant: number,
   periods: readonly TimerPeriod[],
-  measure: string,
+  measureId: string,
 ): WaitEnding | undefined {
-  const reading = run.readings[variant][measure]
-  const { form, parts } = resultMarksOf(run, variant, measure)
-  if (form !== 'wait' || !isBad(reading) || endingOf(reading) > 0 || joinRanges(parts).length !== 1) return undefined
+  const reading = run.readings[variant][measureId]
+  const { form, parts } = resultMarksOf(run, variant, measureId)
+  const isSingleWait = form === 'wait' && joinRanges(parts).length === 1
+  const endsWithSuccess = !reading?.fails && !reading?.atLeast
+  if (!isSingleWait || !isBad(reading) || !endsWithSuccess) return undefined
+
   const timers = run.model.timers?.(run.scenario, variant) ?? []
   const part = endingPartOf(parts, timers)
   if (!part) return undefined
   if (isTimed(part)) {
-    const period = periodEnding(
-      part,
-      periods.filter(({ timer }) => timer === part.timerId),
-    )
-    return { parts, part, timer: timerOfPart(timers, part), period }
+    const periodsOfTimer = periods.filter((period) => period.timer === part.timerId)
+    return { parts, part, timer: timerOfPart(timers, part), period: findPeriodThatEnds(part, periodsOfTimer) }
   }
-  const timerOf = (period: TimerPeriod | undefined): Timer | undefined =>
-    timers.find(({ id, isInterval, owner }) => id === period?.timer && !isInterval && owner === 'setting')
-  // A repair ends the wait. Prefer a running timer that is involved in the result, then one that the lab names for this
-  // part. Among equals, take the earliest deadline.
-  const own = measuredWaitOf(run, variant, measure)?.parts.find(({ from, to }) => from < part.to && part.to <= to)
-  const named = own && (timerWithKey(timers, own.timer?.key) ?? timerOfRule(timers, own.rule))
-  const { involved } = involvementOf(run, variant, periods, measure)
-  const [period] = periods
-    .filter((each) => each.armedAt < part.to && part.to <= each.endedAt && each.endedAt < each.deadline)
-    .filter((each) => timerOf(each) && (each.timer === named?.id || involved.has(each)))
-    .sort((a, b) => Number(involved.has(b)) - Number(involved.has(a)) || a.deadline - b.deadline)
-  return { parts, part, timer: timerOf(period), period }
+
+  // A repair ends the wait. A running timeout that leads to the result comes first, and then the one that the lab names.
+  const repairAt = part.to
+  const timeouts = timers.filter(({ isInterval, owner }) => !isInterval && owner === 'setting')
+  const runningPeriods = periods
+    .filter((period) => isInterruptedAt(period, repairAt))
+    .filter((period) => timeouts.some(({ id }) => id === period.timer))
+    .sort((a, b) => a.deadline - b.deadline)
+  const { involved } = involvementOf(run, variant, periods, measureId)
+  const namedTimer = findTimerNamedByLab(measuredWaitOf(run, variant, measureId), timers, repairAt)
+  const period =
+    runningPeriods.find((running) => involved.has(running)) ??
+    runningPeriods.find((running) => running.timer === namedTimer?.id)
+  return { parts, part, timer: timeouts.find(({ id }) => id === period?.timer), period }
+}
+
+/** Returns whether a period runs at a time, and then ends before its deadline. */
+function isInterruptedAt({ armedAt, endedAt, deadline }: TimerPeriod, timeMs: number): boolean {
+  return armedAt < timeMs && timeMs <= endedAt && endedAt < deadline
+}
+
+/** Returns the timer that limits a wait at a time, according to the lab's own division of that wait. */
+function findTimerNamedByLab(wait: Wait | undefined, timers: readonly Timer[], timeMs: number): Timer | undefined {
+  const labPart = wait?.parts.find(({ from, to }) => from < timeMs && timeMs <= to)
+  if (!labPart) return undefined
+  return timerWithKey(timers, labPart.timer?.key) ?? timerOfRule(timers, labPart.rule)
 }
