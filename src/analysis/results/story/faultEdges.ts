@@ -1,53 +1,81 @@
-// Lists the edges of a run's faults. An edge is the start or the end of a fault. For example, the failure of a zone has
-// an event for each of its nodes, and these events form 1 edge.
+// Lists the starts and the ends of a run's faults, so that a story can tell each of them once. Both are called edges.
+//
+// A trace can have several events for one edge. For example, the failure of a zone has an event for each of its nodes,
+// and three brokers that go offline together have three faults. Each of these is one edge.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
-import { fieldOf, hasKind, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, hasKind, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { faultKindOf } from '../../../base/scenario/faultFields.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Run } from '../run.ts'
-import { faultSentenceOf } from './mainCauses.ts'
+import { describeFaultStart } from './mainCauses.ts'
 
 type FaultEdge = {
+  /** `fault` is a start, and `repair` is an end. */
   readonly role: 'fault' | 'repair'
-  /** In ms. */
+  /** The time in ms. */
   readonly at: number
-  readonly rows: readonly number[]
+  /** The events of the edge. */
+  readonly rows: readonly EventIndex[]
   /** The starts of one fault share a key, as those of a rolling restart do. So do its ends. */
   readonly key: string
   /** The sentence for the edge. If undefined, the sentence of its first event is used. */
   readonly text: string | undefined
 }
 
-/** The edges in order of time. */
+/** One event of an edge. `faultIndex` is outside the scenario's faults if the event refers to none. */
+type FaultEvent = Pick<FaultEdge, 'role' | 'at' | 'text'> & { readonly event: EventIndex; readonly faultIndex: number }
+
+/** Returns the edges of a variant, in order of time. */
 export function faultEdgesOf(run: Run, variant: number): FaultEdge[] {
-  const trace = run.traces[variant]
   const { faults } = worldOf(run.scenario, variant)
-  const events = rowsOfKind(trace, FAULT, HEALED).map((row) => ({
-    row,
-    at: timeOfRow(trace, row),
-    role: hasKind(trace, row, FAULT) ? ('fault' as const) : ('repair' as const),
-    fault: fieldOf(trace, row, 'fault'),
-    text: faultSentenceOf(run, variant, row),
+  const events = readFaultEvents(run, variant)
+
+  // The timeline draws equal faults of several nodes as one bar. They share its sentence, so they are grouped by that.
+  const sentenceByFault = new Map<number, string>()
+  for (const { faultIndex, text } of events) if (text) sentenceByFault.set(faultIndex, text)
+
+  const edges: FaultEdge[] = []
+  for (const simultaneousEvents of groupBy(events, ({ role, at }) => `${role} ${at}`).values()) {
+    const assignedEvents = assignToFaults(simultaneousEvents, faults)
+    const eventsByEdge = groupBy(assignedEvents, ({ faultIndex }) => sentenceByFault.get(faultIndex) ?? faultIndex)
+    for (const eventsOfEdge of eventsByEdge.values()) edges.push(buildEdge(run.scenario, faults, eventsOfEdge))
+  }
+  return edges.sort((a, b) => a.rows[0] - b.rows[0])
+}
+
+function readFaultEvents(run: Run, variant: number): FaultEvent[] {
+  const trace = run.traces[variant]
+  return rowsOfKind(trace, FAULT, HEALED).map((event) => ({
+    event,
+    at: timeOfRow(trace, event),
+    role: hasKind(trace, event, FAULT) ? 'fault' : 'repair',
+    faultIndex: fieldOf(trace, event, 'fault'),
+    text: describeFaultStart(run, variant, event),
   }))
-  // The timeline draws equal faults of several nodes as 1 bar. They share its label, so they are grouped by it.
-  const bars = new Map(events.flatMap(({ fault, text }) => (text ? [[fault, text]] : [])))
-  return [...groupBy(events, ({ role, at }) => `${role} ${at}`).values()]
-    .flatMap((together) => {
-      // When a zone fails, only its first broker's event refers to a fault of the scenario. The others join that event.
-      const main = together.find(({ fault }) => fault in faults) ?? together[0]
-      const owned = together.map((event) => (event.fault in faults ? event : { ...main, row: event.row }))
-      return [...groupBy(owned, ({ fault }) => bars.get(fault) ?? fault).values()]
-    })
-    .map((group): FaultEdge => {
-      const [{ role, at, fault, text }] = group
-      const edge = { role, at, rows: group.map(({ row }) => row), key: `${role} ${fault}`, text }
-      if (role === 'fault' || !(fault in faults)) return edge
-      const count = new Set(group.map((event) => event.fault)).size
-      if (count > 1) return { ...edge, text: `${count === 2 ? 'Both' : `All ${count}`} faults end.` }
-      const { noun, wording } = faultKindOf(run.scenario, faults[fault].kind)
-      return wording?.target === 'cluster' && at === faults[fault].until ? { ...edge, text: `The ${noun} ends.` } : edge
-    })
-    .sort((a, b) => a.rows[0] - b.rows[0])
+}
+
+/** When a zone fails, only its first broker's event refers to a fault of the scenario. This gives the others that fault. */
+function assignToFaults(simultaneousEvents: readonly FaultEvent[], faults: readonly Fault[]): FaultEvent[] {
+  const refersToFault = ({ faultIndex }: FaultEvent): boolean => faults[faultIndex] !== undefined
+  const mainEvent = simultaneousEvents.find(refersToFault) ?? simultaneousEvents[0]
+  return simultaneousEvents.map((entry) => (refersToFault(entry) ? entry : { ...mainEvent, event: entry.event }))
+}
+
+function buildEdge(scenario: Scenario, faults: readonly Fault[], events: readonly FaultEvent[]): FaultEdge {
+  const { role, at, faultIndex, text } = events[0]
+  const edge = { role, at, rows: events.map(({ event }) => event), key: `${role} ${faultIndex}`, text }
+  const fault = faults[faultIndex]
+  if (role === 'fault' || !fault) return edge
+
+  // An end gets its own sentence if it is about more than the node of its first event.
+  const faultCount = new Set(events.map((entry) => entry.faultIndex)).size
+  if (faultCount === 2) return { ...edge, text: 'Both faults end.' }
+  if (faultCount > 2) return { ...edge, text: `All ${faultCount} faults end.` }
+  const { noun, wording } = faultKindOf(scenario, fault.kind)
+  const endsForWholeCluster = wording?.target === 'cluster' && at === fault.until
+  return endsForWholeCluster ? { ...edge, text: `The ${noun} ends.` } : edge
 }

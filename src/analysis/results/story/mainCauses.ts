@@ -1,14 +1,16 @@
-// Shortens the chain of causes of an event to 3 lines: the fault, the timer that expired, and the effect.
+// Shortens the chain of causes of an event to three lines: the fault, the timer that expired, and the effect.
 //
-// The whole chain of a duplicate record has 8 links. Its main causes are "Broker 1 pauses", "A request to broker 1
-// times out" and "Broker 1 writes batch 1 for the 2nd time". Often the event is the timeout itself. Its effect is then
-// the result that it explains, such as "The client waits 262 s for metadata".
+// A chain starts with the event itself, and each further link is the cause of the one before. It can end with one
+// consequence of the event. The whole chain of a duplicate record has 8 links. Its main causes are "Broker 1 pauses", "A
+// request to broker 1 times out" and "Broker 1 writes batch 1 for the 2nd time". Often the event is the timeout itself.
+// Its effect is then the result that it explains, such as "The client waits 262 s for metadata".
 
+import type { Reading } from '../../../base/core/measure.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { isTimeoutKey } from '../../../base/core/timers.ts'
 import { FAULT, RUN } from '../../../base/core/trace/eventKinds.ts'
-import { fieldOf, hasKind, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, hasKind, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { stateReading } from '../headline/readingWords.ts'
@@ -23,114 +25,176 @@ type MainCause = {
   readonly role: 'fault' | 'timer' | 'effect' | 'cause'
   /** One sentence. */
   readonly text: string
-  /** Undefined for a result, which is no single event. */
-  readonly row: number | undefined
+  /** The event of the line. Undefined for a result, which is no single event. */
+  readonly row: EventIndex | undefined
   readonly tone: 'failed' | 'kernel' | 'setting' | 'plain'
+}
+
+/** The event to explain. */
+type Selection = {
+  readonly run: Run
+  readonly variant: number
+  readonly trace: Trace
+  readonly event: EventIndex
+  /** The result that the event explains, if any. */
+  readonly result: { readonly measureId: string; readonly reading: Reading } | undefined
 }
 
 const MAX_LINES = 3
 
-/** The rules of a schedule's steps that are no fault. */
+/** The ids of the rules of a schedule's steps that are no fault. */
 const ORDINARY_STEPS = ['step', 'append', 'fetch']
 
 /** An event in this last share of a wait is its end. */
-const LAST_SHARE = 0.05
+const LAST_SHARE_OF_WAIT = 0.05
 
-/** The oldest first. `measure` is the id of the result that the event explains, if any. */
-export function mainCausesOf(run: Run, { variant, row }: EventRef, measure?: string): MainCause[] {
-  const { model, scenario } = run
-  const trace = run.traces[variant]
-  const linksOf = (of: number): readonly CauseLink[] => model.events.causes(trace, of, scenario, variant)
-  const chain = linksOf(row).filter(({ link }) => link === 'happened')
-  const earlier = chain.filter((link) => link.row <= row)
-  const reading = measure === undefined ? undefined : run.readings[variant][measure]
-  // The event of a wait that succeeds is its end, which is no harm.
-  const isHarmful = isBad(reading) && (reading?.fails || labOf(scenario).measures[measure ?? ''].unit === 'count')
-  const lines = new Map<number | undefined, MainCause>()
-  const add = (role: MainCause['role'], link: CauseLink | undefined): void => {
-    if (!link || lines.has(link.row) || lines.size === MAX_LINES) return
-    const isHarm = role === 'fault' || (role === 'effect' && link.row === reading?.row && isHarmful)
-    const tone = isHarm ? 'failed' : link.owner === 'kernel' || link.owner === 'setting' ? link.owner : 'plain'
-    const whole = role === 'fault' ? faultSentenceOf(run, variant, link.row) : undefined
-    lines.set(link.row, { role, text: whole ?? briefOf(link), row: link.row, tone })
+/** Matches the space between two sentences, as in `The request times out. It is sent again.` */
+const SENTENCE_BREAK = /(?<=\.) (?=[A-Z])/
+
+/** Returns the lines for an event, the oldest first. `measureId` names the result that the event explains, if any. */
+export function mainCausesOf(run: Run, { variant, row: event }: EventRef, measureId?: string): MainCause[] {
+  const result = findResult(run, variant, measureId)
+  const selection = { run, variant, trace: run.traces[variant], event, result }
+  const chain = readChain(selection, event).filter(isDirectCause)
+  const causes = chain.filter((link) => link.row <= event)
+  const consequence = chain.find((link) => link.row > event)
+
+  // The lines are added in order of importance, until there is no room left.
+  const lines: MainCause[] = []
+  function addLine(role: MainCause['role'], link: CauseLink | undefined): void {
+    if (!link || lines.length === MAX_LINES || lines.some((line) => line.row === link.row)) return
+    lines.push(writeLine(selection, role, link))
   }
+  addLine('fault', findFault(selection, causes) ?? findUnlinkedFault(selection))
+  const timeout = findTimeout(selection, causes) ?? findTimeoutAfterFault(selection)
+  addLine('timer', timeout)
+  addLine('effect', chain[0])
+  const resultLine = lines.length < MAX_LINES ? writeResultLine(selection) : undefined
+  if (!resultLine) addLine('effect', consequence)
+  else lines.push(resultLine)
+  // The start of the run explains nothing.
+  for (const link of causes) if (!hasKind(selection.trace, link.row, RUN)) addLine('cause', link)
 
-  // A result can be a wait for something that never comes, so no event links it to the fault.
-  const unlinked = reading ? lastFaultBefore(run, variant, row) : undefined
-  add('fault', faultIn(run, trace, earlier) ?? (unlinked === undefined ? undefined : linksOf(unlinked)[0]))
-  // If the event is the fault itself, the timer comes between it and the result.
-  const end = reading && hasKind(trace, row, FAULT) ? reading.row : -1
-  const ofResult = end > row ? linksOf(end).filter((link) => link.row <= end) : []
-  const timer = timerIn(run, trace, earlier) ?? timerIn(run, trace, ofResult)
-  add('timer', timer)
-  add('effect', chain[0])
-  const result = measure !== undefined && lines.size < MAX_LINES && resultOf(run, variant, measure, row)
-  if (result) lines.set(undefined, result)
-  else
-    add(
-      'effect',
-      chain.find((link) => link.row > row),
-    )
-  for (const link of earlier.filter((each) => !hasKind(trace, each.row, RUN))) add('cause', link)
-
-  // An event that only ends a wait follows it: "Writes stop for 6 s. Partition 0 can acknowledge writes."
-  const wait = measure === undefined || timer ? undefined : partsOf(waitsIn(run, variant), measure).at(-1)
-  const endsWait = wait && reading && !reading.atLeast && wait.to - chain[0].at < LAST_SHARE * reading.value
-  const placeOf = (line: MainCause): number => line.row ?? (endsWait ? row - 0.5 : Number.MAX_SAFE_INTEGER)
-  return [...lines.values()].sort((a, b) => placeOf(a) - placeOf(b))
+  // The result comes last, unless the event only ends it: "Writes stop for 6 s. Partition 0 can acknowledge writes."
+  const justBeforeEvent = event - 0.5
+  const resultPlace = !timeout && isEndOfWait(selection, chain[0]) ? justBeforeEvent : Number.MAX_SAFE_INTEGER
+  return lines.sort((a, b) => (a.row ?? resultPlace) - (b.row ?? resultPlace))
 }
 
-/** A lab with a schedule has no faults. There it is the last thing that happened to a broker, if possible in an earlier step. */
-function faultIn({ scenario }: Run, trace: Trace, chain: readonly CauseLink[]): CauseLink | undefined {
-  if (!labOf(scenario).steps) return chain.findLast(({ row }) => hasKind(trace, row, FAULT))
-  const faults = chain.filter(({ owner, row }) => owner === 'world' && !ORDINARY_STEPS.includes(ruleOf(trace, row).id))
-  return faults.find(({ at }) => at < chain[0].at) ?? faults.at(-1)
+function findResult(run: Run, variant: number, measureId: string | undefined): Selection['result'] {
+  if (measureId === undefined) return undefined
+  const reading = run.readings[variant][measureId]
+  return reading && { measureId, reading }
+}
+
+const readChain = ({ run, variant, trace }: Selection, event: EventIndex): readonly CauseLink[] =>
+  run.model.events.causes(trace, event, run.scenario, variant)
+
+/** Other links are the event that armed a timer, or the poll that noticed its expiry. */
+const isDirectCause = ({ link }: CauseLink): boolean => link === 'happened'
+
+/** Returns the fault at the origin of a chain. */
+function findFault({ run, trace }: Selection, chain: readonly CauseLink[]): CauseLink | undefined {
+  const hasSchedule = labOf(run.scenario).steps !== undefined
+  if (!hasSchedule) return chain.findLast((link) => hasKind(trace, link.row, FAULT))
+  // A lab with a schedule has no faults. There it is the last thing that happened to a broker, if possible in an earlier step.
+  const faultSteps = chain.filter(
+    (link) => link.owner === 'world' && !ORDINARY_STEPS.includes(ruleOf(trace, link.row).id),
+  )
+  return faultSteps.find((link) => link.at < chain[0].at) ?? faultSteps.at(-1)
 }
 
 /**
- * The start of a fault in the words of its bar, which has no times and joins equal faults. The failure of a zone, for
- * example, has an event for each of its brokers and consumers. Undefined if the event's own sentence says more, as for
- * a later step of a rolling restart.
+ * Returns the last fault before the event that has an effect. A result can be a wait for something that never comes, so
+ * that no event links it to its fault.
  */
-export function faultSentenceOf({ scenario, traces, until }: Run, variant: number, row: number): string | undefined {
-  const trace = traces[variant]
-  if (!hasKind(trace, row, FAULT)) return undefined
-  const { faults } = worldOf(scenario, variant)
-  const index = fieldOf(trace, row, 'fault')
-  if (faults[index]?.at !== timeOfRow(trace, row) || faults[index].kind === 'lose message') return undefined
-  const entry = faultEntries(scenario, until, (each) => faults[each].on).find((each) => each.faults.includes(index))
-  return entry && `${entry.label}.`
-}
-
-/** The row of the last fault before an event, unless the run shows that it has no effect. */
-function lastFaultBefore(run: Run, variant: number, event: number): number | undefined {
-  const trace = run.traces[variant]
-  for (let row = event; row >= 0; row--)
-    if (hasKind(trace, row, FAULT) && !isIdleIn(run, variant, fieldOf(trace, row, 'fault'))) return row
+function findUnlinkedFault(selection: Selection): CauseLink | undefined {
+  const { run, variant, trace } = selection
+  if (!selection.result) return undefined
+  for (let event = selection.event; event >= 0; event--) {
+    if (!hasKind(trace, event, FAULT)) continue
+    if (!isIdleIn(run, variant, fieldOf(trace, event, 'fault'))) return readChain(selection, event)[0]
+  }
   return undefined
 }
 
-/** The latest timeout. In a lab without time, it can also be the latest event that a setting decides. */
-const timerIn = ({ scenario, model, traces }: Run, trace: Trace, chain: readonly CauseLink[]): CauseLink | undefined =>
-  chain.find(
-    ({ owner, row, link }) =>
-      link === 'happened' &&
-      (owner === 'kernel' ||
-        isTimeoutKey(model.timers?.(scenario, traces.indexOf(trace)) ?? [], ruleOf(trace, row).setting)),
-  ) ?? chain.find(({ owner }) => owner === 'setting' && labOf(scenario).steps)
-
-/** A result as the effect of an event. Undefined if the event says the same, as the loss of a record does. */
-function resultOf(run: Run, variant: number, measure: string, event: number): MainCause | undefined {
-  const reading = run.readings[variant][measure]
-  if (!reading || (reading.row === event && (reading.fails || labOf(run.scenario).steps))) return undefined
-  return {
-    role: 'effect',
-    text: `${capitalize(stateReading(run.scenario, reading, amountOf(run, measure, variant)))}.`,
-    row: undefined,
-    tone: isBad(reading) ? 'failed' : 'plain',
-  }
+/** Returns the latest timeout in a chain. In a lab without time, it can also be the latest event that a setting decides. */
+function findTimeout({ run, variant, trace }: Selection, chain: readonly CauseLink[]): CauseLink | undefined {
+  const timers = run.model.timers?.(run.scenario, variant) ?? []
+  const isTimeout = (link: CauseLink): boolean =>
+    link.owner === 'kernel' || isTimeoutKey(timers, ruleOf(trace, link.row).setting)
+  const timeout = chain.filter(isDirectCause).find(isTimeout)
+  if (timeout) return timeout
+  const hasSchedule = labOf(run.scenario).steps !== undefined
+  return hasSchedule ? chain.find((link) => link.owner === 'setting') : undefined
 }
 
-/** The first sentence, without its label, because the place of its line says the same. */
-export const briefOf = ({ description }: CauseLink): string =>
-  capitalize(toPlainText(description)).split(/(?<=\.) (?=[A-Z])/)[0]
+/** If the event is the fault itself, returns the timeout that comes between it and the result. */
+function findTimeoutAfterFault(selection: Selection): CauseLink | undefined {
+  const { trace, event, result } = selection
+  if (!result || !hasKind(trace, event, FAULT)) return undefined
+  const resultEvent = result.reading.row
+  if (resultEvent <= event) return undefined
+  const causesOfResult = readChain(selection, resultEvent).filter((link) => link.row <= resultEvent)
+  return findTimeout(selection, causesOfResult)
+}
+
+function writeLine(selection: Selection, role: MainCause['role'], link: CauseLink): MainCause {
+  const { row, owner } = link
+  if (role === 'fault') {
+    const text = describeFaultStart(selection.run, selection.variant, row) ?? briefOf(link)
+    return { role, text, row, tone: 'failed' }
+  }
+  const text = briefOf(link)
+  if (role === 'effect' && isHarmOfResult(selection, row)) return { role, text, row, tone: 'failed' }
+  const hasTimerColor = owner === 'kernel' || owner === 'setting'
+  return { role, text, row, tone: hasTimerColor ? owner : 'plain' }
+}
+
+function isHarmOfResult({ run, result }: Selection, event: EventIndex): boolean {
+  if (!result || event !== result.reading.row || !isBad(result.reading)) return false
+  // The event of a wait that succeeds is its end, which is no harm.
+  return result.reading.fails || labOf(run.scenario).measures[result.measureId].unit === 'count'
+}
+
+/** Returns the result as the effect of the event. Undefined if the event says the same, as the loss of a record does. */
+function writeResultLine({ run, variant, event, result }: Selection): MainCause | undefined {
+  if (!result) return undefined
+  const { measureId, reading } = result
+  const hasSchedule = labOf(run.scenario).steps !== undefined
+  if (reading.row === event && (reading.fails || hasSchedule)) return undefined
+  const clause = stateReading(run.scenario, reading, amountOf(run, measureId, variant))
+  return { role: 'effect', text: `${capitalize(clause)}.`, row: undefined, tone: isBad(reading) ? 'failed' : 'plain' }
+}
+
+/** Returns whether the result is a wait that ends at about the time of a link. */
+function isEndOfWait({ run, variant, result }: Selection, link: CauseLink): boolean {
+  // `atLeast` means that the wait does not end within the run.
+  if (!result || result.reading.atLeast) return false
+  const lastPart = partsOf(waitsIn(run, variant), result.measureId).at(-1)
+  return lastPart !== undefined && lastPart.to - link.at < LAST_SHARE_OF_WAIT * result.reading.value
+}
+
+/**
+ * Returns the start of a fault in the words of its bar in the timeline, which has no times and joins equal faults. The
+ * failure of a zone, for example, has an event for each of its brokers and consumers. Returns undefined for any other
+ * event, and if the event's own sentence says more, as for a later step of a rolling restart.
+ */
+export function describeFaultStart(run: Run, variant: number, event: EventIndex): string | undefined {
+  const trace = run.traces[variant]
+  if (!hasKind(trace, event, FAULT)) return undefined
+  const { faults } = worldOf(run.scenario, variant)
+  const faultIndex = fieldOf(trace, event, 'fault')
+  const isStartOfFault = faults[faultIndex]?.at === timeOfRow(trace, event)
+  if (!isStartOfFault || faults[faultIndex].kind === 'lose message') return undefined
+
+  const bars = faultEntries(run.scenario, run.until, (index) => faults[index].on)
+  const barOfFault = bars.find((bar) => bar.faults.includes(faultIndex))
+  return barOfFault && `${barOfFault.label}.`
+}
+
+/** Returns the first sentence of a link. It omits a label such as `Fault`, because the place of the line says the same. */
+export function briefOf({ description }: CauseLink): string {
+  const [firstSentence] = capitalize(toPlainText(description)).split(SENTENCE_BREAK)
+  return firstSentence
+}

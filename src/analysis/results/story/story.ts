@@ -1,12 +1,10 @@
-// The story of a result: a few of its milestones in order of time, from the fault to the outcome.
+// Writes the story of a result: a few of its milestones (important events) in order of time, from the fault to the outcome.
 //
 // For a frozen leader, that is the freeze at 5 s, the end of its session and the election at 14 s, the producer's request
-// timeout at 36 s, and the acknowledgment. A timeout that repeats is 1 step with a count, except for the expiry that ends the wait. If there are still too many
-// steps, those that end the longest parts of the wait stay.
+// timeout at 36 s, and the acknowledgment. A timeout that repeats is one step with a count, except for the expiry that
+// ends the wait. If there are still too many steps, those that end the longest parts of the wait stay.
 
-import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
-import { totalLengthOf } from '../../../base/core/range.ts'
 import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { variantAlone } from '../../../base/scenario/variantWorld.ts'
@@ -16,19 +14,15 @@ import { isProblem, measureOf } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import type { ShownRun } from '../view.ts'
-import { inOrder, type Milestone, type Milestones, milestonesIn } from './milestones.ts'
+import { type FoldedStep, foldRepeats } from './foldRepeats.ts'
+import { inOrder, type Milestone, milestonesIn } from './milestones.ts'
 import { type ResultMilestones, resultMilestonesOf } from './resultMilestones.ts'
 import { describeRepeats, type ToldMilestone, tell } from './sentences.ts'
 
-type Fold = {
-  /** The milestone that is told, and then its repeats. */
-  readonly alike: readonly Milestone[]
-  /** The share of the measured wait that ends with them, from 0 to 1. */
-  readonly share: number
-}
-
+/** A milestone with its sentence. In `alike`, it comes first, and its repeats follow. */
 export type StoryStep = ToldMilestone &
-  Fold & {
+  FoldedStep & {
+    /** The words for the repeats, such as `4 times`. */
     readonly repeats: string | undefined
     /** The number of faults and expiries that had no room between the previous step and this one. */
     readonly omitted: number
@@ -42,115 +36,11 @@ export type Story = {
   readonly remark: string | undefined
 }
 
-/** The only variant of a run has the whole panel. */
-export const maxStepsIn = ({ traces }: Run): number => (traces.length === 1 ? 8 : 6)
-
-/** The id of the measure that the headline about these variants starts with. */
-export const storyMeasureOf = (run: Run, compared: Compared): string =>
-  topicsOf(run, [compared[0], compared[1] ?? compared[0]])?.main ?? measureOf(run)
-
-const storiesOf = memoize((_: Run) => new Map<string, Story>())
-
-/** The story of a measure in a variant. It is computed once for a run. */
-export function storyOf(run: ShownRun, variant: number, measure: string): Story {
-  const key = `${variant} ${measure}`
-  const story = storiesOf(run).get(key) ?? buildStory(run, variant, measure)
-  storiesOf(run).set(key, story)
-  return story
-}
-
-const storyMeasuresOf = memoize((run: Run) => memoize((compared: Compared) => storyMeasureOf(run, compared)))
-
-/** The story of the headline's result in a variant. */
-export const storyIn = (run: ShownRun, compared: Compared, variant: number): Story =>
-  storyOf(run, variant, storyMeasuresOf(run)(compared))
-
 /** A change that ends less of the wait than this does not explain its length. */
 const SMALL_SHARE = 0.1
 
-function buildStory(run: ShownRun, variant: number, measure: string): Story {
-  const result = resultMilestonesOf(run, variant, measure)
-  const { outcome, parts } = result
-  const [declared, reading] = [labOf(run.scenario).measures[measure], run.readings[variant][measure]]
-  const isWait = declared.unit !== 'count' && parts.length > 0
-  const isHarm = reading?.fails || (!isWait && isProblem(declared, reading))
-  const folds = foldsOf(milestonesIn(run, variant), result)
-  // Compared stories share the panel. If a timeout explains a wait, they leave out the small changes around it.
-  const isBrief = run.traces.length > 1 && isWait && folds.some(({ alike }) => alike[0].role === 'expiry')
-  const isSmall = ({ alike: [first], share }: Fold, n: number): boolean =>
-    n > 0 && first.role === 'change' && share < SMALL_SHARE && !result.needed.has(first)
-  const told = isBrief ? folds.filter((fold, n) => !isSmall(fold, n)) : folds
-  const kept = mostTelling(told, result, maxStepsIn(run))
-  const dropped = told.filter((fold) => !kept.includes(fold)).map(({ alike }) => alike[0])
-  const steps = kept.map((fold, n): StoryStep => {
-    const omitted = countOmitted(dropped, kept[n - 1]?.alike[0], fold.alike[0])
-    const step = { ...tell(run, variant, fold.alike[0]), ...fold, repeats: describeRepeats(fold.alike), omitted }
-    if (fold.alike[0] !== outcome) return step
-    return { ...step, tone: isHarm ? 'failed' : isWait && step.tone === 'plain' ? 'working' : step.tone }
-  })
-  const hasEnding = outcome !== undefined || steps.some(({ role, alike }) => role === 'miss' || alike[0].isFailure)
-  return { steps, outcome, remark: remarkOn(run, variant, measure, hasEnding) }
-}
-
-/** Returns how many of the dropped faults and expiries lie between two steps. `previous` is undefined for the first step. */
-function countOmitted(dropped: readonly Milestone[], previous: Milestone | undefined, step: Milestone): number {
-  const isBetween = (each: Milestone): boolean => (!previous || inOrder(previous, each) < 0) && inOrder(each, step) < 0
-  return dropped.filter((each) => (each.role === 'fault' || each.role === 'expiry') && isBetween(each)).length
-}
-
-function remarkOn(run: Run, variant: number, measure: string, hasEnding: boolean): string | undefined {
-  const { atLeast } = run.readings[variant][measure] ?? {}
-  const isCount = labOf(run.scenario).measures[measure].unit === 'count'
-  if (!isCount && atLeast) return remarkOnOpenWait(run, variant, measure)
-  return hasEnding ? undefined : remarkOnWholeRun(run, variant, measure)
-}
-
-/** Returns a sentence with the value of a measure. Undefined if the variant has none. */
-export function remarkOnWholeRun(run: Run, variant: number, measure: string): string | undefined {
-  if (!run.readings[variant][measure]) return undefined
-  return `In the whole run, ${joinWords(clauseOf(run, measure, variant))}.`
-}
-
-function remarkOnOpenWait(run: Run, variant: number, measure: string): string {
-  const scenario = variantAlone(run.scenario, variant)
-  const drawn = { trace: run.traces[variant], scenario, measure, readings: run.readings[variant] }
-  return run.model.remarkOnOpenWait?.(drawn) ?? 'This wait has not ended when the simulation stops.'
-}
-
-function foldsOf(list: Milestones, { all, needed, explained, parts }: ResultMilestones): Fold[] {
-  const partsByRow = groupBy(parts, ({ row }) => row)
-  const total = totalLengthOf(parts) || 1
-  const isOnTheWay = (each: Milestone): boolean =>
-    !needed.has(each) && each.at > (parts.at(0)?.from ?? 0) && (!explained || inOrder(each, explained) < 0)
-  const expiries = groupBy(list.expiries.filter(isOnTheWay), ({ key }) => key)
-  // Each election has another leader, and each step of a schedule is an event of its own.
-  const isFolded = (each: Milestone): boolean =>
-    !needed.has(each) && (each.timed !== undefined || each.role === 'change' || list.faults.includes(each))
-  return [...groupBy(all, (each) => (isFolded(each) ? each.key : each)).values()].map((group) => {
-    const [first] = group
-    const ended = group.flatMap(({ row }) => (row >= 0 && partsByRow.get(row)) || [])
-    const alike = first.timed && isFolded(first) ? withRepeats(group, expiries.get(first.key) ?? []) : group
-    return { alike: first.timed || first.role === 'repair' ? alike : [first], share: totalLengthOf(ended) / total }
-  })
-}
-
-/**
- * Adds the expiries that a chain of causes skips. Like the timer's lane, it leaves out periods that overlap, because
- * the delivery timeout of another batch is no repeat.
- */
-function withRepeats(told: readonly Milestone[], others: readonly Milestone[]): Milestone[] {
-  const isTold = new Set(told)
-  const kept: Milestone[] = []
-  const overlaps = ({ timed }: Milestone): boolean => (timed?.period.armedAt ?? 0) < (kept.at(-1)?.at ?? -Infinity)
-  for (const each of [...new Set([...told, ...others])].sort(inOrder)) {
-    while (isTold.has(each) && overlaps(each) && !isTold.has(kept[kept.length - 1])) kept.pop()
-    if (isTold.has(each) || !overlaps(each)) kept.push(each)
-  }
-  return kept
-}
-
 /** A fault outranks the other steps, unless those end more than half of the wait. The user may have just added it. */
-const ranks: { readonly [role in Milestone['role']]?: number } = {
+const RANK_BY_ROLE: { readonly [role in Milestone['role']]?: number } = {
   fault: 7,
   expiry: 2,
   repair: 2,
@@ -158,21 +48,126 @@ const ranks: { readonly [role in Milestone['role']]?: number } = {
   harm: 1,
 }
 /** A step that ends the whole wait gains this much rank. */
-const RANK_OF_WAIT = 10
+const RANK_OF_WHOLE_WAIT = 10
 
-/** The steps that stay, in order of time. The first fault always does. */
-function mostTelling(folds: readonly Fold[], { all, needed }: ResultMilestones, limit: number): Fold[] {
-  const origin = all.find(({ role }) => role === 'fault') ?? all[0]
-  const rankOf = ({ alike: [first], share }: Fold): number =>
-    first === origin || needed.has(first) ? Number.MAX_VALUE : (ranks[first.role] ?? 0) + RANK_OF_WAIT * share
-  return folds
-    .toSorted((a, b) => rankOf(b) - rankOf(a))
-    .slice(0, limit)
-    .sort((a, b) => inTellingOrder(a.alike[0], b.alike[0]))
+/** Returns the story of the headline's result in a variant. */
+export function storyIn(run: ShownRun, compared: Compared, variant: number): Story {
+  const findMeasureOnce = getMeasureFinder(run)
+  return storyOf(run, variant, findMeasureOnce(compared))
+}
+
+const getMeasureFinder = memoize((run: Run) => memoize((compared: Compared) => storyMeasureOf(run, compared)))
+
+/** Returns the id of the measure that the headline about these variants starts with. */
+export function storyMeasureOf(run: Run, [first, second = first]: Compared): string {
+  return topicsOf(run, [first, second])?.main ?? measureOf(run)
+}
+
+/** Returns the story of a measure in a variant. It is computed once for a run. */
+export function storyOf(run: ShownRun, variant: number, measureId: string): Story {
+  const cache = getStoryCache(run)
+  const key = `${variant} ${measureId}`
+  const story = cache.get(key) ?? buildStory(run, variant, measureId)
+  cache.set(key, story)
+  return story
+}
+
+const getStoryCache = memoize((_: Run) => new Map<string, Story>())
+
+/** Returns how many steps a story has room for. The only variant of a run has the whole panel. */
+export const maxStepsIn = ({ traces }: Run): number => (traces.length === 1 ? 8 : 6)
+
+function buildStory(run: ShownRun, variant: number, measureId: string): Story {
+  const selected = resultMilestonesOf(run, variant, measureId)
+  const { outcome, parts } = selected
+  const measure = labOf(run.scenario).measures[measureId]
+  const reading = run.readings[variant][measureId]
+  const isWait = measure.unit !== 'count' && parts.length > 0
+  const isOutcomeHarm = reading?.fails || (!isWait && isProblem(measure, reading))
+
+  const foldedSteps = foldRepeats(milestonesIn(run, variant), selected)
+  // Compared stories share the panel, so they are shorter.
+  const isComparedWait = isWait && run.traces.length > 1
+  const candidates = isComparedWait ? withoutSmallChanges(foldedSteps, selected) : foldedSteps
+  const keptSteps = keepMostTelling(candidates, selected, maxStepsIn(run))
+  const dropped = candidates.filter((step) => !keptSteps.includes(step)).map(getToldMilestone)
+
+  const steps = keptSteps.map((folded, index): StoryStep => {
+    const milestone = getToldMilestone(folded)
+    const previous = index > 0 ? getToldMilestone(keptSteps[index - 1]) : undefined
+    const omitted = countOmitted(dropped, previous, milestone)
+    const step = { ...tell(run, variant, milestone), ...folded, repeats: describeRepeats(folded.alike), omitted }
+    if (milestone !== outcome) return step
+    // The color of the outcome says whether the story ends badly or well.
+    if (isOutcomeHarm) return { ...step, tone: 'failed' }
+    if (isWait && step.tone === 'plain') return { ...step, tone: 'working' }
+    return step
+  })
+  // A `miss` is a timer that comes close to its limit, but does not expire.
+  const hasOtherEnding = steps.some((step) => step.role === 'miss' || getToldMilestone(step).isFailure)
+  const hasEnding = outcome !== undefined || hasOtherEnding
+  return { steps, outcome, remark: writeRemark(run, variant, measureId, hasEnding) }
+}
+
+const getToldMilestone = (step: FoldedStep): Milestone => step.alike[0]
+
+/** If a timeout explains a wait, removes the small changes around it. The first step always stays. */
+function withoutSmallChanges(steps: readonly FoldedStep[], { needed }: ResultMilestones): readonly FoldedStep[] {
+  const hasTimeout = steps.some((step) => getToldMilestone(step).role === 'expiry')
+  if (!hasTimeout) return steps
+  return steps.filter((step, index) => {
+    const milestone = getToldMilestone(step)
+    const isSmallChange = milestone.role === 'change' && step.share < SMALL_SHARE
+    return index === 0 || !isSmallChange || needed.has(milestone)
+  })
+}
+
+/** Returns the steps with the highest ranks, in order of time. The first fault and the needed milestones rank highest. */
+function keepMostTelling(steps: readonly FoldedStep[], selected: ResultMilestones, maxSteps: number): FoldedStep[] {
+  const origin = selected.all.find(({ role }) => role === 'fault') ?? selected.all[0]
+  function rank(step: FoldedStep): number {
+    const milestone = getToldMilestone(step)
+    if (milestone === origin || selected.needed.has(milestone)) return Number.MAX_VALUE
+    return (RANK_BY_ROLE[milestone.role] ?? 0) + RANK_OF_WHOLE_WAIT * step.share
+  }
+  const bestSteps = steps.toSorted((a, b) => rank(b) - rank(a)).slice(0, maxSteps)
+  return bestSteps.sort((a, b) => inTellingOrder(getToldMilestone(a), getToldMilestone(b)))
 }
 
 /** A timer that stops in time comes before the other steps of its instant, so that the story ends with its outcome. */
 function inTellingOrder(a: Milestone, b: Milestone): number {
-  const isMissFirst = Number(b.role === 'miss') - Number(a.role === 'miss')
-  return a.at - b.at || isMissFirst || inOrder(a, b)
+  if (a.at !== b.at) return a.at - b.at
+  if (a.role === 'miss' && b.role !== 'miss') return -1
+  if (b.role === 'miss' && a.role !== 'miss') return 1
+  return inOrder(a, b)
+}
+
+/** Returns how many of the dropped faults and expiries lie between two steps. `previous` is undefined for the first step. */
+function countOmitted(dropped: readonly Milestone[], previous: Milestone | undefined, current: Milestone): number {
+  const omitted = dropped.filter((milestone) => {
+    if (milestone.role !== 'fault' && milestone.role !== 'expiry') return false
+    const isAfterPrevious = !previous || inOrder(previous, milestone) < 0
+    return isAfterPrevious && inOrder(milestone, current) < 0
+  })
+  return omitted.length
+}
+
+/** Returns the sentence after the steps, if the wait does not end, or if no step says how the story ends. */
+function writeRemark(run: Run, variant: number, measureId: string, hasEnding: boolean): string | undefined {
+  const isCount = labOf(run.scenario).measures[measureId].unit === 'count'
+  const isOpenWait = !isCount && run.readings[variant][measureId]?.atLeast
+  if (isOpenWait) return remarkOnOpenWait(run, variant, measureId)
+  return hasEnding ? undefined : remarkOnWholeRun(run, variant, measureId)
+}
+
+/** Returns a sentence with the value of a measure, or undefined if the variant has none. */
+export function remarkOnWholeRun(run: Run, variant: number, measureId: string): string | undefined {
+  if (!run.readings[variant][measureId]) return undefined
+  return `In the whole run, ${joinWords(clauseOf(run, measureId, variant))}.`
+}
+
+function remarkOnOpenWait(run: Run, variant: number, measureId: string): string {
+  const scenario = variantAlone(run.scenario, variant)
+  const runOfVariant = { trace: run.traces[variant], scenario, measure: measureId, readings: run.readings[variant] }
+  return run.model.remarkOnOpenWait?.(runOfVariant) ?? 'This wait has not ended when the simulation stops.'
 }

@@ -1,0 +1,142 @@
+// Finds the milestones (important events) that lead to a result: its faults, its timeouts, and the changes in between.
+//
+// Each event in a trace has a chain of causes, and this file follows several of them. For example, a client waits 262 s
+// for metadata, and the kernel gives up on two connections. The chain of the response has only the second timeout. The
+// first one is found as the end of an earlier part of the wait. A milestone's `row` is its event, and `at` its time in ms.
+
+import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
+import { timerWithKey } from '../../../base/core/timers.ts'
+import { type EventIndex, fieldOf, NO_EVENT, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { isIdleIn } from '../notes/untested.ts'
+import { chainOf, keyRowOf } from '../view.ts'
+import type { WaitPart } from '../waits/wait.ts'
+import { eventAt, type Milestone } from './milestones.ts'
+import { isBefore, type StorySubject } from './storySubject.ts'
+
+/** The causes of this many of the longest parts of a wait are followed. */
+const MAX_FOLLOWED_PARTS = 4
+/** The end of a backoff or another interval is a milestone if the interval takes at least this share of the wait. */
+const MIN_INTERVAL_SHARE = 0.3
+/** A result that links to no event is explained by the first milestones of the run, up to this many. */
+const MAX_FIRST_MILESTONES = 12
+
+/** Returns the milestones behind the outcome and behind the parts of its wait. They are unsorted, and can repeat. */
+export function findMilestonesLeadingTo(subject: StorySubject, outcome: Milestone | undefined): Milestone[] {
+  const { run, variant, measureId, trace, parts } = subject
+  // Event 0 is only the start of the run.
+  const isRealEvent = (event: EventIndex): boolean => event > 0 && event < trace.rows
+  const readingEvent = run.readings[variant][measureId]?.row ?? NO_EVENT
+  if (!isRealEvent(readingEvent) && parts.length === 0) return listFirstMilestones(subject)
+
+  const longestParts = parts.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MAX_FOLLOWED_PARTS)
+  const intervalEnds = longestParts
+    .filter((part) => isRealEvent(part.row))
+    .map((part) => markEndOfInterval(subject, part))
+    .filter((milestone) => milestone !== undefined)
+
+  const followedEvents = new Set([outcome?.row ?? readingEvent, readingEvent, keyRowOf(run, variant, measureId)])
+  for (const part of longestParts) followedEvents.add(part.row)
+  const causes = [...followedEvents].filter(isRealEvent).flatMap((event) => findCauses(subject, event))
+
+  const partEndEvents = parts.map((part) => part.row)
+  return [...intervalEnds, ...causes, ...toCauseMilestones(subject, partEndEvents)]
+}
+
+/** Returns the milestones in the chain of causes of an event, which includes the event itself. */
+export function findCauses(subject: StorySubject, event: EventIndex): Milestone[] {
+  const chain = chainOf(subject.run, { variant: subject.variant, row: event })
+  return toCauseMilestones(subject, chain.rows)
+}
+
+/** Returns the milestones of those events that are not routine, and can be a cause. */
+function toCauseMilestones({ milestones }: StorySubject, events: Iterable<EventIndex>): Milestone[] {
+  const causes: Milestone[] = []
+  for (const event of events) {
+    // If an event only repeats an earlier one, as a retransmission does, the story tells the earlier one.
+    const originalEvent = milestones.ofRow(event)?.repeats ?? event
+    const milestone = milestones.ofRow(originalEvent)
+    if (milestone && canBeCause(milestone)) causes.push(milestone)
+  }
+  return causes
+}
+
+const canBeCause = ({ role }: Milestone): boolean => role !== 'end' && role !== 'symptom'
+
+/** Returns a milestone for the end of a long backoff or another interval, which would otherwise be a routine event. */
+function markEndOfInterval({ run, variant, trace, parts }: StorySubject, part: WaitPart): Milestone | undefined {
+  const settingKey = part.rule.setting
+  const endsWithItsEvent = part.to === timeOfRow(trace, part.row)
+  const isLong = lengthOf(part) >= MIN_INTERVAL_SHARE * totalLengthOf(parts)
+  if (!settingKey || !endsWithItsEvent || !isLong) return undefined
+  // A timeout already has a milestone.
+  const timer = timerWithKey(run.model.timers?.(run.scenario, variant) ?? [], settingKey)
+  if (timer && !timer.isInterval) return undefined
+  return { ...eventAt(trace, part.row), role: 'change', text: `The wait for ${part.label} ends.` }
+}
+
+/** Returns the first milestones of the run, without its faults, minor events, and most changes before the first timeout. */
+function listFirstMilestones({ run, milestones }: StorySubject): Milestone[] {
+  const firstFaultAt = milestones.faults.at(0)?.at ?? Infinity
+  const firstTimeoutAt = milestones.expiries.at(0)?.at ?? Infinity
+  // A lab that counts steps has no timeouts, so all its changes stay.
+  const changesCountFromMs = labOf(run.scenario).steps ? 0 : firstTimeoutAt
+
+  const firstMilestones: Milestone[] = []
+  for (const milestone of milestones.between(Math.min(changesCountFromMs, firstFaultAt), Infinity)) {
+    if (!canBeCause(milestone) || milestone.isMinor || milestones.faults.includes(milestone)) continue
+    const isEarlyChange = milestone.role === 'change' && milestone.at < changesCountFromMs
+    // A companion is another event that is told with this one, such as the first write of a duplicate.
+    if (isEarlyChange && !milestone.companion) continue
+    firstMilestones.push(milestone)
+    if (firstMilestones.length === MAX_FIRST_MILESTONES) break
+  }
+  return firstMilestones
+}
+
+/** Returns the faults and timeouts that cause the later counted events, and those in a schedule up to the outcome. */
+export function findTriggers(
+  subject: StorySubject,
+  outcome: Milestone | undefined,
+  laterDisruptions: readonly Milestone[],
+): Milestone[] {
+  const triggers = laterDisruptions.flatMap(({ row }) => findCauses(subject, row)).filter(isTrigger)
+  if (!outcome || !labOf(subject.run.scenario).steps) return triggers
+  // In a lab with a schedule, faults and timeouts are steps, so the run has no list of them.
+  const earlierSteps = [...subject.milestones.between(0, outcome.at)].filter((step) => isBefore(step, outcome))
+  return [...triggers, ...earlierSteps.filter(isTrigger)]
+}
+
+const isTrigger = ({ role }: Milestone): boolean => role === 'fault' || role === 'expiry'
+
+/**
+ * Returns the faults that are among `causes` or in force during the wait, each with its repair, up to `storyEndAt` ms.
+ * `causes` can lack a fault, as when a client waits for a response that never comes. Then it returns every fault that
+ * has an effect.
+ */
+export function findRelevantFaults(
+  { run, variant, trace, milestones, parts }: StorySubject,
+  causes: readonly Milestone[],
+  storyEndAt: number,
+): Milestone[] {
+  const readFaultIndex = (milestone: Milestone): number => fieldOf(trace, milestone.row, 'fault')
+  const startsAndRepairs = milestones.faults.filter(({ at }) => at <= storyEndAt)
+  const starts = startsAndRepairs.filter(({ role }) => role === 'fault')
+  const repairs = startsAndRepairs.filter(({ role }) => role === 'repair')
+  const isAnyFaultACause = starts.some((start) => causes.includes(start))
+  const waitStartAt = parts.at(0)?.from ?? Infinity
+
+  const relevant: Milestone[] = []
+  for (const start of starts) {
+    const faultIndex = readFaultIndex(start)
+    const repair = repairs.find((candidate) => candidate.row > start.row && readFaultIndex(candidate) === faultIndex)
+    if (!causes.includes(start)) {
+      const endsBeforeWait = repair !== undefined && repair.at <= waitStartAt
+      if (isAnyFaultACause && endsBeforeWait) continue
+      if (isIdleIn(run, variant, faultIndex)) continue
+    }
+    relevant.push(start)
+    if (repair) relevant.push(repair)
+  }
+  return relevant
+}
