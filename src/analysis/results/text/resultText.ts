@@ -1,79 +1,132 @@
-// The results of each variant as text: its outcomes, their causes, and what to set.
+// Writes the results of a run for the terminal. Each variant gets a heading such as "Kafka 2.6: 262 s", followed by its
+// waits, its other outcomes, the value of each measure, why it has this result, and what to set.
+//
+// The lines `Measures:` and `Cause` are for scripts, and those of a properties file are for copying, so they never wrap.
+// The causes and the advice come from the analysis, which repeats the run with changed inputs. It can be absent.
 
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { styled, type TerminalScreen, withoutControls, wrapIndented } from '../../../base/core/text/terminal.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Advice, Explanation } from '../analysis.ts'
-import { endingOf } from '../compare.ts'
 import { formatMeasured, isProblem, measureOf, shortResultsOf } from '../measures.ts'
 import { withOpenCounts } from '../notes/untested.ts'
 import type { Run } from '../run.ts'
-import { tableOf } from '../table.ts'
+import { type Cell, type TableRow, tableOf } from '../table.ts'
 import { measuredPartsOf } from '../waits/measuredParts.ts'
 import { problemCausesOf } from './decidedBy.ts'
 import { detailsOf } from './details.ts'
 
-/**
- * The lines `Measures:` and `Cause` are for scripts, and those of a properties file for copying. They never wrap.
- * `Measures:` has the figures of `measuredRun`.
- */
+/** A line that wraps continues with this many more spaces. */
+const HANGING_INDENT = 4
+/** The text of a piece of advice starts after its number. */
+const ADVICE_INDENT = ' '.repeat('    1. '.length)
+
+/** Returns the lines of all variants. The line `Measures:` has the figures of `measuredRun`. */
 export function resultLines(run: Run, screen: TerminalScreen, measuredRun: Run = run): string[] {
-  const { scenario } = run
-  const { measures } = labOf(scenario)
-  const main = measureOf(run)
-  const wrapped = (text: string): string[] => wrapIndented(text, screen.columns, '  ', 4)
-  return tableOf(run).rows.flatMap(({ name, cells }, variant) => {
-    const { explanations = {}, notes = [] } = run.analysis?.answers[variant] ?? {}
-    const readings = withOpenCounts(run, variant)
-    const measured = withOpenCounts(measuredRun, variant)
-    const values = Object.entries(measures).flatMap(([id, measure]) => {
-      const reading = measured[id]
-      return reading ? `${id}=${reading.atLeast ? 'at least ' : ''}${formatMeasured(measure, reading.value)}` : []
-    })
-    const isInDetails = (id: string): boolean =>
-      endingOf(readings[id]) === 0 && measuredPartsOf(run, variant, id).length > 0
-    const outcomes = cells
-      .filter(({ id, range }) => id !== main && (range || (isProblem(measures[id], readings[id]) && !isInDetails(id))))
-      .map(({ id, value, range }) => `${measures[id].column}: ${value}${range && ` (${range})`}.`)
-    const [explanation] = Object.values(explanations)
-    const others = problemCausesOf(run, variant)
-      // The parts of a secondary wait already say what it is for.
-      .filter(({ id }) => id === main || measures[id].unit === 'count')
-      .filter(({ id }) => explanations[id].cause.inputs[0] !== explanation.cause.inputs[0])
-      .map(({ problem, cause }) => `${problem}: decided by ${toPlainText(cause)}.`)
-    const why = explanation ? [...sentencesOf(explanation), ...others] : []
-    const heading = wrapIndented(`${name}: ${shortResultsOf(run)[variant].figure}`, screen.columns, '', 4)
-    return [
-      ...heading.map((line) => styled(line, 'bold', screen)),
-      ...[...detailsOf(run, variant).map(toPlainText), outcomes.join(' ')].flatMap(wrapped),
-      `  Measures: ${values.join('; ')}`,
-      ...wrapped(why.length > 0 ? `Why: ${why.join(' ')}` : ''),
-      ...wrapped(notes.length > 0 ? `Difference: ${notes.map(toPlainText).join('; ')}` : ''),
-      ...(explanation && explanation.cause.kind !== 'none' ? [withoutControls(causeLine(explanation))] : []),
-      ...adviceLines(run.analysis?.advice?.[variant] ?? [], screen),
-    ]
-  })
+  return tableOf(run).rows.flatMap((tableRow, variant) => writeVariant(run, measuredRun, variant, tableRow, screen))
 }
 
-const sentencesOf = ({ fault, sentence, conclusion }: Explanation): string[] =>
-  [fault, toPlainText(sentence), conclusion].flatMap((text) => text || [])
+function writeVariant(
+  run: Run,
+  measuredRun: Run,
+  variant: number,
+  tableRow: TableRow,
+  screen: TerminalScreen,
+): string[] {
+  const heading = `${tableRow.name}: ${shortResultsOf(run)[variant].figure}`
+  const lines = wrapIndented(heading, screen.columns, '', HANGING_INDENT).map((line) => styled(line, 'bold', screen))
+  function addParagraph(text: string): void {
+    lines.push(...wrapIndented(text, screen.columns, '  ', HANGING_INDENT))
+  }
 
-/** A setting has the id that `--set` takes. Any other cause is named in words. */
-function causeLine({ cause: { kind, inputs }, decidingInputs: [{ key, text }] }: Explanation): string {
-  return key === undefined ? `  Cause: ${text}` : `  Cause (${kind}): ${inputs.join(', ')}`
+  for (const paragraph of detailsOf(run, variant)) addParagraph(toPlainText(paragraph))
+  addParagraph(describeOtherOutcomes(run, variant, tableRow.cells).join(' '))
+  lines.push(`  Measures: ${listMeasuredValues(measuredRun, variant).join('; ')}`)
+
+  const { explanations = {}, notes = [] } = run.analysis?.answers[variant] ?? {}
+  const mainExplanation = Object.values(explanations).at(0)
+  const reasons = mainExplanation ? listReasons(run, variant, mainExplanation) : []
+  if (reasons.length > 0) addParagraph(`Why: ${reasons.join(' ')}`)
+  if (notes.length > 0) addParagraph(`Difference: ${notes.map(toPlainText).join('; ')}`)
+  if (mainExplanation && mainExplanation.cause.kind !== 'none') lines.push(withoutControls(writeCause(mainExplanation)))
+
+  const advice = run.analysis?.advice?.[variant] ?? []
+  if (advice.length > 0) lines.push('  What to set:')
+  for (const [index, entry] of advice.entries()) lines.push(...writeAdvice(entry, index + 1, screen.columns))
+  return lines
 }
 
-function adviceLines(changes: readonly Advice[], { columns }: TerminalScreen): string[] {
-  const indent = ' '.repeat('    1. '.length)
-  const entries = changes.flatMap(({ applied, result, verified, note, costs }, index) => [
-    ...applied.flatMap(({ heading, lines }, n) => [
-      ...wrapIndented(heading, columns, n === 0 ? `    ${index + 1}. ` : indent),
-      ...lines.map((line) => `${indent}  ${line}`),
-    ]),
-    ...[
-      [`${result}.`, verified, note].filter(Boolean).join(' '),
-      ...costs.map(({ text }) => `Drawback: ${text}`),
-    ].flatMap((text) => wrapIndented(text, columns, indent)),
-  ])
-  return entries.length > 0 ? ['  What to set:', ...entries] : []
+/** Returns a sentence for each other measure that chance affects, or that is a problem which the details do not describe. */
+function describeOtherOutcomes(run: Run, variant: number, cells: readonly Cell[]): string[] {
+  const { measures } = labOf(run.scenario)
+  const mainId = measureOf(run)
+  const readings = withOpenCounts(run, variant)
+  const sentences: string[] = []
+  for (const { id, value, range } of cells) {
+    if (id === mainId) continue
+    if (range) {
+      sentences.push(`${measures[id].column}: ${value} (${range}).`)
+      continue
+    }
+    const reading = readings[id]
+    if (!reading || !isProblem(measures[id], reading)) continue
+    // The details already have a wait that succeeds, with its parts.
+    const isInDetails = !reading.fails && !reading.atLeast && measuredPartsOf(run, variant, id).length > 0
+    if (!isInDetails) sentences.push(`${measures[id].column}: ${value}.`)
+  }
+  return sentences
+}
+
+/** Returns the exact value of each measure that applies to a variant, such as `metadata=131,107 ms`. */
+function listMeasuredValues(run: Run, variant: number): string[] {
+  // A count that could still grow in a longer run becomes a lower bound.
+  const readings = withOpenCounts(run, variant)
+  const values: string[] = []
+  for (const [id, measure] of Object.entries(labOf(run.scenario).measures)) {
+    const reading = readings[id]
+    if (!reading) continue
+    const value = formatMeasured(measure, reading.value)
+    values.push(reading.atLeast ? `${id}=at least ${value}` : `${id}=${value}`)
+  }
+  return values
+}
+
+/** Returns the sentences that explain the main result, and one for each other problem that has another cause. */
+function listReasons(run: Run, variant: number, mainExplanation: Explanation): string[] {
+  const { fault, sentence, conclusion } = mainExplanation
+  const reasons = [fault ?? '', toPlainText(sentence), conclusion ?? ''].filter((text) => text !== '')
+
+  const { measures } = labOf(run.scenario)
+  const [mainInput] = mainExplanation.cause.inputs
+  for (const { id, problem, cause } of problemCausesOf(run, variant)) {
+    // The parts of a secondary wait already say what it is for.
+    const isSecondaryWait = id !== measureOf(run) && measures[id].unit !== 'count'
+    const decidingInput = run.analysis?.answers[variant].explanations[id].cause.inputs[0]
+    if (!isSecondaryWait && decidingInput !== mainInput) reasons.push(`${problem}: decided by ${toPlainText(cause)}.`)
+  }
+  return reasons
+}
+
+/** Returns the line `Cause`. A setting has the id that `--set` takes. Any other cause is named in words. */
+function writeCause({ cause, decidingInputs }: Explanation): string {
+  const [{ key, text }] = decidingInputs
+  if (key === undefined) return `  Cause: ${text}`
+  return `  Cause (${cause.kind}): ${cause.inputs.join(', ')}`
+}
+
+/** Returns a numbered piece of advice: the lines that an operator applies, what they improve, and their drawbacks. */
+function writeAdvice({ applied, result, verified, note, costs }: Advice, number: number, columns: number): string[] {
+  const lines: string[] = []
+  for (const [index, change] of applied.entries()) {
+    const indent = index === 0 ? `    ${number}. ` : ADVICE_INDENT
+    lines.push(...wrapIndented(change.heading, columns, indent))
+    for (const line of change.lines) lines.push(`${ADVICE_INDENT}  ${line}`)
+  }
+
+  const sentences = [`${result}.`]
+  if (verified) sentences.push(verified)
+  if (note) sentences.push(note)
+  lines.push(...wrapIndented(sentences.join(' '), columns, ADVICE_INDENT))
+  for (const cost of costs) lines.push(...wrapIndented(`Drawback: ${cost.text}`, columns, ADVICE_INDENT))
+  return lines
 }

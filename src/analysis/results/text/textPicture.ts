@@ -114,11 +114,16 @@ const columnOf = ({ from, to, width }: Axis, at: number): number =>
 function tickLabels(axis: Axis, room: number): string {
   let line = ''
   for (let at = axis.from; at <= axis.to; at += axis.step) {
-    const label = at === 0 ? '0' : axis.step < 1000 ? `${formatNumber(at)} ms` : `${formatNumber(at / 1000)} s`
+    const label = formatTick(at, axis)
     const column = columnOf(axis, at)
     if ((line === '' || line.length < column) && column + label.length <= room) line = line.padEnd(column) + label
   }
   return line
+}
+
+function formatTick(at: number, { step }: Axis): string {
+  if (at === 0) return '0'
+  return step < 1000 ? `${formatNumber(at)} ms` : `${formatNumber(at / 1000)} s`
 }
 
 /** A wait that is shorter than a column still gets one. */
