@@ -1,68 +1,96 @@
-// The time range that the axis must include to show the headline's result. Times are in ms.
+// Finds the time range that the axis must include to show the headline's result. Times are in ms.
 //
 // For a duration, the range is the whole wait, or only its start if it never ends. A count can grow until the run ends,
 // so its range covers only the first occurrence and the recovery from it. For example, the first of 6 elections starts at
 // 3.5 s, and the quorum has a leader again at 4.4 s. The range is then 3.5 to 4.4 s.
 
+import type { Reading } from '../../base/core/measure.ts'
 import { joinRanges, lengthOf, type Range, spanning } from '../../base/core/range.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { addedLossOf } from './headline/losses.ts'
-import { isBad, measureOf, rankOf } from './measures.ts'
+import { isBad, measureOf } from './measures.ts'
 import type { Compared } from './result.ts'
 import { type Run, waitsIn } from './run.ts'
 import { countedAt, extentOf } from './waits/extent.ts'
 
-/** It includes the failed or lost records that the headline adds. Undefined if the result occurs in neither variant. */
-export function resultRangeOf(run: Run, compared: Compared): Range | undefined {
-  const loss = addedLossOf(run, compared)
-  const ranges = [
-    ...compared.map((variant) => (variant === undefined ? undefined : rangeIn(run, variant, measureOf(run)))),
-    ...(loss?.variants.map((variant) => rangeIn(run, variant, loss.id)) ?? []),
-  ].filter((range) => range !== undefined)
-  return ranges.length > 0 ? spanning(ranges) : undefined
-}
-
-function rangeIn(run: Run, variant: number, id: string): Range | undefined {
-  const reading = run.readings[variant][id]
-  const extent = extentOf(run, variant, id)
-  if (!extent || rankOf(reading) < 0 || (rankOf(reading) === 0 && !(reading?.noun && reading.value > 0)))
-    return undefined
-  if (labOf(run.scenario).measures[id].unit === 'ms')
-    return reading?.isEndless ? { from: extent.from, to: extent.from } : extent
-  const [first = extent.to] = countedAt(run, variant, id)
-  return { from: Math.min(extent.from, first), to: recoveredAt(run, variant, first) }
-}
-
-/** When the waits in progress at `at` end, or else when the next wait ends. Returns `at` if no such wait ends. */
-function recoveredAt(run: Run, variant: number, at: number): number {
-  const waits = waitsIn(run, variant)
-    .filter(({ measure, isOfCount }) => !isOfCount && isBad(run.readings[variant][measure]))
-    .flatMap(({ parts }) => joinRanges(parts))
-    .filter(({ to }) => at <= to && to < run.until)
-  const start = Math.max(at, Math.min(...waits.map(({ from }) => from)))
-  return Math.max(at, ...waits.flatMap(({ from, to }) => (from <= start ? to : [])))
-}
-
 /** A fitted range has this share of its length on each side, for the labels. */
-const MARGIN = 0.15
+const MARGIN_SHARE = 0.15
 
-/** The range that Fit zooms to. It starts at the last fault before the result, to show the timers that run in between. */
+/** Returns the range of the result in the compared variants, or undefined if the result occurs in neither. */
+export function resultRangeOf(run: Run, compared: Compared): Range | undefined {
+  const measureId = measureOf(run)
+  const variants = compared.filter((variant) => variant !== undefined)
+  const ranges = variants.map((variant) => findRangeOfMeasure(run, variant, measureId))
+  // The headline can add that records fail or are lost, so the range includes those too.
+  const loss = addedLossOf(run, compared)
+  if (loss) ranges.push(...loss.variants.map((variant) => findRangeOfMeasure(run, variant, loss.id)))
+
+  const foundRanges = ranges.filter((range) => range !== undefined)
+  return foundRanges.length > 0 ? spanning(foundRanges) : undefined
+}
+
+function findRangeOfMeasure(run: Run, variant: number, measureId: string): Range | undefined {
+  const reading = run.readings[variant][measureId]
+  if (!reading || !hasOccurred(reading)) return undefined
+  // The extent is the whole wait, or the time from the first counted event to the last.
+  const extent = extentOf(run, variant, measureId)
+  if (!extent) return undefined
+
+  const isDuration = labOf(run.scenario).measures[measureId].unit === 'ms'
+  if (isDuration) return reading.isEndless ? { from: extent.from, to: extent.from } : extent
+  const firstEventAt = countedAt(run, variant, measureId).at(0) ?? extent.to
+  return { from: Math.min(extent.from, firstEventAt), to: findRecoveryTime(run, variant, firstEventAt) }
+}
+
+function hasOccurred({ severity, noun, value }: Reading): boolean {
+  if (severity !== 'none') return true
+  // A count can be above 0 without a severity, as that of a single failed record is. Only a count has a noun.
+  return Boolean(noun) && value > 0
+}
+
+/** Returns when the waits in progress at an event end, or else when the next wait ends. Without one, it is `eventAt`. */
+function findRecoveryTime(run: Run, variant: number, eventAt: number): number {
+  const problemWaits = waitsIn(run, variant)
+    .filter((wait) => !wait.isOfCount && isBad(run.readings[variant][wait.measure]))
+    .flatMap((wait) => joinRanges(wait.parts))
+  const endingLater = problemWaits.filter((wait) => eventAt <= wait.to && wait.to < run.until)
+  const earliestStartAt = Math.min(...endingLater.map((wait) => wait.from))
+  const firstWaits = endingLater.filter((wait) => wait.from <= Math.max(eventAt, earliestStartAt))
+  return Math.max(eventAt, ...firstWaits.map((wait) => wait.to))
+}
+
+/** Returns the range that the button Fit zooms to: the result with the fault before it, and a margin. */
 export function fittedRangeOf(run: Run, compared: Compared): Range | undefined {
-  const result = resultRangeOf(run, compared)
-  if (!result) return undefined
-  const starts = run.scenario.world.faults.flatMap(({ on, at }) => (on && at <= result.to ? at : []))
-  const earlier = starts.filter((at) => at <= result.from)
+  const resultRange = resultRangeOf(run, compared)
+  if (!resultRange) return undefined
+  const from = findFittedStart(run, resultRange)
+  const resultEndAt = findFittedEnd(run, compared, resultRange)
+  const to = resultEndAt === from ? run.until : resultEndAt
+  const marginMs = MARGIN_SHARE * lengthOf({ from, to })
+  return { from: Math.max(0, Math.floor(from - marginMs)), to: Math.min(run.until, Math.ceil(to + marginMs)) }
+}
+
+/** Returns the start of the last fault before the result, to show the timers that run in between. Without one, it is 0. */
+function findFittedStart({ scenario }: Run, resultRange: Range): number {
+  const faultStarts = scenario.world.faults.filter((fault) => fault.on).map((fault) => fault.at)
+  const startsBeforeResult = faultStarts.filter((at) => at <= resultRange.from)
+  if (startsBeforeResult.length > 0) return Math.max(0, ...startsBeforeResult)
   // A wait for a response can begin just before its fault.
-  const from = starts.length > 0 && earlier.length === 0 ? result.from : Math.max(0, ...earlier)
-  const isOpen = run.readings.some((each, variant) => compared.includes(variant) && each[measureOf(run)]?.atLeast)
-  // If a count stops growing, the range includes its last occurrence.
-  const ends = run.readings.flatMap(({ [measureOf(run)]: reading }, variant) =>
-    compared.includes(variant) && reading?.rows && !reading.isEndless
-      ? countedAt(run, variant, measureOf(run)).slice(-1)
-      : [],
-  )
-  const last = Math.max(result.to, ...ends)
-  const to = isOpen || last === from ? run.until : last
-  const margin = MARGIN * lengthOf({ from, to })
-  return { from: Math.max(0, Math.floor(from - margin)), to: Math.min(run.until, Math.ceil(to + margin)) }
+  const hasFaultDuringResult = faultStarts.some((at) => at <= resultRange.to)
+  return hasFaultDuringResult ? resultRange.from : 0
+}
+
+/** Returns when the result is over. That is the end of the run if a compared variant has only a lower bound. */
+function findFittedEnd(run: Run, compared: Compared, resultRange: Range): number {
+  const measureId = measureOf(run)
+  let endAt = resultRange.to
+  for (const [variant, readings] of run.readings.entries()) {
+    const reading = readings[measureId]
+    if (!reading || !compared.includes(variant)) continue
+    if (reading.atLeast) return run.until
+    // If a count stops growing, the range includes its last occurrence.
+    const isFinishedCount = reading.rows !== undefined && !reading.isEndless
+    if (isFinishedCount) endAt = Math.max(endAt, countedAt(run, variant, measureId).at(-1) ?? endAt)
+  }
+  return endAt
 }

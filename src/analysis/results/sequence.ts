@@ -13,9 +13,11 @@ export type MessageType = {
 
 export const isReply = ({ kind }: MessageType): boolean => kind !== 'request' && kind !== 'tcp'
 
-/** `Fetch response`. */
-export const nameOfMessage = ({ api, kind }: MessageType): string =>
-  api === '' ? kind : kind === 'response' ? `${api} response` : api
+/** Returns the name of a message, such as `Fetch response`. */
+export function nameOfMessage({ api, kind }: MessageType): string {
+  if (api === '') return kind
+  return kind === 'response' ? `${api} response` : api
+}
 
 /** `Fetch response, 2 records`. */
 export const textOfMessage = (message: MessageType): string =>

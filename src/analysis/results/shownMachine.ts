@@ -1,111 +1,39 @@
-// The state machines of a run, and which of them is shown. Times are in ms.
+// Chooses which state machine of a run to draw, and at which of its steps. Times are in ms.
+//
+// A variant has several machines, such as one for each voter, or for each connection of a client. The page has room for
+// one. It is that of the user's selection, or during playback the one that the present wait is about. For example, while
+// everyone waits for the session of broker 1 to expire, it is the machine of broker 1.
+//
+// A step is a change of a machine's state, and its `row` is the event that makes it. A subject is a node or a connection
+// in the trace, to which events belong.
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'
-import { causeOf, fieldOf, rowsOfKind, subjectOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import {
+  causeOf,
+  type EventIndex,
+  fieldOf,
+  NO_EVENT,
+  rowsOfKind,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../base/core/trace/trace.ts'
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
 import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
 import type { Machine, MachineStep } from './machine.ts'
 import type { Compared, EventRef } from './result.ts'
 import type { Run } from './run.ts'
-import { type Story, storyIn } from './story/story.ts'
+import { type Story, type StoryStep, storyIn } from './story/story.ts'
 import { isStepBased } from './text/instantText.ts'
 import type { ShownRun } from './view.ts'
 
-const machinesOfTrace = memoize((trace: Trace, { model, scenario }: Run, variant: number) =>
-  model.machines(trace, scenario, variant),
-)
-
-export const machinesIn = (run: Run, variant: number): readonly Machine[] =>
-  machinesOfTrace(run.traces[variant], run, variant)
-
-/** The step that is in force at an instant. */
-export const stepAt = ({ steps }: Machine, at: number): MachineStep =>
-  steps[Math.max(countUpTo(steps, at, (step) => step.at) - 1, 0)]
-
 /** `node` is the name of the selected node or the id of the selected lane. `row` is the selected event. */
-export type MachineChoice = { readonly node?: string | undefined; readonly row?: number | undefined }
+export type MachineChoice = { readonly node?: string | undefined; readonly row?: EventIndex | undefined }
 
-/** An event that belongs to no machine is followed back through this many causes. */
-const MAX_CAUSES = 8
-
-/** The machine of the selected node or lane, or else of the selected event, or else the one that changed last. */
-export function chooseMachine(run: Run, variant: number, at: number, { node, row = -1 }: MachineChoice): Machine {
-  const trace = run.traces[variant]
-  const all = machinesIn(run, variant)
-  const named = all.filter(({ names }) => names.some((name) => `${node} `.startsWith(`${name} `)))
-  const machines = named.length > 0 ? named : all
-  for (let n = 0, event = row; n <= MAX_CAUSES && event > 0 && event < trace.rows; n++, event = causeOf(trace, event)) {
-    const own = machines.find(
-      ({ subjects, steps }) => subjects.includes(subjectOf(trace, event)) || steps.some((step) => step.row === event),
-    )
-    if (own) return own
-  }
-  return lastChanged(machines, at)
-}
-
-const lastChanged = (machines: readonly Machine[], at: number): Machine =>
-  machines.reduce((a, b) => (stepAt(b, at).row > stepAt(a, at).row ? b : a))
-
-const faultRowsOf = memoize((trace: Trace) => rowsOfKind(trace, FAULT))
-
-/** The timer that would end the present wait. */
+/** The timer that would end the present wait. `node` runs it, and waits for `peer`. */
 export type AwaitedTimer = { readonly id: string; readonly node: string; readonly peer?: string | undefined }
-
-/** The machine of the node that a timer watches, or else of the node that runs it, or else of the connection to its peer. */
-function machineOfTimer(trace: Trace, all: readonly Machine[], { id, node, peer }: AwaitedTimer): Machine | undefined {
-  const [own, ofPeer] = [node, peer].map((name) =>
-    all.filter(({ subjects }) => subjects.some((each) => trace.subjects[each].name === name)),
-  )
-  return (
-    ofPeer.find(({ watchedBy }) => watchedBy?.includes(id)) ??
-    own.at(0) ??
-    ofPeer.find(({ isConnection }) => isConnection)
-  )
-}
-
-/**
- * The machine that the awaited timer is about. Without one, it is the machine of a running node that changed last. A
- * connection to a broker with a fault then comes first, and a node with a bad link still runs.
- */
-export function actingMachine(run: Run, variant: number, at: number, awaited?: AwaitedTimer): Machine {
-  const { scenario } = run
-  const trace = run.traces[variant]
-  const all = machinesIn(run, variant)
-  const ofTimer = awaited && machineOfTimer(trace, all, awaited)
-  if (ofTimer) return ofTimer
-  const inForce = faultRowsOf(trace).flatMap((row) => {
-    const fault = scenario.world.faults[fieldOf(trace, row, 'fault')]
-    const lasts = fault && timeOfRow(trace, row) <= at && at < (fault.until ?? Infinity) && isLasting(scenario, fault)
-    return lasts ? { ...fault, subject: subjectOf(trace, row) } : []
-  })
-  const faultsOf = ({ subjects }: Machine): Fault[] => inForce.filter(({ subject }) => subjects.includes(subject))
-  const connections = all.filter((machine) => machine.isConnection && faultsOf(machine).length > 0)
-  const running = all.filter(
-    (machine) => stepAt(machine, at).state in machine.diagram && faultsOf(machine).every(isLinkFault),
-  )
-  return lastChanged([connections, running].find(({ length }) => length > 0) ?? all, at)
-}
-
-/**
- * The transition that an event is or causes at once. It can differ from the step at that instant, because a client that
- * times out can connect again in the same millisecond.
- */
-export function transitionOf(trace: Trace, { steps }: Machine, row: number): MachineStep | undefined {
-  const at = timeOfRow(trace, row)
-  return steps.find(
-    (step) => step.at === at && step.from !== undefined && (step.row === row || causeOf(trace, step.row) === row),
-  )
-}
-
-/** The transition that a timeout causes through a message, as when a consumer leaves its group after its poll timeout. */
-function failureAfter(trace: Trace, { steps }: Machine, expiry: number): MachineStep | undefined {
-  const step = steps.find(({ row, isFailure }) => isFailure && row > expiry)
-  let cause = step?.row ?? -1
-  for (let n = 0; n < MAX_CAUSES && cause > expiry; n++) cause = causeOf(trace, cause)
-  return cause === expiry ? step : undefined
-}
 
 /** `event` is the moment of the story that the step shows. An empty story has none. */
 export type MachineAtStep = {
@@ -114,37 +42,180 @@ export type MachineAtStep = {
   readonly event: EventRef | undefined
 }
 
+/** An event that belongs to no machine is followed back through this many causes. */
+const MAX_CAUSES = 8
+
+/** Returns the machines of a variant. They are built once for a trace. */
+export const machinesIn = (run: Run, variant: number): readonly Machine[] =>
+  buildMachinesOnce(run.traces[variant], run, variant)
+
+const buildMachinesOnce = memoize((trace: Trace, { model, scenario }: Run, variant: number) =>
+  model.machines(trace, scenario, variant),
+)
+
+/** Returns the step that is in force at an instant. */
+export function stepAt({ steps }: Machine, at: number): MachineStep {
+  const stepsSoFar = countUpTo(steps, at, (step) => step.at)
+  return steps[Math.max(stepsSoFar - 1, 0)]
+}
+
+/** Returns the machine of the selected node or lane, or else of the selected event, or else the one that changed last. */
+export function chooseMachine(run: Run, variant: number, at: number, selection: MachineChoice): Machine {
+  const allMachines = machinesIn(run, variant)
+  const machinesOfNode = allMachines.filter((machine) => isSelectedBy(machine, selection.node))
+  const candidates = machinesOfNode.length > 0 ? machinesOfNode : allMachines
+  const machineOfEvent = findMachineOfEvent(run.traces[variant], candidates, selection.row ?? NO_EVENT)
+  return machineOfEvent ?? findLastChanged(candidates, at)
+}
+
+/** Returns whether the id of a node or a lane selects a machine. The name `writes` also stands for `writes 2`. */
+function isSelectedBy({ names }: Machine, selectedId: string | undefined): boolean {
+  if (selectedId === undefined) return false
+  return names.some((name) => selectedId === name || selectedId.startsWith(`${name} `))
+}
+
+/** Returns the machine that an event belongs to, or else that of its nearest cause. */
+function findMachineOfEvent(
+  trace: Trace,
+  machines: readonly Machine[],
+  selectedEvent: EventIndex,
+): Machine | undefined {
+  let event = selectedEvent
+  for (let depth = 0; depth <= MAX_CAUSES; depth++) {
+    // Event 0 is only the start of the run.
+    if (event <= 0 || event >= trace.rows) return undefined
+    const subject = subjectOf(trace, event)
+    const machine = machines.find(
+      ({ subjects, steps }) => subjects.includes(subject) || steps.some((step) => step.row === event),
+    )
+    if (machine) return machine
+    event = causeOf(trace, event)
+  }
+  return undefined
+}
+
+function findLastChanged(machines: readonly Machine[], at: number): Machine {
+  let latest = machines[0]
+  for (const machine of machines) if (stepAt(machine, at).row > stepAt(latest, at).row) latest = machine
+  return latest
+}
+
 /**
- * The machine of the node in a story, at the transition of the timeout that ends most of the wait. Without a timeout, it
- * is at another step of the story.
+ * Returns the machine to draw during playback, which is the one that the awaited timer is about. Without one, it is a
+ * connection to a broker with a fault, or else a running node. Among several, it is the one that changed last.
  */
-const machineOfStory = memoize((story: Story, run: Run, variant: number): MachineAtStep => {
-  const steps = story.steps.filter(({ row }) => row >= 0)
-  const byShare = steps.toSorted((a, b) => Math.round(100 * b.share) - Math.round(100 * a.share))
-  // A lab with steps opens at its outcome, so its machine has the last transition.
-  const expiries = isStepBased(run.scenario) ? [] : byShare.filter(({ role }) => role === 'expiry')
+export function actingMachine(run: Run, variant: number, at: number, awaited?: AwaitedTimer): Machine {
+  const machines = machinesIn(run, variant)
+  const machineOfTimer = awaited && findMachineOfTimer(run.traces[variant], machines, awaited)
+  if (machineOfTimer) return machineOfTimer
+
+  const activeFaults = listActiveFaults(run, variant, at)
+  const listFaultsOn = (machine: Machine): ActiveFault[] =>
+    activeFaults.filter(({ subject }) => machine.subjects.includes(subject))
+  const faultyConnections = machines.filter((machine) => machine.isConnection && listFaultsOn(machine).length > 0)
+  if (faultyConnections.length > 0) return findLastChanged(faultyConnections, at)
+
+  const runningMachines = machines.filter((machine) => {
+    // A stopped node is in none of the states of its diagram. A node with a bad link still runs.
+    const isStopped = !(stepAt(machine, at).state in machine.diagram)
+    return !isStopped && listFaultsOn(machine).every(({ fault }) => isLinkFault(fault))
+  })
+  return findLastChanged(runningMachines.length > 0 ? runningMachines : machines, at)
+}
+
+/** Returns the machine of the node that a timer watches, or else of the node that runs it, or else of their connection. */
+function findMachineOfTimer(trace: Trace, machines: readonly Machine[], timer: AwaitedTimer): Machine | undefined {
+  const listMachinesOf = (name: string | undefined): Machine[] =>
+    machines.filter(({ subjects }) => subjects.some((subject) => trace.subjects[subject].name === name))
+  const machinesOfPeer = listMachinesOf(timer.peer)
+  const watchedMachine = machinesOfPeer.find(({ watchedBy }) => watchedBy?.includes(timer.id))
+  if (watchedMachine) return watchedMachine
+  return listMachinesOf(timer.node).at(0) ?? machinesOfPeer.find(({ isConnection }) => isConnection)
+}
+
+type ActiveFault = { readonly fault: Fault; readonly subject: number }
+
+const listFaultEvents = memoize((trace: Trace) => rowsOfKind(trace, FAULT))
+
+/** Returns the faults that are in force at an instant, each with the subject that it hits. */
+function listActiveFaults({ scenario, traces }: Run, variant: number, at: number): ActiveFault[] {
+  const trace = traces[variant]
+  const activeFaults: ActiveFault[] = []
+  for (const event of listFaultEvents(trace)) {
+    const fault = scenario.world.faults[fieldOf(trace, event, 'fault')]
+    if (!fault) continue
+    const isInItsTime = timeOfRow(trace, event) <= at && at < (fault.until ?? Infinity)
+    if (isInItsTime && isLasting(scenario, fault)) activeFaults.push({ fault, subject: subjectOf(trace, event) })
+  }
+  return activeFaults
+}
+
+/**
+ * Returns where the page and its images open the story of a variant, which is the few events that lead to its result.
+ * Returns undefined if the variant has no state machine.
+ */
+export function storyMomentOf(run: ShownRun, compared: Compared, variant: number): MachineAtStep | undefined {
+  if (machinesIn(run, variant).length === 0) return undefined
+  return findStoryMomentOnce(storyIn(run, compared, variant), run, variant)
+}
+
+const findStoryMomentOnce = memoize(findStoryMoment)
+
+/** Returns the transition of the timeout that ends most of the wait, or else the latest transition in the story. */
+function findStoryMoment(story: Story, run: Run, variant: number): MachineAtStep {
   const trace = run.traces[variant]
-  for (const { row, role } of [...expiries, ...steps.toReversed()])
+  const storySteps = story.steps.filter((storyStep) => storyStep.row >= 0)
+  // A lab without time opens at its outcome, so its machine has the last transition.
+  const expiries = isStepBased(run.scenario) ? [] : listExpiriesByShare(storySteps)
+
+  for (const { row: event, role } of [...expiries, ...storySteps.toReversed()]) {
     for (const machine of machinesIn(run, variant)) {
-      const step =
-        transitionOf(trace, machine, row) ?? (role === 'expiry' ? failureAfter(trace, machine, row) : undefined)
+      let step = transitionOf(trace, machine, event)
+      if (!step && role === 'expiry') step = findFailureAfter(trace, machine, event)
       if (step) return { machine, step, event: { variant, row: step.row } }
     }
-  const { at = 0, row } = expiries.at(0) ?? steps.at(-1) ?? {}
-  const machine = chooseMachine(run, variant, at, { row })
-  return { machine, step: stepAt(machine, at), event: row === undefined ? undefined : { variant, row } }
-})
+  }
 
-/** Where the page and its images open the story of a variant. Undefined if the variant has no state machine. */
-export const storyMomentOf = (run: ShownRun, compared: Compared, variant: number): MachineAtStep | undefined =>
-  machinesIn(run, variant).length === 0 ? undefined : machineOfStory(storyIn(run, compared, variant), run, variant)
+  // Nothing in the story is a transition, so this shows the state at its main step.
+  const mainStep = expiries.at(0) ?? storySteps.at(-1)
+  const at = mainStep?.at ?? 0
+  const machine = chooseMachine(run, variant, at, { row: mainStep?.row })
+  return { machine, step: stepAt(machine, at), event: mainStep && { variant, row: mainStep.row } }
+}
 
-/** `broker 1`, or `n1 (stopped)` while it is in none of its states. */
+/** Returns the expiries, starting with the one that ends the largest share of the wait, in whole percent. */
+function listExpiriesByShare(storySteps: readonly StoryStep[]): StoryStep[] {
+  const expiries = storySteps.filter(({ role }) => role === 'expiry')
+  return expiries.sort((a, b) => Math.round(100 * b.share) - Math.round(100 * a.share))
+}
+
+/**
+ * Returns the transition that an event is or causes at once. It can differ from the step at that instant, because a
+ * client that times out can connect again in the same millisecond.
+ */
+export function transitionOf(trace: Trace, { steps }: Machine, event: EventIndex): MachineStep | undefined {
+  const at = timeOfRow(trace, event)
+  return steps.find((step) => {
+    const isTransitionAtThatTime = step.at === at && step.from !== undefined
+    return isTransitionAtThatTime && (step.row === event || causeOf(trace, step.row) === event)
+  })
+}
+
+/** Returns the transition that a timeout causes through a message, as when a consumer leaves after its poll timeout. */
+function findFailureAfter(trace: Trace, { steps }: Machine, expiryEvent: EventIndex): MachineStep | undefined {
+  const nextFailure = steps.find((step) => step.isFailure && step.row > expiryEvent)
+  if (!nextFailure) return undefined
+  let cause = nextFailure.row
+  for (let depth = 0; depth < MAX_CAUSES && cause > expiryEvent; depth++) cause = causeOf(trace, cause)
+  return cause === expiryEvent ? nextFailure : undefined
+}
+
+/** Returns a machine's title at a step: `broker 1`, or `n1 (stopped)` while it is in none of its states. */
 export const titleAt = ({ title, diagram }: Machine, { state }: MachineStep): string =>
   state in diagram ? title : `${title} (${state})`
 
-/** The text alternative of the picture. */
+/** Returns the text alternative of a machine's picture. */
 export function describeMachine({ title, diagram }: Machine, { state, from, label }: MachineStep): string {
-  const last = from === undefined ? '' : ` The last transition was from ${from}: ${label}.`
-  return `State of ${title}: ${state}.${last} The states are ${Object.keys(diagram).join(', ')}.`
+  const lastTransition = from === undefined ? '' : ` The last transition was from ${from}: ${label}.`
+  return `State of ${title}: ${state}.${lastTransition} The states are ${Object.keys(diagram).join(', ')}.`
 }

@@ -1,6 +1,10 @@
-// The answer as a table: a row for each variant, a column for each measure that matters, and what decides.
+// Builds the table of a run's results. It has a row for each variant, a column for each measure that matters, and what
+// decides each variant's result. For example, a row says that in Kafka 4.0, writes stop for 9 s, and that
+// broker.session.timeout.ms decides this.
+//
+// The causes and the ranges of chance come from the analysis, which repeats the run many times. Without it, they are empty.
 
-import { failureWords, type Measure } from '../../base/core/measure.ts'
+import { failureWords, type Measure, type Reading } from '../../base/core/measure.ts'
 import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
@@ -20,7 +24,6 @@ import {
   measureOf,
   measuresBySeverity,
   type Results,
-  rankOf,
 } from './measures.ts'
 import { rejectedClientOf } from './notes/rejectedClient.ts'
 import { formatRunLength, growsWithRun } from './notes/runLength.ts'
@@ -31,10 +34,12 @@ import { type ProblemCause, problemCausesOf } from './text/decidedBy.ts'
 import { formatStop } from './text/instants.ts'
 
 export type Cell = {
+  /** The id of the measure. */
   readonly id: string
   readonly value: string
-  /** Empty unless chance matters. */
+  /** The values in other runs, such as `7.5 to 9.8 s`. Empty unless chance matters. */
   readonly range: string
+  /** The color of the value. */
   readonly tone: ResultTone
 }
 
@@ -52,99 +57,136 @@ export type Table = {
   readonly rows: readonly TableRow[]
 }
 
-/** The lab's own columns, and then the headline's measure, those with a problem, and the `added` ones. */
-export function columnIdsOf(results: Results, added: readonly string[] = []): string[] {
-  const { measures } = labOf(results.scenario)
-  const wanted = [
-    measureOf(results),
-    topicsOf(
-      results,
-      comparedOf(results).filter((each) => each !== undefined),
-    )?.contrasted,
-    ...added,
-  ]
-  const isShown = (id: string): boolean =>
-    results.readings.some(
-      ({ [id]: reading, [measures[id].yieldsTo ?? '']: other }) =>
-        reading && ((measures[id].place && !other && !reading.isPartial) || wanted.includes(id) || isBad(reading)),
-    )
-  const placeOf = (id: string): number => measures[id].place ?? Number.MAX_SAFE_INTEGER
-  return Object.keys(measures)
-    .filter(isShown)
-    .sort((a, b) => placeOf(a) - placeOf(b))
+/** Returns the table of a run. `addedIds` are measures that get a column in addition to the usual ones. */
+export function tableOf(run: Run, addedIds?: readonly string[]): Table {
+  const { measures } = labOf(run.scenario)
+  const measureIds = columnIdsOf(run, addedIds)
+  const columns = measureIds.map((id) => ({ ...measures[id], id }))
+  const rows = variantNamesOf(run.scenario).map((name, variant) => ({
+    name,
+    cells: measureIds.map((id) => cellOf(run, variant, id)),
+    ...findCausesAndNotes(run, variant),
+  }))
+  return { columns, rows }
 }
 
-/** The measures of a variant that get a cause: its main result, and then its problems. */
+/** Returns the ids of the columns: the lab's fixed ones, then the headline's measures, the problems, and `addedIds`. */
+export function columnIdsOf(results: Results, addedIds: readonly string[] = []): string[] {
+  const { measures } = labOf(results.scenario)
+  const comparedVariants = comparedOf(results).filter((variant) => variant !== undefined)
+  const contrastedId = topicsOf(results, comparedVariants)?.contrasted
+  const wantedIds = [measureOf(results), contrastedId, ...addedIds]
+
+  function needsColumn(id: string, readings: Results['readings'][number]): boolean {
+    const reading = readings[id]
+    if (!reading) return false
+    if (wantedIds.includes(id) || isBad(reading)) return true
+    // A measure with a `place` has a fixed column, unless another one replaces it, or it covers only the start of a wait.
+    const { place, yieldsTo } = measures[id]
+    const isReplaced = yieldsTo !== undefined && readings[yieldsTo] !== undefined
+    return Boolean(place) && !isReplaced && !reading.isPartial
+  }
+
+  const ids = Object.keys(measures).filter((id) => results.readings.some((readings) => needsColumn(id, readings)))
+  const getPlace = (id: string): number => measures[id].place ?? Number.MAX_SAFE_INTEGER
+  return ids.sort((a, b) => getPlace(a) - getPlace(b))
+}
+
+/** Returns the ids of the measures of a variant that get a cause: its main result, and then its problems. */
 export function explainedIn(results: Results, variant: number): string[] {
   const { measures } = labOf(results.scenario)
-  const readings = results.readings[variant]
-  const problems = columnIdsOf(results).filter((id) => isProblem(measures[id], readings[id]))
-  const main = measureOf(results)
-  const [worst = main] = measuresBySeverity(results, [variant])
-  const isChosen = isChosenMeasure(results, main) && rankOf(readings[main]) > 0
-  const isMain = readings[main] && (isChosen || isBad(readings[main]) || !isBad(readings[worst]))
-  return [...new Set([isMain ? main : worst, ...problems])]
+  const problemIds = columnIdsOf(results).filter((id) => isProblem(measures[id], results.readings[variant][id]))
+  return [...new Set([chooseMainResult(results, variant), ...problemIds])]
 }
 
-export function tableOf(run: Run, added?: readonly string[]): Table {
-  const { measures } = labOf(run.scenario)
-  const ids = columnIdsOf(run, added)
+/** Returns the id of the run's main measure, unless the variant's most serious measure says more about it. */
+function chooseMainResult(results: Results, variant: number): string {
+  const readings = results.readings[variant]
+  const mainId = measureOf(results)
+  const worstId = measuresBySeverity(results, [variant]).at(0) ?? mainId
+  const mainReading = readings[mainId]
+  if (!mainReading) return worstId
+  const isAskedFor = isChosenMeasure(results, mainId) && mainReading.severity !== 'none'
+  if (isAskedFor || isBad(mainReading)) return mainId
+  return isBad(readings[worstId]) ? worstId : mainId
+}
+
+/** Returns the cell of a measure in a variant. */
+export function cellOf(run: Run, variant: number, measureId: string): Cell {
+  const makePlainCell = (value: string): Cell => ({ id: measureId, value, range: '', tone: 'plain' })
+  const reading = run.readings[variant][measureId]
+  if (!reading || isStopped(run, variant)) return makePlainCell('–')
+  const { unit, isClause } = labOf(run.scenario).measures[measureId]
+  // The name of such a column is a clause, like "Writes stop". The usual time between two records is no stop.
+  if (isClause && reading.severity === 'none') return makePlainCell('no')
+  // A count is open if it could still grow in a longer run.
+  if (reading.value === 0 && isOpenCount(run, variant, measureId)) return makePlainCell('open')
+
+  const writeValue = unit === 'ms' ? writeTime : writeCount
+  const spread = run.analysis?.answers[variant].spreads[measureId]
+  const showsRange = spread?.isWide && !reading.atLeast
   return {
-    columns: ids.map((id) => ({ ...measures[id], id })),
-    rows: variantNamesOf(run.scenario).map((name, variant) => ({
-      name,
-      cells: ids.map((id) => cellOf(run, variant, id)),
-      ...causesAndNotesOf(run, variant),
-    })),
+    id: measureId,
+    value: writeValue(run, variant, measureId, reading),
+    range: showsRange ? formatRange({ unit, isExact: isInMillis(run, measureId) }, spread) : '',
+    tone: chooseTone(run, variant, measureId),
   }
 }
 
-export function cellOf(run: Run, variant: number, id: string): Cell {
-  const reading = run.readings[variant][id]
-  if (!reading || isStopped(run, variant)) return { id, value: '–', range: '', tone: 'plain' }
-  const { unit, isFlag, isClause } = labOf(run.scenario).measures[id]
-  const { value, fails, isEndless } = reading
-  // The usual time between 2 records is no stop.
-  if (isClause && reading.severity === 'none') return { id, value: 'no', range: '', tone: 'plain' }
-  const isOpen = isOpenCount(run, variant, id)
-  if (isOpen && value === 0) return { id, value: 'open', range: '', tone: 'plain' }
-  const scope = growsWithRun(run, variant, id)
-    ? ` in ${formatRunLength(run.until)}`
-    : isEndless || isOpen
-      ? ' so far'
-      : ''
-  const count = isFlag ? (value > 0 ? 'yes' : 'no') : formatCounted(reading) + scope
-  const time = isEndless
-    ? 'never ends'
-    : value === 0 && !fails
-      ? '0'
-      : `${fails ? `${failureWords(reading)} after ` : ''}${amountOf(run, id, variant)}`
-  const spread = run.analysis?.answers[variant].spreads[id]
-  const range = spread?.isWide && !reading.atLeast ? formatRange({ unit, isExact: isInMillis(run, id) }, spread) : ''
-  const tone = toneOf(run, id, variant)
-  const isTrusted = isTested(run, variant) && !rejectedClientOf(run.scenario, variant)
-  return { id, value: unit === 'ms' ? time : count, range, tone: tone === 'good' && !isTrusted ? 'plain' : tone }
+function writeTime(run: Run, variant: number, measureId: string, reading: Reading): string {
+  if (reading.isEndless) return 'never ends'
+  const amount = amountOf(run, measureId, variant)
+  if (reading.fails) return `${failureWords(reading)} after ${amount}`
+  return reading.value === 0 ? '0' : amount
 }
 
-/** `7.5 to 9.8 s`, `6 ms to over 150 s`, or a single value. */
+function writeCount(run: Run, variant: number, measureId: string, reading: Reading): string {
+  const { isFlag } = labOf(run.scenario).measures[measureId]
+  if (isFlag) return reading.value > 0 ? 'yes' : 'no'
+  const count = formatCounted(reading)
+  if (growsWithRun(run, variant, measureId)) return `${count} in ${formatRunLength(run.until)}`
+  if (reading.isEndless || isOpenCount(run, variant, measureId)) return `${count} so far`
+  return count
+}
+
+/** Returns the color of a cell. A result is good only if the run has tested it, and Kafka accepts the client's settings. */
+function chooseTone(run: Run, variant: number, measureId: string): ResultTone {
+  const tone = toneOf(run, measureId, variant)
+  if (tone !== 'good') return tone
+  const isTrusted = isTested(run, variant) && !rejectedClientOf(run.scenario, variant)
+  return isTrusted ? 'good' : 'plain'
+}
+
+/** Matches the first unit in `7.5 s to 9.8 s`, but not in `6 ms to 2 s` or in `2 s to over 150 s`. */
+const REPEATED_UNIT = /( m?s)(?= to [\d.,]+\1$)/
+/** A measure whose milliseconds matter keeps them below this time. */
+const MAX_EXACT_MS = 10_000
+
+/** Returns `7.5 to 9.8 s`, `6 ms to over 150 s`, or a single value. With `isOpen`, the largest value is a lower bound. */
 export function formatRange(
   { unit, isExact }: Pick<Measure, 'unit'> & { readonly isExact?: boolean },
   { min, max, isOpen }: Spread & { readonly isOpen: boolean },
 ): string {
-  const [least, most] = [min, max].map((n) =>
-    unit === 'ms' && n > 0 ? (isExact && min < 10_000 ? formatMillis(n) : formatResultDuration(n)) : formatNumber(n),
-  )
-  return least === most ? most : `${least} to ${isOpen ? 'over ' : ''}${most}`.replace(/( m?s)(?= to [\d.,]+\1$)/, '')
+  function format(value: number): string {
+    const needsUnit = unit === 'ms' && value > 0
+    if (!needsUnit) return formatNumber(value)
+    return isExact && min < MAX_EXACT_MS ? formatMillis(value) : formatResultDuration(value)
+  }
+  const least = format(min)
+  const most = format(max)
+  if (least === most) return most
+  if (isOpen) return `${least} to over ${most}`
+  return `${least} to ${most}`.replace(REPEATED_UNIT, '')
 }
 
-/** Without a problem, what decides is the first note, such as the fix that prevents it. */
-function causesAndNotesOf(run: Run, variant: number): Pick<TableRow, 'decidedBy' | 'notes'> {
-  const only = (cause: RichText): TableRow['decidedBy'] => [{ problem: '', cause }]
-  if (isStopped(run, variant))
-    return { decidedBy: only([`the run stops at ${formatStop(run.traces[variant])}`]), notes: [] }
-  const { notes = [] } = run.analysis?.answers[variant] ?? {}
+function findCausesAndNotes(run: Run, variant: number): Pick<TableRow, 'decidedBy' | 'notes'> {
+  if (isStopped(run, variant)) {
+    const cause = [`the run stops at ${formatStop(run.traces[variant])}`]
+    return { decidedBy: [{ problem: '', cause }], notes: [] }
+  }
+  const notes = run.analysis?.answers[variant]?.notes ?? []
   const causes = problemCausesOf(run, variant)
-  return causes.length === 0 && notes.length > 0
-    ? { decidedBy: only(notes[0]), notes: notes.slice(1) }
-    : { decidedBy: causes, notes }
+  if (causes.length > 0 || notes.length === 0) return { decidedBy: causes, notes }
+  // Without a problem, what decides is the first note, such as the fix that prevents it.
+  return { decidedBy: [{ problem: '', cause: notes[0] }], notes: notes.slice(1) }
 }

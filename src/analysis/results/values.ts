@@ -136,5 +136,6 @@ export function isTrue(comparison: string, source: ValueSource): boolean {
   const [a, b] = [left, right].map((expression) => amountIn(expression, source).value)
   if (operator === '~') return Math.abs(a - b) <= 0.05 * Math.max(a, b)
   if (operator === '≠') return a !== b
-  return operator === '=' ? a === b : operator === '<' ? a < b : a > b
+  if (operator === '=') return a === b
+  return operator === '<' ? a < b : a > b
 }

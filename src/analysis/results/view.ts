@@ -1,8 +1,13 @@
-// What a run shows before the user chooses: the selected event, its causes and the visible range.
+// Chooses what a run shows before the user does anything: the selected event, and the visible range of time.
+//
+// For example, a leader freezes at 5 s, and a record waits until 36 s in a run of 150 s. The page selects the request
+// timeout that ends most of that wait, and zooms to about 5 s to 36 s. The last functions read the options of a view that
+// a link has stored. All times are in ms.
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
+import type { Reading } from '../../base/core/measure.ts'
 import { clipRange, lengthOf, type Range, spanning } from '../../base/core/range.ts'
-import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { type EventIndex, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
@@ -12,135 +17,181 @@ import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { topicsOf } from './headline/topics.ts'
 import { differenceOf, isBad, measureOf, rankOf } from './measures.ts'
 import type { ExpandedLane } from './picture/shownLanes.ts'
-
 import type { Compared, EventRef } from './result.ts'
 import { type Run, waitsIn } from './run.ts'
 import { explainedIn } from './table.ts'
 import { extentOf } from './waits/extent.ts'
 import { partsOf, sharesOf } from './waits/wait.ts'
 
-/** The lanes of one variant, and what to show first. */
+/** The lanes of one variant. `opens` is the range that its lab suggests to show first. */
 export type ShownVariant = { readonly group: LaneGroup; readonly opens?: InitialView | undefined }
 
+/** A run with the lanes of each variant. */
 export type ShownRun = Run & { readonly variants: readonly ShownVariant[] }
 
-/** The event that explains a measure: the lab's choice, the end of the longest part of its wait, or its own event. */
-export function keyRowOf(run: Run, variant: number, id: string): number {
-  const { row = -1, fails } = run.readings[variant][id] ?? {}
-  const longest = fails ? undefined : sharesOf(partsOf(waitsIn(run, variant), id)).at(0)
-  return Math.max(0, run.model.keyRow?.(run.traces[variant], run.scenario, variant, id) ?? longest?.row ?? row)
-}
+/** The first event of each trace. It is selected if a result has no event. */
+const START_OF_RUN: EventIndex = 0
 
-/** The event that the user should see first: that of the headline's problem, in the compared variant that has more of it. */
+/** The initial range has this fraction of its length as a margin on each side. */
+const MARGIN_FRACTION = 0.02
+/** The range that a lab suggests must have at least this fraction of the initial range. */
+const MIN_SUGGESTED_FRACTION = 0.02
+/** An initial range with this fraction of the run is not worth zooming to. */
+const MAX_ZOOMED_FRACTION = 0.75
+/** A range that ends with its result is this many times as long, because the result has a label to its right. */
+const LABEL_ROOM_FACTOR = 1.25
+
+/** Returns the event to select first: that of the headline's problem, in the compared variant that has more of it. */
 export function initialEvent(run: Run, [first, second = first]: Compared): EventRef {
-  const { main = measureOf(run), contrasted: differing = main } = topicsOf(run, [first, second]) ?? {}
-  const isAsked = run.question && [first, second].some((each) => rankOf(run.readings[each][main]) > 0)
-  const contrasted = isAsked ? main : differing
-  const [a, b] = [first, second].map((each) => run.readings[each][contrasted])
-  const variant =
-    (rankOf(b) - rankOf(a) || differenceOf(a, b) * ((b?.value ?? 0) - (a?.value ?? 0))) > 0 ? second : first
-  const explained = explainedIn(run, variant)
-  const id = isBad(run.readings[variant][main]) ? main : contrasted
-  const row = keyRowOf(run, variant, explained.includes(id) ? id : explained[0])
-  // A kept question can have no event any more. Another result then says more than the start of the run.
-  return row === 0 && run.question ? initialEvent({ ...run, question: undefined }, [first, second]) : { variant, row }
+  // The headline starts with its main measure, and can contrast the variants in another one.
+  const topics = topicsOf(run, [first, second])
+  const mainId = topics?.main ?? measureOf(run)
+  // A question names the measure that the picture is about. If that occurs, it decides between the variants.
+  const occursInEither = occurs(run.readings[first][mainId]) || occurs(run.readings[second][mainId])
+  const answersQuestion = run.question !== undefined && occursInEither
+  const contrastedId = answersQuestion ? mainId : (topics?.contrasted ?? mainId)
+  const variant = hasMore(run.readings[second][contrastedId], run.readings[first][contrastedId]) ? second : first
+
+  const preferredId = isBad(run.readings[variant][mainId]) ? mainId : contrastedId
+  const idsWithCause = explainedIn(run, variant)
+  const event = keyRowOf(run, variant, idsWithCause.includes(preferredId) ? preferredId : idsWithCause[0])
+  // After an edit, a kept question can have no event any more. Another result then says more than the start of the run.
+  if (event === START_OF_RUN && run.question) return initialEvent({ ...run, question: undefined }, [first, second])
+  return { variant, row: event }
 }
 
-type RankedVariant = { readonly variant: number; readonly opens: InitialView }
+const occurs = (reading: Reading | undefined): boolean => reading !== undefined && reading.severity !== 'none'
 
-/** The compared variants whose suggested view has the highest rank, earliest first. Empty if the lab suggests none. */
-function topRankedVariants({ variants }: ShownRun, compared: Compared): RankedVariant[] {
-  const all = variants.flatMap(({ opens }, variant) =>
-    opens && compared.includes(variant) ? [{ variant, opens }] : [],
-  )
-  const rank = Math.max(...all.map(({ opens }) => opens.rank))
-  return all.filter(({ opens }) => opens.rank === rank).sort((a, b) => a.opens.at - b.opens.at)
+/** Returns whether a reading is more serious than another, or as serious and noticeably larger. */
+function hasMore(reading: Reading | undefined, other: Reading | undefined): boolean {
+  if (rankOf(reading) !== rankOf(other)) return rankOf(reading) > rankOf(other)
+  if (!reading || !other) return false
+  return differenceOf(other, reading) > 0 && reading.value > other.value
+}
+
+/** Returns the event that explains a measure: the lab's choice, the end of the longest part of its wait, or its own event. */
+export function keyRowOf(run: Run, variant: number, measureId: string): EventIndex {
+  const chosenByLab = run.model.keyRow?.(run.traces[variant], run.scenario, variant, measureId)
+  const reading = run.readings[variant][measureId]
+  // A wait that fails is explained by its failure, and not by its parts.
+  const longestPart = reading?.fails ? undefined : sharesOf(partsOf(waitsIn(run, variant), measureId)).at(0)
+  const event = chosenByLab ?? longestPart?.row ?? reading?.row ?? START_OF_RUN
+  return Math.max(event, START_OF_RUN)
+}
+
+/** Returns an event and its causes as `rows`, and its variant as `group`. The run must have the event. */
+export function chainOf(
+  { model, scenario, traces }: Run,
+  { variant, row: event }: EventRef,
+): { readonly group: number; readonly rows: ReadonlySet<EventIndex> } {
+  const causes = model.events.causes(traces[variant], event, scenario, variant)
+  return { group: variant, rows: new Set([event, ...causes.map((cause) => cause.row)]) }
+}
+
+/** Returns the range to show first, with the faults, the result and the initial event. Undefined means the whole run. */
+export function initialRange(run: ShownRun, compared: Compared): Range | undefined {
+  // A lab that counts steps always shows all of them.
+  if (labOf(run.scenario).steps) return undefined
+  const resultRange = spanning([findMainRange(run, compared), ...listQuestionRanges(run, compared)])
+  const { from, to } = extendToInitialEvent(run, compared, resultRange)
+  const marginMs = Math.ceil(MARGIN_FRACTION * (to - from))
+  const range = clipRange({ from: from - marginMs, to: Math.ceil(to) + marginMs }, run.until)
+  if (!range || lengthOf(range) >= MAX_ZOOMED_FRACTION * run.until) return undefined
+  return range
 }
 
 /**
- * The initial visible range: the starts of the faults, the initial event and all that the headline counts. If the event
- * that a duration is about would be too small in it, only that event. Undefined means the whole run.
+ * Returns the range with the starts of the faults, what the lab suggests, and all that the headline counts. If the
+ * headline is about a duration, and the suggested range would be too small to see, it returns only that range.
  */
-export function initialRange(run: ShownRun, compared: Compared): Range | undefined {
-  const { until, scenario, variants, progress } = run
-  const { steps, measures } = labOf(scenario)
-  if (steps) return undefined
-  const starts = scenario.world.faults.flatMap((fault, index) =>
-    fault.at <= until && scenario.variants.some((variant) => isFaultEnabledIn(variant, index, fault)) ? fault.at : [],
-  )
-  const focus = topRankedVariants(run, compared).map(({ opens }) => opens)
-  const isCount = measures[measureOf(run)]?.unit === 'count'
-  const parts = variants.flatMap(({ opens }, variant): Range[] => {
-    if (opens) return isCount && opens.counted ? [opens.counted] : []
-    const own = progress[variant]
-    return focus.length > 0 || !compared.includes(variant)
-      ? []
-      : [{ from: 0, to: 'settledAt' in own ? LABEL_ROOM * own.settledAt : until }]
-  })
-  const all = spanning([...focus, ...parts, ...starts.map((at) => ({ from: at, to: at }))])
-  const least = MIN_FOCUS_FRACTION * lengthOf(all)
-  const wanted = isCount || focus.length === 0 || lengthOf(spanning(focus)) >= least ? all : focus[0]
-  const { from, to } = withInitialEvent(run, compared, spanning([wanted, ...askedExtents(run, compared)]))
-  const margin = Math.ceil(MARGIN * (to - from))
-  const range = clipRange({ from: from - margin, to: Math.ceil(to) + margin }, until)
-  return range && lengthOf(range) < MAX_INITIAL_FRACTION * until ? range : undefined
+function findMainRange(run: ShownRun, compared: Compared): Range {
+  const suggestions = listBestSuggestions(run, compared)
+  const isCount = labOf(run.scenario).measures[measureOf(run)]?.unit === 'count'
+  const ranges: Range[] = [...suggestions, ...listFaultStarts(run)]
+  for (const [variant, { opens }] of run.variants.entries()) {
+    if (isCount && opens?.counted) ranges.push(opens.counted)
+    if (suggestions.length === 0 && compared.includes(variant)) ranges.push(findRangeUntilSettled(run, variant))
+  }
+  const wholeRange = spanning(ranges)
+  if (isCount || suggestions.length === 0) return wholeRange
+  const isSuggestionVisible = lengthOf(spanning(suggestions)) >= MIN_SUGGESTED_FRACTION * lengthOf(wholeRange)
+  return isSuggestionVisible ? wholeRange : suggestions[0]
 }
 
-/** Whether a link gets the initial range: its view has no more than the Messages tab, a question and a "was". */
-export function leavesRangeOpen({ tab = 'messages', ...others }: View = {}): boolean {
-  return (
-    tab === 'messages' &&
-    Object.keys(others).every((key) => ['question', 'moments', 'provisional', 'was'].includes(key))
-  )
+/** Returns the suggestions of the compared variants that have the highest rank, earliest first. May be empty. */
+function listBestSuggestions({ variants }: ShownRun, compared: Compared): InitialView[] {
+  const suggestions = variants
+    .filter((_, variant) => compared.includes(variant))
+    .map(({ opens }) => opens)
+    .filter((suggestion) => suggestion !== undefined)
+  const highestRank = Math.max(...suggestions.map(({ rank }) => rank))
+  return suggestions.filter(({ rank }) => rank === highestRank).sort((a, b) => a.at - b.at)
 }
 
-/** The result's lane has the whole answer to the question, also where a lab suggests only a part of it. */
-function askedExtents(run: Run, compared: Compared): Range[] {
-  const id = measureOf(run)
-  return run.readings.flatMap((readings, variant) =>
-    run.question && compared.includes(variant) && rankOf(readings[id]) > 0 ? (extentOf(run, variant, id) ?? []) : [],
-  )
+/** Returns the start of each fault that any variant has, as a range without length. */
+function listFaultStarts({ scenario, until }: Run): Range[] {
+  const { world, variants } = scenario
+  return world.faults
+    .filter((fault, index) => fault.at <= until && variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
+    .map(({ at }) => ({ from: at, to: at }))
 }
 
-/** The playhead starts on the initial event. If that is outside the range, its variant's own view is added, or its time. */
-function withInitialEvent(run: ShownRun, compared: Compared, range: Range): Range {
-  const { variant, row } = initialEvent(run, compared)
-  const at = row < run.traces[variant].rows ? timeOfRow(run.traces[variant], row) : 0
-  const hasEvent = ({ from, to }: Range): boolean => from <= at && at <= to
-  const { opens } = run.variants[variant]
-  return hasEvent(range) ? range : spanning([range, opens && hasEvent(opens) ? opens : { from: at, to: at }])
+function findRangeUntilSettled(run: Run, variant: number): Range {
+  const progress = run.progress[variant]
+  return { from: 0, to: 'settledAt' in progress ? LABEL_ROOM_FACTOR * progress.settledAt : run.until }
 }
 
-/** Fractions of the range: its margins, the least for the event in focus, and the most of the run. */
-const MARGIN = 0.02
-const MIN_FOCUS_FRACTION = 0.02
-const MAX_INITIAL_FRACTION = 0.75
-/** The last result has a label to its right. */
-const LABEL_ROOM = 1.25
+/** Returns the times of the question's result. Its lane has the whole answer, also where a lab suggests only a part of it. */
+function listQuestionRanges(run: Run, compared: Compared): Range[] {
+  if (!run.question) return []
+  const measureId = measureOf(run)
+  return [...run.readings.keys()]
+    .filter((variant) => compared.includes(variant) && occurs(run.readings[variant][measureId]))
+    .map((variant) => extentOf(run, variant, measureId))
+    .filter((range) => range !== undefined)
+}
 
-/** Whether the timeline has the lanes of each node: as the view says, or else if it has an option that needs them. */
-export const showsEachNode = ({ eachNode, allLanes, allMessages, opened, overlay, node, tab }: View = {}): boolean =>
-  eachNode ?? Boolean(allLanes || allMessages || opened || overlay || (node && !tab))
+/** The playhead starts on the initial event. If that is outside the range, this adds its variant's suggestion, or its time. */
+function extendToInitialEvent(run: ShownRun, compared: Compared, range: Range): Range {
+  const { variant, row: event } = initialEvent(run, compared)
+  const trace = run.traces[variant]
+  const eventAt = event < trace.rows ? timeOfRow(trace, event) : 0
+  const containsEvent = ({ from, to }: Range): boolean => from <= eventAt && eventAt <= to
+  if (containsEvent(range)) return range
+  const suggestion = run.variants[variant].opens
+  if (suggestion && containsEvent(suggestion)) return spanning([range, suggestion])
+  return spanning([range, { from: eventAt, to: eventAt }])
+}
 
-/** What a stored view unfolds below the picture, as a part of `TimelineChoice`. */
-export const detailsOf = (
-  view: View = {},
-): { allTimers: boolean; eachNode: boolean; allLanes: boolean; opened: ExpandedLane | undefined } => ({
-  allTimers: view.allTimers ?? false,
-  eachNode: showsEachNode(view),
-  allLanes: view.allLanes ?? false,
-  opened: view.opened && { lane: view.opened[0], first: view.opened[1] },
-})
+/** The keys of a stored view that say nothing about its range. `was` has the scenario before the user's edits. */
+const KEYS_WITHOUT_RANGE = ['question', 'moments', 'provisional', 'was']
 
-/** Whether the timeline has the recording of a real cluster: as the link says, or else as its preset does. */
+/** Returns whether a link gets the initial range, because its view has only the Messages tab and keys without a range. */
+export function leavesRangeOpen({ tab = 'messages', ...otherOptions }: View = {}): boolean {
+  if (tab !== 'messages') return false
+  return Object.keys(otherOptions).every((key) => KEYS_WITHOUT_RANGE.includes(key))
+}
+
+/** Returns whether the timeline has the lanes of each node: as the view says, or else if it has an option that needs them. */
+export function showsEachNode({ eachNode, allLanes, allMessages, opened, overlay, node, tab }: View = {}): boolean {
+  if (eachNode !== undefined) return eachNode
+  const selectsNodeWithoutTab = node && !tab
+  return Boolean(allLanes || allMessages || opened || overlay || selectsNodeWithoutTab)
+}
+
+/** What a view unfolds below the picture. These are options of a `TimelineChoice`. */
+type UnfoldedLanes = { allTimers: boolean; eachNode: boolean; allLanes: boolean; opened: ExpandedLane | undefined }
+
+/** Returns what a stored view unfolds below the picture. */
+export function detailsOf(view: View = {}): UnfoldedLanes {
+  return {
+    allTimers: view.allTimers ?? false,
+    eachNode: showsEachNode(view),
+    allLanes: view.allLanes ?? false,
+    opened: view.opened && { lane: view.opened[0], first: view.opened[1] },
+  }
+}
+
+/** Returns whether the timeline has the recording of a real cluster: as the link says, or else as its preset does. */
 export const showsRealRun = (scenario: Scenario): boolean =>
   scenario.view?.realRun ?? sourcePresetOf(scenario)?.showsRealRun ?? false
-
-/** The rows of an event and its causes. The run must have the event. */
-export function chainOf(
-  { model, scenario, traces }: Run,
-  { variant, row }: EventRef,
-): { readonly group: number; readonly rows: ReadonlySet<number> } {
-  const causes = model.events.causes(traces[variant], row, scenario, variant)
-  return { group: variant, rows: new Set([row, ...causes.map((cause) => cause.row)]) }
-}

@@ -3,7 +3,7 @@
 // A result holds, fails, or was not tested. A run without a problem is good news only if the risk was there. For
 // example, "stop zone B" in a cluster with 1 zone loses no record, and proves nothing. So a run is not tested if
 //
-//   - a fault has no target, is ignored, or comes too late to meet anything, or
+//   - a fault is "idle": it has no target, is ignored, or comes too late to meet anything, or
 //   - the run ends before its outcome is known.
 //
 // A problem that such a run does show is real, so "fails" comes before "not tested". The headline, the caveats, the
@@ -26,37 +26,13 @@ import { endsInStream, isEndless, isOutcomeKnown } from './runLength.ts'
 
 export type TestedStatus = 'holds' | 'fails' | 'not tested'
 
-export const statusOf = ({ fails, isTested }: { readonly fails: boolean; readonly isTested: boolean }): TestedStatus =>
-  fails ? 'fails' : isTested ? 'holds' : 'not tested'
-
-/** A fault that does nothing. `fault` is its index. `dependsOnRun`: with another seed or start, it may have an effect. */
-export type IdleFault = NoEffect & { readonly fault: number; readonly dependsOnRun: boolean }
-
-/** The faults that are on, but do nothing. The scenario has 1 variant. Without a run, it finds only the certain ones. */
-export function idleFaultsOf(
-  model: LabModel,
-  scenario: Scenario,
-  run?: { readonly trace?: Trace | undefined; readonly readings: Readings },
-): IdleFault[] {
-  const idle = (remarks: readonly FaultRemark[] | undefined, dependsOnRun: boolean): IdleFault[] =>
-    (remarks ?? []).flatMap(({ fault, noEffect }) =>
-      noEffect && (fault === SCHEDULE || scenario.world.faults[fault].on) ? { fault, dependsOnRun, ...noEffect } : [],
-    )
-  const certain = idle(model.faultRemarks?.(scenario), false)
-  const found = idle(run?.trace && model.unmetFaults?.(run.trace, scenario, run.readings), true)
-  return [...certain, ...found.filter(({ fault }) => certain.every((each) => each.fault !== fault))]
+/** A fault that does nothing, with the reason and the remedy. */
+export type IdleFault = NoEffect & {
+  /** The fault's index in the scenario, or `SCHEDULE` for the steps of a lab that has no faults. */
+  readonly fault: number
+  /** With another seed or start, the fault may have an effect. */
+  readonly dependsOnRun: boolean
 }
-
-/** `The fault`, or `The fault “broker 2 pauses at 5 s”` if there are several. */
-export const nameOfFault = ({ world, lab }: Scenario, fault: number): string =>
-  fault === SCHEDULE
-    ? 'The schedule'
-    : world.faults.length > 1
-      ? `The fault “${describeFault(world.faults[fault], world.nodes, lab)}”`
-      : 'The fault'
-
-export const describeIdleFault = (scenario: Scenario, idle: IdleFault): string =>
-  describeNoEffect(nameOfFault(scenario, idle.fault), idle)
 
 /** What a variant's run leaves untested. */
 export type Untested = {
@@ -66,54 +42,116 @@ export type Untested = {
   readonly isUnfinished: boolean
 }
 
-const idleFaultsIn = memoize((trace: Trace, { model, scenario, readings }: Run, variant: number) =>
+/** Returns what a variant's run leaves untested. */
+export function untestedIn(run: Run, variant: number): Untested {
+  return {
+    premise: run.model.unmetPremise?.(run.scenario, variant),
+    faults: findIdleFaultsOnce(run.traces[variant], run, variant),
+    isUnfinished: isUnfinished(run, variant),
+  }
+}
+
+export function isTested(run: Run, variant: number): boolean {
+  const untested = untestedIn(run, variant)
+  return !untested.premise && untested.faults.length === 0 && !untested.isUnfinished
+}
+
+export function statusOf(result: { readonly fails: boolean; readonly isTested: boolean }): TestedStatus {
+  if (result.fails) return 'fails'
+  return result.isTested ? 'holds' : 'not tested'
+}
+
+/**
+ * Returns the faults that are on, but do nothing, in a scenario with one variant. Without a run, it finds only those
+ * that are idle in any run.
+ */
+export function idleFaultsOf(
+  model: LabModel,
+  scenario: Scenario,
+  run?: { readonly trace?: Trace | undefined; readonly readings: Readings },
+): IdleFault[] {
+  const alwaysIdle = selectIdleFaults(scenario, model.faultRemarks?.(scenario), { dependsOnRun: false })
+  if (!run?.trace) return alwaysIdle
+  const remarksOnRun = model.unmetFaults?.(run.trace, scenario, run.readings)
+  const idleInThisRun = selectIdleFaults(scenario, remarksOnRun, { dependsOnRun: true })
+  const onlyInThisRun = idleInThisRun.filter(({ fault }) => !alwaysIdle.some((idle) => idle.fault === fault))
+  return [...alwaysIdle, ...onlyInThisRun]
+}
+
+const findIdleFaultsOnce = memoize((trace: Trace, { model, scenario, readings }: Run, variant: number) =>
   idleFaultsOf(model, withOnlyVariant(scenario, variant), { trace, readings: readings[variant] }),
 )
 
-export const untestedIn = (run: Run, variant: number): Untested => ({
-  premise: run.model.unmetPremise?.(run.scenario, variant),
-  faults: idleFaultsIn(run.traces[variant], run, variant),
-  isUnfinished: isUnfinished(run, variant),
-})
-
-export function isTested(run: Run, variant: number): boolean {
-  const { premise, faults, isUnfinished } = untestedIn(run, variant)
-  return !premise && faults.length === 0 && !isUnfinished
+/** Returns the faults that are on, and that have no effect according to a lab's remarks. */
+function selectIdleFaults(
+  scenario: Scenario,
+  remarks: readonly FaultRemark[] | undefined,
+  { dependsOnRun }: Pick<IdleFault, 'dependsOnRun'>,
+): IdleFault[] {
+  const idleFaults: IdleFault[] = []
+  for (const { fault, noEffect } of remarks ?? []) {
+    if (!noEffect) continue
+    const isOn = fault === SCHEDULE || scenario.world.faults[fault].on
+    if (isOn) idleFaults.push({ fault, dependsOnRun, ...noEffect })
+  }
+  return idleFaults
 }
 
-/** Whether a variant has faults, and all start after what its run measures. */
+/** Returns whether a fault does not happen in a variant, not even partly, so that no sentence may say that it does. */
+export const isIdleIn = (run: Run, variant: number, faultIndex: number): boolean =>
+  untestedIn(run, variant).faults.some((idle) => idle.fault === faultIndex && !idle.partly)
+
+/** Returns whether a variant has faults, and all of them start after what its run measures. */
 export function endsBeforeFaults(run: Run, variant: number): boolean {
-  const late = untestedIn(run, variant).faults.filter(({ isLate }) => isLate)
-  return late.length > 0 && late.length === worldOf(run.scenario, variant).faults.filter(({ on }) => on).length
+  const lateFaults = untestedIn(run, variant).faults.filter((idle) => idle.isLate)
+  if (lateFaults.length === 0) return false
+  const enabledFaults = worldOf(run.scenario, variant).faults.filter((fault) => fault.on)
+  return lateFaults.length === enabledFaults.length
 }
 
+/** Returns the sentences that say why a fault has no effect, and what to change. */
+export const describeIdleFault = (scenario: Scenario, idle: IdleFault): string =>
+  describeNoEffect(nameOfFault(scenario, idle.fault), idle)
+
+/** Returns `The fault`, or `The fault “broker 2 pauses at 5 s”` if there are several. */
+export function nameOfFault({ world, lab }: Scenario, faultIndex: number): string {
+  if (faultIndex === SCHEDULE) return 'The schedule'
+  if (world.faults.length <= 1) return 'The fault'
+  return `The fault “${describeFault(world.faults[faultIndex], world.nodes, lab)}”`
+}
+
+/** Returns whether a variant's run ends before its outcome is known. */
 function isUnfinished(run: Run, variant: number): boolean {
+  // A run can stop early at a limit, or with an exception in the client. The exception is an outcome.
   if (isStopped(run, variant)) return run.traces[variant].ended !== 'thrown'
-  const { progress, until } = run.longer ?? run
-  const own = progress[variant]
-  // After all timers have had their time, a state that goes on is an outcome.
-  const isOverdue = 'tryUntil' in own && until >= own.tryUntil && !run.longer
-  return !isOutcomeKnown(run, variant) && !isOverdue && !isEndless(run) && !endsInStream(run)
+  if (isOutcomeKnown(run, variant)) return false
+
+  // By `tryUntil`, all timers have had their time, so a state that goes on is an outcome.
+  const progress = run.progress[variant]
+  const hasOutlastedTimers = !run.longer && 'tryUntil' in progress && run.until >= progress.tryUntil
+  if (hasOutlastedTimers) return false
+  // It does not matter either if what is still open never ends, or is only the last records of a stream.
+  return !isEndless(run) && !endsInStream(run)
 }
 
-/** Whether a count could still grow. A longer run that has settled with the same value rules that out. */
-export function isOpenCount(run: Run, variant: number, id: string): boolean {
-  const { unit, better, needsWholeRun, isFlag } = labOf(run.scenario).measures[id]
-  if (unit !== 'count' || better === 'more' || needsWholeRun || isFlag || !isUnfinished(run, variant)) return false
+/** Returns whether a measure is a count that could still grow if the run went on. */
+export function isOpenCount(run: Run, variant: number, measureId: string): boolean {
+  const { unit, better, needsWholeRun, isFlag } = labOf(run.scenario).measures[measureId]
+  const canGrow = unit === 'count' && better !== 'more' && !needsWholeRun && !isFlag
+  if (!canGrow || !isUnfinished(run, variant)) return false
+
+  // A longer run that has settled with the same value shows that the count is final.
   const { longer } = run
-  const isFinal = longer && 'settledAt' in longer.progress[variant]
-  return !(isFinal && longer.readings[variant][id]?.value === run.readings[variant][id]?.value)
+  const hasLongerRunSettled = longer !== undefined && 'settledAt' in longer.progress[variant]
+  if (!hasLongerRunSettled) return true
+  return longer.readings[variant][measureId]?.value !== run.readings[variant][measureId]?.value
 }
 
-/** The readings of a variant, with its open counts as lower bounds. */
-export const withOpenCounts = (run: Run, variant: number): Readings =>
-  Object.fromEntries(
-    Object.entries(run.readings[variant]).map(([id, reading]) => [
-      id,
-      reading && isOpenCount(run, variant, id) ? { ...reading, atLeast: true } : reading,
-    ]),
-  )
-
-/** Whether a fault does not happen in a variant, so that no sentence may say that it does. */
-export const isIdleIn = (run: Run, variant: number, fault: number): boolean =>
-  untestedIn(run, variant).faults.some((each) => each.fault === fault && !each.partly)
+/** Returns the readings of a variant, with its open counts as lower bounds. */
+export function withOpenCounts(run: Run, variant: number): Readings {
+  const readings = { ...run.readings[variant] }
+  for (const [measureId, reading] of Object.entries(readings)) {
+    if (reading && isOpenCount(run, variant, measureId)) readings[measureId] = { ...reading, atLeast: true }
+  }
+  return readings
+}
