@@ -95,12 +95,14 @@ export function sharesOf<Part extends WaitPart>(
  * parts add up to the wait.
  */
 export function withoutOverlaps({ parts, ...wait }: Wait): Wait {
-  let end = 0
-  const kept = parts.flatMap((part) => {
-    const from = Math.max(part.from, end)
-    end = Math.max(end, part.to)
-    return from === part.from ? part : part.to > from ? { ...part, from } : []
-  })
+  const kept: WaitPart[] = []
+  let countedUntil = 0
+  for (const part of parts) {
+    const from = Math.max(part.from, countedUntil)
+    countedUntil = Math.max(countedUntil, part.to)
+    if (from === part.from) kept.push(part)
+    else if (part.to > from) kept.push({ ...part, from })
+  }
   return { ...wait, parts: kept }
 }
 

@@ -1,10 +1,14 @@
-// The largest parts of a wait in a few words: `10 s request timeout + 1 s backoff`.
+// Says in a few words where the time of a wait went: `10 s request timeout + 1 s backoff`.
+//
+// A wait can have thousands of parts. Those that end for the same reason, such as all request timeouts, are added up
+// to a share. The summary names the largest shares, and the limit at which the wait fails, if it does.
 
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { joinRichText, linkedNumber, type RichText, strong } from '../../../base/core/text/richText.ts'
 import { type Timer, termOf } from '../../../base/core/timers.ts'
+import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
@@ -17,93 +21,98 @@ import { type WaitContext, waitContextOf } from './waitContext.ts'
 import { type EndedPart, endedSharesOf, isTimed, timerOfPart } from './waitEnds.ts'
 
 export type WaitSummary = {
-  /** The largest first. `from` is in ms, and gives their order in time. */
-  readonly parts: readonly {
-    readonly time: string
-    readonly name: string
-    readonly from: number
-    readonly row: number
-  }[]
-  /** A clause about the limit at which the wait fails. */
+  /** The largest comes first. */
+  readonly parts: readonly SummaryPart[]
+  /** A clause about the limit at which the wait fails, such as `the limit is 60 s`. */
   readonly limit: string | undefined
 }
 
+type SummaryPart = {
+  /** The length and the words after it, such as `10 s` and `request timeout`. */
+  readonly time: string
+  readonly name: string
+  /** Its start in ms, which gives its place in a sentence. */
+  readonly from: number
+  /** The event that its time links to. */
+  readonly row: EventIndex
+}
+
 const MAX_PARTS = 3
-/** A smaller share of the wait is left out. */
-const LEAST_SHARE = 0.02
+/** A part with a smaller share of the wait is left out. */
+const MIN_SHARE = 0.02
+/** A part that lacks at most this share of a timeout, such as a round trip, counts as all of it. */
+const MAX_MISSING_SHARE = 0.05
 
-/** Undefined if the measure is no wait, or if nothing has to wait. */
-export function waitSummaryOf(run: Run, variant: number, id: string): WaitSummary | undefined {
-  const { readings } = run
-  const wait = waitsIn(run, variant).find(({ measure }) => measure === id)
-  if (!wait || wait.parts.length === 0 || (readings[variant][id]?.severity === 'none' && !wait.isOfCount))
-    return undefined
-  return summarizeWait(wait, waitContextOf(run, variant), readings[variant][id]?.isEndless)
+/** Returns the summary of a measure's wait. Returns undefined if the measure is no wait, or if nothing has to wait. */
+export function waitSummaryOf(run: Run, variant: number, measureId: string): WaitSummary | undefined {
+  const wait = waitsIn(run, variant).find(({ measure }) => measure === measureId)
+  if (!wait || wait.parts.length === 0) return undefined
+  const reading = run.readings[variant][measureId]
+  if (reading?.severity === 'none' && !wait.isOfCount) return undefined
+  return summarizeWait(wait, waitContextOf(run, variant), reading?.isEndless)
 }
 
-/** With `isEndless`, no longer run would end the wait. */
+/** Returns the summary of a wait. `isEndless` says that no longer run would end it. */
 export function summarizeWait(wait: Wait, context: WaitContext, isEndless = false): WaitSummary {
-  const { scenario } = context
-  const format = (ms: number): string => formatResultDuration(ms, isExactIn(scenario))
   const parts = shownPartsOf(wait, context)
-  const limit = wait.deadline === undefined ? undefined : limitOf(context, wait.deadline)
-  const isUnbounded = isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
-  const least = LEAST_SHARE * totalLengthOf(parts)
-  return {
-    parts: endedSharesOf(parts)
-      .filter(({ total }, n) => n === 0 || (n < MAX_PARTS && total >= least))
-      .map((share) => ({
-        time: format(share.total),
-        name: nameOfShare(share, context),
-        row: share.row,
-        from: share.isLate ? Infinity : share.from,
-      })),
-    limit: limit
-      ? describeLimit(limit.key, Number(limit.value), totalLengthOf(parts))
-      : isUnbounded
-        ? 'no timeout ends it'
-        : undefined,
-  }
+  const waitedMs = totalLengthOf(parts)
+  const largestShares = endedSharesOf(parts)
+    .slice(0, MAX_PARTS)
+    .filter((share, index) => index === 0 || share.total >= MIN_SHARE * waitedMs)
+  const summaryParts = largestShares.map((share) => ({
+    time: formatResultDuration(share.total, isExactIn(context.scenario)),
+    name: nameOfShare(share, context),
+    row: share.row,
+    // The time until an expired timeout is checked comes last.
+    from: share.isLate ? Infinity : share.from,
+  }))
+
+  const limit = findLimit(wait, context)
+  if (limit) return { parts: summaryParts, limit: describeLimit(limit.key, Number(limit.value), waitedMs) }
+  const hasNoTimeout = isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
+  return { parts: summaryParts, limit: hasNoTimeout ? 'no timeout ends it' : undefined }
 }
 
-/** `key` is that of a setting, or the id of an input such as the timeout argument of a call. */
-function limitOf({ scenario, variant }: WaitContext, key: string): { key: string; value: unknown } | undefined {
+/** Returns the name and the value of the limit at which a wait fails: a setting, or the timeout argument of a call. */
+function findLimit(wait: Wait, { scenario, variant }: WaitContext): { key: string; value: unknown } | undefined {
+  const key = wait.deadline
+  if (key === undefined) return undefined
+  const setting = settingValue(scenario, variant, key)
+  if (setting) return setting
   const value = inputOf(scenario, key)?.get(scenario, variant)
-  return (
-    settingValue(scenario, variant, key) ??
-    (value === undefined ? undefined : { key: 'the timeout of the call', value })
-  )
+  return value === undefined ? undefined : { key: 'the timeout of the call', value }
 }
 
-/** A limit need not count from the start of the wait. It then gets its name. Times are in ms. */
-const describeLimit = (key: string, limit: number, waited: number): string =>
-  amountsDiffer(thresholds.shown, limit, waited)
-    ? `${withoutPrefix(key)} ends it`
-    : `the limit is ${formatResultDuration(limit)}`
+/** A limit need not count from the start of the wait. Its length would then be confusing, so the clause has its name. */
+function describeLimit(key: string, limitMs: number, waitedMs: number): string {
+  if (amountsDiffer(thresholds.shown, limitMs, waitedMs)) return `${withoutPrefix(key)} ends it`
+  return `the limit is ${formatResultDuration(limitMs)}`
+}
 
-/** With the `count` largest parts. `mark` formats the time of a part. */
+/** Returns the `count` largest parts as a sum in order of time, and then the limit. `markTime` styles each time. */
 export function describeWait(
   { parts, limit }: WaitSummary,
   count = parts.length,
-  mark: (time: string, row: number) => RichText[number] = strong,
+  markTime: (time: string, event: EventIndex) => RichText[number] = strong,
 ): RichText {
-  const texts = parts
-    .slice(0, count)
-    .sort((a, b) => a.from - b.from)
-    .map(({ time, name, row }): RichText => [mark(time, row), ` ${name}`])
-  const sum = joinRichText(count < parts.length ? [...texts, ['…']] : texts, ' + ')
+  const partsByTime = parts.slice(0, count).sort((a, b) => a.from - b.from)
+  const terms = partsByTime.map((part): RichText => [markTime(part.time, part.row), ` ${part.name}`])
+  if (count < parts.length) terms.push(['…'])
+  const sum = joinRichText(terms, ' + ')
   return limit ? [...sum, `; ${limit}`] : sum
 }
 
-/** `The wait is 30 s request timeout + 1 s retry backoff.` Each time links to its event. Empty without parts. */
-export const waitSentenceOf = (summary: WaitSummary | undefined): RichText =>
-  summary?.parts.length ? ['The wait is ', ...describeWait(summary, summary.parts.length, linkedNumber), '.'] : []
+/** Returns a sentence such as `The wait is 30 s request timeout + 1 s retry backoff.` Each time links to its event. */
+export function waitSentenceOf(summary: WaitSummary | undefined): RichText {
+  if (!summary || summary.parts.length === 0) return []
+  return ['The wait is ', ...describeWait(summary, summary.parts.length, linkedNumber), '.']
+}
 
-/** The words that follow the time of a share: `request timeout`, `until the fault ends`. */
+/** Returns the words that follow the time of a share, such as `request timeout` or `until the fault ends`. */
 export function nameOfShare(share: Share<EndedPart>, context: WaitContext): string {
   const { end, label, error, isLate, workFrom } = share
   const timer = timerOfPart(context.timers, share)
-  if (timer && isTimed(share)) return nameOfExpiries(share, timer, context)
+  if (timer && isTimed(share)) return nameTimedShare(share, timer, context)
   switch (end) {
     case 'fault':
       return workFrom === undefined ? 'until the fault ends' : `for ${label}`
@@ -118,23 +127,22 @@ export function nameOfShare(share: Share<EndedPart>, context: WaitContext): stri
   }
 }
 
-function nameOfExpiries(share: Share<EndedPart>, timer: Timer, context: WaitContext): string {
-  const { owner, isInterval, sends } = timer
+/** Returns the words for a share that a timer ends, such as `request timeout` or `in 3 request timeouts`. */
+function nameTimedShare(share: Share<EndedPart>, timer: Timer, context: WaitContext): string {
+  const { owner, isInterval, sends: message } = timer
   if (owner === 'kernel' && isInterval) return 'until the kernel tries again'
-  if (sends) return share.count > 1 ? `for ${sends}s` : `until the next ${sends}`
-  const term = termOf(timer)
-  if (share.count > 1) return `in ${formatCount(share.count, term)}`
-  return owner === 'kernel' || isInterval || isWholePeriod(share, timer, context) ? term : `until the ${term}`
+  if (message) return share.count > 1 ? `for ${message}s` : `until the next ${message}`
+  const timerName = termOf(timer)
+  if (share.count > 1) return `in ${formatCount(share.count, timerName)}`
+  if (owner === 'kernel' || isInterval) return timerName
+  // "21 s request timeout" would be misleading for the rest of a timeout of 30 s.
+  return isWholePeriod(share, timer, context) ? timerName : `until the ${timerName}`
 }
 
-/** A part that lacks at most this share of a timeout, such as a round trip, counts as all of it. */
-const MISSING_SHARE = 0.05
-
-function isWholePeriod(
-  { total, isRest, rule }: Share<EndedPart>,
-  { jitter = 0 }: Timer,
-  { scenario, variant }: WaitContext,
-): boolean {
-  const length = Number(settingValue(scenario, variant, rule.setting ?? '')?.value ?? 0)
-  return !isRest && total >= (1 - jitter - MISSING_SHARE) * length
+/** Returns whether a share lasts about as long as the setting of its timer says. */
+function isWholePeriod(share: Share<EndedPart>, { jitter = 0 }: Timer, { scenario, variant }: WaitContext): boolean {
+  if (share.isRest) return false
+  const setting = settingValue(scenario, variant, share.rule.setting ?? '')
+  const timeoutMs = Number(setting?.value ?? 0)
+  return share.total >= (1 - jitter - MAX_MISSING_SHARE) * timeoutMs
 }
