@@ -1,60 +1,81 @@
-// What a user accepts by assuming a key.
+// Says what a user accepts by assuming a setting, in words that complete "Assume that".
 //
-// A setting that is not simulated is assumed to have no effect. That would be false for one that the run has. For
-// example, a broker's `min.insync.replicas=2` is simulated. It is open only because a separate controller can have
-// another value, so the assumption is that the controllers have 2 as well.
+// A setting of the user's files is "open" if it can change a result, but the runs lack it. The user can settle it with
+// an assumption. For a setting that is not simulated, that is "client.rack has no effect". Those words would be false
+// for one that the runs have. For example, a broker's `min.insync.replicas=2` is simulated. It is open only because a
+// separate controller can have another value, so the assumption is "the controllers have min.insync.replicas=2".
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
 import { librdkafkaKeyOf, settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import { type Open, type OpenReason, openOf } from '../../base/scenario/edit/openSettings.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 
+/** These keys are simulated through the input `replicas`, and not as settings. */
 const REPLICAS_KEYS = ['replication.factor', 'default.replication.factor']
 
-function nameOf(system: Scenario, key: string): string {
-  const isLibrdkafka = librdkafkaClientOf(system, ownerOf(system, key)) !== undefined
-  return isLibrdkafka ? realKeyOf(librdkafkaKeyOf(key)) : withoutPrefix(key)
-}
-
-/** `acks=1`, with the values of all variants. Undefined if the runs have no value for the key. */
-function simulatedSetting(system: Scenario, key: string): string | undefined {
-  const input = inputOf(system, REPLICAS_KEYS.includes(key) ? 'replicas' : settingIdOf(key))
-  const values = new Set(
-    system.variants.flatMap((_, variant) => {
-      const value = input?.get(system, variant)
-      return value === undefined ? [] : (input?.writtenIn?.(system, variant, value) ?? value)
-    }),
-  )
-  return values.size > 0 ? `${nameOf(system, key)}=${[...values].join(' or ')}` : undefined
-}
-
-const ofBehavior: { readonly [reason in OpenReason]?: string } = {
+/** The assumptions that are about how the application behaves, and not about a value. */
+const behaviorByReason: { readonly [reason in OpenReason]?: string } = {
   keepsPolling: 'the group removes a consumer that hangs',
   staysInGroup: 'a consumer leaves the group when it closes',
   shared: 'each consumer has its own group.instance.id',
 }
 
-function assumptionFor(system: Scenario, key: string, open?: Open): string {
-  const behavior = open && ofBehavior[open.reason]
-  if (behavior) return behavior
-  const name = nameOf(system, key)
-  const isSimulated = settingKeys.includes(settingIdOf(key)) || REPLICAS_KEYS.includes(key)
-  const setting = isSimulated ? simulatedSetting(system, key) : undefined
-  if (open?.reason === 'differs')
-    return `only the ${open.detail} with ${setting ?? `the reviewed value of ${name}`} matters`
-  if (!isSimulated) return `${key} has no effect`
-  if (!open) return `${name} causes no failure that the runs do not show`
-  if (!setting) return `${name} is as in the runs`
-  return open.reason === 'controller' ? `the controllers have ${setting}` : `the value in force is ${setting}`
+/** Returns the words after "Assume that". A key can be open for several reasons, and its assumption covers them all. */
+export function assumptionOf(system: Scenario, key: string): string {
+  const openEntries = openOf(system).filter((open) => open.key === key)
+  if (openEntries.length === 0) return describeKeyThatIsNotOpen(system, key)
+  const clauses = new Set(openEntries.map((open) => describeOpenKey(system, open)))
+  return formatList([...clauses])
 }
 
-/** Completes `Assume that`. A key can be open for several reasons, and its assumption covers them all. */
-export function assumptionOf(system: Scenario, key: string): string {
-  const reasons = openOf(system).filter((open) => open.key === key)
-  const clauses = new Set(reasons.map((open) => assumptionFor(system, key, open)))
-  return clauses.size > 0 ? formatList([...clauses]) : assumptionFor(system, key)
+/** A user can also assume a key that is not open, because a risk of a run names it. */
+function describeKeyThatIsNotOpen(system: Scenario, key: string): string {
+  if (!isSimulated(key)) return `${key} has no effect`
+  return `${nameSetting(system, key)} causes no failure that the runs do not show`
+}
+
+function describeOpenKey(system: Scenario, { key, reason, detail }: Open): string {
+  const behavior = behaviorByReason[reason]
+  if (behavior) return behavior
+
+  const name = nameSetting(system, key)
+  const keyAndValue = isSimulated(key) ? formatSimulatedSetting(system, key) : undefined
+  if (reason === 'differs') {
+    // Several processes have different values, and `detail` is their kind, such as `producer`.
+    const reviewedValue = keyAndValue ?? `the reviewed value of ${name}`
+    return `only the ${detail} with ${reviewedValue} matters`
+  }
+  if (!isSimulated(key)) return `${key} has no effect`
+  if (!keyAndValue) return `${name} is as in the runs`
+  if (reason === 'controller') return `the controllers have ${keyAndValue}`
+  return `the value in force is ${keyAndValue}`
+}
+
+function isSimulated(key: string): boolean {
+  return settingKeys.includes(settingIdOf(key)) || REPLICAS_KEYS.includes(key)
+}
+
+/** Returns the key as the user's client spells it, which can differ in librdkafka. */
+function nameSetting(system: Scenario, key: string): string {
+  const isLibrdkafka = librdkafkaClientOf(system, ownerOf(system, key)) !== undefined
+  return isLibrdkafka ? realKeyOf(librdkafkaKeyOf(key)) : withoutPrefix(key)
+}
+
+/** Returns `acks=1`, or `acks=1 or all` if the variants differ. Returns undefined if the runs have no value for the key. */
+function formatSimulatedSetting(system: Scenario, key: string): string | undefined {
+  const inputId = REPLICAS_KEYS.includes(key) ? 'replicas' : settingIdOf(key)
+  const input = inputOf(system, inputId)
+  if (!input) return undefined
+  const values = new Set<Value>()
+  for (const variant of system.variants.keys()) {
+    const value = input.get(system, variant)
+    if (value !== undefined) values.add(input.writtenIn?.(system, variant, value) ?? value)
+  }
+  if (values.size === 0) return undefined
+  return `${nameSetting(system, key)}=${[...values].join(' or ')}`
 }

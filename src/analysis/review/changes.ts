@@ -1,237 +1,191 @@
-// Puts the set of changes, and what it does not meet, into the form of advice.
+// Explains the changes that a review proposes: what each one gains, what it costs, and whether an upgrade would do too.
+// For example, a longer delivery timeout gets the result "Failed: 801 → 0 if a follower stalls".
+//
+// The search (causes/valueSearch.ts) has already chosen the changes. A row is one failure with its results, and has a test
+// `before` and `after` the changes. A need is one requirement in one row, such as `failed = 0` if a follower stalls.
+// A probe checks a need quickly, by repeating only the worst runs that are known.
 
-import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
-import { toPlainText } from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { setSwitch } from '../../base/scenario/switches.ts'
-import { changeOf, type TriedChange } from '../causes/change.ts'
 import { describeMove } from '../causes/effects.ts'
-import type { Probed, RowRequirement } from '../causes/probes.ts'
-import { adviceOfSearch } from '../causes/searchedAdvice.ts'
+import type { Probes, RowRequirement } from '../causes/probes.ts'
+import { adviceOfSearch, type SearchedAdvice } from '../causes/searchedAdvice.ts'
 import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../causes/valueSearch.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
-import { appliedOf, type ValueChange, withSteps } from '../results/applied.ts'
-import { compareReadings, thresholds } from '../results/compare.ts'
-import { waitContextOf } from '../results/waits/waitContext.ts'
-import { summarizeWait, waitSentenceOf } from '../results/waits/waitSummary.ts'
-import { Cases } from '../trials/cases.ts'
-import { passes } from '../trials/check.ts'
+import { withSteps } from '../results/applied.ts'
 import { formatRequirement, holds } from '../trials/requirement.ts'
-import { subjectOfRow } from './details.ts'
 import type { ComparedRow } from './rowComparison.ts'
 import { costsInRows, isListed, type RowCost, shownMeasuresOf } from './rowCosts.ts'
 import { failureScenarioOf, type RowTest } from './rowTest.ts'
 import type { Unmet } from './types.ts'
-import { conditionOf, describeRequirement, isGrowing } from './words.ts'
+import { explainUnmetNeed } from './unmet.ts'
+import { conditionOf, isGrowing } from './words.ts'
 
-/** The cases in which a change of the design must meet its need. */
-const DESIGN_CASES = 8
-
-/** Our changes name this many costs for each measure. The list has the others. */
+/** The advice names this many costs for each measure. The list of rows shows the others. */
 const COSTS_PER_MEASURE = 2
 
+type CostWithCause = { readonly cost: Cost; readonly cause: Chosen }
+
+/** Returns an advice for each change of the search. `rows` have the full tests without any change and with all of them. */
 export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[]): Experiment<Advice[]> {
-  const [before, after] = [rows.map((row) => row.before), rows.map((row) => row.after)]
-  const listed = rows.filter(isListed)
-  const shown = shownMeasuresOf(rows)
-  const largest = shown.flatMap((id) => costsInRows(listed, id).slice(0, COSTS_PER_MEASURE))
-  const ofRows = yield* together(largest.map((cost) => withCause(search, cost)))
-  const costsOf = (chosen: Chosen): Cost[] => ofRows.flatMap(({ cause, cost }) => (cause === chosen ? cost : []))
-  const all = yield* adviceOfSearch(search, {
-    worstOf: ({ row, index, requirement }) =>
-      after[row].statusAt(index) === 'fails' ? undefined : after[row].worst.get(requirement.id)?.reading,
-    costsOf: (row, id) =>
-      shown.includes(id) || !listed.includes(rows[row]) ? [] : costsInRows([rows[row]], id).map(({ cost }) => cost),
-  })
-  const upgrades = yield* upgradeNotesOf(search)
-  const warning = describeNewlyUntested(listed)
-  return all.map(({ need: found, chosen, ...advice }): Advice => {
-    const { id } = found.requirement
-    const need = all.length === 1 ? largestGainOf(search, found, before, after) : found
-    const [was, is] = [before, after].map((tests) => tests[need.row].worst.get(id)?.reading)
-    const failed = before[need.row].statusAt(need.index) === 'fails'
-    const gain =
-      failed && (holds(need.requirement, was) || isGrowing(Object.fromEntries(before[need.row].worst), id))
-        ? `Meets ${formatRequirement(need.requirement)}`
-        : failed && was && is && was.value !== is.value
-          ? describeMove(search.system, { id, was, is })
-          : advice.result
-    const isShared = all.some((other) => other.need === found && other.chosen !== chosen)
-    // The figure before the arrow is then not today's.
-    const isForOthers = before[need.row].statusAt(need.index) === 'holds'
-    const basis = isForOthers
-      ? ', compared with the other changes alone'
-      : isShared
-        ? ', together with another change'
-        : ''
+  const listedRows = rows.filter(isListed)
+  const largestCosts = shownMeasuresOf(rows).flatMap((id) => costsInRows(listedRows, id).slice(0, COSTS_PER_MEASURE))
+  const costsWithCauses = yield* together(largestCosts.map((cost) => findCauseOfCost(search, cost)))
+  const drafts = yield* draftAdvice(search, rows)
+  const upgradeNotes = yield* findUpgradeNotes(search)
+  const warning = describeNewlyUntested(listedRows)
+
+  return drafts.map((draft): Advice => {
+    const { need: draftedNeed, chosen, ...draftedAdvice } = draft
+    const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, rows) : draftedNeed
+    const { before, after } = rows[need.row]
+    const gain = describeGainOverToday(search.system, need, rows[need.row]) ?? draft.result
+    const heldToday = before.statusAt(need.index) === 'holds'
+    const notes = [warning, draft.note, upgradeNotes.get(chosen)].filter(Boolean)
+    const causedCosts = costsWithCauses.filter(({ cause }) => cause === chosen).map(({ cost }) => cost)
+    const isVerified = !warning && after.statusAt(need.index) === 'holds'
     return {
-      ...advice,
-      result: `${gain} ${conditionOf(before[need.row].failure)}${basis}`,
+      ...draftedAdvice,
+      result: `${gain} ${conditionOf(before.failure)}${describeBasis(draft, drafts, heldToday)}`,
       shortResult: gain,
-      note: [warning, advice.note, upgrades.get(chosen)].filter(Boolean).join(' ') || undefined,
-      ...(!warning &&
-        after[need.row].statusAt(need.index) === 'holds' && {
-          verified: 'Tested in each row, together with any other change.',
-        }),
-      costs: [...costsOf(chosen), ...advice.costs],
+      note: notes.join(' ') || undefined,
+      ...(isVerified && { verified: 'Tested in each row, together with any other change.' }),
+      costs: [...causedCosts, ...draft.costs],
     }
   })
 }
 
-/** The warning for changes with which a requirement that holds today is not tested. */
-function describeNewlyUntested(rows: readonly ComparedRow[]): string | undefined {
-  const conditions = rows.flatMap(({ before, after: test }) => {
-    const ids = [undefined, ...test.required.map(({ id }) => id)]
-    const isNew = ids.some((id) => before.statusFor(id) === 'holds' && test.statusFor(id) === 'not tested')
-    return isNew ? conditionOf(test.failure) : []
+/** Returns the requirements that still fail. `testsWithChanges` has a test for each row. */
+export function* unmetOf(search: ValueSearch, testsWithChanges: readonly RowTest[]): Experiment<Unmet[]> {
+  const failingNeeds = search.probes.failingIn(testsWithChanges)
+  return yield* together(failingNeeds.map((need) => explainUnmetNeed(search, need, testsWithChanges[need.row])))
+}
+
+/** Returns the search's own advice. It gets the worst values of the full tests, which its few probes can miss. */
+function draftAdvice(search: ValueSearch, rows: readonly ComparedRow[]): Experiment<SearchedAdvice[]> {
+  const listedRows = rows.filter(isListed)
+  const shownMeasures = shownMeasuresOf(rows)
+  return adviceOfSearch(search, {
+    worstOf({ row, index, requirement }) {
+      const { after } = rows[row]
+      if (after.statusAt(index) === 'fails') return undefined
+      return after.worst.get(requirement.id)?.reading
+    },
+    costsOf(row, measureId) {
+      // `adviceOfReview` adds the costs in the shown measures by itself.
+      if (shownMeasures.includes(measureId) || !listedRows.includes(rows[row])) return []
+      return costsInRows([rows[row]], measureId).map(({ cost }) => cost)
+    },
   })
-  return conditions.length > 0
-    ? `The changes may not be safe. A requirement that holds today is not tested with them ${formatList(conditions, 'or')}. Resolve that before you apply them.`
-    : undefined
+}
+
+/** Returns `Failed: 801 → 0` or `Meets failed = 0`. Returns undefined unless the need fails today and has a gain to show. */
+function describeGainOverToday(
+  system: Scenario,
+  { requirement, index }: RowRequirement,
+  { before, after }: ComparedRow,
+): string | undefined {
+  if (before.statusAt(index) !== 'fails') return undefined
+  const { id } = requirement
+  const was = before.worst.get(id)?.reading
+  const is = after.worst.get(id)?.reading
+  // Today's figure says nothing if it is within the limit, or if it only depends on the length of the run.
+  const lacksUsefulFigure = holds(requirement, was) || isGrowing(Object.fromEntries(before.worst), id)
+  if (lacksUsefulFigure) return `Meets ${formatRequirement(requirement)}`
+  if (!was || !is || was.value === is.value) return undefined
+  return describeMove(system, { id, was, is })
+}
+
+/** Returns the end of a result, if its gain is not simply that of this one change over today. */
+function describeBasis(draft: SearchedAdvice, drafts: readonly SearchedAdvice[], heldToday: boolean): string {
+  // Only the other changes make this one necessary, so the figure before the arrow is not today's.
+  if (heldToday) return ', compared with the other changes alone'
+  const sharesNeed = drafts.some((other) => other.need === draft.need && other.chosen !== draft.chosen)
+  return sharesNeed ? ', together with another change' : ''
 }
 
 /**
- * A sentence for each change that only works around a bug of the release. An upgrade also brings other defaults, so the
- * probes must pass both with the fix alone and with the upgrade.
+ * Returns the need that shows a single change best. Such a change explains each gain, so this is the need that was worst
+ * in the same measure as `draftedNeed`, and that now holds.
  */
-function* upgradeNotesOf({ probes, system, chosen, unmet }: ValueSearch): Experiment<Map<Chosen, string>> {
-  const notes = new Map<Chosen, string>()
-  const needs = probes.needs.filter((need) => !unmet.includes(need))
-  function* meets(systems: readonly Scenario[], some: readonly RowRequirement[]): Experiment<boolean> {
-    return (yield* together(systems.map((each) => probes.probe(each, some)))).flat().every(({ isMet }) => isMet)
+function findLargestGain(
+  { probes }: ValueSearch,
+  draftedNeed: RowRequirement,
+  rows: readonly ComparedRow[],
+): RowRequirement {
+  const measureId = draftedNeed.requirement.id
+  const worstValueToday = (need: RowRequirement): number =>
+    rows[need.row].before.worst.get(measureId)?.reading.value ?? 0
+
+  let largest = draftedNeed
+  for (const need of probes.failingIn(rows.map((row) => row.before))) {
+    const isFixed = need.requirement.id === measureId && rows[need.row].after.statusAt(need.index) === 'holds'
+    if (isFixed && worstValueToday(need) > worstValueToday(largest)) largest = need
   }
+  return largest
+}
+
+/** Repeats the run of a cost without each change in turn. The cause is the change without which that run is best. */
+function* findCauseOfCost(
+  { system, chosen }: ValueSearch,
+  { cost, id: measureId, test, worst }: RowCost,
+): Experiment<CostWithCause> {
+  if (chosen.length === 1) return { cause: chosen[0], cost }
+  const results = yield chosen.map((omitted) => {
+    const otherChanges = chosen.filter((change) => change !== omitted)
+    const scenario = failureScenarioOf(withSteps(system, 0, stepsOf(otherChanges)), test.failure)
+    return test.cases.trialOf(worst.where, scenario, [measureId])
+  })
+  const values = results.map(({ measured }) => measured?.readings[measureId]?.value ?? Infinity)
+  const bestIndex = values.indexOf(Math.min(...values))
+  return { cause: chosen[bestIndex], cost }
+}
+
+/**
+ * Returns a sentence for each change that only works around a bug of the release. An upgrade also brings other defaults,
+ * so without that change the probes must pass both with the bug fix alone and with the whole upgrade.
+ */
+function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Experiment<Map<Chosen, string>> {
+  const notes = new Map<Chosen, string>()
+  const metNeeds = probes.needs.filter((need) => !unmet.includes(need))
   for (const { remedy, changes } of candidatesIn(probes.model, system)) {
-    if (!remedy.fixes) continue
-    const [older, newer] = [system, changes[0].scenario].map(({ variants }) => variants[0].kafka)
-    const bugs = formatList(fixesBetween(remedy.fixes, older, newer))
+    const bugFix = remedy.fixes
+    if (!bugFix) continue
+    const [upgrade] = changes
+    const newRelease = upgrade.scenario.variants[0].kafka
+    const bugs = formatList(fixesBetween(bugFix, system.variants[0].kafka, newRelease))
+    const note = `This works around ${bugs}. After an upgrade to Kafka ${newRelease}, the worst runs pass without it.`
+
     for (const change of chosen) {
-      const without = withSteps(system, 0, stepsOf(chosen.filter((each) => each !== change && !notes.has(each))))
-      const fixed = [setSwitch(without, 0, remedy.fixes, true), changes[0].apply(without, 0)]
-      if (change.need && (yield* meets(fixed, [change.need])) && (yield* meets(fixed, needs)))
-        notes.set(
-          change,
-          `This works around ${bugs}. After an upgrade to Kafka ${newer}, the worst runs pass without it.`,
-        )
+      if (!change.need) continue
+      const remainingChanges = chosen.filter((other) => other !== change && !notes.has(other))
+      const withoutChange = withSteps(system, 0, stepsOf(remainingChanges))
+      const fixedSystems = [setSwitch(withoutChange, 0, bugFix, true), upgrade.apply(withoutChange, 0)]
+      // The change's own need takes fewer runs than all needs, so it comes first.
+      if (!(yield* meetAll(probes, fixedSystems, [change.need]))) continue
+      if (yield* meetAll(probes, fixedSystems, metNeeds)) notes.set(change, note)
     }
   }
   return notes
 }
 
-/** A single change explains each gain, so it shows the row that was worst in the same measure and now holds. */
-function largestGainOf(
-  { probes }: ValueSearch,
-  found: RowRequirement,
-  before: readonly RowTest[],
-  after: readonly RowTest[],
-): RowRequirement {
-  const { id } = found.requirement
-  const worstOf = ({ row }: RowRequirement): number => before[row].worst.get(id)?.reading.value ?? 0
-  return probes
-    .failingIn(before)
-    .filter(({ requirement, row, index }) => requirement.id === id && after[row].statusAt(index) === 'holds')
-    .reduce((a, b) => (worstOf(b) > worstOf(a) ? b : a), found)
+/** Returns whether each of the systems meets each of the needs in the probes. */
+function* meetAll(probes: Probes, systems: readonly Scenario[], needs: readonly RowRequirement[]): Experiment<boolean> {
+  const resultsBySystem = yield* together(systems.map((system) => probes.probe(system, needs)))
+  return resultsBySystem.flat().every(({ isMet }) => isMet)
 }
 
-/** A cost belongs to the change without which its run is best. */
-function* withCause(
-  { system, chosen }: ValueSearch,
-  { cost, id, test, worst }: RowCost,
-): Experiment<{ cause: Chosen; cost: Cost }> {
-  if (chosen.length === 1) return { cause: chosen[0], cost }
-  const results = yield chosen.map((cause) => {
-    const without = withSteps(system, 0, stepsOf(chosen.filter((each) => each !== cause)))
-    return test.cases.trialOf(worst.where, failureScenarioOf(without, test.failure), [id])
-  })
-  const values = results.map(({ measured }) => measured?.readings[id]?.value ?? Infinity)
-  return { cause: chosen[values.indexOf(Math.min(...values))], cost }
+/** Returns a warning if a requirement holds today, but is not tested with the changes. */
+function describeNewlyUntested(rows: readonly ComparedRow[]): string | undefined {
+  const conditions = rows.filter(isNewlyUntested).map(({ after }) => conditionOf(after.failure))
+  if (conditions.length === 0) return undefined
+  return `The changes may not be safe. A requirement that holds today is not tested with them ${formatList(conditions, 'or')}. Resolve that before you apply them.`
 }
 
-const describeSteps = (system: Scenario, steps: readonly ValueChange[]): string =>
-  formatList(
-    appliedOf(withSteps(system, 0, steps), steps).map(({ owner, steps: text }) =>
-      owner === 'design' ? text : `${text} (${owner})`,
-    ),
-  )
-
-/** The requirements that still fail in `after`, the tests with all changes. */
-export function* unmetOf(search: ValueSearch, after: readonly RowTest[]): Experiment<Unmet[]> {
-  return yield* together(search.probes.failingIn(after).map((need) => unmetNeed(search, need, after[need.row])))
-}
-
-function* unmetNeed(search: ValueSearch, need: RowRequirement, test: RowTest): Experiment<Unmet> {
-  const { system } = search
-  const requirement = formatRequirement(need.requirement)
-  const [closest, design] = yield* together([describeClosest(search, need, test), redesign(search, need)])
-  const kept = system.keep ? `, without a change of ${formatList(system.keep, 'or')},` : ''
-  const sentences = [
-    `The search${kept} found no safe values with which ${describeRequirement(need.requirement)}.`,
-    closest,
-    design &&
-      `A change of the design ${design.isMet ? `meets ${requirement}` : 'ends this wait'}: ${describeSteps(system, design.settings)}.`,
-  ].flatMap((text) => text || [])
-  const result = `${design?.isMet ? 'Meets' : 'Is needed for'} ${requirement} ${conditionOf(test.failure)}`
-  return {
-    failure: test.failure.id,
-    requirement,
-    sentences,
-    design: design && {
-      ...changeOf({ ...design, costs: [] }),
-      measure: need.requirement.id,
-      requirement,
-      result,
-      shortResult: result,
-    },
-  }
-}
-
-/** The best value of a wait, in the cases that were the worst without it, and the parts that remain. */
-function* describeClosest(
-  search: ValueSearch,
-  need: RowRequirement,
-  { failure, cases }: RowTest,
-): Experiment<string | undefined> {
-  const { id, measure } = need.requirement
-  const {
-    chosen,
-    probed: { reading, where },
-  } = yield* search.closestTo(need)
-  if (!reading || reading.atLeast || measure.unit !== 'ms') return undefined
-  const best = failureScenarioOf(search.systemWith([...search.chosen, ...chosen]), failure)
-  const subject = yield* subjectOfRow(new Cases(cases.model, best), where, id)
-  const wait = subject && cases.model.waits?.(subject.trace, subject.scenario, 0).find((each) => each.measure === id)
-  const summary =
-    wait &&
-    summarizeWait(wait, waitContextOf({ model: cases.model, scenario: subject.scenario, traces: [subject.trace] }, 0))
-  const steps = chosen.length > 0 ? `, with ${describeSteps(search.system, stepsOf(chosen))}` : ''
-  return `The best that it found is ${formatResultDuration(reading.value)}${steps}. ${toPlainText(waitSentenceOf(summary))}`.trim()
-}
-
-/** The first change of the design that meets a need, or else that ends a wait without an end. */
-function* redesign(
-  { probes, changed }: ValueSearch,
-  need: RowRequirement,
-): Experiment<(TriedChange & { isMet: boolean }) | undefined> {
-  const { scenarioOf } = probes.rows[need.row]
-  const [before] = yield* probes.probe(changed, [need])
-  const isEndless = ({ readings }: Probed): boolean =>
-    Object.values(readings).some((each) => each?.atLeast && each.severity === 'failure')
-  const designs = candidatesIn(probes.model, scenarioOf(changed)).flatMap(({ remedy, changes }) =>
-    remedy.isDesign ? changes : [],
-  )
-  let helpful: TriedChange | undefined
-  for (const design of designs) {
-    const [after] = yield* probes.probe(design.apply(changed, 0), [need])
-    // A design that only shifts the timing can pass by a few ms.
-    const isSame =
-      before.reading &&
-      after.reading &&
-      compareReadings(need.requirement.measure, before.reading, after.reading, thresholds.shown) === 'same'
-    if (after.isMet && !isSame && (yield* passes(probes.model, design.scenario, [need.requirement], DESIGN_CASES)))
-      return { ...design, isMet: true }
-    if (after.reading && isEndless(before) && !isEndless(after)) helpful ??= design
-  }
-  return helpful && { ...helpful, isMet: false }
+function isNewlyUntested({ before, after }: ComparedRow): boolean {
+  if (before.statusFor() === 'holds' && after.statusFor() === 'not tested') return true
+  return after.required.some(({ id }) => before.statusFor(id) === 'holds' && after.statusFor(id) === 'not tested')
 }

@@ -1,5 +1,14 @@
-// What a row says about its worst run: the caveats, a near miss and the cause.
+// Adds three details to a row of a review, once the row has its verdict. A row is one failure, such as "A broker crashes".
+//
+//   notes       what else a reader must know about the worst run, such as records that fail although no requirement says so.
+//   cause       why a requirement fails, and what decides the result, such as `request.timeout.ms 30 s`.
+//   near miss   for a row that holds, the limit that it comes closest to.
+//
+// The test of a row keeps only readings, so each detail repeats the worst run with its trace. Such a run is a
+// `CauseSubject`. A case is one timing of the row: a seed, and a start of the faults. The row's `main` measure is the one
+// that it is about, such as its most serious failure or its longest wait.
 
+import type { Reading } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { asSentence, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
@@ -25,179 +34,231 @@ import { resumable } from './resumable.ts'
 import { labReviewOf } from './rows.ts'
 import type { RowCause, RowTest, WorstRun } from './rowTest.ts'
 
-/** The search for the main cause of a failing row may take this many events. Any search may take this many trials. */
+/** The search for the main cause of a failing row may simulate this many events. */
 const CAUSE_EVENTS = 1_000_000
-const LEAST_CAUSE_RUNS = 12
+/** Any search for a cause may take this many trials, however large they are. */
+const MIN_CAUSE_TRIALS = 12
+/** A cause is also tried in this many other cases, to tell a real effect from luck. */
 const OTHER_CASES = 2
 
-/** A case of a row, as the analysis of causes needs it. Undefined if the run reaches a limit. */
-export function* subjectOfRow(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
-  const trial = { ...cases.trialOf(where), withTrace: true }
-  const [{ events, measured: base }] = yield [trial]
-  if (!base?.trace) return undefined
-  const length = { until: base.isSettled ? trial.plan.until : base.until, extend: base.isSettled }
-  const scenario = cases.shown(where)
-  const subject = subjectOfTrial({ index: 0, scenario, measure, base, length, trace: base.trace, cost: events })
-  return { ...subject, repeats: !base.isSettled && !subject.isTime }
-}
-
-/** `cases` are those of the subject's row. A few others with the same problem tell a real effect from luck. */
-export function* explain(cases: Cases, subject: CauseSubject, events = 0): Experiment<Explanation> {
-  const { model, scenario } = cases
-  const tester = new Tester(model, subject.length, subject.cost, Math.max(LEAST_CAUSE_RUNS * subject.cost, events))
-  const others = cases.first(OTHER_CASES)
-  const results = yield others.map((each) => cases.trialOf(each))
-  const samples = others.flatMap((each, index) => {
-    const { readings = {} } = results[index].measured ?? {}
-    const [here, worst] = [readings, subject.base.readings].map((all) => all[subject.measure]?.value ?? 0)
-    return 2 * here >= worst
-      ? { ...each, index, readings, arrange: (changed: Scenario) => cases.arranged(each, changed) }
-      : []
-  })
-  // A timeout of 15 s would shorten a pause of 25 s, but one of 30 s does not end it.
-  const all = candidatesOf(model, subject)
-  const suspects = all.suspects.filter((input) => !all.unexpired.includes(input))
-  return explanationOf(model, subject, yield* findCause(subject, tester, { scenario, samples }, { ...all, suspects }))
-}
-
-/**
- * The test whose runs give a row its notes and its cause. A copy with about the same results uses those of its original, so
- * today's are not tested again for each proposal.
- */
-function explainedTestOf(test: RowTest): RowTest {
-  const { original, main, scenario } = test
-  const isAlike = ([id, { reading }]: [string, WorstRun]): boolean => {
-    const was = original?.worst.get(id)?.reading
-    if (!was || original?.statusFor(id) !== test.statusFor(id)) return false
-    // A note can have the number of records.
-    if (reading.noun && reading.severity === 'failure') return was.value === reading.value
-    return id !== main || compareReadings(labOf(scenario).measures[id], was, reading, thresholds.sameCase) === 'same'
-  }
-  return original && original.main === main && [...test.worst].every(isAlike) ? original : test
-}
-
-const stepsOfDetails = memoize((test: RowTest) => ({
-  notes: resumable(function* () {
-    test.notes = yield* notesOf(test)
+/** The work for each detail of a test. It runs only once, however many callers ask for it. */
+const detailWorkOf = memoize((test: RowTest) => ({
+  addNotes: resumable(function* () {
+    test.notes = yield* findNotes(test)
   }),
-  cause: resumable(function* () {
-    test.cause = yield* causeOf(test)
+  addCause: resumable(function* () {
+    test.cause = yield* findRowCause(test)
   }),
-  nearMiss: resumable(function* () {
-    test.nearMiss = yield* nearMissOf(test)
+  addNearMiss: resumable(function* () {
+    test.nearMiss = yield* findNearMiss(test)
   }),
 }))
 
-/** The test must be final. Each detail is tested only once. */
-export const addNotes = (test: RowTest): Experiment<void> => stepsOfDetails(explainedTestOf(test)).notes()
-export const addNearMiss = (test: RowTest): Experiment<void> => stepsOfDetails(test).nearMiss()
-
-/** Adds the notes too, because both start from the same trace. */
-export const addCause = (test: RowTest): Experiment<unknown> =>
-  together([addNotes(test), stepsOfDetails(explainedTestOf(test)).cause()])
-
-function* mainSubjectOf({ cases, main, worstOfMain }: RowTest): Experiment<CauseSubject | undefined> {
-  return main && worstOfMain ? yield* subjectOfRow(cases, worstOfMain.where, main) : undefined
+/** Stores the notes in a test, which must be final. */
+export function addNotes(test: RowTest): Experiment<void> {
+  return detailWorkOf(chooseTestToExplain(test)).addNotes()
 }
 
-function* notesOf(test: RowTest): Experiment<LabNote[]> {
-  const subject = yield* mainSubjectOf(test)
-  if (!subject) return []
-  const { scenario } = subject
-  const others = [...test.worst].flatMap(([id, { reading }]) =>
-    reading.severity === 'failure' && reading.noun && test.statusFor(id) === undefined && !test.failure.measures
-      ? describeUnrequired(scenario, id, reading)
-      : [],
-  )
-  return [
-    ...asNotes([...others, ...labReviewOf(scenario).caveatsAbout(scenario)]),
-    ...(yield* labNotesOf(test, subject)),
-  ]
+/** Stores the cause in a final test. It adds the notes too, because both start from the same trace. */
+export function addCause(test: RowTest): Experiment<unknown> {
+  return together([addNotes(test), detailWorkOf(chooseTestToExplain(test)).addCause()])
 }
 
-function* causeOf(test: RowTest): Experiment<RowCause> {
-  const { cases, worstOfMain: worst } = test
-  const isNotable = worst && (test.statusFor() === 'fails' || worst.reading.value >= NOTICED_MS)
-  const subject = isNotable && (yield* mainSubjectOf(test))
-  if (!worst || !subject) return { why: new Map() }
-  const explanation = yield* explain(cases, subject, test.statusFor() === 'fails' ? CAUSE_EVENTS : 0)
-  const decider =
-    decidingInputOfRule(test) ?? lackIn(cases.model, subject, explanation) ?? explanation.decidingInputs.at(0)
-  const why = new Map<string, string>()
-  // A rule can fail a requirement whose measure is 0 in each run. No run shows a cause then.
-  if (test.statusFor() === 'fails' && worst.reading.value > 0)
-    why.set(subject.measure, whyOf(cases.model, subject, explanation))
-  for (const [id, { where, reading }] of test.worst) {
-    const needsCause = test.statusFor(id) === 'fails' && reading.value > 0 && !why.has(id)
-    const other = needsCause && (yield* subjectOfRow(cases, where, id))
-    if (other) why.set(id, whyOf(cases.model, other, yield* explain(cases, other)))
+/** Stores the near miss in a final test. */
+export function addNearMiss(test: RowTest): Experiment<void> {
+  return detailWorkOf(test).addNearMiss()
+}
+
+/**
+ * Returns the test whose runs give a row its notes and its cause. Each proposal is compared with a copy of today's test.
+ * A copy with about the same results uses the details of its original, so that they are not tested again each time.
+ */
+function chooseTestToExplain(test: RowTest): RowTest {
+  const { original, main: mainMeasure, scenario } = test
+  if (!original || original.main !== mainMeasure) return test
+
+  const isAsInOriginal = (id: string, { reading }: WorstRun): boolean => {
+    const originalReading = original.worst.get(id)?.reading
+    if (!originalReading || original.statusFor(id) !== test.statusFor(id)) return false
+    // A note can have the number of records.
+    if (isCountOfFailures(reading)) return originalReading.value === reading.value
+    if (id !== mainMeasure) return true
+    return compareReadings(labOf(scenario).measures[id], originalReading, reading, thresholds.sameCase) === 'same'
   }
-  return { why: withoutRepeats(why), decidedBy: decider && nameDecidingInput(decider) }
+  return [...test.worst].every(([id, worstRun]) => isAsInOriginal(id, worstRun)) ? original : test
 }
 
-/** The smallest margin among the cases with the longest waits. */
-function* nearMissOf(test: RowTest): Experiment<NearMiss | undefined> {
-  if (test.statusFor() !== 'holds') return undefined
-  const { cases, scenario, worst } = test
-  const required = test.required.map(({ id }) => id)
-  // If the requirements can be tested without consumers, a stop of reads cannot bring them closer to a limit.
-  const hasShortcut = (ids: readonly string[]): boolean => cases.model.shortcutFor?.(scenario, ids) !== undefined
-  const waits = labReviewOf(scenario).waits.filter((id) => !hasShortcut(required) || hasShortcut([id]))
-  const longest = waits.flatMap((id) => worst.get(id) ?? []).filter(({ reading }) => reading.value >= NOTICED_MS)
-  const known = [...worst.values()].map(({ readings }) => readings)
-  const found = (yield* together(longest.map(({ where }) => nearMissesOf(cases, where, known, required)))).flat()
-  return found.filter(({ key }) => key === found[0].key).sort((a, b) => a.margin - b.margin)[0]
+/** Only a count has a noun, such as `record`. */
+function isCountOfFailures(reading: Reading): boolean {
+  return Boolean(reading.noun) && reading.severity === 'failure'
 }
 
-/** A wait and the records that fail in it have one cause. Both get the text that says more, so a row has it once. */
-function withoutRepeats(why: ReadonlyMap<string, string>): Map<string, string> {
-  const texts = [...why.values()].sort((a, b) => b.length - a.length)
-  return new Map([...why].map(([id, text]) => [id, texts.find((other) => other.includes(text)) ?? text]))
+/** Runs one case of a row with its trace, as the analysis of causes needs it. Returns undefined if the run reaches a limit. */
+export function* subjectOfRow(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
+  const trial = { ...cases.trialOf(where), withTrace: true }
+  const [{ events, measured }] = yield [trial]
+  if (!measured?.trace) return undefined
+  const { trace, isSettled } = measured
+  const length = { until: isSettled ? trial.plan.until : measured.until, extend: isSettled }
+  const scenario = cases.shown(where)
+  const subject = subjectOfTrial({ index: 0, scenario, measure, base: measured, length, trace, cost: events })
+  return { ...subject, repeats: !isSettled && !subject.isTime }
+}
+
+function* traceMainRun({ cases, main, worstOfMain }: RowTest): Experiment<CauseSubject | undefined> {
+  if (!main || !worstOfMain) return undefined
+  return yield* subjectOfRow(cases, worstOfMain.where, main)
+}
+
+function* findNotes(test: RowTest): Experiment<LabNote[]> {
+  const mainRun = yield* traceMainRun(test)
+  if (!mainRun) return []
+  const { scenario } = mainRun
+  const sentences: string[] = []
+  // A row that tests only some measures is expected to do other harm.
+  const testsAllMeasures = !test.failure.measures
+  for (const [id, { reading }] of test.worst) {
+    const isUnrequiredHarm = isCountOfFailures(reading) && test.statusFor(id) === undefined
+    if (isUnrequiredHarm && testsAllMeasures) sentences.push(describeUnrequired(scenario, id, reading))
+  }
+  sentences.push(...labReviewOf(scenario).caveatsAbout(scenario))
+  const labNotes = yield* findLabNotes(test, mainRun)
+  return [...asNotes(sentences), ...labNotes]
 }
 
 /**
- * What the cluster lacks in a wait without an end, unless the trials blame an input. Such runs are long, so the budget can
- * end before the faults are confirmed. The trace shows the lack in either case.
+ * Returns the lab's notes on a row's main run. Each figure of the row is from its own worst run. So if the main run loses
+ * no record and another one does, the notes about lost records are those of the other run.
  */
-function lackIn(model: LabModel, subject: CauseSubject, { cause }: Explanation): DecidingInput | undefined {
-  const { trace, scenario, measure, base } = subject
-  const isOpen = cause.kind === 'none' || (cause.kind === 'fault' && base.readings[measure]?.atLeast)
-  const text = isOpen && model.statements(trace, scenario, measure).at(0)?.lacking
-  return text ? { text } : undefined
-}
-
-/**
- * The lab's notes on a row's main run. Each figure of the row is from its own worst run. So if the main run loses no
- * record and another one does, the notes about lost records are those of the other run.
- */
-function* labNotesOf({ cases, worst }: RowTest, main: CauseSubject): Experiment<readonly LabNote[]> {
-  const notesIn = ({ trace, scenario }: CauseSubject): readonly LabNote[] =>
+function* findLabNotes({ cases, worst }: RowTest, mainRun: CauseSubject): Experiment<readonly LabNote[]> {
+  const readNotes = ({ trace, scenario }: CauseSubject): readonly LabNote[] =>
     cases.model.notes?.(trace, scenario, 0) ?? []
-  let notes = notesIn(main)
+  let notes = readNotes(mainRun)
   for (const [id, { reading, where }] of worst) {
-    if (reading.noun === undefined || reading.value === 0 || main.base.readings[id]?.value) continue
-    const other = yield* subjectOfRow(cases, where, id)
-    const isAbout = ({ counts = [] }: LabNote): boolean => counts.includes(id)
-    notes = [...notes.filter((note) => !isAbout(note)), ...(other ? notesIn(other).filter(isAbout) : [])]
+    const isCountAboveZero = reading.noun !== undefined && reading.value !== 0
+    const occursInMainRun = Boolean(mainRun.base.readings[id]?.value)
+    if (!isCountAboveZero || occursInMainRun) continue
+
+    const otherRun = yield* subjectOfRow(cases, where, id)
+    const isAboutCount = ({ counts = [] }: LabNote): boolean => counts.includes(id)
+    const notesAboutCount = otherRun ? readNotes(otherRun).filter(isAboutCount) : []
+    notes = [...notes.filter((note) => !isAboutCount(note)), ...notesAboutCount]
   }
   return notes
 }
 
-/** The setting of a rule that fails the main measure, although its worst run passes. */
-function decidingInputOfRule(test: RowTest): DecidingInput | undefined {
-  const doubts = test.required.flatMap(({ id }, n) => (id === test.main ? (test.tallyOf(n).worst.doubts ?? []) : []))
-  const key = doubts.find(({ cause }) => cause)?.cause
-  return key ? { key, value: String(settingValue(test.scenario, 0, key)?.value), text: '' } : undefined
+/** Returns what decides the row's main result, and a sentence about the cause of each measure that fails. */
+function* findRowCause(test: RowTest): Experiment<RowCause> {
+  const { cases, worstOfMain } = test
+  const isWorthExplaining = worstOfMain && (test.statusFor() === 'fails' || worstOfMain.reading.value >= NOTICED_MS)
+  if (!isWorthExplaining) return { why: new Map() }
+  const mainRun = yield* traceMainRun(test)
+  if (!mainRun) return { why: new Map() }
+
+  const explanation = yield* explain(cases, mainRun, test.statusFor() === 'fails' ? CAUSE_EVENTS : 0)
+  const decidingInput =
+    findSettingOfFailedRule(test) ??
+    findWhatClusterLacks(cases.model, mainRun, explanation) ??
+    explanation.decidingInputs.at(0)
+
+  const causeByMeasure = new Map<string, string>()
+  // A rule about the settings can fail a requirement whose measure is 0 in each run. No run shows a cause then.
+  if (test.statusFor() === 'fails' && worstOfMain.reading.value > 0)
+    causeByMeasure.set(mainRun.measure, describeCause(cases.model, mainRun, explanation))
+  for (const [id, { where, reading }] of test.worst) {
+    const needsCause = test.statusFor(id) === 'fails' && reading.value > 0 && !causeByMeasure.has(id)
+    if (!needsCause) continue
+    const otherRun = yield* subjectOfRow(cases, where, id)
+    if (!otherRun) continue
+    const otherExplanation = yield* explain(cases, otherRun)
+    causeByMeasure.set(id, describeCause(cases.model, otherRun, otherExplanation))
+  }
+  return { why: withoutRepeats(causeByMeasure), decidedBy: decidingInput && nameDecidingInput(decidingInput) }
 }
 
-/** Without a cause, the trace still shows what happens. */
-function whyOf(model: LabModel, { trace, scenario, measure }: CauseSubject, { cause, sentence }: Explanation): string {
-  const [seen] = cause.kind === 'none' ? model.statements(trace, scenario, measure) : []
-  return toPlainText(seen ? asSentence(seen.text) : sentence)
+/** Finds the cause of a run's result by trials with other values. `cases` are those of the run's row. */
+export function* explain(cases: Cases, subject: CauseSubject, allowedEvents = 0): Experiment<Explanation> {
+  const { model, scenario } = cases
+  const budgetEvents = Math.max(MIN_CAUSE_TRIALS * subject.cost, allowedEvents)
+  const tester = new Tester(model, subject.length, subject.cost, budgetEvents)
+
+  const otherCases = cases.first(OTHER_CASES)
+  const results = yield otherCases.map((where) => cases.trialOf(where))
+  const otherRuns = otherCases.map((where, index) => ({
+    ...where,
+    index,
+    readings: results[index].measured?.readings ?? {},
+    arrange: (changed: Scenario) => cases.arranged(where, changed),
+  }))
+  // Another run has the same problem if it has at least half the worst value.
+  const worstValue = subject.base.readings[subject.measure]?.value ?? 0
+  const samples = otherRuns.filter(({ readings }) => 2 * (readings[subject.measure]?.value ?? 0) >= worstValue)
+
+  // A timeout that has not expired is no suspect. One of 15 s would shorten a pause of 25 s, but one of 30 s does not end it.
+  const candidates = candidatesOf(model, subject)
+  const suspects = candidates.suspects.filter((input) => !candidates.unexpired.includes(input))
+  const cause = yield* findCause(subject, tester, { scenario, samples }, { ...candidates, suspects })
+  return explanationOf(model, subject, cause)
 }
 
-/** The producer and the consumers have settings with the same name. */
-function nameDecidingInput(decider: DecidingInput): RichText {
-  const isOfConsumers = decider.key !== undefined && withoutPrefix(decider.key) !== decider.key
-  return [...describeDecidingInput(withKafkaKey(decider)), ...(isOfConsumers ? [' (consumers)'] : [])]
+/** Returns the setting because of which a rule fails the main measure, although its worst run passes. */
+function findSettingOfFailedRule(test: RowTest): DecidingInput | undefined {
+  for (const [index, requirement] of test.required.entries()) {
+    if (requirement.id !== test.main) continue
+    const key = test.tallyOf(index).worst.doubts?.find((doubt) => doubt.cause)?.cause
+    if (key) return { key, value: String(settingValue(test.scenario, 0, key)?.value), text: '' }
+  }
+  return undefined
+}
+
+/**
+ * Returns what the cluster lacks in a wait without an end, unless the trials blame an input. Such runs are long, so the
+ * budget can end before the faults are confirmed as the cause. The trace shows the lack in either case.
+ */
+function findWhatClusterLacks(model: LabModel, run: CauseSubject, { cause }: Explanation): DecidingInput | undefined {
+  const { trace, scenario, measure, base } = run
+  const isEndlessAfterFault = cause.kind === 'fault' && base.readings[measure]?.atLeast
+  if (cause.kind !== 'none' && !isEndlessAfterFault) return undefined
+  const text = model.statements(trace, scenario, measure).at(0)?.lacking
+  return text ? { text } : undefined
+}
+
+/** Returns the sentence about a cause. If the trials found none, it says what the trace shows. */
+function describeCause(model: LabModel, run: CauseSubject, { cause, sentence }: Explanation): string {
+  if (cause.kind !== 'none') return toPlainText(sentence)
+  const [observation] = model.statements(run.trace, run.scenario, run.measure)
+  return toPlainText(observation ? asSentence(observation.text) : sentence)
+}
+
+/** A wait and the records that fail in it have one cause. Both get the text that says more, so a row has it once. */
+function withoutRepeats(causeByMeasure: ReadonlyMap<string, string>): Map<string, string> {
+  const longestFirst = [...causeByMeasure.values()].sort((a, b) => b.length - a.length)
+  const merged = new Map<string, string>()
+  for (const [id, text] of causeByMeasure) merged.set(id, longestFirst.find((other) => other.includes(text)) ?? text)
+  return merged
+}
+
+/** The producer and the consumers have settings with the same name, so one of the consumers says whose it is. */
+function nameDecidingInput(input: DecidingInput): RichText {
+  const name = describeDecidingInput(withKafkaKey(input))
+  const isOfConsumers = input.key !== undefined && withoutPrefix(input.key) !== input.key
+  return isOfConsumers ? [...name, ' (consumers)'] : name
+}
+
+/** Looks for near misses in the cases with the longest waits. Returns the smallest margin of the first setting found. */
+function* findNearMiss(test: RowTest): Experiment<NearMiss | undefined> {
+  if (test.statusFor() !== 'holds') return undefined
+  const { cases, scenario, worst } = test
+  const requiredIds = test.required.map(({ id }) => id)
+  // If the requirements can be tested without consumers, a stop of reads cannot bring them closer to a limit.
+  const hasShortcut = (ids: readonly string[]): boolean => cases.model.shortcutFor?.(scenario, ids) !== undefined
+  const waitIds = labReviewOf(scenario).waits.filter((id) => !hasShortcut(requiredIds) || hasShortcut([id]))
+  const worstWaits = waitIds.map((id) => worst.get(id)).filter((run) => run !== undefined)
+  const longWaits = worstWaits.filter(({ reading }) => reading.value >= NOTICED_MS)
+
+  const knownReadings = [...worst.values()].map(({ readings }) => readings)
+  const searches = longWaits.map(({ where }) => nearMissesOf(cases, where, knownReadings, requiredIds))
+  const nearMisses = (yield* together(searches)).flat()
+  const ofFirstSetting = nearMisses.filter(({ key }) => key === nearMisses[0].key)
+  return ofFirstSetting.sort((a, b) => a.margin - b.margin).at(0)
 }

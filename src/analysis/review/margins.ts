@@ -1,7 +1,14 @@
-// Finds the requirements that tested changes meet with too little to spare.
+// Finds the requirements that the proposed changes meet with too little to spare, so that the search can do better.
+// For example, a shorter lag time ends a stall after 14.9 s, and records fail after 15 s. Each run passes, but a slightly
+// longer stall would not.
+//
+// A need is one requirement in one row (one failure) of the review. A deadline is a setting that lets records wait for
+// longer, such as `delivery.timeout.ms`. A probe checks a need quickly, by repeating only the worst known cases of its
+// row. In each function, `tests` has the tests with the changes by row, and can lack some.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { RowRequirement } from '../causes/probes.ts'
 import {
   AIMED_SHARE,
@@ -14,77 +21,108 @@ import {
   withoutMargin,
 } from '../causes/valueSearch.ts'
 import { MARGIN } from '../results/remedy.ts'
+import type { Case } from '../trials/cases.ts'
 import { isSameCase } from '../trials/compare.ts'
 import { labReviewOf } from './rows.ts'
-import type { RowTest } from './rowTest.ts'
+import type { RowTest, WorstRun } from './rowTest.ts'
 
-/** A larger buffer also lets records wait for longer, but has no length. */
-const isDeadline = (candidate: Candidate): boolean =>
-  candidate.remedy.isDeadline === true && stepOf(candidate).input.bounds?.unit === 'ms'
+type TestsByRow = readonly (RowTest | undefined)[]
 
-/** Whether a wait stays within its required limit, but not within the share of it that the search aims for. */
-export function isBarelyMet(
-  { index, requirement: { measure, operator, limit } }: RowRequirement,
-  test: RowTest | undefined,
-): boolean {
-  const isLimit = measure.unit === 'ms' && operator.startsWith('<')
-  return isLimit && test?.statusAt(index) === 'holds' && test.tallyOf(index).most > AIMED_SHARE * limit
+const NOTE_ON_MARGIN = 'With the other changes alone, this deadline has less than a fifth of its length to spare.'
+
+/** Returns whether a wait stays within its required limit, but not within the share of it that the search aims for. */
+export function isBarelyMet({ index, requirement }: RowRequirement, test: RowTest | undefined): boolean {
+  const limitsWait = requirement.measure.unit === 'ms' && requirement.operator.startsWith('<')
+  if (!limitsWait || test?.statusAt(index) !== 'holds') return false
+  const longestWaitMs = test.tallyOf(index).most
+  return longestWaitMs > AIMED_SHARE * requirement.limit
 }
 
 /**
- * Returns the requirements of each row that are met, but would fail if the chosen deadlines were a fifth shorter. `tests` are by row.
+ * Returns the needs that are met, but would fail if the chosen deadlines were a fifth shorter.
  *
  * A count of failed records is 0 in each run that holds, so it does not tell which run came closest. The run with the
- * longest outage is used instead. Its case is added to the probes of the search, and a case that they already have is not reported again.
+ * longest outage is used instead. Its case is added to the probes of the search. A case that they already have is not
+ * reported again.
  */
-export function* probeDeadlines(
-  search: ValueSearch,
-  tests: readonly (RowTest | undefined)[],
-): Experiment<RowRequirement[]> {
+export function* probeDeadlines(search: ValueSearch, tests: TestsByRow): Experiment<RowRequirement[]> {
   const { probes, chosen, system } = search
   const deadlines = chosen.filter(({ candidate }) => isDeadline(candidate))
-  const [outage] = labReviewOf(system).waits
-  const suspects = probes.needs.flatMap((need) => {
-    const worst = tests[need.row]?.worst.get(outage)
-    if (!worst || tests[need.row]?.statusAt(need.index) === 'fails') return []
-    // A record also waits for the backlog before it, so an outage of half the deadline can be too long.
-    const isNear = ({ candidate, change }: Chosen): boolean =>
-      Boolean(candidate.remedy.avoids?.includes(need.requirement.id)) &&
-      2 * worst.reading.value > Number(change.settings[0].to)
-    const isNew = !probes.cases[need.row].some((each) => isSameCase(each, worst.where))
-    return isNew && deadlines.some(isNear) ? { need, where: worst.where } : []
-  })
+
+  const suspects: { need: RowRequirement; where: Case }[] = []
+  for (const need of probes.needs) {
+    const test = tests[need.row]
+    const outage = findLongestOutage(system, test)
+    if (!outage || test?.statusAt(need.index) === 'fails') continue
+    const isKnownCase = probes.cases[need.row].some((known) => isSameCase(known, outage.where))
+    if (isKnownCase) continue
+    const isNearDeadline = deadlines.some((deadline) => mayBeTooShort(deadline, need, outage.reading.value))
+    if (isNearDeadline) suspects.push({ need, where: outage.where })
+  }
   for (const { need, where } of suspects) probes.add(need.row, where)
-  const needs = suspects.map(({ need }) => need)
-  const shorter = search.systemWith(chosen.map((each) => (deadlines.includes(each) ? withoutMargin(each) : each)))
-  if (configRejectionsOf(shorter).length > 0) return []
-  const probed = yield* probes.probe(shorter, needs)
-  return needs.filter((_, n) => !probed[n].isMet)
+
+  const tighterChanges = chosen.map((change) => (deadlines.includes(change) ? withoutMargin(change) : change))
+  const tighterSystem = search.systemWith(tighterChanges)
+  if (configRejectionsOf(tighterSystem).length > 0) return []
+  const suspectNeeds = suspects.map(({ need }) => need)
+  const results = yield* probes.probe(tighterSystem, suspectNeeds)
+  return suspectNeeds.filter((_, index) => !results[index].isMet)
+}
+
+/** A record also waits for the backlog before it, so an outage of half the deadline can be too long. */
+function mayBeTooShort(deadline: Chosen, need: RowRequirement, outageMs: number): boolean {
+  if (!canFix(deadline.candidate, need)) return false
+  const deadlineMs = Number(deadline.change.settings[0].to)
+  return 2 * outageMs > deadlineMs
 }
 
 /**
- * A longer deadline, if other changes make a need of `failing` hold with less than a fifth of today's deadline to spare. For
- * example, a shorter lag time ends a stall after 14.9 s, and records fail after 15 s. `tests` are by row.
+ * Returns a longer deadline as a further change, if the other changes make one of `failingNeeds` hold with less than a
+ * fifth of today's deadline to spare.
  */
 export function deadlineForMargin(
-  search: ValueSearch,
-  failing: readonly RowRequirement[],
-  tests: readonly (RowTest | undefined)[],
+  { probes, system, chosen }: ValueSearch,
+  failingNeeds: readonly RowRequirement[],
+  tests: TestsByRow,
 ): Chosen | undefined {
-  const { probes, system, chosen } = search
-  const deadline = candidatesIn(probes.model, system).find((each) => isDeadline(each) && !each.remedy.isLastResort)
-  if (!deadline || stepsOf(chosen).some(({ id }) => id === stepOf(deadline).id)) return undefined
-  const neededFor = ({ row }: RowRequirement): number =>
-    MARGIN * (tests[row]?.worst.get(labReviewOf(system).waits[0])?.reading.value ?? 0)
-  const [need] = failing
-    .filter(
-      ({ row, index, requirement }) =>
-        deadline.remedy.avoids?.includes(requirement.id) && tests[row]?.statusAt(index) === 'holds',
-    )
-    .sort((a, b) => neededFor(b) - neededFor(a))
-  if (!need || neededFor(need) <= Number(stepOf(deadline).from)) return undefined
-  const change = deadline.changes.find(({ settings: [{ to }] }) => Number(to) >= neededFor(need))
-  const noteFor = (): string =>
-    'With the other changes alone, this deadline has less than a fifth of its length to spare.'
-  return change && { candidate: { ...deadline, remedy: { ...deadline.remedy, noteFor } }, change, need }
+  const candidates = candidatesIn(probes.model, system)
+  const deadline = candidates.find((candidate) => isDeadline(candidate) && !candidate.remedy.isLastResort)
+  if (!deadline) return undefined
+  const setting = stepOf(deadline)
+  const isAlreadyChanged = stepsOf(chosen).some(({ id }) => id === setting.id)
+  if (isAlreadyChanged) return undefined
+
+  function safeDeadlineMsFor(need: RowRequirement): number {
+    const outageMs = findLongestOutage(system, tests[need.row])?.reading.value ?? 0
+    return MARGIN * outageMs
+  }
+  const fixedNeeds = failingNeeds.filter(
+    (need) => canFix(deadline, need) && tests[need.row]?.statusAt(need.index) === 'holds',
+  )
+  const [tightestNeed] = fixedNeeds.sort((a, b) => safeDeadlineMsFor(b) - safeDeadlineMsFor(a))
+  if (!tightestNeed) return undefined
+  const safeDeadlineMs = safeDeadlineMsFor(tightestNeed)
+  const todaysDeadlineMs = Number(setting.from)
+  if (safeDeadlineMs <= todaysDeadlineMs) return undefined
+
+  // The smallest change comes first.
+  const change = deadline.changes.find(({ settings }) => Number(settings[0].to) >= safeDeadlineMs)
+  if (!change) return undefined
+  const remedy = { ...deadline.remedy, noteFor: () => NOTE_ON_MARGIN }
+  return { candidate: { ...deadline, remedy }, change, need: tightestNeed }
+}
+
+/** Returns the run of a row in which writes stop for longest. That is the first of the lab's waits. */
+function findLongestOutage(system: Scenario, test: RowTest | undefined): WorstRun | undefined {
+  const [outageId] = labReviewOf(system).waits
+  return test?.worst.get(outageId)
+}
+
+/** A larger buffer also lets records wait for longer, but it is not a time. */
+function isDeadline(candidate: Candidate): boolean {
+  return candidate.remedy.isDeadline === true && stepOf(candidate).input.bounds?.unit === 'ms'
+}
+
+function canFix({ remedy }: Candidate, { requirement }: RowRequirement): boolean {
+  return remedy.avoids?.includes(requirement.id) ?? false
 }

@@ -1,101 +1,94 @@
-// The first 2 lines of a review in the page: what goes wrong and what fixes it, and the longest stop that has no requirement.
+// Writes the first two lines of a review in the page. The first says what goes wrong and what fixes it. The second names
+// the longest stop that no requirement limits, because the verdict says nothing about it:
+//
+//   Records fail in 2 of 12 failures. 1 change fixes both
+//   Reads stop for up to 48 s if a consumer crashes.
+//
+// A row is one failure with its verdict. `variant.rows` are today's, and the rows with the proposed changes have the
+// same order. A row holds "only in part" if its runs miss a requirement that it does not count.
 
+import type { Measure, Reading } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, lowerFirst } from '../../base/core/text/grammar.ts'
 import { joinRichText, type RichText, strong, type TextPiece } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { NOTICED_MS } from '../trials/fix.ts'
-import { describeLostVerdicts, describeVariant, failuresAmong, holdsInPart, unmetPremiseOf } from './headline.ts'
 import { labReviewOf } from './rows.ts'
 import { changedRowsOf, hasArrow } from './shownRows.ts'
-import type { Changes, FailureResult, Review, VariantReview } from './types.ts'
+import type { Changes, Failure, FailureResult, Review, VariantReview } from './types.ts'
+import { describeLostVerdicts, describeVariant, failuresAmong, holdsInPart, unmetPremiseOf } from './variantVerdict.ts'
 import { conditionOf, limitAmong, requiredIn, verdictOf } from './words.ts'
-
-const fails = (row: FailureResult): boolean => verdictOf(row) === 'fails'
 
 /** A headline names this many kinds of harm. */
 const MAX_HARMS = 3
-
-/** `records are lost or fail`, `records fail or writes stop too long`. */
-function describeHarms(system: Scenario, rows: readonly FailureResult[]): string {
-  const harms = Object.entries(labOf(system).measures)
-    .sort(([, a], [, b]) => Number(!a.isLoss) - Number(!b.isLoss))
-    .flatMap(([id, { harm, isLoss, isClause, column }]) => {
-      const failing = rows.flatMap(({ outcomes }) => (outcomes[id]?.status === 'fails' ? outcomes[id] : []))
-      if (failing.length === 0) return []
-      // A rule says only that the harm is possible.
-      if (failing.some(({ failsByRule }) => failsByRule))
-        return isLoss && harm ? harm.replace(' are ', ' be ').replace(' ', ' can ') : `“${column}” can miss its limit`
-      return isClause ? `${lowerFirst(column)} too long` : (harm ?? `“${column}” misses its limit`)
-    })
-  if (harms.length === 0) return 'a requirement is missed'
-  const named = harms.length > MAX_HARMS ? [...harms.slice(0, MAX_HARMS - 1), 'other limits are missed'] : harms
-  return named
-    .map((text, n) => (named[n - 1]?.startsWith('records ') ? text.replace(/^records /, '') : text))
-    .join(' or ')
-}
-
 /** A longer title, such as that of several faults of the user's own, would not fit into a headline. */
 const MAX_TITLE_LENGTH = 45
 
-const isNameable = (rows: readonly FailureResult[]): boolean =>
-  rows.length === 1 && rows[0].failure.title.length <= MAX_TITLE_LENGTH
+const fails = (row: FailureResult): boolean => verdictOf(row) === 'fails'
 
-/** `if a follower stalls`, or `in 2 other failures`. */
-const describeOthers = (rows: readonly FailureResult[]): string =>
-  isNameable(rows) ? conditionOf(rows[0].failure) : `in ${formatCount(rows.length, 'other failure')}`
-
-/** Returns what follows "fixes": `that`, `both`, `all 5` or `6 of them, and 1 only in part`. At least 1 of the rows holds. */
-function describeShare(needed: readonly FailureResult[]): string {
-  const inPart = needed.filter(holdsInPart).length
-  const inFull = needed.filter((row) => verdictOf(row) === 'holds').length - inPart
-  if (needed.length === 1) return inPart > 0 ? 'that only in part' : 'that'
-  if (inFull === 0) return `${inPart} of them only in part`
-  if (inPart > 0) return `${inFull} of them, and ${inPart} only in part`
-  if (inFull < needed.length) return `${inFull} of them`
-  return inFull === 2 ? 'both' : `all ${inFull}`
+/** Returns the first line, with a sentence for each variant. The failures and the changes are bold. */
+export function shortHeadlineOf({ variants }: Review): RichText {
+  const sentences = variants.map((variant): RichText => {
+    const name = variants.length > 1 ? variant.name : undefined
+    const hasFailingRuns =
+      variant.rejection === undefined && variant.rows.some(fails) && !unmetPremiseOf(variant.system)
+    if (hasFailingRuns) return describeFailingVariant(variant, name)
+    if (variant.isTesting.today) return [`Reviewing ${name ?? 'the system'}`]
+    return [`${name ?? 'It'} `, ...describeVariant(variant, 'your')]
+  })
+  return joinRichText(sentences, '. ')
 }
 
-/** Returns what the changes do for the rows that fail today. `needed` has those rows with the changes. */
-function describeGain(needed: readonly FailureResult[], isPlural: boolean): string {
-  const verdicts = needed.map(verdictOf)
-  if (verdicts.includes('holds')) return `${isPlural ? 'fix' : 'fixes'} ${describeShare(needed)}`
-  if (verdicts.includes('not tested')) return 'could not be tested in full'
-  return `${isPlural ? 'do' : 'does'} not fix that`
+/** Returns a text such as `Records fail in 2 of 12 failures so far. 1 change fixes both`. */
+function describeFailingVariant(variant: VariantReview, variantName: string | undefined): RichText {
+  const { system, rows, isTesting } = variant
+  const failingWithoutFault = rows.filter((row) => fails(row) && row.failure.faults.length === 0)
+  const failsWithoutFault = failingWithoutFault.length > 0
+
+  const harms = `${describeHarms(system, failsWithoutFault ? failingWithoutFault : rows)} `
+  const start = variantName ? `${variantName}: ${harms}` : capitalize(harms)
+  const extent = failsWithoutFault ? [strong('even without a failure')] : describeExtent(variant)
+  const hasSaidSoFar = !failsWithoutFault && isTesting.today
+  return [start, ...extent, ...describeFix(variant, hasSaidSoFar)].filter((piece) => piece !== '')
 }
 
-/** `Your change`, or the number of those that the review proposes. */
-function nameOfChanges({ isOwn, proposal }: Changes): string {
-  if (!isOwn) return formatCount(proposal.length, 'change')
-  return proposal.length > 1 ? 'Your changes' : 'Your change'
+/** Returns what goes wrong in these rows: `records are lost or fail`, or `records fail or writes stop too long`. */
+function describeHarms(system: Scenario, rows: readonly FailureResult[]): string {
+  const measures = Object.entries(labOf(system).measures)
+  const losses = measures.filter(([, measure]) => measure.isLoss)
+  const others = measures.filter(([, measure]) => !measure.isLoss)
+  const harms: string[] = []
+  for (const [id, measure] of [...losses, ...others]) {
+    const failingOutcomes = rows.map(({ outcomes }) => outcomes[id]).filter((outcome) => outcome?.status === 'fails')
+    if (failingOutcomes.length === 0) continue
+    // A rule about the settings says only that the harm is possible. No run has shown it.
+    const isOnlyPossible = failingOutcomes.some((outcome) => outcome?.failsByRule)
+    harms.push(isOnlyPossible ? describePossibleHarm(measure) : describeHarm(measure))
+  }
+  if (harms.length === 0) return 'a requirement is missed'
+  if (harms.length <= MAX_HARMS) return joinHarms(harms)
+  return joinHarms([...harms.slice(0, MAX_HARMS - 1), 'other limits are missed'])
 }
 
-/** `. 1 change fixes both`. Empty until the rows that fail today have their verdicts with the changes. */
-function describeFix(variant: VariantReview, followsSoFar: boolean): RichText {
-  const { rows, changes, isTesting } = variant
-  const after = changedRowsOf(variant)
-  if (!changes || !after) return []
-  const needed = after.filter((_, n) => fails(rows[n]))
-  if (needed.some((row) => verdictOf(row) === 'testing')) return []
-  const isPlural = changes.proposal.length > 1
-  const broken = after.filter((row, n) => fails(row) && verdictOf(rows[n]) !== 'testing' && !fails(rows[n]))
-  // A row with a warning has such a run today too, so the changes do not break it.
-  const isBlamed = after.every((row, n) => !fails(row) || !rows[n].warning)
-  const othersInPart = after.filter((row) => holdsInPart(row) && !needed.includes(row))
-  const isGood = broken.length === 0 && needed.every((row) => verdictOf(row) === 'holds')
-  const pieces: TextPiece[] = [
-    '. ',
-    { as: 'strong', isGood, text: nameOfChanges(changes) },
-    ` ${describeGain(needed, isPlural)}`,
-    ...describeLostVerdicts(rows, after),
-    isTesting.changes && !followsSoFar ? ' so far' : '',
-  ]
-  if (broken.length > 0 && isBlamed)
-    pieces.push(`. ${isPlural ? 'They cause' : 'It causes'} a new problem ${describeOthers(broken)}`)
-  if (broken.length > 0 && !isBlamed) pieces.push(`. A further test finds a problem ${describeOthers(broken)}`)
-  if (othersInPart.length > 0) pieces.push(`. The requirements hold only in part ${describeOthers(othersInPart)}`)
-  return pieces
+function describeHarm({ harm, isClause, column }: Measure): string {
+  if (isClause) return `${lowerFirst(column)} too long`
+  return harm ?? `“${column}” misses its limit`
+}
+
+/** Turns `records are lost` into `records can be lost`, and `records fail` into `records can fail`. */
+function describePossibleHarm({ harm, isLoss, column }: Measure): string {
+  if (isLoss && harm) return harm.replace(' are ', ' be ').replace(' ', ' can ')
+  return `“${column}” can miss its limit`
+}
+
+/** Joins clauses with "or", without repeating their subject: `records are lost or fail`. */
+function joinHarms(harms: readonly string[]): string {
+  const clauses = harms.map((harm, index) => {
+    const followsRecords = index > 0 && harms[index - 1].startsWith('records ')
+    return followsRecords ? harm.replace(/^records /, '') : harm
+  })
+  return clauses.join(' or ')
 }
 
 /** Returns where the harm occurs: `if a follower stalls`, or `in 2 of 12 failures so far`. */
@@ -103,72 +96,125 @@ function describeExtent({ rows, isTesting }: VariantReview): RichText {
   const failures = failuresAmong(rows)
   const failing = failures.filter(fails)
   const untested = rows.filter((row) => verdictOf(row) === 'not tested').length
-  const rest = untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : ''
-  if (isNameable(failing) && !isTesting.today) return [strong(conditionOf(failing[0].failure)), rest]
+  const untestedRemark = untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : ''
+  if (canBeNamed(failing) && !isTesting.today) return [strong(conditionOf(failing[0].failure)), untestedRemark]
   const noun = failures.length > 1 ? ' failures' : ' failure'
-  return ['in ', strong(`${failing.length} of ${failures.length}`), noun, isTesting.today ? ' so far' : '', rest]
+  const soFar = isTesting.today ? ' so far' : ''
+  return ['in ', strong(`${failing.length} of ${failures.length}`), noun, soFar, untestedRemark]
 }
 
-/** `records fail in 2 of 12 failures so far. 1 change fixes both`. */
-function describeFailing(variant: VariantReview): RichText {
-  const { system, rows, isTesting } = variant
-  const failingWithoutFault = rows.filter((row) => fails(row) && row.failure.faults.length === 0)
-  const pieces =
-    failingWithoutFault.length > 0
-      ? [
-          `${describeHarms(system, failingWithoutFault)} `,
-          strong('even without a failure'),
-          ...describeFix(variant, false),
-        ]
-      : [`${describeHarms(system, rows)} `, ...describeExtent(variant), ...describeFix(variant, isTesting.today)]
-  return pieces.filter(Boolean)
-}
+/** Returns a text such as `. 1 change fixes both`. It is empty until the rows that fail today have their new verdicts. */
+function describeFix(variant: VariantReview, hasSaidSoFar: boolean): RichText {
+  const { rows: todayRows, changes, isTesting } = variant
+  const changedRows = changedRowsOf(variant)
+  if (!changes || !changedRows) return []
+  const rowsToFix = changedRows.filter((_, index) => fails(todayRows[index]))
+  if (rowsToFix.some((row) => verdictOf(row) === 'testing')) return []
 
-/** The failures and the changes are bold. */
-export function shortHeadlineOf({ variants }: Review): RichText {
-  const sentences = variants.map((variant): RichText => {
-    const name = variants.length > 1 ? variant.name : undefined
-    if (variant.rejection === undefined && variant.rows.some(fails) && !unmetPremiseOf(variant.system)) {
-      const [harms, ...rest] = describeFailing(variant)
-      return [name ? `${name}: ${harms}` : capitalize(String(harms)), ...rest]
-    }
-    return variant.isTesting.today
-      ? [`Reviewing ${name ?? 'the system'}`]
-      : [`${name ?? 'It'} `, ...describeVariant(variant, 'your')]
+  const newlyFailing = changedRows.filter((row, index) => {
+    const verdictToday = verdictOf(todayRows[index])
+    return fails(row) && verdictToday !== 'testing' && verdictToday !== 'fails'
   })
-  return joinRichText(sentences, '. ')
+  const isPlural = changes.proposal.length > 1
+  const isGood = newlyFailing.length === 0 && rowsToFix.every((row) => verdictOf(row) === 'holds')
+  const pieces: TextPiece[] = [
+    '. ',
+    { as: 'strong', isGood, text: nameChanges(changes) },
+    ` ${describeGain(rowsToFix, isPlural)}`,
+    ...describeLostVerdicts(todayRows, changedRows),
+  ]
+  if (isTesting.changes && !hasSaidSoFar) pieces.push(' so far')
+
+  if (newlyFailing.length > 0) {
+    // A row with a warning has such a run today too, so the changes do not break it.
+    const occursTodayToo = changedRows.some((row, index) => fails(row) && todayRows[index].warning)
+    const where = describeOtherRows(newlyFailing)
+    if (occursTodayToo) pieces.push(`. A further test finds a problem ${where}`)
+    else pieces.push(`. ${isPlural ? 'They cause' : 'It causes'} a new problem ${where}`)
+  }
+  const othersInPart = changedRows.filter((row) => holdsInPart(row) && !rowsToFix.includes(row))
+  if (othersInPart.length > 0) pieces.push(`. The requirements hold only in part ${describeOtherRows(othersInPart)}`)
+  return pieces
+}
+
+/** Returns `Your change`, or the number of changes that the review proposes. */
+function nameChanges({ isOwn, proposal }: Changes): string {
+  if (!isOwn) return formatCount(proposal.length, 'change')
+  return proposal.length > 1 ? 'Your changes' : 'Your change'
+}
+
+/** Returns what the changes do for the rows that fail today. `rowsToFix` has those rows with the changes. */
+function describeGain(rowsToFix: readonly FailureResult[], isPlural: boolean): string {
+  const verdicts = rowsToFix.map(verdictOf)
+  if (verdicts.includes('holds')) return `${isPlural ? 'fix' : 'fixes'} ${describeFixedShare(rowsToFix)}`
+  if (verdicts.includes('not tested')) return 'could not be tested in full'
+  return `${isPlural ? 'do' : 'does'} not fix that`
+}
+
+/** Returns what follows "fixes": `that`, `both`, `all 5` or `6 of them, and 1 only in part`. At least one row holds. */
+function describeFixedShare(rowsToFix: readonly FailureResult[]): string {
+  const inPart = rowsToFix.filter(holdsInPart).length
+  const inFull = rowsToFix.filter((row) => verdictOf(row) === 'holds').length - inPart
+  if (rowsToFix.length === 1) return inPart > 0 ? 'that only in part' : 'that'
+  if (inFull === 0) return `${inPart} of them only in part`
+  if (inPart > 0) return `${inFull} of them, and ${inPart} only in part`
+  if (inFull < rowsToFix.length) return `${inFull} of them`
+  return inFull === 2 ? 'both' : `all ${inFull}`
+}
+
+/** Returns `if a follower stalls`, or `in 2 other failures`. */
+function describeOtherRows(rows: readonly FailureResult[]): string {
+  return canBeNamed(rows) ? conditionOf(rows[0].failure) : `in ${formatCount(rows.length, 'other failure')}`
+}
+
+/** A headline names a single row with a short title. Other rows are only counted. */
+function canBeNamed(rows: readonly FailureResult[]): boolean {
+  return rows.length === 1 && rows[0].failure.title.length <= MAX_TITLE_LENGTH
 }
 
 /** `id` is that of the measure, and `subject` is `reads` or `writes`. */
 export type UnlimitedStop = { readonly id: string; readonly subject: string; readonly text: string }
 
-/** The longest stop that no requirement limits, today or with the changes. Undefined if nobody would notice any. */
+/** The worst wait of a row. `when` says whether it is today's or that with the changes, and is empty if it is both. */
+type Stop = { readonly id: string; readonly failure: Failure; readonly when: string; readonly reading: Reading }
+
+/** Returns the longest stop that no requirement limits, today or with the changes, unless nobody would notice it. */
 export function unlimitedStopOf(review: Review, variant: VariantReview): UnlimitedStop | undefined {
-  const stops = variant.rows.flatMap((today, n) => {
-    const { failure } = today
-    // No limit applies to a row that only tests for a loss.
-    const waits = failure.measures ? [] : labReviewOf(review.system).waits
-    const proposed = changedRowsOf(variant)?.[n]
-    return waits
-      .filter((id) => limitAmong(requiredIn(review, failure), id) === Infinity)
-      .flatMap((id) => {
-        const sides =
-          variant.rejection !== undefined || hasArrow(review, id, today, proposed)
-            ? { ' today': today, ' with the changes': proposed }
-            : { '': today }
-        return Object.entries(sides).flatMap(([when, row]) =>
-          row?.outcomes[id] ? { id, failure, when, reading: row.outcomes[id].reading } : [],
-        )
-      })
-  })
-  const [longest] = stops
-    .filter(({ reading }) => reading.value >= NOTICED_MS)
-    .sort((a, b) => Number(!a.reading.atLeast) - Number(!b.reading.atLeast) || b.reading.value - a.reading.value)
+  const stops = collectUnlimitedStops(review, variant).filter(({ reading }) => reading.value >= NOTICED_MS)
+  // A stop that outlasts its run counts as longer than any that ends.
+  const openStops = stops.filter(({ reading }) => reading.atLeast)
+  const candidates = openStops.length > 0 ? openStops : stops
+  const [longest] = candidates.sort((a, b) => b.reading.value - a.reading.value)
   if (!longest) return undefined
+
   const { id, failure, when, reading } = longest
   const { column } = labOf(review.system).measures[id]
-  const length = reading.isEndless
-    ? 'without end'
-    : `for ${reading.atLeast ? 'over' : 'up to'} ${formatResultDuration(reading.value)}`
-  return { id, subject: lowerFirst(column).split(' ')[0], text: `${column} ${length}${when} ${conditionOf(failure)}.` }
+  const [subject] = lowerFirst(column).split(' ')
+  return { id, subject, text: `${column} ${describeLength(reading)}${when} ${conditionOf(failure)}.` }
+}
+
+function collectUnlimitedStops(review: Review, variant: VariantReview): Stop[] {
+  const stops: Stop[] = []
+  function add(id: string, failure: Failure, when: string, row: FailureResult | undefined): void {
+    const reading = row?.outcomes[id]?.reading
+    if (reading) stops.push({ id, failure, when, reading })
+  }
+  for (const [index, today] of variant.rows.entries()) {
+    const { failure } = today
+    // No limit applies to a row that only tests for a loss.
+    if (failure.measures) continue
+    const proposed = changedRowsOf(variant)?.[index]
+    for (const id of labReviewOf(review.system).waits) {
+      if (limitAmong(requiredIn(review, failure), id) !== Infinity) continue
+      const differsWithChanges = variant.rejection !== undefined || hasArrow(review, id, today, proposed)
+      add(id, failure, differsWithChanges ? ' today' : '', today)
+      if (differsWithChanges) add(id, failure, ' with the changes', proposed)
+    }
+  }
+  return stops
+}
+
+function describeLength({ isEndless, atLeast, value }: Reading): string {
+  if (isEndless) return 'without end'
+  return `for ${atLeast ? 'over' : 'up to'} ${formatResultDuration(value)}`
 }

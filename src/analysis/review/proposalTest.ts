@@ -1,15 +1,19 @@
-// Tests one set of changes in all rows: the user's proposal, a draft, or a result of the search.
+// Tests one set of changes in all rows of a review, and says what it fixes and what it breaks. The changes can be the
+// user's proposal, a draft, or a result of the search. A row is one failure, which is tested `before` and `after` them.
+//
+// For example, a user proposes `delivery.timeout.ms=60000`. If records fail today while a follower stalls, and no longer
+// do with that value, the advice says "Meets the requirements if a follower stalls".
 
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { changeOf } from '../causes/change.ts'
-import type { Advice } from '../results/analysis.ts'
+import type { Advice, Cost } from '../results/analysis.ts'
 import { withSteps } from '../results/applied.ts'
 import type { TestedStatus } from '../results/notes/untested.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import type { Proposed } from './proposal.ts'
 import type { ReviewQuestion } from './question.ts'
-import { RowComparison } from './rowComparison.ts'
+import { type ComparedRow, RowComparison } from './rowComparison.ts'
 import { costsInRows, isListed, shownMeasuresOf } from './rowCosts.ts'
 import { ROWS_AT_ONCE, type RowTest, rowTestsOf } from './rowTest.ts'
 import type { Today } from './today.ts'
@@ -19,10 +23,16 @@ import { conditionOf } from './words.ts'
 /** What is known about the changes, apart from their rows. */
 export type FoundChanges = Omit<Changes, 'rows' | 'recommended'>
 
+/** A sentence names this many rows. More are only counted. */
+const MAX_NAMED_ROWS = 3
+
 export class ProposalTest {
-  /** The tests with the changes. Without a change, they are today's. */
+  /** The tests with the changes, by row. Without a change, they are today's. */
   readonly tests: readonly RowTest[]
-  /** A side that Kafka rejects is not run, and the other side takes its place here. Empty if neither is run. */
+  /**
+   * The comparisons with today, by row. If Kafka rejects today's settings or the changes, those are not run, and the other
+   * settings take their place. It is empty if Kafka rejects both.
+   */
   readonly rows: readonly RowComparison[]
   /** Whether there are changes that can be run. */
   readonly hasChanges: boolean
@@ -32,97 +42,117 @@ export class ProposalTest {
     private readonly today: Today,
     readonly proposed: Proposed,
   ) {
-    const { steps, system, failures, rejection } = proposed
-    this.hasChanges = steps.length > 0 && rejection === undefined
-    this.tests = steps.length === 0 && rejection === undefined ? today.tests : rowTestsOf(question, system, failures)
+    const { steps: newValues, system, failures, rejection } = proposed
+    const isAccepted = rejection === undefined
+    const isAsToday = isAccepted && newValues.length === 0
+    this.hasChanges = isAccepted && newValues.length > 0
+    this.tests = isAsToday ? today.tests : rowTestsOf(question, system, failures)
     this.rows = this.hasChanges
       ? this.tests.map((test, row) => new RowComparison(today.accepted.at(row) ?? test, test))
       : today.unchanged
   }
 
-  /** All values are in 1 advice, because nothing has tested them one by one. */
-  changes(whose: Pick<Changes, 'isOwn' | 'isDraft'>): FoundChanges {
-    const { proposal, system, rejection } = this.proposed
-    const tests = whose.isOwn && !rejection ? this.rows.map((row) => (row.result ?? row).after) : []
-    const advice = this.hasChanges ? [this.advice()] : []
-    return { ...whose, proposal, system, rejection, advice, unmet: tests.flatMap(unmetIn) }
-  }
-
-  /** A few runs of each row come first. They show most failures. */
+  /** Gives each row a few runs with the changes, which show most failures. */
   *sample(): Experiment<RowTest[]> {
     return yield* together(this.rows.map(({ after }) => after.runSample()))
   }
 
-  /** The rows that fail on either side come first. */
+  /** Tests all rows in full. Those that already fail, today or with the changes, come first. */
   *test(): Experiment<void> {
     yield* this.sample()
-    const fails = ({ before, after }: RowComparison): number =>
-      Number([before, after].some((test) => test.statusFor() === 'fails'))
-    const rows = this.rows.toSorted((a, b) => fails(b) - fails(a))
-    yield* together(
-      rows.map((row) => row.test()),
-      ROWS_AT_ONCE,
+    const failingRows = this.rows.filter(
+      ({ before, after }) => before.statusFor() === 'fails' || after.statusFor() === 'fails',
     )
+    const otherRows = this.rows.filter((row) => !failingRows.includes(row))
+    const experiments = [...failingRows, ...otherRows].map((row) => row.test())
+    yield* together(experiments, ROWS_AT_ONCE)
   }
 
-  /** It is about the rows that have their verdicts so far. */
-  private advice(): Advice {
-    const { system, steps } = this.proposed
+  /** Returns what is known so far. All values are in one advice, because nothing has tested them one by one. */
+  changes(origin: Pick<Changes, 'isOwn' | 'isDraft'>): FoundChanges {
+    const { proposal, system, rejection } = this.proposed
+    const advice = this.hasChanges ? [this.buildAdvice()] : []
+    const isUsersValidProposal = origin.isOwn && !rejection
+    const latestTests = this.rows.map((row) => row.result?.after ?? row.after)
+    const unmet = isUsersValidProposal ? latestTests.flatMap(listUnmetRequirements) : []
+    return { ...origin, proposal, system, rejection, advice, unmet }
+  }
+
+  /** Returns the advice for all values. It is about the rows that have their verdicts so far. */
+  private buildAdvice(): Advice {
+    const { system, steps: newValues } = this.proposed
     const change = changeOf({
       scenario: system,
-      settings: steps,
-      apply: (scenario, variant) => withSteps(scenario, variant, steps),
+      settings: newValues,
+      apply: (scenario, variant) => withSteps(scenario, variant, newValues),
       costs: [],
     })
-    const [required] = this.tests[0].required
-    const isTested = this.rows.every(({ result }) => result)
-    const rows = this.rows.flatMap(({ result }) => result ?? []).filter(isListed)
-    const moved = (to: TestedStatus, isFrom: (status: TestedStatus | undefined) => boolean): RowTest[] =>
-      rows.flatMap(({ before, after }) =>
-        after.statusFor() === to && isFrom(this.today.rejection === undefined ? before.statusFor() : 'fails')
-          ? after
-          : [],
-      )
-    const fixed = moved('holds', (status) => status !== 'holds')
-    // A row with a warning has a run that fails today too.
-    const warned = rows.flatMap(({ after, warning }) => (warning ? after : []))
-    const broken = moved('fails', (status) => status !== 'fails').filter((test) => !warned.includes(test))
-    const noLongerTested = moved('not tested', (status) => status === 'holds')
-    const noGain = isTested ? 'This does not fix any failure' : ''
-    const result = fixed.length > 0 ? `Meets the requirements ${conditionsOf(fixed)}` : noGain
-    const warnings = [
-      broken.length > 0 && `The proposal is not safe. Unlike today, a requirement fails ${conditionsOf(broken)}.`,
-      noLongerTested.length > 0 &&
-        `A requirement that holds today is not tested with the proposal ${conditionsOf(noLongerTested)}.`,
-    ].filter(Boolean)
-    const costs = rows.length > 0 ? shownMeasuresOf(rows).flatMap((id) => costsInRows(rows, id)) : []
+    const finishedRows = this.rows.map(({ result }) => result).filter((result) => result !== undefined)
+    const isFinished = finishedRows.length === this.rows.length
+    const listedRows = finishedRows.filter(isListed)
+
+    const result = this.describeGain(listedRows, isFinished)
+    const isVerified = isFinished && listedRows.every(({ after }) => after.statusFor() === 'holds')
+    const [firstRequirement] = this.tests[0].required
     return {
       ...change,
-      measure: required.id,
-      requirement: formatRequirement(required),
+      measure: firstRequirement.id,
+      requirement: formatRequirement(firstRequirement),
       result,
       shortResult: result,
-      note: warnings.join(' ') || undefined,
-      ...(isTested && rows.every(({ after }) => after.statusFor() === 'holds') && { verified: 'Tested in each row.' }),
-      costs: [...costs.map(({ cost }) => cost), ...change.costs],
+      note: this.describeDrawbacks(listedRows),
+      ...(isVerified && { verified: 'Tested in each row.' }),
+      costs: [...listCosts(listedRows), ...change.costs],
     }
+  }
+
+  /** Returns which rows the changes fix. It is empty while none is fixed, but one still could be. */
+  private describeGain(rows: readonly ComparedRow[], isFinished: boolean): string {
+    const fixed = rows.filter((row) => row.after.statusFor() === 'holds' && this.statusToday(row) !== 'holds')
+    if (fixed.length > 0) return `Meets the requirements ${nameRows(fixed)}`
+    return isFinished ? 'This does not fix any failure' : ''
+  }
+
+  /** Returns warnings about the rows whose verdict is worse than today's. */
+  private describeDrawbacks(rows: readonly ComparedRow[]): string | undefined {
+    const newlyFailing = rows.filter((row) => row.after.statusFor() === 'fails' && this.statusToday(row) !== 'fails')
+    // A row with a warning has a run that fails today too.
+    const broken = newlyFailing.filter((row) => !row.warning)
+    const untested = rows.filter((row) => row.after.statusFor() === 'not tested' && this.statusToday(row) === 'holds')
+
+    const warnings: string[] = []
+    if (broken.length > 0)
+      warnings.push(`The proposal is not safe. Unlike today, a requirement fails ${nameRows(broken)}.`)
+    if (untested.length > 0)
+      warnings.push(`A requirement that holds today is not tested with the proposal ${nameRows(untested)}.`)
+    return warnings.length > 0 ? warnings.join(' ') : undefined
+  }
+
+  /** If Kafka rejects today's settings, each row fails today. */
+  private statusToday({ before }: ComparedRow): TestedStatus | undefined {
+    return this.today.rejection === undefined ? before.statusFor() : 'fails'
   }
 }
 
-/** More conditions than this are only counted. */
-const MAX_NAMED = 3
+/** Returns `if a broker crashes and if a follower stalls`, or `in 4 more rows`. */
+function nameRows(rows: readonly ComparedRow[]): string {
+  if (rows.length > MAX_NAMED_ROWS) return `in ${formatCount(rows.length, 'more row')}`
+  return formatList(rows.map(({ after }) => conditionOf(after.failure)))
+}
 
-const conditionsOf = (tests: readonly RowTest[]): string =>
-  tests.length > MAX_NAMED
-    ? `in ${formatCount(tests.length, 'more row')}`
-    : formatList(tests.map(({ failure }) => conditionOf(failure)))
+/** Returns what gets worse in these rows, measure by measure. */
+function listCosts(rows: readonly ComparedRow[]): Cost[] {
+  if (rows.length === 0) return []
+  const rowCosts = shownMeasuresOf(rows).flatMap((measureId) => costsInRows(rows, measureId))
+  return rowCosts.map(({ cost }) => cost)
+}
 
-const unmetIn = (test: RowTest): Unmet[] =>
-  test.required
-    .filter((_, n) => test.runs > 0 && test.statusAt(n) === 'fails')
-    .map(formatRequirement)
-    .map((requirement) => ({
-      failure: test.failure.id,
-      requirement,
-      sentences: [`Your proposal does not meet ${requirement}.`],
-    }))
+function listUnmetRequirements(test: RowTest): Unmet[] {
+  if (test.runs === 0) return []
+  const failing = test.required.filter((_, index) => test.statusAt(index) === 'fails')
+  return failing.map(formatRequirement).map((requirement) => ({
+    failure: test.failure.id,
+    requirement,
+    sentences: [`Your proposal does not meet ${requirement}.`],
+  }))
+}

@@ -65,10 +65,12 @@ export function readReview(system: Scenario): ReviewQuestion | { readonly proble
   return reader.problems.length > 0 ? { problems: reader.problems } : { model, system, requirements, failures }
 }
 
-/** A requirement `with fault 2` is about the row of that fault, and one `with no faults` about the first row. */
-export const isAbout = ({ faults, id }: Requirement, failure: Failure): boolean =>
-  faults === undefined
-    ? (failure.measures?.includes(id) ?? true)
-    : faults.length === 0
-      ? failure.faults.length === 0
-      : String(faults) === String(failure.own)
+/**
+ * Returns whether a row tests a requirement. A requirement `with fault 2` is about the row of that fault, and one
+ * `with no faults` about the first row.
+ */
+export function isAbout({ faults, id }: Requirement, failure: Failure): boolean {
+  if (faults === undefined) return failure.measures?.includes(id) ?? true
+  if (faults.length === 0) return failure.faults.length === 0
+  return String(faults) === String(failure.own)
+}

@@ -1,4 +1,8 @@
-// What changes cost in the rows of a review. Each cost has the figures of its row, so it agrees with the list.
+// Finds what the proposed changes make worse in the rows of a review. A row is one failure, tested `before` and `after`
+// the changes. A cost is a sentence such as "Writes stop: 32 s → 44 s if a follower stalls."
+//
+// The review also lists all rows, with an arrow wherever a value changes. A cost uses the same values and the same
+// threshold as that list, so each arrow to a worse value has its cost.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
@@ -12,44 +16,62 @@ import type { RowTest, WorstRun } from './rowTest.ts'
 import { compareWorst } from './shownRows.ts'
 import { conditionOf } from './words.ts'
 
-/** `test` is the proposal's test of the first row in the cost's text. `id` names the measure. */
-export type RowCost = { readonly cost: Cost; readonly id: string; readonly test: RowTest; readonly worst: WorstRun }
+export type RowCost = {
+  readonly cost: Cost
+  /** The id of the measure that gets worse. */
+  readonly id: string
+  /** The test with the changes of the first row that the cost names, and its worst run. */
+  readonly test: RowTest
+  readonly worst: WorstRun
+}
 
-/** Whether a row is in the list. One of `review.ifFailing` is listed if either side fails. */
-export const isListed = ({ before, after }: Pick<ComparedRow, 'before' | 'after'>): boolean =>
-  !before.failure.isListedOnlyIfFailing || [before, after].some((test) => test.statusFor() === 'fails')
+/** A row in which a measure gets worse. `figures` is a text such as `Writes stop: 32 s → 44 s`. */
+type WorseRow = { readonly test: RowTest; readonly worst: WorstRun; readonly figures: string }
 
-/** The ids of the measures that are shown or required, the waits first. */
+/** Returns the costs in one measure, the worst first. Rows with the same figures are named together. */
+export function costsInRows(rows: readonly ComparedRow[], measureId: string): RowCost[] {
+  const worseRows = rows
+    .map((row) => findWorsening(row, measureId))
+    .filter((row) => row !== undefined)
+    .sort((a, b) => b.worst.reading.value - a.worst.reading.value)
+
+  const rowsByFigures = groupBy(worseRows, ({ figures }) => figures)
+  return [...rowsByFigures].map(([figures, group]) => {
+    const conditions = formatList(group.map((row) => conditionOf(row.test.failure)))
+    const { test, worst } = group[0]
+    const cost = { text: `${figures} ${conditions}.`, measures: [measureId], scenario: test.cases.shown(worst.where) }
+    return { id: measureId, test, worst, cost }
+  })
+}
+
+/** Returns the row if the measure is clearly worse with the changes, or if it newly misses a requirement. */
+function findWorsening({ before, after }: ComparedRow, measureId: string): WorseRow | undefined {
+  // Writes must stop in a row that only tests for a loss, so its waits are no cost.
+  const onlyMeasures = before.failure.measures
+  if (onlyMeasures && !onlyMeasures.includes(measureId)) return undefined
+  const was = before.worst.get(measureId)?.reading
+  const worst = after.worst.get(measureId)
+  if (!was || !worst) return undefined
+
+  const is = worst.reading
+  const requirements = after.required.filter(({ id }) => id === measureId)
+  const crossesLimit = requirements.some((requirement) => holds(requirement, was) && !holds(requirement, is))
+  const measure = labOf(after.scenario).measures[measureId]
+  if (!crossesLimit && compareWorst(measure, was, is) !== 'worse') return undefined
+  return { test: after, worst, figures: describeMove(after.scenario, { id: measureId, was, is }) }
+}
+
+/** Returns whether a row is in the review's list. Some rows are listed only if they fail, today or with the changes. */
+export function isListed({ before, after }: Pick<ComparedRow, 'before' | 'after'>): boolean {
+  if (!before.failure.isListedOnlyIfFailing) return true
+  return before.statusFor() === 'fails' || after.statusFor() === 'fails'
+}
+
+/** Returns the ids of the waits, and then of the other measures that have a place in the table or a requirement. */
 export function shownMeasuresOf(rows: readonly ComparedRow[]): string[] {
   const { scenario } = rows[0].after
   const { measures } = labOf(scenario)
-  const required = rows.flatMap(({ after }) => after.required.map(({ id }) => id))
-  const shown = Object.keys(measures).filter((id) => measures[id].place || required.includes(id))
-  return [...new Set([...labReviewOf(scenario).waits, ...shown])]
-}
-
-/**
- * The rows in which a measure is worse than today, the worst first. The threshold is that of the list, so each arrow to a
- * worse value has its cost. Rows with the same values are named together.
- */
-export function costsInRows(rows: readonly ComparedRow[], id: string): RowCost[] {
-  const worse = rows
-    // Writes must stop in a row that only tests for a loss, so its waits are no cost.
-    .filter(({ before }) => before.failure.measures?.includes(id) ?? true)
-    .flatMap(({ before, after: test }) => {
-      const [was, worst] = [before.worst.get(id)?.reading, test.worst.get(id)]
-      const measure = labOf(test.scenario).measures[id]
-      if (!was || !worst) return []
-      const crossesLimit = test.required.some(
-        (each) => each.id === id && holds(each, was) && !holds(each, worst.reading),
-      )
-      const isWorse = crossesLimit || compareWorst(measure, was, worst.reading) === 'worse'
-      return isWorse ? { test, worst, move: describeMove(test.scenario, { id, was, is: worst.reading }) } : []
-    })
-    .sort((a, b) => b.worst.reading.value - a.worst.reading.value)
-  return [...groupBy(worse, ({ move }) => move)].map(([move, same]) => {
-    const [{ test, worst }] = same
-    const text = `${move} ${formatList(same.map((each) => conditionOf(each.test.failure)))}.`
-    return { id, test, worst, cost: { text, measures: [id], scenario: test.cases.shown(worst.where) } }
-  })
+  const requiredIds = rows.flatMap(({ after }) => after.required.map(({ id }) => id))
+  const shownIds = Object.keys(measures).filter((id) => measures[id].place || requiredIds.includes(id))
+  return [...new Set([...labReviewOf(scenario).waits, ...shownIds])]
 }

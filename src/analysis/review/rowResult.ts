@@ -1,82 +1,144 @@
-// Puts the test of a row, as far as it has run, into the form that the page and the documents show.
+// Turns the test of a review's row, as far as it has run, into the plain result that the page and the documents show.
+//
+// A row is one failure, such as "A follower stalls". Its `RowTest` changes while runs arrive, and keeps a tally for each
+// requirement: how many runs missed it, and which run was the worst. The result has the verdict, the worst value of each
+// measure with a scenario that shows it, and sentences such as "The producer fails to send 18,000 records in the worst run."
+//
+// A doubt is a reason why a run cannot decide a requirement by its readings, such as a setting that is not simulated.
 
 import { memoize } from '../../base/core/memoize.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { joinNotes } from '../results/notes/joinNotes.ts'
 import { isMethod, type LabNote, textsOf } from '../results/notes/note.ts'
 import { describeIdleFault } from '../results/notes/untested.ts'
+import type { Doubt } from '../results/requirementTypes.ts'
 import { allReasonsUntested } from '../sweep/runs.ts'
 import { formatRequirement } from '../trials/requirement.ts'
+import type { Tally } from '../trials/tally.ts'
 import { withLocksOf } from './locks.ts'
-import { NO_REQUIREMENT, type RowTest, type WorstRun } from './rowTest.ts'
+import { NO_REQUIREMENT, type RowCause, type RowTest, type WorstRun } from './rowTest.ts'
 import type { FailureResult, MeasureOutcome } from './types.ts'
 import { describeMiss } from './words.ts'
 
-const withQuestion = (scenario: Scenario, test: RowTest, measure?: string, note?: string): Scenario => ({
-  ...scenario,
-  ...(measure && { measure }),
-  ...(test.obstacle !== NO_REQUIREMENT && { requirements: test.required.map(formatRequirement) }),
-  ...(note && { note }),
-})
+/** `system` is the user's whole system. `notesOfAllRows` has the notes in the wording that all rows share. */
+export function rowOf(test: RowTest, system: Scenario, notesOfAllRows: readonly LabNote[]): FailureResult {
+  const cause = test.cause ?? test.original?.cause
+  const notes = notesOfTest(test)
+  const status = test.statusFor()
+  // Without a run, there are no tallies.
+  const tallies = test.tallies.map((_, index) => test.tallyOf(index))
+  const doubts = tallies.flatMap(({ worst }) => worst.doubts ?? [])
+  const openKeys = doubts.map(({ key }) => key).filter((key) => key !== undefined)
+  return {
+    failure: test.failure,
+    runs: test.runs,
+    status,
+    isFinal: test.isFinal,
+    scenario: withLocksOf(system, buildMainScenario(test, system.note)),
+    failedRuns: test.failedRuns,
+    failsByRule: status === 'fails' && test.failedRuns === 0,
+    outcomes: buildOutcomes(test, system),
+    problems: describeProblems(test, tallies, cause),
+    amounts: describeAmounts(test, tallies),
+    open: [...new Set(openKeys)],
+    decidedBy: cause?.decidedBy,
+    nearMiss: test.nearMiss,
+    hasCaveats: notes !== undefined,
+    declared: test.scenario,
+    caveats: describeCaveats(notes ?? [], doubts, notesOfAllRows),
+  }
+}
 
-/** It stays the same object while the run is the worst, so a picture of it is not run again. */
-const scenarioOfRun = memoize(({ where }: WorstRun, test: RowTest, measure: string, note: string | undefined) =>
-  withQuestion(test.cases.shown(where), test, measure, note),
+/** Returns the notes of a test, or undefined until they are known. A copy without its own has those of its original. */
+export function notesOfTest(test: RowTest): readonly LabNote[] | undefined {
+  return test.notes ?? test.original?.notes
+}
+
+/** Returns the worst run of the measure that the row is about. Until there is one, it is the failure as it is declared. */
+function buildMainScenario(test: RowTest, note: string | undefined): Scenario {
+  const { main: measureId, worstOfMain } = test
+  if (measureId && worstOfMain) return scenarioOfRun(worstOfMain, test, measureId, note)
+  return withRowQuestion(test.scenario, test, measureId, note)
+}
+
+/** The scenario stays the same object while its run is the worst, so a picture of it is not run again. */
+const scenarioOfRun = memoize(({ where }: WorstRun, test: RowTest, measureId: string, note: string | undefined) =>
+  withRowQuestion(test.cases.shown(where), test, measureId, note),
 )
 
-/** A copy has the notes of its original, unless it has its own. Undefined until they are known. */
-export const notesOfTest = (test: RowTest): readonly LabNote[] | undefined => test.notes ?? test.original?.notes
+/** Adds what the lab needs to show a run as the row does: the measure, the row's requirements, and the system's note. */
+function withRowQuestion(
+  scenario: Scenario,
+  test: RowTest,
+  measure: string | undefined,
+  note: string | undefined,
+): Scenario {
+  let result = { ...scenario }
+  if (measure) result = { ...result, measure }
+  if (test.obstacle !== NO_REQUIREMENT) result = { ...result, requirements: test.required.map(formatRequirement) }
+  if (note) result = { ...result, note }
+  return result
+}
 
-/** `system` is the whole one, with its note. `joined` has the notes of all rows, in the wording that they share. */
-export function rowOf(test: RowTest, system: Scenario, joined: readonly LabNote[]): FailureResult {
-  const { failure, cases, required, runs, main } = test
-  const { note } = system
-  const { why, decidedBy } = test.cause ?? test.original?.cause ?? {}
-  const notes = notesOfTest(test)
-  const worst = test.worstOfMain
-  const scenario =
-    main && worst ? scenarioOfRun(worst, test, main, note) : withQuestion(test.scenario, test, main, note)
-  const question = { model: cases.model, scenario: test.scenario, axes: [], requirements: required }
-  const finding = {
-    tallies: test.tallies.map((_, n) => test.tallyOf(n)),
-    idleFaults: (test.idleFaults ?? []).map((each) => describeIdleFault(test.scenario, each)),
-  }
-  const failing = finding.tallies.flatMap((tally, n) =>
-    test.statusAt(n) === 'fails'
-      ? [describeMiss(test.scenario, required[n], tally), why?.get(required[n].id) ?? []].flat()
-      : [],
-  )
-  const outcomes = [...test.worst].map(([id, run]): [string, MeasureOutcome] => {
-    const [status, failedRuns] = [test.statusFor(id), test.failedRunsById.get(id) ?? 0]
+/** Returns the worst value of each measure, by its id. */
+function buildOutcomes(test: RowTest, system: Scenario): FailureResult['outcomes'] {
+  const outcomes: { [id: string]: MeasureOutcome } = {}
+  for (const [id, worstRun] of test.worst) {
+    const { reading, isOpen, where } = worstRun
+    const status = test.statusFor(id)
+    const scenario = withLocksOf(system, scenarioOfRun(worstRun, test, id, system.note))
+    const failedRuns = test.failedRunsById.get(id) ?? 0
+    // A rule about the settings can fail a requirement that no run misses.
     const failsByRule = status === 'fails' && failedRuns === 0
-    const scenario = withLocksOf(system, scenarioOfRun(run, test, id, note))
-    return [
-      id,
-      { reading: run.reading, isOpen: run.isOpen, where: run.where, status, scenario, failedRuns, failsByRule },
-    ]
-  })
-  const doubts = finding.tallies.flatMap(({ worst }) => worst.doubts ?? [])
-  const repeated = doubts.flatMap(({ note }) => note ?? [])
-  const own = joinNotes([(notes ?? []).filter((each) => !isMethod(each) && !repeated.some((id) => id === each.id))])
-  const status = test.statusFor()
-  return {
-    ...{ failure, runs, status, isFinal: test.isFinal, scenario: withLocksOf(system, scenario) },
-    ...{ failedRuns: test.failedRuns, failsByRule: status === 'fails' && test.failedRuns === 0 },
-    outcomes: Object.fromEntries(outcomes),
-    problems: [
-      ...new Set([...failing, ...(why?.values() ?? [])]),
-      ...allReasonsUntested(question, finding),
-      ...(test.obstacle && failing.length === 0 ? [test.obstacle] : []),
-    ],
-    amounts: finding.tallies.flatMap((tally, n) =>
-      test.statusAt(n) === 'fails' &&
-      tally.worst.reading?.value &&
-      !tally.worst.doubts?.some(({ effect }) => effect === 'fails')
-        ? describeMiss(test.scenario, required[n], tally)
-        : [],
-    ),
-    open: [...new Set(doubts.flatMap(({ key }) => key ?? []))],
-    ...{ decidedBy, nearMiss: test.nearMiss, hasCaveats: notes !== undefined, declared: test.scenario },
-    caveats: textsOf(own.map((each) => joined.find(({ id }) => id && id === each.id) ?? each)),
+    outcomes[id] = { reading, isOpen, where, status, scenario, failedRuns, failsByRule }
   }
+  return outcomes
+}
+
+/** Returns a sentence for each requirement that fails, followed by its cause, and then why others were not tested. */
+function describeProblems(test: RowTest, tallies: readonly Tally[], cause: RowCause | undefined): string[] {
+  const failures: string[] = []
+  for (const [index, tally] of tallies.entries()) {
+    if (test.statusAt(index) !== 'fails') continue
+    const requirement = test.required[index]
+    failures.push(describeMiss(test.scenario, requirement, tally))
+    const causeOfMiss = cause?.why.get(requirement.id)
+    if (causeOfMiss !== undefined) failures.push(causeOfMiss)
+  }
+  const allCauses = cause?.why.values() ?? []
+  const problems = [...new Set([...failures, ...allCauses]), ...explainUntested(test, tallies)]
+  // An obstacle keeps a row from holding. It no longer matters once the row fails.
+  if (test.obstacle && failures.length === 0) problems.push(test.obstacle)
+  return problems
+}
+
+/** Returns why requirements were not tested, in the words that a sweep has for that. */
+function explainUntested(test: RowTest, tallies: readonly Tally[]): string[] {
+  const question = { model: test.cases.model, scenario: test.scenario, axes: [], requirements: test.required }
+  const idleFaults = (test.idleFaults ?? []).map((fault) => describeIdleFault(test.scenario, fault))
+  return allReasonsUntested(question, { tallies, idleFaults })
+}
+
+/** Returns those of the problems that only put a value into words. An output that shows the value leaves them out. */
+function describeAmounts(test: RowTest, tallies: readonly Tally[]): string[] {
+  const amounts: string[] = []
+  for (const [index, tally] of tallies.entries()) {
+    const { reading, doubts = [] } = tally.worst
+    if (test.statusAt(index) !== 'fails' || !reading?.value) continue
+    const breaksRule = doubts.some(({ effect }) => effect === 'fails')
+    if (!breaksRule) amounts.push(describeMiss(test.scenario, test.required[index], tally))
+  }
+  return amounts
+}
+
+/** Returns the texts of a row's notes, apart from those about the method, and those that a doubt already states. */
+function describeCaveats(
+  notes: readonly LabNote[],
+  doubts: readonly Doubt[],
+  notesOfAllRows: readonly LabNote[],
+): string[] {
+  const isStatedByDoubt = ({ id }: LabNote): boolean => id !== undefined && doubts.some((doubt) => doubt.note === id)
+  const caveats = joinNotes([notes.filter((note) => !isMethod(note) && !isStatedByDoubt(note))])
+  const inSharedWording = caveats.map((note) => notesOfAllRows.find(({ id }) => id && id === note.id) ?? note)
+  return textsOf(inSharedWording)
 }

@@ -1,4 +1,9 @@
-// The words around a row's picture: the head of each band, which runs are drawn, and the notes below it.
+// Writes the words around the picture of a review's row, such as "A follower stalls". The picture has up to two bands,
+// which are the same run with today's settings and with the proposed ones. It gets three kinds of text:
+//
+//   the head of each band    Today, fails in 2 of 62 runs. Reads stop: 48 s
+//   which run is drawn       Both runs use the timing that is worst for the proposal.
+//   the notes below it       the cause, why the row was not tested, and caveats.
 
 import { capitalize, formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
@@ -12,28 +17,52 @@ import type { Failure, FailureResult, Review, VariantReview } from './types.ts'
 import { describeUncounted } from './uncounted.ts'
 import { requiredIn, verdictOf } from './words.ts'
 
-/** A value of a run. Undefined if it is not worth a mention. */
-function figureOf(review: Review, row: FailureResult, { run }: RanBand, id: string): HeadFigure | undefined {
-  const reading = run.readings[0][id]
-  const { column, unit } = labOf(review.system).measures[id]
+export type RowNote = {
+  /** The band that it is about. It is undefined if all bands have it. */
+  readonly band: PicturedRun['name'] | undefined
+  /** A problem says why the row fails, is not tested, or holds only in part. */
+  readonly kind: 'problem' | 'caveat'
+  readonly text: string
+}
+
+/** Returns the row's verdict, and the figures of the band's run, those that fail first. A measure with a lane gets none. */
+export function bandHeadOf(
+  review: Review,
+  row: FailureResult,
+  band: RanBand,
+  measuresWithLane: readonly string[],
+): HeadContent {
+  const allFigures = review.columns
+    .filter((id) => !measuresWithLane.includes(id))
+    .map((id) => buildFigure(review, row, band, id))
+    .filter((figure) => figure !== undefined)
+  const failingFigures = allFigures.filter(({ isFailure }) => isFailure)
+  const otherFigures = allFigures.filter(({ isFailure }) => !isFailure)
+  // A lane of failed or lost records says by itself that there are none.
+  const hasLossLane = measuresWithLane.some((id) => labOf(review.system).measures[id].isLoss)
+  return {
+    name: band.name,
+    // The verdict stands where the head of a variant has its release.
+    release: describeVerdict(row),
+    figures: [...failingFigures, ...otherFigures],
+    remark: hasLossLane ? '' : describeAbsentHarms(review, row),
+  }
+}
+
+/** Returns a value of the band's run, such as `Reads stop: 48 s`. Returns undefined if it is not worth a mention. */
+function buildFigure(review: Review, row: FailureResult, { run }: RanBand, measureId: string): HeadFigure | undefined {
+  const reading = run.readings[0][measureId]
   if (!reading) return undefined
-  const isFailure = requiredIn(review, row.failure).some((each) => each.id === id && !holds(each, reading))
-  if (!isFailure && !(unit === 'count' ? reading.value > 0 : isBad(reading))) return undefined
-  const note = row.uncounted?.measures.includes(id) ? ' (not counted)' : ''
-  return { id, words: [`${capitalize(column)}: `, amountOf(run, id, 0), note], isFailure }
+  const { column, unit } = labOf(review.system).measures[measureId]
+  const requirements = requiredIn(review, row.failure).filter(({ id }) => id === measureId)
+  const isFailure = requirements.some((requirement) => !holds(requirement, reading))
+  const isNotable = unit === 'count' ? reading.value > 0 : isBad(reading)
+  if (!isFailure && !isNotable) return undefined
+  const remark = row.uncounted?.measures.includes(measureId) ? ' (not counted)' : ''
+  return { id: measureId, words: [`${capitalize(column)}: `, amountOf(run, measureId, 0), remark], isFailure }
 }
 
-/** `No records fail and no records are lost`. Only the full test of a row that holds can say so. */
-function absenceIn({ system, columns }: Review, row: FailureResult): string {
-  const { measures } = labOf(system)
-  const absent = columns.flatMap((id) => {
-    const outcome = row.outcomes[id]
-    return (outcome?.status === 'holds' && outcome.reading.value === 0 && measures[id].absence) || []
-  })
-  return verdictOf(row) === 'holds' ? capitalize(formatList(absent)) : ''
-}
-
-/** `fails in 2 of 62 runs`. The band is the worst run, so without that, each run would seem to fail. */
+/** Returns `holds` or `fails in 2 of 62 runs`. The band is the worst run, so without the numbers each run would seem to fail. */
 function describeVerdict(row: FailureResult): string {
   const { failsByRule, failedRuns, runs } = row
   if (verdictOf(row) !== 'fails') return verdictOf(row)
@@ -41,19 +70,22 @@ function describeVerdict(row: FailureResult): string {
   return failedRuns < runs ? `fails in ${formatNumber(failedRuns)} of ${formatCount(runs, 'run')}` : 'fails'
 }
 
-/** The row's verdict, and the figures of the band's run, those that fail first. It leaves out the measures that have a lane. */
-export function bandHeadOf(review: Review, row: FailureResult, band: RanBand, inLanes: readonly string[]): HeadContent {
-  const figures = review.columns
-    .flatMap((id) => (!inLanes.includes(id) && figureOf(review, row, band, id)) || [])
-    .sort((a, b) => Number(b.isFailure) - Number(a.isFailure))
-  // A lane of failed or lost records says by itself that there are none.
-  const hasLossLane = inLanes.some((id) => labOf(review.system).measures[id].isLoss)
-  return { name: band.name, release: describeVerdict(row), figures, remark: hasLossLane ? '' : absenceIn(review, row) }
+/** Returns a text such as `No records fail and no records are lost`. Only the full test of a row that holds can say so. */
+function describeAbsentHarms({ system, columns }: Review, row: FailureResult): string {
+  if (verdictOf(row) !== 'holds') return ''
+  const clauses: string[] = []
+  for (const id of columns) {
+    const outcome = row.outcomes[id]
+    if (outcome?.status !== 'holds' || outcome.reading.value !== 0) continue
+    const { absence } = labOf(system).measures[id]
+    if (absence) clauses.push(absence)
+  }
+  return capitalize(formatList(clauses))
 }
 
 /** Returns a sentence that says which of the row's runs the bands show. */
-export function describeDrawnCase({ worstOf }: DrawnCase, bands: number): string {
-  if (bands === 1) {
+export function describeDrawnCase({ worstOf }: DrawnCase, bandCount: number): string {
+  if (bandCount === 1) {
     const runs = worstOf?.row.runs ?? 1
     return runs > 1 ? `This is the worst of ${formatCount(runs, 'run')}.` : 'This is one run.'
   }
@@ -63,45 +95,55 @@ export function describeDrawnCase({ worstOf }: DrawnCase, bands: number): string
     : 'Both runs use the timing that is worst for the proposal.'
 }
 
-/** The caveats that all rows have, of those rows whose caveats are known. */
-export const commonCaveatsOf = ({ rows }: VariantReview): string[] =>
-  rows[0].caveats.filter((text) => rows.every(({ caveats, hasCaveats }) => !hasCaveats || caveats.includes(text)))
+/** Returns the notes about what the bands do not show, problems first. */
+export function rowNotesOf(variant: VariantReview, failure: Failure): RowNote[] {
+  const index = variant.rows.findIndex((row) => row.failure.id === failure.id)
+  const today = variant.rows[index]
+  const proposed = changedRowsOf(variant)?.[index]
+  const commonCaveats = commonCaveatsOf(variant)
 
-export type RowNote = {
-  /** Undefined if all bands have it. */
-  readonly band: PicturedRun['name'] | undefined
-  /** A problem says why the row fails, is not tested, or holds only in part. */
-  readonly kind: 'problem' | 'caveat'
-  readonly text: string
+  const notes: RowNote[] = []
+  // The length of a failure can follow from a setting, and the lane of the faults is today's.
+  if (proposed && proposed.failure.detail !== today.failure.detail) {
+    const text = `The failure differs from the one that is drawn (${proposed.failure.detail}).`
+    notes.push({ kind: 'problem', band: 'Proposed', text })
+  }
+  notes.push(...mergeNotes('problem', today, proposed, listProblems))
+  notes.push(...mergeNotes('caveat', today, proposed, (row) => listCaveats(row, commonCaveats)))
+  return notes
 }
 
-/**
- * What the bands do not show, problems first: the cause, a rule, or why the row is not tested. The
- * caveats of all rows of a variant stand beside the list.
- */
-export function rowNotesOf(variant: VariantReview, { id }: Failure): RowNote[] {
-  const index = variant.rows.findIndex(({ failure }) => failure.id === id)
-  const [today, proposed] = [variant.rows[index], changedRowsOf(variant)?.[index]]
-  const common = commonCaveatsOf(variant)
-  const textsOf = {
-    problem: ({ problems, amounts = [], uncounted }: FailureResult) => [
-      ...problems.filter((text) => !amounts.includes(text)),
-      ...(uncounted ? [describeUncounted(uncounted)] : []),
-    ],
-    caveat: ({ nearMiss, caveats }: FailureResult) => [
-      ...(nearMiss ? [nearMiss.text] : []),
-      ...caveats.filter((text) => !common.includes(text)),
-    ],
-  }
-  const notes = (['problem', 'caveat'] as const).flatMap((kind) => {
-    const [before, after] = [today, proposed].map((row) => (row ? textsOf[kind](row) : []))
-    return [...new Set([...before, ...after])].map((text): RowNote => {
-      const isShared = !proposed || (before.includes(text) && after.includes(text))
-      return { kind, text, band: isShared ? undefined : before.includes(text) ? 'Today' : 'Proposed' }
-    })
+/** Returns each text of the two rows once. A text that only one of them has names its band. */
+function mergeNotes(
+  kind: RowNote['kind'],
+  today: FailureResult | undefined,
+  proposed: FailureResult | undefined,
+  listTexts: (row: FailureResult) => string[],
+): RowNote[] {
+  const todayTexts = today ? listTexts(today) : []
+  const proposedTexts = proposed ? listTexts(proposed) : todayTexts
+  return [...new Set([...todayTexts, ...proposedTexts])].map((text): RowNote => {
+    if (!proposedTexts.includes(text)) return { kind, text, band: 'Today' }
+    if (!todayTexts.includes(text)) return { kind, text, band: 'Proposed' }
+    return { kind, text, band: undefined }
   })
-  // The length of a failure can follow from a setting, and the lane of the faults is today's.
-  if (!proposed || proposed.failure.detail === today.failure.detail) return notes
-  const text = `The failure differs from the one that is drawn (${proposed.failure.detail}).`
-  return [{ kind: 'problem', band: 'Proposed', text }, ...notes]
+}
+
+/** Returns the cause, a rule, or why the row is not tested. Its `amounts` only repeat values that the bands show. */
+function listProblems({ problems, amounts = [], uncounted }: FailureResult): string[] {
+  const texts = problems.filter((text) => !amounts.includes(text))
+  if (uncounted) texts.push(describeUncounted(uncounted))
+  return texts
+}
+
+/** The caveats that all rows have in common are left out, because they stand beside the list of rows. */
+function listCaveats({ nearMiss, caveats }: FailureResult, commonCaveats: readonly string[]): string[] {
+  const texts = caveats.filter((text) => !commonCaveats.includes(text))
+  return nearMiss ? [nearMiss.text, ...texts] : texts
+}
+
+/** Returns the caveats that all rows have. A row whose caveats are not known yet does not count. */
+export function commonCaveatsOf({ rows }: VariantReview): string[] {
+  const knownRows = rows.filter((row) => row.hasCaveats)
+  return rows[0].caveats.filter((text) => knownRows.every((row) => row.caveats.includes(text)))
 }

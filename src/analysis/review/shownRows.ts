@@ -1,4 +1,8 @@
-// What the page and the documents both derive from rows.
+// Decides how the rows of a review are listed, so that the page and the documents agree: their order, their harms, the
+// bars of their waits, and where a value gets an arrow.
+//
+// A row is one failure with its verdict and its `outcomes`, which are the worst values of its runs by measure. For example,
+// "A follower stalls" has the harm `25,000 records fail`, and `32 s → 12 s` if the proposed changes shorten its wait.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
@@ -12,119 +16,157 @@ import { labReviewOf } from './rows.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
 import { cellOf, isGrowing, verdictOf } from './words.ts'
 
-/** The rows with the changes. Undefined if there is no change. */
-export const changedRowsOf = ({ changes }: VariantReview): readonly FailureResult[] | undefined =>
-  changes?.advice.length ? changes.rows : undefined
-
-/** The failing rows first. Among the others, the one without a failure is the last. */
-export function listedRowsOf({ rows }: VariantReview): FailureResult[] {
-  const rankOf = (row: FailureResult): number =>
-    verdictOf(row) === 'fails' ? 0 : row.failure.faults.length > 0 ? 1 : 2
-  return rows.toSorted((a, b) => rankOf(a) - rankOf(b))
-}
-
-/** The id of the measure that a row is first shown with: the most serious harm or the longest wait that fails, if any. */
-export function mainMeasureOf({ system }: Pick<Review, 'system'>, { outcomes }: FailureResult): string {
-  const { measures } = labOf(system)
-  const valueAt = (id: string): number => outcomes[id]?.reading.value ?? 0
-  const waits = labReviewOf(system).waits.toSorted((a, b) => valueAt(b) - valueAt(a))
-  const ids = Object.keys(measures)
-  const harms = ids.filter((id) => measures[id].harm && measures[id].place)
-  const failing = [...harms, ...waits, ...ids].filter((id) => outcomes[id]?.status === 'fails')
-  // No run shows a failure by a rule.
-  return failing.find((id) => !outcomes[id]?.failsByRule) ?? failing.at(0) ?? waits[0]
-}
-
 /** A requirement that a row misses. `id` is that of its measure. */
 export type Harm = { readonly id: string; readonly text: string }
 
-/** What a row misses, in a few words each: `25,000 records fail`, `Reads stop for 60 s`. */
-export function harmsOf(review: Review, row: FailureResult): Harm[] {
-  return Object.entries(labOf(review.system).measures).flatMap(
-    ([id, { harm, harmOfOne, isLoss, isClause, column }]) => {
-      const outcome = row.outcomes[id]
-      if (outcome?.status !== 'fails') return []
-      const { reading } = outcome
-      const { text } = cellOf(review, row, id)
-      if (isLoss && harm && reading.value === 0) return { id, text: `Risk that ${harm}` }
-      if (harm && isGrowing(row.outcomes, id)) return { id, text: capitalize(`${harm} until the run ends`) }
-      const counted = reading.value === 1 ? harmOfOne : harm
-      if (isLoss && counted) return { id, text: capitalize(`${formatCounted(reading)} ${counted}`) }
-      if (isClause) return { id, text: reading.isEndless ? `${column} without end` : `${column} for ${text}` }
-      return { id, text: `${capitalize(column)}: ${text}` }
-    },
-  )
+/** A wait of this length is drawn in full even if most rows have none. A failover or a stall fits into it. */
+const UNCUT_WAIT_MS = 90_000
+/** A longer wait is drawn in full up to this multiple of the median wait. */
+const UNCUT_MEDIANS = 4
+/** A full bar stands for at least this time, so that a wait of a few milliseconds looks short. */
+const MIN_SCALE_MS = 10_000
+
+/** Returns the rows with the changes, or undefined if there is no change. */
+export function changedRowsOf({ changes }: VariantReview): readonly FailureResult[] | undefined {
+  return changes && changes.advice.length > 0 ? changes.rows : undefined
 }
 
-/** A wait in ms that is drawn in full even if most rows have none. A failover or a stall fits into it. */
-const UNCUT_WAIT = 90_000
-/** The bars have at least this scale in ms, so that a wait of a few milliseconds looks short. */
-const MIN_SCALE = 10_000
-
-/** The wait in ms that fills a bar. One that is far longer than the others is cut, or it would hide them. */
-export function scaleOfWaits({ system, variants }: Review): number {
-  const waits = variants
-    .flatMap(({ rows }) => rows)
-    .flatMap(({ outcomes }) => labReviewOf(system).waits.flatMap((id) => outcomes[id]?.reading ?? []))
-    .flatMap(({ value, atLeast }) => (atLeast ? [] : value))
-  const most = Math.max(UNCUT_WAIT, waits.length > 0 ? 4 * median(waits) : 0)
-  return Math.max(MIN_SCALE, ...waits.filter((wait) => wait <= most))
+/** Returns the rows in the order of the list: those that fail, the other failures, and then normal operation. */
+export function listedRowsOf({ rows }: VariantReview): FailureResult[] {
+  return rows.toSorted((a, b) => rankInList(a) - rankInList(b))
 }
 
-export function waitBarOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>, scale: number): WaitBar {
-  const isCut = Boolean(atLeast) || value > scale
-  return { share: isCut ? 1 : value / scale, isCut }
-}
-
-/** Compares the worst values of the same cases. A count of records varies more with the timing than a wait does. */
-export const compareWorst = (measure: Measure, was: Reading, is: Reading): ReturnType<typeof compareReadings> =>
-  compareReadings(measure, was, is, measure.unit === 'ms' ? thresholds.worstCase : thresholds.sameCase)
-
-/** Whether a measure differs between 2 rows of one failure by more than a change shifts the timing anyway. */
-export function differsIn(
-  { system }: Review,
-  id: string,
-  was: FailureResult | undefined,
-  is: FailureResult | undefined,
-): boolean {
-  const [before, after] = [was, is].map((row) => row?.outcomes[id]?.reading)
-  return !!before && !!after && compareWorst(labOf(system).measures[id], before, after) !== 'same'
-}
-
-/** Whether the list has an arrow from today's value to the proposed one. Both must be of the same cases. */
-export function hasArrow(
-  review: Review,
-  id: string,
-  today: FailureResult,
-  proposed: FailureResult | undefined,
-): boolean {
-  if (!today.sharedRuns || !proposed?.sharedRuns) return false
-  const [was, is] = [today, proposed].map((row) => cellOf(review, row, id))
-  const crossesLimit = (was.tone === 'failed') !== (is.tone === 'failed')
-  return crossesLimit || differsIn(review, id, today, proposed)
+function rankInList(row: FailureResult): number {
+  if (verdictOf(row) === 'fails') return 0
+  return row.failure.faults.length > 0 ? 1 : 2
 }
 
 /**
- * For the rows of one failure in each variant: the values that fail, that are long waits, or in which the variants
- * clearly differ. One that is clearly worse than in the first variant says so.
+ * Returns the id of the measure that a row is first shown with: the most serious harm that fails, or the longest wait that
+ * fails, or any measure that fails. If none fails, it is the longest wait.
  */
-export function comparedValuesOf(review: Review, rows: readonly (FailureResult | undefined)[]): string[] {
+export function mainMeasureOf({ system }: Pick<Review, 'system'>, { outcomes }: FailureResult): string {
+  const { measures } = labOf(system)
+  const worstValueOf = (id: string): number => outcomes[id]?.reading.value ?? 0
+  const allIds = Object.keys(measures)
+  const harmIds = allIds.filter((id) => measures[id].harm && measures[id].place)
+  const waitIds = labReviewOf(system).waits.toSorted((a, b) => worstValueOf(b) - worstValueOf(a))
+  const failingIds = [...harmIds, ...waitIds, ...allIds].filter((id) => outcomes[id]?.status === 'fails')
+  if (failingIds.length === 0) return waitIds[0]
+  // If only a rule about the settings fails a measure, no run shows that failure.
+  return failingIds.find((id) => !outcomes[id]?.failsByRule) ?? failingIds[0]
+}
+
+/** Returns what a row misses, in a few words each: `25,000 records fail`, `Reads stop for 60 s`. */
+export function harmsOf(review: Review, row: FailureResult): Harm[] {
+  const harms: Harm[] = []
+  for (const id of Object.keys(labOf(review.system).measures)) {
+    const outcome = row.outcomes[id]
+    if (outcome?.status === 'fails') harms.push({ id, text: describeHarm(review, row, id, outcome.reading) })
+  }
+  return harms
+}
+
+function describeHarm(review: Review, row: FailureResult, measureId: string, reading: Reading): string {
+  const { harm, harmOfOne, isLoss, isClause, column } = labOf(review.system).measures[measureId]
+  if (isLoss && harm && reading.value === 0) return `Risk that ${harm}`
+  if (harm && isGrowing(row.outcomes, measureId)) return capitalize(`${harm} until the run ends`)
+  const wordsAfterCount = reading.value === 1 ? harmOfOne : harm
+  if (isLoss && wordsAfterCount) return capitalize(`${formatCounted(reading)} ${wordsAfterCount}`)
+
+  const value = cellOf(review, row, measureId).text
+  if (!isClause) return `${capitalize(column)}: ${value}`
+  return reading.isEndless ? `${column} without end` : `${column} for ${value}`
+}
+
+/** Returns the wait in ms that fills a bar. One that is far longer than the others is cut, or it would hide them. */
+export function scaleOfWaits({ system, variants }: Review): number {
+  const endedWaitsMs: number[] = []
+  for (const { outcomes } of variants.flatMap(({ rows }) => rows)) {
+    for (const id of labReviewOf(system).waits) {
+      const reading = outcomes[id]?.reading
+      if (reading && !reading.atLeast) endedWaitsMs.push(reading.value)
+    }
+  }
+  if (endedWaitsMs.length === 0) return MIN_SCALE_MS
+  const longestUncutMs = Math.max(UNCUT_WAIT_MS, UNCUT_MEDIANS * median(endedWaitsMs))
+  return Math.max(MIN_SCALE_MS, ...endedWaitsMs.filter((waitMs) => waitMs <= longestUncutMs))
+}
+
+/** Returns the bar of a wait. It is full and cut off if the wait is longer than the scale, or if it outlasts its run. */
+export function waitBarOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>, scaleMs: number): WaitBar {
+  if (atLeast || value > scaleMs) return { share: 1, isCut: true }
+  return { share: value / scaleMs, isCut: false }
+}
+
+/** Returns whether the list has an arrow from today's value of a measure to the proposed one. */
+export function hasArrow(
+  review: Review,
+  measureId: string,
+  today: FailureResult,
+  proposed: FailureResult | undefined,
+): boolean {
+  // The values can be compared only once both rows have run the same timings.
+  if (!today.sharedRuns || !proposed?.sharedRuns) return false
+  const failsToday = cellOf(review, today, measureId).tone === 'failed'
+  const failsWithProposal = cellOf(review, proposed, measureId).tone === 'failed'
+  return failsToday !== failsWithProposal || differsIn(review, measureId, today, proposed)
+}
+
+/** Returns whether a measure differs between two rows of one failure by more than any change shifts the timing. */
+export function differsIn(
+  { system }: Review,
+  measureId: string,
+  rowBefore: FailureResult | undefined,
+  rowAfter: FailureResult | undefined,
+): boolean {
+  const was = rowBefore?.outcomes[measureId]?.reading
+  const is = rowAfter?.outcomes[measureId]?.reading
+  if (!was || !is) return false
+  return compareWorst(labOf(system).measures[measureId], was, is) !== 'same'
+}
+
+/** Compares the worst values of the same timings. A count of records varies more with the timing than a wait does. */
+export function compareWorst(measure: Measure, was: Reading, is: Reading): ReturnType<typeof compareReadings> {
+  const threshold = measure.unit === 'ms' ? thresholds.worstCase : thresholds.sameCase
+  return compareReadings(measure, was, is, threshold)
+}
+
+/**
+ * Returns a text for each variant's row of one failure, such as `Writes stop: 32 s (worse)`. It has the values that fail,
+ * that are long waits, or in which the variants clearly differ. "Worse" compares with the first variant.
+ */
+export function comparedValuesOf(review: Review, rowByVariant: readonly (FailureResult | undefined)[]): string[] {
   const { measures } = labOf(review.system)
-  const isWorse = (id: string, a: FailureResult | undefined, b: FailureResult | undefined): boolean => {
-    const [was, is] = [a, b].map((row) => row?.outcomes[id]?.reading)
-    return (
-      was !== undefined && is !== undefined && compareReadings(measures[id], was, is, thresholds.otherCase) === 'worse'
-    )
+  const rows = rowByVariant.filter((row) => row !== undefined)
+
+  function isWorseThan(id: string, row: FailureResult, otherRow: FailureResult | undefined): boolean {
+    const reading = row.outcomes[id]?.reading
+    const otherReading = otherRow?.outcomes[id]?.reading
+    if (!reading || !otherReading) return false
+    return compareReadings(measures[id], otherReading, reading, thresholds.otherCase) === 'worse'
   }
-  const matters = (id: string, row: FailureResult | undefined): boolean =>
-    (row !== undefined && cellOf(review, row, id).tone !== 'plain') ||
-    (measures[id].unit === 'ms' && (row?.outcomes[id]?.reading.value ?? 0) >= NOTICED_MS) ||
-    rows.some((other) => isWorse(id, other, row))
-  const shown = review.columns.filter((id) => rows.some((row) => matters(id, row)))
-  function valueIn(row: FailureResult, id: string): string {
+
+  function isWorthShowing(id: string, row: FailureResult): boolean {
+    if (cellOf(review, row, id).tone !== 'plain') return true
+    const worstValue = row.outcomes[id]?.reading.value ?? 0
+    if (measures[id].unit === 'ms' && worstValue >= NOTICED_MS) return true
+    return rows.some((otherRow) => isWorseThan(id, row, otherRow))
+  }
+
+  function formatValue(id: string, row: FailureResult): string {
     const { text, note } = cellOf(review, row, id)
-    const remarks = [isWorse(id, rows[0], row) && 'worse', note].filter(Boolean).join(', ')
-    return `${measures[id].column}: ${text}${remarks && ` (${remarks})`}`
+    const remarks: string[] = []
+    if (isWorseThan(id, row, rowByVariant[0])) remarks.push('worse')
+    if (note) remarks.push(note)
+    const value = `${measures[id].column}: ${text}`
+    return remarks.length > 0 ? `${value} (${remarks.join(', ')})` : value
   }
-  return rows.map((row) => shown.flatMap((id) => (row?.outcomes[id] ? valueIn(row, id) : [])).join(', '))
+
+  const shownIds = review.columns.filter((id) => rows.some((row) => isWorthShowing(id, row)))
+  return rowByVariant.map((row) => {
+    if (!row) return ''
+    const measuredIds = shownIds.filter((id) => row.outcomes[id])
+    return measuredIds.map((id) => formatValue(id, row)).join(', ')
+  })
 }

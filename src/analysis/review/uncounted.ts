@@ -1,9 +1,11 @@
-// A row can hold although its runs miss one of the user's requirements.
+// Says what a row of a review misses although it holds. A row is one failure with its results.
 //
-// Some rows test only a few measures. For example, writes must stop while 2 of 3 replicas are down, so "Two brokers fail
-// in turn" tests only that no records are lost. If 300 records fail there, the row holds even with `failed = 0`. A reader
-// would take that for an all-clear, so each output says what was missed and why it does not count. The words are here.
+// Some rows test only a few measures, which `failure.measures` names. For example, writes must stop while 2 of 3 replicas
+// are down, so "Two brokers fail in turn" tests only that no records are lost. If 300 records fail there, the row holds
+// even with the requirement `failed = 0`. A reader would take that for an all-clear, so each output says what was missed
+// and why it does not count.
 
+import type { Measure, Reading } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -13,32 +15,54 @@ import { isAbout } from './question.ts'
 import type { FailureResult, Uncounted } from './types.ts'
 import { describeRequirement } from './words.ts'
 
-/** Undefined if the row misses nothing that it does not count, or if it fails anyway. */
+/** Returns the harm that a row does not count. Returns undefined if there is none, or if the row fails anyway. */
 export function uncountedIn(requirements: readonly Requirement[], row: FailureResult): Uncounted | undefined {
   const { failure, outcomes, status } = row
   if (!failure.measures || status === 'fails') return undefined
-  // A requirement with a condition is about another row by the user's own choice.
-  const missed = requirements.flatMap((each) => {
-    const { id, measure, faults } = each
-    const reading = outcomes[id]?.reading
-    if (!reading || faults || isAbout(each, failure) || holds(each, reading)) return []
-    const amount = measure.unit === 'ms' ? formatResultDuration(reading.value) : formatAmount(measure, reading.value)
-    const name = measure.column.toLowerCase()
-    if (measure.isLoss && measure.harm) return { id, harm: measure.harm }
-    return { id, harm: `${name} ${measure.isClause ? 'for' : 'is'} ${reading.atLeast ? 'over ' : ''}${amount}` }
-  })
-  if (missed.length === 0) return undefined
-  const { measures } = labOf(row.scenario)
-  const own = requirements.filter((each) => isAbout(each, failure)).map(describeRequirement)
-  const tested = own.length > 0 ? own : failure.measures.map((id) => measures[id].absence ?? measures[id].column)
+
+  const missedMeasureIds: string[] = []
+  const harms = new Set<string>()
+  for (const requirement of requirements) {
+    // A requirement with a condition, such as `with fault 2`, is about another row by the user's own choice.
+    const isSkippedByRow = !requirement.faults && !isAbout(requirement, failure)
+    const reading = outcomes[requirement.id]?.reading
+    if (!isSkippedByRow || !reading || holds(requirement, reading)) continue
+    missedMeasureIds.push(requirement.id)
+    harms.add(describeHarm(requirement.measure, reading))
+  }
+  if (missedMeasureIds.length === 0) return undefined
+
+  const tested = describeWhatIsTested(requirements, row, failure.measures)
   return {
-    measures: missed.map(({ id }) => id),
-    harm: formatList([...new Set(missed.map(({ harm }) => harm))]),
+    measures: missedMeasureIds,
+    harm: formatList([...harms]),
     reason: `That does not count, because this row only tests that ${formatList(tested)}.`,
   }
 }
 
-/** `Records fail (not counted)`, for a cell of a list. */
+/** Returns a clause such as `records fail` or `writes stop for 50 s`. */
+function describeHarm(measure: Measure, reading: Reading): string {
+  if (measure.isLoss && measure.harm) return measure.harm
+  const name = measure.column.toLowerCase()
+  const link = measure.isClause ? 'for' : 'is'
+  const amount = measure.unit === 'ms' ? formatResultDuration(reading.value) : formatAmount(measure, reading.value)
+  return reading.atLeast ? `${name} ${link} over ${amount}` : `${name} ${link} ${amount}`
+}
+
+/** Returns clauses such as `no records are lost`. If the user requires nothing of a row, its own measures must be 0. */
+function describeWhatIsTested(
+  requirements: readonly Requirement[],
+  row: FailureResult,
+  testedMeasureIds: readonly string[],
+): string[] {
+  const rowRequirements = requirements.filter((requirement) => isAbout(requirement, row.failure))
+  if (rowRequirements.length > 0) return rowRequirements.map(describeRequirement)
+  const { measures } = labOf(row.scenario)
+  return testedMeasureIds.map((id) => measures[id].absence ?? measures[id].column)
+}
+
+/** Returns a text such as `Records fail (not counted)`, for a cell of a list. */
 export const remarkAbout = ({ harm }: Uncounted): string => `${capitalize(harm)} (not counted)`
 
+/** Returns the harm and the reason as two sentences. */
 export const describeUncounted = ({ harm, reason }: Uncounted): string => `${capitalize(harm)}. ${reason}`

@@ -1,9 +1,15 @@
-// Puts the tests of a variant, as far as they have run, into the form that the page and the documents show.
+// Turns the work on one variant of a review, as far as it has come, into the plain result that the page and the documents
+// show. It is called again and again while runs arrive, so each part must also make sense when it is incomplete.
+//
+// A row is one failure, such as "A broker crashes". It has two sides: its test with today's settings (`before`), and its
+// test with the proposed changes (`after`). Once both have ended, a comparison runs the worst timings of each on the other.
+// The result has the rows of both sides in the same order, and says what the review assumed and what it left out.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { describeUnsimulated } from '../../base/scenario/openRules.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantNamesOf } from '../results/headline/variantNames.ts'
 import { scenarioCaveatsOf } from '../results/notes/assumptions.ts'
 import { joinNotes } from '../results/notes/joinNotes.ts'
@@ -19,103 +25,158 @@ import { isListed } from './rowCosts.ts'
 import { notesOfTest, rowOf } from './rowResult.ts'
 import { labReviewOf } from './rows.ts'
 import type { RowTest } from './rowTest.ts'
-import type { FailureResult, Unmet, VariantReview } from './types.ts'
+import type { Failure, FailureResult, Unmet, VariantReview } from './types.ts'
 import { uncountedIn } from './uncounted.ts'
 import type { VariantWork } from './variantWork.ts'
 import { verdictOf } from './words.ts'
 
-/** Today's test and that of the changes in each row, with the runs of their comparison once that has ended. */
-export function sidesOf({ today, shown, rows }: VariantWork): Pick<ComparedRow, 'before' | 'after'>[] {
-  return today.tests.map((test, row) => {
-    const result = rows.at(row)?.result
-    const before = today.rejection === undefined ? ((result ?? today.lastCompared[row])?.before ?? test) : test
-    if (!shown || shown.tests === today.tests) return { before, after: before }
-    return { before, after: (shown.hasChanges && result?.after) || shown.tests[row] }
-  })
-}
+type RowSides = Pick<ComparedRow, 'before' | 'after'>
+
+/** From best to worst. */
+const STATUSES = ['holds', 'not tested', 'fails']
 
 export function variantReviewOf(question: ReviewQuestion, variant: number, work: VariantWork): VariantReview {
-  const { today, found } = work
-  const { rejection } = today
+  const { today, found: foundChanges } = work
   const system = withLocksOf(question.system, today.system)
   const sides = sidesOf(work)
-  const before = sides.map((each) => each.before)
-  const notes = joinNotes([...before, ...sides.map(({ after }) => after)].map((test) => notesOfTest(test) ?? []))
-  function rowAt(test: RowTest, n: number): FailureResult {
-    const row = rowOf(test, question.system, notes)
-    const shared = test.runs > 0 ? work.rows.at(n)?.result?.shared : undefined
-    return {
-      ...row,
-      decidedBy: row.decidedBy ?? designIn(found?.unmet ?? [], row),
-      uncounted: uncountedIn(question.requirements, row),
-      sharedRuns: shared?.map((where) => ({ where, readings: test.readingsByCase.get(keyOfCase(where)) ?? {} })),
-    }
-  }
-  const rows = before.map(rowAt).map((row, n): FailureResult => {
-    if (rejection !== undefined) return { ...row, status: 'fails', isFinal: true, problems: [rejection] }
-    const { warning } = work.rows[n].result ?? today.lastCompared[n] ?? {}
-    return warning ? { ...row, warning, caveats: [warning, ...row.caveats] } : row
-  })
-  const changedRows = sides.map(({ after }, n) => {
-    if (after === before[n]) return rows[n]
-    const row = rowAt(after, n)
-    // Today's worst cases can still make it fail.
-    return { ...row, isFinal: row.sharedRuns !== undefined }
-  })
-  const order = orderOf(before).filter((row) => isListed(sides[row]))
+  const todayTests = sides.map(({ before }) => before)
+  const { todayRows, changedRows } = buildRows(question, work, sides, foundChanges?.unmet ?? [])
+
+  const listedIndexes = orderRows(todayTests).filter((index) => isListed(sides[index]))
+  const inListOrder = (rows: readonly FailureResult[]): FailureResult[] => listedIndexes.map((index) => rows[index])
   const isTesting = {
-    today: rows.some((row) => verdictOf(row) === 'testing'),
-    changes: !found || found.isDraft || work.rows.some(({ result }) => !result),
+    today: todayRows.some((row) => verdictOf(row) === 'testing'),
+    changes: !foundChanges || foundChanges.isDraft || work.rows.some(({ result }) => !result),
   }
-  const sorted = (all: readonly FailureResult[]): FailureResult[] => order.map((row) => all[row])
-  const review = labReviewOf(system)
-  const untestedSides = describeUntestedSides(question.system, 'review')
-  const removed = today.removed.map(({ title }) => title)
   return {
-    ...{ name: variantNamesOf(question.system)[variant], system, rejection, isTesting, rows: sorted(rows) },
-    changes: found && {
-      ...found,
-      system: withLocksOf(question.system, found.system),
-      recommended: review.recommendedFor(found.system),
-      rows: sorted(changedRows),
+    name: variantNamesOf(question.system)[variant],
+    system,
+    rejection: today.rejection,
+    isTesting,
+    rows: inListOrder(todayRows),
+    changes: foundChanges && {
+      ...foundChanges,
+      system: withLocksOf(question.system, foundChanges.system),
+      recommended: labReviewOf(system).recommendedFor(foundChanges.system),
+      rows: inListOrder(changedRows),
     },
-    assumed: [
-      ...(system.assume
-        ? [`Accepted without a test: ${formatList(system.assume.map((key) => assumptionOf(system, key)))}.`]
-        : []),
-      ...scenarioCaveatsOf({
-        ...system,
-        unsimulated: [],
-        ...(question.system.note && { note: question.system.note }),
-      }),
-      ...review.assumedIn(system),
-    ],
-    method: textsOf(joinNotes(before.map((test) => notesOfTest(test)?.filter(isMethod) ?? []))),
-    leftOut: [
-      ...describeUnusedProposals(question.system),
-      ...(removed.length > 0 ? [`The review was asked to leave out these rows: ${removed.join('; ')}.`] : []),
-      ...(untestedSides ? [untestedSides] : []),
-      ...describeUnsimulated(question.system),
-      ...review.leftOutOf(system),
-    ],
+    assumed: describeAssumptions(system, question.system.note),
+    method: describeMethod(todayTests),
+    leftOut: describeLeftOut(question.system, system, today.removed),
   }
 }
 
-const designIn = (unmet: readonly Unmet[], { failure }: FailureResult): RichText | undefined =>
-  unmet.some((each) => each.failure === failure.id && each.design) ? ['the design'] : undefined
+/** Returns the two tests of each row. Once its comparison has ended, they include the runs of that comparison. */
+export function sidesOf({ today, shown: proposalTest, rows: comparisons }: VariantWork): RowSides[] {
+  return today.tests.map((todayTest, index) => {
+    const compared = comparisons.at(index)?.result
+    // Until a new comparison has ended, today's values stay as they were in the last one.
+    const latestCompared = compared ?? today.lastCompared[index]
+    const isTodayRun = today.rejection === undefined
+    const before = isTodayRun && latestCompared ? latestCompared.before : todayTest
 
-/** The indexes of the rows: the one without a failure, and then by status, by harm, and by the longest wait. */
-function orderOf(tests: readonly RowTest[]): number[] {
-  const ranks = tests.map((test): number[] => {
-    const worstOf = (id: string): number => test.worst.get(id)?.reading.value ?? 0
-    const { measures } = labOf(test.scenario)
-    const harms = Object.keys(measures).filter((id) => measures[id].harm && measures[id].place)
-    return [
-      Number(test.failure.faults.length === 0),
-      ['holds', 'not tested', 'fails'].indexOf(test.statusFor() ?? 'holds'),
-      ...harms.map(worstOf),
-      Math.max(...labReviewOf(test.scenario).waits.map(worstOf)),
-    ]
+    if (!proposalTest || proposalTest.tests === today.tests) return { before, after: before }
+    const after = proposalTest.hasChanges && compared ? compared.after : proposalTest.tests[index]
+    return { before, after }
   })
-  return [...tests.keys()].sort((a, b) => ranks[b].map((rank, n) => rank - ranks[a][n]).find(Boolean) ?? 0)
+}
+
+/** Returns the results of all rows, today and with the changes, in the order of `sides`. */
+function buildRows(
+  question: ReviewQuestion,
+  { today, rows: comparisons }: VariantWork,
+  sides: readonly RowSides[],
+  unmet: readonly Unmet[],
+): { todayRows: FailureResult[]; changedRows: FailureResult[] } {
+  const allTests = [...sides.map(({ before }) => before), ...sides.map(({ after }) => after)]
+  const notesOfAllRows = joinNotes(allTests.map((test) => notesOfTest(test) ?? []))
+
+  function buildRow(test: RowTest, index: number): FailureResult {
+    const row = rowOf(test, question.system, notesOfAllRows)
+    const sharedCases = test.runs > 0 ? comparisons.at(index)?.result?.shared : undefined
+    return {
+      ...row,
+      decidedBy: row.decidedBy ?? blameDesign(unmet, row),
+      uncounted: uncountedIn(question.requirements, row),
+      sharedRuns: sharedCases?.map((where) => ({ where, readings: test.readingsByCase.get(keyOfCase(where)) ?? {} })),
+    }
+  }
+
+  const todayRows = sides.map(({ before }, index): FailureResult => {
+    const row = buildRow(before, index)
+    // If Kafka would not start with today's settings, each row fails for that reason.
+    if (today.rejection !== undefined) return { ...row, status: 'fails', isFinal: true, problems: [today.rejection] }
+    const latestCompared = comparisons[index].result ?? today.lastCompared[index]
+    const warning = latestCompared?.warning
+    return warning ? { ...row, warning, caveats: [warning, ...row.caveats] } : row
+  })
+  const changedRows = sides.map(({ before, after }, index) => {
+    if (after === before) return todayRows[index]
+    const row = buildRow(after, index)
+    // Until the comparison has ended, today's worst timings can still make the row fail.
+    return { ...row, isFinal: row.sharedRuns !== undefined }
+  })
+  return { todayRows, changedRows }
+}
+
+/** Returns `the design` as what decides a row, if it still fails with all changes, and another design would help. */
+function blameDesign(unmet: readonly Unmet[], row: FailureResult): RichText | undefined {
+  const needsOtherDesign = unmet.some(({ failure, design }) => failure === row.failure.id && design)
+  return needsOtherDesign ? ['the design'] : undefined
+}
+
+/** Returns the indexes of the rows: the one without a failure, and then by status, by harm, and by the longest wait. */
+function orderRows(tests: readonly RowTest[]): number[] {
+  const sortKeys = tests.map(buildSortKey)
+  return [...tests.keys()].sort((a, b) => compareDescending(sortKeys[a], sortKeys[b]))
+}
+
+/** Returns the numbers by which a row is sorted, the most important first. A row with a larger one comes earlier. */
+function buildSortKey(test: RowTest): number[] {
+  const { measures } = labOf(test.scenario)
+  const worstValueOf = (id: string): number => test.worst.get(id)?.reading.value ?? 0
+  const normalOperationRank = test.failure.faults.length === 0 ? 1 : 0
+  const statusRank = STATUSES.indexOf(test.statusFor() ?? 'holds')
+  const harmIds = Object.keys(measures).filter((id) => measures[id].harm && measures[id].place)
+  const longestWaitMs = Math.max(...labReviewOf(test.scenario).waits.map(worstValueOf))
+  return [normalOperationRank, statusRank, ...harmIds.map(worstValueOf), longestWaitMs]
+}
+
+function compareDescending(keyA: readonly number[], keyB: readonly number[]): number {
+  for (const index of keyA.keys()) {
+    if (keyA[index] !== keyB[index]) return keyB[index] - keyA[index]
+  }
+  return 0
+}
+
+/** Returns what the user has accepted, and what the scenario and the lab take for granted. `note` is the user's own. */
+function describeAssumptions(system: Scenario, note: string | undefined): string[] {
+  const sentences: string[] = []
+  if (system.assume) {
+    const accepted = system.assume.map((key) => assumptionOf(system, key))
+    sentences.push(`Accepted without a test: ${formatList(accepted)}.`)
+  }
+  // `describeLeftOut` has the settings that are not simulated.
+  const simulated: Scenario = { ...system, unsimulated: [] }
+  sentences.push(...scenarioCaveatsOf(note ? { ...simulated, note } : simulated))
+  sentences.push(...labReviewOf(system).assumedIn(system))
+  return sentences
+}
+
+/** Returns the notes of all rows about how they were tested, such as what no recording of real Kafka covers. */
+function describeMethod(tests: readonly RowTest[]): string[] {
+  const notesByRow = tests.map((test) => notesOfTest(test)?.filter(isMethod) ?? [])
+  return textsOf(joinNotes(notesByRow))
+}
+
+/** `wholeSystem` is the user's, with all its variants. `variantSystem` has only the one that is reviewed here. */
+function describeLeftOut(wholeSystem: Scenario, variantSystem: Scenario, removedRows: readonly Failure[]): string[] {
+  const sentences = [...describeUnusedProposals(wholeSystem)]
+  if (removedRows.length > 0) {
+    const titles = removedRows.map(({ title }) => title)
+    sentences.push(`The review was asked to leave out these rows: ${titles.join('; ')}.`)
+  }
+  const untestedSides = describeUntestedSides(wholeSystem, 'review')
+  if (untestedSides) sentences.push(untestedSides)
+  return [...sentences, ...describeUnsimulated(wholeSystem), ...labReviewOf(variantSystem).leftOutOf(variantSystem)]
 }

@@ -1,6 +1,11 @@
-// The words of a review, for the page and all documents.
+// Has the verdicts and the words that the page and all documents of a review share, so that they say the same.
+//
+// A review runs a system through many failures. A row is one failure with its results, and its `outcomes` are the worst
+// values of its runs by measure. For example, the row "A broker crashes" has the verdict `holds` for the requirement
+// `writes stop for at most 30 s`. If its longest stop is 27 s, its cell says `27 s`, with the note `margin 3 s`.
 
 import { groupBy } from '../../base/core/groupBy.ts'
+import type { Reading } from '../../base/core/measure.ts'
 import { formatPreciseDuration, formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
@@ -16,142 +21,185 @@ import type { Tally } from '../trials/tally.ts'
 import { isAbout } from './question.ts'
 import type { Failure, FailureResult, MeasureOutcome, Review } from './types.ts'
 
-export const titleOf = ({ system }: Pick<Review, 'system'>): string => `Review of ${system.title || 'a system'}`
-
-/** `if a broker crashes`. */
-export const conditionOf = ({ title, faults }: Failure): string =>
-  faults.length === 0 ? 'without a failure' : `if ${lowerFirst(title)}`
-
-/** A row that has held so far has no verdict until it is final. */
-export const verdictOf = ({ status, isFinal }: FailureResult): TestedStatus | 'testing' =>
-  status === 'fails' || (status && isFinal) ? status : 'testing'
-
-export const statusOfRows = (rows: readonly FailureResult[]): TestedStatus =>
-  statusOf({
-    fails: rows.some((row) => verdictOf(row) === 'fails'),
-    isTested: rows.every((row) => verdictOf(row) === 'holds' || row.failure.isListedOnlyIfFailing),
-  })
-
-/** Of all variants as they are. */
-export const statusOfReview = ({ variants }: Pick<Review, 'variants'>): TestedStatus =>
-  statusOfRows(variants.flatMap(({ rows }) => rows))
-
-/** Whether each row has its last verdict, today and with the changes. */
-export const hasVerdicts = ({ variants }: Pick<Review, 'variants'>): boolean =>
-  variants.every(({ isTesting }) => !isTesting.today && !isTesting.changes)
-
-/** The requirements that a row tests. */
-export const requiredIn = ({ requirements }: Pick<Review, 'requirements'>, failure: Failure): Requirement[] =>
-  requirements.filter((each) => isAbout(each, failure))
-
-/** The smallest upper limit of a measure. Infinity if there is none. */
-export const limitAmong = (required: readonly Requirement[], id: string): number =>
-  Math.min(...required.flatMap((each) => (each.id === id && !each.operator.startsWith('>') ? each.limit : [])))
-
-/** `no records fail`, `writes stop for at most 30 s`. */
-export function describeRequirement({ measure, operator, limit, faults }: Requirement): string {
-  const scope = faults ? ` with ${formatScope(faults)}` : ''
-  const name = measure.column.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())
-  if (limit === 0 && !operator.startsWith('>') && measure.absence) return `${measure.absence}${scope}`
-  const words = { '=': 'exactly', '<=': 'at most', '<': 'less than', '>=': 'at least', '>': 'more than' }[operator]
-  return `${name}${measure.isClause ? ' for' : measure.unit === 'ms' ? ' is' : ':'} ${words} ${formatAmount(measure, limit)}${scope}`
-}
-
-/** `The producer fails to send 18,000 records in the worst run, and 2 of 3 runs miss the requirement.` */
-export function describeMiss(
-  scenario: Scenario,
-  { id, measure }: Requirement,
-  { worst: { reading, doubts = [] }, failed, untested, runs }: Tally,
-): string {
-  const missed = failed - untested
-  const share =
-    missed === runs ? '' : `, and ${formatNumber(missed)} of ${formatNumber(runs)} runs miss the requirement`
-  const exceeded = doubts.find(({ effect }) => effect === 'fails')
-  if (exceeded) return exceeded.text
-  if (!reading) return `${measure.column} has no value.`
-  return `${capitalize(describeReading({ scenario }, id, reading, formatResultDuration))} in the worst run${share}.`
-}
-
-/** What a comparison of releases does not show. Undefined if the variants have the same release. */
-export const describeUpgrade = ({ system: { variants } }: Review): string | undefined =>
-  variants.some(({ kafka }) => kafka !== variants[0].kafka)
-    ? 'Each release is that of the brokers and of the clients, with their defaults. The steps of an upgrade are not simulated, such as a migration from ZooKeeper to KRaft before 4.0.'
-    : undefined
-
-/** `Required: no records are lost and no records fail.` */
-export function describeRequirements({ requirements }: Review): string {
-  const texts = requirements.map(describeRequirement)
-  const limitsWait = requirements.some(({ measure }) => measure.unit === 'ms')
-  return `Required: ${formatList(texts)}.${limitsWait ? '' : ' A wait of any length passes.'}`
-}
-
+/** A value in the table of rows. `near` marks one that only just passes, and `note` says why. */
 export type ReviewCell = { readonly text: string; readonly tone: 'failed' | 'near' | 'plain'; readonly note?: string }
 
-/** Whether records go on failing because writes do not resume. Their count then depends only on the length of the run. */
-export const isGrowing = (
-  { failed, outage }: { readonly [id: string]: Pick<MeasureOutcome, 'reading' | 'isOpen'> | undefined },
-  id: string,
-): boolean => id === 'failed' && Boolean(failed?.isOpen && failed.reading.value > 0 && outage?.reading.atLeast)
+/** The rows of one failure, by variant. A variant that cannot have the failure has no row. */
+type RowsOfFailure = { failure: Failure; rows: (FailureResult | undefined)[] }
 
-/** A wait that would be rounded to its limit keeps its digits, so that the verdict follows from it. Both are in ms. */
-const formatWaitNear = (limit: number, wait: number): string =>
-  limit < Infinity && formatResultDuration(wait) === formatResultDuration(limit)
-    ? formatPreciseDuration(wait)
-    : formatResultDuration(wait)
+const operatorWords = { '=': 'exactly', '<=': 'at most', '<': 'less than', '>=': 'at least', '>': 'more than' }
 
-/** The worst tested value. `note` is about a limit that it only just stays within. */
-export function cellOf(
-  { system, requirements }: Review,
-  { outcomes, nearMiss, failure, warning }: FailureResult,
-  id: string,
-): ReviewCell {
-  const outcome = outcomes[id]
-  if (!outcome) return { text: '–', tone: 'plain' }
-  const { reading, status } = outcome
-  const { unit } = labOf(system).measures[id]
-  const isOpen = outcome.isOpen && reading.value > 0
-  const limit = limitAmong(requiredIn({ requirements }, failure), id)
-  const amount =
-    unit === 'count'
-      ? `${formatCounted(reading)}${isOpen ? ' so far' : ''}`
-      : reading.value === 0
-        ? '0'
-        : formatWaitNear(limit, reading.value)
-  const text =
-    reading.isEndless && unit === 'ms' ? 'never ends' : reading.atLeast && unit === 'ms' ? `over ${amount}` : amount
-  // A rule can fail a requirement that each run meets, as for the records that acks=1 loses.
-  const isMetInRuns = requirements.every((each) => each.id !== id || holds(each, reading))
-  if (status === 'fails' && unit === 'count' && reading.value === 0 && isMetInRuns)
-    return { text: 'some', tone: 'failed' }
-  if (status === 'fails') return { text: isGrowing(outcomes, id) ? 'no end' : text, tone: 'failed' }
-  if (warning && reading.value > limit) return { text, tone: 'near', note: 'in a further run' }
-  if (nearMiss?.measure === id) return { text, tone: 'near', note: 'near miss' }
-  const isNear = unit === 'ms' && status === 'holds' && MARGIN * reading.value > limit
-  return isNear
-    ? { text, tone: 'near', note: `margin ${formatResultDuration(limit - reading.value)}` }
-    : { text, tone: 'plain' }
-}
+/** Matches the `W` of `Writes stop`, but not the `I` of `ISR shrinks`. */
+const CAPITAL_OF_FIRST_WORD = /^[A-Z](?=[a-z])/
 
 export const SCOPE = 'The review knows the settings, and not the application’s code.'
 
-/** The short form of `describeTests` and of the method. */
-export const describeSample = ({ runs, variants }: Review): string =>
-  `This is a sample of ${formatCount(runs, 'run')}, not a proof.${variants.some(({ method }) => method.length > 0) ? ' No recording of real Kafka covers this whole system.' : ''}`
+export const titleOf = ({ system }: Pick<Review, 'system'>): string => `Review of ${system.title || 'a system'}`
 
-export const describeTests = ({ runs }: Review): string[] => [
-  `${formatCount(runs, 'run')}. Each row that holds has passed the full test of "timeout-lab verify", with many seeds and fault times.`,
-  'A value is the worst of those runs. This is a sample of a simulation, not a proof.',
-  SCOPE,
-]
+/** Returns a failure as the end of a sentence: `if a broker crashes`. */
+export function conditionOf({ title, faults }: Failure): string {
+  return faults.length === 0 ? 'without a failure' : `if ${lowerFirst(title)}`
+}
 
-/** Each failure with its row in each variant, in the order of the first variant that has it. */
-export function comparisonOf({ variants }: Review): { failure: Failure; rows: (FailureResult | undefined)[] }[] {
-  const byId = groupBy(
-    variants.flatMap(({ rows }) => rows),
-    ({ failure }) => failure.id,
-  )
-  return [...byId].map(([id, [{ failure }]]) => ({
+/** Returns the verdict of a row. One failing run decides it at once. Any other status can change until the test is final. */
+export function verdictOf({ status, isFinal }: FailureResult): TestedStatus | 'testing' {
+  if (status === 'fails') return status
+  return status && isFinal ? status : 'testing'
+}
+
+/** Returns the status of several rows together. A row that is listed only if it fails does not have to hold. */
+export function statusOfRows(rows: readonly FailureResult[]): TestedStatus {
+  return statusOf({
+    fails: rows.some((row) => verdictOf(row) === 'fails'),
+    isTested: rows.every((row) => verdictOf(row) === 'holds' || row.failure.isListedOnlyIfFailing),
+  })
+}
+
+/** Returns the status of all variants as they are, without any changes. */
+export function statusOfReview({ variants }: Pick<Review, 'variants'>): TestedStatus {
+  return statusOfRows(variants.flatMap(({ rows }) => rows))
+}
+
+/** Returns whether each row has its last verdict, today and with the changes. */
+export function hasVerdicts({ variants }: Pick<Review, 'variants'>): boolean {
+  return variants.every(({ isTesting }) => !isTesting.today && !isTesting.changes)
+}
+
+/** Returns the requirements that a row tests. */
+export function requiredIn({ requirements }: Pick<Review, 'requirements'>, failure: Failure): Requirement[] {
+  return requirements.filter((requirement) => isAbout(requirement, failure))
+}
+
+/** Returns the smallest upper limit that the requirements set for a measure, or Infinity if they set none. */
+export function limitAmong(requirements: readonly Requirement[], measureId: string): number {
+  const upperLimits = requirements.filter((requirement) => requirement.id === measureId && isUpperLimit(requirement))
+  return Math.min(...upperLimits.map(({ limit }) => limit))
+}
+
+const isUpperLimit = ({ operator }: Requirement): boolean => !operator.startsWith('>')
+
+/** Returns a sentence such as `Required: no records are lost and no records fail.` */
+export function describeRequirements({ requirements }: Review): string {
+  const sentence = `Required: ${formatList(requirements.map(describeRequirement))}.`
+  const limitsWait = requirements.some(({ measure }) => measure.unit === 'ms')
+  return limitsWait ? sentence : `${sentence} A wait of any length passes.`
+}
+
+/** Returns a clause such as `no records fail` or `writes stop for at most 30 s`. */
+export function describeRequirement(requirement: Requirement): string {
+  const { measure, operator, limit, faults } = requirement
+  const scope = faults ? ` with ${formatScope(faults)}` : ''
+  const allowsNone = limit === 0 && isUpperLimit(requirement)
+  if (allowsNone && measure.absence) return `${measure.absence}${scope}`
+
+  const name = measure.column.replace(CAPITAL_OF_FIRST_WORD, (letter) => letter.toLowerCase())
+  const bound = `${operatorWords[operator]} ${formatAmount(measure, limit)}${scope}`
+  if (measure.isClause) return `${name} for ${bound}`
+  return measure.unit === 'ms' ? `${name} is ${bound}` : `${name}: ${bound}`
+}
+
+/**
+ * Returns how a requirement is missed: `The producer fails to send 18,000 records in the worst run, and 2 of 3 runs miss
+ * the requirement.` If a rule about the settings fails it, that rule's own sentence is returned.
+ */
+export function describeMiss(scenario: Scenario, { id, measure }: Requirement, tally: Tally): string {
+  const { reading, doubts = [] } = tally.worst
+  const brokenRule = doubts.find(({ effect }) => effect === 'fails')
+  if (brokenRule) return brokenRule.text
+  if (!reading) return `${measure.column} has no value.`
+
+  const worstRun = `${capitalize(describeReading({ scenario }, id, reading, formatResultDuration))} in the worst run`
+  // `failed` also counts the runs that cannot tell.
+  const missedRuns = tally.failed - tally.untested
+  if (missedRuns === tally.runs) return `${worstRun}.`
+  return `${worstRun}, and ${formatNumber(missedRuns)} of ${formatNumber(tally.runs)} runs miss the requirement.`
+}
+
+/** Returns the cell with the worst tested value of a measure in a row. */
+export function cellOf(review: Review, row: FailureResult, measureId: string): ReviewCell {
+  const outcome = row.outcomes[measureId]
+  if (!outcome) return { text: '–', tone: 'plain' }
+  const { reading, status } = outcome
+  const isCount = labOf(review.system).measures[measureId].unit === 'count'
+  const limit = limitAmong(requiredIn(review, row.failure), measureId)
+  const text = isCount ? formatWorstCount(outcome) : formatWorstWait(reading, limit)
+
+  if (status === 'fails') {
+    // A rule can fail a requirement that each run meets, as for the records that acks=1 loses.
+    const requirements = review.requirements.filter(({ id }) => id === measureId)
+    const isMetInRuns = requirements.every((requirement) => holds(requirement, reading))
+    if (isCount && reading.value === 0 && isMetInRuns) return { text: 'some', tone: 'failed' }
+    if (isGrowing(row.outcomes, measureId)) return { text: 'no end', tone: 'failed' }
+    return { text, tone: 'failed' }
+  }
+  // A warning is about a run that only the test of the changes has found. Today's verdict does not count that run.
+  if (row.warning && reading.value > limit) return { text, tone: 'near', note: 'in a further run' }
+  if (row.nearMiss?.measure === measureId) return { text, tone: 'near', note: 'near miss' }
+  const hasSmallMargin = !isCount && status === 'holds' && MARGIN * reading.value > limit
+  if (hasSmallMargin) return { text, tone: 'near', note: `margin ${formatResultDuration(limit - reading.value)}` }
+  return { text, tone: 'plain' }
+}
+
+/** Returns `300`, or `300 so far` if the run never settles. */
+function formatWorstCount({ reading, isOpen }: MeasureOutcome): string {
+  const count = formatCounted(reading)
+  return isOpen && reading.value > 0 ? `${count} so far` : count
+}
+
+/** Returns `27 s`, `never ends`, or `over 60 s` for a wait that outlasts its run. */
+function formatWorstWait({ value, isEndless, atLeast }: Reading, limitMs: number): string {
+  if (isEndless) return 'never ends'
+  const length = formatWaitLength(value, limitMs)
+  return atLeast ? `over ${length}` : length
+}
+
+/** A wait that would be rounded to its limit keeps its digits, so that the verdict follows from it. */
+function formatWaitLength(waitMs: number, limitMs: number): string {
+  if (waitMs === 0) return '0'
+  const rounded = formatResultDuration(waitMs)
+  const readsAsLimit = limitMs < Infinity && rounded === formatResultDuration(limitMs)
+  return readsAsLimit ? formatPreciseDuration(waitMs) : rounded
+}
+
+/** Returns whether records go on failing because writes do not resume. Their count then depends on the length of the run. */
+export function isGrowing(
+  outcomes: { readonly [id: string]: Pick<MeasureOutcome, 'reading' | 'isOpen'> | undefined },
+  measureId: string,
+): boolean {
+  if (measureId !== 'failed') return false
+  const { failed, outage } = outcomes
+  if (!failed?.isOpen || !outage?.reading.atLeast) return false
+  return failed.reading.value > 0
+}
+
+/** Returns what a comparison of releases does not show, or undefined if all variants have the same release. */
+export function describeUpgrade({ system: { variants } }: Review): string | undefined {
+  if (variants.every(({ kafka }) => kafka === variants[0].kafka)) return undefined
+  return 'Each release is that of the brokers and of the clients, with their defaults. The steps of an upgrade are not simulated, such as a migration from ZooKeeper to KRaft before 4.0.'
+}
+
+/** Returns sentences about what was run, and what that does not show. */
+export function describeTests({ runs }: Review): string[] {
+  return [
+    `${formatCount(runs, 'run')}. Each row that holds has passed the full test of "timeout-lab verify", with many seeds and fault times.`,
+    'A value is the worst of those runs. This is a sample of a simulation, not a proof.',
+    SCOPE,
+  ]
+}
+
+/** Returns the short form of `describeTests`, and of the notes about what no recording covers. */
+export function describeSample({ runs, variants }: Review): string {
+  const sample = `This is a sample of ${formatCount(runs, 'run')}, not a proof.`
+  const lacksRecording = variants.some(({ method }) => method.length > 0)
+  return lacksRecording ? `${sample} No recording of real Kafka covers this whole system.` : sample
+}
+
+/** Returns each failure with its row in each variant, in the order of the first variant that has it. */
+export function comparisonOf({ variants }: Review): RowsOfFailure[] {
+  const allFailures = variants.flatMap(({ rows }) => rows).map((row) => row.failure)
+  const failuresById = groupBy(allFailures, ({ id }) => id)
+  return [...failuresById.values()].map(([failure]) => ({
     failure,
-    rows: variants.map(({ rows }) => rows.find((row) => row.failure.id === id)),
+    rows: variants.map(({ rows }) => rows.find((row) => row.failure.id === failure.id)),
   }))
 }

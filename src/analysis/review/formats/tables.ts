@@ -1,79 +1,101 @@
-// The tables of a review's document.
+// Builds the tables of a review's document, in a form that is the same for text, Markdown and HTML. The table of results
+// has a row for each failure. A cell that the proposed changes alter also has today's content, in `before`:
+//
+//   Failure             Result          Failed     Decided today by
+//   A follower stalls   fails → holds   801 → 0    request.timeout.ms 30 s
+//
+// A review of several variants also gets a table that compares them.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import type { DocumentCell, DocumentTable, WaitBar } from '../../export/document/blocks.ts'
+import type { DocumentCell, DocumentTable } from '../../export/document/blocks.ts'
 import { labReviewOf } from '../rows.ts'
 import { changedRowsOf, comparedValuesOf, hasArrow, listedRowsOf, scaleOfWaits, waitBarOf } from '../shownRows.ts'
 import type { FailureResult, Review, VariantReview } from '../types.ts'
 import { cellOf, comparisonOf, verdictOf } from '../words.ts'
 
-const verdictCell = (row: FailureResult): DocumentCell => ({
-  text: [verdictOf(row), row.status === 'holds' && row.uncounted ? ' in part' : ''].filter(Boolean),
-  tone: row.status === 'holds' && !row.uncounted ? 'plain' : row.status === 'fails' ? 'failed' : 'near',
-})
-
-/** A verdict that the changes leave as it is stands once. */
-function joinCells(today: DocumentCell, changed: DocumentCell): DocumentCell {
-  const isSame =
-    toPlainText(today.text) === toPlainText(changed.text) && (today.tone === 'failed') === (changed.tone === 'failed')
-  return isSame ? changed : { ...changed, before: today }
-}
-
-/** Today's values and those with the changes. `noteNumbers` has the numbers of the notes of each of `variant.rows`. */
+/** Returns today's values and those with the changes. `noteNumbers` has the footnotes of each of `variant.rows`. */
 export function resultsTable(review: Review, variant: VariantReview, noteNumbers: readonly number[][]): DocumentTable {
   const { measures } = labOf(review.system)
   const changedRows = changedRowsOf(variant)
-  const scale = scaleOfWaits(review)
-  const barOf = (row: FailureResult, id: string): WaitBar | undefined => {
-    const reading = row.outcomes[id]?.reading
-    return reading && labReviewOf(review.system).waits.includes(id) ? waitBarOf(reading, scale) : undefined
-  }
-  const valueCell = (row: FailureResult, id: string): DocumentCell => {
-    const cell = cellOf(review, row, id)
-    const note = row.uncounted?.measures.includes(id) ? 'not counted' : cell.note
-    return { ...cell, note, text: [cell.text], bar: barOf(row, id) }
-  }
-  /** Without an arrow, the 2 values are about equal, and today's stands for both, as in the page. */
-  function valuesCell(today: FailureResult, changed: FailureResult, id: string): DocumentCell {
-    if (hasArrow(review, id, today, changed) || today.runs === 0)
-      return { ...valueCell(changed, id), before: valueCell(today, id), earlier: barOf(today, id) }
-    const [was, is] = [valueCell(today, id), valueCell(changed, id)]
-    return isEqual(was.text, is.text) ? is : was
-  }
-  const cellsOf = (today: FailureResult, changed: FailureResult, numbers: readonly number[]): DocumentCell[] => [
-    { text: [today.failure.title], note: today.failure.detail, scenario: today.scenario },
-    {
-      ...joinCells(verdictCell(today), verdictCell(changed)),
-      note: numbers.length > 0 ? `note${numbers.length > 1 ? 's' : ''} ${numbers.join(', ')}` : '',
-    },
-    ...review.columns.map((id) => valuesCell(today, changed, id)),
-    { text: today.decidedBy ?? [] },
-  ]
-  const columns = review.columns.map((id) => capitalize(measures[id].column))
-  return {
-    kind: 'table',
-    header: ['Failure', 'Result', ...columns, changedRows ? 'Decided today by' : 'Decided by'],
-    rows: listedRowsOf(variant).map((row) => {
-      const n = variant.rows.indexOf(row)
-      return { cells: cellsOf(row, changedRows?.[n] ?? row, noteNumbers[n]) }
-    }),
-  }
+  const barScaleMs = scaleOfWaits(review)
+  const measureHeadings = review.columns.map((id) => capitalize(measures[id].column))
+  const header = ['Failure', 'Result', ...measureHeadings, changedRows ? 'Decided today by' : 'Decided by']
+
+  const rows = listedRowsOf(variant).map((today) => {
+    const index = variant.rows.indexOf(today)
+    const changed = changedRows?.[index] ?? today
+    const cells: DocumentCell[] = [
+      { text: [today.failure.title], note: today.failure.detail, scenario: today.scenario },
+      { ...compareVerdicts(today, changed), note: formatNoteNumbers(noteNumbers[index]) },
+      ...review.columns.map((id) => compareValues(review, today, changed, id, barScaleMs)),
+      { text: today.decidedBy ?? [] },
+    ]
+    return { cells }
+  })
+  return { kind: 'table', header, rows }
 }
 
-/** A cell has the verdict, and the values that fail or in which the variants differ. */
+/** Returns a column for each variant. A cell has the verdict, and the values that fail or in which the variants differ. */
 export function comparisonTable(review: Review): DocumentTable {
-  return {
-    kind: 'table',
-    header: ['Failure', ...review.variants.map(({ name }) => name)],
-    rows: comparisonOf(review).map(({ failure, rows }) => {
-      const values = comparedValuesOf(review, rows)
-      const cells = rows.map((row, n) =>
-        row ? { ...verdictCell(row), note: values[n] } : { text: ['does not apply'] },
-      )
-      return { cells: [{ text: [failure.title] }, ...cells] }
-    }),
-  }
+  const header = ['Failure', ...review.variants.map(({ name }) => name)]
+  const rows = comparisonOf(review).map(({ failure, rows: resultByVariant }) => {
+    const valuesByVariant = comparedValuesOf(review, resultByVariant)
+    const variantCells = resultByVariant.map((result, variant): DocumentCell => {
+      if (!result) return { text: ['does not apply'] }
+      return { ...buildVerdictCell(result), note: valuesByVariant[variant] }
+    })
+    return { cells: [{ text: [failure.title] }, ...variantCells] }
+  })
+  return { kind: 'table', header, rows }
+}
+
+/** Returns the cell with a row's verdicts. A verdict that the changes leave as it is stands once. */
+function compareVerdicts(today: FailureResult, changed: FailureResult): DocumentCell {
+  const todayCell = buildVerdictCell(today)
+  const changedCell = buildVerdictCell(changed)
+  const isSame = toPlainText(todayCell.text) === toPlainText(changedCell.text)
+  return isSame ? changedCell : { ...changedCell, before: todayCell }
+}
+
+function buildVerdictCell(row: FailureResult): DocumentCell {
+  const verdict = verdictOf(row)
+  if (row.status === 'fails') return { text: [verdict], tone: 'failed' }
+  if (row.status !== 'holds') return { text: [verdict], tone: 'near' }
+  // The runs miss a requirement that this row does not count.
+  if (row.uncounted) return { text: [verdict, ' in part'], tone: 'near' }
+  return { text: [verdict], tone: 'plain' }
+}
+
+/** Returns the cell with the worst value of a measure. It has both values if they clearly differ. */
+function compareValues(
+  review: Review,
+  today: FailureResult,
+  changed: FailureResult,
+  measureId: string,
+  barScaleMs: number,
+): DocumentCell {
+  const todayCell = buildValueCell(review, today, measureId, barScaleMs)
+  const changedCell = buildValueCell(review, changed, measureId, barScaleMs)
+  const showsBoth = hasArrow(review, measureId, today, changed) || today.runs === 0
+  if (showsBoth) return { ...changedCell, before: todayCell, earlier: todayCell.bar }
+  // The two values are about equal. If they read differently, today's stands for both, as in the page.
+  return isEqual(todayCell.text, changedCell.text) ? changedCell : todayCell
+}
+
+function buildValueCell(review: Review, row: FailureResult, measureId: string, barScaleMs: number): DocumentCell {
+  const cell = cellOf(review, row, measureId)
+  const note = row.uncounted?.measures.includes(measureId) ? 'not counted' : cell.note
+  const reading = row.outcomes[measureId]?.reading
+  const isWait = labReviewOf(review.system).waits.includes(measureId)
+  const bar = reading && isWait ? waitBarOf(reading, barScaleMs) : undefined
+  return { ...cell, note, text: [cell.text], bar }
+}
+
+/** Returns `note 1`, `notes 1, 3`, or an empty string. */
+function formatNoteNumbers(numbers: readonly number[]): string {
+  if (numbers.length === 0) return ''
+  return numbers.length > 1 ? `notes ${numbers.join(', ')}` : `note ${numbers[0]}`
 }

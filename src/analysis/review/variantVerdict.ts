@@ -1,0 +1,163 @@
+// Puts the verdict on one variant of a review into the words of a headline. They follow the name of the system:
+//
+//   meets its requirements in 5 of 8 failures, and in all 8 with 2 changes
+//
+// A row is one failure with its verdict: `holds`, `fails`, `not tested`, or `testing` until it is known. The first row is
+// normal operation, and does not count as a failure. "Today" is the system as it is, without the proposed changes.
+// A row holds "only in part" if its runs miss a requirement that it does not count (uncounted.ts).
+
+import { formatCount } from '../../base/core/text/grammar.ts'
+import { type RichText, strong, type TextPiece } from '../../base/core/text/richText.ts'
+import { partOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { FailureResult, VariantReview } from './types.ts'
+import { statusOfRows, verdictOf } from './words.ts'
+
+/** The word before "requirements". The page speaks to the user, and a document about the system. */
+type Possessive = 'its' | 'your'
+
+/** Changes whose rows all have their verdicts. `count` is the number of changed values. */
+type TestedChanges = { readonly rows: readonly FailureResult[]; readonly count: number; readonly isOwn: boolean }
+
+/** Returns what follows the name of a variant, such as `meets its requirements in 5 of 8 failures`. */
+export function describeVariant(variant: VariantReview, whose: Possessive): RichText {
+  const { system, rows, rejection } = variant
+  if (rejection !== undefined) return ['does not start']
+  const unmetPremise = unmetPremiseOf(system)
+  if (unmetPremise) return ['was ', strong('not tested'), `, because ${unmetPremise}`]
+
+  const changes = findTestedChanges(variant)
+  if (verdictOf(rows[0]) === 'fails') return describeFailingWithoutFault(rows, changes, whose)
+  if (rows.length === 1) {
+    if (statusOfRows(rows) !== 'holds') return ['was not tested']
+    return [`meets ${whose} requirements without a failure. No failure was tested`]
+  }
+  // "In 0 of 12" would read as if all had failed, so the next two cases have their own words.
+  if (isNoFailureTested(rows)) return describeWithoutVerdict(changes, whose)
+  const untested = countVerdicts(rows, 'not tested')
+  const failing = countVerdicts(rows, 'fails')
+  if (untested > 0 && untested + failing === rows.length)
+    return [
+      `misses ${whose} requirements in `,
+      strong(formatCount(failing, 'failure')),
+      `, and ${formatCount(untested, 'row')} ${untested > 1 ? 'were' : 'was'} not tested`,
+    ]
+  return describeHoldingFailures(rows, changes, whose)
+}
+
+/** The headline mentions the changes only once each of their rows has its verdict. */
+function findTestedChanges({ changes }: VariantReview): TestedChanges | undefined {
+  if (!changes || changes.proposal.length === 0) return undefined
+  if (countVerdicts(changes.rows, 'testing') > 0) return undefined
+  return { rows: changes.rows, count: changes.proposal.length, isOwn: changes.isOwn }
+}
+
+function describeFailingWithoutFault(
+  rows: readonly FailureResult[],
+  changes: TestedChanges | undefined,
+  whose: Possessive,
+): RichText {
+  const today = [`misses ${whose} requirements `, strong('even without a failure')]
+  const isFixed = changes !== undefined && verdictOf(changes.rows[0]) === 'holds'
+  if (!isFixed || rows.length === 1) return today
+  return [...today, ', and meets them in ', formatHoldingShare(changes.rows), ` failures${formatWithChanges(changes)}`]
+}
+
+function describeWithoutVerdict(changes: TestedChanges | undefined, whose: Possessive): RichText {
+  const today = ['has no verdict, because ', strong('no failure could be tested'), ' in full']
+  if (!changes || countHoldingFailures(changes.rows) === 0) return today
+  return [
+    ...today,
+    `. It meets ${whose} requirements in `,
+    formatHoldingShare(changes.rows),
+    formatWithChanges(changes),
+  ]
+}
+
+/** Returns the usual verdict: `meets its requirements in 5 of 8 failures, and in all 8 with 2 changes`. */
+function describeHoldingFailures(
+  rows: readonly FailureResult[],
+  changes: TestedChanges | undefined,
+  whose: Possessive,
+): RichText {
+  const noun = rows.length > 2 ? 'failures' : 'failure'
+  const untested = countVerdicts(rows, 'not tested')
+  const untestedRemark = untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : ''
+  const describeToday = (partRemark: string): RichText => [
+    `meets ${whose} requirements in `,
+    formatHoldingShare(rows),
+    ` ${noun}${partRemark}${untestedRemark}`,
+  ]
+  const partRemark = formatRowsInPart(rows)
+  if (!changes) return describeToday(partRemark)
+
+  const lostVerdicts = describeLostVerdicts(rows, changes.rows)
+  const hasSamePartRemark = partRemark === formatRowsInPart(changes.rows)
+  const hasSameResult = hasSamePartRemark && countHoldingFailures(changes.rows) === countHoldingFailures(rows)
+  // The user's own proposal gets its result even if it makes no difference.
+  if (hasSameResult && !changes.isOwn) return [...describeToday(partRemark), ...lostVerdicts]
+  return [
+    // A remark that is true both today and with the changes stands only at the end.
+    ...describeToday(hasSamePartRemark ? '' : partRemark),
+    ', and in ',
+    formatHoldingShare(changes.rows),
+    formatWithChanges(changes),
+    ...lostVerdicts,
+  ]
+}
+
+/** Returns a clause if rows that hold today are not tested with the changes. Both lists have the same order. */
+export function describeLostVerdicts(before: readonly FailureResult[], after: readonly FailureResult[]): string[] {
+  const lost = after.filter((row, index) => verdictOf(before[index]) === 'holds' && verdictOf(row) === 'not tested')
+  if (lost.length === 0) return []
+  if (lost.length === 1) return [', but 1 row that holds today is not tested with the changes']
+  return [`, but ${formatCount(lost.length, 'row')} that hold today are not tested with the changes`]
+}
+
+/** Returns how many of the failures hold, in bold: `5 of 8`, or `all 8`. */
+function formatHoldingShare(rows: readonly FailureResult[]): TextPiece {
+  const failures = failuresAmong(rows).length
+  const holding = countHoldingFailures(rows)
+  const allHold = holding === failures
+  const text = allHold && holding > 1 ? `all ${failures}` : `${holding} of ${failures}`
+  return { as: 'strong', isGood: allHold, text }
+}
+
+/** Returns ` with 2 changes`, and the remark about their rows that hold only in part. */
+function formatWithChanges({ count, rows }: TestedChanges): string {
+  return ` with ${formatCount(count, 'change')}${formatRowsInPart(rows)}`
+}
+
+/** Returns ` (1 row only in part)`, or an empty string. */
+function formatRowsInPart(rows: readonly FailureResult[]): string {
+  const inPart = rows.filter(holdsInPart).length
+  return inPart > 0 ? ` (${formatCount(inPart, 'row')} only in part)` : ''
+}
+
+/** Returns the rows without that of normal operation. */
+export function failuresAmong(rows: readonly FailureResult[]): FailureResult[] {
+  return rows.filter(({ failure }) => failure.faults.length > 0)
+}
+
+export function holdsInPart(row: FailureResult): boolean {
+  return verdictOf(row) === 'holds' && row.uncounted !== undefined
+}
+
+/** Returns a clause about what the simulation takes for granted, but the system lacks. No row has a verdict then. */
+export function unmetPremiseOf(system: Scenario): string | undefined {
+  return partOf(system.lab, 'model').unmetPremise?.(system, 0)?.clause
+}
+
+/** Returns whether no row fails, and none of the failures could be tested. */
+export function isNoFailureTested(rows: readonly FailureResult[]): boolean {
+  if (rows.length <= 1 || statusOfRows(rows) === 'fails') return false
+  return failuresAmong(rows).every((row) => verdictOf(row) === 'not tested')
+}
+
+function countVerdicts(rows: readonly FailureResult[], verdict: ReturnType<typeof verdictOf>): number {
+  return rows.filter((row) => verdictOf(row) === verdict).length
+}
+
+function countHoldingFailures(rows: readonly FailureResult[]): number {
+  return countVerdicts(failuresAmong(rows), 'holds')
+}
