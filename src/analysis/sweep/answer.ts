@@ -1,286 +1,234 @@
-// Puts a sweep into words: the safe range, the margin, what fails on each side, and the requirements that conflict.
-// A sweep of both sides of a timeout has its own words, in sides/answer.
+// Puts the result of a sweep into words. A sweep tests many values of one input, its axis, to find the safe ranges, in
+// which all requirements hold. The answer has a headline, a summary below it, and remarks with the details:
+//
+//   Keep the fetch timeout at 1.4 s to 2.4 s
+//   Your value, 2000 ms, has a margin of 619 ms. Tested from 600 ms to 3000 ms.
+//   At 1380 ms, elections = 0 fails at 2 of 580 start times.
+//
+// A position is a value on the axis, or its index if the axis is a list of words. A span is a range of positions. A variant's
+// "own" value is the one in the user's scenario. A sweep of both sides of a timeout has other words, in sides/answer.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { lengthOf } from '../../base/core/range.ts'
-import { capitalize, formatList, lowerFirst, lowerFirstWord } from '../../base/core/text/grammar.ts'
-import { formatNumber } from '../../base/core/text/number.ts'
+import { capitalize, lowerFirst, lowerFirstWord } from '../../base/core/text/grammar.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { formatVariantNames } from '../results/headline/variantNames.ts'
-import { premiseLinksOf } from '../results/notes/premiseLink.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import type { Headline } from '../results/result.ts'
 import { formatCondition, formatRequirement } from '../trials/requirement.ts'
-import { statusOfTally } from '../trials/tally.ts'
 import { formatPosition, nameOfAxis, ownPositionOf, type SweepAxis } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { ineffectiveOf } from './noEffect.ts'
-import { type PointFinding, pointVerdictOf } from './points.ts'
+import { pointVerdictOf } from './points.ts'
 import type { Question } from './question.ts'
-import { formatRoundRange, roundedInward } from './rangeWords.ts'
-import {
-  allReasonsUntested,
-  comparisonOf,
-  describeFailure,
-  describeReading,
-  type Remark,
-  scenarioOfRun,
-} from './runs.ts'
-import { isNothingTested, overlapOf, rareFailuresOf, type Sweep, safeRangesOf, type VariantSweep } from './sweep.ts'
+import { formatRoundRange, formatSpans, roundedInward } from './rangeWords.ts'
+import { allReasonsUntested, type Remark } from './runs.ts'
+import { isNothingTested, overlapOf, type Sweep, safeRangesOf, type VariantSweep } from './sweep.ts'
+import { describeTestedValues } from './valueRemarks.ts'
 
-/** A headline lists at most this many ranges, and the details explain as many. */
+type HeadlinePiece = Headline['sentence'][number]
+
+/** A headline lists at most this many ranges, and the remarks explain as many. */
 const MAX_RANGES = 3
-
-/** `from 1381 ms`, `for acks=all`. A range that reaches an end of the axis is left open there, unless `isClosed`. */
-function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false } = {}): string {
-  const at = (position: number): string => formatPosition(axis, position)
-  if (spans.length === 0) return 'for no tested value'
-  const names = ({ from, to }: Span): string[] =>
-    axis.isWhole && to - from > 2 ? [`${at(from)} to ${at(to)}`] : (axis.list?.slice(from, to + 1) ?? [])
-  // `for all` would not read as `acks=all`.
-  const named = (value: string): string => (axis.input.keyIn ? `${nameOfAxis(axis)}=${value}` : value)
-  if (axis.list) return `for ${formatList(spans.flatMap(names).map(named))}`
-  return formatList(
-    spans.map(({ from, to }) => {
-      if (from === to) return `at ${at(from)}`
-      if (isClosed || (from === axis.from) === (to === axis.to)) return `from ${at(from)} to ${at(to)}`
-      return from === axis.from ? `up to ${at(to)}` : `from ${at(from)}`
-    }),
-  )
-}
-
-/** `the requirement elections = 0 holds`, `both requirements hold`. */
-function describeHolding(question: Question): string {
-  const requirements = question.requirements.filter(({ isOnlyShown }) => !isOnlyShown)
-  if (requirements.length === 1) return `the requirement ${formatRequirement(requirements[0])} holds`
-  return requirements.length === 2 ? 'both requirements hold' : `all ${requirements.length} requirements hold`
-}
-
-const nameGroup = (group: readonly VariantSweep[], all: number): string =>
-  formatVariantNames(
-    group.map(({ name }) => name),
-    all,
-  )
+/** The headline and the summary tell at most this many groups of variants apart. */
+const MAX_GROUPS = 2
 
 export function sweepHeadlineOf(sweep: Sweep): Headline {
   const { question, variants } = sweep
   const [axis] = question.axes
   if (isNothingTested(sweep))
     return { sentence: [{ text: 'Not tested', tone: 'plain' }, `: no value of ${nameOfAxis(axis)} gives a result`] }
-  const start = `${axis.input.label}: ${describeHolding(question)} `
-  const result = (spans: readonly Span[]): Headline['sentence'][number] => ({
-    text:
-      spans.length > MAX_RANGES
-        ? `in ${spans.length} separate ranges`
-        : formatSpans(
-            axis,
-            spans.map((span) => roundedInward(axis, span)),
-          ),
-    tone: spans.length > 0 ? 'good' : 'bad',
-  })
-  const having = variants.filter(({ hasInput }) => hasInput)
-  const groups = [...groupBy(having, ({ safe }) => JSON.stringify(safe)).values()]
-  const scope = (group: readonly VariantSweep[]): string =>
+
+  // Variants with the same safe ranges form a group.
+  const variantsWithInput = variants.filter(({ hasInput }) => hasInput)
+  const groups = [...groupBy(variantsWithInput, ({ safe }) => JSON.stringify(safe)).values()]
+  const formatScope = (group: readonly VariantSweep[]): string =>
     group.length === variants.length ? '' : ` with ${nameGroup(group, variants.length)}`
-  const [only, ...others] = groups.length === 1 && !axis.list ? groups[0][0].safe : []
-  if (only && others.length === 0 && lengthOf(only) < lengthOf(axis))
-    return {
-      sentence: [
-        `Keep the ${lowerFirstWord(axis.input.label)} at `,
-        { text: formatRoundRange(axis, only), tone: 'good' },
-        scope(groups[0]),
-      ],
-    }
-  if (groups.length > 2)
-    return { sentence: [start, result(safeRangesOf(sweep)), ` in all ${having.length} variants at once`] }
-  return { sentence: groups.flatMap((group, n) => [n === 0 ? start : ', and ', result(group[0].safe), scope(group)]) }
+
+  const range = findRangeToKeep(axis, groups)
+  if (range) {
+    const advice = `Keep the ${lowerFirstWord(axis.input.label)} at `
+    return { sentence: [advice, { text: formatRoundRange(axis, range), tone: 'good' }, formatScope(groups[0])] }
+  }
+
+  const start = `${axis.input.label}: ${describeHolding(question)} `
+  if (groups.length > MAX_GROUPS) {
+    const commonRanges = highlightRanges(axis, safeRangesOf(sweep))
+    return { sentence: [start, commonRanges, ` in all ${variantsWithInput.length} variants at once`] }
+  }
+  const sentence: HeadlinePiece[] = []
+  for (const [index, group] of groups.entries())
+    sentence.push(index === 0 ? start : ', and ', highlightRanges(axis, group[0].safe), formatScope(group))
+  return { sentence }
 }
 
-/** The distance from the variant's own value to the nearest value that fails. Undefined if it fails or none does. */
-export function marginOf(axis: SweepAxis, { safe, ownPosition: at }: VariantSweep): number | undefined {
-  const span = safe.find(({ from, to }) => at !== undefined && from <= at && at <= to)
-  if (!span || at === undefined || axis.list) return undefined
-  const distances = [span.from > axis.from ? at - span.from : [], span.to < axis.to ? span.to - at : []].flat()
-  return distances.length > 0 ? Math.min(...distances) : undefined
+/** Returns the range to recommend, if all variants have the same single range of numbers, and it is not the whole axis. */
+function findRangeToKeep(axis: SweepAxis, groups: readonly (readonly VariantSweep[])[]): Span | undefined {
+  if (groups.length !== 1 || axis.list) return undefined
+  const { safe } = groups[0][0]
+  return safe.length === 1 && lengthOf(safe[0]) < lengthOf(axis) ? safe[0] : undefined
 }
 
-/** `Your value, 2000 ms, has a margin of 619 ms.` */
+function highlightRanges(axis: SweepAxis, spans: readonly Span[]): HeadlinePiece {
+  if (spans.length > MAX_RANGES) return { text: `in ${spans.length} separate ranges`, tone: 'good' }
+  const roundSpans = spans.map((span) => roundedInward(axis, span))
+  return { text: formatSpans(axis, roundSpans), tone: spans.length > 0 ? 'good' : 'bad' }
+}
+
+/** Returns `the requirement elections = 0 holds`, or `both requirements hold`. */
+function describeHolding(question: Question): string {
+  const requirements = question.requirements.filter(({ isOnlyShown }) => !isOnlyShown)
+  if (requirements.length === 1) return `the requirement ${formatRequirement(requirements[0])} holds`
+  return requirements.length === 2 ? 'both requirements hold' : `all ${requirements.length} requirements hold`
+}
+
+function nameGroup(group: readonly VariantSweep[], variantCount: number): string {
+  const names = group.map(({ name }) => name)
+  return formatVariantNames(names, variantCount)
+}
+
+/** Returns the line below the headline. */
+export function summaryOfSweep(sweep: Sweep): string {
+  const { question, variants, isComplete, suggested } = sweep
+  const [axis, secondAxis] = question.axes
+  const variantsWithInput = variants.filter(({ hasInput }) => hasInput)
+
+  const sentences: string[] = []
+  if (isComplete) sentences.push(...ineffectiveOf(sweep))
+  sentences.push(...describeOwnValues(sweep, variantsWithInput))
+  if (suggested !== undefined && variantsWithInput.some(({ ownPosition }) => ownPosition !== suggested))
+    sentences.push(`${formatInputValue(axis.input, suggested)} has a margin.`)
+  if (!axis.list) sentences.push(`Tested ${formatSpans(axis, [axis], { isClosed: true })}.`)
+  if (secondAxis) sentences.push(describeSecondAxis(secondAxis, variantsWithInput))
+  const firstCaveat = variantsWithInput.flatMap(({ caveats }) => caveats).at(0)
+  if (firstCaveat) sentences.push(firstCaveat)
+  return sentences.filter((sentence) => sentence !== '').join(' ')
+}
+
+/** Returns a sentence for each group of variants whose own values fare alike, unless there are too many groups. */
+function describeOwnValues({ question, variants }: Sweep, variantsWithInput: readonly VariantSweep[]): string[] {
+  const groupsByText = groupBy(variantsWithInput, (variant) => describeOwnValue(question, variant))
+  if (groupsByText.size > MAX_GROUPS) return []
+  if (groupsByText.size === 1) return [...groupsByText.keys()]
+  return [...groupsByText].map(([text, group]) => `${capitalize(nameGroup(group, variants.length))}: ${text}`)
+}
+
+/** A safe range is along the first axis, while the second input keeps its own value. This sentence says so. */
+function describeSecondAxis(axis: SweepAxis, variants: readonly VariantSweep[]): string {
+  const { input } = axis
+  const ownValues = new Set(variants.map(({ scenario }) => String(input.get(scenario, 0) ?? input.whenEmpty)))
+  const position = ownValues.size === 1 ? ownPositionOf(axis, variants[0].scenario) : undefined
+  const value = position === undefined ? 'your value' : formatPosition(axis, position)
+  return `For this range, ${lowerFirst(input.label)} is ${value}.`
+}
+
+/** Returns a sentence such as `Your value, 2000 ms, has a margin of 619 ms.` It is empty until that value has run. */
 export function describeOwnValue(question: Question, variant: VariantSweep): string {
   const [axis] = question.axes
-  const { own, ownPosition: at, safe, hasInput } = variant
-  if (!own) return ''
-  const holds = pointVerdictOf(own) === 'holds'
-  const isUntested = pointVerdictOf(own) === 'not tested'
-  if (!hasInput)
-    return `It does not have ${nameOfAxis(axis)}, and ${holds ? 'meets the requirements' : isUntested ? 'was not tested' : 'fails'}.`
-  const subject = at === undefined ? 'The scenario as it is' : `Your value, ${formatPosition(axis, at)},`
+  const { own: finding, ownPosition } = variant
+  if (!finding) return ''
+  const verdict = pointVerdictOf(finding)
+  if (!variant.hasInput) {
+    const lack = `It does not have ${nameOfAxis(axis)}`
+    if (verdict === 'holds') return `${lack}, and meets the requirements.`
+    return verdict === 'not tested' ? `${lack}, and was not tested.` : `${lack}, and fails.`
+  }
+
+  const subject =
+    ownPosition === undefined ? 'The scenario as it is' : `Your value, ${formatPosition(axis, ownPosition)},`
   const margin = marginOf(axis, variant)
   if (margin === 0) return `${subject} holds, but has no margin.`
   if (margin !== undefined) return `${subject} has a margin of ${formatPosition(axis, margin)}.`
-  if (holds) return `${subject} holds.`
-  if (isUntested) return `${subject} was not tested. ${allReasonsUntested(question, own)[0]}`
-  const [nearest] = safe
-    .flatMap(({ from, to }) => [from, to])
-    .sort((a, b) => Math.abs(a - (at ?? 0)) - Math.abs(b - (at ?? 0)))
-  const advice =
-    nearest === undefined || at === undefined || axis.list
-      ? ''
-      : ` The nearest safe value${at < axis.from || at > axis.to ? ' that was tested' : ''} is ${formatPosition(axis, nearest)}.`
-  return `${subject} ${own.rejection === undefined ? 'fails' : 'is rejected'}.${advice}`
+  if (verdict === 'holds') return `${subject} holds.`
+  if (verdict === 'not tested') return `${subject} was not tested. ${allReasonsUntested(question, finding)[0]}`
+  const failure = verdict === 'rejected' ? `${subject} is rejected.` : `${subject} fails.`
+  const advice = describeNearestSafeValue(axis, variant)
+  return advice ? `${failure} ${advice}` : failure
 }
 
-/** The line below the headline. */
-export function summaryOfSweep(sweep: Sweep): string {
-  const { question, variants, isComplete } = sweep
-  const [axis, second] = question.axes
-  const having = variants.filter(({ hasInput }) => hasInput)
-  const owns = [...groupBy(having, (variant) => describeOwnValue(question, variant))]
-  const own = owns.map(([text, group]) =>
-    owns.length > 1 ? `${capitalize(nameGroup(group, variants.length))}: ${text}` : text,
-  )
-  const held = new Set(
-    having.map(({ scenario }) => second && String(second.input.get(scenario, 0) ?? second.input.whenEmpty)),
-  )
-  const position = second && held.size === 1 ? ownPositionOf(second, having[0].scenario) : undefined
-  return [
-    ...(isComplete ? ineffectiveOf(sweep) : []),
-    ...(owns.length > 2 ? [] : own),
-    sweep.suggested !== undefined &&
-      having.some(({ ownPosition }) => ownPosition !== sweep.suggested) &&
-      `${formatInputValue(axis.input, sweep.suggested)} has a margin.`,
-    axis.list ? '' : `Tested ${formatSpans(axis, [axis], { isClosed: true })}.`,
-    second &&
-      `For this range, ${lowerFirst(second.input.label)} is ${position === undefined ? 'your value' : formatPosition(second, position)}.`,
-    having.flatMap(({ caveats }) => caveats)[0],
-  ]
-    .filter(Boolean)
-    .join(' ')
+function describeNearestSafeValue(axis: SweepAxis, { safe, ownPosition }: VariantSweep): string | undefined {
+  if (safe.length === 0 || ownPosition === undefined || axis.list) return undefined
+  const ends = safe.flatMap(({ from, to }) => [from, to])
+  const [nearest] = ends.sort((a, b) => Math.abs(a - ownPosition) - Math.abs(b - ownPosition))
+  const isOutsideAxis = ownPosition < axis.from || ownPosition > axis.to
+  if (isOutsideAxis) return `The nearest safe value that was tested is ${formatPosition(axis, nearest)}.`
+  return `The nearest safe value is ${formatPosition(axis, nearest)}.`
 }
 
-/** The smallest sets of requirements that no value meets together. Empty if there is a safe range. */
-export function conflictsOf({ safe, spans, hasInput }: VariantSweep): number[][] {
-  if (safe.length > 0 || !hasInput) return []
-  const all = [...spans.keys()]
-  const alone = all.flatMap((n) => (spans[n].length === 0 ? [[n]] : []))
-  const pairs = all.flatMap((a) =>
-    all.slice(a + 1).flatMap((b) => (overlapOf(spans[a], spans[b]).length === 0 ? [[a, b]] : [])),
-  )
-  return [alone, pairs].find(({ length }) => length > 0) ?? [all]
+/**
+ * Returns the distance from the variant's own value to the nearest end of its safe range. An end of the axis does not count,
+ * because nothing fails there. Returns undefined if the own value is not safe, or if no value fails.
+ */
+export function marginOf(axis: SweepAxis, { safe, ownPosition }: VariantSweep): number | undefined {
+  if (ownPosition === undefined || axis.list) return undefined
+  const span = safe.find(({ from, to }) => from <= ownPosition && ownPosition <= to)
+  if (!span) return undefined
+  const distances: number[] = []
+  if (span.from > axis.from) distances.push(ownPosition - span.from)
+  if (span.to < axis.to) distances.push(span.to - ownPosition)
+  return distances.length > 0 ? Math.min(...distances) : undefined
 }
 
-/** What fails at a point, with a link to each worst run. `at` is its position on the first axis. */
-function failuresAt(question: Question, finding: PointFinding, at: number | undefined, start: string): Remark[] {
-  if (finding.rejection !== undefined) return [{ text: `${start}the value is rejected. ${finding.rejection}` }]
-  if (pointVerdictOf(finding) === 'not tested')
-    return [{ text: `${start}the requirements were not tested. ${allReasonsUntested(question, finding).join(' ')}` }]
-  return finding.tallies.flatMap((tally, n) => {
-    if (statusOfTally(tally) !== 'fails') return []
-    const links = [{ label: 'Open the worst run', scenario: scenarioOfRun(question, n, tally.worst, [at]) }]
-    return { text: start + describeFailure(question, n, tally), links }
-  })
-}
-
-/** The details of a variant's answer. */
+/** Returns the details of a variant's answer. */
 export function remarksOf(question: Question, variant: VariantSweep): Remark[] {
-  const { own, ownPosition, safe, values, hasInput } = variant
-  const [axis] = question.axes
-  const startAt = (at: number): string =>
-    `${axis.list ? `With ${nameOfAxis(axis)}=` : 'At '}${formatPosition(axis, at)}, `
-  const spans = (hasInput ? safe : []).slice(0, MAX_RANGES)
-  // The few words of a setting have no order, so each one is explained.
-  const sides =
-    axis.list && axis.input.keyIn && spans.length > 0
-      ? values.map((value) => ({ good: spans[0].from, value }))
-      : spans.flatMap(({ from, to }) => [
-          { good: from, value: values.findLast(({ at }) => at < from) },
-          { good: to, value: values.find(({ at }) => at > to) },
-        ])
-  const beside = sides.flatMap(({ good, value }, n) => {
-    if (!value || value === sides[n - 1]?.value) return []
-    return failuresAt(question, value, value.at, startAt(value.at)).map(({ text, links = [] }) => {
-      const scenario = links[0] && comparisonOf(question, links[0].scenario, value.at, good)
-      return {
-        text,
-        links: [...links, ...(scenario ? [{ label: `Compare with ${formatPosition(axis, good)}`, scenario }] : [])],
-      }
-    })
-  })
-  const isOwnBeside = sides.some(({ value }) => value && value.at === ownPosition)
-  const ofOwn =
-    own && !isOwnBeside
-      ? failuresAt(question, own, ownPosition, ownPosition === undefined ? 'As it is, ' : startAt(ownPosition))
-      : []
-  const isChance = sides.some(({ value }) =>
-    value?.tallies.some(({ failed, failedStarts }) => failed > 0 && failedStarts === 0),
-  )
-  const chance = isChance
-    ? [{ text: 'An end of the range depends on the seed. More seeds would move it, so leave a margin.' }]
-    : []
+  const explainedRanges = variant.hasInput ? variant.safe.slice(0, MAX_RANGES) : []
   return [
-    ...conflictRemarksOf(question, variant),
-    ...beside,
-    ...(axis.list ? [] : rareFailuresOf(variant)).map((rare) => ({
-      text: `Values ${formatSpans(axis, [rare], { isClosed: true })} fail rarely: in ${formatNumber(rare.failed)} of ${formatNumber(rare.runs)} runs.`,
-    })),
-    ...chance,
-    ...ofOwn,
-    ...untestedRemarksOf(question, variant),
-    ...remainingFailureOf(question, variant, startAt),
+    ...explainMissingRange(question, variant),
+    ...describeTestedValues(question, variant, explainedRanges),
     ...variant.caveats.map((text) => ({ text })),
   ]
 }
 
-function conflictRemarksOf({ axes: [axis], requirements }: Question, variant: VariantSweep): Remark[] {
-  const rejections = variant.values.map(({ rejection }) => rejection)
-  if (rejections.length > 0 && !rejections.includes(undefined))
-    return [{ text: `All values are rejected. ${rejections[0]}` }]
-  return (requirements.length > 1 ? conflictsOf(variant) : []).map((conflict) => {
-    const needs = conflict.map(
-      (n) => `${formatRequirement(requirements[n])} holds ${formatSpans(axis, variant.spans[n].slice(0, MAX_RANGES))}.`,
-    )
-    return { text: [...(conflict.length > 1 ? ['These requirements conflict.'] : []), ...needs].join(' ') }
+/** If no value is safe, says why: all values are rejected, or each requirement needs other values. */
+function explainMissingRange({ axes: [axis], requirements }: Question, variant: VariantSweep): Remark[] {
+  const { values, spans: spansByRequirement } = variant
+  const areAllRejected = values.length > 0 && values.every(({ rejection }) => rejection !== undefined)
+  if (areAllRejected) return [{ text: `All values are rejected. ${values[0].rejection}` }]
+  if (requirements.length <= 1) return []
+
+  return conflictsOf(variant).map((requirementIndexes) => {
+    const sentences = requirementIndexes.map((index) => {
+      const ranges = formatSpans(axis, spansByRequirement[index].slice(0, MAX_RANGES))
+      return `${formatRequirement(requirements[index])} holds ${ranges}.`
+    })
+    if (requirementIndexes.length > 1) sentences.unshift('These requirements conflict.')
+    return { text: sentences.join(' ') }
   })
 }
 
-function untestedRemarksOf(question: Question, { values }: VariantSweep): Remark[] {
-  const untested = values.filter((value) => pointVerdictOf(value) === 'not tested')
-  if (untested.length === 0) return []
-  const [from, to] = [0, -1].map((n) => formatPosition(question.axes[0], untested.at(n)?.at ?? 0))
-  const which = untested.length > 1 ? `${untested.length} values from ${from} to ${to} were` : `The value ${from} was`
-  const links = premiseLinksOf(question.model, untested[0].tallies[0].worst.scenario())
-  return [
-    {
-      text: `${which} not tested. ${allReasonsUntested(question, untested[0])[0]}`,
-      ...(links.length > 0 && { links }),
-    },
-  ]
+/**
+ * Returns the smallest sets of requirements that no value meets together, as their indexes: single ones, or else pairs,
+ * or else all of them. It is empty if there is a safe range.
+ */
+export function conflictsOf({ safe, spans: spansByRequirement, hasInput }: VariantSweep): number[][] {
+  if (safe.length > 0 || !hasInput) return []
+  const indexes = [...spansByRequirement.keys()]
+  const neverMet = indexes.filter((index) => spansByRequirement[index].length === 0)
+  if (neverMet.length > 0) return neverMet.map((index) => [index])
+
+  const pairs: number[][] = []
+  for (const a of indexes) {
+    for (const b of indexes.slice(a + 1)) {
+      if (overlapOf(spansByRequirement[a], spansByRequirement[b]).length === 0) pairs.push([a, b])
+    }
+  }
+  return pairs.length > 0 ? pairs : [indexes]
 }
 
-/** A run can meet a limit on its time by failing early, so a safe value says what still fails. */
-function remainingFailureOf(question: Question, variant: VariantSweep, startAt: (at: number) => string): Remark[] {
-  const holding = variant.hasInput ? variant.values.filter((value) => pointVerdictOf(value) === 'holds') : []
-  const value = holding.find(({ at }) => at === variant.ownPosition) ?? holding[holding.length >> 1]
-  const [failure] = (value?.readings ?? []).flatMap((readings) =>
-    Object.entries(readings).flatMap(([id, reading]) =>
-      reading?.severity === 'failure' ? describeReading(question, id, reading) : [],
-    ),
-  )
-  return failure
-    ? [{ text: `${startAt(value.at)}a run that meets the requirements still has a failure: ${failure}.` }]
-    : []
-}
-
-/** `Both requirements hold from 1381 ms to 2930 ms.` Empty if the variant lacks the input. */
+/** Returns a sentence such as `Both requirements hold from 1381 ms to 2930 ms.` It is empty if the variant lacks the input. */
 export function describeRange(question: Question, { safe, hasInput }: VariantSweep): string {
-  const start = capitalize(describeHolding(question))
-  return hasInput ? `${start} ${formatSpans(question.axes[0], safe, { isClosed: true })}.` : ''
+  if (!hasInput) return ''
+  return `${capitalize(describeHolding(question))} ${formatSpans(question.axes[0], safe, { isClosed: true })}.`
 }
 
-/** `Time without a working leader <= 7 s, when n1 stops from 2 s`. */
+/** Returns a text such as `Time without a working leader <= 7 s, when n1 stops from 2 s`. */
 export function describeRequirement({ scenario: { world, lab } }: Question, requirement: Requirement): string {
-  if (requirement.label) return requirement.label
-  const faults = requirement.faults?.map((index) => describeFault(world.faults[index], world.nodes, lab))
-  const scope = faults && (faults.length > 0 ? `when ${faults.join(', and ')}` : 'without a fault')
-  return `${requirement.measure.label} ${formatCondition(requirement)}${scope ? `, ${scope}` : ''}`
+  const { label, measure, faults: faultIndexes } = requirement
+  if (label) return label
+  const condition = `${measure.label} ${formatCondition(requirement)}`
+  if (!faultIndexes) return condition
+  if (faultIndexes.length === 0) return `${condition}, without a fault`
+  const faults = faultIndexes.map((index) => describeFault(world.faults[index], world.nodes, lab))
+  return `${condition}, when ${faults.join(', and ')}`
 }

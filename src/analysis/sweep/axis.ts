@@ -1,5 +1,8 @@
-// An axis is an input that a sweep varies: `linger.ms=0..100`, `acks=1,all`, `kafka=3.7..4.4`. Its positions are whole
-// numbers: the values of a numeric input, or the indexes of a list.
+// Reads, writes and applies an axis, which is an input that a sweep varies, with the values to try.
+//
+// A user types an axis as `linger.ms=0..100`, `acks=1,all` or `kafka=3.7..4.4`. The search treats all of them alike, as
+// positions, which are whole numbers. For `linger.ms`, a position is the value itself, from 0 to 100. For `acks`, it is an
+// index into the list of values, so 0 is `1` and 1 is `all`. A variant's "own" value is the one in the user's scenario.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
@@ -30,163 +33,229 @@ export type SweepAxis = {
   readonly isWhole?: boolean
 }
 
-/** The text of an axis in its parts, which may be invalid. */
-export function splitAxis(text: string): { readonly id: string; readonly values: string } {
-  const [id, ...rest] = text.split('=')
-  return { id: id.trim(), values: rest.join('=').trim() }
-}
+/** Matches what stands between the ends of `10..40`, `10...40`, `10…40`, `10–40` or `10 to 40`. */
+const RANGE_SEPARATOR = /\s*(?:\.{2,3}|…|–|\sto\s)\s*/i
+/** Matches `10-40` or `1 s - 3 s`, but not `-10`. */
+const RANGE_WITH_HYPHEN = /^\d[^-]*-\s*\d/
+/** Matches `3 s` or `1.5min`, and captures the number and the unit. */
+const NUMBER_WITH_UNIT = /^([\d.]+)\s*([a-z]+)$/i
 
-const RANGE = /\s*(?:\.{2,3}|…|–|\sto\s)\s*/i
+/** If a number has no own value, its usual range ends here at the latest. The keys are units. */
+const USUAL_END = { ms: 10_000, bytes: 1_000_000, '/s': 1000, '': 10 }
+const MIN_ISR_KEY = 'min.insync.replicas'
 
 /** Reads an axis. An id alone stands for values around the scenario's own. A problem has the given `path`. */
 export function parseAxis(text: string, scenario: Scenario, path: string): Parsed<SweepAxis> {
   const { id, values } = splitAxis(text)
   const input = inputNamed(scenario, id)
   if (!input) {
-    const ids = variableInputsOf(scenario).map((each) => nameOfInput(each, scenario))
-    const similar = similarWord(id, ids) ?? ids.find((each) => id !== '' && each.includes(id))
-    const hint = similar ? `Did you mean ${similar}?` : "'timeout-lab inputs SCENARIO' lists the inputs."
-    return { problem: { path, what: `'${excerpt(id)}' is not an input of this scenario.`, hint } }
+    const what = `'${excerpt(id)}' is not an input of this scenario.`
+    return { problem: { path, what, hint: suggestInput(id, scenario) } }
   }
   if (!text.includes('=')) return { value: usualAxisOf(input, scenario) }
   const parsed = input.bounds ? parseRange(input, input.bounds, values, path) : parseList(input, scenario, values, path)
-  return 'value' in parsed ? { value: withName(parsed.value, scenario) } : parsed
+  if ('problem' in parsed) return parsed
+  return { value: withName(parsed.value, scenario) }
 }
 
-/** The id, or the keys of the variants if librdkafka has another name for the same values: `request.timeout.ms / socket.timeout.ms`. */
-function nameOfInput(input: Input, scenario: Scenario): string {
-  const keys = new Set(scenario.variants.flatMap((_, variant) => input.keyIn?.(scenario, variant) ?? []))
-  const native = librdkafkaKeyOf(input.id)
-  return native !== input.id && native !== QUEUE_KBYTES_KEY && keys.has(native) ? [...keys].join(' / ') : input.id
+/** Splits the text of an axis at its first `=`. Both parts may be invalid. */
+export function splitAxis(text: string): { readonly id: string; readonly values: string } {
+  const [id, ...rest] = text.split('=')
+  return { id: id.trim(), values: rest.join('=').trim() }
 }
 
-function withName(axis: SweepAxis, scenario: Scenario): SweepAxis {
-  const name = nameOfInput(axis.input, scenario)
-  return name === axis.input.id ? axis : { ...axis, name }
+/** Returns the hint for an id that no input has. */
+function suggestInput(unknownId: string, scenario: Scenario): string {
+  const names = variableInputsOf(scenario).map((input) => nameInput(input, scenario))
+  const similar = similarWord(unknownId, names) ?? names.find((name) => unknownId !== '' && name.includes(unknownId))
+  return similar ? `Did you mean ${similar}?` : "'timeout-lab inputs SCENARIO' lists the inputs."
 }
 
-/** What texts call an axis. */
-export const nameOfAxis = ({ name, input }: SweepAxis): string => name ?? input.id
-
-/** Returns the texts of the ends of `10 to 40`, `10..40` or `10-40`. An invalid range can have more or fewer than two. */
-export const splitRange = (values: string): string[] => values.split(/^\d[^-]*-\s*\d/.test(values) ? '-' : RANGE)
-
+/** Reads the values of a numeric input, such as `600..3000` or `0.6 to 3 s`. */
 function parseRange(input: Input, bounds: Bounds, values: string, path: string): Parsed<SweepAxis> {
-  const refuse = (what: string, hint: string) => ({
-    problem: { path, what: `The range of ${input.id} ${what}.`, hint },
-  })
+  function refuse(what: string, hint: string): Parsed<SweepAxis> {
+    return { problem: { path, what: `The range of ${input.id} ${what}.`, hint } }
+  }
+  function parseEnd(text: string, which: 'first' | 'last'): Parsed<number> {
+    const name = `The ${which} value of ${input.id}`
+    const parsed = parseTypedNumber(text, { unit: bounds.unit, name }, path)
+    if ('problem' in parsed) return parsed
+    const problem = outOfBounds({ ...boundsForSweep(input, bounds), name }, parsed.value, path)
+    return problem ? { problem } : parsed
+  }
+
   const texts = splitRange(values)
   if (texts.length !== 2 || texts.includes(''))
     return refuse(values ? 'needs a first and a last value' : 'is empty', 'Use FROM..TO, such as 600..3000.')
-  // In `0.6 to 3 s`, the unit belongs to both numbers. In `600 to 3 s`, it does not.
-  const [, last, unit = ''] = /^([\d.]+)\s*([a-z]+)$/i.exec(texts[1]) ?? []
-  if (Number(texts[0]) <= Number(last)) texts[0] += unit
-  const ends: number[] = []
-  for (const [n, end] of texts.entries()) {
-    const name = `The ${n === 0 ? 'first' : 'last'} value of ${input.id}`
-    const parsed = parseTypedNumber(end, { unit: bounds.unit, name }, path)
-    if ('problem' in parsed) return parsed
-    const problem = outOfBounds({ ...rangeLimitsOf(input, bounds), name }, parsed.value, path)
-    if (problem) return { problem }
-    ends.push(parsed.value)
-  }
-  const [from, to] = ends
+  const [firstText, lastText] = texts
+  const first = parseEnd(withSharedUnit(firstText, lastText), 'first')
+  if ('problem' in first) return first
+  const last = parseEnd(lastText, 'last')
+  if ('problem' in last) return last
+
+  const from = first.value
+  const to = last.value
   if (from > to) return refuse('is reversed', `Put the smaller value first: ${to}..${from}.`)
   if (from === to) return refuse('has only 1 value', 'Use a last value that is larger than the first.')
   return { value: { input, from, to } }
 }
 
-/** A setting may go beyond what Kafka accepts, so that the sweep shows where that is. No run is longer than a day. */
-function rangeLimitsOf({ id }: Input, bounds: Bounds): Bounds {
-  const limited = settingKeys.includes(settingIdOf(id)) ? { ...bounds, min: 0, max: Number.MAX_SAFE_INTEGER } : bounds
-  return bounds.unit === 'ms' ? { ...limited, max: Math.min(limited.max, limits.untilMs) } : limited
+/** Returns the texts of the ends of `10 to 40`, `10..40` or `10-40`. An invalid range can have more or fewer than two. */
+export function splitRange(values: string): string[] {
+  return values.split(RANGE_WITH_HYPHEN.test(values) ? '-' : RANGE_SEPARATOR)
 }
 
-/** The values that any variant offers. */
-export const choicesOf = (input: Input, scenario: Scenario): string[] => [
-  ...new Set(scenario.variants.flatMap((_, variant) => input.choices?.(scenario, variant).map(([id]) => id) ?? [])),
-]
+/** Returns the first end of a range. In `0.6 to 3 s`, the unit belongs to both numbers. In `600 to 3 s`, it does not. */
+function withSharedUnit(firstText: string, lastText: string): string {
+  const match = NUMBER_WITH_UNIT.exec(lastText)
+  if (!match) return firstText
+  const [, lastNumber, unit] = match
+  return Number(firstText) <= Number(lastNumber) ? firstText + unit : firstText
+}
 
+/** A setting may go beyond what Kafka accepts, so that the sweep shows where that is. No run is longer than a day. */
+function boundsForSweep(input: Input, bounds: Bounds): Bounds {
+  const isSetting = settingKeys.includes(settingIdOf(input.id))
+  const widened = isSetting ? { ...bounds, min: 0, max: Number.MAX_SAFE_INTEGER } : bounds
+  if (bounds.unit !== 'ms') return widened
+  return { ...widened, max: Math.min(widened.max, limits.untilMs) }
+}
+
+/** Reads the values of an input that is not a number: a list such as `1,all`, or a range of choices such as `3.7..4.4`. */
 function parseList(input: Input, scenario: Scenario, values: string, path: string): Parsed<SweepAxis> {
   const choices = choicesOf(input, scenario)
-  const refuse = (what: string) => ({
-    problem: { path, what, hint: `Use 2 or more of ${formatList(choices)}, with commas between them.` },
-  })
-  const isRange = RANGE.test(values)
-  const list: string[] = []
-  for (const text of values.split(isRange ? RANGE : values.includes(',') ? /\s*,\s*/ : /\s+/).filter(Boolean)) {
+  function refuse(what: string): Parsed<SweepAxis> {
+    return { problem: { path, what, hint: `Use 2 or more of ${formatList(choices)}, with commas between them.` } }
+  }
+
+  const typedValues: string[] = []
+  for (const text of splitList(values).filter((word) => word !== '')) {
     const choice = matchWord(text, choices)
     const parsed = choice === undefined ? parseInput(input, scenario, 0, text, path) : { value: choice }
     if ('problem' in parsed) return parsed
-    list.push(String(parsed.value))
+    typedValues.push(String(parsed.value))
   }
-  const [first, last] = list.map((value) => choices.indexOf(value))
-  if (isRange && (list.length !== 2 || first < 0 || last < 0))
-    return refuse(`A range of ${input.id} needs 2 ends from the list.`)
-  if (isRange && first > last) return refuse(`The range of ${input.id} is reversed.`)
-  const axis = listAxisOf(input, isRange ? choices.slice(first, last + 1) : [...new Set(list)])
-  const isWhole = choices.join().includes(axis.list?.join() ?? '')
-  return axis.to > 0
-    ? { value: { ...axis, isWhole } }
-    : refuse(`${input.id} has ${axis.to < 0 ? 'no values' : 'only 1 value'}.`)
+
+  let list = [...new Set(typedValues)]
+  if (RANGE_SEPARATOR.test(values)) {
+    const firstIndex = choices.indexOf(typedValues[0])
+    const lastIndex = choices.indexOf(typedValues[1])
+    const hasTwoEnds = typedValues.length === 2 && firstIndex >= 0 && lastIndex >= 0
+    if (!hasTwoEnds) return refuse(`A range of ${input.id} needs 2 ends from the list.`)
+    if (firstIndex > lastIndex) return refuse(`The range of ${input.id} is reversed.`)
+    list = choices.slice(firstIndex, lastIndex + 1)
+  }
+  if (list.length === 0) return refuse(`${input.id} has no values.`)
+  if (list.length === 1) return refuse(`${input.id} has only 1 value.`)
+  const isWhole = choices.join().includes(list.join())
+  return { value: { ...buildListAxis(input, list), isWhole } }
 }
 
-const listAxisOf = (input: Input, list: readonly string[]): SweepAxis => ({ input, from: 0, to: list.length - 1, list })
+/** Splits `3.7..4.4`, `1, all` or `1 all` into its words. */
+function splitList(values: string): string[] {
+  if (RANGE_SEPARATOR.test(values)) return values.split(RANGE_SEPARATOR)
+  return values.includes(',') ? values.split(/\s*,\s*/) : values.split(/\s+/)
+}
 
-/** If a number has neither a value nor typical values, its range ends here. */
-const USUAL_END = { ms: 10_000, bytes: 1_000_000, '/s': 1000, '': 10 }
+function buildListAxis(input: Input, list: readonly string[]): SweepAxis {
+  return { input, from: 0, to: list.length - 1, list }
+}
 
-/** All values of a list, or from a quarter of the scenario's value to 3 times that value. */
+/** Returns the values that any variant offers for an input that is not a number. */
+export function choicesOf(input: Input, scenario: Scenario): string[] {
+  const choices = scenario.variants.flatMap((_, variant) => input.choices?.(scenario, variant) ?? [])
+  return [...new Set(choices.map(([value]) => value))]
+}
+
+/** Returns the axis for an input without typed values: all its choices, or from a quarter of its own value to 3 times that. */
 export function usualAxisOf(input: Input, scenario: Scenario): SweepAxis {
-  const { bounds, range } = input
-  if (!bounds) return listAxisOf(input, choicesOf(input, scenario))
-  const max = Math.min(bounds.max, rangeLimitsOf(input, bounds).max)
-  const values = scenario.variants.map((_, variant) => Number(input.get(scenario, variant) ?? 0))
-  const own = values.filter((value) => value > 1 && value < Math.min(max, INT_MAX))
-  const [from, to] =
-    own.length > 0
-      ? [roundDown(Math.min(...own) / 4), roundUp(3 * Math.max(...own))]
-      : [Math.min(range?.[0] ?? 0, ...values), Math.min(range?.[1] ?? max, USUAL_END[bounds.unit])]
-  const first = Math.ceil(Math.max(from, bounds.min))
-  const last = input.id === MIN_ISR_KEY ? Math.max(replicasOf(scenario), ...own) : to
-  return withName({ input, from: first, to: Math.min(Math.max(last, first + 1), max) }, scenario)
+  const { bounds, range: typicalRange } = input
+  if (!bounds) return buildListAxis(input, choicesOf(input, scenario))
+  const max = Math.min(bounds.max, boundsForSweep(input, bounds).max)
+  const ownValues = scenario.variants.map((_, variant) => Number(input.get(scenario, variant) ?? 0))
+  // A value of 0, 1 or the maximum says nothing about the scale of the input.
+  const scaleValues = ownValues.filter((value) => value > 1 && value < Math.min(max, INT_MAX))
+
+  let low = Math.min(typicalRange?.[0] ?? 0, ...ownValues)
+  let high = Math.min(typicalRange?.[1] ?? max, USUAL_END[bounds.unit])
+  if (scaleValues.length > 0) {
+    low = roundDown(Math.min(...scaleValues) / 4)
+    high = roundUp(3 * Math.max(...scaleValues))
+  }
+  // No partition has more replicas in sync than it has replicas, so a higher value shows nothing new.
+  if (input.id === MIN_ISR_KEY) high = Math.max(countReplicas(scenario), ...scaleValues)
+
+  const from = Math.ceil(Math.max(low, bounds.min))
+  const to = Math.min(Math.max(high, from + 1), max)
+  return withName({ input, from, to }, scenario)
 }
 
-/** No partition has more replicas in sync than it has replicas, so a higher value shows nothing new. */
-const MIN_ISR_KEY = 'min.insync.replicas'
+function countReplicas(scenario: Scenario): number {
+  return Number(inputOf(scenario, 'replicas')?.get(scenario, 0) ?? scenario.world.nodes.length)
+}
 
-const replicasOf = (scenario: Scenario): number =>
-  Number(inputOf(scenario, 'replicas')?.get(scenario, 0) ?? scenario.world.nodes.length)
+function withName(axis: SweepAxis, scenario: Scenario): SweepAxis {
+  const name = nameInput(axis.input, scenario)
+  return name === axis.input.id ? axis : { ...axis, name }
+}
 
+/**
+ * Returns the id of an input. If a variant uses librdkafka, which has another name for the same values, it returns the keys
+ * of all variants: `request.timeout.ms / socket.timeout.ms`.
+ */
+function nameInput(input: Input, scenario: Scenario): string {
+  const librdkafkaKey = librdkafkaKeyOf(input.id)
+  // The size of librdkafka's queue has another unit, so its values are not the same.
+  if (librdkafkaKey === input.id || librdkafkaKey === QUEUE_KBYTES_KEY) return input.id
+  const keys = scenario.variants
+    .map((_, variant) => input.keyIn?.(scenario, variant))
+    .filter((key) => key !== undefined)
+  return keys.includes(librdkafkaKey) ? [...new Set(keys)].join(' / ') : input.id
+}
+
+/** Returns what texts call an axis. */
+export const nameOfAxis = ({ name, input }: SweepAxis): string => name ?? input.id
+
+/** Returns the value of the input at a position. */
 export const valueAt = ({ list }: SweepAxis, position: number): Value => list?.[position] ?? position
 
-/** `1381 ms`, `all`. */
-export const formatPosition = ({ input, list }: SweepAxis, position: number): string =>
-  list?.[position] ??
-  (input.bounds?.unit === 'ms' ? `${formatDecimal(position)} ms` : formatInputValue(input, position))
+/** Returns the value at a position as a text: `1381 ms`, `all`. A time stays in ms, so that neighbors differ. */
+export function formatPosition({ input, list }: SweepAxis, position: number): string {
+  const listedValue = list?.[position]
+  if (listedValue !== undefined) return listedValue
+  return input.bounds?.unit === 'ms' ? `${formatDecimal(position)} ms` : formatInputValue(input, position)
+}
 
-/** The values as `parseAxis` reads them back: `600 ms to 3 s`, `1, all`. */
-export const formatValues = ({ input, list, from, to }: SweepAxis): string =>
-  list?.join(', ') ?? `${formatInputValue(input, from)} to ${formatInputValue(input, to)}`
+/** Returns the values for a user to edit, in a form that `parseAxis` reads back: `600 ms to 3 s`, `1, all`. */
+export function formatValues({ input, list, from, to }: SweepAxis): string {
+  if (list) return list.join(', ')
+  return `${formatInputValue(input, from)} to ${formatInputValue(input, to)}`
+}
 
-export const formatAxis = ({ input, list, from, to }: SweepAxis): string =>
-  `${input.id}=${list?.join(',') ?? `${from}..${to}`}`
+/** Returns the axis as a scenario stores it: `linger.ms=0..100`, `acks=1,all`. */
+export function formatAxis({ input, list, from, to }: SweepAxis): string {
+  return list ? `${input.id}=${list.join(',')}` : `${input.id}=${from}..${to}`
+}
 
-/** The position of a variant's own value, which may be outside the range. Undefined if it has none. */
+/** Returns the position of a variant's own value, which may be outside the range. Returns undefined if it has none. */
 export function ownPositionOf({ input, list }: SweepAxis, scenario: Scenario, variant = 0): number | undefined {
   const value = input.get(scenario, variant)
   if (value === undefined) return undefined
   if (!list) return Number(value)
-  return list.includes(String(value)) ? list.indexOf(String(value)) : undefined
+  const index = list.indexOf(String(value))
+  return index >= 0 ? index : undefined
 }
 
-/** Whether a scenario with 1 variant has the input. A release can lack a setting. */
-export const hasInput = ({ input }: SweepAxis, scenario: Scenario): boolean =>
-  input.isShared === true || input.get(scenario, 0) !== undefined
+/** Returns whether a scenario with one variant has the input. A release can lack a setting. */
+export function hasInput({ input }: SweepAxis, scenario: Scenario): boolean {
+  return input.isShared === true || input.get(scenario, 0) !== undefined
+}
 
-/** Sets the axis in a scenario with 1 variant, if that has the input. Returns a problem if the value is not allowed. */
+/** Sets the input in a scenario with one variant, if that has it. Returns a problem if the value is not allowed. */
 export function withPosition(scenario: Scenario, axis: SweepAxis, position: number): Parsed<Scenario> {
   if (!hasInput(axis, scenario)) return { value: scenario }
-  const parsed = parseInput(axis.input, scenario, 0, String(valueAt(axis, position)), axis.input.id)
-  return 'problem' in parsed ? parsed : { value: axis.input.set(scenario, [0], parsed.value) }
+  const { input } = axis
+  const parsed = parseInput(input, scenario, 0, String(valueAt(axis, position)), input.id)
+  if ('problem' in parsed) return parsed
+  return { value: input.set(scenario, [0], parsed.value) }
 }

@@ -1,126 +1,176 @@
-// What a safe range does not show: values that a broker rejects, steps that were skipped, and missing jitter.
+// Collects the warnings that belong next to the result of a sweep, because a safe range alone does not show them. For
+// example, the runs can pass with a value that a broker would reject, or only because jitter is off.
+//
+// A line is the sweep of one variant along the first axis. A point is one value on it, and `line.own` is the point with the
+// user's own values. A point has checks, each with the runs of one set of faults. `verify` is a sweep without an axis.
+// A sweep of "both sides" of a timeout tests a failure that the timeout must end, and a harmless delay that it must outlast.
 
-import type { Readings } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { NearMiss } from '../results/analysis.ts'
-import type { SettingMark } from '../results/labModel.ts'
 import { scenarioCaveatsOf } from '../results/notes/assumptions.ts'
 import { joinNotes } from '../results/notes/joinNotes.ts'
-import { type LabNote, textsOf } from '../results/notes/note.ts'
+import { textsOf } from '../results/notes/note.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import type { CaseCheck } from '../trials/check.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { formatPosition } from './axis.ts'
-import type { SweepLine } from './findRanges.ts'
-import { checksOf, type SweepPoint } from './points.ts'
+import type { Span, SweepLine } from './findRanges.ts'
+import { checksOf, type PlacedPoint, type SweepPoint } from './points.ts'
 import type { Question } from './question.ts'
 import { describeUnrequired } from './runs.ts'
 import { FAILURE } from './sides/sides.ts'
 
-/** Sentences about the values that the answer recommends. Without a safe range, they are about the ends of the axis. */
+const NO_JITTER =
+  'Jitter is off, but Kafka varies its backoffs and setup timeouts by ±20%. Turn it on before you rely on this result.'
+
+/** Returns sentences about the values that the answer recommends. Without a safe range, they are about the axis's ends. */
 export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment<string[]> {
-  const {
-    model,
-    axes: [axis],
-  } = question
-  const safe = line.spansOf()
-  const ends = (safe.length > 0 ? safe : axis ? [axis] : []).flatMap(({ from, to }) => [from, to])
-  const entries = line.entries.filter(([at, { rejection }]) => ends.includes(at) && rejection === undefined)
-  const matters = ({ key, isUnused, needsBound }: SettingMark, system: Scenario): boolean => {
-    // The answer about both sides has the line for the broker's bound.
-    if (needsBound && question.sides) return false
-    return !isUnused || key === axis?.input.keyIn?.(system, 0)
-  }
-  const marksOf = (point: SweepPoint): string[] => {
-    const system = checksOf([point]).at(0)?.scenario
-    if (!system) return []
-    const marks = model.settingMarks?.(system, 0) ?? []
-    return marks.filter((mark) => matters(mark, system)).map(({ key, text }) => `${key}: ${text}`)
-  }
-  const ofOwn = marksOf(line.own)
-  const marks = entries.flatMap(([at, point]) =>
-    marksOf(point).flatMap((text) => (ofOwn.includes(text) ? [] : { text, at })),
-  )
-  const ofEnds = marks
-    .filter(({ text }, n) => marks.findIndex((each) => each.text === text) === n)
-    .map(({ text, at }) => `At ${formatPosition(axis, at)}, for ${text}`)
+  const axis = question.axes.at(0)
+  const safeRanges = line.spansOf()
+  const hasSafeRange = safeRanges.length > 0
+  const ends = axis ? findAcceptedEnds(line, hasSafeRange ? safeRanges : [axis]) : []
+  const safeEnds = hasSafeRange ? ends : []
 
-  const cautions = (safe.length > 0 ? entries : []).flatMap(([at, point]) => {
-    const [{ scenario }] = checksOf([point])
-    const caution = model.verification?.(scenario).cautionFor?.(axis.input.keyIn?.(scenario, 0) ?? '')
-    return caution ? `At ${formatPosition(axis, at)}: ${caution}` : []
-  })
+  const describedPoint = choosePointToDescribe(question, line.own, safeEnds)
+  const describedChecks = checksOf([describedPoint])
+  const labNotes = yield* findLabNotes(question, describedPoint)
+  // Only `verify` looks for other harm in the runs of the user's own values.
+  const verifiedChecks = axis ? [] : selectPlainChecks(question, line.own)
+  const nearMisses = yield* findNearMisses(verifiedChecks)
 
-  // A lab's notes would speak of the start of a timeout's range as if the user had set that value.
-  const prefersOwn = question.sides !== undefined && line.own.rejection === undefined
-  const hasSafePoint = safe.length > 0 && entries.length > 0
-  const described = hasSafePoint && !prefersOwn ? entries[0][1] : line.own
-  const checks = checksOf([described])
-  const ofLab: (readonly LabNote[])[] = []
-  for (const check of checksWithOwnLoad(question, described)) {
-    const [{ measured }] = yield [{ ...check.cases.trialOf(check.cases.first(1)[0]), withTrace: true }]
-    const trace = measured?.trace
-    if (trace) ofLab.push(model.notes?.(trace, check.scenario, 0) ?? [])
-  }
-  const hasNoJitter = checks.some(
-    ({ scenario, cases }) => !cases.addsJitter && inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off',
-  )
-  const { scenario } = question
-  const ofOwnFaults = axis ? [] : plainChecksOf(question, line.own)
-  const nearMisses: NearMiss[] = []
-  for (const { cases, tallies, own, idleFaults } of ofOwnFaults)
-    if (own && !idleFaults?.length && tallies.every(({ failed }) => failed === 0))
-      nearMisses.push(...(yield* nearMissesOf(cases, tallies[0].worst, [own])))
-  return [
-    ...new Set([
-      ...scenarioCaveatsOf(scenario),
-      ...substitutionNotesOf(checks.map((check) => check.scenario.variants[0].kafka)),
-      ...describeIgnoredRace(question, line.own),
-      ...ofOwnFaults.flatMap(({ own = {} }) => otherFailuresIn(question, own)),
-      ...nearMisses.map(({ text }) => text),
-      ...ofOwn,
-      ...ofEnds,
-      ...cautions.slice(0, 1),
-      ...ofLab.flatMap((notes) => textsOf(joinNotes([notes]))),
-      ...(hasNoJitter
-        ? [
-            'Jitter is off, but Kafka varies its backoffs and setup timeouts by ±20%. Turn it on before you rely on this result.',
-          ]
-        : []),
-    ]),
+  const caveats = [
+    ...scenarioCaveatsOf(question.scenario),
+    ...substitutionNotesOf(describedChecks.map((check) => check.scenario.variants[0].kafka)),
+    ...describeIgnoredRace(question, line.own),
+    ...verifiedChecks.flatMap((check) => describeUnrequiredFailures(question, check)),
+    ...nearMisses.map(({ text }) => text),
+    ...describeSettings(question, line.own, ends),
+    ...describeFirstCaution(question, safeEnds),
+    ...labNotes,
   ]
+  if (describedChecks.some(lacksJitter)) caveats.push(NO_JITTER)
+  return [...new Set(caveats)]
 }
 
-/** The checks of the scenario's own requirements. The situations of a timeout are meant to do harm, so they need no warning. */
-function plainChecksOf({ requirements }: Question, point: SweepPoint): CaseCheck[] {
-  return checksOf([{ checks: point.checks.filter((_, index) => !requirements[index].situation) }])
+/** Returns the points at the ends of these ranges, apart from those whose value is rejected. */
+function findAcceptedEnds(line: SweepLine, ranges: readonly Span[]): PlacedPoint[] {
+  const endPositions = ranges.flatMap(({ from, to }) => [from, to])
+  return line.entries.filter(([position, point]) => endPositions.includes(position) && point.rejection === undefined)
 }
 
-/** The lab's own delay can have a higher load than the user's system, so notes about its runs would mislead. */
-function checksWithOwnLoad({ sides, ownSides, requirements }: Question, point: SweepPoint): CaseCheck[] {
-  const declared = sides ?? ownSides
-  const isOfLabsDelay = ({ id, situation }: Requirement): boolean =>
-    situation !== undefined && declared?.faultsAre !== 'delay' && id === declared?.tradeOff.delay.measure
-  const own = point.checks.filter((_, index) => index === FAILURE || !isOfLabsDelay(requirements[index]))
-  return checksOf([{ checks: own }])
+/** Returns the point whose runs the caveats describe: the start of the first safe range, or else the user's own values. */
+function choosePointToDescribe(question: Question, ownPoint: SweepPoint, safeEnds: readonly PlacedPoint[]): SweepPoint {
+  // A lab's notes would speak of the start of a timeout's range as if the user had set that value.
+  const prefersOwnPoint = question.sides !== undefined && ownPoint.rejection === undefined
+  if (prefersOwnPoint || safeEnds.length === 0) return ownPoint
+  const [, firstSafePoint] = safeEnds[0]
+  return firstSafePoint
 }
 
-/** For `verify`. A sweep of both sides has the race among its findings. */
+/** Runs the first case of each check with its trace, and returns what the lab notes about those runs. */
+function* findLabNotes(question: Question, point: SweepPoint): Experiment<string[]> {
+  const texts: string[] = []
+  for (const { cases, scenario } of selectChecksWithOwnLoad(question, point)) {
+    const [firstCase] = cases.first(1)
+    const [{ measured }] = yield [{ ...cases.trialOf(firstCase), withTrace: true }]
+    if (!measured?.trace) continue
+    const notes = question.model.notes?.(measured.trace, scenario, 0) ?? []
+    texts.push(...textsOf(joinNotes([notes])))
+  }
+  return texts
+}
+
+/** Leaves out the lab's own delay. It can have a higher load than the user's system, so notes about its runs would mislead. */
+function selectChecksWithOwnLoad(question: Question, point: SweepPoint): CaseCheck[] {
+  const sides = question.sides ?? question.ownSides
+  function isAboutLabsDelay({ id, situation }: Requirement): boolean {
+    if (!sides || !situation || sides.faultsAre === 'delay') return false
+    return id === sides.tradeOff.delay.measure
+  }
+  const checks = point.checks.filter((_, index) => index === FAILURE || !isAboutLabsDelay(question.requirements[index]))
+  return checksOf([{ checks }])
+}
+
+/** Leaves out the two sides of a timeout. Those situations are meant to do harm, so they need no warning. */
+function selectPlainChecks({ requirements }: Question, point: SweepPoint): CaseCheck[] {
+  const checks = point.checks.filter((_, index) => !requirements[index].situation)
+  return checksOf([{ checks }])
+}
+
+/** Returns the limits that are almost reached in checks that hold, and whose faults all have an effect. */
+function* findNearMisses(checks: readonly CaseCheck[]): Experiment<NearMiss[]> {
+  const nearMisses: NearMiss[] = []
+  for (const { cases, tallies, own: readings, idleFaults = [] } of checks) {
+    const holds = tallies.every(({ failed }) => failed === 0)
+    if (!readings || idleFaults.length > 0 || !holds) continue
+    nearMisses.push(...(yield* nearMissesOf(cases, tallies[0].worst, [readings])))
+  }
+  return nearMisses
+}
+
+/** For `verify`, describes a rare race that the requirement ignores. A sweep of both sides has it among its findings. */
 function describeIgnoredRace({ ownSides }: Question, { checks }: SweepPoint): string[] {
-  const reading = ownSides && checks[FAILURE]?.[0].rareRaceOf(FAILURE)?.reading
+  if (!ownSides) return []
+  const reading = checks[FAILURE]?.[0].rareRaceOf(FAILURE)?.reading
   if (!reading) return []
   const wait = formatResultDuration(reading.value)
   const text = ownSides.tradeOff.words.rareRace?.(reading.atLeast ? `at least ${wait}` : wait)
   return text ? [text] : []
 }
 
-const otherFailuresIn = (question: Question, readings: Readings): string[] =>
-  Object.entries(readings).flatMap(([id, reading]) =>
-    reading?.severity === 'failure' && question.requirements.every((each) => each.id !== id)
-      ? describeUnrequired(question.scenario, id, reading)
-      : [],
-  )
+/** Describes the failures in a check's first run that no requirement is about. */
+function describeUnrequiredFailures({ scenario, requirements }: Question, check: CaseCheck): string[] {
+  const sentences: string[] = []
+  for (const [id, reading] of Object.entries(check.own ?? {})) {
+    const isRequired = requirements.some((requirement) => requirement.id === id)
+    if (reading?.severity === 'failure' && !isRequired) sentences.push(describeUnrequired(scenario, id, reading))
+  }
+  return sentences
+}
+
+/** Returns the lab's warnings about the user's own settings, and then those that first appear at an end of a range. */
+function describeSettings(question: Question, ownPoint: SweepPoint, ends: readonly PlacedPoint[]): string[] {
+  const sentences = listSettingWarnings(question, ownPoint)
+  const mentioned = new Set(sentences)
+  for (const [position, point] of ends) {
+    for (const warning of listSettingWarnings(question, point)) {
+      if (mentioned.has(warning)) continue
+      mentioned.add(warning)
+      sentences.push(`At ${formatPosition(question.axes[0], position)}, for ${warning}`)
+    }
+  }
+  return sentences
+}
+
+/** Returns the lab's warnings about the settings of a point. Each starts with the key of its setting. */
+function listSettingWarnings({ model, axes, sides }: Question, point: SweepPoint): string[] {
+  const scenario = checksOf([point]).at(0)?.scenario
+  if (!scenario) return []
+  const sweptKey = axes.at(0)?.input.keyIn?.(scenario, 0)
+  const marks = model.settingMarks?.(scenario, 0) ?? []
+  const relevantMarks = marks.filter(({ key, isUnused, needsBound }) => {
+    // The answer about both sides has its own line for the broker's bound.
+    if (needsBound && sides) return false
+    // A setting without an effect matters only if it is the one that varies.
+    return !isUnused || key === sweptKey
+  })
+  return relevantMarks.map(({ key, text }) => `${key}: ${text}`)
+}
+
+/** Warns of the first safe end whose value works in the runs, but lacks the margin that the lab knows it needs. */
+function describeFirstCaution({ model, axes: [axis] }: Question, safeEnds: readonly PlacedPoint[]): string[] {
+  for (const [position, point] of safeEnds) {
+    const [{ scenario }] = checksOf([point])
+    const sweptKey = axis.input.keyIn?.(scenario, 0) ?? ''
+    const caution = model.verification?.(scenario).cautionFor?.(sweptKey)
+    if (caution) return [`At ${formatPosition(axis, position)}: ${caution}`]
+  }
+  return []
+}
+
+function lacksJitter({ scenario, cases }: CaseCheck): boolean {
+  return !cases.addsJitter && inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off'
+}

@@ -1,44 +1,54 @@
-// Finds the ranges of the first axis in which the requirements hold. Each requirement has its own boundaries, so a
-// narrow range between 2 failing values is found too.
+// Finds the ranges of a sweep's first axis in which the requirements hold, with as few runs as possible.
+//
+// For example, a user sweeps the fetch timeout from 600 ms to 3000 ms, and requires that there is no election.
+//
+//   sketch   runs about 6 values once each, for a first chart.
+//   survey   gives each value of a grid (600, 700, 800, ...) a small sample of timings. 1300 fails, and 1400 holds.
+//   search   halves that gap until 1380 fails and 1381 holds. It then gives 1381 the full test, with hundreds of timings.
+//            If that fails after all, the boundary has moved, and the search goes on.
+//
+// Each requirement has its own boundaries, so a narrow range between two failing values is found too.
+//
+// A position is a value on the axis, and a point is the variant with that value. A point has checks, which hold its runs.
+// Work is counted in simulated events. A sweep of "both sides" asks that a timeout ends a failure in time, but outlasts a
+// harmless delay. It only looks for round values.
 
-import { lengthOf } from '../../base/core/range.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type CaseCheck, type FullTestPlan, type Job, ROUND_VALUE_STARTS, runJobs } from '../trials/check.ts'
 import { roundValueBetween } from '../trials/round.ts'
-import type { Tally } from '../trials/tally.ts'
 import { hasInput, ownPositionOf, type SweepAxis } from './axis.ts'
 import { gridOf } from './grid.ts'
-import { checksOf, holdsAt, type Points, type SweepPoint, sampleAll, witnessesOf } from './points.ts'
+import { withoutLuckyRanges } from './luckyRanges.ts'
+import { repeatFailingCases, repeatLongWaits } from './neighborJobs.ts'
+import { checksOf, holdsAt, type PlacedPoint, type Points, type SweepPoint, sampleAll, witnessesOf } from './points.ts'
 import type { Question } from './question.ts'
+import { isFailureEndless } from './sides/endlessFailure.ts'
 import { FAILURE, tradeOffIn } from './sides/sides.ts'
 import { sidesGridOf } from './sides/sidesAxis.ts'
 
-/** About the most values that a line starts with. */
+/** The grid of a line has about this many values at most. */
 export const LINE_VALUES = 33
 /** This many values show the shape of a line. */
 const SKETCHED_VALUES = 6
-/** Each value is first tested with this many cases, within these events. */
+/** Each value is first tested with up to 20 timings, within 30,000 events. */
 export const SAMPLE = [20, 30_000] as const
-/** The events for the search of the boundaries, and then for full tests of the values between them. */
+/** The events for the search of the boundaries. */
 const SEARCH_EVENTS = 25_000_000
-const BETWEEN_EVENTS = 1_500_000
-/** A value that fails in at most this share of its runs fails by chance. */
-const RARE_SHARE = 0.1
-/** If the failing values around a range are less than this factor apart, it has only a few round values. */
-const SLIVER_FACTOR = 1.2
-/** A wait that differs by this share of the timeout shows in the curve. */
-const VISIBLE_SHARE = 0.02
+/** The events for full tests of values inside the safe ranges, once the boundaries are known. */
+const INSIDE_EVENTS = 1_500_000
 
-/** Both positions are part of it. */
+/** A range of positions. Both ends are part of it. */
 export type Span = { readonly from: number; readonly to: number }
 
+/** The sweep of one variant along the first axis. Without an axis, it only tests the variant's own values. */
 export class SweepLine {
   /** The variant with its own values. */
   readonly own: SweepPoint
   readonly ownPosition: number | undefined
   /** False if the search ran out of events, so that a boundary is known only roughly. */
   isExact = true
+  /** The points that have runs, by position. */
   private readonly tested = new Map<number, SweepPoint>()
   private readonly grid: readonly number[]
   /** The indexes of all requirements. */
@@ -52,266 +62,232 @@ export class SweepLine {
     this.own = points.at(variant, [])
     this.ownPosition = axis && ownPositionOf(axis, variant)
     this.requirements = [...points.question.requirements.keys()]
-    this.grid = axis ? firstPositionsOf(points.question, axis, variant) : []
+    this.grid = axis ? chooseGrid(points.question, axis, variant) : []
+  }
+
+  /** The tested positions in ascending order, each with its point. */
+  get entries(): PlacedPoint[] {
+    return [...this.tested].sort(([a], [b]) => a - b)
   }
 
   /** Whether the failure of a timeout ends with none of the tested values, as when no other consumer can take over. */
   get isFailureEndless(): boolean {
-    const { sides, requirements } = this.points.question
-    if (!sides) return false
-    const { id, mustSucceed } = requirements[FAILURE]
-    const neverEnds = (check: CaseCheck): boolean => {
-      const reading = check.own?.[id]
-      const lacksRecovery = Boolean(reading?.atLeast || (mustSucceed && reading?.fails))
-      const { failed, runs, untested } = check.tallyOf(FAILURE)
-      return lacksRecovery && failed === runs && (untested === 0 || check.tallyOf(FAILURE).worst.isCutShort)
-    }
+    if (!this.isAboutBothSides) return false
     const checks = [...this.tested.values()].flatMap((point) => point.checks[FAILURE] ?? [])
-    const hasResult = checks.some((check) => check.tallyOf(FAILURE).untested === 0)
-    return hasResult && (checks.every(neverEnds) || alwaysFailsAtSameTime(checks, id))
+    return isFailureEndless(checks, this.points.question.requirements[FAILURE])
   }
 
-  /** The indexes of the requirements that bound a safe range. */
-  private get binding(): number[] {
-    const ignored = this.isFailureEndless ? FAILURE : undefined
-    return this.requirements.filter((n) => n !== ignored && !this.points.question.requirements[n].isOnlyShown)
+  private get isAboutBothSides(): boolean {
+    return this.points.question.sides !== undefined
   }
 
-  /** The tested positions in ascending order, each with its point. */
-  get entries(): (readonly [position: number, point: SweepPoint])[] {
-    return [...this.tested].sort(([a], [b]) => a - b)
+  /** The indexes of the requirements that bound a safe range. A failure that no value ends does not. */
+  private get boundingRequirements(): number[] {
+    const binding = this.requirements.filter((index) => !this.points.question.requirements[index].isOnlyShown)
+    return this.isFailureEndless ? binding.filter((index) => index !== FAILURE) : binding
   }
 
-  /** The ranges in which these requirements have held at each tested position, unless that was luck. */
-  spansOf(requirements: readonly number[] = this.binding): Span[] {
-    const spans: Span[] = []
-    let from: number | undefined
-    for (const [at, point] of this.entries) {
-      const holds = requirements.every((n) => holdsAt(point, n))
-      if (holds) spans.splice(from === undefined ? spans.length : -1, 1, { from: from ?? at, to: at })
-      from = holds ? (from ?? at) : undefined
+  /** Returns the ranges in which these requirements have held at each tested position. By default, the safe ranges. */
+  spansOf(requirements: readonly number[] = this.boundingRequirements): Span[] {
+    const tested = this.entries
+    const spans: { from: number; to: number }[] = []
+    let previousHolds = false
+    for (const [position, point] of tested) {
+      const holds = requirements.every((index) => holdsAt(point, index))
+      if (holds && previousHolds) spans[spans.length - 1].to = position
+      else if (holds) spans.push({ from: position, to: position })
+      previousHolds = holds
     }
-    return this.axis?.list
-      ? spans
-      : spans.filter((span) => !spans.some((other) => this.isLuckNextTo(span, other, requirements)))
-  }
-
-  /**
-   * Whether a range holds only by luck: it is the narrower of 2, and the values between them fail in a minority of the
-   * cases. For both sides of a timeout, those values must fail rarely, unless the range has turned out to be a sliver.
-   * Frequent failures have a cause that can end, such as a request that times out just before an election.
-   */
-  private isLuckNextTo(span: Span, other: Span, requirements: readonly number[]): boolean {
-    const isNarrower = (lengthOf(span) - lengthOf(other) || other.from - span.from) < 0
-    if (!isNarrower) return false
-    const [low, high] = [Math.min(span.to, other.to), Math.max(span.from, other.from)]
-    const mustBeRare = this.points.question.sides !== undefined && !this.isSliver(span)
-    const failsSeldom = ({ failed, runs }: Tally): boolean =>
-      mustBeRare ? failed <= RARE_SHARE * runs : failed < runs / 2
-    const isChance = ({ rejection, checks }: SweepPoint): boolean =>
-      rejection === undefined && requirements.every((n) => checks[n].every((check) => failsSeldom(check.tallyOf(n))))
-    return [...this.tested].every(([at, point]) => at <= low || at >= high || isChance(point))
-  }
-
-  /** Whether a range stays narrow, even if it reaches the failing values on both of its sides. */
-  private isSliver({ from, to }: Span): boolean {
-    const positions = [...this.tested.keys()]
-    const below = Math.max(0, ...positions.filter((at) => at < from))
-    const above = Math.min(...positions.filter((at) => at > to))
-    return above < SLIVER_FACTOR * below
-  }
-
-  /** Gives a value the full test, and returns whether all requirements hold. */
-  *confirm(at: number): Experiment<boolean> {
-    if (!this.tested.has(at)) yield* this.add([at])
-    yield* this.testFully(this.untested([at]))
-    return this.spansOf().some(({ from, to }) => from <= at && at <= to)
+    if (this.axis?.list) return spans
+    return withoutLuckyRanges(spans, { tested, requirements, isAboutBothSides: this.isAboutBothSides })
   }
 
   /** Runs a few positions once, for a first chart. The survey needs these runs anyway. */
   *sketch(): Experiment<void> {
     const stride = Math.ceil(this.grid.length / SKETCHED_VALUES)
-    const positions = this.grid.filter((_, n) => n % stride === 0 || n === this.grid.length - 1)
-    const added = positions.map((at) => this.points.at(this.variant, [at]))
+    const positions = this.grid.filter((_, index) => index % stride === 0 || index === this.grid.length - 1)
+    const added = positions.map((position) => this.points.at(this.variant, [position]))
     yield* runJobs(checksOf([this.own, ...added]).flatMap((check) => check.first()))
-    positions.forEach((at, n) => this.tested.set(at, added[n]))
+    positions.forEach((position, index) => this.tested.set(position, added[index]))
   }
 
-  /** Finds the worst value of a requirement, even if it has failed in each run. Undefined is the variant's own value. */
-  *measureFully(at: number | undefined, requirement: number): Experiment<void> {
-    if (at !== undefined && !this.tested.has(at)) yield* this.add([at])
-    const point = at === undefined ? this.own : this.tested.get(at)
+  /** Tests a sample of timings with the variant's own value, and at each position of the grid. */
+  *survey(): Experiment<void> {
+    const { axis, ownPosition } = this
+    yield* sampleAll([this.own], SAMPLE)
+    yield* this.addPositions(this.grid)
+    if (!axis || ownPosition === undefined) return
+    if (axis.from <= ownPosition && ownPosition <= axis.to) this.tested.set(ownPosition, this.own)
+  }
+
+  /**
+   * Narrows each boundary down to two adjacent values, and tests those in full. Any test can move a boundary, so each round
+   * starts again from what is known. After `events`, it adds no further value. `onStep` is called before each full test.
+   */
+  *search(onStep: () => void, events: number = SEARCH_EVENTS): Experiment<void> {
+    const eventLimit = this.points.events + events
+    let insideEventsLeft = this.isAboutBothSides ? 0 : INSIDE_EVENTS
+    yield* this.testFully([this.own])
+    for (;;) {
+      yield* this.repeatCasesOfNeighbors()
+      const middles = this.findMiddlesOfBoundaries()
+      const isOutOfEvents = this.points.events > eventLimit
+      if (isOutOfEvents) {
+        this.isExact = middles.length === 0
+      } else if (middles.length > 0) {
+        yield* this.addPositions(middles)
+        continue
+      }
+
+      // A range never ends at a value that lacks the full test, even if the events are used up.
+      const safeEnds = this.selectUndecided(listEnds(this.spansOf()))
+      if (safeEnds.length > 0) {
+        onStep()
+        yield* this.testFully(safeEnds)
+        continue
+      }
+      if (isOutOfEvents) return
+
+      // The failing side is tested too, for the share of start times that fail.
+      const outsidePoints = this.selectUndecided(this.listPositionsOutside())
+      if (outsidePoints.length > 0) {
+        onStep()
+        yield* this.testFully(outsidePoints)
+        continue
+      }
+
+      const insidePoint = this.chooseInsidePoint(insideEventsLeft)
+      if (!insidePoint) return
+      onStep()
+      const eventsBefore = this.points.events
+      yield* this.testFully([insidePoint])
+      insideEventsLeft -= this.points.events - eventsBefore
+    }
+  }
+
+  /** Gives a value the full test, and returns whether it is safe. */
+  *confirm(position: number): Experiment<boolean> {
+    if (!this.tested.has(position)) yield* this.addPositions([position])
+    yield* this.testFully(this.selectUndecided([position]))
+    return this.spansOf().some(({ from, to }) => from <= position && position <= to)
+  }
+
+  /** Finds the worst value of a requirement, even if it has failed in each run. No position means the own value. */
+  *measureFully(position: number | undefined, requirement: number): Experiment<void> {
+    if (position !== undefined && !this.tested.has(position)) yield* this.addPositions([position])
+    const point = position === undefined ? this.own : this.tested.get(position)
     // The search repeats a failing case only for values that hold. It can also be the worst case of one that fails.
     const failedElsewhere = this.entries.flatMap(([, other]) => witnessesOf(other, requirement))
     for (const check of point?.checks[requirement] ?? []) {
       yield* runJobs(check.repeat(failedElsewhere))
       const hasNoEnd = check.tallyOf(requirement).worst.reading?.atLeast
-      if (!check.full && !hasNoEnd) yield* check.testFully([], this.planFor(check))
+      if (!check.full && !hasNoEnd) yield* check.testFully([], this.planFullTest(check))
     }
   }
 
-  /** Tests a sample of cases at each position of the grid. */
-  *survey(): Experiment<void> {
-    const { axis, ownPosition: at } = this
-    yield* sampleAll([this.own], SAMPLE)
-    yield* this.add(this.grid)
-    if (axis && at !== undefined && at >= axis.from && at <= axis.to) this.tested.set(at, this.own)
-  }
-
-  /** Narrows each boundary down to 2 adjacent values, which are round ones for both sides of a timeout, and tests those in full. It adds no value after `events`. */
-  *search(onStep: () => void, events: number = SEARCH_EVENTS): Experiment<void> {
-    const limit = this.points.events + events
-    const isRound = this.points.question.sides !== undefined
-    let between = isRound ? 0 : BETWEEN_EVENTS
-    yield* this.testFully([this.own])
-    for (;;) {
-      // A case that fails with one value is the best candidate to fail with its neighbor.
-      for (let jobs = this.neighborJobs(); jobs.length > 0; jobs = this.neighborJobs()) yield* runJobs(jobs)
-      const middles = this.boundaries().flatMap(([a, b]) =>
-        isRound ? (roundValueBetween(a, b) ?? []) : b - a > 1 ? Math.floor((a + b) / 2) : [],
-      )
-      const edges = this.untested(this.spansOf().flatMap(({ from, to }) => [from, to]))
-      if (this.points.events > limit) {
-        // A range never ends at a value that lacks the full test.
-        this.isExact = middles.length === 0
-        if (edges.length === 0) return
-        onStep()
-        yield* this.testFully(edges)
-        continue
-      }
-      if (middles.length > 0) {
-        yield* this.add(middles)
-        continue
-      }
-      // The failing side is tested too, for the share of start times that fail.
-      const sides = edges.length > 0 ? edges : this.untested(this.sides())
-      // Without events to spare, only a value whose wait depends much on the timing gets the full test.
-      const inside = this.untested(this.insideGrid()).filter(
-        (point) => this.isSmall || between > 0 || (isRound && checksOf([point]).some((check) => check.mayAddUp)),
-      )
-      if (sides.length + inside.length === 0) return
-      onStep()
-      const before = this.points.events
-      yield* this.testFully(sides.length > 0 ? sides : [inside[inside.length >> 1]])
-      if (sides.length === 0) between -= this.points.events - before
-    }
-  }
-
-  /** Each side of a timeout has its own check. What that check shows about the other side does not matter. */
-  private planFor(check: CaseCheck): FullTestPlan {
-    const { sides } = this.points.question
-    if (!sides) return {}
-    const points = [this.own, ...this.tested.values()]
-    const focus = this.requirements.filter((n) => points.some(({ checks }) => checks[n]?.includes(check)))
-    const dependsOnChance = tradeOffIn(this.variant, sides).hasChanceAtEnds && focus.includes(FAILURE)
-    return { mostStarts: ROUND_VALUE_STARTS, focus, dependsOnChance }
-  }
-
-  /** Whether the grid has every value of the axis. */
-  private get isSmall(): boolean {
-    return this.axis !== undefined && this.grid.length > this.axis.to - this.axis.from
-  }
-
-  private *add(positions: readonly number[]): Experiment<void> {
-    const added = positions.map((at) => this.points.at(this.variant, [at]))
+  /** Adds points to the line, each with a sample of timings. */
+  private *addPositions(positions: readonly number[]): Experiment<void> {
+    const added = positions.map((position) => this.points.at(this.variant, [position]))
     yield* sampleAll(added, SAMPLE)
-    positions.forEach((at, n) => this.tested.set(at, added[n]))
+    positions.forEach((position, index) => this.tested.set(position, added[index]))
   }
 
-  /** The pairs of neighbors that differ for a requirement. */
-  private boundaries(): (readonly [number, number])[] {
-    const { entries } = this
-    const spans = this.requirements.map((each) => this.spansOf([each]))
-    return entries.slice(1).flatMap(([at, point], n) => {
-      const [before, neighbor] = entries[n]
-      const differs =
-        (point.rejection === undefined) !== (neighbor.rejection === undefined) ||
-        spans.some((each) => each.some(({ from, to }) => from === at || to === before))
-      return differs ? [[before, at] as const] : []
+  /** Repeats the bad timings of each value with its neighbors, until no new ones turn up. */
+  private *repeatCasesOfNeighbors(): Experiment<void> {
+    for (;;) {
+      const jobs: Job[] = repeatFailingCases(this.entries, this.requirements)
+      if (this.isAboutBothSides && !this.isFailureEndless) jobs.push(...repeatLongWaits(this.entries))
+      if (jobs.length === 0) return
+      yield* runJobs(jobs)
+    }
+  }
+
+  /** Returns the next positions to test: one between each two neighbors that differ for a requirement, if there is room. */
+  private findMiddlesOfBoundaries(): number[] {
+    const tested = this.entries
+    const spans = this.requirements.flatMap((index) => this.spansOf([index]))
+    const middles: number[] = []
+    for (let index = 1; index < tested.length; index++) {
+      const [low, lowPoint] = tested[index - 1]
+      const [high, highPoint] = tested[index]
+      const isOnlyOneRejected = (lowPoint.rejection === undefined) !== (highPoint.rejection === undefined)
+      const isEndOfSpan = spans.some(({ from, to }) => from === high || to === low)
+      if (!isOnlyOneRejected && !isEndOfSpan) continue
+      const middle = this.isAboutBothSides ? roundValueBetween(low, high) : wholeValueBetween(low, high)
+      if (middle !== undefined) middles.push(middle)
+    }
+    return middles
+  }
+
+  /** Returns the positions just outside the safe ranges. Without a safe range, the ends of each requirement's ranges. */
+  private listPositionsOutside(): number[] {
+    const safeRanges = this.spansOf()
+    if (safeRanges.length > 0) return safeRanges.flatMap(({ from, to }) => [from - 1, to + 1])
+    return this.requirements.flatMap((index) => listEnds(this.spansOf([index])))
+  }
+
+  /** Returns the next point for a full test: the middle one of the grid's undecided points inside the safe ranges. */
+  private chooseInsidePoint(eventsLeft: number): SweepPoint | undefined {
+    const positions = this.spansOf().flatMap(({ from, to }) => this.grid.filter((at) => from < at && at < to))
+    const gridHasEveryValue = this.axis !== undefined && this.grid.length > this.axis.to - this.axis.from
+    const candidates = this.selectUndecided(positions).filter((point) => {
+      if (gridHasEveryValue || eventsLeft > 0) return true
+      // Without events to spare, only a value whose wait depends much on the timing gets the full test.
+      return this.isAboutBothSides && checksOf([point]).some((check) => check.mayAddUp)
+    })
+    return candidates.at(Math.floor(candidates.length / 2))
+  }
+
+  /** Returns the points at these positions that have been sampled, and that still need a full test. */
+  private selectUndecided(positions: readonly number[]): SweepPoint[] {
+    const points = positions.map((position) => this.tested.get(position)).filter((point) => point !== undefined)
+    return points.filter((point) => this.listUndecidedChecks(point).length > 0)
+  }
+
+  /** Returns the checks of a point that lack a full test. One that has failed in every run needs none. */
+  private listUndecidedChecks(point: SweepPoint): CaseCheck[] {
+    return this.boundingRequirements.flatMap((index) => {
+      // A point whose value is rejected has no checks.
+      const checks = point.checks[index] ?? []
+      return checks.filter((check) => !check.full && check.isUndecided(index))
     })
   }
 
-  /** The values just outside the safe ranges. Without a safe range, the ends of the ranges of each requirement. */
-  private sides(): number[] {
-    const safe = this.spansOf()
-    if (safe.length > 0) return safe.flatMap(({ from, to }) => [from - 1, to + 1])
-    return this.requirements.flatMap((n) => this.spansOf([n]).flatMap(({ from, to }) => [from, to]))
-  }
-
-  private insideGrid(): number[] {
-    return this.spansOf().flatMap(({ from, to }) => this.grid.filter((at) => at > from && at < to))
-  }
-
-  private untested(positions: readonly number[]): SweepPoint[] {
-    return positions
-      .flatMap((at) => this.tested.get(at) ?? [])
-      .filter((point) => this.undecidedChecksOf(point).length > 0)
-  }
-
-  private neighborJobs(): Job[] {
-    return [...this.failingCaseJobs(), ...this.longWaitJobs()]
-  }
-
-  /**
-   * For both sides of a timeout: a timing that adds much more to the wait with one value is repeated with its neighbors.
-   * Otherwise, the curve would dip at each value whose small sample lacks such a timing.
-   */
-  private longWaitJobs(): Job[] {
-    if (!this.points.question.sides || this.isFailureEndless) return []
-    const waits = this.entries
-      .filter(([, point]) => point.rejection === undefined)
-      .map(([at, { checks }]) => {
-        const [check] = checks[FAILURE]
-        const { most, worst } = check.tallyOf(FAILURE)
-        return { check, worst, at, addedMs: most - at }
-      })
-    return waits.flatMap(({ check, at, addedMs }, n) => {
-      const neighbors = [waits[n - 1], waits[n + 1]].filter((near) => near !== undefined)
-      const worse = neighbors.filter((near) => near.addedMs > addedMs + VISIBLE_SHARE * at)
-      return check.repeat(worse.map(({ worst }) => worst))
-    })
-  }
-
-  private failingCaseJobs(): Job[] {
-    const { entries } = this
-    return entries.flatMap(([, point], n) =>
-      this.requirements.flatMap((requirement) => {
-        if (!holdsAt(point, requirement)) return []
-        const cases = [entries[n - 1], entries[n + 1]].flatMap((near) =>
-          near ? witnessesOf(near[1], requirement) : [],
-        )
-        return point.checks[requirement].flatMap((check) => check.repeat(cases))
-      }),
-    )
-  }
-
+  /** Gives the points their full tests. The timings that have failed at a point or next to it are hints where to look. */
   private *testFully(points: readonly SweepPoint[]): Experiment<void> {
-    const { entries } = this
-    for (const check of new Set(points.flatMap((point) => this.undecidedChecksOf(point)))) {
-      const plan = this.planFor(check)
-      const { focus = this.requirements } = plan
-      const n = entries.findIndex(([, point]) => checksOf([point]).includes(check))
-      const near = n < 0 ? [] : entries.slice(Math.max(0, n - 1), n + 2)
-      const hints = near.flatMap(([, point]) => focus.flatMap((each) => witnessesOf(point, each)))
+    const testedPoints = this.entries.map(([, point]) => point)
+    const undecidedChecks = new Set(points.flatMap((point) => this.listUndecidedChecks(point)))
+    for (const check of undecidedChecks) {
+      const plan = this.planFullTest(check)
+      const requirements = plan.focus ?? this.requirements
+      const index = testedPoints.findIndex((point) => checksOf([point]).includes(check))
+      const nearbyPoints = index < 0 ? [] : testedPoints.slice(Math.max(0, index - 1), index + 2)
+      const hints = nearbyPoints.flatMap((point) => requirements.flatMap((required) => witnessesOf(point, required)))
       yield* check.testFully(hints, plan)
     }
   }
 
-  /** The checks that lack a full test. One that has failed in every run needs none. */
-  private undecidedChecksOf({ checks }: SweepPoint): CaseCheck[] {
-    return this.binding.flatMap((n) => checks[n]?.filter((check) => !check.full && check.isUndecided(n)) ?? [])
+  /** Each side of a timeout has its own check, whose full test focuses on that side. Other sweeps need no plan. */
+  private planFullTest(check: CaseCheck): FullTestPlan {
+    const { sides } = this.points.question
+    if (!sides) return {}
+    const points = [this.own, ...this.tested.values()]
+    const focus = this.requirements.filter((index) => points.some(({ checks }) => checks[index]?.includes(check)))
+    const dependsOnChance = tradeOffIn(this.variant, sides).hasChanceAtEnds && focus.includes(FAILURE)
+    return { mostStarts: ROUND_VALUE_STARTS, focus, dependsOnChance }
   }
 }
 
-/** Whether another limit ends the wait with an error, whatever the value is. For example, a producer retries until its delivery timeout. */
-function alwaysFailsAtSameTime(checks: readonly CaseCheck[], measure: string): boolean {
-  const readings = checks.map((check) => check.own?.[measure])
-  if (checks.length < SKETCHED_VALUES || !readings.every((reading) => reading?.fails)) return false
-  const waitsMs = readings.map((reading) => reading?.value ?? 0)
-  return Math.max(...waitsMs) <= (1 + VISIBLE_SHARE) * Math.min(...waitsMs)
-}
-
-function firstPositionsOf({ sides }: Question, axis: SweepAxis, variant: Scenario): number[] {
+/** Returns the positions that a line starts with. A variant that lacks the input gets only the ends of the axis. */
+function chooseGrid({ sides }: Question, axis: SweepAxis, variant: Scenario): number[] {
   if (!hasInput(axis, variant)) return [axis.from, axis.to]
   return sides ? sidesGridOf(axis, sides) : gridOf(axis, LINE_VALUES)
+}
+
+function listEnds(spans: readonly Span[]): number[] {
+  return spans.flatMap(({ from, to }) => [from, to])
+}
+
+function wholeValueBetween(low: number, high: number): number | undefined {
+  return high - low > 1 ? Math.floor((low + high) / 2) : undefined
 }

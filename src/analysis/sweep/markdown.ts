@@ -46,7 +46,7 @@ export function sweepToMarkdown(sweep: Sweep, { urlOf, date }: CardOptions): str
   const { title, headline, summary, sections } = cardOf(sweep)
   const itemOf = ({ text, links = [] }: Remark): ListItem => ({ text: [text], links })
   const charts = variants.flatMap((variant) => {
-    const parts = variant.map ? mapTable(question, variant.map) : variant.hasInput ? curves(question, variant) : []
+    const parts = buildCharts(question, variant)
     return parts.length > 0 ? [heading(3, variants.length > 1 ? `Chart: ${variant.name}` : 'Chart'), ...parts] : []
   })
   const blocks = [
@@ -61,6 +61,12 @@ export function sweepToMarkdown(sweep: Sweep, { urlOf, date }: CardOptions): str
     footer,
   ]
   return blocksToMarkdown(blocks, inlineTargets(urlOf))
+}
+
+/** Returns the map of a sweep of two inputs, or else a curve for each requirement. */
+function buildCharts(question: Question, variant: VariantSweep): Block[] {
+  if (variant.map) return mapTable(question, variant.map)
+  return variant.hasInput ? curves(question, variant) : []
 }
 
 /** The bars are the worst runs, and the line is the limit. No text in it is the user's. */

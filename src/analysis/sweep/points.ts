@@ -22,6 +22,9 @@ export type SweepPoint = {
   readonly checks: readonly (readonly CaseCheck[])[]
 }
 
+/** A point with its position on the first axis. */
+export type PlacedPoint = readonly [position: number, point: SweepPoint]
+
 /** What the runs of a point have shown. */
 export type PointFinding = {
   readonly rejection?: string

@@ -1,8 +1,10 @@
-// Formats a range of times in round values that lie inside it: 13,002 ms to 27,480 ms is `13.5 s to 27 s`.
+// Puts ranges of a sweep's axis into words, either exactly or in round values that lie inside them. In round values,
+// 13,002 ms to 27,480 ms is `13.5 s to 27 s`.
 
+import { formatList } from '../../base/core/text/grammar.ts'
 import { readableValue } from '../../base/scenario/inputs/readableValue.ts'
 import { ceilToStep, floorToStep } from '../trials/round.ts'
-import type { SweepAxis } from './axis.ts'
+import { formatPosition, nameOfAxis, type SweepAxis } from './axis.ts'
 import type { Span } from './findRanges.ts'
 
 /** Rounds both ends inward, except at an end of the axis. A range that is too narrow, or not in ms, stays as it is. */
@@ -19,4 +21,30 @@ export function formatRoundRange(axis: SweepAxis, span: Span): string {
   if (from === to) return first
   if ((from === axis.from) === (to === axis.to)) return `${first} to ${last}`
   return from === axis.from ? `${last} or less` : `${first} or more`
+}
+
+/** Returns `from 1381 ms` or `for acks=all`. A range that reaches an end of the axis is left open there, unless `isClosed`. */
+export function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false } = {}): string {
+  if (spans.length === 0) return 'for no tested value'
+  const { list } = axis
+  if (!list) return formatList(spans.map((span) => formatNumericSpan(axis, span, isClosed)))
+
+  const values = spans.flatMap(({ from, to }) => {
+    // Four or more choices in a row, such as releases, are written as a range.
+    if (axis.isWhole && to - from > 2) return [`${list[from]} to ${list[to]}`]
+    return list.slice(from, to + 1)
+  })
+  // The value of a setting gets its key, because `for all` would not read as `acks=all`.
+  const isSetting = axis.input.keyIn !== undefined
+  return `for ${formatList(isSetting ? values.map((value) => `${nameOfAxis(axis)}=${value}`) : values)}`
+}
+
+function formatNumericSpan(axis: SweepAxis, { from, to }: Span, isClosed: boolean): string {
+  const first = formatPosition(axis, from)
+  const last = formatPosition(axis, to)
+  if (from === to) return `at ${first}`
+  const reachesStart = from === axis.from
+  const reachesEnd = to === axis.to
+  if (isClosed || reachesStart === reachesEnd) return `from ${first} to ${last}`
+  return reachesStart ? `up to ${last}` : `from ${first}`
 }

@@ -1,4 +1,8 @@
-// Says what a sweep assumed, what it tested, and what it did not.
+// Says what a sweep assumed, what it tested, and what it did not, so that a reader knows how far its safe range holds.
+//
+// The assumptions describe the scenario, such as "Fault 1: n1 stops from 2 s." The tests are described by counting the runs:
+// "This is a sample, not a proof." Each value of a sweep has checks, which run it with many seeds and start times of the
+// faults. All values get a small sample of those cases, and only the important ones get the `full` test.
 
 import { formatMillis } from '../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
@@ -18,121 +22,208 @@ import { shortSwitchText } from '../../base/scenario/switchLabels.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { differencesOf, type InputDifference, MISSING } from '../export/differences.ts'
 import { librdkafkaClientOf, ownerOf } from '../results/applied.ts'
-import type { Sweep } from './sweep.ts'
+import type { CaseCheck } from '../trials/check.ts'
+import type { Question } from './question.ts'
+import type { Sweep, VariantSweep } from './sweep.ts'
 
-/** The cluster, the faults by number, and each variant's release and changed values. */
-export function assumptionsOf({ question: { model, scenario, axes, requirements }, variants }: Sweep): string[] {
+/** Returns sentences about the cluster, the faults by number, and each variant's release and changed values. */
+export function assumptionsOf(sweep: Sweep): string[] {
+  const { question, variants } = sweep
+  const { model, scenario } = question
+  // A reader would take "defaults" to be the same in all variants, so those that differ are spelled out.
+  const comparesVariants = variants.length > 1 && !isVaried(question, 'kafka')
+  const differences = comparesVariants ? differencesOf({ scenario, model }) : []
+  return [
+    ...model.describe(scenario),
+    ...describeFaults(sweep),
+    ...variants.map((variant) => describeVariant(question, variant, differences)),
+  ]
+}
+
+/** Returns whether an input is an axis of the sweep, so that it has no single value. */
+function isVaried({ axes }: Question, inputId: string): boolean {
+  return axes.some(({ input }) => settingIdOf(input.id) === settingIdOf(inputId))
+}
+
+/** Returns a sentence for each fault that a variant has, or that a requirement names. */
+function describeFaults({ question: { scenario, requirements }, variants }: Sweep): string[] {
   const { world, lab } = scenario
-  const faults = world.faults.flatMap((fault, index) => {
-    const having = variants.filter((each) => isFaultEnabledIn(scenario.variants[each.index], index, fault))
-    const isNamed = requirements.some(({ faults }) => faults?.includes(index))
-    const scope =
-      having.length === variants.length || having.length === 0
-        ? ''
-        : `, with ${formatList(having.map(({ name }) => name))}`
-    return having.length > 0 || isNamed ? `Fault ${index + 1}: ${describeFault(fault, world.nodes, lab)}${scope}.` : []
-  })
-  const isVaried = (id: string): boolean => axes.some(({ input }) => settingIdOf(input.id) === settingIdOf(id))
+  const sentences: string[] = []
+  for (const [faultIndex, fault] of world.faults.entries()) {
+    const affected = variants.filter(({ index }) => isFaultEnabledIn(scenario.variants[index], faultIndex, fault))
+    const isInRequirement = requirements.some(({ faults }) => faults?.includes(faultIndex))
+    if (affected.length === 0 && !isInRequirement) continue
+    const affectsOnlySome = affected.length > 0 && affected.length < variants.length
+    const scope = affectsOnlySome ? `, with ${formatList(affected.map(({ name }) => name))}` : ''
+    sentences.push(`Fault ${faultIndex + 1}: ${describeFault(fault, world.nodes, lab)}${scope}.`)
+  }
+  return sentences
+}
+
+/** Returns a variant's name, release, clients, changed values and switches. It ends with `otherwise defaults`. */
+function describeVariant(question: Question, swept: VariantSweep, differences: readonly InputDifference[]): string {
+  const [variant] = swept.scenario.variants
+  const items: string[] = []
+  const release = releaseName(variant.kafka)
+  if (!isVaried(question, 'kafka') && !swept.name.includes(release)) items.push(release)
+  for (const role of clientRoles) {
+    if (usesLibrdkafka(variant, role) && !isVaried(question, clientInputIds[role]))
+      items.push(`${LIBRDKAFKA_NAME} ${role}`)
+  }
+  const changedValues = listChangedValues(question, swept)
+  items.push(...changedValues)
+  for (const name of changedSwitches(variant)) items.push(shortSwitchText(name, switchValue(variant, name)))
+
+  const isStated = (key: string): boolean =>
+    isVaried(question, key) || changedValues.some((text) => text.startsWith(`${key}=`))
+  const differingDefaults = listUnstatedSettings(differences, swept.index, isStated)
+  const defaults = changedValues.length > 0 ? 'otherwise defaults' : 'defaults'
+  items.push(differingDefaults.length > 0 ? `${defaults} (${differingDefaults.join(', ')})` : defaults)
+  return `${swept.name}: ${items.join(', ')}.`
+}
+
+/** Returns `key=value` for each value that a variant changes, unless it varies or the lab has already described it. */
+function listChangedValues(question: Question, swept: VariantSweep): string[] {
+  const variantsOwnWorld = question.scenario.variants[swept.index].world ?? {}
   // The lab describes the world that all variants share, but not each optional value, such as the latency of a link.
-  const isOwn = ({ id, whenEmpty }: Input, variant: number): boolean =>
-    settingKeys.includes(id) ||
-    (whenEmpty !== undefined && id !== 'until') ||
-    id in (scenario.variants[variant].world ?? {})
-  // A reader would take "defaults" to be the same in all variants.
-  const differing = variants.length > 1 && !isVaried('kafka') ? differencesOf({ scenario, model }) : []
-  const ofVariants = variants.map(({ name, index, scenario: alone }) => {
-    const [variant] = alone.variants
-    const values = changedInputsOf(alone).flatMap((input) =>
-      isVaried(input.id) || !isOwn(input, index) ? [] : describeOwnValue(input, alone),
-    )
-    const switches = changedSwitches(variant).map((each) => shortSwitchText(each, switchValue(variant, each)))
-    const release = isVaried('kafka') || name.includes(releaseName(variant.kafka)) ? [] : [releaseName(variant.kafka)]
-    const isStated = (key: string): boolean => isVaried(key) || values.some((text) => text.startsWith(`${key}=`))
-    const defaults = unstatedSettings(differing, index, isStated)
-    const rest = `${values.length > 0 ? 'otherwise ' : ''}defaults${defaults.length > 0 ? ` (${defaults.join(', ')})` : ''}`
-    const clients = clientRoles.flatMap((role) =>
-      usesLibrdkafka(variant, role) && !isVaried(clientInputIds[role]) ? `${LIBRDKAFKA_NAME} ${role}` : [],
-    )
-    return `${name}: ${[...release, ...clients, ...values, ...switches, rest].join(', ')}.`
-  })
-  return [...model.describe(scenario), ...faults, ...ofVariants]
+  function needsMention({ id, whenEmpty }: Input): boolean {
+    const isOptional = whenEmpty !== undefined && id !== 'until'
+    return settingKeys.includes(id) || isOptional || id in variantsOwnWorld
+  }
+  const inputs = changedInputsOf(swept.scenario).filter((input) => !isVaried(question, input.id) && needsMention(input))
+  return inputs.map((input) => formatKeyAndValue(input, swept.scenario))
 }
 
-function describeOwnValue(input: Input, alone: Scenario): string {
-  const value = input.get(alone, 0) ?? ''
-  const key = librdkafkaClientOf(alone, ownerOf(alone, input.id)) && input.keyIn?.(alone, 0)
-  const written = input.writtenIn?.(alone, 0, value) ?? value
-  return `${key || input.id}=${written === value ? formatInputValue(input, value) : written}`
+/** Returns `key=value` as the variant's client spells both. `scenario` has only that variant. */
+function formatKeyAndValue(input: Input, scenario: Scenario): string {
+  const isOfLibrdkafka = librdkafkaClientOf(scenario, ownerOf(scenario, input.id)) !== undefined
+  const librdkafkaKey = isOfLibrdkafka ? input.keyIn?.(scenario, 0) : undefined
+  const value = input.get(scenario, 0) ?? ''
+  const writtenValue = input.writtenIn?.(scenario, 0, value) ?? value
+  const valueText = writtenValue === value ? formatInputValue(input, value) : writtenValue
+  return `${librdkafkaKey || input.id}=${valueText}`
 }
 
-/** A variant's settings among `differences`, as `key=value`. A setting that was renamed has both keys in its label. */
-const unstatedSettings = (
+/** Returns `key=value` for each of a variant's settings among `differences` that the sentence does not state yet. */
+function listUnstatedSettings(
   differences: readonly InputDifference[],
   variant: number,
   isStated: (key: string) => boolean,
-): string[] =>
-  differences.flatMap(({ isKey, label, values }) =>
-    isKey && values[variant] !== MISSING && !label.split(' / ').some(isStated) ? `${label}=${values[variant]}` : [],
-  )
+): string[] {
+  const settings = differences.filter(({ isKey, values }) => isKey && values[variant] !== MISSING)
+  // A setting that was renamed has both keys in its label.
+  const unstated = settings.filter(({ label }) => !label.split(' / ').some(isStated))
+  return unstated.map(({ label, values }) => `${label}=${values[variant]}`)
+}
 
-/** `580`, `20 to 50`. */
-function formatBetween(numbers: readonly number[]): string {
-  const [least, most] = [Math.min(...numbers), Math.max(...numbers)]
-  return least === most ? formatNumber(most) : `${formatNumber(least)} to ${formatNumber(most)}`
+/** Returns sentences about what was run, and what that does not show. */
+export function describeTests(sweep: Sweep): string[] {
+  const { question, variants, checks } = sweep
+  if (checks.length === 0) return ['Nothing was run.']
+  const valueCounts = variants.filter(({ hasInput }) => hasInput).map(({ values }) => values.length)
+  const hasAxis = valueCounts.length > 0
+  const runs = formatCount(runsOf(sweep), 'run')
+  const sentences = [hasAxis ? `${runs} of ${formatBetween(valueCounts)} values.` : `${runs}.`]
+  if (labOf(question.scenario).steps) {
+    sentences.push(
+      'The steps have no random choices, so 1 run decides. Other steps were not tested. The command check searches all orders of steps.',
+    )
+    return sentences
+  }
+
+  const fullTestCases = listCasesOfFullTests(checks)
+  const hasFullTestCases = fullTestCases.length > 0
+  if (hasFullTestCases) {
+    const subject = hasAxis
+      ? 'The ends of a safe range, and your value unless it always fails, were'
+      : 'The scenario was'
+    sentences.push(`${subject} run with ${fullTestCases.join(', and with ')}.`)
+  }
+  sentences.push(...describeVariationOfCases(checks))
+  if (hasAxis)
+    sentences.push(
+      hasFullTestCases ? 'Most other values got a few of these cases.' : 'Each got a few seeds and start times.',
+    )
+  sentences.push(...describeUnfinishedWork(sweep))
+  const otherValues = hasAxis ? ', or a value in between,' : ''
+  sentences.push(`This is a sample, not a proof: another seed or start time${otherValues} can fail.`)
+  return sentences
 }
 
 export const runsOf = ({ checks }: Sweep): number => checks.reduce((sum, { runs }) => sum + runs, 0)
 
-/** What was run, and what that does not show. */
-export function describeTests(sweep: Sweep): string[] {
-  const { question, variants, checks } = sweep
-  if (checks.length === 0) return ['Nothing was run.']
-  const runs = formatCount(runsOf(sweep), 'run')
-  const values = variants.filter(({ hasInput }) => hasInput).map(({ values }) => values.length)
-  const all = values.length > 0 ? `${runs} of ${formatBetween(values)} values.` : `${runs}.`
-  if (labOf(question.scenario).steps)
-    return [
-      all,
-      'The steps have no random choices, so 1 run decides. Other steps were not tested. The command check searches all orders of steps.',
-    ]
+/**
+ * Returns what the full tests were run with, such as `100 seeds` and `each start of the faults within 580 ms`. The faults
+ * start at many times within one period of the lab's timers. That period is 1 ms if no fault can move.
+ */
+function listCasesOfFullTests(checks: readonly CaseCheck[]): string[] {
+  const seedCounts: number[] = []
+  const stepsMs: number[] = []
+  const periodsMs: number[] = []
+  const driftingPeriodsMs: number[] = []
+  for (const { full, cases } of checks) {
+    if (!full) continue
+    seedCounts.push(full.seeds)
+    if (cases.isDrifting) {
+      driftingPeriodsMs.push(cases.period)
+    } else if (cases.period > 1) {
+      periodsMs.push(cases.period)
+      stepsMs.push(full.step)
+    }
+  }
 
-  const full = checks.flatMap(({ full, cases: { period, isDrifting } }) =>
-    full ? { ...full, period, isDrifting } : [],
-  )
-  const moving = full.filter(({ period, isDrifting }) => period > 1 && !isDrifting)
-  const drifting = full.flatMap(({ period, isDrifting }) => (isDrifting ? period : []))
-  const events = checks.some(({ skipsEvents }) => skipsEvents) ? 'many of the events' : 'each event'
-  const step = Math.max(...moving.map((each) => each.step))
-  const periods = formatBetween(moving.map(({ period }) => period))
-  const cases = [
-    full.some(({ seeds }) => seeds > 1) && `${formatBetween(full.map(({ seeds }) => seeds))} seeds`,
-    step === 1 && `each start of the faults within ${periods} ms`,
-    drifting.length > 0 &&
-      `the faults started at ${events} within ${formatBetween(drifting)} ms, because the timers drift apart`,
-    step > 1 &&
-      `starts of the faults up to ${formatMillis(step)} apart within ${periods} ms, then closer around the worst`,
-  ].filter((each) => each !== false)
-  const arrangements = [...new Set(checks.flatMap((check) => check.cases.arrangements.map(({ label }) => label)))]
-  const hostTiming = checks[0].cases.hasSeeds && (checks[0].cases.hostTiming ?? false)
-  const open = checks.reduce((sum, { openRuns }) => sum + openRuns, 0)
+  const phrases: string[] = []
+  const largestStepMs = Math.max(...stepsMs)
+  if (seedCounts.some((seeds) => seeds > 1)) phrases.push(`${formatBetween(seedCounts)} seeds`)
+  if (largestStepMs === 1) phrases.push(`each start of the faults within ${formatBetween(periodsMs)} ms`)
+  if (driftingPeriodsMs.length > 0) {
+    const events = checks.some(({ skipsEvents }) => skipsEvents) ? 'many of the events' : 'each event'
+    phrases.push(
+      `the faults started at ${events} within ${formatBetween(driftingPeriodsMs)} ms, because the timers drift apart`,
+    )
+  }
+  if (largestStepMs > 1)
+    phrases.push(
+      `starts of the faults up to ${formatMillis(largestStepMs)} apart within ${formatBetween(periodsMs)} ms, then closer around the worst`,
+    )
+  return phrases
+}
+
+/** Returns sentences about what else differs between the cases, apart from their seeds and start times. */
+function describeVariationOfCases(checks: readonly CaseCheck[]): string[] {
+  const sentences: string[] = []
+  if (checks.some(({ full, cases }) => full && cases.lateDelay > 0))
+    sentences.push('The starts were repeated well after the startup.')
+  if (checks.some(({ cases }) => cases.addsJitter))
+    sentences.push('All cases but the first have jitter, as Kafka does.')
+  const { hasSeeds, hostTiming } = checks[0].cases
+  if (hasSeeds && hostTiming)
+    sentences.push(`Some seeds have a ${hostTiming.id} of up to ${formatMillis(Math.max(...hostTiming.values))}.`)
+  // An arrangement is another state of the cluster, such as another leader.
+  const arrangements = new Set(checks.flatMap(({ cases }) => cases.arrangements.map(({ label }) => label)))
+  if (arrangements.size > 0) sentences.push(`Each case was also run ${formatList([...arrangements])}.`)
+  if (checks.some(({ cases }) => cases.hasFixedFault)) sentences.push('Faults that start at 0 s were not moved.')
+  return sentences
+}
+
+/** Returns sentences about where the sweep or its runs ended early. */
+function describeUnfinishedWork({ variants, checks }: Sweep): string[] {
+  const sentences: string[] = []
   const cells = variants.flatMap(({ map }) => map?.cells.flat() ?? [])
-  const subject =
-    values.length > 0 ? 'The ends of a safe range, and your value unless it always fails, were' : 'The scenario was'
-  return [
-    all,
-    cases.length > 0 && `${subject} run with ${cases.join(', and with ')}.`,
-    checks.some(({ full, cases }) => full && cases.lateDelay > 0) && 'The starts were repeated well after the startup.',
-    checks.some(({ cases }) => cases.addsJitter) && 'All cases but the first have jitter, as Kafka does.',
-    hostTiming && `Some seeds have a ${hostTiming.id} of up to ${formatMillis(Math.max(...hostTiming.values))}.`,
-    arrangements.length > 0 && `Each case was also run ${formatList(arrangements)}.`,
-    checks.some(({ cases }) => cases.hasFixedFault) && 'Faults that start at 0 s were not moved.',
-    values.length > 0 &&
-      (cases.length > 0 ? 'Most other values got a few of these cases.' : 'Each got a few seeds and start times.'),
-    cells.includes(undefined) &&
-      `The runs are large, so the map has only ${cells.filter(Boolean).length} of ${cells.length} cells.`,
-    variants.some(({ isExact }) => !isExact) &&
-      'The search reached its limit, so a safe range can be wider than shown.',
-    open > 0 && `${formatCount(open, 'run')} did not settle, and counted only what happened until the end.`,
-    `This is a sample, not a proof: another seed or start time${values.length > 0 ? ', or a value in between,' : ''} can fail.`,
-  ].filter((each) => each !== false)
+  const testedCells = cells.filter((cell) => cell !== undefined)
+  if (testedCells.length < cells.length)
+    sentences.push(`The runs are large, so the map has only ${testedCells.length} of ${cells.length} cells.`)
+  if (variants.some(({ isExact }) => !isExact))
+    sentences.push('The search reached its limit, so a safe range can be wider than shown.')
+  const unsettledRuns = checks.reduce((sum, { openRuns }) => sum + openRuns, 0)
+  if (unsettledRuns > 0)
+    sentences.push(`${formatCount(unsettledRuns, 'run')} did not settle, and counted only what happened until the end.`)
+  return sentences
+}
+
+/** Returns the range of some numbers: `20 to 50`, or `580` if they are all the same. */
+function formatBetween(numbers: readonly number[]): string {
+  const least = Math.min(...numbers)
+  const most = Math.max(...numbers)
+  return least === most ? formatNumber(most) : `${formatNumber(least)} to ${formatNumber(most)}`
 }
