@@ -10,8 +10,8 @@ import { dice, seeds } from './random.ts'
 const REJECTION = 'rejects a batch with OUT_OF_ORDER_SEQUENCE_NUMBER'
 
 /** A zone drops all packets while an idempotent producer of librdkafka writes. */
-function outcomeOf(seed, at, settings) {
-  const workload = { partitions: 4, rate: 40, zones: 3, controllers: 3, placement: 'kafka without racks' }
+function outcomeOf(seed, at, settings, placement = 'kafka') {
+  const workload = { partitions: 4, rate: 40, zones: 3, controllers: 3, placement }
   const world = { nodes: 6, faults: [{ kind: 'cut zone', node: 0, at }], workload }
   const config = { 'enable.idempotence': true, 'linger.ms': 20, 'socket.timeout.ms': 10_000, ...settings }
   const variants = [{ kafka: '4.4', client: 'librdkafka', config }]
@@ -26,17 +26,17 @@ function outcomeOf(seed, at, settings) {
 }
 
 test('a rejected batch and a request timeout in another partition make duplicates, although no record fails', () => {
-  expect(outcomeOf(57, 13_219)).toEqual({
+  expect(outcomeOf(57, 13_178)).toEqual({
     duplicates: 2,
     failed: 0,
-    explanation: expect.stringContaining(`Broker 5 ${REJECTION}`),
-    notes: expect.stringContaining(`after broker 5 ${REJECTION}`),
+    explanation: expect.stringContaining(`Broker 2 ${REJECTION}`),
+    notes: expect.stringContaining(`after broker 2 ${REJECTION}`),
   })
-  expect(outcomeOf(57, 13_219, { 'socket.timeout.ms': 20_000 }).duplicates).toBe(0)
+  expect(outcomeOf(57, 13_178, { 'socket.timeout.ms': 20_000 }).duplicates).toBe(0)
 })
 
 test('an expired batch makes duplicates too', () => {
-  const { explanation, notes } = outcomeOf(33, 3401, { 'message.timeout.ms': 10_500 })
+  const { explanation, notes } = outcomeOf(1, 3401, { 'message.timeout.ms': 10_500 }, 'kafka without racks')
   expect(explanation).toContain('gives up on a batch (message.timeout.ms=10500)')
   expect(notes).toContain('after a batch fails')
 })
@@ -44,6 +44,6 @@ test('an expired batch makes duplicates too', () => {
 test.each(seeds(sampledRuns(60)))('run %i speaks of a failed batch only if a record fails', (seed) => {
   const { below, pick } = dice(seed)
   const settings = { 'message.timeout.ms': pick([10_500, 60_000]) }
-  const { failed, explanation, notes } = outcomeOf(pick([57, seed]), 13_200 + below(40), settings)
+  const { failed, explanation, notes } = outcomeOf(pick([57, seed]), 13_160 + below(40), settings)
   if (failed === 0) expect(`${explanation} ${notes}`).not.toMatch(/gives up on a batch|after a batch fails/)
 })
