@@ -55,13 +55,12 @@ export type DecidingInput = {
   readonly isTime?: boolean
 }
 
-/** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the pause of broker 2 (75 s)`. */
-export const nameOf = ({ key, value, text, isKernel }: DecidingInput): RichText =>
-  key === undefined
-    ? [text]
-    : isKernel
-      ? ['the kernel (', code(`${key}=${value}`), ')']
-      : [code(`${withoutPrefix(key)}=${value}`)]
+/** Returns `retries=0`, `the kernel (tcp_syn_retries=6)` or `the pause of broker 2 (75 s)`. */
+export function nameOf({ key, value, text, isKernel }: DecidingInput): RichText {
+  if (key === undefined) return [text]
+  if (isKernel) return ['the kernel (', code(`${key}=${value}`), ')']
+  return [code(`${withoutPrefix(key)}=${value}`)]
+}
 
 /** The cause of one measure in one variant. */
 export type Explanation = {

@@ -1,9 +1,13 @@
-// A change as an operator applies it: who sets it, with Kafka's own key and a value that Kafka accepts.
+// Turns a change of a scenario into what an operator applies: who sets it, with Kafka's own key and a value that Kafka
+// accepts. Every output that tells a user what to set takes its lines from `appliedOf`.
 //
 // A scenario keeps all settings in one list, and has its own words for some. For example, a failover has
 // `consumer.request.timeout.ms`, which no Kafka client reads. It is applied as `request.timeout.ms` in the
-// configuration of the consumers. Every output that tells a user what to set takes its lines from `appliedOf`.
-// A variant with librdkafka stores that client's own keys. With `targets`, the lines have the syntax of the user's files.
+// configuration of the consumers, who are its owner. A variant with librdkafka stores that client's own keys. If the
+// scenario has `targets`, which describe the user's files, the lines have the syntax of those.
+//
+// A change consists of steps, each with one value. `changed` is always the scenario that has them in its first variant.
+// A wrapper is a library around librdkafka, which can alter a value before it passes it on.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
@@ -36,7 +40,7 @@ export type Owner =
   | 'JVM'
   | 'design'
 
-/** A change of one input. `id` is the key in force. */
+/** A step, which changes one input. `id` is the key in force. */
 export type ValueChange = {
   readonly input: Input
   readonly id: string
@@ -44,13 +48,10 @@ export type ValueChange = {
   readonly to: Value
 }
 
-export const withSteps = (scenario: Scenario, variant: number, steps: readonly ValueChange[]): Scenario =>
-  steps.reduce((before, { input, to }) => input.set(before, [variant], to), scenario)
-
 /** The part of a change that has one owner. */
 export type Applied = {
   readonly owner: Owner
-  /** `Controllers: broker session 9 s → 6 s`. */
+  /** The owner and the steps in words: `Controllers: broker session 9 s → 6 s`. */
   readonly heading: string
   /** The same without the owner. */
   readonly steps: string
@@ -61,11 +62,29 @@ export type Applied = {
   readonly syntax: LineSyntax
 }
 
+/** The lines that set one value, and the comments above them. */
+type CommentedLines = { readonly comments: readonly string[]; readonly lines: readonly string[] }
+
+export const RACKS_CHANGE = 'racks and a reassignment of the partitions'
+
 /** All consumers of a system read the same file, so a literal ID would make them fence each other. */
 const INSTANCE_PLACEHOLDER = `\${INSTANCE_ID}`
 const SESSION_KEY = 'session.timeout.ms'
+const MIB = 1024 * 1024
 
-/** The owner of a setting that does not declare one. */
+/** The id of Kafka's rule that an old consumer's request timeout must exceed its session (settings/crossValidation.ts). */
+const REQUEST_TIMEOUT_RULE = 'X3'
+/** To meet that rule, the request timeout is made this much longer than the session. */
+const REQUEST_TIMEOUT_MARGIN_MS = 5000
+
+/** Matches the inputs of a client that are no settings: its release, its bootstrap servers, and the timeout of a call. */
+const CLIENT_INPUT = /^(kafka|bootstrapServers|call\..*timeout)$/
+/** Matches a key such as `group.consumer.min.session.timeout.ms`. */
+const BOUND_KEY = /\.(min|max)\./
+/** Matches the first letter of `Request timeout`, but not that of `Kafka release` or `DNS cache`. */
+const CAPITAL_OF_ORDINARY_WORD = /^(?!Kafka)[A-Z](?=[a-z]+\b)/
+
+/** The owner of a setting that does not declare one, by what the lab simulates. */
 const usualOwners: { readonly [component in Component]: Owner } = {
   producer: 'producer',
   consumer: 'consumers',
@@ -77,12 +96,155 @@ const usualOwners: { readonly [component in Component]: Owner } = {
 }
 const declaredOwners = { topic: 'topic', broker: 'brokers', controller: 'controllers' } as const
 
-/** `id` is that of an input, or a stored key. */
+// Writing the lines of a change
+
+/** Returns a change as one part for each owner. */
+export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): Applied[] {
+  const stepsByOwner = groupBy(steps, ({ id }) => ownerOf(changed, id))
+  return [...stepsByOwner].map(([owner, ownerSteps]) => writeOwnerPart(changed, owner, ownerSteps))
+}
+
+function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueChange[]): Applied {
+  // The place is the file that gets the lines. It decides their syntax, and can need a comment that says where they go.
+  const wrapper = wrapperIn(changed, owner)
+  const place = wrapper ? placeInWrapper(wrapper) : placeOf(changed, owner)
+  const settings = Object.entries(settingsOf(changed, steps))
+  // In nested YAML, keys that share a level must follow each other.
+  if (place.isNested) settings.sort(([keyA], [keyB]) => (keyA < keyB ? -1 : 1))
+  const testedSettings = testedSettingsOf(changed, steps)
+  const isWholeSystem = componentOf(changed.world.workload) === 'cluster'
+
+  const blocks: CommentedLines[] = []
+  let previousKey: string | undefined
+  for (const [key, value] of settings) {
+    const comments: string[] = []
+    if (blocks.length === 0 && place.comment) comments.push(place.comment)
+    if (wrapper && value !== testedSettings[key]) {
+      comments.push(`# ${wrappers[wrapper].name} doubles this value, so librdkafka gets ${testedSettings[key]}.`)
+    }
+    const hint = findHint(key, value)
+    if (hint) comments.push(hint)
+    const writtenValue = key === INSTANCE_KEY && isWholeSystem ? INSTANCE_PLACEHOLDER : value
+    blocks.push({ comments, lines: place.linesOf(key, writtenValue, previousKey) })
+    previousKey = key
+  }
+  if (steps.some(addsRacks)) blocks.push(rackLinesOf(changed, blocks.length === 0))
+
+  const lines = blocks.flatMap((block) => [...block.comments, ...block.lines])
+  for (const { id, to } of steps) {
+    if (realValueOf(id, to) === undefined) lines.push(`# Remove ${id}.`)
+  }
+  const comments = blocks.flatMap((block) => block.comments)
+  const description = steps.map(describeStep).join(', ')
+  const heading = `${capitalize(owner)}: ${description}`
+  return { owner, heading, steps: description, lines, comments, syntax: place.syntax }
+}
+
+/** Returns a comment for a setting that needs more than its line. */
+function findHint(key: string, value: string): string | undefined {
+  if (key === INSTANCE_KEY) return '# Each consumer needs its own ID, which it keeps after a restart.'
+  if (key === OFFSET_STORE_KEY && value === 'false') return '# Only with code that stores each offset after its work.'
+  if (key === DNS_TTL_KEY) return '# In java.security, not in the properties of the client.'
+  return undefined
+}
+
+/** Returns a step in words: `request timeout 30 s → 10 s`. */
+function describeStep(step: ValueChange): string {
+  if (addsRacks(step)) return RACKS_CHANGE
+  const { input, from, to } = step
+  const labelWithoutOwner = input.label.replace(/^Consumer /, '')
+  const name = labelWithoutOwner.replace(CAPITAL_OF_ORDINARY_WORD, (letter) => letter.toLowerCase())
+  return `${name} ${formatStepValue(input, from)} → ${formatStepValue(input, to)}`
+}
+
+function formatStepValue(input: Input, value: Value): string {
+  const isWholeMebibytes = input.note === 'bytes' && Number(value) % MIB === 0
+  return isWholeMebibytes ? `${Number(value) / MIB} MiB` : formatInputValue(input, value)
+}
+
+/** Returns whether a step gives the brokers their racks, and reassigns the partitions. */
+export const addsRacks = ({ id, from, to }: ValueChange): boolean =>
+  id === 'placement' && from === 'kafka without racks' && to === 'kafka'
+
+/** Returns the scenario after these steps in one variant. */
+export function withSteps(scenario: Scenario, variant: number, steps: readonly ValueChange[]): Scenario {
+  let changed = scenario
+  for (const { input, to } of steps) changed = input.set(changed, [variant], to)
+  return changed
+}
+
+// Kafka's own keys and values
+
+/** Returns the keys and values to write for steps that have one owner. With a wrapper, they can differ from the tested ones. */
+export function settingsOf(changed: Scenario, steps: readonly ValueChange[]): Settings {
+  const wrapper = steps.map(({ id }) => wrapperIn(changed, ownerOf(changed, id))).find(Boolean)
+  const testedEntries = Object.entries(testedSettingsOf(changed, steps))
+  return Object.fromEntries(testedEntries.map(([key, value]) => [key, toWrittenValue(wrapper, key, value)]))
+}
+
+/** Returns the keys and values that Kafka or librdkafka must get for steps that have one owner. */
+export function testedSettingsOf(changed: Scenario, steps: readonly ValueChange[]): Settings {
+  const isLibrdkafka = steps.some(({ id }) => librdkafkaClientOf(changed, ownerOf(changed, id)))
+  const settings: { [key: string]: string } = {}
+  for (const { input, to } of steps) {
+    // An upgrade can rename a setting.
+    const key = input.keyIn?.(changed, 0)
+    if (!key) continue
+    const storedValue = input.writtenIn?.(changed, 0, to) ?? to
+    // Only the Java client takes the class name of an assignor.
+    const keepsShortName = isLibrdkafka && key === ASSIGNOR_KEY
+    const value = keepsShortName ? String(storedValue) : realValueOf(key, storedValue)
+    if (value) settings[realKeyOf(key)] = value
+  }
+  if (isLibrdkafka) return settings
+  const { kafka } = changed.variants[0]
+  return { ...settings, ...requestTimeoutFor(kafka, settings[SESSION_KEY]), ...widenGroupBounds(kafka, settings) }
+}
+
+/** Returns the name that Kafka, librdkafka or Linux has for a key of a scenario. */
+export const realKeyOf = (key: string): string =>
+  key.startsWith('tcp_') ? `net.ipv4.${key}` : documentedKeyOf(withoutPrefix(key))
+
+/** Returns Kafka's text for a value, for which a scenario can have a short word. Undefined if the setting must be absent. */
+export function realValueOf(key: string, value: Value): string | undefined {
+  if (key === ASSIGNOR_KEY) return assignorClassOf(String(value))
+  if (key === INSTANCE_KEY) return value === 'none' ? undefined : 'consumer-1'
+  if (key === formerNames.acks && value === 'all') return '-1'
+  return String(value)
+}
+
+/**
+ * Returns the request timeout that a session needs. Before 2.0, a consumer starts only if its request timeout is longer
+ * than its session. The result is empty if the default is long enough.
+ */
+export function requestTimeoutFor(kafka: string, sessionMs: Value | undefined): Settings {
+  if (sessionMs === undefined || releaseById(kafka)?.draft) return {}
+  const { rejections } = verdictOf({ component: 'consumer', kafka, given: { [SESSION_KEY]: String(sessionMs) } })
+  const isDefaultTooShort = rejections.some(({ shape }) => shape === REQUEST_TIMEOUT_RULE)
+  if (!isDefaultTooShort) return {}
+  return { 'request.timeout.ms': String(Number(sessionMs) + REQUEST_TIMEOUT_MARGIN_MS) }
+}
+
+/** Returns the bounds that must move too. A broker starts only if the timeouts of its groups are within them. */
+function widenGroupBounds(kafka: string, given: Settings): Settings {
+  if (!Object.keys(given).some((key) => key.startsWith('group.consumer.'))) return {}
+  const bounds: { [key: string]: string } = {}
+  for (const { involved } of verdictOf({ component: 'broker', kafka, given }).rejections) {
+    const [key, otherKey] = involved
+    if (BOUND_KEY.test(otherKey)) bounds[otherKey] = given[key]
+  }
+  return bounds
+}
+
+// Owners
+
+/** Returns who sets a value. `id` is that of an input, or a stored key. */
 export function ownerOf(scenario: Scenario, id: string): Owner {
   const component = componentOf(scenario.world.workload)
   if (settingKeys.includes(settingIdOf(id))) {
     const { owners, isOfGroup } = declaredSetting(id)
-    return owners ? declaredOwners[owners[0]] : isOfGroup ? 'consumers' : usualOwners[component]
+    if (owners) return declaredOwners[owners[0]]
+    return isOfGroup ? 'consumers' : usualOwners[component]
   }
   if (id.startsWith('tcp_')) return 'host'
   if (id === DNS_TTL_KEY) return 'JVM'
@@ -91,137 +253,28 @@ export function ownerOf(scenario: Scenario, id: string): Owner {
   if (id === 'kafka' && component === 'topic') return 'brokers'
   // These labs have one release for the clients and the brokers.
   if (component === 'cluster' || component === 'group') return 'design'
-  return /^(kafka|bootstrapServers|call\..*timeout)$/.test(id) ? usualOwners[component] : 'design'
+  return CLIENT_INPUT.test(id) ? usualOwners[component] : 'design'
 }
 
-/** The name that Kafka, librdkafka or Linux has for a key of a scenario. */
-export const realKeyOf = (key: string): string =>
-  key.startsWith('tcp_') ? `net.ipv4.${key}` : documentedKeyOf(withoutPrefix(key))
-
-/** The client of librdkafka that an owner has in the first variant. Undefined for a Java client and for a server. */
-export function librdkafkaClientOf({ variants: [variant] }: Scenario, owner: Owner): LibrdkafkaClient | undefined {
-  if ((owner !== 'producer' && owner !== 'consumers') || !usesLibrdkafka(variant, owner)) return undefined
-  return owner === 'producer' ? owner : 'consumer'
+/** Returns the client of librdkafka that an owner has in the first variant. Undefined for a Java client and for a server. */
+export function librdkafkaClientOf({ variants }: Scenario, owner: Owner): LibrdkafkaClient | undefined {
+  if (owner !== 'producer' && owner !== 'consumers') return undefined
+  if (!usesLibrdkafka(variants[0], owner)) return undefined
+  return owner === 'producer' ? 'producer' : 'consumer'
 }
 
-/** The wrapper through which an owner's settings reach librdkafka in the first variant. */
+/** Returns the wrapper through which an owner's settings reach librdkafka in the first variant. */
 export function wrapperIn(scenario: Scenario, owner: Owner): WrapperId | undefined {
   if (librdkafkaClientOf(scenario, owner) !== 'consumer') return undefined
   return wrapperIds.find((id) => id === scenario.targets?.consumerPlace?.framework)
 }
 
-/** A scenario has its own short words for some values. Undefined if the word means that the setting is absent. */
-export function realValueOf(key: string, value: Value): string | undefined {
-  if (key === ASSIGNOR_KEY) return assignorClassOf(String(value))
-  if (key === INSTANCE_KEY) return value === 'none' ? undefined : 'consumer-1'
-  return key === formerNames.acks && value === 'all' ? '-1' : String(value)
-}
-
-/** Before 2.0, a consumer starts only if its request timeout is longer than its session. Empty if the default is. */
-export function requestTimeoutFor(kafka: string, session: Value | undefined): Settings {
-  if (session === undefined || releaseById(kafka)?.draft) return {}
-  const { rejections } = verdictOf({ component: 'consumer', kafka, given: { [SESSION_KEY]: String(session) } })
-  return rejections.some(({ shape }) => shape === 'X3') ? { 'request.timeout.ms': String(Number(session) + 5000) } : {}
-}
-
-/** A broker starts only if the timeouts of its groups are within their bounds, which are settings too. */
-function boundsFor(kafka: string, given: Settings): Settings {
-  if (!Object.keys(given).some((key) => key.startsWith('group.consumer.'))) return {}
-  const { rejections } = verdictOf({ component: 'broker', kafka, given })
-  return Object.fromEntries(
-    rejections.flatMap(({ involved: [key, bound] }) => (/\.(min|max)\./.test(bound) ? [[bound, given[key]]] : [])),
-  )
-}
-
-/** Whether a step gives the brokers their racks, and reassigns the partitions. */
-export const addsRacks = ({ id, from, to }: ValueChange): boolean =>
-  id === 'placement' && from === 'kafka without racks' && to === 'kafka'
-
-export const RACKS_CHANGE = 'racks and a reassignment of the partitions'
-
-/** One part for each owner. `changed` has the steps in its first variant. */
-export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): Applied[] {
-  return [...groupBy(steps, ({ id }) => ownerOf(changed, id))].map(([owner, own]) => {
-    const wrapper = wrapperIn(changed, owner)
-    const { syntax, comment, isNested, linesOf } = wrapper ? placeInWrapper(wrapper) : placeOf(changed, owner)
-    const tested = testedSettingsOf(changed, own)
-    const hasFiles = componentOf(changed.world.workload) === 'cluster'
-    const described = own.map(describeStep).join(', ')
-    const entries = Object.entries(settingsOf(changed, own))
-    if (isNested) entries.sort(([a], [b]) => (a < b ? -1 : 1))
-    const settings = entries.map(([key, value], n) => ({
-      comments: [
-        ...(n === 0 && comment ? [comment] : []),
-        ...(wrapper && value !== tested[key]
-          ? [`# ${wrappers[wrapper].name} doubles this value, so librdkafka gets ${tested[key]}.`]
-          : []),
-        ...(key === INSTANCE_KEY ? ['# Each consumer needs its own ID, which it keeps after a restart.'] : []),
-        ...(key === OFFSET_STORE_KEY && value === 'false'
-          ? ['# Only with code that stores each offset after its work.']
-          : []),
-        ...(key === DNS_TTL_KEY ? ['# In java.security, not in the properties of the client.'] : []),
-      ],
-      lines: linesOf(key, key === INSTANCE_KEY && hasFiles ? INSTANCE_PLACEHOLDER : value, entries[n - 1]?.[0]),
-    }))
-    const removals = own.flatMap(({ id, to }) => (realValueOf(id, to) === undefined ? `# Remove ${id}.` : []))
-    const parts = own.some(addsRacks) ? [...settings, rackLinesOf(changed, settings.length === 0)] : settings
-    const lines = [...parts.flatMap((each) => [...each.comments, ...each.lines]), ...removals]
-    const comments = parts.flatMap((each) => each.comments)
-    return { owner, heading: `${capitalize(owner)}: ${described}`, steps: described, lines, comments, syntax }
-  })
-}
-
-/** The keys and values to write for steps that have 1 owner. */
-export function settingsOf(changed: Scenario, steps: readonly ValueChange[]): Settings {
-  const wrapper = steps.map(({ id }) => wrapperIn(changed, ownerOf(changed, id))).find(Boolean)
-  const tested = Object.entries(testedSettingsOf(changed, steps))
-  return Object.fromEntries(tested.map(([key, value]) => [key, toWrittenValue(wrapper, key, value)]))
-}
-
-/** The keys and values that Kafka or librdkafka must get for steps that have 1 owner. */
-export function testedSettingsOf(changed: Scenario, steps: readonly ValueChange[]): Settings {
-  const isLibrdkafka = steps.some(({ id }) => librdkafkaClientOf(changed, ownerOf(changed, id)))
-  const [{ kafka }] = changed.variants
-  const entries = steps.flatMap(({ input, to }) => {
-    // An upgrade can rename a setting.
-    const key = input.keyIn?.(changed, 0)
-    if (!key) return []
-    const own = input.writtenIn?.(changed, 0, to) ?? to
-    const value = isLibrdkafka && key === ASSIGNOR_KEY ? String(own) : realValueOf(key, own)
-    return value ? [[realKeyOf(key), value]] : []
-  })
-  const given: Settings = Object.fromEntries(entries)
-  return isLibrdkafka
-    ? given
-    : { ...given, ...requestTimeoutFor(kafka, given[SESSION_KEY]), ...boundsFor(kafka, given) }
-}
-
-const MIB = 1024 * 1024
-
-/** `request timeout 30 s → 10 s`. */
-function describeStep(step: ValueChange): string {
-  if (addsRacks(step)) return RACKS_CHANGE
-  const { input, from, to } = step
-  const name = input.label
-    .replace(/^Consumer /, '')
-    .replace(/^(?!Kafka)[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())
-  const values = [from, to].map((value) =>
-    input.note === 'bytes' && Number(value) % MIB === 0 ? `${Number(value) / MIB} MiB` : formatInputValue(input, value),
-  )
-  return `${name} ${values.join(' → ')}`
-}
-
-/** Whether the user has ruled out a change of this input. Who cannot change the brokers cannot change their controllers. */
+/** Returns whether the user has ruled out a change of this input. `scenario.keep` names settings and owners: `acks`, `brokers`. */
 export function isKept(scenario: Scenario, id: string): boolean {
   const owner = ownerOf(scenario, id)
-  const names = [
-    id,
-    withoutPrefix(id),
-    settingIdOf(id),
-    withoutPrefix(settingIdOf(id)),
-    owner,
-    owner.replace(/s$/, ''),
-    ...(owner === 'controllers' ? ['brokers', 'broker'] : []),
-  ]
+  const singularOwner = owner.replace(/s$/, '')
+  const names = [id, withoutPrefix(id), settingIdOf(id), withoutPrefix(settingIdOf(id)), owner, singularOwner]
+  // Who cannot change the brokers cannot change their controllers.
+  if (owner === 'controllers') names.push('brokers', 'broker')
   return names.some((name) => scenario.keep?.includes(name))
 }

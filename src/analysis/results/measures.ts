@@ -1,4 +1,9 @@
-// Chooses the measure that a run is about and the variants to compare, and formats readings.
+// A lab reads many measures in each variant, but a result has room for only one measure and two variants. This file
+// ranks readings by how serious they are, chooses that measure and those variants, and formats readings.
+//
+// For example, if a frozen broker stops writes for 31 s in one variant and also makes records fail in another, the failed
+// records are the more serious measure. An amount is a reading's value as text: `31 s`, `2 elections`. A figure is the
+// amount with a few words around it: `600 ms margin`.
 
 import { type Measure, type Reading, severities } from '../../base/core/measure.ts'
 import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
@@ -16,133 +21,196 @@ import type { Compared, ShortResult } from './result.ts'
 import { isStopped, type Run } from './run.ts'
 import { formatStop } from './text/instants.ts'
 
+/** The part of a run that is enough to state its results. `question` has the measure that the page's picture is about. */
 export type Results = Pick<Run, 'scenario' | 'readings' | 'question'>
 
-export const rankOf = (reading: Reading | undefined): number => (reading ? severities.indexOf(reading.severity) : -1)
+// Ranking readings
 
-/** Returns the rank of a reading, and one more for a wait that never ends. An error at least lets the application react. */
-export function seriousnessOf(reading: Reading | undefined): number {
-  const waitsForever = neverEnds(reading) && reading?.noun === undefined && reading?.severity === 'failure'
-  return waitsForever ? severities.length : rankOf(reading)
+/** The rank of a measure that does not apply to a variant, and so has no reading. */
+const NO_RANK = -1
+const ORDINARY_RANK = severities.indexOf('ordinary')
+const PROBLEM_RANK = severities.indexOf('problem')
+const FAILURE_RANK = severities.indexOf('failure')
+
+/** Returns the position of a reading's severity in: none, ordinary, problem, failure. */
+export const rankOf = (reading: Reading | undefined): number =>
+  reading ? severities.indexOf(reading.severity) : NO_RANK
+
+/** Returns whether a reading is a problem or a failure. */
+export const isBad = (reading: Reading | undefined): boolean => rankOf(reading) >= PROBLEM_RANK
+
+/** Returns whether a reading is bad, or a count such as a single failed record. That has no severity, because its time has it. */
+export function isProblem({ unit }: Measure, reading: Reading | undefined): boolean {
+  if (isBad(reading)) return true
+  return unit === 'count' && reading?.severity === 'none' && reading.value > 0
 }
 
-/** The ids of the measures that apply to any of these variants, the most serious one first. */
+/** Returns the rank of a reading, and one more for a wait that never ends. An error at least lets the application react. */
+export function rankSeriousness(reading: Reading | undefined): number {
+  // Only a count has a noun, such as "election".
+  const waitsForever = neverEnds(reading) && reading?.noun === undefined && reading?.severity === 'failure'
+  return waitsForever ? FAILURE_RANK + 1 : rankOf(reading)
+}
+
+/** Returns the ids of the measures that apply to any of these variants, the most serious one first. */
 export function measuresBySeverity(
   { scenario, readings }: Results,
   variants: readonly number[] = [...readings.keys()],
 ): string[] {
-  const worst = (id: string): number => Math.max(...variants.map((variant) => seriousnessOf(readings[variant][id])))
-  return Object.keys(labOf(scenario).measures)
-    .filter((id) => worst(id) >= 0)
-    .sort((a, b) => worst(b) - worst(a))
+  const rankWorst = (id: string): number =>
+    Math.max(...variants.map((variant) => rankSeriousness(readings[variant][id])))
+  const measureIds = Object.keys(labOf(scenario).measures).filter((id) => rankWorst(id) > NO_RANK)
+  return measureIds.sort((a, b) => rankWorst(b) - rankWorst(a))
 }
 
+/** Two readings differ hardly or not at all. */
+export const NOT_DIFFERENT = 0
+/** They differ in their amounts, or in how they end. */
+const DIFFERENT_IN_DEGREE = 1
+/** The result occurs, finishes or is a failure in only one of them. */
+export const DIFFERENT_IN_KIND = 2
+
+/** Returns how much two readings differ, as one of the three grades above. */
+export function differenceOf(a: Reading | undefined, b: Reading | undefined): 0 | 1 | 2 {
+  if (!a || !b) return NOT_DIFFERENT
+  const doesOnlyOneOccur = (a.severity === 'none') !== (b.severity === 'none')
+  const doesOnlyOneFinish = Boolean(a.atLeast) !== Boolean(b.atLeast)
+  const isOnlyOneFailure = (a.severity === 'failure') !== (b.severity === 'failure')
+  if (doesOnlyOneOccur || doesOnlyOneFinish || isOnlyOneFailure) return DIFFERENT_IN_KIND
+  if (amountsDiffer(thresholds.shown, a.value, b.value) || !endAlike(a, b)) return DIFFERENT_IN_DEGREE
+  return NOT_DIFFERENT
+}
+
+/** Returns whether two waits end in the same way, for example with the same exception. */
+export const endAlike = (a: Reading, b: Reading): boolean =>
+  a.outcome === b.outcome && Boolean(a.fails) === Boolean(b.fails)
+
+// Choosing the main measure and the compared variants
+
 /**
- * The measure that all variants are compared on: the user's choice, else that of the run's question, else that of the
- * preset, else the most serious one. The preset's measure gives way if an edit removes its premise, makes it 0, or
- * causes a failure of another kind.
+ * Returns the id of the main measure, which all variants are compared on: the user's choice, else that of the run's
+ * question, else that of the preset, else the most serious one.
  */
 export function measureOf(results: Results): string {
   const { scenario, readings, question } = results
-  const ranked = measuresBySeverity(results)
-  if (scenario.measure !== undefined && ranked.includes(scenario.measure)) return scenario.measure
-  if (question && ranked.includes(question.measure)) return question.measure
+  const rankedIds = measuresBySeverity(results)
+  if (scenario.measure !== undefined && rankedIds.includes(scenario.measure)) return scenario.measure
+  if (question && rankedIds.includes(question.measure)) return question.measure
+
+  const [mostSeriousId] = rankedIds
   const preset = sourcePresetOf(scenario)
-  if (preset?.measure === undefined || !ranked.includes(preset.measure)) return ranked[0]
+  if (preset?.measure === undefined || !rankedIds.includes(preset.measure)) return mostSeriousId
   if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
-  const worst = (id: string): number => Math.max(...readings.map((each) => rankOf(each[id])))
-  const needed = !preset.expectsFailure && worst(ranked[0]) === severities.indexOf('failure') ? worst(ranked[0]) : 1
-  return keepsPremise(preset, scenario) && worst(preset.measure) >= needed ? preset.measure : ranked[0]
+
+  // The preset's measure gives way if an edit changes the situation, makes it 0, or causes a failure of another kind.
+  if (!keepsPremise(preset, scenario)) return mostSeriousId
+  const rankWorst = (id: string): number => Math.max(...readings.map((variantReadings) => rankOf(variantReadings[id])))
+  const hasUnexpectedFailure = !preset.expectsFailure && rankWorst(mostSeriousId) === FAILURE_RANK
+  const neededRank = hasUnexpectedFailure ? FAILURE_RANK : ORDINARY_RANK
+  return rankWorst(preset.measure) >= neededRank ? preset.measure : mostSeriousId
 }
 
-/** Whether the user, the question or the preset asks for a measure. Otherwise only the most serious one is compared. */
+/** Returns whether the user, the question or the preset asks for a measure. Otherwise only the most serious one is compared. */
 export const isChosenMeasure = ({ scenario, question }: Results, id: string): boolean =>
   id === (scenario.measure ?? question?.measure ?? sourcePresetOf(scenario)?.measure)
 
-export const endAlike = (a: Reading, b: Reading): boolean => a.outcome === b.outcome && !a.fails === !b.fails
-
-/** How much two readings differ: 2 in kind, 1 in amount or in how they end, 0 hardly or not at all. */
-export function differenceOf(a: Reading | undefined, b: Reading | undefined): 0 | 1 | 2 {
-  if (!a || !b) return 0
-  if ((a.severity === 'none') !== (b.severity === 'none') || Boolean(a.atLeast) !== Boolean(b.atLeast)) return 2
-  if (a.severity !== b.severity && [a, b].some(({ severity }) => severity === 'failure')) return 2
-  const isNotable = amountsDiffer(thresholds.shown, a.value, b.value)
-  return isNotable || !endAlike(a, b) ? 1 : 0
+/** Returns the variants that a link or file compares: those of its view, or else the default. */
+export function comparedOf(results: Results): Compared {
+  const pair = results.scenario.view?.overlay ?? results.scenario.view?.compared
+  return pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(results)
 }
 
-/** The two variants that differ most, on the main measure if they can. Among equal choices, the preset's pair comes first. */
+/** Returns the two variants that differ most, on the main measure if they can. An unchanged preset keeps its own pair. */
 export function chooseCompared(results: Results): Compared {
   const { scenario, readings } = results
-  if (readings.length < 3) return readings.length === 1 ? [0] : [0, 1]
+  if (readings.length === 1) return [0]
+  if (readings.length <= 2) return [0, 1]
   const preset = sourcePresetOf(scenario)
   if (preset?.compare && !scenario.measure && !differsFromPreset(preset.scenario, scenario)) return preset.compare
-  const main = measureOf(results)
-  const others = measuresBySeverity(results)
-  const scoresOf = (pair: readonly [number, number]): number[] => {
-    const [a, b] = pair.map((variant) => readings[variant])
-    return [
-      differenceOf(a[main], b[main]),
-      Number(pair.join() === preset?.compare?.join() && differenceOf(a[main], b[main]) > 0),
-      Math.max(...others.map((id) => differenceOf(a[id], b[id]))),
-      Math.abs((a[main]?.value ?? 0) - (b[main]?.value ?? 0)),
-    ]
+
+  const mainId = measureOf(results)
+  const measureIds = measuresBySeverity(results)
+  /** Returns the reasons to compare a pair, the most important first. */
+  function scorePair([first, second]: readonly [number, number]): number[] {
+    const a = readings[first]
+    const b = readings[second]
+    const mainDifference = differenceOf(a[mainId], b[mainId])
+    const isPresetPair = first === preset?.compare?.[0] && second === preset.compare[1]
+    const presetBonus = isPresetPair && mainDifference !== NOT_DIFFERENT ? 1 : 0
+    const largestDifference = Math.max(...measureIds.map((id) => differenceOf(a[id], b[id])))
+    const mainDistance = Math.abs((a[mainId]?.value ?? 0) - (b[mainId]?.value ?? 0))
+    return [mainDifference, presetBonus, largestDifference, mainDistance]
   }
-  const pairs = readings.flatMap((_, second) => readings.slice(0, second).map((_, first) => [first, second] as const))
-  return pairs.reduce((best, pair) => {
-    const before = scoresOf(best)
-    const gain = scoresOf(pair)
-      .map((score, n) => score - before[n])
-      .find((each) => each !== 0)
-    return gain !== undefined && gain > 0 ? pair : best
-  })
+
+  let bestPair: readonly [number, number] = [0, 1]
+  for (let second = 2; second < readings.length; second++) {
+    for (let first = 0; first < second; first++) {
+      if (hasHigherScores(scorePair([first, second]), scorePair(bestPair))) bestPair = [first, second]
+    }
+  }
+  return bestPair
 }
 
-/** Whether the lab's times are shown in milliseconds. */
+/** Returns whether the first score that differs is higher. */
+function hasHigherScores(scores: readonly number[], otherScores: readonly number[]): boolean {
+  for (const [index, score] of scores.entries()) {
+    if (score !== otherScores[index]) return score > otherScores[index]
+  }
+  return false
+}
+
+// Formatting readings
+
+/** From this length on, a time is shown in seconds even if its milliseconds matter. */
+const SHORTEST_IN_SECONDS_MS = 10_000
+
+/** Returns whether the lab's times are shown in milliseconds. */
 export const isExactIn = (scenario: Scenario): boolean =>
   Object.values(labOf(scenario).measures).some(({ isExact }) => isExact)
 
-/** Whether a measure is shown in milliseconds, in all variants. */
-export const isInMillis = ({ scenario, readings }: Results, id: string): boolean =>
-  labOf(scenario).measures[id].isExact === true && readings.every((each) => (each[id]?.value ?? 0) < 10_000)
-
-/** The amount of a measure in a variant: `2 elections`, `at least 25 s`. */
-export function amountOf({ scenario, readings }: Results, id: string, variant: number): string {
-  const { value = 0, atLeast = false, noun = '', isRough = false } = readings[variant][id] ?? {}
-  const { unit } = labOf(scenario).measures[id]
-  const isShort = isInMillis({ scenario, readings }, id)
-  // A lower bound must not be rounded up.
-  const step = !atLeast || isShort || value < 1000 ? 1 : value < 10_000 ? 100 : 1000
-  const amount =
-    unit === 'ms' ? formatResultDuration(value - (value % step), isShort) : formatCounted({ value, isRough }, noun)
-  return atLeast && value > 0 ? `at least ${amount}` : amount
+/** Returns whether a measure is shown in milliseconds. All variants use the same unit. */
+export function isInMillis({ scenario, readings }: Results, id: string): boolean {
+  if (!labOf(scenario).measures[id].isExact) return false
+  return readings.every((variantReadings) => (variantReadings[id]?.value ?? 0) < SHORTEST_IN_SECONDS_MS)
 }
 
-/** Returns a measure in a few words, with its amount as a highlight. They are empty if it does not apply to the variant. */
-export function figureWordsOf(results: Results, id: string, variant: number): ResultWords {
+/** Returns the amount of a measure in a variant: `2 elections`, `at least 25 s`. */
+export function amountOf(results: Results, id: string, variant: number): string {
+  const { value = 0, atLeast = false, noun = '', isRough = false } = results.readings[variant][id] ?? {}
+  const prefix = atLeast && value > 0 ? 'at least ' : ''
+  if (labOf(results.scenario).measures[id].unit === 'count') return prefix + formatCounted({ value, isRough }, noun)
+
+  const showsMillis = isInMillis(results, id)
+  // A lower bound must not be rounded up, so the digits that are not shown are cut off first.
+  const stepMs = atLeast && !showsMillis ? findShownPrecisionMs(value) : 1
+  return prefix + formatResultDuration(value - (value % stepMs), showsMillis)
+}
+
+/** Returns what the last digit of a formatted time stands for: `850 ms`, `8.5 s`, `85 s`. */
+function findShownPrecisionMs(ms: number): number {
+  if (ms < 1000) return 1
+  return ms < 10_000 ? 100 : 1000
+}
+
+/** Returns `73 duplicates`, or `roughly 70 duplicates` for a rough count. */
+export function formatCounted({ value, isRough }: Pick<Reading, 'value' | 'isRough'>, noun = ''): string {
+  const format = (count: number): string => (noun ? formatCount(count, noun) : formatNumber(count))
+  return isRough && value > 0 ? `roughly ${format(toSignificant(value, 1))}` : format(value)
+}
+
+/** Returns an exact value: `131,107 ms`, `3`. */
+export const formatMeasured = ({ unit }: Measure, value: number): string =>
+  unit === 'ms' ? formatMillis(value) : formatNumber(value)
+
+/** Returns the figure of a measure, with its amount as a highlight. It is empty if the measure does not apply to the variant. */
+export function writeFigureWords(results: Results, id: string, variant: number): ResultWords {
   const reading = results.readings[variant][id]
   return reading ? writeFigure(results.scenario, reading, amountOf(results, id, variant)) : []
 }
 
-/** A measure in a few words: `600 ms margin`. Empty if it does not apply to the variant. */
+/** Returns that figure as plain text. */
 export const figureOf = (results: Results, id: string, variant: number): string =>
-  joinWords(figureWordsOf(results, id, variant))
-
-/** The result of each variant: the main measure, and the most serious other one. */
-export function shortResultsOf(run: Run): readonly ShortResult[] {
-  const main = measureOf(run)
-  return run.traces.map((trace, variant) => {
-    if (isStopped(run, variant))
-      return {
-        figure: `stopped at ${formatStop(trace)}`,
-        outcome: stopReasons[trace.ended],
-        tone: 'plain',
-      }
-    const figure = figureOf(run, main, variant)
-    const others = measuresBySeverity(run, [variant]).map((id) => (id === main ? '' : figureOf(run, id, variant)))
-    const outcome = others.find((each) => each !== '' && each !== figure) ?? ''
-    return { figure: figure || 'does not apply', outcome, tone: toneOf(run, main, variant) }
-  })
-}
+  joinWords(writeFigureWords(results, id, variant))
 
 const stopReasons: { readonly [reason in RunEndReason]: string } = {
   until: '',
@@ -152,24 +220,17 @@ const stopReasons: { readonly [reason in RunEndReason]: string } = {
   thrown: 'poll() threw an exception',
 }
 
-/** An exact value: `131,107 ms`, `3`. */
-export const formatMeasured = ({ unit }: Measure, value: number): string =>
-  unit === 'ms' ? formatMillis(value) : formatNumber(value)
-
-export const isBad = (reading: Reading | undefined): boolean => rankOf(reading) >= severities.indexOf('problem')
-
-/** The variants that a link or file compares: those of its view, or else the default. */
-export function comparedOf(results: Results): Compared {
-  const pair = results.scenario.view?.overlay ?? results.scenario.view?.compared
-  return pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(results)
-}
-
-/** A single failed record has no severity of its own, because its time has it. */
-export const isProblem = ({ unit }: Measure, reading: Reading | undefined): boolean =>
-  isBad(reading) || (unit === 'count' && reading?.severity === 'none' && reading.value > 0)
-
-/** `73 duplicates`, or `roughly 70 duplicates` for a rough count. */
-export function formatCounted({ value, isRough }: Pick<Reading, 'value' | 'isRough'>, noun = ''): string {
-  const format = (count: number): string => (noun ? formatCount(count, noun) : formatNumber(count))
-  return isRough && value > 0 ? `roughly ${format(toSignificant(value, 1))}` : format(value)
+/** Returns the result of each variant: the figure of the main measure, and that of the most serious other one. */
+export function shortResultsOf(run: Run): readonly ShortResult[] {
+  const mainId = measureOf(run)
+  return run.traces.map((trace, variant) => {
+    if (isStopped(run, variant)) {
+      return { figure: `stopped at ${formatStop(trace)}`, outcome: stopReasons[trace.ended], tone: 'plain' }
+    }
+    const mainFigure = figureOf(run, mainId, variant)
+    const otherIds = measuresBySeverity(run, [variant]).filter((id) => id !== mainId)
+    const otherFigures = otherIds.map((id) => figureOf(run, id, variant))
+    const outcome = otherFigures.find((figure) => figure !== '' && figure !== mainFigure) ?? ''
+    return { figure: mainFigure || 'does not apply', outcome, tone: toneOf(run, mainId, variant) }
+  })
 }

@@ -1,4 +1,15 @@
-// The lines below the headline, which say why the run went this way. Each compared variant has one, or both share one.
+// Chooses the lines below the headline. The headline says what happened, and these lines say why:
+//
+//   Writes stop for 15 s
+//   At 14 s, broker 2 becomes the leader of partition 0. The wait ends only after the second request timeout expires at 20 s.
+//
+// The text comes from the first of three sources that has one:
+//
+//   1. The answer of the preset, if the run still bears it out (presetAnswer.ts). It is one line for all variants.
+//   2. A written explanation, which is an entry of the lab's table that fits the variant's run (table.ts).
+//   3. A fallback that is put together from the events of the run, as in the example (fallback.ts).
+//
+// With the last two, each compared variant has its own line, unless their texts are equal.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
@@ -11,41 +22,71 @@ import { isStopped, type Run } from '../run.ts'
 import { storyMeasureOf } from '../story/story.ts'
 import type { ShownRun } from '../view.ts'
 import { fallbackExplanationOf } from './fallback.ts'
-import { answerOf, withQuestion } from './presetAnswer.ts'
+import { answerOf, prependQuestion } from './presetAnswer.ts'
 import type { WrittenExplanation } from './table.ts'
 
 export type ExplanationLine = WrittenExplanation & {
-  /** Undefined if the line is about all compared variants. */
+  /** The variant that the line is about. Undefined if it is about all compared variants. */
   readonly variant?: ComparedVariant | undefined
   /** No entry of the lab's table fits, so the text only says how the wait ended. */
   readonly isFallback?: boolean
 }
 
+/** A note below the lines has Kafka's own reason. */
+const REJECTED_SETTINGS: WrittenExplanation = {
+  text: 'Kafka rejects these settings, so a real client would fail before anything in the picture could happen.',
+}
+
+/** Returns the known explanations of one variant's run, by measure. The lanes, the page and its images all ask for them. */
+const getCache = memoize((_: Run['readings'][number]) => new Map<string, WrittenExplanation | undefined>())
+
 /** Returns the lines for the page and its images. There is always at least one. */
 export function explanationLinesOf(run: ShownRun, compared: Compared): ExplanationLine[] {
   const answer = answerOf(run, compared)
-  if (answer) return [{ text: withQuestion(answer, run.scenario) }]
-  const measure = storyMeasureOf(run, compared)
+  if (answer) return [{ text: prependQuestion(answer, run.scenario) }]
+
+  // The lines explain the measure that the headline starts with.
+  const measureId = storyMeasureOf(run, compared)
   const lines = headlineVariantsOf(run, compared).map((variant): ExplanationLine => {
-    const written = writtenExplanationOf(run, variant.index, measure)
+    const written = writtenExplanationOf(run, variant.index, measureId)
     if (written) return { ...written, variant }
-    return { ...fallbackExplanationOf(run, compared, variant.index), variant, isFallback: true }
+    const fallback = fallbackExplanationOf(run, compared, variant.index)
+    return { ...fallback, variant, isFallback: true }
   })
-  return joinEqualLines(lines)
+  return mergeEqualLines(lines)
 }
 
-/** Returns the written lines as plain text. It is empty if the lab has none for this run. A report has the tested cause as well, so it needs no fallback. */
+/**
+ * Returns the lines for a report, as plain text. They have no fallback, because a report also has the cause that trials
+ * have found. So the list can be empty.
+ */
 export function writtenTextsOf(run: Run, compared: Compared): string[] {
   const answer = answerOf(run, compared)
   if (answer) return [answer]
-  const measure = storyMeasureOf(run, compared)
+
+  const measureId = storyMeasureOf(run, compared)
   const lines = headlineVariantsOf(run, compared).map((variant) => {
-    const text = writtenExplanationOf(run, variant.index, measure)?.text ?? ''
+    const text = writtenExplanationOf(run, variant.index, measureId)?.text ?? ''
     return { text, variant }
   })
-  return joinEqualLines(lines)
-    .filter(({ text }) => text !== '')
-    .map((line) => toPlainText(formatExplanationLine(line)))
+  // Empty lines are dropped last, so that a text about only one of two variants keeps that variant's name.
+  const linesWithText = mergeEqualLines(lines).filter(({ text }) => text !== '')
+  return linesWithText.map((line) => toPlainText(formatExplanationLine(line)))
+}
+
+/** Returns the entry of the lab's table that explains a measure in one variant, or undefined if none fits. */
+export function writtenExplanationOf(run: Run, variant: number, measureId: string): WrittenExplanation | undefined {
+  if (rejectedClientOf(run.scenario, variant)) return REJECTED_SETTINGS
+  // A run that has stopped early has no result to explain.
+  if (isStopped(run, variant)) return undefined
+
+  const readings = run.readings[variant]
+  const cache = getCache(readings)
+  if (cache.has(measureId)) return cache.get(measureId)
+  const scenario = variantAlone(run.scenario, variant)
+  const explanation = run.model.explain?.({ trace: run.traces[variant], scenario, measure: measureId, readings })
+  cache.set(measureId, explanation)
+  return explanation
 }
 
 /** Returns a line's text, after the name of its variant in bold. */
@@ -54,30 +95,9 @@ export function formatExplanationLine({ text, variant }: ExplanationLine): RichT
   return [strong(labelOf(variant)), text]
 }
 
-/** Returns one line without a name if all variants have the same text. */
-function joinEqualLines(lines: readonly ExplanationLine[]): ExplanationLine[] {
-  const [first] = lines
-  const isShared = lines.every(({ text }) => text === first.text)
-  return isShared ? [{ ...first, variant: undefined }] : [...lines]
-}
-
-/** A note below the lines has Kafka's own reason. */
-const REJECTED: WrittenExplanation = {
-  text: 'Kafka rejects these settings, so a real client would fail before anything in the picture could happen.',
-}
-
-/** The explanations of a run by measure. The lanes, the page and its images all ask for them. */
-const cacheOf = memoize((_: Run['readings'][number]) => new Map<string, WrittenExplanation | undefined>())
-
-/** Returns the entry of the lab's table for one variant. A run that has stopped early has no result to explain. */
-export function writtenExplanationOf(run: Run, variant: number, measure: string): WrittenExplanation | undefined {
-  if (rejectedClientOf(run.scenario, variant)) return REJECTED
-  if (isStopped(run, variant)) return undefined
-  const readings = run.readings[variant]
-  const cache = cacheOf(readings)
-  if (!cache.has(measure)) {
-    const scenario = variantAlone(run.scenario, variant)
-    cache.set(measure, run.model.explain?.({ trace: run.traces[variant], scenario, measure, readings }))
-  }
-  return cache.get(measure)
+/** Returns one line without a name if all variants have the same text, and otherwise the lines as they are. */
+function mergeEqualLines(lines: ExplanationLine[]): ExplanationLine[] {
+  const [firstLine] = lines
+  const areEqual = lines.every(({ text }) => text === firstLine.text)
+  return areEqual ? [{ ...firstLine, variant: undefined }] : lines
 }

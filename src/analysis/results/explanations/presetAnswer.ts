@@ -1,10 +1,17 @@
-// The answer of a preset that asks a question, or that compares more than one run can show. It takes the place of the
-// lab's explanations, and shows only while the run bears it out.
+// Finds the answer of a preset that asks a question, or that compares more than one run can show. An answer is a text that
+// a lab has written in advance, with the conditions under which it is true:
 //
-// An answer names releases and choices in words, such as "with acks=all". So it applies only while the scenario differs
-// from its preset in numbers, which is what sliders change. Its conditions then decide. For example, "A shorter session
-// does not help" needs writes to stop equally long in both variants, and goes away when the user lowers
-// request.timeout.ms. A question such as "My consumer is slow" is about any values, but only about its own faults.
+//   { when: ['v1.failed > 0'], text: 'No. Records fail in the producer while the brokers restart.' }
+//
+// Here, `v1.failed` is the measure `failed` in the first variant. An answer takes the place of the lab's explanations below
+// the headline, but only while the run bears it out. There are two kinds of presets:
+//
+// An example, whose answer names releases and choices in words, such as "with acks=all". So it applies only while the
+// scenario differs from the preset in numbers, which is what sliders change. Its conditions then decide. "A shorter session
+// does not help" needs writes to stop equally long in both variants, and goes away when the user lowers request.timeout.ms.
+//
+// A question, such as "My consumer is slow". It is about any values, but only about its own faults. Its variants are the
+// user's, so each is answered by itself, as `v1`.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -15,6 +22,7 @@ import {
   resizedPreset,
   sourcePresetOf,
 } from '../../../base/scenario/findPreset.ts'
+import type { Preset } from '../../../base/scenario/preset.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import { labelOf } from '../headline/comparedNames.ts'
@@ -22,122 +30,167 @@ import { headlineVariantsOf } from '../headline/worstVariant.ts'
 import { isBad, isExactIn } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../notes/untested.ts'
-import type { Compared, PresetAnswer } from '../result.ts'
+import type { Compared, ComparedVariant, PresetAnswer } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
 import { isTrue, NoValueError, withValues } from '../values.ts'
 
-/** Undefined if the preset has no answer that this run supports, or if the run did not test the question. */
+/** Matches the start of `Yes. Each broker hands over…` or `Not with these steps`. */
+const STARTS_WITH_YES_OR_NO = /^((Yes|No)[,.:]|Not with )/
+/** Matches the `v2` of `v2.failed = 0`, and captures its number. */
+const VARIANT_REFERENCE = /\bv(\d)\b/g
+
+/** Returns the text of the answer. Returns undefined if the run supports none, or did not test the question. */
 export function answerOf(run: Run, compared: Compared): string | undefined {
   const { scenario, model } = run
-  const source = sourcePresetOf(scenario)
-  const preset = source && presetOf(source.id)
-  const answers = preset && model.answers?.[preset.id]
+  const sourcePreset = sourcePresetOf(scenario)
+  if (!sourcePreset) return undefined
+  // A link can come from an older revision of the preset. The answers are those of the latest.
+  const preset = presetOf(sourcePreset.id)
+  if (!preset) return undefined
+  const answers = model.answers?.[preset.id]
+  if (!answers) return undefined
+
   const variants = headlineVariantsOf(run, compared)
-  if (!answers || variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
-  if (!preset.place) {
-    // The answer knows nothing about the client of an added variant.
-    if (variants.some(({ index }) => index >= preset.scenario.variants.length && scenario.variants[index].clients))
-      return undefined
-    const fits = (edited: Scenario): boolean =>
-      keepsPremise(preset, withEndsOf(preset.scenario, { ...run, scenario: edited })) &&
-      hasChoicesOf(resizedPreset(preset, edited), edited)
-    const applies = ({ needsUnchanged, fitsAnySize }: PresetAnswer): boolean =>
-      fits(fitsAnySize ? withWorld(scenario, { nodes: preset.scenario.world.nodes }) : scenario) &&
-      !(needsUnchanged && differsFromPreset(preset.scenario, scenario))
-    // A claim can compare other variants than those that the preset's answer is about.
-    const isInView = ({ when }: PresetAnswer): boolean =>
-      !run.question?.moments || variantsNamedIn(when).some((variant) => compared.includes(variant))
-    return firstSupported(answers.filter(applies).filter(isInView), run)?.text
-  }
-  if (!variants.every(({ index }) => hasSetupOf(preset.scenario, scenario, index))) return undefined
-  const texts = variants.map(({ index }) =>
-    isTested(run, index) ? firstTrue(answers, withWorstReadings(run, index))?.text : undefined,
+  if (variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
+  const isQuestion = Boolean(preset.place)
+  if (isQuestion) return answerQuestion(run, preset, answers, variants)
+
+  // The answer knows nothing about the client of an added variant.
+  const addedVariants = variants.filter(({ index }) => index >= preset.scenario.variants.length)
+  if (addedVariants.some(({ index }) => scenario.variants[index].clients)) return undefined
+  const fittingAnswers = answers.filter(
+    (answer) => fitsEdits(run, preset, answer) && isAboutCompared(run, compared, answer),
   )
-  if (texts.includes(undefined)) return undefined
-  return new Set(texts).size === 1 ? texts[0] : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
+  return firstSupported(fittingAnswers, run)?.text
 }
 
-/** Returns an answer after its question, if it starts with a yes or a no. */
-export function withQuestion(answer: string, scenario: Scenario): string {
-  const needsQuestion = /^((Yes|No)[,.:]|Not with )/.test(answer)
-  return needsQuestion ? `${sourcePresetOf(scenario)?.question} ${answer}` : answer
+/** Returns an answer after its question if it starts with a yes or a no, and otherwise the answer alone. */
+export function prependQuestion(answer: string, scenario: Scenario): string {
+  if (!STARTS_WITH_YES_OR_NO.test(answer)) return answer
+  return `${sourcePresetOf(scenario)?.question} ${answer}`
 }
 
-/** The first answer whose conditions are true, in variants that tested them. Its text has the figures of the run. */
+/** Returns the first answer whose conditions are true, in variants that tested them. Its text has the numbers of the run. */
 export function firstSupported<Answer extends PresetAnswer>(answers: readonly Answer[], run: Run): Answer | undefined {
-  const hasEvidence = ({ when, moments = {} }: Answer): boolean =>
-    variantsNamedIn([...when, ...Object.values(moments)]).every((variant) => isEvidence(run, variant))
-  return firstTrue(answers.filter(hasEvidence), run)
-}
-
-/** Under a kept question, the end of a fault is a number like any other. So this scenario has the ends of the original. */
-function withEndsOf(original: Scenario, { scenario, question }: Run): Scenario {
-  const faults = scenario.world.faults.map(({ until: _, ...fault }, n) => {
-    const until = original.world.faults[n]?.until
-    return until === undefined ? fault : { ...fault, until }
+  const testedAnswers = answers.filter(({ when, moments = {} }) => {
+    const variants = findNamedVariants([...when, ...Object.values(moments)])
+    return variants.every((variant) => countsAsEvidence(run, variant))
   })
-  return question ? withWorld(scenario, { faults }) : scenario
+  return findFirstTrue(testedAnswers, run)
 }
 
-/** Whether a variant has the same clients and faults as one of the original's variants, at any times. */
-function hasSetupOf(original: Scenario, scenario: Scenario, variant: number): boolean {
-  const faultsIn = ({ world, variants }: Scenario, n: number): unknown =>
-    world.faults
-      .filter((fault, index) => isFaultEnabledIn(variants[n], index, fault))
-      .map(({ kind, node, until }) => [kind, node, until === undefined])
-  const { clients } = scenario.variants[variant]
-  return original.variants.some(
-    (each, n) => isEqual(each.clients, clients) && isEqual(faultsIn(original, n), faultsIn(scenario, variant)),
-  )
-}
-
-/** Whether the world and the preset's variants differ from the preset only in numbers and names. */
-const hasChoicesOf = (original: Scenario, { world, variants }: Scenario): boolean =>
-  isEqual(
-    choicesIn([original.world, original.variants]).sort(),
-    choicesIn([world, variants.slice(0, original.variants.length)]).sort(),
-  )
-
-/** All texts and flags in plain data, each after its path. The number of acks is a choice too: -1 means all. */
-function choicesIn(data: unknown, path = ''): string[] {
-  if (typeof data === 'string' || typeof data === 'boolean' || path.endsWith('.acks')) return [`${path}=${data}`]
-  return Object.entries(data ?? {}).flatMap(([key, value]) =>
-    key === 'name' ? [] : choicesIn(value, `${path}.${key}`),
-  )
-}
-
-const variantsNamedIn = (texts: readonly string[]): number[] =>
-  [...texts.join(' ').matchAll(/\bv(\d)\b/g)].map(([, number]) => Number(number) - 1)
-
-/** A problem is real even in a run that ends early. A good result counts only if it was tested. */
-const isEvidence = (run: Run, variant: number): boolean =>
-  !rejectedClientOf(run.scenario, variant) &&
-  !isStopped(run, variant) &&
-  !untestedIn(run, variant).premise &&
-  (isTested(run, variant) || Object.values(run.readings[variant]).some(isBad))
-
-/** One variant alone. A problem that only other seeds have counts, so that a lucky run gives no "yes". */
-function withWorstReadings(run: Run, variant: number): Run {
-  const sometimes = run.analysis?.answers[variant]?.sometimes
-  const readings = { ...run.readings[variant], ...(sometimes && { [sometimes.id]: sometimes.reading }) }
-  return {
-    ...run,
-    scenario: withOnlyVariant(run.scenario, variant),
-    traces: [run.traces[variant]],
-    readings: [readings],
+/** Returns one answer for all variants if they agree, and otherwise each variant's answer after its name. */
+function answerQuestion(
+  run: Run,
+  preset: Preset,
+  answers: readonly PresetAnswer[],
+  variants: readonly ComparedVariant[],
+): string | undefined {
+  if (!variants.every(({ index }) => hasClientsAndFaultsOf(preset.scenario, run.scenario, index))) return undefined
+  const texts: string[] = []
+  for (const { index } of variants) {
+    if (!isTested(run, index)) return undefined
+    const answer = findFirstTrue(answers, isolateWorstRun(run, index))
+    if (!answer) return undefined
+    texts.push(answer.text)
   }
+  if (new Set(texts).size === 1) return texts[0]
+  return variants.map((variant, position) => labelOf(variant) + texts[position]).join(' ')
 }
 
-function firstTrue<Answer extends PresetAnswer>(answers: readonly Answer[], run: Run): Answer | undefined {
+/** Returns whether the user's edits leave the situation that the answer of an example was written for. */
+function fitsEdits(run: Run, preset: Preset, { needsUnchanged, fitsAnySize }: PresetAnswer): boolean {
+  if (needsUnchanged && differsFromPreset(preset.scenario, run.scenario)) return false
+  // An edit that does not matter to the answer is undone before the comparison with the preset.
+  const edited = fitsAnySize ? withWorld(run.scenario, { nodes: preset.scenario.world.nodes }) : run.scenario
+  // While the picture keeps its measure over edits (`run.question`), the end of a fault is a number like any other.
+  const situation = run.question ? restoreFaultEnds(preset.scenario, edited) : edited
+  return keepsPremise(preset, situation) && differsOnlyInNumbers(resizedPreset(preset, edited), edited)
+}
+
+/** Returns whether an answer is about a compared variant. A claim, which has `moments`, can compare other variants than its preset. */
+function isAboutCompared(run: Run, compared: Compared, { when }: PresetAnswer): boolean {
+  if (!run.question?.moments) return true
+  return findNamedVariants(when).some((variant) => compared.includes(variant))
+}
+
+/** Returns the edited scenario, in which each fault ends when it does in the original. */
+function restoreFaultEnds(original: Scenario, edited: Scenario): Scenario {
+  const faults = edited.world.faults.map(({ until: _, ...faultWithoutEnd }, index) => {
+    const until = original.world.faults[index]?.until
+    return until === undefined ? faultWithoutEnd : { ...faultWithoutEnd, until }
+  })
+  return withWorld(edited, { faults })
+}
+
+/** Returns whether a variant has the same clients and faults as one of the original's variants, at any times. */
+function hasClientsAndFaultsOf(original: Scenario, scenario: Scenario, variant: number): boolean {
+  const { clients } = scenario.variants[variant]
+  const faults = listFaultsWithoutTimes(scenario, variant)
+  return original.variants.some(
+    (originalVariant, index) =>
+      isEqual(originalVariant.clients, clients) && isEqual(listFaultsWithoutTimes(original, index), faults),
+  )
+}
+
+function listFaultsWithoutTimes({ world, variants }: Scenario, variant: number): unknown[] {
+  const enabledFaults = world.faults.filter((fault, index) => isFaultEnabledIn(variants[variant], index, fault))
+  return enabledFaults.map(({ kind, node, until }) => [kind, node, until === undefined])
+}
+
+/** Returns whether the world and the original's variants have been edited only in numbers and names. */
+function differsOnlyInNumbers(original: Scenario, edited: Scenario): boolean {
+  const editedVariants = edited.variants.slice(0, original.variants.length)
+  const originalChoices = listChoices([original.world, original.variants])
+  const editedChoices = listChoices([edited.world, editedVariants])
+  return isEqual(originalChoices.sort(), editedChoices.sort())
+}
+
+/** Returns all texts and flags in plain data except for names, each after its path: `.1.0.kafka=3.9`. */
+function listChoices(data: unknown, path = ''): string[] {
+  // The number of acks is a choice too: -1 means all.
+  const isChoice = typeof data === 'string' || typeof data === 'boolean' || path.endsWith('.acks')
+  if (isChoice) return [`${path}=${data}`]
+  const fields = Object.entries(data ?? {}).filter(([key]) => key !== 'name')
+  return fields.flatMap(([key, value]) => listChoices(value, `${path}.${key}`))
+}
+
+/** Returns the indexes of the variants that these expressions name. `v1` has the index 0. */
+function findNamedVariants(expressions: readonly string[]): number[] {
+  const references = [...expressions.join(' ').matchAll(VARIANT_REFERENCE)]
+  return references.map(([, number]) => Number(number) - 1)
+}
+
+/** Returns whether an answer may rest on a variant's run. */
+function countsAsEvidence(run: Run, variant: number): boolean {
+  if (rejectedClientOf(run.scenario, variant) || isStopped(run, variant)) return false
+  const lacksPremise = Boolean(untestedIn(run, variant).premise)
+  if (lacksPremise) return false
+  // A problem is real even in a run that ends early. A good result counts only if it was tested.
+  return isTested(run, variant) || Object.values(run.readings[variant]).some(isBad)
+}
+
+/** Returns the run of one variant alone. A problem that only other seeds have counts, so that a lucky run gives no "yes". */
+function isolateWorstRun(run: Run, variant: number): Run {
+  const readings = { ...run.readings[variant] }
+  const occasionalProblem = run.analysis?.answers[variant]?.sometimes
+  if (occasionalProblem) readings[occasionalProblem.id] = occasionalProblem.reading
+  const scenario = withOnlyVariant(run.scenario, variant)
+  return { ...run, scenario, traces: [run.traces[variant]], readings: [readings] }
+}
+
+/** Returns the first answer whose conditions are all true, with the numbers of the run in its text. */
+function findFirstTrue<Answer extends PresetAnswer>(answers: readonly Answer[], run: Run): Answer | undefined {
   const formatTime = (ms: number): string => formatResultDuration(ms, isExactIn(run.scenario))
-  for (const answer of answers)
+  for (const answer of answers) {
+    const context = { run, moments: answer.moments }
     try {
-      const { when, text, moments } = answer
-      if (when.every((comparison) => isTrue(comparison, { run, moments })))
-        return { ...answer, text: withValues(text, { run, moments }, formatTime) }
+      const isTrueOfRun = answer.when.every((comparison) => isTrue(comparison, context))
+      if (isTrueOfRun) return { ...answer, text: withValues(answer.text, context, formatTime) }
     } catch (error) {
       // The answer is about something that does not happen in this run.
       if (!(error instanceof NoValueError)) throw error
     }
+  }
   return undefined
 }

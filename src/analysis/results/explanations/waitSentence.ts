@@ -1,8 +1,13 @@
-// Tells the 2 moments of a wait: when it could have ended, and what made the waiting side act. Both are facts of the drawn
-// run, so the sentence needs no trials.
+// Explains a wait by its two moments: when it could have ended, and what made the waiting side act. Both are facts of the
+// drawn run, so the sentences need no trials.
 //
 // For example, a leader freezes at 5 s, and another broker leads from 14 s. The producer's first request timeout has expired
-// at 12 s, too early to find that leader. So the wait ends only after its second one, at 20 s.
+// at 12 s, too early to find that leader. So the text is:
+//
+//   At 14 s, broker 2 becomes the leader of partition 0. The wait ends only after the second request timeout expires at 20 s.
+//
+// A wait consists of parts, such as one for each request. A period is one time that a timer runs. A repair is the end of a
+// fault. All times are in ms.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -18,75 +23,136 @@ import type { ShownRun } from '../view.ts'
 import { isTimed, timerOfPart } from '../waits/waitEnds.ts'
 import type { WrittenExplanation } from './table.ts'
 
-/** An earlier timeout or a late check is told if it has this share of the wait. */
+/** An earlier timeout or a late check is mentioned if it has this share of the wait. */
 const NOTABLE_SHARE = 0.1
+/** The word before a timeout's name, by the number of its earlier expiries. */
 const ORDINALS = ['', 'second ', 'third ', 'fourth ', 'fifth ']
 
-/** Undefined unless the measure is a single wait that a timer or a repair ends without an error. */
-export function waitMomentsOf(run: ShownRun, variant: number, measure: string): WrittenExplanation | undefined {
+type ExplainedWait = {
+  readonly run: ShownRun
+  readonly variant: number
+  /** All parts of the wait, and the part, the timer and the period that end it. */
+  readonly ending: WaitEnding
+  /** All periods of the variant's timers. */
+  readonly periods: readonly TimerPeriod[]
+  /** The repairs and elections since the wait began. After each, it could have ended. */
+  readonly changes: readonly Milestone[]
+  /** `NOTABLE_SHARE` of the wait's length. */
+  readonly notableMs: number
+}
+
+/** Returns the explanation, or undefined unless the measure is a single wait that a timer or a repair ends without an error. */
+export function waitMomentsOf(run: ShownRun, variant: number, measureId: string): WrittenExplanation | undefined {
   const { periods = [] } = run.variants[variant].group
-  const ending = waitEndingOf(run, variant, periods, measure)
+  const ending = waitEndingOf(run, variant, periods, measureId)
   if (!ending) return undefined
-  const { parts, part, timer, period } = ending
-  const format = (ms: number): string => formatResultDuration(ms, isExactIn(run.scenario))
-  const notableMs = NOTABLE_SHARE * totalLengthOf(parts)
-  const changes = resultMilestonesOf(run, variant, measure).all.filter(
-    ({ role, at, timed }) => (role === 'repair' || role === 'election') && !timed && at > parts[0].from,
-  )
-  const describeChange = (change: Milestone): string =>
-    `At ${format(change.at)}, ${lowerFirst(tell(run, variant, change).text)}`
 
-  if (!isTimed(part)) {
-    const repair = changes.findLast(({ role, at }) => role === 'repair' && part.from <= at && at <= part.to)
-    // Name the timer only if it started with this part. A later one belongs to a retry, and its margin is chance.
-    const spared =
-      timer && period && period.armedAt - part.from < notableMs
-        ? `, ${format(period.deadline - part.to)} before the ${termOf(timer)} would expire`
-        : ''
-    return repair && { text: `${describeChange(repair)} That ends the wait${spared}.`, timers: timer ? [timer.id] : [] }
-  }
-  if (!timer) return undefined
-
-  const at = period?.endedAt ?? part.to
-  const verb =
-    period && at - period.deadline >= notableMs ? `is detected ${format(at - period.deadline)} late, ` : 'expires '
-  const lastStep = `${nameOf(timer, period, expiriesBefore(ending, periods))} ${timer.isInterval ? '' : verb}at ${format(at)}`
-  const change = changes.findLast((each) => each.at < at)
-  const timers = run.model.timers?.(run.scenario, variant) ?? []
-  const earlier = parts.findLast(
-    (each) => isTimed(each) && each.to <= part.from && each.timerId !== timer.id && lengthOf(each) >= notableMs,
+  const startAt = ending.parts[0].from
+  const changes = resultMilestonesOf(run, variant, measureId).all.filter(
+    ({ role, at, timed }) => (role === 'repair' || role === 'election') && !timed && at > startAt,
   )
-  const earlierTimer = earlier && earlier.to > (change?.at ?? 0) ? timerOfPart(timers, earlier) : undefined
-  if (earlier && earlierTimer && !earlierTimer.isInterval) {
-    const first = `At ${format(earlier.to)}, the ${termOf(earlierTimer)} expires.`
-    return { text: `${first} The wait ends only after ${lastStep}.`, timers: [earlierTimer.id, timer.id] }
+  const notableMs = NOTABLE_SHARE * totalLengthOf(ending.parts)
+  const wait = { run, variant, ending, periods, changes, notableMs }
+
+  if (!isTimed(ending.part)) return explainEndByRepair(wait)
+  return ending.timer && explainEndByTimer(wait, ending.timer)
+}
+
+/** Returns `At 50 s, broker 1 is back online. That ends the wait.`, and how close a running timer was to expiring. */
+function explainEndByRepair(wait: ExplainedWait): WrittenExplanation | undefined {
+  const { part, timer, period } = wait.ending
+  const repair = wait.changes.findLast(({ role, at }) => role === 'repair' && part.from <= at && at <= part.to)
+  if (!repair) return undefined
+  const start = describeChange(wait, repair)
+  const timers = timer ? [timer.id] : []
+
+  // Name the timer only if it started with this part. A later one belongs to a retry, and its margin is chance.
+  const hasStartedWithPart = period !== undefined && period.armedAt - part.from < wait.notableMs
+  if (!timer || !hasStartedWithPart) return { text: `${start} That ends the wait.`, timers }
+  const margin = formatTime(wait, period.deadline - part.to)
+  return { text: `${start} That ends the wait, ${margin} before the ${termOf(timer)} would expire.`, timers }
+}
+
+/** Returns the sentence about the timer that ends the wait, after one about the last moment at which it could have ended. */
+function explainEndByTimer(wait: ExplainedWait, timer: Timer): WrittenExplanation {
+  const { ending, changes } = wait
+  const endAt = ending.period?.endedAt ?? ending.part.to
+  const lastStep = describeLastStep(wait, timer, endAt)
+  const lastChange = changes.findLast(({ at }) => at < endAt)
+
+  const earlierTimeout = findEarlierTimeout(wait, timer, lastChange?.at ?? 0)
+  if (earlierTimeout) {
+    const start = `At ${formatTime(wait, earlierTimeout.at)}, the ${termOf(earlierTimeout.timer)} expires.`
+    return { text: `${start} The wait ends only after ${lastStep}.`, timers: [earlierTimeout.timer.id, timer.id] }
   }
-  if (change) return { text: `${describeChange(change)} The wait ends only after ${lastStep}.`, timers: [timer.id] }
+
+  const timers = [timer.id]
+  if (lastChange) return { text: `${describeChange(wait, lastChange)} The wait ends only after ${lastStep}.`, timers }
   const election = changes.find(({ role }) => role === 'election')
-  const next = election ? ` Then ${lowerFirst(tell(run, variant, election).text)}` : ''
-  return { text: `The wait ends after ${lastStep}.${next}`, timers: [timer.id] }
+  if (election) return { text: `The wait ends after ${lastStep}. Then ${describeMilestone(wait, election)}`, timers }
+  return { text: `The wait ends after ${lastStep}.`, timers }
 }
 
-/** How often the ending timer has expired on the same node earlier in the wait, one period after another. */
-function expiriesBefore({ parts, period }: WaitEnding, periods: readonly TimerPeriod[]): number {
-  if (!period) return 0
-  const earlier = periods.filter(
-    ({ timer, node, end, endedAt }) =>
-      timer === period.timer &&
-      node === period.node &&
-      end === 'expired' &&
-      parts[0].from < endedAt &&
-      endedAt <= period.armedAt,
-  )
-  return withThoseBetween([], earlier).length
+/** Returns the other timeout that ends the last long part before the final one, if it expires after `notBeforeAt`. */
+function findEarlierTimeout(
+  wait: ExplainedWait,
+  lastTimer: Timer,
+  notBeforeAt: number,
+): { timer: Timer; at: number } | undefined {
+  const { run, variant, ending, notableMs } = wait
+  const earlierParts = ending.parts.filter((part) => part.to <= ending.part.from && lengthOf(part) >= notableMs)
+  const earlierPart = earlierParts.findLast((part) => isTimed(part) && part.timerId !== lastTimer.id)
+  if (!earlierPart || earlierPart.to <= notBeforeAt) return undefined
+  const timer = timerOfPart(run.model.timers?.(run.scenario, variant) ?? [], earlierPart)
+  // An interval, such as a backoff, is no timeout.
+  if (!timer || timer.isInterval) return undefined
+  return { timer, at: earlierPart.to }
 }
 
-/** `the second request timeout`, `consumer 2’s setup timeout`, `the next heartbeat`. */
-function nameOf(timer: Timer, period: TimerPeriod | undefined, earlierExpiries = 0): string {
+/** Returns `the second request timeout expires at 20 s`, or `the kernel’s next retransmission at 54 s`. */
+function describeLastStep(wait: ExplainedWait, timer: Timer, endAt: number): string {
+  const { period } = wait.ending
+  const name = nameTimer(wait, timer)
+  const time = formatTime(wait, endAt)
+  if (timer.isInterval) return `${name} at ${time}`
+  if (period && endAt - period.deadline >= wait.notableMs) {
+    return `${name} is detected ${formatTime(wait, endAt - period.deadline)} late, at ${time}`
+  }
+  return `${name} expires at ${time}`
+}
+
+/** Returns `the second request timeout`, `consumer 2’s setup timeout` or `the next heartbeat`. */
+function nameTimer(wait: ExplainedWait, timer: Timer): string {
   if (timer.sends) return `the next ${timer.sends}`
   if (timer.owner === 'kernel' && timer.isInterval) return 'the kernel’s next retransmission'
-  const ordinal = timer.isInterval ? '' : (ORDINALS[earlierExpiries] ?? 'last ')
-  return period && timer.isPerNode
-    ? `${period.node}’s ${ordinal}${timer.termOnNode ?? termOf(timer)}`
-    : `the ${ordinal}${termOf(timer)}`
+  const ordinal = timer.isInterval ? '' : (ORDINALS[countEarlierExpiries(wait)] ?? 'last ')
+  const { period } = wait.ending
+  if (period && timer.isPerNode) return `${period.node}’s ${ordinal}${timer.termOnNode ?? termOf(timer)}`
+  return `the ${ordinal}${termOf(timer)}`
+}
+
+/** Returns how often the ending timer has expired on the same node earlier in the wait. Periods that overlap count once. */
+function countEarlierExpiries({ ending, periods }: ExplainedWait): number {
+  const { parts, period: lastPeriod } = ending
+  if (!lastPeriod) return 0
+  const earlierPeriods = periods.filter(({ timer, node, end, endedAt }) => {
+    const isSameTimer = timer === lastPeriod.timer && node === lastPeriod.node
+    const isEarlierInWait = parts[0].from < endedAt && endedAt <= lastPeriod.armedAt
+    return isSameTimer && isEarlierInWait && end === 'expired'
+  })
+  return withThoseBetween([], earlierPeriods).length
+}
+
+/** Returns `At 14 s, broker 2 becomes the leader of partition 0.` */
+function describeChange(wait: ExplainedWait, change: Milestone): string {
+  return `At ${formatTime(wait, change.at)}, ${describeMilestone(wait, change)}`
+}
+
+/** Returns the sentence about an event with a small first letter, so that it can continue another one. */
+function describeMilestone({ run, variant }: ExplainedWait, milestone: Milestone): string {
+  return lowerFirst(tell(run, variant, milestone).text)
+}
+
+function formatTime({ run }: ExplainedWait, ms: number): string {
+  return formatResultDuration(ms, isExactIn(run.scenario))
 }

@@ -1,7 +1,10 @@
-// Writes what a headline adds to its measure: harm in another measure, and what other runs show.
+// Writes the words that a headline adds if its main measure alone would mislead. They state harm in another measure, or
+// the odds, which say how often runs with other seeds end differently. These are the words from "but" on:
 //
 //   The log has no duplicates, but the record fails after 120 s
 //   The quorum holds no elections, but in 48 of 50 runs the quorum holds 1 unnecessary election
+//
+// "But" can follow only a headline that is still one clause (`followsOneClause`). Otherwise a new sentence starts.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { joinWords } from '../../../base/core/wording.ts'
@@ -18,64 +21,85 @@ import { wordingIdOf } from './readingWords.ts'
 /** `joint` stands between the earlier words and these: a period, or "but". */
 export type Addition = { readonly joint: string; readonly words: Headline['sentence'] }
 
-/** Returns the words about harm. `followsOneClause` says that the headline is still short enough for a "but". */
+/** Returns the words about harm in another measure. `variants` are those that the headline is about. */
 export function describeHarm(
   run: Run,
   harm: HeadlineHarm,
   variants: readonly NamedVariant[],
   followsOneClause: boolean,
 ): Addition {
-  const hit = variants.filter(({ index }) => harm.variants.includes(index))
-  const sentence = stateHarm(run, harm.id, hit, hit.length < variants.length)
-  const contradicts = followsOneClause && hit.every(({ index }) => isGoodNews(run, index))
-  const words = (contradicts ? sentence : capitalized(sentence)).map((part) =>
-    typeof part === 'string' ? part : ({ text: part.text, tone: 'bad' } as const),
-  )
-  return { joint: contradicts ? ', but ' : '. ', words }
+  const harmedVariants = variants.filter(({ index }) => harm.variants.includes(index))
+  const isOtherVariantSpared = harmedVariants.length < variants.length
+  const sentence = stateHarm(run, harm.id, harmedVariants, isOtherVariantSpared)
+  const contradictsHeadline = followsOneClause && harmedVariants.every(({ index }) => isGoodNews(run, index))
+  if (contradictsHeadline) return { joint: ', but ', words: colorAmountsAsBad(sentence) }
+  return { joint: '. ', words: colorAmountsAsBad(capitalized(sentence)) }
 }
 
-/** Whether the main result of a variant sounds good. `2 elections` does not, even if they are needed, nor does `no write succeeds`. */
-function isGoodNews(run: Run, variant: number): boolean {
-  const id = measureOf(run)
-  const reading = run.readings[variant][id]
-  if (!reading || isBad(reading) || reading.hasNothingToCount || reading.tone === 'plain') return false
-  const { unit, better } = labOf(run.scenario).measures[id]
-  return unit === 'ms' || better === 'more' || reading.value === 0 || reading.isHealthy === true
-}
-
-function stateHarm(run: Run, id: string, hit: readonly NamedVariant[], namesVariant: boolean): Sentence {
-  const [a, b = a] = hit
-  const clause = clauseOf(run, id, a.index)
-  if (joinWords(clause) === joinWords(clauseOf(run, id, b.index)))
-    return namesVariant ? [...clause, ` ${a.phrase}`] : clause
-  // A second pair would make the headline too long, and one click draws both amounts.
-  if (differOnlyInAmount(run.readings[a.index][id], run.readings[b.index][id]))
-    return boundingClauseOf(run, id, [a.index, b.index])
-  return pairOf(run, id, a, b)
-}
-
-function differOnlyInAmount(a: Reading | undefined, b: Reading | undefined): boolean {
-  if (!a || !b || a.atLeast || b.atLeast) return false
-  return wordingIdOf(a) === wordingIdOf(b) && a.name === b.name && a.detail === b.detail && a.noun === b.noun
-}
-
-/** Returns the words about other runs. `followsOneClause` is as in `describeHarm`. */
+/** Returns the words about a problem that only some runs have. */
 export function describeOdds(
   run: Run,
   odds: Odds,
   variants: readonly NamedVariant[],
   followsOneClause: boolean,
 ): Addition {
-  const phrase = variants.find(({ index }) => index === odds.index)?.phrase
-  const where = variants.length > 1 ? ` ${phrase}` : ''
+  const variantPhrase = variants.find(({ index }) => index === odds.index)?.phrase
+  const clause = stateOdds(run, odds)
+  const problem = variants.length > 1 ? `${clause} ${variantPhrase}` : clause
+
+  // The run on the screen has the problem, and most others lack it. A share reads like `48 of 50 runs`.
   if (odds.isShown) {
     const share = { text: odds.share, tone: 'plain' } as const
-    const isAboutHeadline = followsOneClause && odds.id === measureOf(run) && variants.length === 1
-    if (isAboutHeadline) return { joint: ', but ', words: ['only in ', share] }
-    return { joint: '. ', words: ['In only ', share, `, ${stateOdds(run, odds)}${where}`] }
+    const isProblemInHeadline = followsOneClause && odds.id === measureOf(run) && variants.length === 1
+    if (isProblemInHeadline) return { joint: ', but ', words: ['only in ', share] }
+    return { joint: '. ', words: ['In only ', share, `, ${problem}`] }
   }
+
   const share = { text: odds.share, tone: 'bad' } as const
-  const problem = `${stateOdds(run, odds)}${where}`
   if (followsOneClause) return { joint: ', but ', words: ['in ', share, ` ${problem}`] }
   return { joint: '. ', words: ['In ', share, `, ${problem}`] }
+}
+
+/** Returns the sentence about a measure in the one or two variants that it harms. */
+function stateHarm(
+  run: Run,
+  measureId: string,
+  harmedVariants: readonly NamedVariant[],
+  isOtherVariantSpared: boolean,
+): Sentence {
+  const [first, second = first] = harmedVariants
+  const clause = clauseOf(run, measureId, first.index)
+  const isTrueOfBoth = joinWords(clause) === joinWords(clauseOf(run, measureId, second.index))
+  if (isTrueOfBoth) return isOtherVariantSpared ? [...clause, ` ${first.phrase}`] : clause
+
+  // Two more amounts would make the headline too long, so it says "up to 31 s". One click draws both.
+  if (differOnlyInAmount(run.readings[first.index][measureId], run.readings[second.index][measureId])) {
+    return boundingClauseOf(run, measureId, [first.index, second.index])
+  }
+  return pairOf(run, measureId, first, second)
+}
+
+/** Returns whether two readings have the same words around their amounts, and neither is a lower bound. */
+function differOnlyInAmount(a: Reading | undefined, b: Reading | undefined): boolean {
+  if (!a || !b) return false
+  if (a.atLeast || b.atLeast) return false
+  return wordingIdOf(a) === wordingIdOf(b) && a.name === b.name && a.detail === b.detail && a.noun === b.noun
+}
+
+/**
+ * Returns whether the main result of a variant sounds good. `2 elections` does not, even if they are needed, nor does
+ * `no write succeeds`.
+ */
+function isGoodNews(run: Run, variant: number): boolean {
+  const mainId = measureOf(run)
+  const reading = run.readings[variant][mainId]
+  if (!reading || isBad(reading)) return false
+  if (reading.hasNothingToCount || reading.tone === 'plain') return false
+  const { unit, better } = labOf(run.scenario).measures[mainId]
+  if (unit === 'ms' || better === 'more') return true
+  return reading.value === 0 || reading.isHealthy === true
+}
+
+function colorAmountsAsBad(sentence: Sentence): Headline['sentence'] {
+  return sentence.map((part) => (typeof part === 'string' ? part : { text: part.text, tone: 'bad' }))
 }

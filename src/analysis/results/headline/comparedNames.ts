@@ -1,9 +1,12 @@
-// The names by which a headline and its notes refer to the compared variants.
+// Chooses the words by which a headline and its notes refer to the compared variants: `with acks=1`, `in “Prod, EU”`.
 //
 // A name is free text, so it can stand in a sentence only if we know its grammar. We know that of a release, and of the
 // phrases that we generate from a variant's values, such as `acks=1`. So the name "Kafka 3.9, acks=1" has 2 parts that
 // fit after "with", if the variant has that release and that value. "Prod, EU" and "the cluster loses zone A" have 1
 // part each that does not fit. Such a name is quoted. The names in our presets are written to fit.
+//
+// Parts that both names have are left out. "Kafka 3.9, acks=1" and "Kafka 3.9, acks=all" become `with acks=1` and
+// `with acks=all`. If a third variant has another release, the headline starts with the context "Kafka 3.9".
 //
 // "330 s with eager rebalancing" credits the protocol. If the variants also differ in a timeout, that can be false. Their
 // names are then quoted too, as the headings of their lanes, and a sentence lists all their differences.
@@ -18,122 +21,210 @@ import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { changedInputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
+import { NO_FAULT } from './faultNames.ts'
 import { pairDifferencesOf } from './pairDifferences.ts'
-import { asHeading, composedNamesOf, describeValue, type NamePart, NO_FAULT } from './variantNames.ts'
+import { asHeading, composedNamesOf, describeValue, type NamePart } from './variantNames.ts'
 
 export type NamedVariant = ComparedVariant & {
   /** How a sentence refers to it: `with acks=1`, `in “Prod, EU”`. */
   readonly phrase: string
 }
 
-/** A headline names an older release even if all variants have it. */
-const isOld = (kafka: string): boolean => compareVersions(kafka, '3.0') < 0
-
-/** Whether 2 names state this many differences. `acks=1` next to `min ISR 2` states neither of them for both. */
-function namesAll(names: readonly (readonly NamePart[])[], differences: number): boolean {
-  const topics = new Set(names.map((parts) => parts.flatMap(({ topic }) => topic ?? []).join()).filter(Boolean))
-  return differences <= 1 || (topics.size <= 1 && names.some(({ length }) => length >= differences))
+type ComparedNames = {
+  /** A sentence with all differences between the variants, unless their names state them. */
+  readonly differences: string | undefined
+  /** What the compared variants share with each other, but not with all variants. It can be empty. */
+  readonly context: string
+  readonly variants: NamedVariant[]
 }
 
-/** `context` is what the compared variants share with each other, but not with all variants. It can be empty. */
-export function nameCompared(
-  scenario: Scenario,
-  compared: Compared,
-): { context: string; variants: NamedVariant[]; differences: string | undefined } {
-  const parts = partsOfNames(scenario)
-  const indexes = compared.filter((each) => each !== undefined)
-  const isIn = (variants: readonly number[], { text }: NamePart): boolean =>
-    variants.every((index) => parts[index].some((part) => part.text === text))
-  const canShorten = indexes.every((index) => parts[index].some((part) => !isIn(indexes, part)))
-  const without = (variants: readonly number[], index: number): NamePart[] =>
-    parts[index].filter((part) => !(canShorten && isIn(variants, part)))
-  const all = [...parts.keys()]
-  const context = without(all, indexes[0]).filter((part) => canShorten && isIn(indexes, part))
-  const own = indexes.map((index) => without(indexes, index))
-  const releases = indexes.map((index) => scenario.variants[index].kafka)
-  const namesRelease = own.some((each, n) => each.some(({ text }) => text === releaseName(releases[n])))
-  const addsRelease = new Set(releases).size > 1 && !namesRelease && own.every(afterWithOf)
+/** The name of a compared variant, without the parts that other names have too. */
+type ShortName = {
+  readonly index: number
+  /** The variant's release: `3.9`. */
+  readonly kafka: string
+  /** The parts that not all variants of the scenario have. */
+  readonly parts: readonly NamePart[]
+  /** Those of `parts` that the other compared variant lacks. */
+  readonly distinctParts: readonly NamePart[]
+}
+
+/** A headline names a release before this one even if all variants have it. */
+const OLDEST_USUAL_RELEASE = '3.0'
+
+/** Returns the names and phrases for the one or two compared variants. */
+export function nameCompared(scenario: Scenario, compared: Compared): ComparedNames {
+  const indexes = compared.filter((variant) => variant !== undefined)
+  const names = shortenNames(scenario, indexes)
+  const addsRelease = mustAddRelease(names)
   const differences = indexes.length > 1 ? pairDifferencesOf(scenario, indexes[0], indexes[1]) : []
-  const isComplete = namesAll(own, differences.filter(({ isOfRelease }) => !isOfRelease).length - Number(addsRelease))
-  function quotedNameOf(n: number): string {
-    const name = own[n].map(({ text }) => text).join(', ')
-    return `“${afterWithOf(own[n]) === undefined ? name : asHeading(name)}”`
-  }
-  function phraseOf(n: number): string {
-    const [afterWith, release] = [afterWithOf(own[n]), releaseName(releases[n])]
-    const fitted = afterWith === NO_FAULT ? 'without a fault' : `with ${afterWith}`
-    const name = isComplete && afterWith !== undefined ? fitted : `in ${quotedNameOf(n)}`
-    return addsRelease ? `${name} on ${release}` : name
-  }
-  const namesJavaRelease = own.some((each) =>
-    each.some(({ text }) => text === clientNameOf({ kafka: releases[0] }, 'producer')),
-  )
-  const old =
-    releases[0] === releases[1] && !namesRelease && !namesJavaRelease && isOld(releases[0])
-      ? [releaseName(releases[0])]
-      : []
-  return {
-    differences: isComplete
-      ? undefined
-      : `${quotedNameOf(0)} and ${quotedNameOf(1)} differ in ${formatList(differences.map(({ text }) => text))}.`,
-    context: [...new Set([...old, ...context.map(({ text }) => text)])].join(', '),
-    variants: indexes.map((index, n) => ({
-      index,
-      name: joinParts(without(all, index).map(({ text }) => text)),
-      phrase: phraseOf(n),
-    })),
-  }
+
+  let differencesToState = differences.filter(({ isOfRelease }) => !isOfRelease).length
+  if (addsRelease) differencesToState--
+  const areNamesComplete = stateAllDifferences(names, differencesToState)
+
+  const variants = names.map((name) => {
+    const phrase = areNamesComplete ? writePhrase(name) : `in ${quoteName(name)}`
+    return {
+      index: name.index,
+      name: joinTexts(name.parts.map(({ text }) => text)),
+      phrase: addsRelease ? `${phrase} on ${releaseName(name.kafka)}` : phrase,
+    }
+  })
+  const context = describeContext(names)
+  if (areNamesComplete) return { differences: undefined, context, variants }
+
+  const list = formatList(differences.map(({ text }) => text))
+  return { differences: `${quoteName(names[0])} and ${quoteName(names[1])} differ in ${list}.`, context, variants }
 }
 
-/** What precedes a sentence about one of several variants: `Kafka 2.6: `. */
+/** Returns what precedes a sentence about one of several variants: `Kafka 2.6: `. */
 export const labelOf = ({ name }: Pick<ComparedVariant, 'name'>): string => `${asHeading(name)}: `
 
-/** `Kafka 3.9 (acks=1, retries=0)`. Parentheses are not nested. */
-function joinParts([head, ...rest]: readonly string[]): string {
-  const details = rest.join(', ')
-  return details.includes('(') ? `${head}, ${details}` : details ? `${head} (${details})` : head
+/** Leaves out the shared parts of the compared variants' names, unless nothing would be left of one of them. */
+function shortenNames(scenario: Scenario, indexes: readonly number[]): ShortName[] {
+  const allNames = divideAllNames(scenario)
+  const comparedNames = indexes.map((index) => allNames[index])
+  const isInAll = (names: readonly NamePart[][], { text }: NamePart): boolean =>
+    names.every((name) => hasPart(name, text))
+  const canShorten = comparedNames.every((name) => name.some((part) => !isInAll(comparedNames, part)))
+
+  return indexes.map((index) => {
+    const { kafka } = scenario.variants[index]
+    const wholeName = allNames[index]
+    if (!canShorten) return { index, kafka, parts: wholeName, distinctParts: wholeName }
+    const parts = wholeName.filter((part) => !isInAll(allNames, part))
+    const distinctParts = parts.filter((part) => !isInAll(comparedNames, part))
+    return { index, kafka, parts, distinctParts }
+  })
 }
 
-function afterWithOf(parts: readonly NamePart[]): string | undefined {
-  const [{ afterWith: head }, ...rest] = parts
-  const fits = head !== undefined && rest.every(({ afterWith }) => afterWith !== undefined)
-  return fits ? joinParts([head, ...rest.map(({ text }) => text)]) : undefined
+const hasPart = (parts: readonly NamePart[], text: string): boolean => parts.some((part) => part.text === text)
+
+const statesRelease = ({ distinctParts, kafka }: ShortName): boolean => hasPart(distinctParts, releaseName(kafka))
+
+/** Returns whether the releases differ and no name says so. Phrases that fit then say it: `with acks=1 on Kafka 2.6`. */
+function mustAddRelease(names: readonly ShortName[]): boolean {
+  const doReleasesDiffer = names.some(({ kafka }) => kafka !== names[0].kafka)
+  if (!doReleasesDiffer || names.some(statesRelease)) return false
+  return names.every(({ distinctParts }) => writeAfterWith(distinctParts))
 }
 
-const partsOfNames = memoize((scenario: Scenario): NamePart[][] =>
-  composedNamesOf(scenario).map(({ own, added, suffix }, index) => {
-    const parts = [...(own === undefined ? [] : partsOfStoredName(scenario, index, own.trim())), ...added]
-    return parts.map((part, n) =>
-      n < parts.length - 1
-        ? part
-        : { ...part, text: part.text + suffix, afterWith: part.afterWith && part.afterWith + suffix },
-    )
+/** Returns whether two names state this many differences. `acks=1` next to `min ISR 2` states neither of them for both. */
+function stateAllDifferences(names: readonly ShortName[], differenceCount: number): boolean {
+  if (differenceCount <= 1) return true
+  const topicLists = new Set<string>()
+  for (const { distinctParts } of names) {
+    const topics = distinctParts.map(({ topic }) => topic).filter((topic) => topic !== undefined)
+    if (topics.length > 0) topicLists.add(topics.join())
+  }
+  const haveSameTopics = topicLists.size <= 1
+  return haveSameTopics && names.some(({ distinctParts }) => distinctParts.length >= differenceCount)
+}
+
+/** Returns the parts that only the compared variants share, after their release if that is an old one. */
+function describeContext(names: readonly ShortName[]): string {
+  const [{ kafka, parts, distinctParts }] = names
+  const texts = new Set<string>()
+  if (shareUnstatedOldRelease(names)) texts.add(releaseName(kafka))
+  for (const part of parts) {
+    if (!distinctParts.includes(part)) texts.add(part.text)
+  }
+  return [...texts].join(', ')
+}
+
+function shareUnstatedOldRelease(names: readonly ShortName[]): boolean {
+  const [{ kafka }] = names
+  if (names.at(1)?.kafka !== kafka) return false
+  if (names.some(statesRelease)) return false
+  // The name of the Java client has its release too.
+  const javaClientName = clientNameOf({ kafka }, 'producer')
+  if (names.some(({ distinctParts }) => hasPart(distinctParts, javaClientName))) return false
+  return compareVersions(kafka, OLDEST_USUAL_RELEASE) < 0
+}
+
+/** Returns `with acks=1`, or `in “Prod, EU”` for a name that does not fit after "with". */
+function writePhrase(name: ShortName): string {
+  const afterWith = writeAfterWith(name.distinctParts)
+  if (afterWith === undefined) return `in ${quoteName(name)}`
+  return afterWith === NO_FAULT ? 'without a fault' : `with ${afterWith}`
+}
+
+/** Returns a name in quotation marks. Free text stays as it was typed, and our own phrases are written as a heading. */
+function quoteName({ distinctParts }: ShortName): string {
+  const name = distinctParts.map(({ text }) => text).join(', ')
+  const isFreeText = writeAfterWith(distinctParts) === undefined
+  return `“${isFreeText ? name : asHeading(name)}”`
+}
+
+/** Returns the form in which a name follows "with", or undefined if any of its parts does not fit there. */
+function writeAfterWith([firstPart, ...otherParts]: readonly NamePart[]): string | undefined {
+  if (firstPart.afterWith === undefined) return undefined
+  if (otherParts.some(({ afterWith }) => afterWith === undefined)) return undefined
+  return joinTexts([firstPart.afterWith, ...otherParts.map(({ text }) => text)])
+}
+
+/** Returns the first text with the others in parentheses: `Kafka 3.9 (acks=1, retries=0)`. Parentheses are not nested. */
+function joinTexts([firstText, ...otherTexts]: readonly string[]): string {
+  const details = otherTexts.join(', ')
+  if (details === '') return firstText
+  return details.includes('(') ? `${firstText}, ${details}` : `${firstText} (${details})`
+}
+
+/** Returns the parts of each variant's name. The last part has the suffix that tells equal names apart, such as ` (2)`. */
+const divideAllNames = memoize((scenario: Scenario): NamePart[][] =>
+  composedNamesOf(scenario).map(({ stored, added, suffix }, variant) => {
+    const storedParts = stored === undefined ? [] : divideStoredName(scenario, variant, stored.trim())
+    const parts = [...storedParts, ...added]
+    const lastPart = parts[parts.length - 1]
+    const afterWith = lastPart.afterWith && lastPart.afterWith + suffix
+    return [...parts.slice(0, -1), { ...lastPart, text: lastPart.text + suffix, afterWith }]
   }),
 )
 
-/** The phrases at the start of a name that we would generate for this variant, and then the rest as a whole. */
-function partsOfStoredName(scenario: Scenario, index: number, name: string): NamePart[] {
-  const { kafka } = scenario.variants[index]
-  const release = releaseName(kafka)
-  const ofRelease = { text: release, afterWith: releaseById(kafka)?.draft ? `the ${release}` : release }
-  const isOurs = (text: string) => sourcePresetOf(scenario)?.scenario.variants.some((variant) => variant.name === text)
-  const partsOf = (rest: string): NamePart[] => {
-    const isFirst = ({ text }: NamePart): boolean => rest === text || rest.startsWith(`${text}, `)
-    // Each list takes longer to make than the one before it.
-    const first =
-      [ofRelease, { text: UNLIMITED_RETRIES, afterWith: UNLIMITED_RETRIES }].find(isFirst) ??
-      phrasesAfterWith(scenario, index).find(isFirst) ??
-      valuePhrasesOf(scenario, index).find(isFirst)
-    if (!first) return [{ text: rest, afterWith: isOurs(name) || isOurs(rest) ? rest : undefined }]
-    return rest === first.text ? [first] : [first, ...partsOf(rest.slice(`${first.text}, `.length))]
+/** Returns the phrases at the start of a name that we would generate for this variant, and then the rest as one part. */
+function divideStoredName(scenario: Scenario, variant: number, name: string): NamePart[] {
+  const parts: NamePart[] = []
+  let rest = name
+  for (;;) {
+    const phrase = findPhraseAtStart(scenario, variant, rest)
+    if (!phrase) break
+    parts.push(phrase)
+    if (rest === phrase.text) return parts
+    rest = rest.slice(`${phrase.text}, `.length)
   }
-  return partsOf(name)
+  const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
+  const isFromPreset = presetVariants.some(
+    (presetVariant) => presetVariant.name === name || presetVariant.name === rest,
+  )
+  return [...parts, { text: rest, afterWith: isFromPreset ? rest : undefined }]
 }
 
-/** `fetch timeout 5 s`, which is how What to set names the variant that it adds. */
-const valuePhrasesOf = (scenario: Scenario, index: number): NamePart[] =>
-  changedInputsOf(scenario).flatMap((input) => {
-    const value = input.get(scenario, index)
-    const afterWith = value === undefined ? undefined : describeValue(input, value, [value])
-    return afterWith ? [afterWith, capitalize(afterWith)].map((text) => ({ text, afterWith })) : []
-  })
+/** Returns the generated phrase about this variant that a name starts with, if a comma or the end follows it. */
+function findPhraseAtStart(scenario: Scenario, variant: number, name: string): NamePart | undefined {
+  const { kafka } = scenario.variants[variant]
+  const release = releaseName(kafka)
+  const fixedPhrases = [
+    { text: release, afterWith: releaseById(kafka)?.draft ? `the ${release}` : release },
+    { text: UNLIMITED_RETRIES, afterWith: UNLIMITED_RETRIES },
+  ]
+  const isAtStart = ({ text }: NamePart): boolean => name === text || name.startsWith(`${text}, `)
+  // Each list takes longer to make than the one before it.
+  return (
+    fixedPhrases.find(isAtStart) ??
+    phrasesAfterWith(scenario, variant).find(isAtStart) ??
+    listValuePhrases(scenario, variant).find(isAtStart)
+  )
+}
+
+/** Returns phrases such as `fetch timeout 5 s`, which is how the panel What to set names the variant that it adds. */
+function listValuePhrases(scenario: Scenario, variant: number): NamePart[] {
+  const phrases: NamePart[] = []
+  for (const input of changedInputsOf(scenario)) {
+    const value = input.get(scenario, variant)
+    if (value === undefined) continue
+    const afterWith = describeValue(input, value, [value])
+    phrases.push({ text: afterWith, afterWith }, { text: capitalize(afterWith), afterWith })
+  }
+  return phrases
+}

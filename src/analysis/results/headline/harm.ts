@@ -1,4 +1,4 @@
-// Finds the harm that a headline adds to its measure.
+// Finds the harm that a headline adds to its main measure. Harm is a problem in another measure.
 //
 // A headline keeps its measure over all edits. If the user asks about duplicates and then kills the only broker, there
 // are no duplicates, but only because no record gets through. So the headline reads:
@@ -9,7 +9,7 @@ import type { Reading } from '../../../base/core/measure.ts'
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
-import { isBad, measureOf, measuresBySeverity, seriousnessOf } from '../measures.ts'
+import { isBad, measureOf, measuresBySeverity, rankSeriousness } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import { addedLossOf } from './losses.ts'
@@ -18,59 +18,87 @@ import { neverEnds } from './readingWords.ts'
 /** The id of a measure, and the indexes of the compared variants in which it is a problem. */
 export type HeadlineHarm = { readonly id: string; readonly variants: readonly number[] }
 
-/** Returns the most serious harm that the main measure does not show, or undefined if there is none. */
+/**
+ * Returns the most serious harm that the main measure does not show, or undefined if there is none. Failed or lost
+ * records come before any other problem, except for one that never ends.
+ */
 export function findHarm(run: Run, compared: Compared): HeadlineHarm | undefined {
-  const main = measureOf(run)
-  const indexes = compared.filter((each) => each !== undefined)
-  const id = measuresBySeverity(run, indexes).find((each) =>
-    indexes.some((variant) => isBesideMain(run, variant, each) && mustBeStated(run, indexes, variant, each)),
-  )
-  const isEndless = id !== undefined && indexes.some((variant) => neverEnds(run.readings[variant][id]))
+  const variants = compared.filter((variant) => variant !== undefined)
+  const problemId = findProblemToState(run, variants)
+  const isEndless = problemId !== undefined && variants.some((variant) => neverEnds(run.readings[variant][problemId]))
+
   const loss = addedLossOf(run, compared)
-  if (loss && loss.id !== main && !isEndless) return loss
-  if (id === undefined) return undefined
+  if (loss && loss.id !== measureOf(run) && !isEndless) return loss
+  if (problemId === undefined) return undefined
   // If the headline named only the variant in which the harm is new, the other one would seem to be fine.
-  return { id, variants: indexes.filter((variant) => isBad(run.readings[variant][id])) }
+  const harmedVariants = variants.filter((variant) => isBad(run.readings[variant][problemId]))
+  return { id: problemId, variants: harmedVariants }
 }
 
-/** Whether a variant has a problem in the measure `id` that is more than the main result in other words. */
-function isBesideMain(run: Run, variant: number, id: string): boolean {
+/** Returns the id of the most serious other measure that the headline must state for any of these variants. */
+function findProblemToState(run: Run, variants: readonly number[]): string | undefined {
+  for (const measureId of measuresBySeverity(run, variants)) {
+    for (const variant of variants) {
+      if (isSeparateProblem(run, variant, measureId) && mustBeStated(run, variants, variant, measureId))
+        return measureId
+    }
+  }
+  return undefined
+}
+
+/** Returns whether a variant has a problem in another measure that is more than the main result in other words. */
+function isSeparateProblem(run: Run, variant: number, otherId: string): boolean {
   const { measures } = labOf(run.scenario)
   const mainId = measureOf(run)
-  const { [mainId]: main, [id]: other } = run.readings[variant]
-  if (id === mainId || !other || !isBad(other) || measures[id].isHarmless) return false
-  if (other.isHealthy) return false
+  if (otherId === mainId) return false
+
+  const other = run.readings[variant][otherId]
+  if (!other || !isBad(other)) return false
+  if (measures[otherId].isHarmless || other.isHealthy) return false
+
+  const main = run.readings[variant][mainId]
   if (!main || !isBad(main)) return true
-  if (measures[id].partOf === mainId || measures[mainId].partOf === id) return false
+  const isOnePartOfOther = measures[otherId].partOf === mainId || measures[mainId].partOf === otherId
+  if (isOnePartOfOther) return false
   // What else waits or fails during a wait without an end is its consequence.
   if (main.atLeast || neverEnds(main)) return false
   // One failed record is both a count and a time that ends in an error.
-  if (main.fails && measures[id].isLoss) return other.value > 1
+  if (main.fails && measures[otherId].isLoss) return other.value > 1
   if (other.fails && measures[mainId].isLoss) return false
   return !isSameWait(main, other)
 }
 
-/** Whether two waits are about equally long and end well, as do the wait for metadata and the send() that needs it. */
+/** Returns whether two waits are about equally long and end well, as do the wait for metadata and the send() that needs it. */
 function isSameWait(main: Reading, other: Reading): boolean {
+  // Only a count has a noun, such as "election".
   const areWaits = main.noun === undefined && other.noun === undefined
   return areWaits && other.severity === 'problem' && !amountsDiffer(thresholds.shown, main.value, other.value)
 }
 
-/** Whether a problem comes from the user's edits, or the headline would read as an all-clear without it. */
-function mustBeStated(run: Run, compared: readonly number[], variant: number, id: string): boolean {
+/** Returns whether a problem comes from the user's edits, or the headline would read as an all-clear without it. */
+function mustBeStated(run: Run, comparedVariants: readonly number[], variant: number, measureId: string): boolean {
   const { scenario, readings, question } = run
-  const main = measureOf(run)
-  const isFailure = readings[variant][id]?.severity === 'failure'
-  const isClearIn = (index: number): boolean => !isBad(readings[index][main])
-  // An example shows its trade-offs on purpose, and the line below its headline has them.
-  if (!question || isUnchangedPreset(scenario)) return isFailure && compared.every(isClearIn)
-  if (compared.every(isClearIn)) return true
-  return isNew(run, variant, id) || (isFailure && isClearIn(variant))
+  const mainId = measureOf(run)
+  const isMainFineIn = (index: number): boolean => !isBad(readings[index][mainId])
+  const readsAsAllClear = comparedVariants.every(isMainFineIn)
+  const isFailure = readings[variant][measureId]?.severity === 'failure'
+
+  // Without a `question`, no measure is kept over edits. An unchanged preset shows its trade-offs on purpose, and the
+  // line below its headline has them.
+  if (!question || isUnchangedPreset(scenario)) return isFailure && readsAsAllClear
+  if (readsAsAllClear) return true
+  if (isWorseThanBaseline(run, variant, measureId)) return true
+  return isFailure && isMainFineIn(variant)
 }
 
-/** Whether a problem is more serious than before the edits. If the variants are others, it is compared with the worst of them. */
-function isNew({ readings, was }: Run, variant: number, id: string): boolean {
-  if (!was) return false
-  const earlier = was.readings.length === readings.length ? [was.readings[variant]] : was.readings
-  return earlier.every((each) => seriousnessOf(each[id]) < seriousnessOf(readings[variant][id]))
+/**
+ * Returns whether a problem is more serious than before the user's edits. If those have added or removed a variant, it
+ * must be more serious than in each variant of the baseline.
+ */
+function isWorseThanBaseline({ readings, was: baselineRun }: Run, variant: number, measureId: string): boolean {
+  if (!baselineRun) return false
+  const hasSameVariants = baselineRun.readings.length === readings.length
+  const baselineReadings = hasSameVariants ? [baselineRun.readings[variant]] : baselineRun.readings
+  const seriousness = rankSeriousness(readings[variant][measureId])
+  return baselineReadings.every((earlier) => rankSeriousness(earlier[measureId]) < seriousness)
 }

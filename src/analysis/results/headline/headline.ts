@@ -1,11 +1,18 @@
-// The headline of a run. It starts with the main measure of one or two variants (sentences.ts), and colors its amounts.
+// Writes the headline, which is the sentence above the picture that states the result of a run:
 //
-// It adds what would make that alone misleading (additions.ts): harm in another measure, and other seeds that disagree.
-// Any other second measure is a sentence for the line below the headline (notes.ts).
+//   Writes stop for 10 s with a crash, and for 31 s with a freeze
+//
+// It states the main measure of one or two variants (sentences.ts), and gives each amount a color, which is called its
+// tone. That statement alone can mislead, so the headline adds harm in another measure, and other seeds that disagree
+// (additions.ts). The added words link to that measure or to such a run:
+//
+//   The log has no duplicates, but the record fails after 120 s
+//
+// Any other second measure gets a sentence for the line below the headline.
 
 import { joinWords } from '../../../base/core/wording.ts'
 import { isBad, type Results } from '../measures.ts'
-import { headlineOddsOf, showOtherRun } from '../notes/oddsNote.ts'
+import { findHeadlineOdds, toOtherRunAction } from '../notes/oddsNote.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
 import { endsBeforeFaults, isTested } from '../notes/untested.ts'
 import type { Compared, Headline, HeadlineLink } from '../result.ts'
@@ -13,7 +20,7 @@ import type { Run } from '../run.ts'
 import { type Addition, describeHarm, describeOdds } from './additions.ts'
 import type { Sentence } from './clauses.ts'
 import { type NamedVariant, nameCompared } from './comparedNames.ts'
-import { findHarm } from './harm.ts'
+import { findHarm, type HeadlineHarm } from './harm.ts'
 import { describeNoResult, describeUntested } from './noResult.ts'
 import { hasAmount, neverEnds } from './readingWords.ts'
 import { toneOf } from './resultTone.ts'
@@ -23,94 +30,122 @@ import { withWorstVariant } from './worstVariant.ts'
 /** A headline that is being written. "But" can follow it only as long as it is one clause about a result. */
 type Draft = { readonly headline: Headline; readonly isOneClause: boolean }
 
-/** Returns the headline about the compared variants, without its last period. */
-export function headlineOf(run: Run, shown: Compared): Headline {
-  const compared = withWorstVariant(run, shown)
+/** Returns the headline about the selected variants, without its last period. A worse variant can replace one of them. */
+export function headlineOf(run: Run, selected: Compared): Headline {
+  const compared = withWorstVariant(run, selected)
   const { variants } = nameCompared(run.scenario, compared)
-  const { headline, isOneClause } = describeShownRun(run, compared, variants)
-  const odds = headlineOddsOf(run, variants)
+  const { headline, isOneClause } = describeThisRun(run, compared, variants)
+
+  // The odds say how often runs with other seeds end differently.
+  const odds = findHeadlineOdds(run, variants)
   if (!odds) return headline
-  return withAddition(headline, describeOdds(run, odds, variants, isOneClause), showOtherRun(odds))
+  const addition = describeOdds(run, odds, variants, isOneClause)
+  return appendLinkedWords(headline, addition, toOtherRunAction(odds))
 }
 
-function describeShownRun(run: Run, compared: Compared, variants: readonly NamedVariant[]): Draft {
+/**
+ * Returns the sentence about a second measure, for the line below the headline. Returns undefined if there is none, or
+ * if the headline or a note has that measure. `measuresWithNote` has the ids of those that have a note.
+ */
+export function secondResultOf(
+  run: Run,
+  selected: Compared,
+  measuresWithNote: readonly string[] = [],
+): string | undefined {
+  const compared = withWorstVariant(run, selected)
+  const { variants } = nameCompared(run.scenario, compared)
+  if (describeNoResult(run, variants)) return undefined
+
+  const statement = secondStatementOf(run, compared)
+  if (!statement) return undefined
+  const isAlreadyStated = measuresWithNote.includes(statement.id) || statement.id === findHarm(run, compared)?.id
+  return isAlreadyStated ? undefined : `${headlineText(statement)}.`
+}
+
+/** Returns a headline as plain text. */
+export const headlineText = ({ sentence }: Headline | { readonly sentence: Sentence }): string => joinWords(sentence)
+
+/** Returns the headline about the run on the screen, before other seeds are considered. */
+function describeThisRun(run: Run, compared: Compared, variants: readonly NamedVariant[]): Draft {
   const noResult = describeNoResult(run, variants)
   if (noResult) return { headline: { sentence: noResult }, isOneClause: false }
 
+  // The measure decides whether the statement needs the length of the run, so it is written twice.
   const indexes = variants.map(({ index }) => index)
-  const { id, isOneClause } = mainStatementOf(run, compared)
-  const words = mainStatementOf(run, compared, describePeriod(run, indexes, id)).sentence
+  const { id: measureId, isOneClause } = mainStatementOf(run, compared)
+  const runLength = describeRunLength(run, indexes, measureId)
+  const statement = mainStatementOf(run, compared, runLength).sentence
+
   const harm = findHarm(run, compared)
-  const unlucky = indexes.filter((index) => run.analysis?.answers[index]?.sometimes)
-  const troubled = [...(harm?.variants ?? []), ...unlucky]
-  // One clause stands for both variants, so trouble in either one takes its green.
-  const sentence = withTones(run, words, isOneClause && troubled.length > 0 ? indexes : troubled)
+  const coloredStatement = colorAmounts(run, statement, findVariantsInTrouble(run, indexes, harm, isOneClause))
 
-  const isAllClear = indexes.every((index) => !Object.values(run.readings[index]).some(isBad))
-  if (isAllClear && indexes.every((index) => endsBeforeFaults(run, index)))
-    return { headline: { sentence: [...sentence, ', before any fault starts'] }, isOneClause: false }
-  const untested = variants.filter(({ index }) => !isTested(run, index))
-  if (isAllClear && untested.length > 0) {
-    const verdict = describeUntested(run, untested, variants.length)
-    // Above a picture, the headline always starts with the measure that is drawn.
-    const start = run.question ? [...withTones(run, words, indexes), '. '] : []
-    return { headline: { sentence: [...start, ...verdict] }, isOneClause: true }
+  // A run without a problem proves nothing if it ends before the faults, or does not test the variants.
+  const isAllClear = indexes.every((variant) => !Object.values(run.readings[variant]).some(isBad))
+  if (isAllClear && indexes.every((variant) => endsBeforeFaults(run, variant))) {
+    return { headline: { sentence: [...coloredStatement, ', before any fault starts'] }, isOneClause: false }
+  }
+  const untestedVariants = variants.filter(({ index }) => !isTested(run, index))
+  if (isAllClear && untestedVariants.length > 0) {
+    const warning = describeUntested(run, untestedVariants, variants.length)
+    // A run with a `question` has a picture. Above that, the headline always starts with the measure that is drawn.
+    const start = run.question ? [...colorAmounts(run, statement, indexes), '. '] : []
+    return { headline: { sentence: [...start, ...warning] }, isOneClause: true }
   }
 
-  const headline = { sentence: [...sentence, describeScope(run, indexes, id)].filter((part) => part !== '') }
-  if (!harm || harm.id === id) return { headline, isOneClause }
+  const scope = describeScope(run, indexes, measureId)
+  const headline = { sentence: [...coloredStatement, scope].filter((part) => part !== '') }
+  if (!harm || harm.id === measureId) return { headline, isOneClause }
   const addition = describeHarm(run, harm, variants, isOneClause)
-  return { headline: withAddition(headline, addition, { kind: 'measure', measure: harm.id }), isOneClause: false }
+  return { headline: appendLinkedWords(headline, addition, { kind: 'measure', measure: harm.id }), isOneClause: false }
 }
 
-function withAddition(
-  { sentence, linkedWords = [] }: Headline,
-  { joint, words }: Addition,
-  action: HeadlineLink['action'],
-): Headline {
-  const from = sentence.length + 1
-  return {
-    sentence: [...sentence, joint, ...words],
-    linkedWords: [...linkedWords, { from, to: from + words.length, action }],
-  }
+/** Returns the variants that have harm in another measure, or a problem that depends on the seed. */
+function findVariantsInTrouble(
+  run: Run,
+  variants: readonly number[],
+  harm: HeadlineHarm | undefined,
+  isOneClause: boolean,
+): readonly number[] {
+  const harmedVariants = harm?.variants ?? []
+  const unluckyVariants = variants.filter((variant) => run.analysis?.answers[variant]?.sometimes)
+  const variantsInTrouble = [...harmedVariants, ...unluckyVariants]
+  // One clause stands for both variants, so trouble in either one counts for both.
+  return isOneClause && variantsInTrouble.length > 0 ? variants : variantsInTrouble
 }
 
-/** Returns the sentence about a second measure, for the line below. `told` has the ids of the measures that have a note. */
-export function secondResultOf(run: Run, shown: Compared, told: readonly string[] = []): string | undefined {
-  const compared = withWorstVariant(run, shown)
-  if (describeNoResult(run, nameCompared(run.scenario, compared).variants)) return undefined
-  const second = secondStatementOf(run, compared)
-  if (!second || told.includes(second.id) || second.id === findHarm(run, compared)?.id) return undefined
-  return `${headlineText(second)}.`
-}
-
-export const headlineText = ({ sentence }: Headline | { readonly sentence: Sentence }): string => joinWords(sentence)
-
-/** Colors the highlights. Those of the `troubled` variants are never green. */
-function withTones(run: Run, sentence: Sentence, troubled: readonly number[]): Headline['sentence'] {
+/** Gives each amount its tone. Those of `variantsInTrouble` are never green, since that would read as an all-clear. */
+function colorAmounts(run: Run, sentence: Sentence, variantsInTrouble: readonly number[]): Headline['sentence'] {
   return sentence.map((part) => {
     if (typeof part === 'string') return part
     const tone = toneOf(run, part.id, part.variant)
-    const isFalseComfort = tone === 'good' && troubled.includes(part.variant)
-    return { text: part.text, tone: isFalseComfort ? 'plain' : tone }
+    const wouldMislead = tone === 'good' && variantsInTrouble.includes(part.variant)
+    return { text: part.text, tone: wouldMislead ? 'plain' : tone }
   })
 }
 
-/** Returns the length of the run, if the headline has a count that means nothing without it. */
-function describePeriod(run: Run, indexes: readonly number[], id: string): string | undefined {
+/** Returns the headline with more words at its end. A click on them performs the action. */
+function appendLinkedWords(headline: Headline, { joint, words }: Addition, action: HeadlineLink['action']): Headline {
+  const { sentence, linkedWords = [] } = headline
+  const start = [...sentence, joint]
+  const link = { from: start.length, to: start.length + words.length, action }
+  return { sentence: [...start, ...words], linkedWords: [...linkedWords, link] }
+}
+
+/** Returns the length of the run, such as `30 min`, if the headline has a count that means nothing without it. */
+function describeRunLength(run: Run, variants: readonly number[], measureId: string): string | undefined {
   function statesGrowingCount(variant: number): boolean {
-    const reading = run.readings[variant][id]
-    return reading !== undefined && growsWithRun(run, variant, id) && hasAmount(run.scenario, reading)
+    const reading = run.readings[variant][measureId]
+    return reading !== undefined && growsWithRun(run, variant, measureId) && hasAmount(run.scenario, reading)
   }
   // "Within 30 min, the group never stops rebalancing" would contradict itself.
-  if (indexes.some((variant) => neverEnds(run.readings[variant][id]))) return undefined
-  return indexes.some(statesGrowingCount) ? formatRunLength(run.until) : undefined
+  if (variants.some((variant) => neverEnds(run.readings[variant][measureId]))) return undefined
+  return variants.some(statesGrowingCount) ? formatRunLength(run.until) : undefined
 }
 
 /** Returns ` in 10 of 300 partitions`, if the variants agree on the part of a large system that has the result. */
-function describeScope({ readings }: Results, indexes: readonly number[], id: string): string {
-  const scopes = new Set(indexes.map((index) => readings[index][id]?.scope).filter(Boolean))
+function describeScope({ readings }: Results, variants: readonly number[], measureId: string): string {
+  const scopes = new Set(variants.map((variant) => readings[variant][measureId]?.scope).filter(Boolean))
   if (scopes.size !== 1) return ''
   const [scope] = scopes
-  return indexes.length > 1 ? `, in ${scope}` : ` in ${scope}`
+  return variants.length > 1 ? `, in ${scope}` : ` in ${scope}`
 }

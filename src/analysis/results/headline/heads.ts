@@ -1,4 +1,7 @@
-// The texts of a variant's head, for the page and its images.
+// Writes the head of a variant, which is the line above its lanes in the page and in exported images. A head has the
+// variant's name, its release, and a few figures. A figure is a measure in a few words: `record failed after 60 s`.
+//
+// During playback, the figures count up with the cursor (`25 s so far`), and a problem appears only once it has begun.
 
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
@@ -15,8 +18,12 @@ import { changePrefix } from './earlierFigure.ts'
 import { describeNoFailure, type OutcomeText, otherOutcomesOf } from './otherOutcomes.ts'
 import { asHeading, variantNamesOf } from './variantNames.ts'
 
-/** `earlier` stands before the amount of the result: `31 s → `. */
-export type HeadFigure = OutcomeText & { readonly isMain?: true; readonly earlier?: string }
+export type HeadFigure = OutcomeText & {
+  /** It is the measure that the variants are compared on. */
+  readonly isMain?: true
+  /** What stands before an amount that the user's edits have changed: `31 s → `. */
+  readonly earlier?: string
+}
 
 export type HeadContent = {
   readonly name: string
@@ -32,56 +39,81 @@ export type HeadOptions = {
   readonly hasResultLane?: boolean | undefined
   /** The cursor's time in ms, if the figures are those that the run has reached by then. */
   readonly at?: number | undefined
-  /** The run before the user's edits. */
+  /** The baseline run, which is the one before the user's edits. */
   readonly was?: Run | undefined
 }
 
-/** A lab without a cluster simulates only its client, so a variant with librdkafka has that library's release. */
-export function shownReleaseOf({ variants, world }: Scenario, variant: number): string {
-  const isOfLibrary = usesLibrdkafka(variants[variant], 'producer') && componentOf(world.workload) !== 'cluster'
-  return isOfLibrary ? LIBRDKAFKA_NAME : releaseName(variants[variant].kafka)
+/** Returns all texts of a variant's head. */
+export function headContentOf(run: Run, variant: number, options: HeadOptions): HeadContent {
+  const { name, release } = headTitleOf(run, variant)
+  const figures = headFiguresOf(run, variant, options)
+  const remark = options.at === undefined ? writeRemark(run, variant, options) : ''
+  return { name, release, figures, remark }
 }
 
+/** Returns the name of a variant, and as much of its release as the name does not already say. */
 export function headTitleOf(run: Run, variant: number): Omit<HeadContent, 'figures' | 'remark'> {
   const name = asHeading(variantNamesOf(run.scenario)[variant])
   const release = shownReleaseOf(run.scenario, variant)
-  const version = release === LIBRDKAFKA_NAME ? release.split(' ')[1] : run.scenario.variants[variant].kafka
+  const isLibrdkafka = release === LIBRDKAFKA_NAME
+  // Of `librdkafka 2.16` or `Kafka 3.9`, this is the number.
+  const version = isLibrdkafka ? release.split(' ')[1] : run.scenario.variants[variant].kafka
   if (name.includes(version) || name.includes(release)) return { name, release: '' }
-  return { name, release: release === LIBRDKAFKA_NAME && name === 'librdkafka' ? version : release }
+  if (isLibrdkafka && name === 'librdkafka') return { name, release: version }
+  return { name, release }
 }
 
-export function headContentOf(run: Run, variant: number, options: HeadOptions): HeadContent {
-  return {
-    ...headTitleOf(run, variant),
-    figures: headFiguresOf(run, variant, options),
-    remark: options.at === undefined ? remarkOf(run, variant, options) : '',
+/** Returns the name of a variant's release. A lab without a cluster simulates only its client, which can be librdkafka. */
+export function shownReleaseOf({ variants, world }: Scenario, variant: number): string {
+  const isOnlyLibrdkafka = usesLibrdkafka(variants[variant], 'producer') && componentOf(world.workload) !== 'cluster'
+  return isOnlyLibrdkafka ? LIBRDKAFKA_NAME : releaseName(variants[variant].kafka)
+}
+
+/** Returns the figure of the main measure, and then those of the variant's other problems. */
+export function headFiguresOf(run: Run, variant: number, options: HeadOptions): HeadFigure[] {
+  const { hasResultLane, at, was: baselineRun } = options
+  const otherProblems = otherOutcomesOf(run, variant)
+  if (hasResultLane) return otherProblems
+
+  const mainFigure: HeadFigure = { ...writeHeadFigure(run, variant, measureOf(run), at), isMain: true }
+  if (at === undefined) {
+    const earlier = changePrefix(baselineRun, run, variant, mainFigure.id)
+    return [{ ...mainFigure, earlier }, ...otherProblems]
   }
+  const begunProblems = otherProblems.filter(({ id }) => {
+    const startAt = extentOf(run, variant, id)?.from ?? run.until
+    return startAt <= at
+  })
+  return [mainFigure, ...begunProblems.map(({ id }) => writeHeadFigure(run, variant, id, at))]
 }
 
-export function headFiguresOf(run: Run, variant: number, { hasResultLane, at, was }: HeadOptions): HeadFigure[] {
-  const others = otherOutcomesOf(run, variant)
-  if (hasResultLane) return others
-  const figureOf = (id: string): HeadFigure => {
-    const { value, tone } = (at === undefined ? undefined : cellAt(run, variant, id, at)) ?? cellOf(run, variant, id)
-    const { column } = labOf(run.scenario).measures[id]
-    // "future fails after 60 s" has its own subject, so it cannot continue the name of the measure.
-    const hasEnded = at === undefined || at >= (extentOf(run, variant, id)?.to ?? 0)
-    const separator = hasEnded && run.readings[variant][id]?.isInFuture ? ': ' : ' '
-    return { id, words: [column + separator, value, ''], isFailure: tone === 'bad' }
-  }
-  const main = { ...figureOf(measureOf(run)), isMain: true } as const
-  if (at === undefined) return [{ ...main, earlier: changePrefix(was, run, variant, main.id) }, ...others]
-  const begun = others.filter(({ id }) => (extentOf(run, variant, id)?.from ?? run.until) <= at)
-  return [main, ...begun.map(({ id }) => figureOf(id))]
+/** Returns the name of a measure and its value at an instant, or else its final value. */
+function writeHeadFigure(run: Run, variant: number, measureId: string, at: number | undefined): HeadFigure {
+  const cellAtCursor = at === undefined ? undefined : cellAt(run, variant, measureId, at)
+  const { value, tone } = cellAtCursor ?? cellOf(run, variant, measureId)
+  const measureName = labOf(run.scenario).measures[measureId].column
+  const hasEnded = at === undefined || at >= (extentOf(run, variant, measureId)?.to ?? 0)
+  // "future fails after 60 s" has its own subject, so it cannot continue the name of the measure.
+  const hasOwnSubject = hasEnded && run.readings[variant][measureId]?.isInFuture
+  const separator = hasOwnSubject ? ': ' : ' '
+  return { id: measureId, words: [measureName + separator, value, ''], isFailure: tone === 'bad' }
 }
 
-function remarkOf(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
-  const main = measureOf(run)
-  const { column } = labOf(run.scenario).measures[main]
-  // A scope that the variants share is in the headline.
-  const scopes = run.readings.map((readings) => readings[main]?.scope)
-  if (scopes[variant] && new Set(scopes.filter(Boolean)).size > 1) return `${column}: ${scopes[variant]}`
+/** Returns the words at the end of a head (see `HeadContent.remark`). They can be empty. */
+function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
+  const mainId = measureOf(run)
+  const measureName = labOf(run.scenario).measures[mainId].column
+
+  // A scope is a part of a large system: `10 of 300 partitions`. If the variants share it, the headline has it.
+  const scopes = run.readings.map((readings) => readings[mainId]?.scope)
+  const doScopesDiffer = new Set(scopes.filter(Boolean)).size > 1
+  if (scopes[variant] && doScopesDiffer) return `${measureName}: ${scopes[variant]}`
   if (hasResultLane) return describeNoFailure(run, variant)
-  const [first] = isStepBased(run.scenario) ? tableOf(run).rows[variant].decidedBy : []
-  return first ? `${(first.problem !== column && first.problem) || 'Decided by'}: ${toPlainText(first.cause)}` : ''
+
+  if (!isStepBased(run.scenario)) return ''
+  const [firstCause] = tableOf(run).rows[variant].decidedBy
+  if (!firstCause) return ''
+  const isAboutOtherProblem = firstCause.problem && firstCause.problem !== measureName
+  const label = isAboutOtherProblem ? firstCause.problem : 'Decided by'
+  return `${label}: ${toPlainText(firstCause.cause)}`
 }

@@ -1,8 +1,10 @@
-// What the head of a variant says beside its result: the other problems that occur, or that there are none.
+// Writes what the line above a variant's lanes says beside its main result. The picture draws only one measure, so a
+// user would miss the others. This lists the other problems, such as `record failed after 60 s`, or says that there
+// are none: `No record fails or is lost`.
 
 import { joinWords, type ResultWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { amountOf, figureOf, figureWordsOf, isProblem, measureOf, measuresBySeverity } from '../measures.ts'
+import { amountOf, figureOf, isProblem, measureOf, measuresBySeverity, writeFigureWords } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
 import { isOpenCount, isTested } from '../notes/untested.ts'
@@ -17,64 +19,91 @@ export type OutcomeText = {
   readonly isFailure: boolean
 }
 
-/** The problems of a variant other than the headline's measure, the most serious first. A part of another wait is left out. */
+/** Returns the problems of a variant other than its main measure, the most serious first. A part of another wait is left out. */
 export function otherOutcomesOf(run: Run, variant: number): OutcomeText[] {
   if (isStopped(run, variant)) return []
   const { measures } = labOf(run.scenario)
-  const readings = run.readings[variant]
-  const main = measureOf(run)
-  // A count that is harmless here is still named if another variant names it, or it would seem to be 0.
-  const isCounted = (id: string): boolean =>
-    measures[id].unit === 'count' &&
-    Boolean(readings[id]?.value) &&
-    run.readings.some((each) => isProblem(measures[id], each[id]))
-  const problems = measuresBySeverity(run, [variant]).filter(
-    (id) => isProblem(measures[id], readings[id]) || isCounted(id),
-  )
-  return problems
-    .filter((id) => id !== main && !problems.includes(measures[id].partOf ?? ''))
-    .map((id) => ({
-      id,
-      words: wordsOf(run, variant, id),
-      isFailure: Boolean(measures[id].isLoss || readings[id]?.fails || readings[id]?.isEndless),
-    }))
+  const mainId = measureOf(run)
+  const problemIds = measuresBySeverity(run, [variant]).filter((id) => isWorthNaming(run, variant, id))
+
+  const outcomes: OutcomeText[] = []
+  for (const id of problemIds) {
+    const { partOf, isLoss } = measures[id]
+    const isPartOfOtherProblem = partOf !== undefined && problemIds.includes(partOf)
+    if (id === mainId || isPartOfOtherProblem) continue
+    const reading = run.readings[variant][id]
+    const isFailure = Boolean(isLoss || reading?.fails || reading?.isEndless)
+    outcomes.push({ id, words: writeOutcome(run, variant, id), isFailure })
+  }
+  return outcomes
 }
 
-function wordsOf(run: Run, variant: number, id: string): OutcomeText['words'] {
-  const { unit, column } = labOf(run.scenario).measures[id]
-  const reading = run.readings[variant][id]
+/** Returns a few words for a variant without other problems. They are empty if something fails, or the run proves nothing. */
+export function describeNoFailure(run: Run, variant: number): string {
+  const measureIds = measuresBySeverity(run, [variant])
+  if (measureIds.some((id) => showsFailure(run, variant, id))) return ''
+  if (otherOutcomesOf(run, variant).length > 0) return ''
+  const provesNothing = isStopped(run, variant) || !isTested(run, variant) || rejectedClientOf(run.scenario, variant)
+  if (provesNothing) return ''
+
+  const { measures } = labOf(run.scenario)
+  if (measureIds.some((id) => measures[id].isLoss)) return 'No record fails or is lost'
+  // A time with `harm` is that of a call which could have failed. Its figure shows that it has not.
+  const mainId = measureOf(run)
+  const callId = measureIds.find((id) => id !== mainId && measures[id].unit === 'ms' && measures[id].harm)
+  if (callId) return figureOf(run, callId, variant)
+  return isProblem(measures[mainId], run.readings[variant][mainId]) ? '' : 'Nothing fails'
+}
+
+/** Returns whether a measure is a problem in this variant, or a count above 0 that is a problem in another one. */
+function isWorthNaming(run: Run, variant: number, measureId: string): boolean {
+  const measure = labOf(run.scenario).measures[measureId]
+  const reading = run.readings[variant][measureId]
+  if (isProblem(measure, reading)) return true
+  if (measure.unit !== 'count' || !reading?.value) return false
+  // The count is harmless here. But if only another variant named it, it would seem to be 0.
+  return run.readings.some((readings) => isProblem(measure, readings[measureId]))
+}
+
+/** Returns whether a reading is a failure, a loss of records, or a main result that the run does not see the end of. */
+function showsFailure(run: Run, variant: number, measureId: string): boolean {
+  const reading = run.readings[variant][measureId]
+  if (!reading) return false
+  if (reading.severity === 'failure' || reading.fails) return true
+  if (reading.atLeast && measureId === measureOf(run)) return true
+  return Boolean(labOf(run.scenario).measures[measureId].isLoss) && reading.value > 0
+}
+
+/** Returns the words before a measure's amount, the amount, and the words after it. */
+function writeOutcome(run: Run, variant: number, measureId: string): OutcomeText['words'] {
+  const { unit, column: measureName } = labOf(run.scenario).measures[measureId]
+  const reading = run.readings[variant][measureId]
   if (!reading) return ['', '', '']
-  if (unit === 'ms' && neverEnds(reading))
-    return divideAtHighlight(writeClause(run.scenario, reading, amountOf(run, id, variant)))
-  const figure = figureWordsOf(run, id, variant)
+  if (unit === 'ms' && neverEnds(reading)) {
+    return divideAtHighlight(writeClause(run.scenario, reading, amountOf(run, measureId, variant)))
+  }
+
+  const figure = writeFigureWords(run, measureId, variant)
   const [before, amount, after] = divideAtHighlight(figure)
-  if (amount === '') return reading.severity === 'failure' || unit === 'count' ? ['', before, ''] : [before, '', '']
-  if (unit === 'ms') return [figure.length === 1 ? `${column} ` : before, amount, after]
-  if (growsWithRun(run, variant, id)) return [before, amount, `${after} in ${formatRunLength(run.until)}`]
-  return [before, amount, reading.isEndless || isOpenCount(run, variant, id) ? `${after} so far` : after]
+  if (amount === '') {
+    // The words of a failure or a count then stand out as a whole.
+    const standsOut = reading.severity === 'failure' || unit === 'count'
+    return standsOut ? ['', before, ''] : [before, '', '']
+  }
+  if (unit === 'ms') {
+    const isOnlyAmount = figure.length === 1
+    return [isOnlyAmount ? `${measureName} ` : before, amount, after]
+  }
+  if (growsWithRun(run, variant, measureId)) return [before, amount, `${after} in ${formatRunLength(run.until)}`]
+  const canStillGrow = reading.isEndless || isOpenCount(run, variant, measureId)
+  return [before, amount, canStillGrow ? `${after} so far` : after]
 }
 
 /** Returns the words before the highlight, the highlight, and the rest. Without a highlight, the first has them all. */
 function divideAtHighlight(words: ResultWords): OutcomeText['words'] {
-  const at = words.findIndex((piece) => typeof piece !== 'string')
-  if (at < 0) return [joinWords(words), '', '']
-  return [joinWords(words.slice(0, at)), joinWords([words[at]]), joinWords(words.slice(at + 1))]
-}
-
-/** A few words for a variant without other outcomes. Empty if its run does not prove them, or if its result is a failure. */
-export function describeNoFailure(run: Run, variant: number): string {
-  const { measures } = labOf(run.scenario)
-  const readings = run.readings[variant]
-  const main = measureOf(run)
-  const ids = measuresBySeverity(run, [variant])
-  const hasFailure = ids.some((id) => {
-    const { severity, fails, atLeast, value = 0 } = readings[id] ?? {}
-    return severity === 'failure' || fails || (id === main && atLeast) || (measures[id].isLoss && value > 0)
-  })
-  if (hasFailure || otherOutcomesOf(run, variant).length > 0) return ''
-  if (isStopped(run, variant) || !isTested(run, variant) || rejectedClientOf(run.scenario, variant)) return ''
-  if (ids.some((id) => measures[id].isLoss)) return 'No record fails or is lost'
-  const call = ids.find((id) => id !== main && measures[id].unit === 'ms' && measures[id].harm)
-  if (call) return figureOf(run, call, variant)
-  return isProblem(measures[main], readings[main]) ? '' : 'Nothing fails'
+  const highlightIndex = words.findIndex((piece) => typeof piece !== 'string')
+  if (highlightIndex < 0) return [joinWords(words), '', '']
+  const before = words.slice(0, highlightIndex)
+  const after = words.slice(highlightIndex + 1)
+  return [joinWords(before), joinWords([words[highlightIndex]]), joinWords(after)]
 }

@@ -1,32 +1,42 @@
-// Chooses the measures that a headline and the line below it state, and finds out whether two variants differ in them.
+// Chooses the topics of a headline, which are the measures that it and the line below it state. A run has many measures,
+// and the reader needs the main one, and one that tells the two variants apart.
+//
+// For example, writes stop for 31 s in both variants, but records fail in only one. The outage is then the `main` topic,
+// and one clause states it for both. The failed records are the `contrasted` topic.
+//
+// The rank of a reading is the position of its severity in: none, ordinary, problem, failure.
 
-import { severities } from '../../../base/core/measure.ts'
+import { type Reading, severities } from '../../../base/core/measure.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { compareReadings, thresholds } from '../compare.ts'
 import {
   amountOf,
+  DIFFERENT_IN_KIND,
   differenceOf,
   endAlike,
   isChosenMeasure,
   measureOf,
   measuresBySeverity,
+  NOT_DIFFERENT,
   type Results,
   rankOf,
 } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import { hasAmount, neverEnds, wordingIdOf } from './readingWords.ts'
 
-const [NONE, ORDINARY, PROBLEM] = severities.keys()
+const NONE_RANK = severities.indexOf('none')
+const ORDINARY_RANK = severities.indexOf('ordinary')
+const PROBLEM_RANK = severities.indexOf('problem')
 
-/** What `differenceOf` returns if, for example, only one of two variants has a problem. */
-const IN_KIND = 2
+/** If both variants have a problem, it is a drawback of the one in which it is a failure this many times as large. */
+const DRAWBACK_FACTOR = 2
 
 /** The ids of the measures that a headline states. */
 export type Topics = {
   readonly main: string
-  /** The others, the most serious first. */
+  /** The other measures that both variants have, the most serious first. */
   readonly others: readonly string[]
-  /** The one in which it contrasts two variants. */
+  /** The measure in which the headline contrasts two variants. It can be `main`. */
   readonly contrasted: string | undefined
   /** Whether the variants have the same amount of `main`. */
   readonly isSame: boolean
@@ -34,123 +44,167 @@ export type Topics = {
   readonly isAlike: boolean
 }
 
-/** Two variants of a run. A single variant is compared with itself. */
+/** The indexes of two variants of a run. A single variant is compared with itself. */
 type Pair = { readonly results: Results; readonly a: number; readonly b: number }
 
 /** Returns the topics of one or two variants, or undefined if they have no measure in common. */
-export function topicsOf(results: Results, indexes: readonly number[]): Topics | undefined {
-  const [a, b = a] = indexes
+export function topicsOf(results: Results, variants: readonly number[]): Topics | undefined {
+  const [a, b = a] = variants
   const pair = { results, a, b }
-  const [ofA, ofB] = [results.readings[a], results.readings[b]]
-  const common = measuresBySeverity(results, indexes).filter((id) => ofA[id] && ofB[id])
-  if (common.length === 0) return undefined
+  const commonIds = measuresBySeverity(results, variants).filter(
+    (id) => results.readings[a][id] && results.readings[b][id],
+  )
+  if (commonIds.length === 0) return undefined
 
-  const main = chooseMain(pair, common)
-  // What does not end matters more than any detail. Records that fail or are lost in only one variant are no detail.
-  const isOpenInBoth = ofA[main]?.atLeast && ofB[main]?.atLeast
-  const { measures } = labOf(results.scenario)
-  const isLossOfOne = (id: string): boolean =>
-    Boolean(measures[id].isLoss) && differenceOf(ofA[id], ofB[id]) === IN_KIND
-  const others = common.filter((id) => id !== main && (!isOpenInBoth || isLossOfOne(id)))
+  const main = chooseMain(pair, commonIds)
+  const others = chooseOthers(pair, commonIds, main)
   const isSame = haveSameAmount(pair, main)
-  const different = others.filter((id) => differ(pair, id) && isWorthStating(pair, id, main))
-  const differentInKind = different.find((id) => differenceOf(ofA[id], ofB[id]) === IN_KIND)
-  if (!differ(pair, main))
-    return { main, others, contrasted: differentInKind ?? different.at(0), isSame, isAlike: true }
-
-  // Equally long waits can have different words, such as their number of partitions. A problem that only one variant has says more.
-  const contrasted = areEquallyLong(pair, main) ? (differentInKind ?? main) : main
-  return { main, others, contrasted, isSame, isAlike: false }
+  const isAlike = !readDifferently(pair, main)
+  const contrasted = chooseContrasted(pair, main, others, isAlike)
+  return { main, others, contrasted, isSame, isAlike }
 }
 
-/** Returns the ids of the measures whose figures the headline has. The first is that of the question, or else the one that differs. */
+/**
+ * Returns the ids of the measures whose amounts the headline has. The first is the one that the picture is about (the
+ * run's `question`), or else the one that differs.
+ */
 export function statedMeasures(results: Results, compared: Compared): string[] {
-  const indexes = compared.filter((each) => each !== undefined)
-  const topics = topicsOf(results, indexes)
+  const variants = compared.filter((variant) => variant !== undefined)
+  const topics = topicsOf(results, variants)
   if (!topics) return [measureOf(results)]
   const { main, contrasted } = topics
   if (contrasted === undefined) return [main]
   if (contrasted !== main) return results.question ? [main, contrasted] : [contrasted, main]
-  const drawback = findDrawback(results, topics, indexes)
+  const drawback = findDrawback(results, topics, variants)
   return drawback ? [main, drawback.id] : [main]
 }
 
-/** Returns the most serious other problem of the variant that avoids the main one, if only it has that, or has much more of it. */
+/**
+ * Returns the price that a variant pays for avoiding the main problem. That is its most serious other problem which the
+ * other variant lacks, or has much less of.
+ */
 export function findDrawback(
   { readings }: Results,
   { main, others }: Topics,
-  indexes: readonly number[],
+  variants: readonly number[],
 ): { id: string; variant: number } | undefined {
-  const [spared, hit] = indexes.toSorted((x, y) => rankOf(readings[x][main]) - rankOf(readings[y][main]))
-  const [ofSpared, ofHit] = [readings[spared], readings[hit]]
-  if (ofSpared[main]?.severity !== 'none') return undefined
+  const [betterVariant, worseVariant] = variants.toSorted(
+    (a, b) => rankOf(readings[a][main]) - rankOf(readings[b][main]),
+  )
+  const avoidsMainProblem = readings[betterVariant][main]?.severity === 'none'
+  if (!avoidsMainProblem) return undefined
 
-  function isDrawback(id: string): boolean {
-    if (rankOf(ofSpared[id]) < PROBLEM) return false
-    if (ofHit[id]?.severity === 'none') return true
-    return rankOf(ofSpared[id]) > PROBLEM && (ofSpared[id]?.value ?? 0) >= 2 * (ofHit[id]?.value ?? 0)
+  function isDrawback(measureId: string): boolean {
+    const reading = readings[betterVariant][measureId]
+    if (!reading || rankOf(reading) < PROBLEM_RANK) return false
+    const otherReading = readings[worseVariant][measureId]
+    if (otherReading?.severity === 'none') return true
+    return reading.severity === 'failure' && reading.value >= DRAWBACK_FACTOR * (otherReading?.value ?? 0)
   }
   const id = others.find(isDrawback)
-  return id === undefined ? undefined : { id, variant: spared }
+  return id === undefined ? undefined : { id, variant: betterVariant }
 }
 
-/** `common` has the ids of the measures that both variants have, the most serious first. */
-function chooseMain(pair: Pair, common: readonly string[]): string {
-  const { results, a, b } = pair
-  const { scenario, readings, question } = results
-  const chosen = measureOf(results)
+/** Returns the id of the main topic. `commonIds` has the measures that both variants have, the most serious first. */
+function chooseMain(pair: Pair, commonIds: readonly string[]): string {
+  const { results } = pair
+  const { scenario, question } = results
+  const idForAllVariants = measureOf(results)
   // What occurs only in a third variant says nothing about these two.
-  const matters = isChosenMeasure(results, chosen) || worstRankOf(pair, chosen) > NONE
-  const id = common.includes(chosen) && matters ? chosen : common[0]
-  if (id === (scenario.measure ?? question?.measure)) return id
+  const mattersToPair = isChosenMeasure(results, idForAllVariants) || findWorstRank(pair, idForAllVariants) > NONE_RANK
+  const id = commonIds.includes(idForAllVariants) && mattersToPair ? idForAllVariants : commonIds[0]
+  const isAskedFor = id === (scenario.measure ?? question?.measure)
+  if (isAskedFor) return id
 
   // If only one variant keeps a record, the other seems to lose it. So the headline first says whether there is a loss.
   const { unit, better } = labOf(scenario).measures[id]
   const countsSuccesses = unit === 'count' && better === 'more'
-  const onlyOneHasAny = !readings[a][id]?.value !== !readings[b][id]?.value
-  return countsSuccesses && onlyOneHasAny && common.includes('lost') ? 'lost' : id
+  const [readingA, readingB] = getReadings(pair, id)
+  const doesOnlyOneSucceed = Boolean(readingA?.value) !== Boolean(readingB?.value)
+  return countsSuccesses && doesOnlyOneSucceed && commonIds.includes('lost') ? 'lost' : id
 }
 
-const worstRankOf = ({ results: { readings }, a, b }: Pair, id: string): number =>
-  Math.max(rankOf(readings[a][id]), rankOf(readings[b][id]))
+/** Returns the ids of the measures that can be stated next to the main one. */
+function chooseOthers(pair: Pair, commonIds: readonly string[], mainId: string): string[] {
+  const otherIds = commonIds.filter((id) => id !== mainId)
+  const isUnfinishedInBoth = getReadings(pair, mainId).every((reading) => reading?.atLeast)
+  if (!isUnfinishedInBoth) return otherIds
+  // What does not end matters more than any detail. Records that fail or are lost in only one variant are no detail.
+  const { measures } = labOf(pair.results.scenario)
+  return otherIds.filter((id) => measures[id].isLoss && differInKind(pair, id))
+}
 
-/** Whether a difference in the measure `id` is worth a sentence next to the one about `main`. */
-function isWorthStating(pair: Pair, id: string, main: string): boolean {
-  const { results, a, b } = pair
-  const rank = worstRankOf(pair, id)
-  if (rank >= PROBLEM) return true
-  const hasColumn = Boolean(labOf(results.scenario).measures[id].place)
+/** Returns the id of the measure that best tells the variants apart, or undefined if none does. */
+function chooseContrasted(
+  pair: Pair,
+  mainId: string,
+  otherIds: readonly string[],
+  isMainAlike: boolean,
+): string | undefined {
+  const differingIds = otherIds.filter((id) => readDifferently(pair, id) && isWorthStating(pair, id, mainId))
+  const idDifferingInKind = differingIds.find((id) => differInKind(pair, id))
+  if (isMainAlike) return idDifferingInKind ?? differingIds.at(0)
+  // Equally long waits can have different words, such as their number of partitions. A problem that only one variant has says more.
+  if (areEquallyLong(pair, mainId)) return idDifferingInKind ?? mainId
+  return mainId
+}
+
+/** Returns whether a difference in another measure is worth a sentence next to the one about the main measure. */
+function isWorthStating(pair: Pair, measureId: string, mainId: string): boolean {
+  const rank = findWorstRank(pair, measureId)
+  if (rank >= PROBLEM_RANK) return true
+  const isAlwaysInTable = Boolean(labOf(pair.results.scenario).measures[measureId].place)
+  const isMainProblem = findWorstRank(pair, mainId) >= PROBLEM_RANK
   // A problem needs no ordinary figure next to it, unless nothing else tells the variants apart.
-  if (hasColumn && rank >= ORDINARY && worstRankOf(pair, main) < PROBLEM) return true
-  if (!haveSameAmount(pair, main)) return false
-  return hasColumn || differenceOf(results.readings[a][id], results.readings[b][id]) === IN_KIND
+  if (isAlwaysInTable && rank >= ORDINARY_RANK && !isMainProblem) return true
+  if (!haveSameAmount(pair, mainId)) return false
+  return isAlwaysInTable || differInKind(pair, measureId)
 }
 
-/** Whether a sentence would state the same amount for both variants. */
-function haveSameAmount({ results, a, b }: Pair, id: string): boolean {
-  const [ofA, ofB] = [results.readings[a][id], results.readings[b][id]]
-  if (ofA?.noun !== undefined && ofA.value === ofB?.value) return true
-  if (neverEnds(ofA) || neverEnds(ofB)) return neverEnds(ofA) && neverEnds(ofB)
-  return amountOf(results, id, a) === amountOf(results, id, b)
-}
-
-function differ(pair: Pair, id: string): boolean {
-  const { results, a, b } = pair
-  const [ofA, ofB] = [results.readings[a][id], results.readings[b][id]]
-  if (!ofA || !ofB) return false
-  if (neverEnds(ofA) !== neverEnds(ofB)) return true
-  if (differenceOf(ofA, ofB) === 0) return false
+/** Returns whether the sentences about a measure differ between the variants in a way that matters. */
+function readDifferently(pair: Pair, measureId: string): boolean {
+  const [readingA, readingB] = getReadings(pair, measureId)
+  if (!readingA || !readingB) return false
+  if (neverEnds(readingA) !== neverEnds(readingB)) return true
+  if (differenceOf(readingA, readingB) === NOT_DIFFERENT) return false
   // Writes that do not stop can still wait for different times, but no sentence states those.
-  const isAbsentInBoth = worstRankOf(pair, id) === NONE && wordingIdOf(ofA) === wordingIdOf(ofB)
-  if (isAbsentInBoth && !hasAmount(results.scenario, ofA)) return false
-  const haveSameEnd = endAlike(ofA, ofB) && !ofA.atLeast === !ofB.atLeast
-  return !haveSameEnd || !haveSameAmount(pair, id)
+  const isAbsentInBoth = findWorstRank(pair, measureId) === NONE_RANK && wordingIdOf(readingA) === wordingIdOf(readingB)
+  if (isAbsentInBoth && !hasAmount(pair.results.scenario, readingA)) return false
+  const haveSameEnd = endAlike(readingA, readingB) && Boolean(readingA.atLeast) === Boolean(readingB.atLeast)
+  return !haveSameEnd || !haveSameAmount(pair, measureId)
 }
 
-/** Whether the measure is a wait that ends after about the same time in both variants. */
-function areEquallyLong({ results, a, b }: Pair, id: string): boolean {
-  const [ofA, ofB] = [results.readings[a][id], results.readings[b][id]]
-  if (!ofA || !ofB || ofA.noun || ofA.atLeast) return false
-  if (differenceOf(ofA, ofB) === IN_KIND) return false
-  return compareReadings(labOf(results.scenario).measures[id], ofA, ofB, thresholds.shown) === 'same'
+/** Returns whether a sentence would state the same amount for both variants. */
+function haveSameAmount(pair: Pair, measureId: string): boolean {
+  const [readingA, readingB] = getReadings(pair, measureId)
+  // Only a count has a noun, such as "election".
+  const isSameCount = readingA?.noun !== undefined && readingA.value === readingB?.value
+  if (isSameCount) return true
+  if (neverEnds(readingA) || neverEnds(readingB)) return neverEnds(readingA) && neverEnds(readingB)
+  return amountOf(pair.results, measureId, pair.a) === amountOf(pair.results, measureId, pair.b)
+}
+
+/** Returns whether the measure is a wait that ends after about the same time in both variants. */
+function areEquallyLong(pair: Pair, measureId: string): boolean {
+  const [readingA, readingB] = getReadings(pair, measureId)
+  if (!readingA || !readingB) return false
+  const isFinishedWait = !readingA.noun && !readingA.atLeast
+  if (!isFinishedWait || differInKind(pair, measureId)) return false
+  const measure = labOf(pair.results.scenario).measures[measureId]
+  return compareReadings(measure, readingA, readingB, thresholds.shown) === 'same'
+}
+
+/** Returns whether the variants differ in more than the amount. For example, only one of them has the problem. */
+function differInKind(pair: Pair, measureId: string): boolean {
+  const [readingA, readingB] = getReadings(pair, measureId)
+  return differenceOf(readingA, readingB) === DIFFERENT_IN_KIND
+}
+
+function findWorstRank(pair: Pair, measureId: string): number {
+  const [readingA, readingB] = getReadings(pair, measureId)
+  return Math.max(rankOf(readingA), rankOf(readingB))
+}
+
+function getReadings({ results, a, b }: Pair, measureId: string): [Reading | undefined, Reading | undefined] {
+  return [results.readings[a][measureId], results.readings[b][measureId]]
 }

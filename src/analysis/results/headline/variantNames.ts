@@ -1,8 +1,13 @@
-// The names under which variants are shown. A scenario keeps the names that it stores.
+// Chooses the names under which variants are shown. The names that a scenario stores do not always tell its variants
+// apart. If a user copies "Kafka 3.9" and sets acks=1 in one copy and acks=all in the other, both still have that name.
+//
+// So a name that somebody has chosen is kept. A default name, which is empty or only that of the release, gets the
+// differences from the variant's peers: the two above are shown as `acks=1` and `acks=all`. So does a name that two
+// variants share. Peers are the variants whose names do not tell them apart. Those that differ in nothing get their numbers.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { formatMillis, formatPreciseDuration } from '../../../base/core/text/duration.ts'
-import { capitalize, formatCount, formatList, withArticle } from '../../../base/core/text/grammar.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
@@ -10,9 +15,6 @@ import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
 import { UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
-import { faultKindOf, faultSubject } from '../../../base/scenario/faultFields.ts'
-import type { Fault } from '../../../base/scenario/faults.ts'
-import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { formatInputValue, type Input } from '../../../base/scenario/inputs/input.ts'
 import { changedInputsOf } from '../../../base/scenario/inputs/inputs.ts'
@@ -20,175 +22,224 @@ import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { changedSwitches, switchValue } from '../../../base/scenario/switches.ts'
 import { shortSwitchText } from '../../../base/scenario/switchLabels.ts'
-import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
+import { nameDifferingFaults } from './faultNames.ts'
 
 /** A name lists at most this many differences. */
 const MAX_PARTS = 2
-/** A longer list of names is replaced by a count. */
+/** A list of names with more characters is replaced by a count. */
 const MAX_LIST_LENGTH = 40
 
-export const NO_FAULT = 'no fault'
+/** Matches the first letter of `Fetch timeout`, but not that of `DNS cache`. */
+const CAPITAL_OF_ORDINARY_WORD = /^[A-Z](?=[a-z]+\b)/
+/** Matches a name that starts with a key or a node, such as `retries=0`, `acks 1` or `n2 pauses`, or with `librdkafka`. */
+const CASE_SENSITIVE_START = /^(\S*[.=_]|acks|librdkafka|n\d)/
 
-/** `afterWith` is the form in which it follows "with" in a sentence. Undefined if it is not known to fit there. */
+/** One of the phrases between the commas of a name. */
 export type NamePart = {
   readonly text: string
+  /** The form in which it follows "with" in a sentence. Undefined if it is not known to fit there. */
   readonly afterWith: string | undefined
   /** The setting or value that it states. */
   readonly topic?: string
 }
 
-/** A shown name: the stored one unless it says nothing, what sets the variant apart, and a number if that is needed. */
-type ComposedName = { readonly own: string | undefined; readonly added: readonly NamePart[]; readonly suffix: string }
+type UnnumberedName = {
+  /** The name from the scenario, unless it says nothing. */
+  readonly stored: string | undefined
+  /** What sets the variant apart from its peers. */
+  readonly added: readonly NamePart[]
+}
 
-const fitting = (text: string): NamePart => ({ text, afterWith: text })
-const free = (text: string): NamePart => ({ text, afterWith: undefined })
+/** `suffix` is the variant's number, such as ` (2)`, if another one has the same name. Otherwise it is empty. */
+type ComposedName = UnnumberedName & { readonly suffix: string }
 
-/**
- * A name of a variant's own is kept. If it has only that of its release, or the same one as another variant, the name
- * states what differs. Variants that differ in nothing get their numbers.
- */
-export const composedNamesOf = memoize(nameVariants)
-
+/** Returns the name of each variant. */
 export const variantNamesOf = memoize((scenario: Scenario): string[] =>
-  composedNamesOf(scenario).map((name) => textOf(name) + name.suffix),
+  composedNamesOf(scenario).map((name) => joinName(name) + name.suffix),
 )
-
-const textOf = ({ own, added }: Omit<ComposedName, 'suffix'>): string =>
-  [own ?? [], added.map(({ text }) => text)].flat().join(', ')
 
 export const variantName = (scenario: Scenario, index: number): string => variantNamesOf(scenario)[index] ?? ''
 
-/** `Kafka 2.6 and Kafka 2.7`, `2 of 4 variants`. */
-export function formatVariantNames(names: readonly string[], all: number): string {
+/** Returns the pieces of each variant's name. */
+export const composedNamesOf = memoize((scenario: Scenario): ComposedName[] => {
+  const names = scenario.variants.map((_, index) => composeName(scenario, index))
+  return names.map((name, index) => {
+    const isAmbiguous = names.some((other) => other !== name && joinName(other) === joinName(name))
+    return { ...name, suffix: isAmbiguous ? ` (${index + 1})` : '' }
+  })
+})
+
+/** Returns a list of names, such as `Kafka 2.6 and Kafka 2.7`. If that is too long, it returns `2 of 4 variants`. */
+export function formatVariantNames(names: readonly string[], variantCount: number): string {
   const list = formatList(names)
-  return names.length > 1 && list.length > MAX_LIST_LENGTH ? `${names.length} of ${all} variants` : list
+  const isTooLong = names.length > 1 && list.length > MAX_LIST_LENGTH
+  return isTooLong ? `${names.length} of ${variantCount} variants` : list
 }
 
-export const formatVariants = (scenario: Scenario, variants: readonly number[]): string =>
-  formatVariantNames(
-    variants.map((index) => variantName(scenario, index)),
-    scenario.variants.length,
-  )
-
-function nameVariants(scenario: Scenario): ComposedName[] {
-  const { variants } = scenario
-  const isDefault = ({ name, kafka }: Variant): boolean => name === releaseName(kafka) || name.trim() === ''
-  const sharesName = (variant: Variant): boolean => variants.filter(({ name }) => name === variant.name).length > 1
-  const hasOneRelease = variants.every(({ kafka }) => kafka === variants[0].kafka)
-  const declared =
-    variants.length > 1 && variants.some(isDefault) ? sourcePresetOf(scenario)?.scenario.variants : undefined
-  const names = variants.map((variant, index) => {
-    // Next to variants with names of their own, the plain release stands for the defaults.
-    const isAlike = (other: Variant): boolean => (isDefault(variant) ? isDefault(other) : other.name === variant.name)
-    // An example's variant that has lost its name is not the default, and all variants have its release.
-    const hasLostName =
-      hasOneRelease && isDefault(variant) && declared?.length === variants.length && !isDefault(declared[index])
-    const peers = variants.flatMap((other, each) => (hasLostName || isAlike(other) ? each : []))
-    const parts = peers.length > 1 ? differencesOf(scenario, index, peers, hasLostName || sharesName(variant)) : []
-    const shown =
-      parts.length > MAX_PARTS
-        ? [...parts.slice(0, MAX_PARTS - 1), fitting(formatCount(parts.length - MAX_PARTS + 1, 'more difference'))]
-        : parts
-    const own = variant.name.trim() ? variant.name : releaseName(variant.kafka)
-    if (isDefault(variant) && parts.length === 0 && isAloneUnlimited(scenario, index))
-      return { own, added: [fitting(UNLIMITED_RETRIES)] }
-    return { own: isDefault(variant) && hasOneRelease && parts.length > 0 ? undefined : own, added: shown }
-  })
-  return names.map((name, index) => ({
-    ...name,
-    suffix: names.filter((other) => textOf(other) === textOf(name)).length > 1 ? ` (${index + 1})` : '',
-  }))
+/** Returns such a list for the variants with these indexes. */
+export function formatVariants(scenario: Scenario, variants: readonly number[]): string {
+  const names = variants.map((index) => variantName(scenario, index))
+  return formatVariantNames(names, scenario.variants.length)
 }
 
-/** Whether the variant's retries are unlimited, and all other variants set a limit. */
-function isAloneUnlimited({ variants, world }: Scenario, index: number): boolean {
-  const component = componentOf(world.workload)
-  const limits = variants.map(({ config }) => Number(config[component]?.retries ?? INT_MAX))
-  return (
-    variants.length > 1 &&
-    limits.every((limit, each) => (each === index) === (limit === INT_MAX)) &&
-    settingOf(variants[index].kafka, 'retries', component)?.default === INT_MAX
-  )
-}
+/** Returns a name with a capital first letter, unless its case matters. */
+export const asHeading = (name: string): string => (CASE_SENSITIVE_START.test(name) ? name : capitalize(name))
 
-/** Kafka can override a default. For example, retries=0 disables idempotence. */
-function valueInForce(input: Input, scenario: Scenario, variant: number): Value | undefined {
-  const setting = effectiveValueOf(scenario.variants[variant], input.id, componentOf(scenario.world.workload))
-  return setting?.rule && !setting.changed ? setting.value : input.get(scenario, variant)
-}
-
-/** What sets a variant apart from its `peers`. Defaults that differ between releases are part of the release. */
-function differencesOf(scenario: Scenario, variant: number, peers: readonly number[], needsAll: boolean): NamePart[] {
-  const { variants, world } = scenario
-  const differs = (valueIn: (index: number) => unknown): boolean => new Set(peers.map(valueIn)).size > 1
-  const own = variants[variant]
-  const component = componentOf(world.workload)
-  const inputs = changedInputsOf(scenario).flatMap((input) => {
-    const value = valueInForce(input, scenario, variant)
-    const given = (index: number): unknown => variants[index].config[component]?.[input.keyIn?.(scenario, index) ?? '']
-    const comparable = peers.flatMap((index) => valueInForce(input, scenario, index) ?? [])
-    if (value === undefined || new Set(comparable).size < 2) return []
-    if (settingKeys.includes(input.id) && (!differs(given) || (!needsAll && given(variant) === undefined))) return []
-    return describeValue(input, value, comparable)
-  })
-  const switches = [...new Set(peers.flatMap((index) => changedSwitches(variants[index])))]
-    .filter(
-      (name) =>
-        differs((index) => switchValue(variants[index], name)) && (needsAll || changedSwitches(own).includes(name)),
-    )
-    .map((name) => shortSwitchText(name, switchValue(own, name)))
-    // The cluster mode is both an input and a switch.
-    .filter((text) => !inputs.some((described) => described.endsWith(` ${text}`)))
-  return [...inputs.map(fitting), ...switches.map(free), ...faultDifferencesOf(scenario, variant, peers)]
-}
-
-/** Returns short names for the faults that a variant has and some of its `peers` lack. */
-function faultDifferencesOf(scenario: Scenario, variant: number, peers: readonly number[]): NamePart[] {
-  const { faults } = scenario.world
-  const isOnIn = (index: number, fault: Fault): boolean =>
-    isFaultEnabledIn(scenario.variants[index], faults.indexOf(fault), fault)
-  const differing = faults.filter((fault) => new Set(peers.map((peer) => isOnIn(peer, fault))).size > 1)
-  if (differing.length === 0) return []
-  const own = differing.filter((fault) => isOnIn(variant, fault))
-  const hasSharedFault = faults.some((fault) => !differing.includes(fault) && isOnIn(variant, fault))
-  if (own.length === 0) return [fitting(hasSharedFault ? 'no further fault' : NO_FAULT)]
-  return own.map((fault) => fitting(shortFaultName(scenario, fault, differing, hasSharedFault)))
-}
-
-/** Returns the shortest name that no other fault among `all` has: `a freeze`, `a freeze (broker 2)`, `a freeze (broker 2) at 5 s`. */
-function shortFaultName(scenario: Scenario, fault: Fault, all: readonly Fault[], needsHost: boolean): string {
-  const { world, lab } = scenario
-  const nounOf = ({ kind }: Fault): string => {
-    const { asVariant, noun = 'fault' } = faultKindOf(scenario, kind)
-    return asVariant ?? withArticle(noun)
-  }
-  const withHost = (each: Fault): string => `${nounOf(each)} (${faultSubject(each, world.nodes, lab)})`
-  const withStart = (each: Fault): string => `${withHost(each)} at ${formatPreciseDuration(each.at)}`
-  const inFull = (each: Fault): string => describeFault(each, world.nodes, lab)
-  const others = all.filter((other) => inFull(other) !== inFull(fault))
-  const forms = needsHost ? [withHost, withStart] : [nounOf, withHost, withStart]
-  for (const nameOf of forms) {
-    const isUnique = others.every((other) => nameOf(other) !== nameOf(fault))
-    if (isUnique) return nameOf(fault)
-  }
-  if (fault.until === undefined) return `${withHost(fault)} that never ends`
-  return `${withHost(fault)} for ${formatPreciseDuration(fault.until - fault.at)}`
-}
-
-/** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. `all` values get the same unit. */
-export function describeValue(input: Input, value: Value, all: readonly Value[]): string {
+/** Returns a value as a part of a name: `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. All `comparedValues` get the same unit. */
+export function describeValue(input: Input, value: Value, comparedValues: readonly Value[]): string {
   const { id, label, bounds } = input
-  if (id === 'kernel')
-    return /^\d/.test(String(value)) ? `Linux ${value}` : `${value === 'never' ? 'no' : 'fixed'} kernel timeout`
+  if (id === 'kernel') return describeKernel(value)
   if (id === 'retries' && value === INT_MAX) return UNLIMITED_RETRIES
-  if (settingKeys.includes(id) && bounds?.unit !== 'ms') return `${id}=${value}`
-  const amount =
-    bounds?.unit === 'ms' && all.some((each) => Number(each) % 1000 !== 0 || each === 0)
-      ? formatMillis(Number(value))
-      : formatInputValue(input, value)
-  return `${label.replace(/^[A-Z](?=[a-z]+\b)/, (letter) => letter.toLowerCase())} ${amount}`
+  const isTime = bounds?.unit === 'ms'
+  if (settingKeys.includes(id) && !isTime) return `${id}=${value}`
+
+  const needsMillis = isTime && comparedValues.some((ms) => Number(ms) % 1000 !== 0 || ms === 0)
+  const amount = needsMillis ? formatMillis(Number(value)) : formatInputValue(input, value)
+  const name = label.replace(CAPITAL_OF_ORDINARY_WORD, (letter) => letter.toLowerCase())
+  return `${name} ${amount}`
 }
 
-/** A name as a heading. One that starts with a key or with the name of a node keeps its case. */
-export const asHeading = (name: string): string =>
-  /^(\S*[.=_]|acks|librdkafka|n\d)/.test(name) ? name : capitalize(name)
+function describeKernel(value: Value): string {
+  const isVersionNumber = /^\d/.test(String(value))
+  if (isVersionNumber) return `Linux ${value}`
+  return value === 'never' ? 'no kernel timeout' : 'fixed kernel timeout'
+}
+
+function joinName({ stored, added }: UnnumberedName): string {
+  const texts = added.map(({ text }) => text)
+  if (stored !== undefined) texts.unshift(stored)
+  return texts.join(', ')
+}
+
+function composeName(scenario: Scenario, index: number): UnnumberedName {
+  const variant = scenario.variants[index]
+  const stored = variant.name.trim() ? variant.name : releaseName(variant.kafka)
+  const differences = findDifferencesFromPeers(scenario, index)
+  const added = limitDifferences(differences)
+  if (!hasDefaultName(variant)) return { stored, added }
+
+  if (differences.length === 0) {
+    if (isAloneWithUnlimitedRetries(scenario, index)) return { stored, added: [toPartAfterWith(UNLIMITED_RETRIES)] }
+    return { stored, added }
+  }
+  // The release says nothing if all variants have it.
+  return { stored: haveOneRelease(scenario) ? undefined : stored, added }
+}
+
+const hasDefaultName = ({ name, kafka }: Variant): boolean => name === releaseName(kafka) || name.trim() === ''
+
+const haveOneRelease = ({ variants }: Scenario): boolean => variants.every(({ kafka }) => kafka === variants[0].kafka)
+
+const toPartAfterWith = (text: string): NamePart => ({ text, afterWith: text })
+
+/** Replaces the differences that do not fit into a name by their count: `acks=1, 2 more differences`. */
+function limitDifferences(differences: readonly NamePart[]): readonly NamePart[] {
+  if (differences.length <= MAX_PARTS) return differences
+  const listed = differences.slice(0, MAX_PARTS - 1)
+  return [...listed, toPartAfterWith(formatCount(differences.length - listed.length, 'more difference'))]
+}
+
+/** Returns what sets a variant apart from its peers: its values, its switches and its faults. */
+function findDifferencesFromPeers(scenario: Scenario, index: number): NamePart[] {
+  const { variants } = scenario
+  const variant = variants[index]
+  // Next to variants with names of their own, the plain release stands for the defaults, so it needs no additions.
+  const isPeer = (other: Variant): boolean =>
+    hasDefaultName(variant) ? hasDefaultName(other) : other.name === variant.name
+  const hasLostName = hasLostPresetName(scenario, index)
+  const peers = [...variants.keys()].filter((other) => hasLostName || isPeer(variants[other]))
+  if (peers.length <= 1) return []
+
+  const sharesName = variants.filter(({ name }) => name === variant.name).length > 1
+  const includesDefaults = hasLostName || sharesName
+  const valueTexts = describeDifferingValues(scenario, index, peers, includesDefaults)
+  const switchTexts = describeDifferingSwitches(scenario, index, peers, includesDefaults)
+  // The cluster mode is both an input and a switch.
+  const newSwitchTexts = switchTexts.filter((text) => !valueTexts.some((valueText) => valueText.endsWith(` ${text}`)))
+  return [
+    ...valueTexts.map(toPartAfterWith),
+    ...newSwitchTexts.map((text) => ({ text, afterWith: undefined })),
+    ...nameDifferingFaults(scenario, index, peers).map(toPartAfterWith),
+  ]
+}
+
+/**
+ * Returns whether a variant had a name of its own in the preset, and now has only the release that all variants have.
+ * It does not stand for the defaults, so it is compared with all other variants.
+ */
+function hasLostPresetName(scenario: Scenario, index: number): boolean {
+  const { variants } = scenario
+  if (variants.length <= 1 || !hasDefaultName(variants[index]) || !haveOneRelease(scenario)) return false
+  const presetVariants = sourcePresetOf(scenario)?.scenario.variants
+  return presetVariants?.length === variants.length && !hasDefaultName(presetVariants[index])
+}
+
+/**
+ * Returns phrases for the variant's values that differ among its peers. A setting that it leaves at its default is
+ * named only with `includesDefaults`.
+ */
+function describeDifferingValues(
+  scenario: Scenario,
+  variant: number,
+  peers: readonly number[],
+  includesDefaults: boolean,
+): string[] {
+  const texts: string[] = []
+  for (const input of changedInputsOf(scenario)) {
+    const value = getValueInForce(scenario, variant, input)
+    const peerValues = peers
+      .map((peer) => getValueInForce(scenario, peer, input))
+      .filter((peerValue) => peerValue !== undefined)
+    if (value === undefined || !areDifferent(peerValues)) continue
+    if (settingKeys.includes(input.id)) {
+      // Defaults that differ between releases are part of the release.
+      if (!areDifferent(peers.map((peer) => getExplicitValue(scenario, peer, input)))) continue
+      const isDefault = getExplicitValue(scenario, variant, input) === undefined
+      if (isDefault && !includesDefaults) continue
+    }
+    texts.push(describeValue(input, value, peerValues))
+  }
+  return texts
+}
+
+/** Returns phrases for the switches that a peer changes, and that differ. `includesDefaults` is as for the values. */
+function describeDifferingSwitches(
+  { variants }: Scenario,
+  variant: number,
+  peers: readonly number[],
+  includesDefaults: boolean,
+): string[] {
+  const texts: string[] = []
+  for (const name of new Set(peers.flatMap((peer) => changedSwitches(variants[peer])))) {
+    if (!areDifferent(peers.map((peer) => switchValue(variants[peer], name)))) continue
+    if (!includesDefaults && !changedSwitches(variants[variant]).includes(name)) continue
+    texts.push(shortSwitchText(name, switchValue(variants[variant], name)))
+  }
+  return texts
+}
+
+const areDifferent = (values: readonly unknown[]): boolean => new Set(values).size > 1
+
+/** Returns the value that applies. Kafka can override a default. For example, retries=0 disables idempotence. */
+function getValueInForce(scenario: Scenario, variant: number, input: Input): Value | undefined {
+  const setting = effectiveValueOf(scenario.variants[variant], input.id, componentOf(scenario.world.workload))
+  const isOverriddenDefault = setting?.rule && !setting.changed
+  return isOverriddenDefault ? setting.value : input.get(scenario, variant)
+}
+
+/** Returns the value that a variant's configuration has for a setting, or undefined if it does not set it. */
+function getExplicitValue(scenario: Scenario, variant: number, input: Input): Value | undefined {
+  const settings = scenario.variants[variant].config[componentOf(scenario.world.workload)]
+  const key = input.keyIn?.(scenario, variant)
+  return key === undefined ? undefined : settings?.[key]
+}
+
+/** Returns whether the variant's retries are unlimited, as its release has them by default, and all others set a limit. */
+function isAloneWithUnlimitedRetries({ variants, world }: Scenario, index: number): boolean {
+  if (variants.length <= 1) return false
+  const component = componentOf(world.workload)
+  const setsLimit = ({ config }: Variant): boolean => Number(config[component]?.retries ?? INT_MAX) !== INT_MAX
+  const otherVariants = variants.filter((_, other) => other !== index)
+  if (setsLimit(variants[index]) || !otherVariants.every(setsLimit)) return false
+  return settingOf(variants[index].kafka, 'retries', component)?.default === INT_MAX
+}

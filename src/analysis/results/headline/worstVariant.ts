@@ -1,55 +1,79 @@
-// Chooses the two variants that a headline is about, in a scenario with three or four.
+// Chooses the two variants that a headline is about, in a scenario with three or four. If the first two are compared, and
+// writes stop for 10 s and 12 s in them but for 120 s in the third, a headline about the first two would hide the worst
+// result. So the third takes the place of the second.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { differsFromPreset, sameWorld, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { compareReadings, thresholds } from '../compare.ts'
-import { differenceOf, isBad, measureOf, measuresBySeverity, type Results, rankOf } from '../measures.ts'
+import { differenceOf, isBad, measureOf, measuresBySeverity, NOT_DIFFERENT, type Results, rankOf } from '../measures.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { nameCompared } from './comparedNames.ts'
 
 /** Returns the variants that the headline is about, under its names for them. */
-export const headlineVariantsOf = (results: Results, compared: Compared): ComparedVariant[] =>
-  nameCompared(results.scenario, withWorstVariant(results, compared)).variants
+export function headlineVariantsOf(results: Results, compared: Compared): ComparedVariant[] {
+  return nameCompared(results.scenario, withWorstVariant(results, compared)).variants
+}
 
-/**
- * Returns the worst variant, and the better one of those that are compared. A picture that keeps its question draws
- * the compared ones, so they stay. So do those of an unchanged preset.
- */
+/** Returns the worst of all variants and the better one of the compared ones, in the order of their indexes. */
 export function withWorstVariant(results: Results, compared: Compared): Compared {
   const { scenario, readings, question } = results
   const [first, second] = compared
-  if (second === undefined || question) return compared
+  if (second === undefined) return compared
+  // A run with a `question` has a picture that draws the compared variants, so they stay. So do those of an unchanged preset.
+  if (question) return compared
   const preset = sourcePresetOf(scenario)
   if (preset && !differsFromPreset(preset.scenario, scenario)) return compared
 
-  const worst = [first, second, ...readings.keys()].reduce((a, b) => (isWorse(results, b, a) ? b : a))
+  // The compared variants come first, so that they win a tie.
+  let worst = first
+  for (const variant of [second, ...readings.keys()]) {
+    if (isWorse(results, variant, worst)) worst = variant
+  }
   if (compared.includes(worst)) return compared
-  if (preset && isLeftOut(results, preset, worst, [first, second])) return compared
-  const kept = isWorse(results, first, second) ? second : first
-  return [Math.min(kept, worst), Math.max(kept, worst)]
+  if (preset && isLeftOutOnPurpose(results, preset, worst, [first, second])) return compared
+
+  const better = isWorse(results, first, second) ? second : first
+  return [Math.min(better, worst), Math.max(better, worst)]
 }
 
-/** Whether variant `a` has clearly more of a problem than `b`, in the first measure in which one of them has. */
-function isWorse(results: Results, a: number, b: number): boolean {
-  const [readingsA, readingsB] = [results.readings[a], results.readings[b]]
-  const id = [measureOf(results), ...measuresBySeverity(results)]
-    .filter((each) => isBad(readingsA[each]) || isBad(readingsB[each]))
-    .find((each) => differenceOf(readingsA[each], readingsB[each]) > 0)
-  if (id === undefined) return false
-  const [ofA, ofB] = [readingsA[id], readingsB[id]]
-  if (!ofA || !ofB || rankOf(ofA) !== rankOf(ofB)) return rankOf(ofA) > rankOf(ofB)
-  return compareReadings(labOf(results.scenario).measures[id], ofB, ofA, thresholds.shown) === 'worse'
+/**
+ * Returns whether a variant is clearly worse than another one. The first problem in which they differ decides, starting
+ * with the main measure.
+ */
+function isWorse(results: Results, variant: number, otherVariant: number): boolean {
+  for (const measureId of [measureOf(results), ...measuresBySeverity(results)]) {
+    const reading = results.readings[variant][measureId]
+    const otherReading = results.readings[otherVariant][measureId]
+    if (!reading || !otherReading) continue
+    const isProblemInEither = isBad(reading) || isBad(otherReading)
+    if (!isProblemInEither || differenceOf(reading, otherReading) === NOT_DIFFERENT) continue
+
+    if (reading.severity !== otherReading.severity) return rankOf(reading) > rankOf(otherReading)
+    const measure = labOf(results.scenario).measures[measureId]
+    return compareReadings(measure, otherReading, reading, thresholds.shown) === 'worse'
+  }
+  return false
 }
 
-/** Whether a variant stays out. A preset compares its pair on purpose, unless an edit gives another variant a problem that they lack. */
-function isLeftOut(results: Results, preset: Preset, variant: number, pair: readonly number[]): boolean {
+/**
+ * Returns whether the worst variant stays out of the headline of an edited preset. A preset compares its pair on purpose,
+ * unless an edit gives another variant a problem that the pair lacks.
+ */
+function isLeftOutOnPurpose(results: Results, preset: Preset, variant: number, pair: readonly number[]): boolean {
   const { scenario, readings } = results
-  const { variants } = preset.scenario
-  const main = measureOf(results)
-  const hasOwnProblem = isBad(readings[variant][main]) && !pair.some((each) => isBad(readings[each][main]))
-  if (!hasOwnProblem) return variants.length > 1 && variants[variant]?.name === scenario.variants[variant].name
-  const isUnedited = sameWorld(preset.scenario, scenario) && isEqual(variants[variant], scenario.variants[variant])
-  return isUnedited && preset.compare?.includes(variant) === false
+  const presetVariants = preset.scenario.variants
+  const mainId = measureOf(results)
+  const hasMainProblem = (index: number): boolean => isBad(readings[index][mainId])
+
+  const isAloneWithProblem = hasMainProblem(variant) && !pair.some(hasMainProblem)
+  if (!isAloneWithProblem) {
+    const isFromPreset = presetVariants[variant]?.name === scenario.variants[variant].name
+    return presetVariants.length > 1 && isFromPreset
+  }
+  const isUnedited =
+    sameWorld(preset.scenario, scenario) && isEqual(presetVariants[variant], scenario.variants[variant])
+  const doesPresetCompareOthers = preset.compare !== undefined && !preset.compare.includes(variant)
+  return isUnedited && doesPresetCompareOthers
 }

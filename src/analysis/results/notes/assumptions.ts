@@ -1,4 +1,5 @@
-// What a reader must know about a scenario itself, whatever its runs show.
+// Writes the notes that a reader must know about a scenario itself, whatever its runs show. For example, a user who writes
+// a fault from `5` to `35` probably means seconds. The run would look harmless, so a note says that it lasts only 30 ms.
 
 import { INSTANCE_KEY } from '../../../base/kafka/settings/settings.ts'
 import { propertiesOf, validateProperties } from '../../../base/kafka/settings/validation.ts'
@@ -14,38 +15,53 @@ import { nameOfFault } from './untested.ts'
 /** A fault that is shorter than this was probably meant in seconds, except in a lab that counts single ms. */
 const SHORT_FAULT_MS = 200
 
+/** Returns the scenario's own note, what is not simulated as it is given, and the likely mistakes of its author. */
 export function scenarioCaveatsOf(scenario: Scenario): string[] {
-  const { note, world, variants } = scenario
-  const isOwn = sourcePresetOf(scenario) === undefined
-  const short = world.faults.findIndex(({ on, at, until = Infinity }) => on && until - at < SHORT_FAULT_MS)
-  const { at = 0, until = 0 } = world.faults[short] ?? {}
-  const isStatic = variants.some(({ config }) => (config.group ?? config.cluster)?.[INSTANCE_KEY] === 'per-consumer')
-  return [
-    note,
-    ...substitutionNotesOf(variants.map(({ kafka }) => kafka)),
-    ...describeUnsimulated(scenario),
-    isOwn &&
-      short >= 0 &&
-      !isExactIn(scenario) &&
-      `${nameOfFault(scenario, short)} lasts only ${until - at} ms. A time without a unit is in ms.`,
-    isOwn &&
-      isStatic &&
-      !openOf(scenario).some(({ reason }) => reason === 'shared') &&
-      `Where ${INSTANCE_KEY} is set, each consumer has its own. Consumers that share one fence each other.`,
-  ].flatMap((text) => text || [])
+  const releases = scenario.variants.map(({ kafka }) => kafka)
+  const caveats = [scenario.note ?? '', ...substitutionNotesOf(releases), ...describeUnsimulated(scenario)]
+  const isWrittenByUser = sourcePresetOf(scenario) === undefined
+  if (isWrittenByUser) caveats.push(describeShortFault(scenario), describeInstanceIds(scenario))
+  return caveats.filter((text) => text !== '')
 }
 
-/** Says why Kafka disables idempotence in this variant, if another variant sets it explicitly. */
+/** Returns a note on why Kafka disables idempotence in this variant, if a variant sets it explicitly. */
 export function idempotenceNotesOf({ variants, world }: Scenario, variant: number): string[] {
   const component = componentOf(world.workload)
-  const given = variants.map(({ config }) => propertiesOf(config, component))
-  const { fields } = validateProperties(variants[variant], given[variant], component)
-  const causes = fields.flatMap(({ key, note }) =>
-    note?.[0] === 'switches off' ? `${key}=${given[variant][key]}` : [],
-  )
-  return fields.flatMap(({ key, note }) =>
-    note?.[0] === 'switched off' && given.some((each) => key in each)
-      ? `Kafka disables idempotence because of ${causes.join(' and ')}.`
-      : [],
-  )
+  const propertiesByVariant = variants.map(({ config }) => propertiesOf(config, component))
+  const properties = propertiesByVariant[variant]
+  // The validation marks the setting that is disabled, and each one that conflicts with it, such as retries=0.
+  const { fields } = validateProperties(variants[variant], properties, component)
+  const disabledFields = fields.filter(({ note }) => note?.[0] === 'switched off')
+  const conflictingFields = fields.filter(({ note }) => note?.[0] === 'switches off')
+
+  const conflicts = conflictingFields.map(({ key }) => `${key}=${properties[key]}`)
+  const isSetInAnyVariant = (key: string): boolean => propertiesByVariant.some((given) => key in given)
+  return disabledFields
+    .filter(({ key }) => isSetInAnyVariant(key))
+    .map(() => `Kafka disables idempotence because of ${conflicts.join(' and ')}.`)
+}
+
+/** Returns a note about the first fault that was probably meant in seconds. It is empty if there is none. */
+function describeShortFault(scenario: Scenario): string {
+  if (isExactIn(scenario)) return ''
+  for (const [index, { on, at, until }] of scenario.world.faults.entries()) {
+    if (!on || until === undefined) continue
+    const lengthMs = until - at
+    if (lengthMs < SHORT_FAULT_MS)
+      return `${nameOfFault(scenario, index)} lasts only ${lengthMs} ms. A time without a unit is in ms.`
+  }
+  return ''
+}
+
+/** Returns a note that the simulation gives each static member its own ID. It is empty without static members. */
+function describeInstanceIds(scenario: Scenario): string {
+  const hasStaticMembers = scenario.variants.some(({ config }) => {
+    const settings = config.group ?? config.cluster
+    return settings?.[INSTANCE_KEY] === 'per-consumer'
+  })
+  if (!hasStaticMembers) return ''
+  // If the user's consumers are known to share an ID, that is already listed among what is not simulated.
+  const isKnownToShareId = openOf(scenario).some(({ reason }) => reason === 'shared')
+  if (isKnownToShareId) return ''
+  return `Where ${INSTANCE_KEY} is set, each consumer has its own. Consumers that share one fence each other.`
 }

@@ -1,8 +1,13 @@
-// Checks the effect of a fault: whether two runs have the same events, and whether anything encountered the fault.
+// Finds out whether a fault had any effect. If a broker is offline from 5 s to 10 s, and no client talks to it in that
+// time, a run without failures proves nothing, and the user must be told so.
+//
+// There are two checks: whether two runs have the same events, and whether anything in one run encountered the fault. Both
+// look only at notable events, which leaves out polls and random draws.
 
 import { FAULT, HEALED, kinds } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldAt,
   fieldOf,
   kindOf,
@@ -14,51 +19,71 @@ import {
 import type { LabEvents } from '../labModel.ts'
 import { notableRows } from '../story/notableEvents.ts'
 
-const nameOf = (trace: Trace, row: number): string => trace.subjects[subjectOf(trace, row)]?.name ?? ''
-
-/** The start and end of a fault are inputs of the run. Only its effects count as events here. */
-const isFaultBoundary = (trace: Trace, row: number): boolean => [FAULT, HEALED].includes(kindOf(trace, row))
-
-const eventsOf = (trace: Trace): Int32Array => notableRows(trace).filter((row) => !isFaultBoundary(trace, row))
-
-/** Whether two runs have the same events, ignoring polls, random draws, and the start and end of faults. */
-export function sameEvents(a: Trace, b: Trace): boolean {
-  if (a.digest === b.digest) return true
-  const [ofA, ofB] = [eventsOf(a), eventsOf(b)]
-  return ofA.length === ofB.length && ofA.every((row, i) => isSame(a, row, b, ofB[i]))
-}
-
-function isSame(a: Trace, rowA: number, b: Trace, rowB: number): boolean {
-  const what = kindOf(a, rowA)
-  if (what !== kindOf(b, rowB) || timeOfRow(a, rowA) !== timeOfRow(b, rowB) || nameOf(a, rowA) !== nameOf(b, rowB))
-    return false
-  const { fields = [], rest } = kinds[what] ?? {}
-  // Ignore row references, because equal events can have different row numbers.
-  const same = fields.every(([, type], n) => type === 'row' || fieldAt(a, rowA, n) === fieldAt(b, rowB, n))
-  return same && (rest === undefined || rest === 'row' || `${restFieldsOf(a, rowA)}` === `${restFieldsOf(b, rowB)}`)
+/** Returns whether two runs have the same notable events, apart from the start and end of faults. */
+export function sameEvents(traceA: Trace, traceB: Trace): boolean {
+  if (traceA.digest === traceB.digest) return true
+  const eventsA = listComparedEvents(traceA)
+  const eventsB = listComparedEvents(traceB)
+  if (eventsA.length !== eventsB.length) return false
+  return eventsA.every((eventA, position) => isSameEvent(traceA, eventA, traceB, eventsB[position]))
 }
 
 /**
- * Whether a fault caused an event, or its broker had any event while it was active. Undefined if the fault never
- * started in this run. `fault` is its index in the scenario.
+ * Returns whether a fault caused an event, or its broker had any event while it was active. Returns undefined if the
+ * fault never started in this run. `faultIndex` is its index in the scenario.
  */
-export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, fault: number): boolean | undefined {
-  const began = faultRow(trace, fault)
-  if (began === undefined) return undefined
-  if (isMet) return isMet(trace, began)
-  const until = fieldOf(trace, began, 'until')
-  const broker = nameOf(trace, began)
-  return notableRows(trace).some(
-    (row) =>
-      row > began &&
-      !isFaultBoundary(trace, row) &&
-      (causeOf(trace, row) === began || (timeOfRow(trace, row) <= until && nameOf(trace, row) === broker)),
-  )
+export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, faultIndex: number): boolean | undefined {
+  const startEvent = faultRow(trace, faultIndex)
+  if (startEvent === undefined) return undefined
+  // A lab can have its own rule.
+  if (isMet) return isMet(trace, startEvent)
+
+  const faultEndAt = fieldOf(trace, startEvent, 'until')
+  const broker = getSubjectName(trace, startEvent)
+  return notableRows(trace).some((event) => {
+    if (event <= startEvent || isFaultBoundary(trace, event)) return false
+    if (causeOf(trace, event) === startEvent) return true
+    return timeOfRow(trace, event) <= faultEndAt && getSubjectName(trace, event) === broker
+  })
 }
 
-/** The event at which a fault began, or undefined if it never did. `fault`: its index in the scenario. */
-export function faultRow(trace: Trace, fault: number): number | undefined {
-  for (let row = 0; row < trace.rows; row++)
-    if (kindOf(trace, row) === FAULT && fieldOf(trace, row, 'fault') === fault) return row
+/** Returns the event at which a fault began, or undefined if it never did. */
+export function faultRow(trace: Trace, faultIndex: number): EventIndex | undefined {
+  for (let event = 0; event < trace.rows; event++) {
+    if (kindOf(trace, event) === FAULT && fieldOf(trace, event, 'fault') === faultIndex) return event
+  }
   return undefined
+}
+
+function listComparedEvents(trace: Trace): Int32Array {
+  return notableRows(trace).filter((event) => !isFaultBoundary(trace, event))
+}
+
+/** Returns whether an event is the start or end of a fault. Those are inputs of the run, and only their effects count here. */
+function isFaultBoundary(trace: Trace, event: EventIndex): boolean {
+  const kind = kindOf(trace, event)
+  return kind === FAULT || kind === HEALED
+}
+
+/** Returns whether two events of different runs have the same kind, time, subject and fields. */
+function isSameEvent(traceA: Trace, eventA: EventIndex, traceB: Trace, eventB: EventIndex): boolean {
+  const kind = kindOf(traceA, eventA)
+  if (kind !== kindOf(traceB, eventB)) return false
+  if (timeOfRow(traceA, eventA) !== timeOfRow(traceB, eventB)) return false
+  if (getSubjectName(traceA, eventA) !== getSubjectName(traceB, eventB)) return false
+
+  // A field of the type `row` refers to another event. It is ignored, because equal events can have different indexes.
+  const { fields = [], rest: restType } = kinds[kind] ?? {}
+  const haveSameFields = fields.every(
+    ([, type], position) => type === 'row' || fieldAt(traceA, eventA, position) === fieldAt(traceB, eventB, position),
+  )
+  if (!haveSameFields) return false
+  // Some kinds of events end with a list of any length.
+  if (restType === undefined || restType === 'row') return true
+  return String(restFieldsOf(traceA, eventA)) === String(restFieldsOf(traceB, eventB))
+}
+
+/** Returns the name of whom an event is about, such as a broker. */
+function getSubjectName(trace: Trace, event: EventIndex): string {
+  return trace.subjects[subjectOf(trace, event)]?.name ?? ''
 }

@@ -43,12 +43,16 @@ export type LabNote = Pick<Note, 'text' | 'action'> & {
 }
 
 /** Makes notes of texts, and leaves out the entries that are absent or empty. */
-export const asNotes = (entries: readonly (LabNote | RichText | string | false | undefined)[]): LabNote[] =>
-  entries.flatMap((each) => {
-    if (!each) return []
-    if (typeof each === 'string') return { text: [each] }
-    return 'text' in each ? each : each.length > 0 ? { text: each } : []
-  })
+export function asNotes(entries: readonly (LabNote | RichText | string | false | undefined)[]): LabNote[] {
+  const notes: LabNote[] = []
+  for (const entry of entries) {
+    if (!entry) continue
+    if (typeof entry === 'string') notes.push({ text: [entry] })
+    else if ('text' in entry) notes.push(entry)
+    else if (entry.length > 0) notes.push({ text: entry })
+  }
+  return notes
+}
 
 /** The id of the note about what no recording of real Kafka has. */
 export const COVERAGE = 'coverage'

@@ -1,5 +1,8 @@
-// Finds out whether other seeds and fault times give another result than the run that is shown. The headline says so
-// (headline/additions.ts), unless the shown run is an example that has its rare failure on purpose. That gets a note.
+// Says that other seeds and fault times give another result than the run on the screen. That run is only one of many: its
+// quorum can hold no election, although it holds one in 48 of 50 runs. Here, such a finding is called the odds.
+//
+// The headline states the odds (headline/additions.ts). The exception is an unchanged preset that shows a rare failure on
+// purpose. It gets a note instead: "This run is unlucky. Its failure occurs in 12 of 50 runs."
 
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import type { Sometimes, VariantAnswer } from '../analysis.ts'
@@ -11,63 +14,63 @@ import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
 import type { Note, NoteAction } from './note.ts'
 
-/** A problem that only some runs of a variant have. */
+/** A problem that only some runs of a variant have, with that variant. `isShown` says that the run on the screen has it. */
 export type Odds = Sometimes & ComparedVariant
 
-/** Returns the most important of those problems: one that the shown run lacks, and then the most frequent one. */
-export function sometimesIn(answers: readonly VariantAnswer[], variants: readonly ComparedVariant[]): Odds | undefined {
-  const found = variants.flatMap(({ index, name }) => {
-    const sometimes = answers[index]?.sometimes
-    return sometimes ? { ...sometimes, index, name } : []
-  })
-  return found.sort((a, b) => Number(a.isShown) - Number(b.isShown) || b.count / b.runs - a.count / a.runs).at(0)
-}
-
-const isOnPurpose = ({ scenario }: Run, { isShown }: Odds): boolean => isShown && isUnchangedPreset(scenario)
-
-/** Returns the problem that the headline adds. Undefined if the other runs are like the shown one, or are not made yet. */
-export function headlineOddsOf(run: Run, variants: readonly ComparedVariant[]): Odds | undefined {
+/** Returns the odds that the headline adds. Undefined if the other runs are like the shown one, or are not made yet. */
+export function findHeadlineOdds(run: Run, variants: readonly ComparedVariant[]): Odds | undefined {
   const odds = sometimesIn(run.analysis?.answers ?? [], variants)
-  return odds && !isOnPurpose(run, odds) ? odds : undefined
+  if (!odds || isShownOnPurpose(run, odds)) return undefined
+  return odds
 }
-
-/** Returns the clause about a typical run with the problem: `the quorum holds 1 election`. */
-export const stateOdds = ({ scenario }: Run, { id, reading }: Sometimes): string =>
-  stateReading(scenario, reading, amountOf({ scenario, readings: [{ [id]: reading }] }, id, 0))
-
-/** Returns the action that opens a run with the other outcome. */
-export const showOtherRun = ({ usual, example }: Sometimes): Extract<NoteAction, { kind: 'case' }> => ({
-  kind: 'case',
-  show: usual ?? example,
-  isUsual: usual !== undefined,
-})
 
 /** Returns what the headline adds as a note, for outputs without the headline: a report's caveats, and a diagram. */
 export function headlineOddsNotesOf(run: Run, compared: Compared): Note[] {
-  const odds = headlineOddsOf(run, headlineVariantsOf(run, compared))
+  const odds = findHeadlineOdds(run, headlineVariantsOf(run, compared))
   if (!odds) return []
   const label = compared.length > 1 ? labelOf(odds) : ''
   const share = odds.isShown ? `only ${odds.share}` : odds.share
   const text = `${label}In ${share}, ${stateOdds(run, odds)}.`
-  return [{ id: 'odds', level: 'warning', variants: [odds.index], text: [text], action: showOtherRun(odds) }]
+  return [{ id: 'odds', level: 'warning', variants: [odds.index], text: [text], action: toOtherRunAction(odds) }]
 }
 
-/** Returns the note for an example whose failure most other runs lack, or no note. */
+/** Returns the note for a preset whose failure most other runs lack, or no note. */
 export function oddsNotesOf(run: Run, compared: Compared): Note[] {
   const odds = sometimesIn(run.analysis?.answers ?? [], headlineVariantsOf(run, compared))
-  if (!odds || !isOnPurpose(run, odds)) return []
+  if (!odds || !isShownOnPurpose(run, odds)) return []
   const label = compared.length > 1 ? labelOf(odds) : ''
   const text = odds.isRare
     ? `This is rare. It occurs in ${odds.share}.`
     : `This run is unlucky. Its failure occurs in ${odds.share}.`
-  return [
-    {
-      id: 'odds',
-      level: 'method',
-      variants: [odds.index],
-      text: [label + text],
-      needsTrials: true,
-      action: showOtherRun(odds),
-    },
-  ]
+  const action = toOtherRunAction(odds)
+  return [{ id: 'odds', level: 'method', variants: [odds.index], text: [label + text], needsTrials: true, action }]
 }
+
+/** Returns the most important odds of these variants. `answers` has what the trials have found, by variant. */
+export function sometimesIn(answers: readonly VariantAnswer[], variants: readonly ComparedVariant[]): Odds | undefined {
+  const allOdds: Odds[] = []
+  for (const { index, name } of variants) {
+    const problem = answers[index]?.sometimes
+    if (problem) allOdds.push({ ...problem, index, name })
+  }
+  return allOdds.sort(compareByImportance).at(0)
+}
+
+/** Returns the clause about a typical run with the problem: `the quorum holds 1 election`. */
+export function stateOdds({ scenario }: Run, { id, reading }: Sometimes): string {
+  const typicalResults = { scenario, readings: [{ [id]: reading }] }
+  return stateReading(scenario, reading, amountOf(typicalResults, id, 0))
+}
+
+/** Returns the action that opens a run with the other outcome: a usual one without the problem, or else an example of it. */
+export function toOtherRunAction({ usual, example }: Sometimes): Extract<NoteAction, { kind: 'case' }> {
+  return { kind: 'case', show: usual ?? example, isUsual: usual !== undefined }
+}
+
+/** Sorts a problem that the shown run lacks first, and then the more frequent one. */
+function compareByImportance(a: Odds, b: Odds): number {
+  if (a.isShown !== b.isShown) return a.isShown ? 1 : -1
+  return b.count / b.runs - a.count / a.runs
+}
+
+const isShownOnPurpose = ({ scenario }: Run, { isShown }: Odds): boolean => isShown && isUnchangedPreset(scenario)

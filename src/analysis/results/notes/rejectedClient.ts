@@ -91,22 +91,32 @@ function groupOf({ world: { workload }, variants }: Scenario, variant: number): 
   return 'consumers' in workload && workload.consumers ? groupSettingsIn(config) : undefined
 }
 
-/** GroupCoordinator.handleJoinGroup. The consumer starts, and its first poll() throws. */
+const SESSION_KEY = 'session.timeout.ms'
+const MIN_SESSION_KEY = 'group.min.session.timeout.ms'
+const MAX_SESSION_KEY = 'group.max.session.timeout.ms'
+
+/**
+ * Returns the rejection of a session timeout outside the broker's limits (GroupCoordinator.handleJoinGroup). The consumer
+ * starts, and its first poll() throws.
+ */
 function rejectedSessionOf(scenario: Scenario, variant: number): RejectedClient | undefined {
   const group = groupOf(scenario, variant)
-  const [key, min, max] = ['', 'group.min.', 'group.max.'].map((prefix) => `${prefix}session.timeout.ms`)
-  if (!group || keyUnderProtocol(key, group) !== key) return undefined
+  if (!group || keyUnderProtocol(SESSION_KEY, group) !== SESSION_KEY) return undefined
   // An early preset has the short session of a recording, whose broker allowed it.
-  const ofPreset = sourcePresetOf(scenario)?.scenario.variants.map(({ config }) => config.group?.[key])
-  if (key in group && ofPreset?.includes(group[key])) return undefined
-  const numberOf = (each: string): number =>
-    Number(effectiveValueOf({ kafka: scenario.variants[variant].kafka, config: { group } }, each, 'group')?.value)
-  const limit = numberOf(key) < numberOf(min) ? min : numberOf(key) > numberOf(max) ? max : undefined
+  const presetSessions = sourcePresetOf(scenario)?.scenario.variants.map(({ config }) => config.group?.[SESSION_KEY])
+  if (SESSION_KEY in group && presetSessions?.includes(group[SESSION_KEY])) return undefined
+
+  const { kafka } = scenario.variants[variant]
+  const getMs = (key: string): number => Number(effectiveValueOf({ kafka, config: { group } }, key, 'group')?.value)
+  const sessionMs = getMs(SESSION_KEY)
+  const isTooShort = sessionMs < getMs(MIN_SESSION_KEY)
+  const isTooLong = sessionMs > getMs(MAX_SESSION_KEY)
+  if (!isTooShort && !isTooLong) return undefined
+  const limitKey = isTooShort ? MIN_SESSION_KEY : MAX_SESSION_KEY
   // The run itself shows the rejection if the scenario sets the limit.
-  return limit === undefined || limit in group
-    ? undefined
-    : {
-        verdict: 'the consumer cannot join its group',
-        reason: `A broker with ${limit}=${numberOf(limit)} rejects ${key}=${numberOf(key)} with INVALID_SESSION_TIMEOUT.`,
-      }
+  if (limitKey in group) return undefined
+  return {
+    verdict: 'the consumer cannot join its group',
+    reason: `A broker with ${limitKey}=${getMs(limitKey)} rejects ${SESSION_KEY}=${sessionMs} with INVALID_SESSION_TIMEOUT.`,
+  }
 }

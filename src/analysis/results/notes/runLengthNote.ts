@@ -1,4 +1,10 @@
-// Says that a run ends before its outcome is known, and what a longer run shows.
+// Writes the note that a run ends before its outcome is known, and what a longer run shows. Without it, a run of 60 s
+// would seem fine although the delivery timeout fails a record after 120 s:
+//
+//   The run ends at 60 s, before the outcome is known. A run of 150 s shows it. The record fails after 120 s.
+//
+// A run with a fixed length comes with such a longer run, `run.longer`. An automatic run usually has none, because it
+// already lasts as long as is worth trying.
 
 import type { Measured } from '../../../base/runs/laterOutcome.ts'
 import { isSettled } from '../../../base/runs/outcome.ts'
@@ -9,49 +15,81 @@ import { mainStatementOf } from '../headline/sentences.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
 import type { Compared } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
-import { endsTooEarly, formatRunLength, isEndless, isOutcomeKnown, laterProblemOf } from './runLength.ts'
+import { endsTooEarly, findLaterProblem, formatRunLength, isEndless, isOutcomeKnown } from './runLength.ts'
 
-/** What is still going on at the end, and in which variants. Undefined if nothing is. */
-function describeOngoing({ scenario }: Run, { progress }: Measured): string | undefined {
-  const clauses = progress.map((each) => ('ongoing' in each ? each.ongoing : undefined))
-  const first = clauses.find(Boolean)
-  const names = variantNamesOf(scenario).filter((_, variant) => clauses[variant] === first)
-  if (!first || names.length === clauses.length) return first
-  const list = names.join('; ')
-  return list.includes('(') ? `${first} in ${list}` : `${first} (${list})`
+/** Returns sentences about an outcome that is open when the run ends, or undefined if it is known. */
+export function runLengthNote(run: Run, compared: Compared): string | undefined {
+  if (run.traces.some((_, variant) => isStopped(run, variant))) return undefined
+  if (!run.longer) return isSettled(run) ? undefined : describeOpenOutcome(run)
+  if (!endsTooEarly(run)) return undefined
+  if (isEndless(run)) return describeNotSettling(run.scenario, run.longer)
+  return describeLongerRun(run, run.longer, compared)
+}
+
+/** Returns why a run that has not settled was not made longer. */
+function describeOpenOutcome(run: Run): string {
+  const { scenario, until } = run
+  const isLongerRunUseless = run.progress.every((progress) => 'settledAt' in progress || until >= progress.tryUntil)
+  if (isLongerRunUseless || until >= limits.untilMs) return describeNotSettling(scenario, run)
+
+  const length = formatRunLength(until)
+  const ongoing = describeOngoing(scenario, run)
+  if (!ongoing) return `The outcome is still open after ${length}. A longer run has too many events.`
+  return `The outcome is still open after ${length}: ${ongoing}. A longer run has too many events.`
+}
+
+function describeNotSettling(scenario: Scenario, longestRun: Measured): string {
+  const length = formatRunLength(longestRun.until)
+  const ongoing = describeOngoing(scenario, longestRun)
+  return ongoing ? `This does not settle within ${length}: ${ongoing}.` : `This does not settle within ${length}.`
+}
+
+/** Returns where the run ends, and the headline that the longer run would have. */
+function describeLongerRun(run: Run, longerRun: Measured, compared: Compared): string {
+  const { scenario, question } = run
+  const length = formatRunLength(run.until)
+  const longerLength = formatRunLength(longerRun.until)
+  function stateLaterResult(askedScenario: Scenario): string {
+    return headlineText(mainStatementOf({ scenario: askedScenario, readings: longerRun.readings, question }, compared))
+  }
+
+  const laterProblemId = findLaterProblem(run)
+  if (laterProblemId && isKnownToNeverEnd(run)) {
+    const laterProblem = stateLaterResult({ ...scenario, measure: laterProblemId })
+    return `The picture ends at ${length}. A run of ${longerLength} shows a further problem. ${laterProblem}.`
+  }
+
+  const start = endsBeforeFaultsAreOver(run)
+    ? `The run ends at ${length}, before the faults are over.`
+    : `The run ends at ${length}, before the outcome is known.`
+  const ongoing = describeOngoing(scenario, longerRun)
+  if (!ongoing) return `${start} A run of ${longerLength} shows it. ${stateLaterResult(scenario)}.`
+  const text = `${start} A run of ${longerLength} does not settle either: ${ongoing}.`
+  return laterProblemId ? `${text} ${stateLaterResult(scenario)}.` : text
+}
+
+/** Returns whether a fault starts or ends after the run. */
+function endsBeforeFaultsAreOver({ scenario, until }: Run): boolean {
+  return scenario.world.faults.some((fault) => fault.on && (fault.until ?? fault.at) > until)
 }
 
 /** Returns whether the headline says that a wait never ends, and the outcome of every other variant is known too. */
 function isKnownToNeverEnd(run: Run): boolean {
-  const neverEnds = run.readings.map((readings) => Object.values(readings).some((each) => each?.isEndless))
-  return neverEnds.includes(true) && neverEnds.every((isOpen, variant) => isOpen || isOutcomeKnown(run, variant))
+  const variants = [...run.readings.keys()]
+  const neverEnds = (variant: number): boolean =>
+    Object.values(run.readings[variant]).some((reading) => reading?.isEndless)
+  return variants.some(neverEnds) && variants.every((variant) => neverEnds(variant) || isOutcomeKnown(run, variant))
 }
 
-/** Sentences about an outcome that is open when the run ends. Undefined if it is known. */
-export function runLengthNote(run: Run, compared: Compared): string | undefined {
-  const { scenario, longer, until } = run
-  if (run.traces.some((_, variant) => isStopped(run, variant))) return undefined
-  const ongoing = describeOngoing(run, run)
-  const end = formatRunLength(until)
-  if (!longer) {
-    if (isSettled(run)) return undefined
-    const isOverdue = run.progress.every((each) => 'settledAt' in each || until >= each.tryUntil)
-    if (isOverdue || until >= limits.untilMs)
-      return `This does not settle within ${end}${ongoing ? `: ${ongoing}` : ''}.`
-    return `The outcome is still open after ${end}${ongoing ? `: ${ongoing}` : ''}. A longer run has too many events.`
-  }
-  if (!endsTooEarly(run)) return undefined
-  const isDuringFault = scenario.world.faults.some(({ on, at, until: last = at }) => on && last > until)
-  const start = `The run ends at ${end}, before ${isDuringFault ? 'the faults are over' : 'the outcome is known'}.`
-  const length = formatRunLength(longer.until)
-  const stillOngoing = describeOngoing(run, longer)
-  const measure = laterProblemOf(run)
-  const laterIn = (asked: Scenario): string =>
-    headlineText(mainStatementOf({ scenario: asked, readings: longer.readings, question: run.question }, compared))
-  const later = laterIn(scenario)
-  if (isEndless(run)) return `This does not settle within ${length}${stillOngoing ? `: ${stillOngoing}` : ''}.`
-  if (isKnownToNeverEnd(run) && measure)
-    return `The picture ends at ${end}. A run of ${length} shows a further problem. ${laterIn({ ...scenario, measure })}.`
-  if (!stillOngoing) return `${start} A run of ${length} shows it. ${later}.`
-  return `${start} A run of ${length} does not settle either: ${stillOngoing}.${measure ? ` ${later}.` : ''}`
+/** Returns the lab's clause about what still goes on at the end of a run, or undefined if nothing does. */
+function describeOngoing(scenario: Scenario, measuredRun: Measured): string | undefined {
+  const clauseByVariant = measuredRun.progress.map((progress) => ('ongoing' in progress ? progress.ongoing : undefined))
+  const clause = clauseByVariant.find(Boolean)
+  if (!clause) return undefined
+
+  // If it goes on in only some variants, their names follow. Parentheses are not nested.
+  const names = variantNamesOf(scenario).filter((_, variant) => clauseByVariant[variant] === clause)
+  if (names.length === clauseByVariant.length) return clause
+  const list = names.join('; ')
+  return list.includes('(') ? `${clause} in ${list}` : `${clause} (${list})`
 }
