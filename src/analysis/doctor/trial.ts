@@ -1,4 +1,11 @@
-// Runs a configuration under a fault, and finds the first change that helps and makes no other case worse.
+// Tests a user's configuration in the simulation, and searches for a fix. Each check of a configuration file describes a
+// fault, what must not happen under it, and some candidates, which are lists of changed settings (`CheckPlan`).
+//
+// For example, a check can freeze a broker, require that no record fails, and offer a delivery.timeout.ms of 60 s and of
+// 120 s. `runTrial` runs the user's values first. If records fail, it returns the first candidate with which they do not,
+// and which makes no other case worse. A case is another seed or timing of the same fault.
+//
+// The file has three parts: that search, the scenario that simulates a configuration, and changes of a configuration.
 
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
@@ -14,10 +21,11 @@ import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { presentIn } from '../causes/causeRemedies.ts'
 import type { LabModel } from '../results/labModel.ts'
+import type { Requirement } from '../results/requirementTypes.ts'
 import type { Run } from '../results/run.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline } from '../trials/compare.ts'
-import { type FixGoal, firstFix } from '../trials/fix.ts'
+import { type Fixed, type FixGoal, firstFix } from '../trials/fix.ts'
 import { absenceOf, holds } from '../trials/requirement.ts'
 import { trialOf } from '../trials/tester.ts'
 import {
@@ -39,17 +47,21 @@ import { librdkafkaValuesOf } from './librdkafka/configuration.ts'
 import { describeTradeOff } from './tradeOffs.ts'
 import { isRejected } from './valuesInForce.ts'
 
+/** The settings that one possible fix changes. */
+type Candidate = readonly SettingChange[]
+
+/** What a check wants tested. Its `Setup` is the world with the fault. */
 export type CheckPlan<Measure = AllReadings> = Setup & {
-  /** What the check's sentences need, if not the lab's readings. `scenario` has one variant. */
+  /** Returns what the check's sentences need, if not the lab's readings. `scenario` has one variant. */
   measure?(trace: Trace, scenario: Scenario, measured: AllReadings): Measure
   /** The ids of the measures whose problem must not occur. A fix is held to them in other cases too. */
   readonly avoids?: readonly string[]
   /** The ids of measures whose rise is no trade-off. For example, a record that failed before is now delivered late. */
   readonly mayRise?: readonly string[]
-  /** What no measure expresses. `config` is the one that was measured. */
+  /** Returns whether a run meets a condition that `avoids` cannot express. `config` is the one that was measured. */
   isGood?(measure: Measure, config: Configuration): boolean
-  /** The smallest first. */
-  readonly candidates: readonly (readonly SettingChange[])[]
+  /** The fixes to try, the smallest first. */
+  readonly candidates: readonly Candidate[]
   /** Settings whose lower values are tried after those. The lab's remedies have the values, and what must go with them. */
   readonly lowers?: readonly string[]
   /** If no candidate helps, the other settings of the file may return to their defaults. */
@@ -58,7 +70,7 @@ export type CheckPlan<Measure = AllReadings> = Setup & {
   readonly upgrades?: readonly string[]
 }
 
-/** `after` and `fix` are absent if `before` is good or no candidate helps. */
+/** The result without and with the fix. `after` and `fix` are absent if `before` is good or no candidate helps. */
 export type FixResult<Measure = AllReadings> = {
   readonly scenario: Scenario
   readonly before: Measure
@@ -68,15 +80,280 @@ export type FixResult<Measure = AllReadings> = {
   readonly noFix?: string
 }
 
-/** A check places its fault at the worst time, so few other cases are needed. */
-const CASES = 4
+/** What all steps of the search for a fix share. */
+type FixSearch<Measure> = {
+  readonly plan: CheckPlan<Measure>
+  readonly runner: CheckRunner
+  /** The user's configuration, and the scenario that has it as its only variant. */
+  readonly config: Configuration
+  readonly scenario: Scenario
+  /** One requirement for each measure of `plan.avoids`. */
+  readonly requirements: readonly Requirement[]
+  /** Whether those include an extra measure, such as the number of request timeouts, which an ordinary run does not read. */
+  readonly withExtras: boolean
+}
+
+/** A candidate that is ready to run. `scenario` has only the changed configuration, and `comparison` also has the user's. */
+type FixOption = {
+  readonly fix: Fix
+  readonly config: Configuration
+  readonly scenario: Scenario
+  readonly comparison: Scenario
+}
+
+/** Returns the first of these candidates that helps, with its costs. */
+type CandidateTest = (candidates: readonly Candidate[]) => Promise<Fixed<FixOption> | undefined>
+
+/** A run with one variant. */
+type SingleRun = Pick<Run, 'traces' | 'scenario' | 'readings'>
+
+/** The number of cases in which a fix is tested. A check places its fault at the worst time, so few are needed. */
+const CASE_COUNT = 4
 
 /** The names of the variants. They are lowercase, because headlines use them inside a sentence. */
 export const GIVEN = 'your configuration'
 export const FIXED = 'the fix'
 export const INTENDED = 'the intended value'
 
-/** For `adapt`: the variant has the second fault of the world instead of the first. */
+// The search for a fix
+
+/** Runs a configuration, and searches for a fix if its result is bad. Resolves to undefined if the lab cannot simulate it. */
+export async function runTrial<Measure = AllReadings>(
+  config: Configuration,
+  runner: CheckRunner,
+  plan: CheckPlan<Measure>,
+): Promise<FixResult<Measure> | undefined> {
+  const scenario = scenarioOf(plan, { [GIVEN]: config })
+  if (!scenario) return undefined
+  const { avoids = [] } = plan
+  const requirements = avoids.map((id) => absenceOf(scenario, id))
+  const withExtras = avoids.some((id) => !(id in labOf(scenario).measures))
+  const search: FixSearch<Measure> = { plan, runner, config, scenario, requirements, withExtras }
+
+  const givenRun = await runWithNeededReadings(search, scenario)
+  const before = measureRun(plan, givenRun)
+  if (isGoodRun(search, givenRun, config)) return { scenario, before }
+
+  const found = await findFix(search, givenRun)
+  if (!found) {
+    const noFix = objectionTo(config, keepingKeys(config, plan.candidates.at(0) ?? []))
+    return noFix ? { scenario, before, noFix } : { scenario, before }
+  }
+  const fix = addTradeOffs(found, plan.mayRise ?? [])
+  const after = measureRun(plan, await runWithNeededReadings(search, found.scenario))
+  return { scenario: found.comparison, before, after, fix }
+}
+
+/** Tries the candidates in the user's release, and then each newer release without a change of settings. */
+async function findFix<Measure>(search: FixSearch<Measure>, givenRun: Run): Promise<Fixed<FixOption> | undefined> {
+  const { plan, runner, config, scenario } = search
+  const goal = createGoal(search, givenRun)
+  const baseline = await performWith(
+    Baseline.of(givenRun.model, withOnlyVariant(scenario, 0), CASE_COUNT),
+    runner.trials,
+  )
+  const resettableKeys = findResettableKeys(search)
+  const newerReleases = (plan.upgrades ?? []).filter((release) => compareVersions(release, config.kafka) > 0)
+
+  for (const upgrade of [undefined, ...newerReleases]) {
+    const findFirstHelping: CandidateTest = (candidates) => {
+      const options = candidates.map((candidate) => prepareOption(plan, config, candidate, upgrade))
+      const usableOptions = options.filter((option) => option !== undefined)
+      return performWith(firstFix(baseline, usableOptions, goal), runner.trials)
+    }
+    const candidates = upgrade
+      ? [[]]
+      : [...plan.candidates, ...listLowerValues(givenRun.model, scenario, plan.lowers ?? [])]
+    const found =
+      (await findFirstHelping(candidates)) ?? (await findFixWithResets(findFirstHelping, candidates, resettableKeys))
+    if (found) return found
+  }
+  return undefined
+}
+
+/** Tries each candidate, and then no candidate, with these keys back at their defaults. Only the changes that it needs stay. */
+async function findFixWithResets(
+  findFirstHelping: CandidateTest,
+  candidates: readonly Candidate[],
+  resettableKeys: readonly string[],
+): Promise<Fixed<FixOption> | undefined> {
+  if (resettableKeys.length === 0) return undefined
+  const found = await findFirstHelping([...candidates, []].map((candidate) => addResets(candidate, resettableKeys)))
+  if (!found) return undefined
+
+  let smallest = found
+  for (const { key } of found.fix.changes.toReversed()) {
+    const otherChanges = smallest.fix.changes.filter((change) => change.key !== key)
+    smallest = (await findFirstHelping([otherChanges])) ?? smallest
+  }
+  return smallest
+}
+
+/** Returns the user's simulated settings that may return to their defaults without harm. */
+function findResettableKeys<Measure>({ plan, config }: FixSearch<Measure>): string[] {
+  if (!plan.mayReset) return []
+  const simulatedKeys = Object.keys(config.given).filter((key) => simulates(plan, key))
+  return simulatedKeys.filter((key) => !objectionTo(config, keepingKeys(config, [{ key }])))
+}
+
+/** Adds a removal of each key that the candidate does not change itself. A change without a value is a removal. */
+function addResets(candidate: Candidate, keys: readonly string[]): Candidate {
+  const unchangedKeys = keys.filter((key) => !candidate.some((change) => change.key === key))
+  return [...candidate, ...unchangedKeys.map((key) => ({ key }))]
+}
+
+/** Returns candidates with round values below the present ones, to the end of the safe range. The smallest change comes first. */
+function listLowerValues(model: LabModel, scenario: Scenario, keys: readonly string[]): Candidate[] {
+  if (keys.length === 0) return []
+  const getPresentValue = presentIn(scenario)
+  const candidates: Candidate[] = []
+  for (const { range = [] } of model.remedies(scenario, getPresentValue)) {
+    for (const values of range) {
+      // The first key is the one that the remedy is about. The others must change with it.
+      const [mainKey] = Object.keys(values)
+      const lowersWantedKey = keys.includes(mainKey) && Number(values[mainKey]) < getPresentValue(mainKey)
+      if (!lowersWantedKey) continue
+      const newValues = Object.entries(values).filter(
+        ([key, value]) => value !== getPresentValue(key) && !Number.isNaN(value),
+      )
+      candidates.push(newValues.map(([key, value]) => changeTo(key, String(value))))
+    }
+  }
+  return candidates
+}
+
+/** Returns a candidate with its scenarios. Returns undefined if it does harm, or if Kafka or the lab rejects it. */
+function prepareOption(
+  setup: Setup,
+  givenConfig: Configuration,
+  candidate: Candidate,
+  upgrade: string | undefined,
+): FixOption | undefined {
+  const changes = keepingKeys(givenConfig, candidate)
+  const config = { ...withChanges(givenConfig, changes), kafka: upgrade ?? givenConfig.kafka }
+  if (objectionTo(givenConfig, changes) || isRejected(config)) return undefined
+
+  const name = upgrade ? `${FIXED} on Kafka ${upgrade}` : FIXED
+  const comparison = scenarioOf(setup, { [GIVEN]: givenConfig, [name]: config })
+  if (!comparison) return undefined
+  const fix: Fix = upgrade
+    ? { changes, action: `Upgrade to Kafka ${upgrade}.`, verifiedBy: 'run' }
+    : { changes, verifiedBy: 'run' }
+  return { fix, config, comparison, scenario: withOnlyVariant(comparison, 1) }
+}
+
+/** Returns what an option must achieve: a good run of the same length as the user's, and the requirements in all cases. */
+function createGoal<Measure>(search: FixSearch<Measure>, { model, until }: Run): FixGoal<FixOption> {
+  return {
+    // The check has judged its own fault, so what gets worse under that is a cost.
+    mayFail: true,
+    // This generator yields the trials to run, and gets their results back.
+    *screens({ scenario, config }) {
+      const trial = trialOf(model, { scenario, withTrace: true }, { until, extend: false }, Infinity)
+      const [{ measured }] = yield [{ ...trial, withExtras: search.withExtras }]
+      if (!measured?.trace) return false
+      const run = { scenario, traces: [measured.trace], readings: [measured.readings] }
+      if (!isGoodRun(search, run, config)) return false
+      return yield* passes(model, scenario, search.requirements, CASE_COUNT)
+    },
+  }
+}
+
+/** Returns the fix with a sentence for each thing that it makes worse, apart from the measures in `mayRise`. */
+function addTradeOffs({ fix, costs }: Fixed<FixOption>, mayRise: readonly string[]): Fix {
+  const tradeOffs: string[] = []
+  for (const cost of costs) {
+    const moves = cost.moves.filter(({ id }) => !mayRise.includes(id))
+    if (moves.length > 0) tradeOffs.push(describeTradeOff({ ...cost, moves }))
+  }
+  return tradeOffs.length > 0 ? { ...fix, tradeOffs } : fix
+}
+
+function isGoodRun<Measure>(
+  { plan, requirements }: FixSearch<Measure>,
+  run: SingleRun,
+  config: Configuration,
+): boolean {
+  const meetsRequirements = requirements.every((requirement) => holds(requirement, run.readings[0][requirement.id]))
+  if (!meetsRequirements) return false
+  return plan.isGood ? plan.isGood(measureRun(plan, run), config) : true
+}
+
+/** Returns the check's own view of a run, or else the lab's readings. */
+function measureRun<Measure>(plan: CheckPlan<Measure>, { traces, scenario, readings }: SingleRun): Measure {
+  if (!plan.measure) return readings[0] as Measure
+  return plan.measure(traces[0], scenario, readings[0] as AllReadings)
+}
+
+/** Runs a scenario with one variant. Only a trial reads the lab's extra measures, so they need a second run. */
+async function runWithNeededReadings<Measure>(
+  { runner, withExtras }: FixSearch<Measure>,
+  scenario: Scenario,
+): Promise<Run> {
+  const run = await runner(scenario)
+  if (!withExtras) return run
+  const trial = trialOf(run.model, { scenario: run.scenario }, { until: run.until, extend: false }, Infinity)
+  const [{ measured }] = await runner.trials([{ ...trial, withExtras: true }])
+  return measured ? { ...run, readings: [measured.readings] } : run
+}
+
+// The scenario that simulates a configuration
+
+/** Runs a test that every usable configuration passes. Resolves to undefined if the lab cannot simulate the configuration. */
+export async function runSmokeTest(
+  test: SmokeTest,
+  config: Configuration,
+  runner: CheckRunner,
+): Promise<(SmokeResult & { readonly scenario: Scenario }) | undefined> {
+  const scenario = scenarioOf(test, { [CORRECTED]: config })
+  if (!scenario) return undefined
+  const { traces, readings } = await runner(scenario)
+  return { ...test.measure(traces[0], scenario, readings[0] as AllReadings), scenario }
+}
+
+/** Returns a scenario with a variant for each name, or undefined if the lab does not simulate a release or a value. */
+export function scenarioOf(setup: Setup, configs: { readonly [name: string]: Configuration }): Scenario | undefined {
+  const { lab, title, seed, until, world, comparedOn } = setup
+  const variants = Object.entries(configs).map(([name, config]) => toVariant(setup, name, config))
+  const draft = { v: 1, lab, title, seed, until, world, variants }
+  const parsed = parse(comparedOn ? { ...draft, measure: comparedOn } : draft)
+  if (!('scenario' in parsed)) return undefined
+  return configRejectionsOf(parsed.scenario).length === 0 ? parsed.scenario : undefined
+}
+
+/** Returns a variant with those settings of a configuration that the lab has. */
+function toVariant(setup: Setup, name: string, config: Configuration): Variant {
+  const component = componentOf(setup.world.workload)
+  const { kafka, librdkafka } = config
+  const role = config.component === 'consumer' ? 'consumers' : 'producer'
+  const simulatesLibrdkafka = librdkafka && clientRolesOf(setup).includes(role)
+  const clients = simulatesLibrdkafka ? ({ [role]: 'librdkafka' } as const) : undefined
+
+  const configAsRead = librdkafka ? { ...config, given: librdkafkaValuesOf(config) } : config
+  const texts = setup.settings?.(configAsRead) ?? configAsRead.given
+  const settings: { [key: string]: Value } = {}
+  for (const [key, text] of Object.entries(texts)) {
+    const setting = settingOf({ kafka, clients }, key, component)
+    if (!setting) continue
+    // A variant with librdkafka stores that client's own keys.
+    const storedKey = clients ? setting.key : key
+    settings[storedKey] = simulatedValueOf(setting, text)
+  }
+  const client = clients ? { kafka, clients } : { kafka }
+  return { name, ...client, config: { [component]: settings }, ...setup.adapt?.(config) }
+}
+
+/** Returns the text of a value in a file as the word or number that a scenario stores. */
+export function simulatedValueOf(setting: SettingRow, text: string): Value {
+  if (!setting.words) return Math.min(Number(text), Number.MAX_SAFE_INTEGER)
+  return setting.anyCase ? text.trim().toLowerCase() : text.trim()
+}
+
+/** Returns whether a setting can affect the runs of a setup. */
+export const simulates = (setup: Setup, key: string): boolean =>
+  settingKeysIn(setup).includes(key) && setup.uses?.(key) !== false
+
+/** A result for `Setup.adapt`, with which a variant has the second fault of the world instead of the first. */
 export const withSecondFault: Pick<Variant, 'world'> = {
   world: {
     faults: [
@@ -86,19 +363,22 @@ export const withSecondFault: Pick<Variant, 'world'> = {
   },
 }
 
+// Changes of a configuration
+
 export const changeTo = (key: string, value: string | number): SettingChange => ({ key, value: String(value) })
 
-/** A removed key returns to the default of the framework, if that has one. */
+/** Returns the changed configuration. A removed key returns to the default of the framework, if that has one. */
 export function withChanges(config: Configuration, changes: readonly SettingChange[]): Configuration {
   const given = { ...config.given }
-  for (const { key, value = frameworkDefaultOf(config, key)?.value } of changes) {
-    if (value === undefined) delete given[key]
-    else given[key] = value
+  for (const change of changes) {
+    const value = change.value ?? frameworkDefaultOf(config, change.key)?.value
+    if (value === undefined) delete given[change.key]
+    else given[change.key] = value
   }
   return { ...config, given }
 }
 
-/** Why the changes must not be offered, as a sentence. Undefined if they do no harm. */
+/** Returns a sentence on why the changes must not be offered, or undefined if they do no harm. */
 export const objectionTo = (config: Configuration, changes: readonly SettingChange[]): string | undefined =>
   harmOf(config, changes, withChanges(config, changes))
 
@@ -107,167 +387,3 @@ export function withoutHarm<Found extends CheckResult>(found: Found, config: Con
   const noFix = found.fix && objectionTo(config, found.fix.changes)
   return noFix ? { ...found, fix: undefined, withFix: undefined, noFix } : found
 }
-
-export const simulates = (setup: Setup, key: string): boolean =>
-  settingKeysIn(setup).includes(key) && setup.uses?.(key) !== false
-
-/** The text of a file as the value of a scenario. */
-export function simulatedValueOf(row: SettingRow, text: string): Value {
-  const word = row.anyCase ? text.trim().toLowerCase() : text.trim()
-  return row.words ? word : Math.min(Number(text), Number.MAX_SAFE_INTEGER)
-}
-
-function variantOf(setup: Setup, name: string, config: Configuration): Variant {
-  const component = componentOf(setup.world.workload)
-  const { kafka, librdkafka } = config
-  const role = config.component === 'consumer' ? 'consumers' : 'producer'
-  const clients = librdkafka && clientRolesOf(setup).includes(role) ? ({ [role]: 'librdkafka' } as const) : undefined
-  const read = librdkafka ? { ...config, given: librdkafkaValuesOf(config) } : config
-  const settings = Object.entries(setup.settings?.(read) ?? read.given).flatMap(([key, text]) => {
-    const row = settingOf({ kafka, clients }, key, component)
-    return row ? [[clients ? row.key : key, simulatedValueOf(row, text)] as const] : []
-  })
-  return {
-    name,
-    kafka,
-    ...(clients && { clients }),
-    config: { [component]: Object.fromEntries(settings) },
-    ...setup.adapt?.(config),
-  }
-}
-
-/** A scenario with a variant for each name. Undefined if the lab does not simulate a release or a value. */
-export function scenarioOf(setup: Setup, configs: { readonly [name: string]: Configuration }): Scenario | undefined {
-  const { lab, title, seed, until, world, comparedOn } = setup
-  const variants = Object.entries(configs).map(([name, config]) => variantOf(setup, name, config))
-  const parsed = parse({ v: 1, lab, title, seed, until, world, variants, ...(comparedOn && { measure: comparedOn }) })
-  return 'scenario' in parsed && configRejectionsOf(parsed.scenario).length === 0 ? parsed.scenario : undefined
-}
-
-/** Resolves to undefined if the lab cannot simulate the configuration. */
-export async function runSmokeTest(
-  test: SmokeTest,
-  config: Configuration,
-  run: CheckRunner,
-): Promise<(SmokeResult & { readonly scenario: Scenario }) | undefined> {
-  const scenario = scenarioOf(test, { [CORRECTED]: config })
-  if (!scenario) return undefined
-  const { traces, readings } = await run(scenario)
-  return { ...test.measure(traces[0], scenario, readings[0] as AllReadings), scenario }
-}
-
-/** `scenario` has only the changed configuration, and `comparison` has both. */
-type Option = {
-  readonly fix: Fix
-  readonly config: Configuration
-  readonly scenario: Scenario
-  readonly comparison: Scenario
-}
-
-type Judged = Pick<Run, 'traces' | 'scenario' | 'readings'>
-
-/** Undefined if the changes do harm, or if Kafka or the lab rejects them. */
-function optionOf(
-  setup: Setup,
-  given: Configuration,
-  candidate: readonly SettingChange[],
-  kafka?: string,
-): Option | undefined {
-  const changes = keepingKeys(given, candidate)
-  const config = { ...withChanges(given, changes), ...(kafka && { kafka }) }
-  if (objectionTo(given, changes) || isRejected(config)) return undefined
-  const comparison = scenarioOf(setup, { [GIVEN]: given, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: config })
-  const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
-  return comparison && { fix, config, comparison, scenario: withOnlyVariant(comparison, 1) }
-}
-
-/** Resolves to undefined if the lab cannot simulate the configuration. */
-export async function runTrial<Measure = AllReadings>(
-  config: Configuration,
-  run: CheckRunner,
-  trial: CheckPlan<Measure>,
-): Promise<FixResult<Measure> | undefined> {
-  const scenario = scenarioOf(trial, { [GIVEN]: config })
-  if (!scenario) return undefined
-  const { candidates, mayReset, upgrades = [], avoids = [], isGood = () => true } = trial
-  const requirements = avoids.map((id) => absenceOf(scenario, id))
-  const measureOf = (run: Judged): Measure =>
-    trial.measure
-      ? trial.measure(run.traces[0], run.scenario, run.readings[0] as AllReadings)
-      : (run.readings[0] as Measure)
-  const works = (run: Judged, of: Configuration): boolean =>
-    requirements.every((each) => holds(each, run.readings[0][each.id])) && isGood(measureOf(run), of)
-  const withExtras = avoids.some((id) => !(id in labOf(scenario).measures))
-  const runOf = async (each: Scenario): Promise<Run> =>
-    withExtras ? withExtraReadings(await run(each), run) : run(each)
-  const given = await runOf(scenario)
-  const before = measureOf(given)
-  if (works(given, config)) return { scenario, before }
-
-  const goal: FixGoal<Option> = {
-    // The check has judged its own fault, so what gets worse under that is a cost.
-    mayFail: true,
-    *screens({ scenario, config }) {
-      const length = { until: given.until, extend: false }
-      const [{ measured }] = yield [
-        { ...trialOf(given.model, { scenario, withTrace: true }, length, Infinity), withExtras },
-      ]
-      const after = measured?.trace && { scenario, traces: [measured.trace], readings: [measured.readings] }
-      return !!after && works(after, config) && (yield* passes(given.model, scenario, requirements, CASES))
-    },
-  }
-  const baseline = await performWith(Baseline.of(given.model, withOnlyVariant(scenario, 0), CASES), run.trials)
-  const resets = Object.keys(config.given).filter(
-    (key) => mayReset && simulates(trial, key) && !objectionTo(config, keepingKeys(config, [{ key }])),
-  )
-  for (const kafka of [undefined, ...upgrades.filter((each) => compareVersions(each, config.kafka) > 0)]) {
-    const firstOf = (all: CheckPlan['candidates']) =>
-      performWith(
-        firstFix(
-          baseline,
-          all.flatMap((each) => optionOf(trial, config, each, kafka) ?? []),
-          goal,
-        ),
-        run.trials,
-      )
-    const own = kafka ? [[]] : [...candidates, ...declaredChanges(given.model, scenario, trial.lowers ?? [])]
-    const plain = await firstOf(own)
-    let found = plain ?? (await firstOf(resets.length > 0 ? [...own, []].map((each) => withResets(each, resets)) : []))
-    if (!found) continue
-    // Only the resets that it needs stay.
-    for (const change of plain ? [] : found.fix.changes.toReversed())
-      found = (await firstOf([found.fix.changes.filter(({ key }) => key !== change.key)])) ?? found
-    const tradeOffs = found.costs
-      .map((cost) => ({ ...cost, moves: cost.moves.filter(({ id }) => !trial.mayRise?.includes(id)) }))
-      .flatMap((cost) => (cost.moves.length > 0 ? describeTradeOff(cost) : []))
-    const fix = { ...found.fix, ...(tradeOffs.length > 0 && { tradeOffs }) }
-    return { scenario: found.comparison, before, after: measureOf(await runOf(found.scenario)), fix }
-  }
-  const noFix = objectionTo(config, keepingKeys(config, candidates.at(0) ?? []))
-  return { scenario, before, ...(noFix && { noFix }) }
-}
-
-/** Only a trial reads the lab's extra measures, such as the number of request timeouts. `run` has 1 variant. */
-async function withExtraReadings(run: Run, runner: CheckRunner): Promise<Run> {
-  const trial = trialOf(run.model, { scenario: run.scenario }, { until: run.until, extend: false }, Infinity)
-  const [{ measured }] = await runner.trials([{ ...trial, withExtras: true }])
-  return measured ? { ...run, readings: [measured.readings] } : run
-}
-
-/** The round values below the present one, to the end of the safe range. The smallest change comes first. */
-function declaredChanges(model: LabModel, scenario: Scenario, keys: readonly string[]): SettingChange[][] {
-  const now = presentIn(scenario)
-  const remedies = keys.length > 0 ? model.remedies(scenario, now) : []
-  return remedies
-    .flatMap(({ range = [] }) => range)
-    .flatMap((values) => {
-      const [key] = Object.keys(values)
-      const changed = Object.entries(values).filter(([id, value]) => value !== now(id) && !Number.isNaN(value))
-      return keys.includes(key) && Number(values[key]) < now(key)
-        ? [changed.map(([id, value]) => changeTo(id, String(value)))]
-        : []
-    })
-}
-
-const withResets = (changes: readonly SettingChange[], keys: readonly string[]): SettingChange[] =>
-  changes.concat(keys.flatMap((key) => (changes.some((each) => each.key === key) ? [] : { key })))

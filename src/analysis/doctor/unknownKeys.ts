@@ -1,7 +1,12 @@
-// Explains keys that Kafka ignores: typos, and settings of another release, component or client.
+// Explains the keys of a user's file that Kafka ignores: typos, and settings of another release, component or client. Kafka
+// at most logs such a key, so the user believes that it applies. For `request.timeout.sm=5000`, the finding says:
+//
+//   Kafka 3.9 ignores request.timeout.sm. Did you mean request.timeout.ms? Its default of 30000 applies.
+//
+// Its fix moves the value to the intended key, unless that could do harm.
 
 import { formatList } from '../../base/core/text/grammar.ts'
-import { code, type RichText } from '../../base/core/text/richText.ts'
+import { code } from '../../base/core/text/richText.ts'
 import { definitionOf, releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import { isOtherKafkaKey } from '../../base/kafka/verdicts/names.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
@@ -21,99 +26,134 @@ export const unknownKeyTexts: CheckTexts = {
   source: 'AbstractConfig.logUnused; LogConfig.validateNames',
 }
 
-/** Where the key is a setting, as a sentence. Undefined if nowhere. */
-function describeWhereValid(config: Configuration, key: string): string | undefined {
-  const { component, kafka } = config
-  const releases = releasesOf(component).filter(
-    (release) => definitionIn({ ...config, kafka: release }, key) || isOtherKafkaKey(component, key, release),
-  )
-  if (releases.length > 0) {
-    return compareVersions(kafka, releases[0]) < 0
-      ? `It exists from Kafka ${releases[0]}.`
-      : `It was removed after Kafka ${releases.at(-1)}.`
+/** A fix, or in `noFix` the reason why there is none. `noRun` says why no simulation shows the finding. */
+type FixOrReason = Pick<Finding, 'fix' | 'noFix' | 'noRun'>
+
+const NO_RUN = 'An ignored setting has no effect on a run.'
+
+/** Matches `request.timeout.ms` or `max.block.ms`. */
+const TIMEOUT_KEY = /(timeout|block)\.ms$/
+/** Matches `retention.ms` or `cleanup.policy`. */
+const DELETING_KEY = /retention|cleanup/
+
+/** Returns a finding for each ignored key that has an explanation, or a single one if all keys are known. */
+export function unknownKeyFindings(config: Configuration): readonly Finding[] {
+  const unknownKeys = verdictOf(config).unknown.filter((key) => isSetByFile(config, key))
+  if (unknownKeys.length === 0) {
+    return [
+      { ...unknownKeyTexts, severity: 'fine', keys: [], sentence: ['Each setting that was read has a known name.'] },
+    ]
   }
-  if (librdkafkaKeys.has(key)) return 'It is a setting of clients that are built on librdkafka.'
-  const owners = ownersOf(key)
-  const mayBeShared = /^(producer|consumer|admin)$/.test(component) && /producers|consumers/.test(owners.join())
-  const advice = mayBeShared ? ' Keep it if they use this file too.' : ''
-  return owners.length > 0 ? `It is a setting of ${formatList(owners)}.${advice}` : undefined
+  return unknownKeys.map((key) => explainKey(config, key)).filter((finding) => finding !== undefined)
 }
 
-/** Whether something else that reads the file may use the key. A framework has only Java clients. */
-function mayServeOthers({ component, framework = 'none' }: Configuration, key: string): boolean {
-  if (librdkafkaKeys.has(key) && framework !== 'none') return false
-  return component !== 'broker' && (librdkafkaKeys.has(key) || ownersOf(key).length > 0)
-}
-
-const isShorterTimeout = ({ component, kafka }: Configuration, key: string, value: string): boolean =>
-  /(timeout|block)\.ms$/.test(key) && Number(value) < Number(definitionOf(component, kafka, key)?.default)
-
-/** Sets the key that was meant, with the changes that its value then needs. Only a useless line is removed. */
-function fixOf(
-  config: Configuration,
-  key: string,
-  meant: string | undefined,
-): Pick<Finding, 'fix' | 'noFix' | 'noRun'> {
-  const noRun = 'An ignored setting has no effect on a run.'
-  const isSet = meant !== undefined && isSetByFile(config, meant)
-  const removal = mayServeOthers(config, key) ? [] : [{ key }]
-  if (meant === undefined || (isSet && removal.length === 0))
-    return { noFix: 'Another program or release may read this line, and it does no harm here.', noRun }
-  if (isSet) return { fix: { changes: removal, verifiedBy: 'verdict' }, noRun }
-  if (/retention|cleanup/.test(meant)) return { noFix: `Once ${meant} takes effect, Kafka may delete records.`, noRun }
-  const value = valueFor(config, key, meant)
-  if (value === undefined) return { noFix: 'The value may be a secret, so it is not shown in a fix.', noRun }
-  // The file may be for an older release, where the value has another meaning.
-  if (!librdkafkaKeys.has(key) && describeWhereValid(config, key) && isShorterTimeout(config, meant, value))
-    return { noFix: `${meant}=${value} would shorten a timeout, so no fix sets it.`, noRun }
-  const rename = [...removal, { key: meant, value }]
-  const { config: fixed, findings } = repair(withChanges(config, rename))
-  if (fixed.given[meant] !== value || verdictOf(fixed).verdict === 'rejected' || findings.some(({ fix }) => !fix))
-    return { noFix: `Kafka rejects this configuration with ${meant}=${value}.`, noRun }
-  return { fix: { changes: [...rename, ...findings.flatMap(({ fix }) => fix?.changes ?? [])], verifiedBy: 'verdict' } }
-}
-
-function findingsOf(config: Configuration, key: string): readonly Finding[] {
+function explainKey(config: Configuration, key: string): Finding | undefined {
   const whereValid = describeWhereValid(config, key)
-  const meant = suggestedKey(config, key)
+  const intendedKey = suggestedKey(config, key)
   // Serializers and other plugins have settings of their own.
-  if (!whereValid && !meant) return []
-  // An application often reads a key of its own, and gives the value to Kafka under the right name.
-  if (config.isGuessed && meant) {
+  if (!whereValid && !intendedKey) return undefined
+
+  // If the keys only look like Kafka's, the application often reads them, and passes each value on under the right name.
+  if (config.isGuessed && intendedKey) {
     const sentence = [
       code(key),
       ' takes effect only if the application passes it on, for example as ',
-      code(meant),
+      code(intendedKey),
       '.',
     ]
-    return [{ ...unknownKeyTexts, severity: 'notable', keys: [key], sentence }]
+    return { ...unknownKeyTexts, severity: 'notable', keys: [key], sentence }
   }
-  const usedDefault =
-    meant &&
-    !isSetByFile(config, meant) &&
-    (config.given[meant] ?? definitionOf(config.component, config.kafka, meant)?.default)
-  const sentence: RichText = [
-    `Kafka ${config.kafka} ignores `,
-    code(key),
-    whereValid ? ` here. ${whereValid}` : '.',
-    ...(meant ? [' Did you mean ', code(meant), '?'] : []),
-    ...(usedDefault ? [` Its default of ${usedDefault} applies.`] : []),
-  ]
-  const severity = !whereValid && usedDefault && usedDefault !== config.given[key].trim() ? 'risky' : 'notable'
+
+  const defaultInForce = intendedKey && findDefaultInForce(config, intendedKey)
+  const sentence = [`Kafka ${config.kafka} ignores `, code(key), whereValid ? ` here. ${whereValid}` : '.']
+  if (intendedKey) sentence.push(' Did you mean ', code(intendedKey), '?')
+  if (defaultInForce) sentence.push(` Its default of ${defaultInForce} applies.`)
+
+  const isTypo = !whereValid
+  const isTypoWithEffect = isTypo && defaultInForce && defaultInForce !== config.given[key].trim()
+  const severity = isTypoWithEffect ? 'risky' : 'notable'
   const title = `${key} has no effect`
-  return [
-    withoutHarm(
-      { ...unknownKeyTexts, title, problem: title, severity, keys: [key], sentence, ...fixOf(config, key, meant) },
-      config,
-    ),
-  ]
+  const fixOrReason = proposeFix(config, key, intendedKey)
+  const finding: Finding = {
+    ...unknownKeyTexts,
+    title,
+    problem: title,
+    severity,
+    keys: [key],
+    sentence,
+    ...fixOrReason,
+  }
+  return withoutHarm(finding, config)
 }
 
-/** A finding for each ignored key that has an explanation, or a single one if all keys are known. */
-export function unknownKeyFindings(config: Configuration): readonly Finding[] {
-  const unknown = verdictOf(config).unknown.filter((key) => isSetByFile(config, key))
-  if (unknown.length > 0) return unknown.flatMap((key) => findingsOf(config, key))
-  return [
-    { ...unknownKeyTexts, severity: 'fine', keys: [], sentence: ['Each setting that was read has a known name.'] },
-  ]
+/** Returns the default of the framework or else of Kafka, if the file does not set this key. */
+function findDefaultInForce(config: Configuration, key: string): string | undefined {
+  if (isSetByFile(config, key)) return undefined
+  return config.given[key] ?? definitionOf(config.component, config.kafka, key)?.default
+}
+
+/** Returns a sentence on the releases, clients or components that have this key, or undefined if none has. */
+function describeWhereValid(config: Configuration, key: string): string | undefined {
+  const { component, kafka } = config
+  const releasesWithKey = releasesOf(component).filter(
+    (release) => definitionIn({ ...config, kafka: release }, key) || isOtherKafkaKey(component, key, release),
+  )
+  if (releasesWithKey.length > 0) {
+    const [firstRelease] = releasesWithKey
+    if (compareVersions(kafka, firstRelease) < 0) return `It exists from Kafka ${firstRelease}.`
+    return `It was removed after Kafka ${releasesWithKey.at(-1)}.`
+  }
+  if (librdkafkaKeys.has(key)) return 'It is a setting of clients that are built on librdkafka.'
+
+  const owners = ownersOf(key)
+  if (owners.length === 0) return undefined
+  const sentence = `It is a setting of ${formatList(owners)}.`
+  const isFileOfClient = component === 'producer' || component === 'consumer' || component === 'admin'
+  const isKeyOfClient = owners.includes('producers') || owners.includes('consumers')
+  return isFileOfClient && isKeyOfClient ? `${sentence} Keep it if they use this file too.` : sentence
+}
+
+/** Returns a fix that sets the intended key, with the changes that its value then needs. Only a useless line is removed. */
+function proposeFix(config: Configuration, key: string, intendedKey: string | undefined): FixOrReason {
+  const mayStayReason = 'Another program or release may read this line, and it does no harm here.'
+  if (intendedKey === undefined) return declineFix(mayStayReason)
+  // A change without a value removes its key.
+  const removals = mayServeOthers(config, key) ? [] : [{ key }]
+  if (isSetByFile(config, intendedKey)) {
+    if (removals.length === 0) return declineFix(mayStayReason)
+    return { fix: { changes: removals, verifiedBy: 'verdict' }, noRun: NO_RUN }
+  }
+
+  if (DELETING_KEY.test(intendedKey)) return declineFix(`Once ${intendedKey} takes effect, Kafka may delete records.`)
+  const value = valueFor(config, key, intendedKey)
+  if (value === undefined) return declineFix('The value may be a secret, so it is not shown in a fix.')
+  // The file may be for an older release, where the value has another meaning.
+  const isJavaKeyElsewhere = !librdkafkaKeys.has(key) && describeWhereValid(config, key)
+  if (isJavaKeyElsewhere && shortensTimeout(config, intendedKey, value)) {
+    return declineFix(`${intendedKey}=${value} would shorten a timeout, so no fix sets it.`)
+  }
+
+  // Once the value takes effect, Kafka may reject it unless other settings change too.
+  const renaming = [...removals, { key: intendedKey, value }]
+  const { config: repairedConfig, findings } = repair(withChanges(config, renaming))
+  const keepsValue = repairedConfig.given[intendedKey] === value
+  const isRepaired = keepsValue && verdictOf(repairedConfig).verdict !== 'rejected' && findings.every(({ fix }) => fix)
+  if (!isRepaired) return declineFix(`Kafka rejects this configuration with ${intendedKey}=${value}.`)
+  const repairs = findings.flatMap(({ fix }) => fix?.changes ?? [])
+  return { fix: { changes: [...renaming, ...repairs], verifiedBy: 'verdict' } }
+}
+
+const declineFix = (reason: string): FixOrReason => ({ noFix: reason, noRun: NO_RUN })
+
+/** Returns whether something else that reads the file may use the key. */
+function mayServeOthers({ component, framework = 'none' }: Configuration, key: string): boolean {
+  if (component === 'broker') return false
+  // A framework has only Java clients.
+  if (librdkafkaKeys.has(key)) return framework === 'none'
+  return ownersOf(key).length > 0
+}
+
+/** Returns whether the key is a timeout, and the value is below its default. */
+function shortensTimeout({ component, kafka }: Configuration, key: string, value: string): boolean {
+  return TIMEOUT_KEY.test(key) && Number(value) < Number(definitionOf(component, kafka, key)?.default)
 }

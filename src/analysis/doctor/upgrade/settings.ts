@@ -68,7 +68,8 @@ function changesOfKey(config: GivenConfig, to: string, key: string, isAccepted: 
   const declaredIn = (kafka: string) => definitionIn(inRelease(config, kafka), key)
   const stateIn = (kafka: string): string => {
     const definition = declaredIn(kafka)
-    return definition ? (definition.deprecated ? 'deprecated' : 'in effect') : 'removed'
+    if (!definition) return 'removed'
+    return definition.deprecated ? 'deprecated' : 'in effect'
   }
   const usedIn = (kafka: string) =>
     valueIn(inRelease(config, kafka), key)?.replaceAll(/org\.apache\.[a-z.]+/g, '') || undefined
