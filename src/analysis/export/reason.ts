@@ -1,4 +1,10 @@
-// The answer about the compared variants as one text, for JSON and the library.
+// Writes why the compared variants have their results, as one plain text for JSON and the library. The page has a table
+// and notes for that. This text has the same facts, in this order:
+//
+//   1. The faults, unless the cause already describes them.
+//   2. The cause of the main result, as trials have found it. If the variants differ, each has its own after its name.
+//   3. What decides each other problem, such as `decided by retries=0`.
+//   4. The caveats.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
@@ -15,67 +21,88 @@ import type { Compared, ComparedVariant } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { problemCausesOf } from '../results/text/decidedBy.ts'
 
+/** The sentences about a variant's main cause, and about its other causes and remarks. Each can be empty. */
+type CauseTexts = { readonly main: string; readonly rest: string }
+
+/** The ids of the notes that the text leaves out: those about other seeds, and about the length of the run. */
+const OMITTED_NOTE_IDS = ['odds', 'length']
+
 /** Returns the faults, what decides each problem, and the caveats. */
 export function reasonOf(run: Run, compared: Compared): string {
   const variants = headlineVariantsOf(run, compared)
   const causes = run.analysis ? describeAllCauses(run, variants) : ['The cause was not tested.']
-  const caveats = notesOf(run, compared).filter((note) => isCaveat(note) && !['odds', 'length'].includes(note.id))
-  const texts = [...causes, run.analysis?.difference, ...textsOf(caveats)].filter(Boolean).join(' ')
-  const faults = sharedFaultsOf(run, variants)
-  const describedFaults = variants.flatMap(({ index }) => mainExplanationOf(run, index)?.describedFaults ?? [])
-  const isDescribed = faults.some((fault) => describedFaults.includes(fault))
-  if (faults.length === 0 || isDescribed) return texts
-  return `${capitalize(describeFaults(run.scenario, faults))}. ${texts}`.trimEnd()
+  const caveats = notesOf(run, compared).filter((note) => isCaveat(note) && !OMITTED_NOTE_IDS.includes(note.id))
+  const sentences = [describeSharedFaults(run, variants), ...causes, run.analysis?.difference, ...textsOf(caveats)]
+  return sentences.filter(Boolean).join(' ')
 }
 
-function mainExplanationOf(run: Run, variant: number): Explanation | undefined {
+/** Returns a sentence about the faults that have an effect in all these variants. It is empty if a main cause describes one. */
+function describeSharedFaults(run: Run, variants: readonly ComparedVariant[]): string {
+  const { scenario } = run
+  const { faults } = scenario.world
+  const hasEffectIn = (variant: number, fault: number): boolean =>
+    isFaultEnabledIn(scenario.variants[variant], fault, faults[fault]) && !isIdleIn(run, variant, fault)
+  const sharedFaults = [...faults.keys()].filter((fault) => variants.every(({ index }) => hasEffectIn(index, fault)))
+  if (sharedFaults.length === 0) return ''
+
+  const describedFaults = variants.flatMap(({ index }) => findMainExplanation(run, index)?.describedFaults ?? [])
+  if (sharedFaults.some((fault) => describedFaults.includes(fault))) return ''
+  return `${capitalize(describeFaults(scenario, sharedFaults))}.`
+}
+
+/** Returns the causes of all variants. What they share stands once, before what differs. */
+function describeAllCauses(run: Run, variants: readonly ComparedVariant[]): string[] {
+  const causes = variants.map(({ index }) => describeCauses(run, index))
+  const firstMainCause = causes[0].main
+  if (causes.every(({ main }) => main === firstMainCause)) {
+    const otherCauses = causes.map(({ rest }) => rest)
+    return [firstMainCause, ...labelDifferingTexts(variants, otherCauses)]
+  }
+  const wholeTexts = causes.map(({ main, rest }) => `${main} ${rest}`.trim())
+  return labelDifferingTexts(variants, wholeTexts)
+}
+
+/** Returns one text if all variants have the same, and otherwise each after its variant's name. An empty text stays empty. */
+function labelDifferingTexts(variants: readonly ComparedVariant[], texts: readonly string[]): string[] {
+  if (new Set(texts).size === 1) return [texts[0]]
+  return texts.map((text, position) => (text ? `${capitalize(variants[position].name)}: ${text}` : ''))
+}
+
+function describeCauses(run: Run, variant: number): CauseTexts {
+  const explanation = findMainExplanation(run, variant)
+  const main = explanation ? `${toPlainText(explanation.sentence)} ${explanation.conclusion ?? ''}`.trim() : ''
+
+  const answer = run.analysis?.answers[variant]
+  const notes = answer?.notes ?? []
+  const phrases = [...listOtherCauses(run, variant), ...notes.map(toPlainText)]
+  if (answer?.badShare) phrases.push(`chance: ${answer.badShare}`)
+  const rest = phrases.length > 0 ? toPlainText(asSentence([phrases.join('; ')])) : ''
+  return { main, rest }
+}
+
+/** Returns a phrase for each further cause. A cause is named only once: in the main sentence, or for its first problem. */
+function listOtherCauses(run: Run, variant: number): string[] {
+  const explanations = run.analysis?.answers[variant]?.explanations ?? {}
+  const mainExplanation = findMainExplanation(run, variant)
+  // The decider of a problem is the setting, fault or other input that causes it.
+  const problemsByCause = groupBy(problemCausesOf(run, variant), ({ decider }) => toPlainText(nameOf(decider)))
+
+  const phrases: string[] = []
+  for (const [causeName, problems] of problemsByCause) {
+    const { id: measureId, decider, problem } = problems[0]
+    if (explanations[measureId] === mainExplanation) continue
+    if (mainExplanation && namesSetting(mainExplanation, decider.key)) continue
+    phrases.push(measureId === measureOf(run) ? `decided by ${causeName}` : `${lowerFirst(problem)}: ${causeName}`)
+  }
+  return phrases
+}
+
+/** Returns the explanation of a variant's main result, which the analysis lists first. */
+function findMainExplanation(run: Run, variant: number): Explanation | undefined {
   return Object.values(run.analysis?.answers[variant]?.explanations ?? {}).at(0)
 }
 
 /** Returns whether the explanation's sentence names the setting with this key. It names each that decides, and the limit. */
 function namesSetting({ decidingInputs, limit }: Explanation, key: string | undefined): boolean {
   return key !== undefined && [...decidingInputs, limit].some((input) => input?.key === key)
-}
-
-/** Returns the indexes of the faults that have an effect in all these variants. */
-function sharedFaultsOf(run: Run, variants: readonly ComparedVariant[]): number[] {
-  const { faults } = run.scenario.world
-  const hasEffectIn = (variant: number, fault: number): boolean =>
-    isFaultEnabledIn(run.scenario.variants[variant], fault, faults[fault]) && !isIdleIn(run, variant, fault)
-  return [...faults.keys()].filter((fault) => variants.every(({ index }) => hasEffectIn(index, fault)))
-}
-
-/** Returns a text for each variant, after its name. What the variants share stands once, before what differs. */
-function describeAllCauses(run: Run, variants: readonly ComparedVariant[]): string[] {
-  const causes = variants.map(({ index }) => describeCauses(run, index))
-  function withNames(texts: readonly string[]): string[] {
-    if (new Set(texts).size === 1) return [texts[0]]
-    return texts.map((text, n) => text && `${capitalize(variants[n].name)}: ${text}`)
-  }
-  const sharesMainCause = causes.every(({ main }) => main === causes[0].main)
-  if (sharesMainCause) return [causes[0].main, ...withNames(causes.map(({ rest }) => rest))]
-  return withNames(causes.map(({ main, rest }) => `${main} ${rest}`.trim()))
-}
-
-/** The sentences of the main cause, and the other causes and remarks. Each can be empty. */
-type CauseTexts = { readonly main: string; readonly rest: string }
-
-function describeCauses(run: Run, variant: number): CauseTexts {
-  const { explanations = {}, notes = [], badShare } = run.analysis?.answers[variant] ?? {}
-  const main = mainExplanationOf(run, variant)
-  const sentence = main ? toPlainText(main.sentence) : ''
-  const others: string[] = []
-  // A cause is named only once: in the sentence, or for its first problem.
-  const byName = groupBy(problemCausesOf(run, variant), ({ decider }) => toPlainText(nameOf(decider)))
-  for (const [name, [{ id, decider, problem }]] of byName) {
-    if (explanations[id] === main) continue
-    if (main && namesSetting(main, decider.key)) continue
-    others.push(id === measureOf(run) ? `decided by ${name}` : `${lowerFirst(problem)}: ${name}`)
-  }
-  others.push(...notes.map(toPlainText))
-  if (badShare) others.push(`chance: ${badShare}`)
-  return {
-    main: `${sentence} ${main?.conclusion ?? ''}`.trim(),
-    rest: others.length > 0 ? toPlainText(asSentence([others.join('; ')])) : '',
-  }
 }

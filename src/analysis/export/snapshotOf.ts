@@ -1,4 +1,10 @@
-import { clipRange } from '../../base/core/range.ts'
+// Works out what the page would show for a run, so that the command can draw the same picture without a page.
+//
+// A scenario can store a `view`: the visible range, the selected event, the playhead, and what is unfolded. For example, a
+// link that was shared while zoomed to 5 s to 40 s must be drawn with that range. For all that the view leaves open, this
+// file makes the same choice as the page does when it opens the link. The result is a `Snapshot`. All times are in ms.
+
+import { clipRange, type Range } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import { statedMeasures } from '../results/headline/topics.ts'
 import { comparedOf } from '../results/measures.ts'
@@ -7,82 +13,130 @@ import { questionOf, readQuestion } from '../results/picture/pictureQuestion.ts'
 import { withRealRuns } from '../results/picture/realRun.ts'
 import { drawnVariants, withRevealed } from '../results/picture/shownLanes.ts'
 import { timelineLanesOf } from '../results/picture/timelineLanes.ts'
+import type { Compared, EventRef } from '../results/result.ts'
 import { storyMomentOf } from '../results/shownMachine.ts'
 import { selectsOtherStory } from '../results/story/defaultSelection.ts'
 import { isStepBased } from '../results/text/instantText.ts'
 import { detailsOf, initialEvent, initialRange, leavesRangeOpen, type ShownRun, showsRealRun } from '../results/view.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** The run with the question of its view, or else with the one that the page chooses for it. */
-export function withViewQuestion(run: ShownRun): ShownRun {
-  const groups = run.variants.map(({ group }) => group)
-  return { ...run, question: questionOf({ ...run, question: readQuestion(run.scenario.view) }, groups) }
-}
-
-/** A run as the page shows it after opening the scenario, which must have passed `parse`. `was` is the run that its view names. */
+/**
+ * Returns a run as the page shows it after opening the scenario, which must have passed `parse`. `was` is the baseline
+ * run, if the view names one.
+ */
 export function snapshotOf(
-  given: ShownRun,
-  { was, ...stamp }: Pick<Snapshot, 'url' | 'date'> & Partial<Pick<Snapshot, 'was'>>,
+  givenRun: ShownRun,
+  { was: baselineRun, ...urlAndDate }: Pick<Snapshot, 'url' | 'date'> & Partial<Pick<Snapshot, 'was'>>,
 ): Snapshot {
-  const run = withViewQuestion(given)
-  const { scenario, traces, until } = run
-  const { view = {} } = scenario
-  const groups = run.variants.map(({ group }) => group)
+  const run = withViewQuestion(givenRun)
+  const { view = {} } = run.scenario
   const compared = comparedOf(run)
-
-  const [variant, row] = view.selected ?? [0, Infinity]
-  const chosen = row < traces[variant].rows ? { variant, row } : undefined
-  const indexes = compared.filter((each) => each !== undefined)
-  const atStep =
-    view.playhead === undefined
-      ? undefined
-      : run.model.events.eventAt?.(
-          indexes.map((each) => traces[each]),
-          view.playhead,
-        )
-  const event =
-    chosen ?? (atStep && { variant: indexes[atStep.variant], row: atStep.row }) ?? initialEvent(run, compared)
-  const selected = event.row < traces[event.variant].rows ? event : undefined
-
-  const open = drawnVariants(traces.length, compared, chosen?.variant, view.allVariants)
-  const choice = {
-    open,
-    measures: statedMeasures(run, compared),
-    ...detailsOf(view),
-    revealed: [],
-  }
-  // A selection that only follows the playhead opens nothing.
-  const revealed = chosen && view.playhead === undefined ? withRevealed(groups, choice, chosen) : []
-  const { groups: shown, faults } = timelineLanesOf(run, groups, {
-    ...choice,
-    revealed,
-    was,
-    extraTimers: extraTimersOf(run, compared),
-  })
-
-  // A lab with steps stays at its outcome.
-  const followsStory = (!chosen || selectsOtherStory(run, compared, chosen)) && selected && !isStepBased(scenario)
-  const atCursor = (followsStory && storyMomentOf(run, compared, selected.variant)?.event) || selected
-  const selectedAt = atCursor ? timeOfRow(traces[atCursor.variant], atCursor.row) : 0
-  const kept = view.range && { from: view.range[0], to: view.range[1] }
-  const stored = view.from === undefined || view.to === undefined ? kept : { from: view.from, to: view.to }
-  const range = leavesRangeOpen(scenario.view) ? initialRange(run, compared) : stored
-  // An edit that shortens the run keeps the axis.
-  const axisEnd = Math.max(until, kept?.to ?? 0)
+  const storedEvent = findStoredEvent(run)
+  const selectedEvent = storedEvent ?? chooseDefaultEvent(run, compared)
   return {
     ...run,
-    groups,
-    shown: showsRealRun(scenario) ? withRealRuns(shown, run, was) : shown,
-    faults,
-    drawn: open,
-    was,
+    ...chooseLanes(run, compared, storedEvent, baselineRun),
+    was: baselineRun,
     compared,
     overlay: view.overlay,
-    range: (range && clipRange(range, axisEnd)) ?? { from: 0, to: axisEnd },
+    range: chooseRange(run, compared),
     axis: view.axis ?? 'linear',
-    cursor: view.playhead ?? selectedAt,
-    selected,
+    cursor: view.playhead ?? chooseCursorTime(run, compared, selectedEvent, storedEvent),
+    selected: selectedEvent,
     allMessages: view.allMessages ?? false,
-    ...stamp,
+    ...urlAndDate,
   }
+}
+
+/** Returns the run with its question, which is the measure and the timers to draw: that of its view, or else the page's choice. */
+export function withViewQuestion(run: ShownRun): ShownRun {
+  const groups = run.variants.map(({ group }) => group)
+  const storedQuestion = readQuestion(run.scenario.view)
+  return { ...run, question: questionOf({ ...run, question: storedQuestion }, groups) }
+}
+
+/** Returns the event that the view selects, if the run has it. */
+function findStoredEvent(run: ShownRun): EventRef | undefined {
+  const selected = run.scenario.view?.selected
+  if (!selected) return undefined
+  const event = { variant: selected[0], row: selected[1] }
+  return hasEvent(run, event) ? event : undefined
+}
+
+/** Returns the event at the playhead, or else the one that the page selects first. */
+function chooseDefaultEvent(run: ShownRun, compared: Compared): EventRef | undefined {
+  const event = findEventAtPlayhead(run, compared) ?? initialEvent(run, compared)
+  return hasEvent(run, event) ? event : undefined
+}
+
+/** Returns the most relevant event of the step at the playhead. Only a lab that counts steps instead of time has one. */
+function findEventAtPlayhead(run: ShownRun, compared: Compared): EventRef | undefined {
+  const playheadAt = run.scenario.view?.playhead
+  if (playheadAt === undefined) return undefined
+  const variants = compared.filter((variant) => variant !== undefined)
+  const comparedTraces = variants.map((variant) => run.traces[variant])
+  const event = run.model.events.eventAt?.(comparedTraces, playheadAt)
+  if (!event) return undefined
+  // The lab knows only the compared traces, so its `variant` is a position among those.
+  return { variant: variants[event.variant], row: event.row }
+}
+
+const hasEvent = ({ traces }: ShownRun, event: EventRef): boolean => event.row < traces[event.variant].rows
+
+/** Returns all lanes, those that are visible, the lane of the faults, and the variants that are drawn. */
+function chooseLanes(
+  run: ShownRun,
+  compared: Compared,
+  storedEvent: EventRef | undefined,
+  baselineRun: Snapshot['was'],
+): Pick<Snapshot, 'groups' | 'shown' | 'faults' | 'drawn'> {
+  const { view = {} } = run.scenario
+  const groups = run.variants.map(({ group }) => group)
+  const drawn = drawnVariants(run.traces.length, compared, storedEvent?.variant, view.allVariants)
+  const choice = { open: drawn, measures: statedMeasures(run, compared), ...detailsOf(view), revealed: [] }
+
+  // The lane of the selected event is unfolded, unless the selection only follows the playhead.
+  const revealsEvent = storedEvent !== undefined && view.playhead === undefined
+  const revealed = revealsEvent ? withRevealed(groups, choice, storedEvent) : []
+  const extraTimers = extraTimersOf(run, compared)
+  const timeline = timelineLanesOf(run, groups, { ...choice, revealed, was: baselineRun, extraTimers })
+  // A real run is a recording of the same scenario on real Kafka.
+  const shown = showsRealRun(run.scenario) ? withRealRuns(timeline.groups, run, baselineRun) : timeline.groups
+  return { groups, shown, faults: timeline.faults, drawn }
+}
+
+/** Returns the visible range: the one to which the user has zoomed, else the one that was kept over edits, else the whole run. */
+function chooseRange(run: ShownRun, compared: Compared): Range {
+  const { view = {} } = run.scenario
+  // An edit that shortens the run keeps the axis.
+  const axisEndAt = Math.max(run.until, view.range?.[1] ?? 0)
+  const wholeAxis = { from: 0, to: axisEndAt }
+  const range = leavesRangeOpen(view) ? initialRange(run, compared) : findStoredRange(run)
+  if (!range) return wholeAxis
+  return clipRange(range, axisEndAt) ?? wholeAxis
+}
+
+function findStoredRange({ scenario }: ShownRun): Range | undefined {
+  const { from, to, range: keptRange } = scenario.view ?? {}
+  if (from !== undefined && to !== undefined) return { from, to }
+  return keptRange && { from: keptRange[0], to: keptRange[1] }
+}
+
+/**
+ * Returns the time of the cursor in a view without a playhead. That is the moment at which the page opens the story of the
+ * result, unless the user has selected an event to look at.
+ */
+function chooseCursorTime(
+  run: ShownRun,
+  compared: Compared,
+  selectedEvent: EventRef | undefined,
+  storedEvent: EventRef | undefined,
+): number {
+  if (!selectedEvent) return 0
+  const isUsersEvent = storedEvent !== undefined && !selectsOtherStory(run, compared, storedEvent)
+  // A lab with steps stays at its outcome.
+  const followsStory = !isUsersEvent && !isStepBased(run.scenario)
+  const storyEvent = followsStory ? storyMomentOf(run, compared, selectedEvent.variant)?.event : undefined
+  const event = storyEvent ?? selectedEvent
+  return timeOfRow(run.traces[event.variant], event.row)
 }
