@@ -1,46 +1,73 @@
-// The headline of a figure: the lab's own, and the timer that ends its wait or takes most of it.
+// Writes the headline of a figure, which is a page of Learn that shows all timers of one part of Kafka. The lab's own
+// headline only says how long a wait is. A figure is about timers, so it adds the one that ends the wait or takes most of it:
+//
+//   Reading stops for 47 s on 2 partitions. Most of that is the session timeout
 
 import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.ts'
 import { headlineOf } from '../../results/headline/headline.ts'
 import type { Headline } from '../../results/result.ts'
 import type { Run } from '../../results/run.ts'
 import { measuredPartsOf } from '../../results/waits/measuredParts.ts'
-import { endedSharesOf, isTimed, timerOfPart } from '../../results/waits/waitEnds.ts'
+import { type EndedPart, endedSharesOf, isTimed, timerOfPart } from '../../results/waits/waitEnds.ts'
 import type { Situation } from './figure.ts'
 
-/** A part with this share of a wait counts as all of it. */
-const WHOLE = 0.999
+/** The run of a figure has only this variant. */
+const ONLY_VARIANT = 0
+/** A timer that takes this share of a wait counts as all of it. */
+const WHOLE_SHARE = 0.999
 
-/** `the request timeout`, but `max.block.ms` without an article. */
-const nameOf = (timer: Timer): string => (termOf(timer) === timer.input ? termOf(timer) : `the ${termOf(timer)}`)
-
-/** What follows the length of a wait. Empty if no timer ends it with an error, or takes half of it. */
-function timerClauseOf(run: Run, periods: readonly TimerPeriod[], measure: string): string {
-  const reading = run.readings[0][measure]
-  const parts = measuredPartsOf(run, 0, measure)
-  if (!reading || reading.atLeast || parts.length === 0) return ''
-  const timers = run.model.timers?.(run.scenario, 0) ?? []
-  if (reading.fails) {
-    const endedAt = parts[parts.length - 1].to
-    const expired = periods.filter((period) => period.end === 'expired' && period.endedAt === endedAt)
-    const { timer: id } = expired.find(({ error }) => error) ?? expired.at(0) ?? {}
-    const timer = timers.find((each) => each.id === id && !each.isInterval)
-    return timer ? `, when ${nameOf(timer)} expires` : ''
-  }
-  const [largest] = endedSharesOf(parts)
-  const timer = isTimed(largest) ? timerOfPart(timers, largest) : undefined
-  if (!timer || timer.isInterval || 2 * largest.total < reading.value) return ''
-  return largest.total < WHOLE * reading.value
-    ? `. Most of that is ${nameOf(timer)}`
-    : `, until ${nameOf(timer)} expires`
+/** Returns the headline. `periods` has each time that a timer has run in the variant. */
+export function headlineOfFigure(run: Run, periods: readonly TimerPeriod[], { measure }: Situation): Headline {
+  const headline = headlineOf(run, [ONLY_VARIANT])
+  const hasDetail = run.readings[ONLY_VARIANT][measure]?.detail !== undefined
+  if (!endsWithWait(headline, hasDetail)) return { sentence: headline.sentence }
+  return { sentence: [...headline.sentence, describeTimer(run, periods, measure)] }
 }
 
-/** `periods` are those of the run's only variant. */
-export function headlineOfFigure(run: Run, periods: readonly TimerPeriod[], { measure }: Situation): Headline {
-  const { sentence, linkedWords } = headlineOf(run, [0])
-  // A clause about the wait can only follow its length, which is the only highlight, or a detail of it: `on 2 partitions`.
-  const wordsAfterWait = sentence.length - 1 - sentence.findIndex((part) => typeof part !== 'string')
-  const hasDetail = run.readings[0][measure]?.detail !== undefined
-  const endsWithWait = !linkedWords && wordsAfterWait <= (hasDetail ? 1 : 0)
-  return { sentence: endsWithWait ? [...sentence, timerClauseOf(run, periods, measure)] : sentence }
+/** Returns whether a headline ends with the length of the wait, or with a detail after that, such as `on 2 partitions`. */
+function endsWithWait({ sentence, linkedWords }: Headline, hasDetail: boolean): boolean {
+  // Linked words are about another measure or other runs, and come last.
+  if (linkedWords) return false
+  // A sentence is a list of strings and highlights. The length of the wait is its only highlight.
+  const waitIndex = sentence.findIndex((piece) => typeof piece !== 'string')
+  const piecesAfterWait = sentence.length - 1 - waitIndex
+  return piecesAfterWait <= (hasDetail ? 1 : 0)
+}
+
+/** Returns the words that follow the length of a wait. They are empty unless a timeout ends it with an error, or takes half of it. */
+function describeTimer(run: Run, periods: readonly TimerPeriod[], measureId: string): string {
+  const reading = run.readings[ONLY_VARIANT][measureId]
+  if (!reading || reading.atLeast) return ''
+  // A wait is divided into parts, each with what ends it.
+  const parts = measuredPartsOf(run, ONLY_VARIANT, measureId)
+  if (parts.length === 0) return ''
+
+  const timers = run.model.timers?.(run.scenario, ONLY_VARIANT) ?? []
+  if (reading.fails) return describeFailingTimeout(timers, periods, parts[parts.length - 1].to)
+  return describeLongestTimeout(timers, parts, reading.value)
+}
+
+/** Returns `, when the delivery timeout expires`. If several expire at once, the one that raises the error is named. */
+function describeFailingTimeout(timers: readonly Timer[], periods: readonly TimerPeriod[], failedAt: number): string {
+  const expiredPeriods = periods.filter(({ end, endedAt }) => end === 'expired' && endedAt === failedAt)
+  const period = expiredPeriods.find(({ error }) => error) ?? expiredPeriods.at(0)
+  const timeout = timers.find(({ id, isInterval }) => id === period?.timer && !isInterval)
+  return timeout ? `, when ${nameTimer(timeout)} expires` : ''
+}
+
+/** Returns the words about the timeout whose parts add up to at least half of the wait. */
+function describeLongestTimeout(timers: readonly Timer[], parts: readonly EndedPart[], waitMs: number): string {
+  const [largestShare] = endedSharesOf(parts)
+  if (!isTimed(largestShare) || largestShare.total < waitMs / 2) return ''
+  const timer = timerOfPart(timers, largestShare)
+  // An interval, such as a backoff, is no timeout.
+  if (!timer || timer.isInterval) return ''
+  if (largestShare.total < WHOLE_SHARE * waitMs) return `. Most of that is ${nameTimer(timer)}`
+  return `, until ${nameTimer(timer)} expires`
+}
+
+/** Returns `the request timeout`, but a key such as `max.block.ms` without an article. */
+function nameTimer(timer: Timer): string {
+  const term = termOf(timer)
+  return term === timer.input ? term : `the ${term}`
 }

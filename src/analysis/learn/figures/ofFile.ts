@@ -1,6 +1,8 @@
-// The figures of Learn with the values and the release of a file.
+// Shows the timers of a user's configuration file. A figure is a page of Learn that shows all timers of one part of Kafka,
+// in a few situations such as an offline broker. This file chooses the figure that fits, and gives it the values and the
+// release of the user's file.
 //
-// A file gives the defaults of such a figure, so a drag of a timer is an edit as in Learn. For example, a producer with
+// Those values become the figure's defaults, so a drag of a timer is an edit as in Learn. For example, a producer with
 // request.timeout.ms=7000 and compression.type=lz4 gets the producer's figure with a request timeout of 7 s, and
 // compression.type is named as unused. All labs must be loaded.
 
@@ -25,7 +27,7 @@ import { figures } from './figures.ts'
 import { rejectionOf } from './state.ts'
 
 export type TimerFigure = {
-  /** `producer` */
+  /** Whose settings it shows: `producer`. */
   readonly subject: string
   /** Its only release is that of the file. */
   readonly figure: Figure
@@ -33,105 +35,153 @@ export type TimerFigure = {
   readonly unused: readonly { readonly why: string; readonly keys: readonly string[] }[]
 }
 
-type Choice = { readonly id: string; readonly subject: string; readonly given?: FigureValues }
-type Use = { readonly values: FigureValues } | { readonly why: string }
+/** A figure that suits a file. `impliedValues` are those that follow from the kind of file, such as the mode of its cluster. */
+type FigureChoice = { readonly figureId: string; readonly subject: string; readonly impliedValues?: FigureValues }
 
-const SESSION = 'broker.session.timeout.ms'
-/** The input for the session timeout in a broker's own file. `SESSION` is that of the controllers. */
-const OWN_SESSION = `broker.${SESSION}`
-const NOT_SIMULATED = { why: 'not part of this figure' }
+/** What becomes of one setting: the values that it gives the figure, or why it is not used. */
+type SettingUse = { readonly values: FigureValues } | { readonly why: string }
 
-function choicesOf(config: GivenConfig): Choice[] {
+/** The input for the session timeout of the controllers, which has Kafka's key as its id. */
+const SESSION_KEY = 'broker.session.timeout.ms'
+/** The input for the same key in a broker's own file. */
+const BROKER_SESSION_INPUT = `broker.${SESSION_KEY}`
+
+/**
+ * Returns the figures for a section of a file, which has the settings of one component. A node that is both a broker and
+ * a controller has two. There is none if Kafka rejects the file, or if no figure has its component or release.
+ */
+export function timerFiguresOf({ section, settings, verdict }: SectionReport, report: Report): TimerFigure[] {
+  const isRejected = verdict.verdict === 'rejected' || verdict.later !== undefined
+  // A figure would show defaults for the settings that were not read.
+  if (isRejected || unreadNotes(report).length > 0) return []
+  if (isForLibrdkafka(report.context, section)) return createLibrdkafkaFigures(section, settings)
+
+  const config = givenConfigOf(section, releaseOfSection(section, report).value)
+  // Names, addresses and credentials are no values of a run.
+  const fileSettings = settings.filter(({ key, line, given }) => given !== undefined || (line && isChecked(key)))
+  const timerFigures = chooseFigures(config).map((choice) => createFigure(choice, fileSettings, config))
+  return timerFigures.filter((timerFigure) => timerFigure !== undefined)
+}
+
+/** Returns the producer's figure with the values that librdkafka reads, and those that it adjusts. */
+function createLibrdkafkaFigures({ component, unseen }: Section, settings: readonly SettingLine[]): TimerFigure[] {
+  // `unseen` says that another file, which was not read, can set further keys.
+  if (component !== 'producer' || unseen) return []
+  const usedSettings = settings.map(toLibrdkafkaSetting).filter((setting) => setting !== undefined)
+  const config = { component, kafka: LIBRDKAFKA, given: {} }
+  const timerFigure = createFigure({ figureId: 'producer', subject: 'producer' }, usedSettings, config)
+  return timerFigure ? [timerFigure] : []
+}
+
+/** Returns a setting with the value that librdkafka uses in place of the given one. Undefined if it is no value of a run. */
+function toLibrdkafkaSetting({ given, used, ...setting }: SettingLine): SettingLine | undefined {
+  // The input for the size of the queue counts bytes.
+  if (used && setting.key === QUEUE_KBYTES_KEY)
+    return { ...setting, given: String(toJavaValue('buffer.memory', Number(used))) }
+  if (used !== undefined) return { ...setting, given: simulatedTextOf(setting.key, used) }
+  // Without a value, it stays only to be listed as unused.
+  const isWorthListing = given !== undefined || librdkafkaDefinitionOf(setting.key)?.type === 'integer'
+  return isWorthListing ? setting : undefined
+}
+
+function chooseFigures(config: GivenConfig): FigureChoice[] {
   const { component, given } = config
   const subject = subjectOf(config)
-  if (component === 'producer') return [{ id: 'producer', subject }]
-  // The figure shows a classic group, whose timers the consumer sets itself.
-  if (component === 'consumer')
-    return /consumer/i.test(given['group.protocol'] ?? '') ? [] : [{ id: 'consumer', subject }]
+  if (component === 'producer') return [{ figureId: 'producer', subject }]
+  if (component === 'consumer') {
+    // The figure shows a classic group, whose timers the consumer sets itself.
+    const usesNewProtocol = /consumer/i.test(given['group.protocol'] ?? '')
+    return usesNewProtocol ? [] : [{ figureId: 'consumer', subject }]
+  }
   if (component !== 'broker') return []
-  if (usesZooKeeper(config)) return [{ id: 'brokers', subject, given: { mode: 'ZooKeeper' } }]
-  return [
-    ...(mayHaveRole(config, 'broker') ? [{ id: 'brokers', subject, given: { mode: 'KRaft' } }] : []),
-    ...(mayHaveRole(config, 'controller') ? [{ id: 'controllers', subject: 'controller' }] : []),
-  ]
+
+  if (usesZooKeeper(config)) return [{ figureId: 'brokers', subject, impliedValues: { mode: 'ZooKeeper' } }]
+  const choices: FigureChoice[] = []
+  if (mayHaveRole(config, 'broker')) choices.push({ figureId: 'brokers', subject, impliedValues: { mode: 'KRaft' } })
+  if (mayHaveRole(config, 'controller')) choices.push({ figureId: 'controllers', subject: 'controller' })
+  return choices
 }
 
-function inputIdsOf(key: string, config: GivenConfig): string[] {
-  if (config.kafka === LIBRDKAFKA) return [inputIdOf(key) ?? []].flat()
-  if (!isChecked(key)) return []
-  if (config.component !== 'broker') return [key]
-  if (key === SESSION) return mayHaveRole(config, 'controller') ? [SESSION, OWN_SESSION] : [OWN_SESSION]
-  // A broker has keys such as request.timeout.ms too. In its figure, these inputs belong to the producer.
-  return definitionOf('producer', config.kafka, key) ? [] : [key]
+/** Returns a figure with the file's values. Returns undefined if it cannot run with them, or not in the file's release. */
+function createFigure(
+  choice: FigureChoice,
+  settings: readonly SettingLine[],
+  config: GivenConfig,
+): TimerFigure | undefined {
+  const { figureId, subject, impliedValues = {} } = choice
+  const { kafka } = config
+  const original = figures.find(({ id }) => id === figureId)
+  if (!original) return undefined
+
+  // The oldest release of a figure stands for ZooKeeper.
+  const listedRelease = impliedValues.mode === 'ZooKeeper' ? original.releases[0].kafka : kafka
+  const situations = original.situations.filter(
+    (situation) => !situation.notIn?.includes(listedRelease) && hasSituation(original, situation, kafka),
+  )
+  if (situations.length === 0) return undefined
+  if (!offersValues(scenarioOfFigure(original, situations[0], kafka), impliedValues)) return undefined
+
+  const scenario = scenarioOfFigure(original, situations[0], kafka, impliedValues)
+  const given = { ...impliedValues }
+  const unusedSettings: { key: string; why: string }[] = []
+  for (const setting of settings) {
+    const use = decideUse(setting, config, original, scenario)
+    if ('values' in use) Object.assign(given, use.values)
+    else unusedSettings.push({ key: setting.key, why: use.why })
+  }
+
+  const figure = { ...original, situations, releases: [{ kafka, change: '' }], given }
+  if (situations.some((situation) => rejectionOf(scenarioOfFigure(figure, situation, kafka)))) return undefined
+  const settingsByReason = groupBy(unusedSettings, ({ why }) => why)
+  const unused = [...settingsByReason].map(([why, group]) => ({ why, keys: group.map(({ key }) => key) }))
+  return { subject, figure, unused }
 }
 
-function useOf({ key, given, status }: SettingLine, config: GivenConfig, figure: Figure, scenario: Scenario): Use {
-  if (status === 'unknown' || status === 'ignored')
-    return { why: `not read by ${config.kafka === LIBRDKAFKA ? 'a producer' : 'Kafka'}` }
-  const ids = inputIdsOf(key, config)
-  const inputs = variableInputsOf(scenario).filter(({ id }) => ids.includes(id))
-  if (inputs.length === 0) return NOT_SIMULATED
+/** Returns whether each value is among the choices of its input. For example, not every release has KRaft. */
+function offersValues(scenario: Scenario, values: FigureValues): boolean {
+  return Object.entries(values).every(([id, value]) => {
+    const choices = inputOf(scenario, id)?.choices?.(scenario, 0) ?? []
+    return choices.some(([offeredValue]) => offeredValue === value)
+  })
+}
+
+function decideUse(
+  { key, given, status }: SettingLine,
+  config: GivenConfig,
+  figure: Figure,
+  scenario: Scenario,
+): SettingUse {
+  if (status === 'unknown' || status === 'ignored') {
+    return { why: config.kafka === LIBRDKAFKA ? 'not read by a producer' : 'not read by Kafka' }
+  }
+  const inputIds = findInputIds(key, config)
+  const inputs = variableInputsOf(scenario).filter(({ id }) => inputIds.includes(id))
+  if (inputs.length === 0) return { why: 'not part of this figure' }
   if (given === undefined) return { why: 'the file does not show the value' }
-  const isFixed = figure.situations.some((situation) => Object.hasOwn(situation.config ?? {}, key))
+
+  // A situation can set a key itself, because it does not arise with another value.
+  const isSetBySituation = figure.situations.some((situation) => Object.hasOwn(situation.config ?? {}, key))
   const values: { [input: string]: Value | undefined } = {}
   for (const input of inputs) {
     const parsed = parseInput(input, scenario, 0, given, key)
     if ('problem' in parsed) return { why: 'outside of the simulated range' }
-    const present = input.get(scenario, 0)
-    if (isFixed && parsed.value !== present) return { why: `this figure needs ${present}` }
+    const figureValue = input.get(scenario, 0)
+    if (isSetBySituation && parsed.value !== figureValue) return { why: `this figure needs ${figureValue}` }
     values[input.id] = parsed.value
   }
   return { values }
 }
 
-function timerFigureOf(choice: Choice, settings: readonly SettingLine[], config: GivenConfig): TimerFigure[] {
-  const { kafka } = config
-  const usual = figures.find(({ id }) => id === choice.id)
-  if (!usual) return []
-  // The oldest release of a figure stands for ZooKeeper.
-  const lacking = choice.given?.mode === 'ZooKeeper' ? usual.releases[0].kafka : kafka
-  const situations = usual.situations.filter(
-    (each) => !each.notIn?.includes(lacking) && hasSituation(usual, each, kafka),
-  )
-  if (situations.length === 0) return []
-  const plain = scenarioOfFigure(usual, situations[0], kafka)
-  const hasChoice = Object.entries(choice.given ?? {}).every(([id, value]) =>
-    inputOf(plain, id)
-      ?.choices?.(plain, 0)
-      .some(([each]) => each === value),
-  )
-  if (!hasChoice) return []
-  const scenario = scenarioOfFigure(usual, situations[0], kafka, choice.given)
-  const uses = settings.map((setting) => ({ key: setting.key, ...useOf(setting, config, usual, scenario) }))
-  const given = Object.assign({}, choice.given, ...uses.map((use) => 'values' in use && use.values))
-  const figure = { ...usual, situations, releases: [{ kafka, change: '' }], given }
-  if (situations.some((situation) => rejectionOf(scenarioOfFigure(figure, situation, kafka)))) return []
-  const left = uses.flatMap((use) => ('why' in use ? [use] : []))
-  const unused = [...groupBy(left, ({ why }) => why)].map(([why, all]) => ({ why, keys: all.map(({ key }) => key) }))
-  return [{ subject: choice.subject, figure, unused }]
-}
-
-/** The figure has the values that librdkafka reads, and those that it adjusts. */
-function librdkafkaFiguresOf({ component, unseen }: Section, settings: readonly SettingLine[]): TimerFigure[] {
-  if (component !== 'producer' || unseen) return []
-  const stated = settings.flatMap(({ given, used, ...line }) => {
-    // The input for the size of the queue counts bytes.
-    if (used && line.key === QUEUE_KBYTES_KEY)
-      return { ...line, given: String(toJavaValue('buffer.memory', Number(used))) }
-    if (used !== undefined) return { ...line, given: simulatedTextOf(line.key, used) }
-    return given !== undefined || librdkafkaDefinitionOf(line.key)?.type === 'integer' ? line : []
-  })
-  return timerFigureOf({ id: component, subject: component }, stated, { component, kafka: LIBRDKAFKA, given: {} })
-}
-
-/** A node with both roles has 2 figures. Empty if Kafka rejects the file, or if no figure has its component or release. */
-export function timerFiguresOf({ section, settings, verdict }: SectionReport, report: Report): TimerFigure[] {
-  const isRejected = verdict.verdict === 'rejected' || verdict.later !== undefined
-  // A figure would show defaults for the settings that were not read.
-  if (isRejected || unreadNotes(report).length > 0) return []
-  if (isForLibrdkafka(report.context, section)) return librdkafkaFiguresOf(section, settings)
-  const config = givenConfigOf(section, releaseOfSection(section, report).value)
-  // Names, addresses and credentials are no values of a run.
-  const stated = settings.filter(({ key, line, given }) => given !== undefined || (line && isChecked(key)))
-  return choicesOf(config).flatMap((choice) => timerFigureOf(choice, stated, config))
+/** Returns the ids of the scenario's inputs that a key of the file sets. */
+function findInputIds(key: string, config: GivenConfig): string[] {
+  if (config.kafka === LIBRDKAFKA) {
+    const inputId = inputIdOf(key)
+    return inputId === undefined ? [] : [inputId]
+  }
+  if (!isChecked(key)) return []
+  if (config.component !== 'broker') return [key]
+  if (key === SESSION_KEY)
+    return mayHaveRole(config, 'controller') ? [SESSION_KEY, BROKER_SESSION_INPUT] : [BROKER_SESSION_INPUT]
+  // A broker has keys such as request.timeout.ms too. In its figure, these inputs belong to the producer.
+  return definitionOf('producer', config.kafka, key) ? [] : [key]
 }
