@@ -1,8 +1,14 @@
-// The words and the instant that open a presentation. They show no result of the run.
+// Chooses the words and the instant that open a presentation of a run. The audience should first guess what happens, so
+// the opening shows no result. It has a caption such as `Compare “Kafka 2.6” and “Kafka 2.7”`, a question, and the system
+// just before anything goes wrong.
+//
+// There are two kinds of presets here. An example shows one result with fixed values. A question, such as "My consumer is
+// slow", is about the user's own values. Only a question has a `place`.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { isUnchangedPreset, keepsPremise, relatedPresets, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import type { Preset } from '../../base/scenario/preset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { variantName } from '../results/headline/variantNames.ts'
@@ -10,34 +16,57 @@ import { type Run, waitsIn } from '../results/run.ts'
 import { isStepBased } from '../results/text/instantText.ts'
 import { partsOf } from '../results/waits/wait.ts'
 
-/**
- * The subject, and what is compared. The title of an example often has its answer, as in "A retry writes a record
- * twice". So only the user's own title and that of a question, such as "My consumer is slow", are used.
- */
+/** An instant before the start of the run, when nothing has happened yet. */
+const BEFORE_START = -1
+
+/** Returns the caption of the opening: the subject, and what is compared. Without either, it is the title of the lab. */
 export function situationOf({ scenario }: Run, variants: readonly number[]): string {
-  const titled = relatedPresets(scenario).find(({ title }) => title === scenario.title)
-  const title = !titled || titled.place ? shownTitle(scenario, { marksEdits: false }) : ''
-  const names = variants.map((variant) => variantName(scenario, variant))
-  const parts = [
-    ...(title ? [title] : []),
-    ...(names.length > 1 ? [`Compare ${formatList(names.map((name) => `“${name}”`))}`] : []),
-  ]
-  return parts.join(' · ') || labOf(scenario).title
+  const parts: string[] = []
+  const title = findTitleWithoutAnswer(scenario)
+  if (title) parts.push(title)
+  if (variants.length > 1) {
+    const quotedNames = variants.map((variant) => `“${variantName(scenario, variant)}”`)
+    parts.push(`Compare ${formatList(quotedNames)}`)
+  }
+  return parts.length > 0 ? parts.join(' · ') : labOf(scenario).title
 }
 
-/** The last instant in ms before any fault, any of the `told` instants and the measured wait. -1 if the run has none of these. */
-export function lastHealthyInstantOf(run: Run, variant: number, measure: string, told: readonly number[]): number {
-  const wait = partsOf(waitsIn(run, variant), measure).slice(0, 1)
-  const first = Math.min(...run.scenario.world.faults.map(({ at }) => at), ...told, ...wait.map(({ from }) => from))
-  return first < run.until && !isStepBased(run.scenario) ? Math.max(Math.floor(first) - 1, -1) : -1
+/** Returns the user's own title, or that of a question. The title of an example often has its answer: "A retry writes a record twice". */
+function findTitleWithoutAnswer(scenario: Scenario): string | undefined {
+  const presetWithTitle = relatedPresets(scenario).find(({ title }) => title === scenario.title)
+  const isTitleOfExample = presetWithTitle !== undefined && !presetWithTitle.place
+  return isTitleOfExample ? undefined : shownTitle(scenario, { marksEdits: false })
 }
 
-/** The question of an example can state its values, so after an edit it asks for the measure. */
-export function openingQuestionOf(scenario: Scenario, measure: string): string {
+/**
+ * Returns the last instant in ms before any fault, the measured wait, and any event that the presentation tells
+ * (`toldTimes`). Returns `BEFORE_START` if the run has none of these, or if its lab counts steps instead of time.
+ */
+export function lastHealthyInstantOf(
+  run: Run,
+  variant: number,
+  measureId: string,
+  toldTimes: readonly number[],
+): number {
+  const faultTimes = run.scenario.world.faults.map(({ at }) => at)
+  const waitStartAt = partsOf(waitsIn(run, variant), measureId).at(0)?.from ?? Infinity
+  const firstTroubleAt = Math.min(...faultTimes, ...toldTimes, waitStartAt)
+  if (firstTroubleAt >= run.until || isStepBased(run.scenario)) return BEFORE_START
+  return Math.max(Math.floor(firstTroubleAt) - 1, BEFORE_START)
+}
+
+/** Returns the question of the preset if it still fits, and otherwise one that asks for the measure. */
+export function openingQuestionOf(scenario: Scenario, measureId: string): string {
   const preset = sourcePresetOf(scenario)
-  const applies =
-    preset !== undefined &&
-    scenario.measure === preset.scenario.measure &&
-    (preset.place || preset.invitation ? keepsPremise(preset, scenario) : isUnchangedPreset(scenario))
-  return applies ? preset.question : `${labOf(scenario).measures[measure].label}: what do you expect?`
+  if (preset && fitsQuestionOf(preset, scenario)) return preset.question
+  return `${labOf(scenario).measures[measureId].label}: what do you expect?`
+}
+
+function fitsQuestionOf(preset: Preset, scenario: Scenario): boolean {
+  if (scenario.measure !== preset.scenario.measure) return false
+  // A question is meant to be edited, and so is a running system with an `invitation` to break it.
+  const isMeantToBeEdited = preset.place || preset.invitation
+  if (isMeantToBeEdited) return keepsPremise(preset, scenario)
+  // The question of an example can state its values, so any edit can make it wrong.
+  return isUnchangedPreset(scenario)
 }
