@@ -9,6 +9,9 @@
 // Spring Boot documents that it passes the whole left map to the producer. So a wrong value stops the producer, and a
 // fix can add or remove a key. Only the code of the gateway knows what happens to the right block. It may read the keys
 // one by one, convert their values, and fail without one of them. The left section is known, and the right one is guessed.
+//
+// Such a documented way is a convention. A section has the settings of one client, broker or topic. A pair is one of them:
+// its `key` is Kafka's name, `written` is the file's spelling, and `within` has the names of the enclosing blocks.
 
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
@@ -19,7 +22,7 @@ import type { Pair, Source } from './pair.ts'
 import { isCommonName } from './settings.ts'
 import { isGuess } from './types.ts'
 
-/** The settings of one component, and what else their scope has. */
+/** The settings of one component, and what else their map or file has. */
 export type SectionCandidate = {
   readonly component: ConfigComponent
   readonly pairs: readonly Pair[]
@@ -31,71 +34,31 @@ export type SectionCandidate = {
 }
 
 type Convention = {
+  /** The sentence that the user reads. */
   readonly says: string
   /** Where that is implemented or documented. */
   readonly source: string
+  /** Returns whether this pair reaches Kafka in this way. */
   covers(pair: Pair, candidate: SectionCandidate, source: Source): boolean
 }
 
+/** Matches a prefix that Kafka Streams removes, such as `main.consumer.`. */
 const STREAMS_PREFIX = /^((main|restore|global)\.)?(producer|consumer|admin|topic)\.$/
 const SETTINGS_FILE = /\.(properties|conf|config|cfg)\b/i
 const CHART_OVERRIDES = /^(extraConfig(Yaml)?|overrideConfiguration|configurationOverrides)$/
+/** Matches `ProducerConfig.ACKS_CONFIG` or `ACKS_CONFIG`. */
 const KAFKA_CONSTANT = /^([A-Z]\w*Configs?\.|[A-Z\d_]+_CONFIG$)/
+/** Matches the quotes and backslashes that a language puts around a key, as in `:"linger.ms"` or `"linger.ms".into()`. */
+const KEY_DECORATION = /^:?["'`]|["'`](\.\w+\(\))?$|\\/g
 /** The classes and functions that take a map of settings, in the Java clients, Spring, Flink and librdkafka's bindings. */
 const TAKES_MAP =
   /\b(Kafka|Avro|Serializing|Deserializing|AIO|New|HighLevel)(Producer|Consumer|AdminClient|Streams|Sink|Source|Admin)|\b(Producer|Consumer|AdminClient)(\(|Builder\b|Config\b|\.create)|\bkafka\.ConfigMap\b|\bClientConfig\b|\bRdkafka::Config\b|RdKafka\\Conf\b/
 
-/** Standard input and a pasted text have no name, or one without an extension. */
-const isPasted = (name = ''): boolean => !name.includes('.')
+/** A file for a client can have this many keys that are no settings, however short it is. */
+const TOLERATED_FOREIGN_KEYS = 2
 
-/** Whether the file has Kafka's own name for the setting, without a prefix that Kafka would not remove. */
-function isAsInKafka({ key, written }: Pair, { framework }: SectionCandidate): boolean {
-  const name = written.replace(/^:?["'`]|["'`](\.\w+\(\))?$|\\/g, '')
-  const prefix = name.slice(0, -key.length)
-  return name.endsWith(key) && (prefix === '' || (framework?.value === 'streams' && STREAMS_PREFIX.test(prefix)))
-}
-
-/** An application reads a file with mostly other keys, or a lone `retries` among them, key by key. */
-function isMostlyOwn({ component, pairs, neighbors, framework }: SectionCandidate): boolean {
-  if (component === 'broker' || framework?.value === 'streams') return false
-  const others = neighbors.filter(({ key }) => !isAnySetting(key) && !/schema|serial|^confluent\./.test(key))
-  const settings = pairs.filter(({ key }) => isAnySetting(key) && !isCommonName(key))
-  return others.length > (settings.length === 0 ? 0 : Math.max(2, neighbors.length / 2))
-}
-
-function isTopOfFile(pair: Pair, candidate: SectionCandidate, source: Source): boolean {
-  const { name = '' } = source.options
-  const { format, within = [] } = pair
-  if (format === 'environment' || format === 'code' || !isAsInKafka(pair, candidate)) return false
-  if (within.length > 0) return format === 'properties' && SETTINGS_FILE.test(within[within.length - 1])
-  if (isPasted(name)) return !source.isApplication && !candidate.neighbors.some(({ key }) => key === '')
-  const isFile = format === 'properties' || SETTINGS_FILE.test(name)
-  return isFile && !source.isApplication && !isMostlyOwn(candidate)
-}
-
-/** An application has a KAFKA_PORT or a KAFKA_NUM_PARTITIONS too. It has no key of a server with 3 or more words. */
-const isOnlyForServer = ({ key, written }: Pair): boolean =>
-  SERVER_VARIABLE.test(written) || (key.split('.').length > 2 && !isJavaClientKey(key) && !definitionOf(key))
-
-function isVariableOfImage({ written, format }: Pair, { component, framework, pairs }: SectionCandidate): boolean {
-  if (component !== 'broker' || format !== 'environment' || !written.startsWith('KAFKA_')) return false
-  return framework ? framework.basis !== 'guess' : pairs.some(isOnlyForServer)
-}
-
-function isGivenToClient(pair: Pair, candidate: SectionCandidate, { text, options }: Source): boolean {
-  if (pair.format !== 'code' || pair.within) return false
-  if (KAFKA_CONSTANT.test(pair.written)) return true
-  // The classes of the .NET client have a property for each setting.
-  const isKafkas = isAsInKafka(pair, candidate) || /^[A-Z][a-z]\w+$/.test(pair.written)
-  return isKafkas && (isPasted(options.name) || TAKES_MAP.test(text) || usesPromiseApi(text))
-}
-
-/** Bitnami's chart does not read the block of Confluent's. */
-const isReadByChart = (block: string, text: string): boolean =>
-  CHART_OVERRIDES.test(block) && !(block === 'configurationOverrides' && /\bbitnami\w*\/kafka\b/.test(text))
-
-/** Each documented way in which a key reaches Kafka. docs/config-formats.md has the same list. */
-const conventions: { readonly [id in Exclude<ConventionId, 'none'>]: Convention } = {
+/** Each documented way in which a key reaches Kafka. The first that covers a key counts. docs/config-formats.md has the same list. */
+const CONVENTIONS: { readonly [id in Exclude<ConventionId, 'none'>]: Convention } = {
   log: {
     source: 'AbstractConfig.logAll',
     says: 'Kafka has printed these settings.',
@@ -104,10 +67,7 @@ const conventions: { readonly [id in Exclude<ConventionId, 'none'>]: Convention 
   spring: {
     source: 'KafkaProperties of Spring Boot',
     says: 'Spring passes these properties to its Kafka clients.',
-    // Spring Boot does not load the properties file of a plain client.
-    covers: (_, { readBy, neighbors }, { options: { name = '' } }) =>
-      readBy === 'spring-boot' &&
-      !(/(producer|consumer)\.properties$/.test(name) && neighbors.some(({ key }) => key === 'bootstrap.servers')),
+    covers: isReadBySpring,
   },
   quarkus: {
     source: 'KafkaRuntimeConfigProducer; SmallRye’s KafkaConnector',
@@ -122,9 +82,7 @@ const conventions: { readonly [id in Exclude<ConventionId, 'none'>]: Convention 
   connect: {
     source: 'Worker.baseProducerConfigs and baseConsumerConfigs',
     says: 'Kafka Connect passes settings with the prefix of a client to that client.',
-    covers: ({ format, written }, { readBy }) =>
-      (readBy === 'connect' || readBy === 'mirror-maker') &&
-      (format !== 'environment' || written.startsWith('CONNECT_')),
+    covers: isReadByConnect,
   },
   image: {
     source: 'KafkaDockerWrapper.prepareServerConfigs; the start scripts of the other images',
@@ -134,10 +92,7 @@ const conventions: { readonly [id in Exclude<ConventionId, 'none'>]: Convention 
   chart: {
     source: 'The values.yaml of bitnami/kafka and cp-kafka',
     says: 'The Helm charts of Bitnami and Confluent add this block to server.properties.',
-    covers: (pair, candidate, { text }) =>
-      candidate.component === 'broker' &&
-      isAsInKafka(pair, candidate) &&
-      isReadByChart(pair.within?.at(-1) ?? '', text),
+    covers: isReadByChart,
   },
   alpakka: {
     source: 'The reference.conf of Pekko Connectors Kafka',
@@ -147,8 +102,7 @@ const conventions: { readonly [id in Exclude<ConventionId, 'none'>]: Convention 
   terraform: {
     source: 'The resources kafka_topic and aws_msk_configuration',
     says: 'Terraform passes the settings of this resource to Kafka.',
-    covers: ({ within = [], component }) =>
-      component !== undefined && (within[0] === 'resource' || within.includes('server_properties')),
+    covers: isInTerraformResource,
   },
   code: {
     source: 'The constructors of KafkaProducer and KafkaConsumer; rd_kafka_conf_set',
@@ -158,29 +112,121 @@ const conventions: { readonly [id in Exclude<ConventionId, 'none'>]: Convention 
   file: {
     source: 'Utils.loadProps',
     says: 'Kafka’s keys are at the top level.',
-    covers: isTopOfFile,
+    covers: isAtTopOfFile,
   },
   named: {
     source: 'The text itself',
     says: 'A comment or a command names the component.',
-    covers: (pair, candidate) => pair.component !== undefined && !pair.within?.length && isAsInKafka(pair, candidate),
+    covers: isNamedByText,
   },
 }
 
-const ids = Object.keys(conventions) as (keyof typeof conventions)[]
+const CONVENTION_IDS = Object.keys(CONVENTIONS) as (keyof typeof CONVENTIONS)[]
 
 const NO_CONVENTION = guessed('none', 'The application or the chart decides whether and how these keys reach Kafka.')
 
-/** The convention of the first key, if each key has one. It ignores what the user has said. */
-export function conventionOf(candidate: SectionCandidate, source: Source): Fact<ConventionId> {
-  const written = candidate.pairs.filter((pair) => pair.written !== '')
+/** Returns the convention of the first key if each key has one, and otherwise `none`. It ignores what the user has said. */
+export function findConvention(candidate: SectionCandidate, source: Source): Fact<ConventionId> {
+  const writtenPairs = candidate.pairs.filter((pair) => pair.written !== '')
   // A server or a client without settings has no key that could be mistaken.
-  if (written.length === 0) return assumed('file', 'It runs with the defaults, because the file sets none of its keys.')
-  const found = written.map((pair) => ids.find((id) => conventions[id].covers(pair, candidate, source)))
-  const [first] = found
-  return first && !found.includes(undefined) ? shown(first, conventions[first].says) : NO_CONVENTION
+  if (writtenPairs.length === 0)
+    return assumed('file', 'It runs with the defaults, because the file sets none of its keys.')
+  const ids = writtenPairs.map((pair) => CONVENTION_IDS.find((id) => CONVENTIONS[id].covers(pair, candidate, source)))
+  const [firstId] = ids
+  if (!firstId || ids.includes(undefined)) return NO_CONVENTION
+  return shown(firstId, CONVENTIONS[firstId].says)
 }
 
-/** A user who names the component says that its keys reach Kafka. */
-export const withChoice = (found: Fact<ConventionId>, { options }: Source): Fact<ConventionId> =>
-  isGuess(found) && options.component ? chosen('named') : found
+/** Replaces a guess if the user has named the component, because that says that its keys reach Kafka. */
+export function applyUserChoice(convention: Fact<ConventionId>, { options }: Source): Fact<ConventionId> {
+  return isGuess(convention) && options.component ? chosen('named') : convention
+}
+
+function isReadBySpring(_pair: Pair, { readBy, neighbors }: SectionCandidate, { options }: Source): boolean {
+  if (readBy !== 'spring-boot') return false
+  // Spring Boot does not load the properties file of a plain client.
+  const hasNameOfClientFile = /(producer|consumer)\.properties$/.test(options.name ?? '')
+  const isPlainClientFile = hasNameOfClientFile && neighbors.some(({ key }) => key === 'bootstrap.servers')
+  return !isPlainClientFile
+}
+
+function isReadByConnect({ format, written }: Pair, { readBy }: SectionCandidate): boolean {
+  if (readBy !== 'connect' && readBy !== 'mirror-maker') return false
+  return format !== 'environment' || written.startsWith('CONNECT_')
+}
+
+function isVariableOfImage({ written, format }: Pair, { component, framework, pairs }: SectionCandidate): boolean {
+  if (component !== 'broker' || format !== 'environment' || !written.startsWith('KAFKA_')) return false
+  // The framework of a broker is its image.
+  if (framework) return framework.basis !== 'guess'
+  return pairs.some(isOnlyForServer)
+}
+
+/** An application has a KAFKA_PORT or a KAFKA_NUM_PARTITIONS too. It has no key of a server with 3 or more words. */
+function isOnlyForServer({ key, written }: Pair): boolean {
+  if (SERVER_VARIABLE.test(written)) return true
+  const isLongKey = key.split('.').length > 2
+  return isLongKey && !isJavaClientKey(key) && !definitionOf(key)
+}
+
+function isReadByChart(pair: Pair, candidate: SectionCandidate, { text }: Source): boolean {
+  if (candidate.component !== 'broker' || !hasKafkaSpelling(pair, candidate)) return false
+  const block = pair.within?.at(-1) ?? ''
+  // Bitnami's chart does not read the block of Confluent's.
+  const isBlockOfOtherChart = block === 'configurationOverrides' && /\bbitnami\w*\/kafka\b/.test(text)
+  return CHART_OVERRIDES.test(block) && !isBlockOfOtherChart
+}
+
+function isInTerraformResource({ within = [], component }: Pair): boolean {
+  if (component === undefined) return false
+  return within[0] === 'resource' || within.includes('server_properties')
+}
+
+function isGivenToClient(pair: Pair, candidate: SectionCandidate, { text, options }: Source): boolean {
+  if (pair.format !== 'code' || pair.within) return false
+  if (KAFKA_CONSTANT.test(pair.written)) return true
+  // The classes of the .NET client have a property for each setting, such as `LingerMs`.
+  const isDotnetProperty = /^[A-Z][a-z]\w+$/.test(pair.written)
+  if (!isDotnetProperty && !hasKafkaSpelling(pair, candidate)) return false
+  return isPasted(options.name) || TAKES_MAP.test(text) || usesPromiseApi(text)
+}
+
+/** Returns whether the pair is in a file that Kafka can load as it is, or in a block named after one, as in a ConfigMap. */
+function isAtTopOfFile(pair: Pair, candidate: SectionCandidate, { options, isApplication }: Source): boolean {
+  const { format, within = [] } = pair
+  if (format === 'environment' || format === 'code' || !hasKafkaSpelling(pair, candidate)) return false
+  const block = within.at(-1)
+  if (block !== undefined) return format === 'properties' && SETTINGS_FILE.test(block)
+  if (isApplication) return false
+  if (isPasted(options.name)) return !candidate.neighbors.some(({ key }) => key === '')
+  const isSettingsFile = format === 'properties' || SETTINGS_FILE.test(options.name ?? '')
+  return isSettingsFile && !hasMostlyForeignKeys(candidate)
+}
+
+/** An application reads a file with mostly other keys, or a lone `retries` among them, key by key. */
+function hasMostlyForeignKeys({ component, pairs, neighbors, framework }: SectionCandidate): boolean {
+  if (component === 'broker' || framework?.value === 'streams') return false
+  const foreignPairs = neighbors.filter(({ key }) => !isAnySetting(key) && !/schema|serial|^confluent\./.test(key))
+  const hasDistinctiveSetting = pairs.some(({ key }) => isAnySetting(key) && !isCommonName(key))
+  if (!hasDistinctiveSetting) return foreignPairs.length > 0
+  return foreignPairs.length > Math.max(TOLERATED_FOREIGN_KEYS, neighbors.length / 2)
+}
+
+function isNamedByText(pair: Pair, candidate: SectionCandidate): boolean {
+  const isTopLevel = !pair.within?.length
+  return pair.component !== undefined && isTopLevel && hasKafkaSpelling(pair, candidate)
+}
+
+/** Returns whether the file has Kafka's own name for the setting, without a prefix that Kafka would not remove. */
+function hasKafkaSpelling({ key, written }: Pair, { framework }: SectionCandidate): boolean {
+  const name = written.replace(KEY_DECORATION, '')
+  if (!name.endsWith(key)) return false
+  const prefix = name.slice(0, -key.length)
+  if (prefix === '') return true
+  return framework?.value === 'streams' && STREAMS_PREFIX.test(prefix)
+}
+
+/** Standard input and a pasted text have no name, or one without an extension. */
+function isPasted(fileName = ''): boolean {
+  return !fileName.includes('.')
+}

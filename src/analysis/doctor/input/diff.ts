@@ -1,4 +1,10 @@
-// Turns the changes of a fix into edits in the spelling of the file.
+// Turns the changes of a fix into edits in the spelling of the user's file.
+//
+// A fix speaks Kafka's language, such as "set linger.ms to 5". The file may need `KAFKA_LINGER_MS: 5`, `LingerMs = 5,` or
+// `props.put("linger.ms", "5");`. So a new line imitates an existing one, its model.
+//
+// A section has the settings of one client, broker or topic, and an entry is one of them. Its `key` is Kafka's name, and
+// `written` is the file's. Its `template` is the form of its line, with `%k` for the key and `%v` for the value.
 
 import { dotnetMemberOf, dotnetPropertyOf, isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
 import { toWrittenValue } from '../../../base/kafka/librdkafka/wrappers.ts'
@@ -10,180 +16,222 @@ import { isVariable } from './settings.ts'
 import { fallbackIn } from './syntax/code/values.ts'
 import type { Entry, Section } from './types.ts'
 
-type Spelling = Pick<Entry, 'written' | 'template'>
-
 /** `entry` is the setting that changes, or the one that a new setting is written next to. `value` is as it is written. */
 export type Edit =
   | { readonly kind: 'remove'; readonly entry: Entry }
-  | ({ readonly kind: 'set' | 'add'; readonly entry: Entry; readonly value: string } & Spelling)
+  | ({ readonly kind: 'set' | 'add'; readonly entry: Entry; readonly value: string } & Pick<
+      Entry,
+      'written' | 'template'
+    >)
 
-const asVariable = (key: string): string => key.toUpperCase().replaceAll('.', '_')
+/** How a line is written, apart from its value. */
+type Spelling = { readonly written: string; readonly template?: string | undefined }
 
-/** How the file would spell `key` next to `model`. Undefined if the name of the model has no such pattern. */
-function spellLike(model: Entry, key: string): string | undefined {
-  if (model.written.includes(model.key)) return model.written.replace(model.key, key)
-  const variable = asVariable(model.key)
-  return model.written.endsWith(variable) ? model.written.slice(0, -variable.length) + asVariable(key) : undefined
-}
-
-/**
- * The replicas of a topic and the arguments of a resource are outside the map of settings. A profile that only changes an
- * address must not get a fix that all profiles need.
- */
-const takesNeighbors = ({ key, written, isRenamed, hidden }: Entry): boolean =>
-  !isRenamed &&
-  !/^[a-z]+(_[a-z]+)+$/.test(written) &&
-  (key !== 'replication.factor' || written === key) &&
-  !(hidden && written.startsWith('%'))
-
-/** The longest prefix is that of the most specific layer. Of equal ones, the last with a visible value is the model. */
-function modelsIn(entries: readonly Entry[]): Entry[] {
-  const prefixOf = ({ written, key }: Entry): number => written.length - key.length
-  return entries
-    .filter(takesNeighbors)
-    .toReversed()
-    .sort((a, b) => prefixOf(b) - prefixOf(a) || Number(a.hidden ?? 0) - Number(b.hidden ?? 0))
-}
-
-/** Undefined if the section has no line to write it next to, or if the key needs several levels. */
-function spellNew(
-  { format, component, context, place, wrapper }: Section,
-  entries: readonly Entry[],
-  key: string,
-): (Spelling & { readonly entry: Entry }) | undefined {
-  const models = modelsIn(entries)
-  const [first] = models
-  if (!first || (place?.syntax === 'nested-yaml' && key.includes('.'))) return undefined
-  const isStreams = context.framework.value === 'streams'
-  const springKey = `spring.kafka.${isStreams ? `streams.properties.${component}` : `${component}.properties`}.${key}`
-  // Spring Boot also takes a complete name at the top level of a YAML document.
-  if (format === 'spring-yaml') return { entry: first, written: springKey, template: '%k: %v' }
-  if (format === 'spring-properties') return { entry: first, written: springKey }
-  if (first.written.startsWith('SPRING_')) return { ...first, entry: first, written: asVariable(springKey) }
-  if (context.framework.value === 'bitnami-image' && first.written.startsWith('KAFKA_'))
-    return { ...first, entry: first, written: `KAFKA_CFG_${asVariable(key)}` }
-  if (isDotnetProperty(first.written))
-    return {
-      entry: first,
-      written: dotnetPropertyOf(key),
-      template: first.template?.replace('"%v"', '%v') ?? '%k = %v,',
-    }
-  if (format === 'code') {
-    // Kafka takes a string for a setting of any type. A wrapper computes with some values, so `spellValue` chooses their type.
-    const quote = first.written.startsWith("'") ? "'" : '"'
-    const template = (first.template ?? '%k: %v').replace(/["']?%v["']?/, wrapper ? '%v' : `${quote}%v${quote}`)
-    return { entry: first, written: `${quote}${isStreams ? `${component}.` : ''}${key}${quote}`, template }
-  }
-  const entry = models.find((model) => spellLike(model, key)) ?? first
-  const spelling = { ...entry, entry, written: spellLike(entry, key) ?? key }
-  return format === 'json' ? { ...spelling, template: `${entry.template?.replace(/,$/, '') ?? '"%k": %v'},` } : spelling
-}
-
-const PLAIN = /^(-?\d+|true|false)$/
-
-function spellValue({ format, wrapper }: Section, spelling: Spelling, value: string): string {
-  const isPlain = PLAIN.test(value)
-  if (isDotnetProperty(spelling.written)) {
-    const word = dotnetMemberOf(spelling.written, value)
-    if (!word) return value
-    if (format === 'code') return `${spelling.written}.${word}`
-    return /%v["']/.test(spelling.template ?? '') ? word : `"${word}"`
-  }
-  const needsQuotes = ['code', 'json', 'hocon'].includes(format) && !/%v["']/.test(spelling.template ?? '')
-  if (!needsQuotes) return value
-  const isLiteralOfWrapper = wrapper !== undefined && (isPlain || /^\d+\.\d+$/.test(value))
-  if (isLiteralOfWrapper) return value
-  // Python writes `True`, and every library takes the word as a string.
-  return /^-?\d+$/.test(value) || (isPlain && format !== 'code') ? value : `"${value}"`
-}
-
-/** The text before the innermost default. In Spring, a minus sign belongs to the default. */
+const INTEGER = /^-?\d+$/
+const INTEGER_OR_BOOLEAN = /^(-?\d+|true|false)$/
+/** These match the text before the innermost default: `${A:${B:` in `${A:${B:5}}`. In Spring, a minus sign belongs to the default. */
 const SPRING_PLACEHOLDERS = /^(\$\{[\w.-]+:)+/
 const SHELL_PLACEHOLDERS = /^(\$\{([\w.-]+:[-=]?|\w*[A-Z\d]-))+/
 
-/** A placeholder or the lookup of a variable stays, and its default changes. */
-function spellChanged(section: Section, entry: Entry, value: string): string {
-  const type = numberClassOf(section, entry) && definitionOf(section.component, unnamedRelease.value, entry.key)?.type
-  if (type && type !== 'int' && type !== 'long') return `"${value}"`
-  const { writtenValue = '' } = entry
-  const start =
-    (section.format.startsWith('spring-') ? SPRING_PLACEHOLDERS : SHELL_PLACEHOLDERS).exec(writtenValue)?.[0] ?? ''
-  const end = '}'.repeat(start.split('{').length - 1)
-  const fallback = section.format === 'code' ? fallbackIn(writtenValue) : undefined
-  if (!fallback) return spellValue(section, entry, start + value + end)
-  const at = writtenValue.lastIndexOf(fallback)
-  const quote = /^["']/.exec(fallback)?.[0] ?? (/^-?\d+$/.test(value) ? '' : '"')
-  return writtenValue.slice(0, at) + quote + value + quote + writtenValue.slice(at + fallback.length)
+/** Returns the edits of the section and of its copies, such as further brokers. A change without a place in the file has none. */
+export function editsOf(section: Section, changes: readonly SettingChange[]): Edit[] {
+  const edits: Edit[] = []
+  for (const entries of [section.entries, ...section.copies]) {
+    for (const change of changes) {
+      const edit = planEdit(section, entries, change)
+      if (edit) edits.push(edit)
+    }
+  }
+  return edits
 }
 
-/** Kubernetes takes only strings for variables. YAML reads `40s` as one, but `40000` needs quotes. */
-function keepingString({ written, template = '' }: Spelling, model: Entry, text: string): string {
-  const isBareVariable = isVariable(written) && /^\s.*: %v$/.test(template)
-  return isBareVariable && PLAIN.test(text) && !PLAIN.test(model.value) ? `"${text}"` : text
+/** Returns the lines to remove (`-`) and to add (`+`), as one text. */
+export function diffOf(section: Section, changes: readonly SettingChange[]): string {
+  const withSign = (sign: string, text: string): string => text.replace(/^/gm, sign)
+  const lines: string[] = []
+  for (const change of changes) {
+    const edit = planEdit(section, section.entries, change)
+    if (!edit) {
+      if (change.value !== undefined) lines.push(describeChanges(section, [change]))
+      continue
+    }
+    if (edit.kind !== 'add') lines.push(withSign('-', lineOf(edit.entry, shownValueOf(edit.entry))))
+    if (edit.kind !== 'remove') lines.push(withSign('+', lineOf(edit, edit.value)))
+  }
+  return lines.join('\n')
 }
 
-/** A fix has the value that the library must get. Returns the change with the value that the file needs for that. */
+/** Returns the changes as comments, for a fix that cannot be written in the syntax of the file. */
+export function describeChanges(section: Section, changes: readonly SettingChange[]): string {
+  const comments = changes.map((change) => {
+    const { key, value } = writtenChangeOf(section, change)
+    if (value === undefined) return `# Remove ${key}.`
+    return `# Set Kafka’s ${key} to ${value}. Its place in this file is not known.`
+  })
+  return comments.join('\n')
+}
+
+/** Returns the change with the value to write. A `wrapper` around librdkafka doubles some values, so the file needs half. */
 export function writtenChangeOf({ wrapper }: Section, change: SettingChange): SettingChange {
   const { key, value } = change
   return value === undefined ? change : { ...change, value: toWrittenValue(wrapper, key, value) }
 }
 
-function editOf(section: Section, entries: readonly Entry[], change: SettingChange): Edit | undefined {
-  const { key, value } = writtenChangeOf(section, change)
-  const entry = entries.find((each) => each.key === key)
-  if (value === undefined) return entry && { kind: 'remove', entry }
-  const ignored =
-    entries === section.entries ? section.ignored.find((each) => each.key === key && each.rename) : undefined
-  const known = entry ?? ignored
-  const spelling = known
-    ? { ...known, entry: known, written: entry?.written ?? ignored?.rename ?? key }
-    : spellNew(section, entries, key)
-  if (!spelling) return undefined
-  const { written, template } = spelling
-  const text = known ? spellChanged(section, known, value) : spellValue(section, spelling, value)
-  return {
-    kind: known ? 'set' : 'add',
-    entry: spelling.entry,
-    written,
-    ...(template && { template }),
-    value: keepingString(spelling, spelling.entry, text),
-  }
+/** Returns the line with this value, by filling in its template. */
+export function lineOf({ written, template = '%k=%v' }: Spelling, value: string): string {
+  return template.replace(/%[kv]/g, (mark) => (mark === '%k' ? written : value))
 }
 
-/** The edits of the section and of its copies. A change that has no place in the file has no edit. */
-export const editsOf = (section: Section, changes: readonly SettingChange[]): Edit[] =>
-  [section.entries, ...section.copies].flatMap((entries) =>
-    changes.flatMap((change) => editOf(section, entries, change) ?? []),
-  )
+/** Returns the value as the file has it, or `…` if it is hidden because it may be a secret. */
+export function shownValueOf(entry: Entry): string {
+  if (entry.hidden) return '…'
+  return entry.writtenValue ?? entry.value
+}
 
-export const lineOf = ({ written, template = '%k=%v' }: Spelling, value: string): string =>
-  template.replace(/%[kv]/g, (mark) => (mark === '%k' ? written : value))
+/** Returns the edit that makes one change in `entries`, or undefined if there is nothing to remove or no place to add. */
+function planEdit(section: Section, entries: readonly Entry[], change: SettingChange): Edit | undefined {
+  const { key, value } = writtenChangeOf(section, change)
+  const entry = entries.find((candidate) => candidate.key === key)
+  if (value === undefined) return entry ? { kind: 'remove', entry } : undefined
+  if (entry) return createEdit('set', entry, entry, spellChangedValue(section, entry, value))
 
-/** A hidden value is `…`. */
-export const shownValueOf = (entry: Entry): string => (entry.hidden ? '…' : (entry.writtenValue ?? entry.value))
+  // A line that has the setting under a name that never reaches Kafka is renamed. Copies have no list of such lines.
+  const ignoredEntries = entries === section.entries ? section.ignored : []
+  const misnamed = ignoredEntries.find((ignored) => ignored.key === key && ignored.rename)
+  if (misnamed?.rename) {
+    const spelling = { written: misnamed.rename, template: misnamed.template }
+    return createEdit('set', misnamed, spelling, spellChangedValue(section, misnamed, value))
+  }
 
-/** The changes as comments, for a fix that cannot be written in the syntax of the file. */
-export const describeChanges = (section: Section, changes: readonly SettingChange[]): string =>
-  changes
-    .map((change) => writtenChangeOf(section, change))
-    .map(({ key, value }) =>
-      value === undefined
-        ? `# Remove ${key}.`
-        : `# Set Kafka’s ${key} to ${value}. Its place in this file is not known.`,
-    )
-    .join('\n')
+  const newLine = spellNewLine(section, entries, key)
+  if (!newLine) return undefined
+  return createEdit('add', newLine.model, newLine, spellValue(section, newLine, value))
+}
 
-/** The lines to remove (`-`) and to add (`+`). */
-export function diffOf(section: Section, changes: readonly SettingChange[]): string {
-  const signed = (sign: string, line: string): string => line.replace(/^/gm, sign)
-  return changes
-    .flatMap((change) => {
-      const edit = editOf(section, section.entries, change)
-      if (!edit) return change.value === undefined ? [] : describeChanges(section, [change])
-      return [
-        ...(edit.kind === 'add' ? [] : [signed('-', lineOf(edit.entry, shownValueOf(edit.entry)))]),
-        ...(edit.kind === 'remove' ? [] : [signed('+', lineOf(edit, edit.value))]),
-      ]
-    })
-    .join('\n')
+function createEdit(kind: 'set' | 'add', entry: Entry, { written, template }: Spelling, valueText: string): Edit {
+  // Kubernetes takes only strings for variables. YAML reads `40s` as one, but `40000` needs quotes.
+  const isUnquotedYamlVariable = isVariable(written) && /^\s.*: %v$/.test(template ?? '')
+  const stopsBeingString = INTEGER_OR_BOOLEAN.test(valueText) && !INTEGER_OR_BOOLEAN.test(entry.value)
+  const value = isUnquotedYamlVariable && stopsBeingString ? `"${valueText}"` : valueText
+  return template ? { kind, entry, written, template, value } : { kind, entry, written, value }
+}
+
+/** Returns the spelling of a new key. Returns undefined if no line can be its model, or if it needs several levels of YAML. */
+function spellNewLine(
+  section: Section,
+  entries: readonly Entry[],
+  key: string,
+): (Spelling & { readonly model: Entry }) | undefined {
+  const { format, component, context, place } = section
+  const models = rankModels(entries)
+  const needsSeveralLevels = place?.syntax === 'nested-yaml' && key.includes('.')
+  if (models.length === 0 || needsSeveralLevels) return undefined
+  const [model] = models
+  const { template } = model
+
+  const isStreams = context.framework.value === 'streams'
+  const springKey = isStreams
+    ? `spring.kafka.streams.properties.${component}.${key}`
+    : `spring.kafka.${component}.properties.${key}`
+  // Spring Boot also takes a complete name at the top level of a YAML document.
+  if (format === 'spring-yaml') return { model, written: springKey, template: '%k: %v' }
+  if (format === 'spring-properties') return { model, written: springKey }
+  if (model.written.startsWith('SPRING_')) return { model, written: toVariableName(springKey), template }
+  if (context.framework.value === 'bitnami-image' && model.written.startsWith('KAFKA_'))
+    return { model, written: `KAFKA_CFG_${toVariableName(key)}`, template }
+  if (isDotnetProperty(model.written))
+    return { model, written: dotnetPropertyOf(key), template: template?.replace('"%v"', '%v') ?? '%k = %v,' }
+  if (format === 'code') return { model, ...spellInCode(section, model, isStreams ? `${component}.${key}` : key) }
+
+  const similarModel = models.find((candidate) => imitateName(candidate, key)) ?? model
+  const written = imitateName(similarModel, key) ?? key
+  if (format !== 'json') return { model: similarModel, written, template: similarModel.template }
+  const templateWithoutComma = similarModel.template?.replace(/,$/, '') ?? '"%k": %v'
+  return { model: similarModel, written, template: `${templateWithoutComma},` }
+}
+
+/** Returns the entries that can be a model, the best first: the longest prefix, then a visible value, then the last line. */
+function rankModels(entries: readonly Entry[]): Entry[] {
+  const lastFirst = entries.filter(canBeModel).toReversed()
+  const visibleFirst = [...lastFirst.filter(({ hidden }) => !hidden), ...lastFirst.filter(({ hidden }) => hidden)]
+  // The longest prefix is the most specific one, so no other line overrides it.
+  const prefixLength = ({ written, key }: Entry): number => written.length - key.length
+  return visibleFirst.sort((a, b) => prefixLength(b) - prefixLength(a))
+}
+
+function canBeModel({ key, written, isRenamed, hidden }: Entry): boolean {
+  if (isRenamed) return false
+  // The arguments of a resource, such as `replication_factor`, and the replicas of a topic are outside the map of settings.
+  const isArgumentOfResource = /^[a-z]+(_[a-z]+)+$/.test(written)
+  const isReplicaCount = key === 'replication.factor' && written !== key
+  // A profile such as `%dev.` that only changes an address must not get a fix that all profiles need.
+  const isAddressOfProfile = hidden && written.startsWith('%')
+  return !isArgumentOfResource && !isReplicaCount && !isAddressOfProfile
+}
+
+function spellInCode({ wrapper }: Section, model: Entry, key: string): Spelling {
+  const quote = model.written.startsWith("'") ? "'" : '"'
+  // Kafka takes a string for a setting of any type. A wrapper computes with some values, so `spellValue` chooses their type.
+  const valueSlot = wrapper ? '%v' : `${quote}%v${quote}`
+  const template = (model.template ?? '%k: %v').replace(/["']?%v["']?/, valueSlot)
+  return { written: `${quote}${key}${quote}`, template }
+}
+
+/** Returns `APP_LINGER_MS` for the model `APP_ACKS` and the key linger.ms, or undefined if the model shows no such pattern. */
+function imitateName(model: Entry, key: string): string | undefined {
+  if (model.written.includes(model.key)) return model.written.replace(model.key, key)
+  const modelVariable = toVariableName(model.key)
+  if (!model.written.endsWith(modelVariable)) return undefined
+  return model.written.slice(0, -modelVariable.length) + toVariableName(key)
+}
+
+function toVariableName(key: string): string {
+  return key.toUpperCase().replaceAll('.', '_')
+}
+
+/** Returns the new value of an existing line. A placeholder or the lookup of a variable stays, and only its default changes. */
+function spellChangedValue(section: Section, entry: Entry, value: string): string {
+  if (isNumberObjectOfWrongType(section, entry)) return `"${value}"`
+  const { writtenValue = '' } = entry
+  const oldDefault = section.format === 'code' ? fallbackIn(writtenValue) : undefined
+  if (oldDefault) return replaceDefaultOfLookup(writtenValue, oldDefault, value)
+
+  const placeholders = section.format.startsWith('spring-') ? SPRING_PLACEHOLDERS : SHELL_PLACEHOLDERS
+  const opening = placeholders.exec(writtenValue)?.[0] ?? ''
+  const depth = opening.split('{').length - 1
+  return spellValue(section, entry, opening + value + '}'.repeat(depth))
+}
+
+/** Returns whether code for the JVM passes a number where Kafka needs another type, as in `put("acks", 1)`. */
+function isNumberObjectOfWrongType(section: Section, entry: Entry): boolean {
+  if (!numberClassOf(section, entry)) return false
+  const type = definitionOf(section.component, unnamedRelease.value, entry.key)?.type
+  return type !== undefined && type !== 'int' && type !== 'long'
+}
+
+/** Turns `os.getenv("ACKS", "1")` into `os.getenv("ACKS", "all")`. `oldDefault` includes its quotes. */
+function replaceDefaultOfLookup(expression: string, oldDefault: string, value: string): string {
+  const oldQuote = /^["']/.exec(oldDefault)?.[0]
+  const neededQuote = INTEGER.test(value) ? '' : '"'
+  const quote = oldQuote ?? neededQuote
+  const start = expression.lastIndexOf(oldDefault)
+  return expression.slice(0, start) + quote + value + quote + expression.slice(start + oldDefault.length)
+}
+
+/** Returns the value with the quotes that its line needs, or as the member of an enum of .NET. */
+function spellValue({ format, wrapper }: Section, { written, template = '' }: Spelling, value: string): string {
+  const templateHasQuotes = /%v["']/.test(template)
+  if (isDotnetProperty(written)) {
+    const member = dotnetMemberOf(written, value)
+    if (!member) return value
+    if (format === 'code') return `${written}.${member}`
+    return templateHasQuotes ? member : `"${member}"`
+  }
+  const formatQuotesStrings = ['code', 'json', 'hocon'].includes(format)
+  if (!formatQuotesStrings || templateHasQuotes || INTEGER.test(value)) return value
+  const isBoolean = value === 'true' || value === 'false'
+  const isFraction = /^\d+\.\d+$/.test(value)
+  if (wrapper !== undefined && (isBoolean || isFraction)) return value
+  // Code gets a boolean in quotes, because Python writes `True`, and every library takes the word as a string.
+  return isBoolean && format !== 'code' ? value : `"${value}"`
 }

@@ -1,123 +1,164 @@
-// Splits the pairs of a file into the configurations that are checked.
+// Splits the settings of a file into groups, one for each client, broker or topic that the file configures.
+//
+// For example, a file with `spring.kafka.producer.acks=all` and `spring.kafka.consumer.group-id=billing` has two groups.
+// A pair is one key with its value, and a scope has the pairs that belong together, such as those of one map or container.
+// The reader of each framework takes its pairs from a scope, and the rest counts as plain settings. Each group then gets
+// its convention, which is the documented way in which its keys reach Kafka. Without one, the group is only a guess.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { componentNames } from '../headline.ts'
 import type { PairGroup } from './components.ts'
 import { type ConventionId, chosen, type Fact, type FrameworkId } from './context.ts'
-import { conventionOf, type SectionCandidate, withChoice } from './conventions.ts'
+import { applyUserChoice, findConvention, type SectionCandidate } from './conventions.ts'
 import { withBinderScopes } from './frameworks/bindings.ts'
-import { connect, mirrorMaker } from './frameworks/connect.ts'
-import type { Framework } from './frameworks/layers.ts'
-import { quarkus } from './frameworks/quarkus.ts'
-import { springBoot } from './frameworks/springBoot.ts'
-import { streams } from './frameworks/streams.ts'
-import { plausiblePairs } from './guesses.ts'
+import { readConnect, readMirrorMaker } from './frameworks/connect.ts'
+import type { FrameworkResult } from './frameworks/layers.ts'
+import { readQuarkus } from './frameworks/quarkus.ts'
+import { readSpringBoot } from './frameworks/springBoot.ts'
+import { readStreams } from './frameworks/streams.ts'
+import { selectPlausiblePairs } from './guesses.ts'
 import { intendedKey, isChecked, isSerializerKey } from './keys.ts'
 import type { Pair, Source } from './pair.ts'
-import { plainGroups } from './plainGroups.ts'
+import { buildPlainGroups } from './plainGroups.ts'
 import { type FileReading, MAX_GROUPS, TOO_MANY } from './settings.ts'
 import { isGuess } from './types.ts'
 
-/** The frameworks whose keys have their own prefix come first, since they are the easiest to recognize. */
-const FRAMEWORKS: readonly (readonly [FrameworkId, Framework])[] = [
-  ['spring-boot', springBoot],
-  ['quarkus', quarkus],
-  ['mirror-maker', mirrorMaker],
-  ['connect', connect],
-  ['streams', streams],
-]
-
 export type JudgedGroup = PairGroup & { readonly convention: Fact<ConventionId> }
 
+type FrameworkReader = {
+  readonly id: FrameworkId
+  /** Takes the pairs of one scope, and returns undefined if the framework does not read them. */
+  read(pairs: readonly Pair[], reading: FileReading): FrameworkResult | undefined
+}
+
+/** The frameworks whose keys have their own prefix come first, since they are the easiest to recognize. */
+const FRAMEWORK_READERS: readonly FrameworkReader[] = [
+  { id: 'spring-boot', read: readSpringBoot },
+  { id: 'quarkus', read: readQuarkus },
+  { id: 'mirror-maker', read: readMirrorMaker },
+  { id: 'connect', read: readConnect },
+  { id: 'streams', read: readStreams },
+]
+
 const APPLICATION_KEY = /^(spring|quarkus|micronaut|mp\.messaging)\./
-/** Of the maps and containers of a file, with or without settings. */
+/** This limit counts all maps and containers of a file, with or without settings. */
 const MAX_SCOPES = 1000
 
-/** The pairs of each scope, after those that it inherits. */
-function* scopesOf(pairs: readonly Pair[], { note, options }: FileReading): Generator<Pair[]> {
-  const scopes: ReadonlyMap<string | undefined, Pair[]> = groupBy(pairs, ({ scope }) => scope)
+/**
+ * Returns the groups of a file. If the user has chosen a component, only its groups are returned. If it has none, the
+ * settings whose component the file does not name are read as that component.
+ */
+export function findGroups(pairs: readonly Pair[], reading: FileReading): JudgedGroup[] {
+  const groups = collectGroups(iterateScopes(withBinderScopes(pairs), reading), reading)
+  const chosenComponent = reading.options.component
+  if (!chosenComponent || groups.length === 0) return groups
+
+  const matchingGroups = groups.filter(({ component }) => component === chosenComponent)
+  const selectedGroups = matchingGroups.length > 0 ? matchingGroups : groups.filter(isUnnamed)
+  if (selectedGroups.length === 0)
+    reading.note(1, `The file has no ${componentNames[chosenComponent]} settings. Choose another component.`)
+  return selectedGroups.map((group) => ({ ...group, component: chosenComponent, identified: chosen(chosenComponent) }))
+}
+
+function isUnnamed({ exists, pairs }: PairGroup): boolean {
+  return !exists && pairs.every(({ component }) => !component)
+}
+
+/** Yields the pairs of each scope, after those that it inherits. */
+function* iterateScopes(pairs: readonly Pair[], reading: FileReading): Generator<Pair[]> {
+  const pairsByScope: ReadonlyMap<string | undefined, Pair[]> = groupBy(pairs, ({ scope }) => scope)
+  const inFileOrder = [...pairsByScope.values()]
   // The keys of a profile of Quarkus can stand anywhere among the others.
-  const isProfile = ([{ profile }]: Pair[]): number => Number(profile !== undefined)
-  const all = [...scopes.values()].sort((a, b) => isProfile(a) - isProfile(b))
-  const read = all.slice(0, MAX_SCOPES)
-  // Common settings need no section if a role of a Helm chart or a named binder has all of them.
-  // An application also runs without a profile, unless it is read as deployed.
-  const isCovered = (common: readonly Pair[]): boolean => {
-    const inheriting = read.filter(([{ inherits }]) => inherits === common[0].scope)
-    if (options.isDeployed && inheriting.some(isProfile)) return true
-    const roles = inheriting.filter(([{ hint, binder }]) => hint === 'broker' || binder !== undefined)
-    const keys = new Set(roles.length > 0 ? common.map(({ key }) => key) : [])
-    return roles.some((role) => !role.some(({ key }) => keys.has(key)))
+  const allScopes = [...inFileOrder.filter((scope) => !isProfile(scope)), ...inFileOrder.filter(isProfile)]
+  const scopes = allScopes.slice(0, MAX_SCOPES)
+  for (const scope of scopes) {
+    if (isCoveredByHeirs(scope, scopes, reading)) continue
+    const inheritedPairs = pairsByScope.get(scope[0].inherits) ?? []
+    yield [...inheritedPairs, ...scope]
   }
-  for (const own of read) if (!isCovered(own)) yield [...(scopes.get(own[0].inherits) ?? []), ...own]
-  if (all.length > MAX_SCOPES) note(all[MAX_SCOPES][0].line, TOO_MANY, 'unread')
+  if (allScopes.length > MAX_SCOPES) reading.note(allScopes[MAX_SCOPES][0].line, TOO_MANY, 'unread')
 }
 
-/** Empty if the keys have no convention, and too little speaks for Kafka. */
-function judged(
-  group: PairGroup,
-  place: Pick<SectionCandidate, 'neighbors' | 'readBy'>,
-  source: Source,
-): JudgedGroup[] {
-  const found = conventionOf({ ...group, ...place }, source)
-  const pairs = isGuess(found) ? plausiblePairs(group.pairs, source) : group.pairs
-  return pairs.length > 0 || group.pairs.length === 0
-    ? [{ ...group, pairs, convention: withChoice(found, source) }]
-    : []
+function isProfile(scope: readonly Pair[]): boolean {
+  return scope[0].profile !== undefined
 }
 
-function groupsOfScope(scope: readonly Pair[], reading: FileReading): JudgedGroup[] {
-  const isPlain = reading.options.framework === 'none' || typeof scope[0].deployment?.runs === 'object'
+/** Returns whether common settings need no group of their own, because a scope that inherits them is checked instead. */
+function isCoveredByHeirs(common: readonly Pair[], scopes: readonly Pair[][], { options }: Source): boolean {
+  const heirs = scopes.filter(([{ inherits }]) => inherits === common[0].scope)
+  // An application also runs without a profile, unless it is read as deployed.
+  if (options.isDeployed && heirs.some(isProfile)) return true
+  // A role of a Helm chart, or a named binder of Spring Cloud Stream, has all common settings if it overrides none.
+  const roles = heirs.filter(([{ hint, binder }]) => hint === 'broker' || binder !== undefined)
+  if (roles.length === 0) return false
+  const commonKeys = new Set(common.map(({ key }) => key))
+  return roles.some((role) => role.every(({ key }) => !commonKeys.has(key)))
+}
+
+/** Returns the groups with something to check, up to the limit. Without any, it returns those that show a component at all. */
+function collectGroups(scopes: Iterable<Pair[]>, reading: FileReading): JudgedGroup[] {
+  const groupsToCheck: JudgedGroup[] = []
+  const otherGroups: JudgedGroup[] = []
+  for (const scope of scopes) {
+    for (const group of findGroupsInScope(scope, reading)) {
+      const isImplied = Boolean(group.exists || group.unit)
+      if (hasSomethingToCheck(group) || (isImplied && reading.options.hasImplied)) groupsToCheck.push(group)
+      else otherGroups.push(group)
+    }
+    if (groupsToCheck.length > MAX_GROUPS) {
+      reading.note(groupsToCheck[MAX_GROUPS].origin.line, TOO_MANY, 'unread')
+      break
+    }
+  }
+  if (groupsToCheck.length > 0) return groupsToCheck.slice(0, MAX_GROUPS)
+  const showsComponent = ({ pairs, exists }: PairGroup): boolean =>
+    exists !== undefined || pairs.some(({ key }) => key.includes('.'))
+  return otherGroups.filter(showsComponent).slice(0, MAX_GROUPS)
+}
+
+/** `exists` is set if a framework or a container implies the component, `certainly` or only if it is `alone` in the file. */
+function hasSomethingToCheck({ pairs, exists }: PairGroup): boolean {
+  if (exists === 'certainly') return true
+  return pairs.some(({ key, component }) => {
+    // An address alone does not tell which client uses it. A serializer does, even if all timeouts are defaults.
+    if (key === 'bootstrap.servers') return component !== undefined && !exists
+    if (isChecked(intendedKey(key) ?? key)) return true
+    return isSerializerKey(key) && !exists
+  })
+}
+
+function findGroupsInScope(scope: readonly Pair[], reading: FileReading): JudgedGroup[] {
+  const runs = scope[0].deployment?.runs
+  const isDeployedComponent = runs !== undefined && runs !== 'application'
+  const hasNoFramework = reading.options.framework === 'none' || isDeployedComponent
+  const readers = hasNoFramework ? [] : FRAMEWORK_READERS
+
   const groups: JudgedGroup[] = []
-  let rest = scope
-  for (const [readBy, framework] of isPlain ? [] : FRAMEWORKS) {
-    const read = rest.length > 0 ? framework(rest, reading) : undefined
-    groups.push(...(read?.groups ?? []).flatMap((group) => judged(group, { neighbors: scope, readBy }, reading)))
-    rest = read?.rest ?? rest
+  let remainingPairs = scope
+  for (const reader of readers) {
+    if (remainingPairs.length === 0) break
+    const result = reader.read(remainingPairs, reading)
+    if (!result) continue
+    groups.push(...judgeGroups(result.groups, { neighbors: scope, readBy: reader.id }, reading))
+    remainingPairs = result.rest
   }
   const isApplication = reading.isApplication || scope.some(({ key }) => APPLICATION_KEY.test(key))
-  const plain = plainGroups(rest, { ...reading, isApplication })
-  return [...groups, ...plain.flatMap((group) => judged(group, { neighbors: scope }, reading))]
+  const plainGroups = buildPlainGroups(remainingPairs, { ...reading, isApplication })
+  return [...groups, ...judgeGroups(plainGroups, { neighbors: scope }, reading)]
 }
 
-/** An address alone does not tell which client uses it. A serializer does, even if all timeouts are defaults. */
-const hasChecked = ({ pairs, exists }: PairGroup): boolean =>
-  exists === 'certainly' ||
-  pairs.some(({ key, component }) =>
-    key === 'bootstrap.servers'
-      ? component !== undefined && !exists
-      : isChecked(intendedKey(key) ?? key) || (isSerializerKey(key) && !exists),
-  )
-
-/** The groups with something to check, up to the limit. Without any, those that show a component at all. */
-function limitedGroups(scopes: Iterable<Pair[]>, reading: FileReading): JudgedGroup[] {
-  const checked: JudgedGroup[] = []
-  const others: JudgedGroup[] = []
-  const isWanted = ({ exists, unit }: PairGroup): boolean => Boolean(reading.options.hasImplied && (exists || unit))
-  for (const scope of scopes) {
-    for (const group of groupsOfScope(scope, reading))
-      (hasChecked(group) || isWanted(group) ? checked : others).push(group)
-    const next = checked.at(MAX_GROUPS)
-    if (!next) continue
-    reading.note(next.origin.line, TOO_MANY, 'unread')
-    break
+/** Gives each group its convention. A group without one is dropped if too little speaks for Kafka. */
+function judgeGroups(
+  groups: readonly PairGroup[],
+  surroundings: Pick<SectionCandidate, 'neighbors' | 'readBy'>,
+  source: Source,
+): JudgedGroup[] {
+  const judgedGroups: JudgedGroup[] = []
+  for (const group of groups) {
+    const convention = findConvention({ ...group, ...surroundings }, source)
+    const pairs = isGuess(convention) ? selectPlausiblePairs(group.pairs, source) : group.pairs
+    const hasLostAllPairs = pairs.length === 0 && group.pairs.length > 0
+    if (!hasLostAllPairs) judgedGroups.push({ ...group, pairs, convention: applyUserChoice(convention, source) })
   }
-  const shown = others.filter(({ pairs, exists }) => exists || pairs.some(({ key }) => key.includes('.')))
-  return (checked.length > 0 ? checked : shown).slice(0, MAX_GROUPS)
-}
-
-/** The groups of the chosen component. If there are none, the settings whose component the file does not name are read as that. */
-export function groupsIn(pairs: readonly Pair[], reading: FileReading): JudgedGroup[] {
-  const groups = limitedGroups(scopesOf(withBinderScopes(pairs), reading), reading)
-  const wanted = reading.options.component
-  if (!wanted || groups.length === 0) return groups
-  const matching = groups.filter(({ component }) => component === wanted)
-  const unnamed = groups.filter((group) => !group.exists && group.pairs.every(({ component }) => !component))
-  if (matching.length + unnamed.length === 0)
-    reading.note(1, `The file has no ${componentNames[wanted]} settings. Choose another component.`)
-  return (matching.length > 0 ? matching : unnamed).map((group) => ({
-    ...group,
-    component: wanted,
-    identified: chosen(wanted),
-  }))
+  return judgedGroups
 }

@@ -1,13 +1,17 @@
-// Turns the pairs of a file for Kafka's own clients and brokers into sections.
+// Turns the keys and values of a file (its pairs) into sections, if Kafka's own Java clients and brokers read that file.
+//
+// A section has the settings of one client, broker or topic, without secrets. For example, the variable
+// `KAFKA_MIN_INSYNC_REPLICAS=${MIN_ISR:-2}` is first normalized to `min.insync.replicas=2`. It is then grouped with the
+// other settings of its broker, and that group becomes the section "Broker".
 
 import { brokerCounts } from './brokers.ts'
 import type { Fact } from './context.ts'
-import { mskDeployment, withImpliedBroker } from './deployment/msk.ts'
+import { readMskDeployment, withImpliedBroker } from './deployment/msk.ts'
 import { deployedPairs, withoutProfile } from './frameworks/profiles.ts'
 import { fromVariable } from './frameworks/variables.ts'
-import { groupsIn } from './groups.ts'
-import { lookalikesIn } from './guesses.ts'
+import { findGroups } from './groups.ts'
 import { MAX_KEY_LENGTH } from './keys.ts'
+import { createLookalikeFinder } from './lookalikes.ts'
 import type { Pair, Source } from './pair.ts'
 import { isStandIn, resolved } from './placeholders.ts'
 import { releaseOf } from './release.ts'
@@ -16,30 +20,53 @@ import { isVariable, readingOf } from './settings.ts'
 import { isSpringKey } from './spring.ts'
 import type { Section } from './types.ts'
 
-/** Resolves placeholders, and gives variables and profiles their dotted names. Empty if the pair is no setting. */
-function normalized(written: Pair): Pair[] {
-  if (written.key.length > MAX_KEY_LENGTH) return [written]
-  const text = resolved(written.value, isSpringKey(written.key) ? 'spring' : 'shell')
-  const value = text !== undefined && isStandIn(written.key, text) ? undefined : text
-  const pair = value === written.value ? written : { ...written, value, writtenValue: written.value?.trim() }
+type JavaSections = {
+  readonly sections: Section[]
+  /** The release that the file shows, even if an option overrides it. */
+  readonly kafka: Fact<string>
+  /** The pairs that were given to a component, even if another line overrides them. */
+  readonly placedPairs: readonly Pair[]
+}
+
+/** Returns the sections of a file. It never throws. */
+export function buildJavaSections(source: Source, writtenPairs: readonly Pair[]): JavaSections {
+  const pairs = preparePairs(source, writtenPairs)
+  const groups = findGroups(pairs, readingOf(source))
+  const kafka = releaseOf(source.text, pairs, groups)
+  const fileFacts = {
+    kafka: source.options.kafka ?? kafka.value,
+    brokersOf: brokerCounts(source, pairs, groups),
+    lookalikesOf: createLookalikeFinder(source, groups),
+  }
+  return { sections: sectionsOf(groups, fileFacts, source), kafka, placedPairs: groups.flatMap((group) => group.pairs) }
+}
+
+/** Normalizes the pairs, and adds what the file says about a cluster of Amazon MSK. */
+function preparePairs(source: Source, writtenPairs: readonly Pair[]): Pair[] {
+  const { isDeployed, hasImplied } = source.options
+  const msk = readMskDeployment(source)
+  const pairsWithDeployment = msk ? writtenPairs.map((pair) => ({ deployment: msk, ...pair })) : writtenPairs
+  const normalizedPairs = pairsWithDeployment.flatMap(normalizePair)
+  // The deployed application reads only its active profiles.
+  const activePairs = isDeployed ? deployedPairs(normalizedPairs, source) : normalizedPairs
+  return msk && hasImplied ? withImpliedBroker(activePairs, msk) : activePairs
+}
+
+/**
+ * Resolves the value, and gives the key its dotted name. The list is empty for a variable that is no setting, and has a
+ * pair for each profile of a key such as `%dev,test.kafka.acks`.
+ */
+function normalizePair(writtenPair: Pair): Pair[] {
+  if (writtenPair.key.length > MAX_KEY_LENGTH) return [writtenPair]
+  const pair = withResolvedValue(writtenPair)
   return isVariable(pair.key) ? fromVariable(pair) : withoutProfile(pair)
 }
 
-/** Never throws. `kafka` is the release that the file shows, even if an option overrides it. */
-export function javaSections(
-  source: Source,
-  written: readonly Pair[],
-): { readonly sections: Section[]; readonly kafka: Fact<string>; readonly placed: readonly Pair[] } {
-  const msk = mskDeployment(source)
-  const all = written.flatMap((pair) => normalized(msk ? { deployment: msk, ...pair } : pair))
-  const own = source.options.isDeployed ? deployedPairs(all, source) : all
-  const pairs = msk && source.options.hasImplied ? withImpliedBroker(own, msk) : own
-  const groups = groupsIn(pairs, readingOf(source))
-  const kafka = releaseOf(source.text, pairs, groups)
-  const file = {
-    kafka: source.options.kafka ?? kafka.value,
-    brokersOf: brokerCounts(source, pairs, groups),
-    lookalikesOf: lookalikesIn(source, groups),
-  }
-  return { sections: sectionsOf(groups, file, source), kafka, placed: groups.flatMap((group) => group.pairs) }
+/** Replaces a placeholder by its default. Without one, and for a stand-in such as `CHANGE_ME`, the value is unknown. */
+function withResolvedValue(pair: Pair): Pair {
+  const resolvedValue = resolved(pair.value, isSpringKey(pair.key) ? 'spring' : 'shell')
+  const isKnown = resolvedValue !== undefined && !isStandIn(pair.key, resolvedValue)
+  const value = isKnown ? resolvedValue : undefined
+  if (value === pair.value) return pair
+  return { ...pair, value, writtenValue: pair.value?.trim() }
 }

@@ -1,4 +1,11 @@
-// Tells the names of settings from other text.
+// Tells the names of Kafka's settings from other text, and finds the setting that a name stands for.
+//
+// A user's file can have `linger.ms` as it is, in another spelling (`lingerMs`), or with a typo (`lingre.ms`), next to many
+// names that are not for Kafka at all. There are three lists to compare with:
+//
+// - The checked keys are those of Kafka whose values the check reads, such as request.timeout.ms.
+// - Kafka's other keys are known only by name, so that they are not taken for typos.
+// - librdkafka, the C library below many clients for other languages, has names of its own.
 
 import { similarWord } from '../../../base/core/text/spelling.ts'
 import { definitionOf, librdkafkaNames } from '../../../base/kafka/librdkafka/definitions.ts'
@@ -6,110 +13,175 @@ import { keysOf } from '../../../base/kafka/verdicts/definitions.ts'
 import { isOtherKafkaKey, otherKeysOf } from '../../../base/kafka/verdicts/names.ts'
 import { type ConfigComponent, configComponents } from '../../../base/kafka/verdicts/types.ts'
 
-/** The environment variables that only a server has. */
+export const MAX_KEY_LENGTH = 200
+
+/** Matches the environment variables that only a server has, such as `KAFKA_NODE_ID`. */
 export const SERVER_VARIABLE = /^KAFKA_(CFG_|(ADVERTISED_)?LISTENERS$|(BROKER|NODE)_ID$|PROCESS_ROLES$)/
+/** Matches the end of a host name, such as `.com` or `.de`, but not the `.ms`, `.id` or `.ip` of a setting. */
+const DOMAIN_SUFFIX = /\.(com|net|org|local|internal|cloud|corp|lan|svc|dev|(?!ms|id|ip)[a-z]{2})$/
+
+const JAVA_CLIENTS = ['producer', 'consumer', 'admin'] as const
 
 /** Settings that have no definition here, but that a check reads. */
-const EXTRA: { readonly [component in ConfigComponent]?: readonly string[] } = {
+const EXTRA_CHECKED_KEYS: { readonly [component in ConfigComponent]?: readonly string[] } = {
   broker: ['process.roles', 'node.id', 'broker.id', 'message.max.bytes', 'zookeeper.connect'],
   consumer: ['partition.assignment.strategy'],
   topic: ['replication.factor'],
   'old-consumer': ['zookeeper.connect'],
 }
 
-export const MAX_KEY_LENGTH = 200
-const DOMAIN = /\.(com|net|org|local|internal|cloud|corp|lan|svc|dev|(?!ms|id|ip)[a-z]{2})$/
-
-/** A name without letter case and separators. */
-export const squash = (name: string): string => name.toLowerCase().replace(/[._-]/g, '')
-
-const byComponent = new Map(configComponents.map((each) => [each, new Set([...keysOf(each), ...(EXTRA[each] ?? [])])]))
-const checked = new Set([...byComponent.values()].flatMap((keys) => [...keys]))
-const unchecked = [...new Set(configComponents.flatMap((each) => [...otherKeysOf(each)]))]
-const bySquashed = new Map([...checked].map((key) => [squash(key), key]))
-const clients = ['producer', 'consumer', 'admin'] as const
-const textNames = librdkafkaNames.filter((name) => definitionOf(name)?.type !== 'api')
-const librdkafkaBySquashed = new Map(textNames.map((name) => [squash(name), name]))
-const firstWords = new Set(
-  [...textNames, 'connection', 'buffer'].map((name) => name.split('.')[0]).filter((word) => word !== 'topic'),
+const checkedKeysByComponent = new Map(
+  configComponents.map((component) => [component, new Set(listCheckedKeys(component))]),
 )
-const vocabulary = new Set([
-  ...[...checked].flatMap((key) => key.split('.')),
+const checkedKeys = new Set(configComponents.flatMap(listCheckedKeys))
+const checkedKeysBySquashedName = new Map([...checkedKeys].map((key) => [squash(key), key]))
+const uncheckedKeys = [...new Set(configComponents.flatMap((component) => [...otherKeysOf(component)]))]
+
+/** The settings of librdkafka that can be written as text. The others are set through its API. */
+const librdkafkaKeys = librdkafkaNames.filter((key) => definitionOf(key)?.type !== 'api')
+const librdkafkaKeysBySquashedName = new Map(librdkafkaKeys.map((key) => [squash(key), key]))
+
+const firstWordsOfClientKeys = new Set(
+  [...librdkafkaKeys.map(firstWord), 'connection', 'buffer'].filter((word) => word !== 'topic'),
+)
+/** The words of which the names of Kafka's settings, and of those usually next to them, are made. */
+const kafkaWords = new Set([
+  ...[...checkedKeys].flatMap((key) => key.split('.')),
   ...'schema registry url keepalive username password basic auth user info credentials source kbytes sec'.split(' '),
 ])
 
-/** Whether the check reads the value of this setting. */
-export const isChecked = (key: string): boolean => checked.has(key)
-
-export const hasKey = (component: ConfigComponent, key: string): boolean =>
-  byComponent.get(component)?.has(key) || isOtherKafkaKey(component, key)
-
-/** Tools take it next to the settings of a topic. */
-export const isPartitionCount = (key: string): boolean => /^(num\.)?partitions$/.test(key)
-
-export const isSerializerKey = (key: string): boolean => /^(key|value)\.(de)?serializer$/.test(key)
-
-export const isSecurityKey = (key: string): boolean => /^(ssl|sasl|security)\./.test(key)
-
-/** Any name of a security setting counts, so that its typos get a suggestion. */
-export const isKafkaKey = (key: string): boolean =>
-  isSecurityKey(key) || configComponents.some((component) => hasKey(component, key))
-
-/** Whether one of the current Java clients has this setting. */
-export const isJavaClientKey = (key: string): boolean => clients.some((client) => hasKey(client, key))
-
-/** Names without a period do not count, because they are common words. */
-export const isLibrdkafkaOnly = (key: string): boolean =>
-  key.includes('.') && definitionOf(key) !== undefined && !configComponents.some((each) => hasKey(each, key))
-
-/** Security settings, IDs and addresses. A report does not show their values, and a fix does not touch them. */
-export const isPrivateKey = (key: string): boolean =>
-  /ssl|sasl|secur|https|auth|pass|secret|token|user|servers?$|broker\.list|[._]id$/i.test(key)
-
-/** The setting of librdkafka for a property of the .NET client, such as `MessageTimeoutMs`. */
-export const keyOfProperty = (name: string): string | undefined =>
-  /^[A-Z][a-z][A-Za-z]*$/.test(name) ? librdkafkaBySquashed.get(squash(name)) : undefined
-
-/** The setting of librdkafka that an unknown name probably means. A setting of the Java clients is no typo. */
-export function intendedLibrdkafkaKey(key: string): string | undefined {
-  if (key === 'fetch.max.wait.ms') return 'fetch.wait.max.ms'
-  if (isJavaClientKey(key) || checked.has(key)) return undefined
-  const meant = definitionOf(`${key}.ms`) ? `${key}.ms` : similarWord(key, textNames)
-  // An application's own `log.level` is no typo of `log_level`.
-  return meant?.includes('.') ? meant : undefined
+function listCheckedKeys(component: ConfigComponent): string[] {
+  return [...keysOf(component), ...(EXTRA_CHECKED_KEYS[component] ?? [])]
 }
 
-/** Whether a name starts as those of a client do. A wrapper starts the names of its own settings with its own name. */
-export const startsLikeClientKey = (key: string): boolean => firstWords.has(key.split('.')[0])
-
-/** The checked setting for a name such as `lingerMs`, or `METADATA_MAX_AGE` without its unit. */
-export const keyNamed = (name: string): string | undefined =>
-  keyOfProperty(name) ?? bySquashed.get(squash(name)) ?? bySquashed.get(`${squash(name)}ms`)
-
-/** The key itself if Kafka has it, or else the setting that it is a typo of. */
-export const intendedKey = (key: string): string | undefined =>
-  isKafkaKey(key) ? key : (similarWord(key, [...checked]) ?? similarWord(key, unchecked))
-
-/** Java also reads a stray host name or a line of a password as a key. Those fail this test. */
-export function looksLikeSetting(key: string): boolean {
-  if (!/^[a-z][\w.-]*$/i.test(key) || DOMAIN.test(key)) return false
-  const known = key.split(/[._-]/).map((word) => vocabulary.has(word.toLowerCase()))
-  const hasKafkaWords = known.length > 1 && known.at(-1) && known.filter(Boolean).length * 2 >= known.length
-  return hasKafkaWords || intendedKey(key) !== undefined
+function firstWord(key: string): string {
+  return key.split('.')[0]
 }
 
-/** The last component that a name such as `orders.producer.config` mentions. */
-export function componentIn(name: string): ConfigComponent | undefined {
-  const words = name.toLowerCase().match(/producer|consumer|admin|broker|topic|controller|server\.properties/g)
-  return words ? (configComponents.find((component) => component === words.at(-1)) ?? 'broker') : undefined
+/** Returns a name without letter case and separators: `lingerms` for both `linger.ms` and `LINGER_MS`. */
+export function squash(name: string): string {
+  return name.toLowerCase().replace(/[._-]/g, '')
 }
 
-/** Whether Kafka or librdkafka has this setting. */
-export const isAnySetting = (key: string): boolean => isKafkaKey(key) || definitionOf(key) !== undefined
+/** Returns whether the check reads the value of this setting. */
+export function isChecked(key: string): boolean {
+  return checkedKeys.has(key)
+}
+
+/** Returns whether Kafka's own client, broker or topic has this setting, be it checked or not. */
+export function hasKey(component: ConfigComponent, key: string): boolean {
+  return checkedKeysByComponent.get(component)?.has(key) || isOtherKafkaKey(component, key)
+}
+
+/** Returns whether any component of Kafka has this setting. Any security key counts, so that its typos get a suggestion. */
+export function isKafkaKey(key: string): boolean {
+  return isSecurityKey(key) || isKeyOfAnyComponent(key)
+}
+
+function isKeyOfAnyComponent(key: string): boolean {
+  return configComponents.some((component) => hasKey(component, key))
+}
+
+/** Returns whether one of the current Java clients has this setting. */
+export function isJavaClientKey(key: string): boolean {
+  return JAVA_CLIENTS.some((client) => hasKey(client, key))
+}
+
+/** Returns whether librdkafka has this setting, and Kafka does not. Names without a period are common words, and do not count. */
+export function isLibrdkafkaOnly(key: string): boolean {
+  return key.includes('.') && definitionOf(key) !== undefined && !isKeyOfAnyComponent(key)
+}
+
+/** Returns whether Kafka or librdkafka has this setting. */
+export function isAnySetting(key: string): boolean {
+  return isKafkaKey(key) || definitionOf(key) !== undefined
+}
+
+/** Returns whether the key is the number of partitions, which tools take next to the settings of a topic. */
+export function isPartitionCount(key: string): boolean {
+  return /^(num\.)?partitions$/.test(key)
+}
+
+export function isSerializerKey(key: string): boolean {
+  return /^(key|value)\.(de)?serializer$/.test(key)
+}
+
+export function isSecurityKey(key: string): boolean {
+  return /^(ssl|sasl|security)\./.test(key)
+}
+
+/** Returns whether the key is for security, an ID or an address. A report does not show its value, and a fix leaves it alone. */
+export function isPrivateKey(key: string): boolean {
+  return /ssl|sasl|secur|https|auth|pass|secret|token|user|servers?$|broker\.list|[._]id$/i.test(key)
+}
+
+/** Returns whether a name starts as those of a client do. A wrapper starts the names of its own settings with its own name. */
+export function startsLikeClientKey(key: string): boolean {
+  return firstWordsOfClientKeys.has(firstWord(key))
+}
 
 /**
- * Whether a file has Kafka's own name for a setting, under any prefix. `app.linger.ms` and `APP_LINGER_MS` have it,
- * and `lingerMs` only resembles it.
+ * Returns whether a file has written Kafka's own name for a setting, under any prefix. `app.linger.ms` and `APP_LINGER_MS`
+ * have it, and `lingerMs` only resembles it.
  */
-export const hasExactKey = ({ key, written }: { readonly key: string; readonly written: string }): boolean =>
-  isAnySetting(key) && (written.includes(key) || written.includes(key.toUpperCase().replaceAll('.', '_')))
+export function hasExactKey({ key, written }: { readonly key: string; readonly written: string }): boolean {
+  if (!isAnySetting(key)) return false
+  const variableName = key.toUpperCase().replaceAll('.', '_')
+  return written.includes(key) || written.includes(variableName)
+}
+
+/** Returns whether a key was probably meant as a setting. Java also reads a stray host name or a line of a password as a key. */
+export function looksLikeSetting(key: string): boolean {
+  const isWellFormed = /^[a-z][\w.-]*$/i.test(key)
+  if (!isWellFormed || DOMAIN_SUFFIX.test(key)) return false
+  return isMadeOfKafkaWords(key) || intendedKey(key) !== undefined
+}
+
+/** Returns whether a key has several words, of which the last one and at least half of all are in `kafkaWords`. */
+function isMadeOfKafkaWords(key: string): boolean {
+  const words = key.split(/[._-]/).map((word) => word.toLowerCase())
+  if (words.length < 2 || !kafkaWords.has(words[words.length - 1])) return false
+  const knownWords = words.filter((word) => kafkaWords.has(word))
+  return knownWords.length >= words.length / 2
+}
+
+/** Returns the key itself if Kafka has it, or else the setting that it is a typo of, or undefined. */
+export function intendedKey(key: string): string | undefined {
+  if (isKafkaKey(key)) return key
+  return similarWord(key, [...checkedKeys]) ?? similarWord(key, uncheckedKeys)
+}
+
+/** Returns the setting of librdkafka that an unknown name probably means. A setting of the Java clients is no typo. */
+export function intendedLibrdkafkaKey(key: string): string | undefined {
+  // The two libraries have these words in a different order.
+  if (key === 'fetch.max.wait.ms') return 'fetch.wait.max.ms'
+  if (isJavaClientKey(key) || isChecked(key)) return undefined
+  const keyWithUnit = `${key}.ms`
+  if (definitionOf(keyWithUnit)) return keyWithUnit
+  const similarKey = similarWord(key, librdkafkaKeys)
+  // An application's own `log.level` is no typo of `log_level`.
+  return similarKey?.includes('.') ? similarKey : undefined
+}
+
+/** Returns the setting of librdkafka for a property of the .NET client: message.timeout.ms for `MessageTimeoutMs`. */
+export function keyOfProperty(name: string): string | undefined {
+  const isPascalCase = /^[A-Z][a-z][A-Za-z]*$/.test(name)
+  return isPascalCase ? librdkafkaKeysBySquashedName.get(squash(name)) : undefined
+}
+
+/** Returns the setting for a name in another spelling, such as `lingerMs`, or `METADATA_MAX_AGE` without its unit. */
+export function keyNamed(name: string): string | undefined {
+  const dotnetKey = keyOfProperty(name)
+  if (dotnetKey) return dotnetKey
+  const squashedName = squash(name)
+  return checkedKeysBySquashedName.get(squashedName) ?? checkedKeysBySquashedName.get(`${squashedName}ms`)
+}
+
+/** Returns the last component that a name such as `orders.producer.config` mentions. */
+export function componentIn(name: string): ConfigComponent | undefined {
+  const mentions = name.toLowerCase().match(/producer|consumer|admin|broker|topic|controller|server\.properties/g)
+  if (!mentions) return undefined
+  const lastMention = mentions.at(-1)
+  // A controller and a server.properties count as a broker.
+  return configComponents.find((component) => component === lastMention) ?? 'broker'
+}

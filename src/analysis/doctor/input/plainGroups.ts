@@ -1,198 +1,182 @@
-// Groups the settings that no framework for clients reads: those of a server, a topic or the user's own code.
+// Groups the settings that no framework for clients reads: those of a server, of a topic or of the user's own code.
+//
+// A pair is one key with its value, and a group has the pairs of one client, broker or topic. If a container is known to
+// start a broker, all its pairs are one group. Otherwise, the pairs are split into families by their prefixes, and each
+// family is grouped alone. For example, this family has the prefix (`stem`) `app.kafka.`, and gives two groups:
+//
+//   app.kafka.request.timeout.ms=10000     Both clients get it. Such a pair has the component `clients`.
+//   app.kafka.producer.acks=all
+//   app.kafka.consumer.group.id=billing
 
-import { groupBy } from '../../../base/core/groupBy.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import { groupNamed, groupUnnamed, guessComponent, type PairGroup } from './components.ts'
 import type { Fact } from './context.ts'
-import { imageIn } from './deployment/image.ts'
-import { LAYER, shownBy } from './frameworks/layers.ts'
+import { findImageOfScript } from './deployment/image.ts'
+import { type PairFamily, splitIntoFamilies } from './families.ts'
+import { citeFramework, LAYER } from './frameworks/layers.ts'
 import { withMicronautPrefix } from './frameworks/micronaut.ts'
-import { streams } from './frameworks/streams.ts'
+import { readStreams } from './frameworks/streams.ts'
 import { throughImage } from './frameworks/variables.ts'
-import {
-  componentIn,
-  hasKey,
-  isChecked,
-  isKafkaKey,
-  isSerializerKey,
-  keyNamed,
-  MAX_KEY_LENGTH,
-  SERVER_VARIABLE,
-  squash,
-} from './keys.ts'
+import { isChecked, isJavaClientKey, isSerializerKey, SERVER_VARIABLE } from './keys.ts'
 import { lineNumberAt, type Pair } from './pair.ts'
 import { type FileReading, MAX_GROUPS, TOO_MANY } from './settings.ts'
-import { isSpringKey } from './spring.ts'
 
-const CLIENT_PREFIX = /^((?:[\w>-]+\.)*?)(producer|consumer|admin)(?:\.override|[.-]?properties|\.configuration)?\./i
-/** As in Micronaut. */
-const NAMED_CLIENT = /^kafka\.(producer|consumer)s\.[\w-]{1,99}\./
-const NAMED_STREAMS = /^kafka\.streams\.(?!producer|consumer|admin|properties|topic)[\w-]{1,99}\.(?=(.*))/
-const KAFKA_PREFIX = /^((?:[\w-]+\.)*?kafka\.)(?:streams\.)?(?:properties\.)?/
-const RELAXED_NAME = /^(.*\.)?([a-z]+[A-Z-][\w-]*)$/
-const CLIENTS: readonly unknown[] = ['producer', 'consumer', 'admin', 'clients']
-/** A blank ends a key, so only the start of `{{ name }}` can be in it. */
-const IN_TEMPLATE = /\{[{%]|\$[{(a-z]|<%/i
-const SPRING_CONSUMER = /^import org\.springframework\.kafka\.(config|listener)\./m
-const OWN_CONSUMER = /\bKafkaConsumer(?:<[^>\n]{0,99}>)?\(/
-
-/** Removes a prefix such as `kafka.` or `kafka.producer.`. Pairs with the same `stem` belong together. */
-function withoutPrefix(pair: Pair): { readonly stem: string; readonly pair: Pair } {
-  const [own, owner] = NAMED_CLIENT.exec(pair.key) ?? []
-  const [application, setting = ''] = NAMED_STREAMS.exec(pair.key) ?? []
-  if (application && isKafkaKey(setting) && !isKafkaKey(pair.key.replace(KAFKA_PREFIX, '')))
-    return { stem: application, pair: { ...pair, key: setting } }
-  if (own) return { stem: own, pair: { ...pair, key: pair.key.slice(own.length), component: componentIn(owner) } }
-  const match = pair.key.length <= MAX_KEY_LENGTH && (CLIENT_PREFIX.exec(pair.key) ?? KAFKA_PREFIX.exec(pair.key))
-  if (!match || isChecked(pair.key)) return { stem: '', pair }
-  const [prefix, stem, client = ''] = match
-  const key = pair.key.slice(prefix.length)
-  // The broker has names of this form too: `group.consumer.max.size`.
-  if (isKafkaKey(pair.key) && (prefix.startsWith('group.') || !isChecked(key))) return { stem: '', pair }
-  return withKafkaName(stem, { ...pair, key, component: componentIn(client) ?? pair.component })
-}
-
-/**
- * Spring binds `shop.kafka.returns.auto-offset-reset` in properties as it does in YAML, so both are read alike. The parts
- * before the name, here `returns`, belong to the stem.
- */
-function withKafkaName(stem: string, pair: Pair): { readonly stem: string; readonly pair: Pair } {
-  const [, path = '', name] = (pair.format === 'properties' && RELAXED_NAME.exec(pair.key)) || []
-  const key = name && /kafka/i.test(stem) && !isSpringKey(pair.written) ? keyNamed(name) : undefined
-  return key && squash(key) === squash(name)
-    ? { stem: stem + path, pair: { ...pair, key, isRenamed: true } }
-    : { stem, pair }
-}
-
-function settingsAmong(pairs: readonly Pair[], { isSetting, note }: FileReading, others: 'noted' | 'skipped'): Pair[] {
-  return pairs.filter(({ key, line, written }) => {
-    // Confluent's servers have many settings of their own.
-    if (key.startsWith('confluent.')) return false
-    if (isSetting(key)) return true
-    const isInvisible = /[\u00a0\u200b-\u200f\u202f\ufeff]/.test(key)
-    if (isInvisible) note(line, 'This name contains an invisible character. Type it again.')
-    else if (others === 'noted' && written !== '')
-      note(
-        line,
-        IN_TEMPLATE.test(key)
-          ? 'This name has a placeholder, so it is not checked.'
-          : 'This is not a known Kafka setting.',
-      )
-    return false
-  })
-}
-
-/** What reaches a broker through its image. */
-function passedOn(group: PairGroup, reading: FileReading): PairGroup {
-  if (group.component !== 'broker') return group
-  const named = group.origin.format === 'environment' && !group.origin.deployment ? imageIn(reading.text) : undefined
-  const framework = group.framework ?? named
-  const id = reading.options.framework ?? framework?.value ?? 'none'
-  return {
-    ...group,
-    framework,
-    pairs: throughImage(group.pairs, id),
-  }
-}
-
-/** Settings without a client's name next to settings with one are common to the clients. */
-function groupFamily(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
-  const unnamed = pairs.filter(({ component }) => !component)
-  const clients = pairs.filter(({ component }) => CLIENTS.includes(component))
-  const others = pairs.filter(({ component }) => component && !CLIENTS.includes(component))
-  const areCommon = clients.length > 0 && CLIENTS.includes(guessComponent(unnamed).value)
-  const layered = [
-    ...(areCommon ? unnamed.map((pair): Pair => ({ ...pair, component: 'clients' })) : []),
-    ...clients.map((pair) => ({ ...pair, priority: (pair.priority ?? 0) + LAYER })),
-  ]
-  return [
-    ...(others.length > 0 ? groupNamed(others, undefined) : []),
-    ...(clients.length > 0 ? groupNamed(layered, reading.options.component) : []),
-    ...(unnamed.length > 0 && !areCommon ? groupUnnamed(unnamed, reading) : []),
-  ]
-}
-
-function declaredGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, reading: FileReading): PairGroup {
-  const origin = pairs.find(({ deployment }) => deployment?.runs === runs) ?? pairs[0]
-  const framework = origin.deployment?.framework
-  const isUnknown = framework?.basis === 'guess'
-  const group = passedOn({ component: runs.value, identified: runs, origin, pairs, framework }, reading)
-  return {
-    ...group,
-    pairs: settingsAmong(group.pairs, reading, isUnknown ? 'skipped' : 'noted'),
-    exists: isUnknown ? 'alone' : 'certainly',
-  }
-}
-
-/** The clients of Kafka Streams, if the settings under a prefix are its own. */
-function streamsBelow(family: readonly Pair[], reading: FileReading): readonly PairGroup[] | undefined {
-  if (reading.options.framework === 'none') return undefined
-  return streams(
-    family.map((pair) => (pair.component ? { ...pair, key: `${pair.component}.${pair.key}` } : pair)),
-    reading,
-  )?.groups
-}
-
-const isForClient = ({ key, component }: Pair): boolean =>
-  (isChecked(key) || isSerializerKey(key)) &&
-  (component === 'topic' || hasKey('producer', key) || hasKey('consumer', key) || hasKey('admin', key))
-
-const forClients = (pair: Pair): Pair => ({ ...pair, component: pair.component ?? 'clients' })
-
-/** An application has variables and properties of its own, which may only look like Kafka's. */
-function ownGroups(family: readonly Pair[], reading: FileReading): PairGroup[] {
-  return (streamsBelow(family, reading) ?? groupFamily(family.filter(isForClient), reading)).filter(
-    ({ component }) => component !== 'broker',
-  )
-}
-
-/** Code that builds Spring's listener containers gets their defaults, unless it also builds a consumer of its own. */
-function withImports(group: PairGroup, { text }: FileReading): PairGroup {
-  const found =
-    group.component === 'consumer' &&
-    group.origin.format === 'code' &&
-    !OWN_CONSUMER.test(text) &&
-    SPRING_CONSUMER.exec(text)
-  const line = found ? lineNumberAt(text, found.index) : 0
-  return found ? { ...group, framework: shownBy('spring-boot', { line }, 'an import of Spring’s listeners') } : group
-}
-
+/** Matches the start of a placeholder, such as `{{` or `${`. A blank ends a key, so the rest of `{{ name }}` is not in it. */
+const PLACEHOLDER_START = /\{[{%]|\$[{(a-z]|<%/i
+const INVISIBLE_CHARACTER = /[\u00a0\u200b-\u200f\u202f\ufeff]/
+const SPRING_LISTENER_IMPORT = /^import org\.springframework\.kafka\.(config|listener)\./m
+/** Matches `KafkaConsumer<String, String>(`. */
+const CONSUMER_CONSTRUCTOR = /\bKafkaConsumer(?:<[^>\n]{0,99}>)?\(/
+/** Matches the address, the group or the topic of a client, such as `KAFKA_BROKERS` or `KAFKA_GROUP_ID`. */
 const CLIENT_VARIABLE =
   /KAFKA_(BROKERS?(_(URLS?|LIST|HOSTS?|ADDRESS(ES)?))?|(BOOTSTRAP_)?SERVERS?|(GROUP|CLIENT)_ID|CONSUMER_GROUP\w*|TOPIC)$/
 
-/** Variables such as KAFKA_PORT or KAFKA_NUM_PARTITIONS show no broker next to the address, group or topic of a client. */
-const areVariablesOfClient = (pairs: readonly Pair[], { options }: FileReading): boolean =>
-  !options.component &&
-  pairs.some(({ format, written }) => format === 'environment' && CLIENT_VARIABLE.test(written)) &&
-  !pairs.some(({ written }) => SERVER_VARIABLE.test(written) || written === 'KAFKA_ZOOKEEPER_CONNECT')
-
-/** The groups of one scope. */
-export function plainGroups(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
+/** Returns the groups among the pairs of one file, map or container. */
+export function buildPlainGroups(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
+  // A container or a resource runs either a component, such as a broker, or some application.
   const runs = pairs.find(({ deployment }) => deployment?.runs)?.deployment?.runs
-  if (typeof runs === 'object') return [declaredGroup(pairs, runs, reading)]
-  const families = [...groupBy(pairs.map(withoutPrefix), ({ stem }) => stem)].filter(
-    ([stem, members]) => stem === '' || members.some(({ pair }) => reading.isSetting(pair.key)),
+  if (runs && runs !== 'application') return [buildDeployedGroup(pairs, runs, reading)]
+
+  const families = splitIntoFamilies(pairs).filter(
+    (family) => family.stem === '' || family.pairs.some(({ key }) => reading.isSetting(key)),
   )
-  if (families.length > MAX_GROUPS) reading.note(families[MAX_GROUPS][1][0].pair.line, TOO_MANY, 'unread')
-  const isShared = families.length > 1 || /^application\b/.test(reading.options.name ?? '')
-  const isOfClient = areVariablesOfClient(pairs, reading)
-  const found = families.slice(0, MAX_GROUPS).flatMap(([stem, members]) => {
-    const family = members.map(({ pair }) => pair)
-    const { format } = family[0]
-    if (runs === 'application' || (reading.isApplication && format !== 'log')) return ownGroups(family, reading)
-    // Only in a file for Kafka alone is every name meant to be a setting.
-    const isForKafka =
-      stem === '' &&
-      !/^(environment|code|hocon)$/.test(format) &&
-      (!isShared || family.some(({ key, component }) => !component && isChecked(key)))
-    const groups =
-      (stem !== '' && streamsBelow(family, reading)) ||
-      groupFamily(settingsAmong(family, reading, isForKafka ? 'noted' : 'skipped'), reading).map((group) =>
-        withImports(passedOn(group, reading), reading),
-      )
-    return isOfClient && groups.some(({ component }) => component === 'broker')
-      ? groupFamily(family.filter(isForClient).map(forClients), reading)
-      : groups
+  if (families.length > MAX_GROUPS) reading.note(families[MAX_GROUPS].pairs[0].line, TOO_MANY, 'unread')
+  const isSharedFile = families.length > 1 || /^application\b/.test(reading.options.name ?? '')
+  const canHaveNoBroker = areVariablesOfClient(pairs, reading)
+
+  const groups = families.slice(0, MAX_GROUPS).flatMap((family) => {
+    const isOfApplication = runs === 'application' || (reading.isApplication && family.pairs[0].format !== 'log')
+    if (isOfApplication) return groupApplicationFamily(family.pairs, reading)
+    const familyGroups = groupFamily(family, isSharedFile, reading)
+    const hasMistakenBroker = canHaveNoBroker && familyGroups.some(({ component }) => component === 'broker')
+    return hasMistakenBroker ? regroupForClients(family.pairs, reading) : familyGroups
   })
-  return found.map((group) => withMicronautPrefix(group, reading))
+  return groups.map((group) => withMicronautPrefix(group, reading))
+}
+
+/** Returns the one group of a container or a resource that is known to run a component. */
+function buildDeployedGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, reading: FileReading): PairGroup {
+  const origin = pairs.find(({ deployment }) => deployment?.runs === runs) ?? pairs[0]
+  const framework = origin.deployment?.framework
+  const areImageRulesKnown = framework?.basis !== 'guess'
+  const group = applyImageRules({ component: runs.value, identified: runs, origin, pairs, framework }, reading)
+  return {
+    ...group,
+    pairs: keepSettings(group.pairs, reading, { notesUnknownKeys: areImageRulesKnown }),
+    exists: areImageRulesKnown ? 'certainly' : 'alone',
+  }
+}
+
+/** Returns whether variables such as KAFKA_PORT show no broker, since they are next to the address, group or topic of a client. */
+function areVariablesOfClient(pairs: readonly Pair[], { options }: FileReading): boolean {
+  if (options.component) return false
+  const showsClient = ({ format, written }: Pair): boolean => format === 'environment' && CLIENT_VARIABLE.test(written)
+  const showsServer = ({ written }: Pair): boolean =>
+    SERVER_VARIABLE.test(written) || written === 'KAFKA_ZOOKEEPER_CONNECT'
+  return pairs.some(showsClient) && !pairs.some(showsServer)
+}
+
+/** Returns the groups of an application. Its own variables and properties may only look like Kafka's, so it has no broker. */
+function groupApplicationFamily(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
+  const groups = findStreamsGroups(pairs, reading) ?? groupByComponent(pairs.filter(isForClientOrTopic), reading)
+  return groups.filter(({ component }) => component !== 'broker')
+}
+
+function groupFamily(family: PairFamily, isSharedFile: boolean, reading: FileReading): readonly PairGroup[] {
+  const streamsGroups = family.stem === '' ? undefined : findStreamsGroups(family.pairs, reading)
+  if (streamsGroups) return streamsGroups
+  const settings = keepSettings(family.pairs, reading, { notesUnknownKeys: isForKafkaAlone(family, isSharedFile) })
+  return groupByComponent(settings, reading).map((group) =>
+    detectSpringListener(applyImageRules(group, reading), reading),
+  )
+}
+
+/** Returns whether every name of a family is meant to be a setting. In a shared file, that takes a setting without a prefix. */
+function isForKafkaAlone({ stem, pairs }: PairFamily, isSharedFile: boolean): boolean {
+  if (stem !== '' || /^(environment|code|hocon)$/.test(pairs[0].format)) return false
+  return !isSharedFile || pairs.some(({ key, component }) => !component && isChecked(key))
+}
+
+function regroupForClients(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
+  const settings = pairs
+    .filter(isForClientOrTopic)
+    .map((pair): Pair => ({ ...pair, component: pair.component ?? 'clients' }))
+  return groupByComponent(settings, reading)
+}
+
+function isForClientOrTopic({ key, component }: Pair): boolean {
+  if (!isChecked(key) && !isSerializerKey(key)) return false
+  return component === 'topic' || isJavaClientKey(key)
+}
+
+/** Returns the clients of Kafka Streams, or undefined if the settings of a family are not its own. */
+function findStreamsGroups(pairs: readonly Pair[], reading: FileReading): readonly PairGroup[] | undefined {
+  if (reading.options.framework === 'none') return undefined
+  // Kafka Streams reads prefixes such as `producer.` itself, so they are put back.
+  const prefixedPairs = pairs.map((pair) => (pair.component ? { ...pair, key: `${pair.component}.${pair.key}` } : pair))
+  return readStreams(prefixedPairs, reading)?.groups
+}
+
+/** Returns the groups of a family's settings. Those without a client's name next to some with one are common to the clients. */
+function groupByComponent(settings: readonly Pair[], reading: FileReading): PairGroup[] {
+  const unnamedPairs = settings.filter(({ component }) => !component)
+  const clientPairs = settings.filter(({ component }) => isClient(component))
+  const otherNamedPairs = settings.filter(({ component }) => component && !isClient(component))
+  const areUnnamedCommon = clientPairs.length > 0 && isClient(guessComponent(unnamedPairs).value)
+
+  const groups = otherNamedPairs.length > 0 ? groupNamed(otherNamedPairs, undefined) : []
+  if (clientPairs.length > 0) {
+    const commonPairs = areUnnamedCommon ? unnamedPairs.map((pair): Pair => ({ ...pair, component: 'clients' })) : []
+    const overridingPairs = clientPairs.map((pair) => ({ ...pair, priority: (pair.priority ?? 0) + LAYER }))
+    groups.push(...groupNamed([...commonPairs, ...overridingPairs], reading.options.component))
+  }
+  if (unnamedPairs.length > 0 && !areUnnamedCommon) groups.push(...groupUnnamed(unnamedPairs, reading))
+  return groups
+}
+
+function isClient(component: Pair['component']): boolean {
+  return component === 'producer' || component === 'consumer' || component === 'admin' || component === 'clients'
+}
+
+/** Returns the pairs that are settings, or were meant to be. It notes each other name that has an invisible character. */
+function keepSettings(
+  pairs: readonly Pair[],
+  { isSetting, note }: FileReading,
+  { notesUnknownKeys }: { readonly notesUnknownKeys: boolean },
+): Pair[] {
+  const settings: Pair[] = []
+  for (const pair of pairs) {
+    const { key, line, written } = pair
+    // Confluent's servers have many settings of their own.
+    if (key.startsWith('confluent.')) continue
+    if (isSetting(key)) settings.push(pair)
+    else if (INVISIBLE_CHARACTER.test(key)) note(line, 'This name contains an invisible character. Type it again.')
+    else if (notesUnknownKeys && written !== '') note(line, describeUnknownKey(key))
+  }
+  return settings
+}
+
+function describeUnknownKey(key: string): string {
+  if (PLACEHOLDER_START.test(key)) return 'This name has a placeholder, so it is not checked.'
+  return 'This is not a known Kafka setting.'
+}
+
+/** Marks the variables of a broker that its image does not pass on. The image of a broker counts as its framework. */
+function applyImageRules(group: PairGroup, { text, options }: FileReading): PairGroup {
+  if (group.component !== 'broker') return group
+  const isInScript = group.origin.format === 'environment' && !group.origin.deployment
+  const imageOfScript = isInScript ? findImageOfScript(text) : undefined
+  const framework = group.framework ?? imageOfScript
+  const image = options.framework ?? framework?.value ?? 'none'
+  return { ...group, framework, pairs: throughImage(group.pairs, image) }
+}
+
+/** Code that builds Spring's listener containers gets their defaults, unless it also builds a consumer of its own. */
+function detectSpringListener(group: PairGroup, { text }: FileReading): PairGroup {
+  const isConsumerInCode = group.component === 'consumer' && group.origin.format === 'code'
+  if (!isConsumerInCode || CONSUMER_CONSTRUCTOR.test(text)) return group
+  const importOffset = text.search(SPRING_LISTENER_IMPORT)
+  if (importOffset < 0) return group
+  const line = lineNumberAt(text, importOffset)
+  return { ...group, framework: citeFramework('spring-boot', { line }, 'an import of Spring’s listeners') }
 }

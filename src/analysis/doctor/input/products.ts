@@ -21,5 +21,6 @@ export function productIn(words: readonly string[]): 'kafka' | 'other' | undefin
   const product = words
     .filter((_, n) => !LIST.test(words[n - 1] ?? ''))
     .findLast((word) => KAFKA.test(word) || OTHERS.has(word))
-  return product === undefined ? undefined : KAFKA.test(product) ? 'kafka' : 'other'
+  if (product === undefined) return undefined
+  return KAFKA.test(product) ? 'kafka' : 'other'
 }

@@ -1,4 +1,8 @@
-// Looks up values in a document of YAML or JSON.
+// Looks up values in a document of YAML or JSON, for the readers of Compose, Kubernetes, Helm and Strimzi.
+//
+// A document is a flat list of leaves, each a value with its place. For example, `spec: { kafka: { replicas: 3 } }` has
+// one leaf with the path `['spec', 'kafka']`, the name `replicas` and the value `'3'`. Both
+// `document.at('spec.kafka.replicas')` and `document.at('replicas', ['spec', 'kafka'])` return it.
 
 import type { Fact } from '../context.ts'
 import type { Deployment, Pair } from '../pair.ts'
@@ -7,11 +11,11 @@ import type { Leaf } from '../syntax/yamlLeaves.ts'
 
 export type Document = {
   readonly leaves: readonly Leaf[]
-  /** The leaf with this dotted name below `path`. */
+  /** Returns the leaf with this dotted name below `path`. */
   at(name: string, path?: readonly string[]): Leaf | undefined
 }
 
-/** The leaves of a document below a path, such as those of one container. */
+/** The leaves of a document below a path, such as those of one container, and what they deploy. */
 export type DocumentPart = {
   readonly document: Document
   readonly path: readonly string[]
@@ -21,22 +25,38 @@ export type DocumentPart = {
   readonly implies?: Pick<Pair, 'key' | 'value'>
 }
 
-export const fullName = ({ path, name }: Pick<Leaf, 'path' | 'name'>): string => [...path, name].join('.')
-
-export const isBelow = (path: readonly string[], parent: readonly string[]): boolean =>
-  parent.every((name, index) => path[index] === name)
-
+/** Indexes the leaves by name. The last leaf of a name wins, but one that YAML's `<<` merges in never replaces another. */
 export function documentOf(leaves: readonly Leaf[]): Document {
-  const byName = new Map<string, Leaf>()
-  for (const leaf of leaves) if (!leaf.isMerged || !byName.has(fullName(leaf))) byName.set(fullName(leaf), leaf)
-  return { leaves, at: (name, path = []) => byName.get(fullName({ path, name })) }
+  const leavesByName = new Map<string, Leaf>()
+  for (const leaf of leaves) {
+    const name = fullName(leaf)
+    if (leaf.isMerged && leavesByName.has(name)) continue
+    leavesByName.set(name, leaf)
+  }
+  return { leaves, at: (name, path = []) => leavesByName.get(fullName({ path, name })) }
 }
 
-/** NaN if the value is missing or unknown. */
-export const countIn = (leaf: Leaf | undefined): number =>
-  Number(/^\d{1,4}$/.exec(resolved(leaf?.value) ?? '')?.[0] ?? Number.NaN)
+/** Returns the name with its path, such as `spec.kafka.replicas`. */
+export function fullName({ path, name }: Pick<Leaf, 'path' | 'name'>): string {
+  return [...path, name].join('.')
+}
 
-/** Undefined unless the count is positive. `doubt` is a sentence that makes it a guess. */
-export function brokersFact(value: number, evidence: string, doubt?: string): Fact<number> | undefined {
-  return value > 0 ? { value, basis: doubt ? 'guess' : 'file', evidence: doubt ?? evidence } : undefined
+/** Returns whether `path` starts with `parent`, or is the same. */
+export function isBelow(path: readonly string[], parent: readonly string[]): boolean {
+  return parent.every((name, index) => path[index] === name)
+}
+
+/** Returns the count in a value such as `3` or `${REPLICAS:-3}`. Returns NaN unless it is a number of up to 4 digits. */
+export function countIn(leaf: Leaf | undefined): number {
+  const text = resolved(leaf?.value) ?? ''
+  return /^\d{1,4}$/.test(text) ? Number(text) : Number.NaN
+}
+
+/**
+ * Returns the number of brokers with the sentence that explains it to the user, or undefined for 0 and NaN. With a
+ * `doubt`, the number is only a guess, and the user reads that sentence instead of `evidence`.
+ */
+export function brokersFact(count: number, evidence: string, doubt?: string): Fact<number> | undefined {
+  if (Number.isNaN(count) || count <= 0) return undefined
+  return { value: count, basis: doubt ? 'guess' : 'file', evidence: doubt ?? evidence }
 }

@@ -1,90 +1,127 @@
-// The values of a Helm chart for Kafka, at the top of the file or below the name of a subchart.
+// Reads the number of brokers, the release and the mode (KRaft or ZooKeeper) from the values of a Helm chart for Kafka.
+//
+// The values are at the top of the file, or below the name of a subchart. These show 5 brokers of Kafka 3.7:
+//
+//   kafka:
+//     image: { repository: bitnami/kafka, tag: 3.7.1 }
+//     controller: { replicaCount: 3 }     These nodes are brokers too, unless controllerOnly is set.
+//     broker: { replicaCount: 2 }
 
 import { type Fact, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
 import { resolved } from '../placeholders.ts'
+import type { Leaf } from '../syntax/yamlLeaves.ts'
 import type { Default } from '../types.ts'
 import { brokersFact, countIn, type Document, type DocumentPart } from './document.ts'
 import { releaseNamed, releaseOfImage } from './image.ts'
 
-/** The default of controller.replicaCount in Bitnami's chart. These nodes are brokers too, unless controllerOnly is set. */
-const CONTROLLERS = 3
+/** The values below one path of a file, which is empty for its top. `at` looks up a dotted name below that path. */
+type Chart = { readonly path: readonly string[]; at(name: string): Leaf | undefined }
 
-function brokersOf(document: Document, path: readonly string[]): Fact<number> | undefined {
-  const at = (name: string) => document.at(name, path)
-  const [controllers, brokers] = [at('controller.replicaCount'), at('broker.replicaCount')]
-  if (!controllers && !brokers) {
-    const leaf = at('brokers') ?? at('replicaCount') ?? at('replicas')
-    return brokersFact(countIn(leaf), `Line ${leaf?.line} sets the number.`)
-  }
-  const areSeparate = at('controller.controllerOnly')?.value === 'true' || at('kraft.enabled')?.value === 'false'
-  const combined = areSeparate ? 0 : controllers ? countIn(controllers) : CONTROLLERS
-  const doubt = controllers || areSeparate ? undefined : `By default, the chart adds ${CONTROLLERS} combined nodes.`
-  return brokersFact(
-    combined + (brokers ? countIn(brokers) : 0),
-    'The nodes with the broker role have this many replicas.',
-    doubt,
-  )
+/** The default of controller.replicaCount in Bitnami's chart. */
+const DEFAULT_CONTROLLERS = 3
+
+/**
+ * Returns a part for each subchart for Kafka, and then one for the whole file. The number of brokers counts only if the
+ * part later turns out to hold a broker's settings.
+ */
+export function helmParts(document: Document): DocumentPart[] {
+  const chartAt = (path: readonly string[]): Chart => ({ path, at: (name) => document.at(name, path) })
+  const top = chartAt([])
+  const charts = [...findSubchartPaths(document).map(chartAt), top]
+  return charts.map((chart) => ({ document, path: chart.path, line: 1, deployment: describeDeployment(chart, top) }))
 }
 
-function layoutOf(document: Document, path: readonly string[]): Deployment['layout'] {
-  const at = (name: string) => document.at(name, path)
+/** Returns the paths of the maps `kafka` and `cp-kafka` in the first two levels, each once. */
+function findSubchartPaths({ leaves }: Document): string[][] {
+  const paths = new Map<string, string[]>()
+  for (const { path } of leaves) {
+    const level = path.slice(0, 2).findIndex((name) => /^(cp-)?kafka$/.test(name))
+    if (level < 0) continue
+    const subchartPath = path.slice(0, level + 1)
+    paths.set(subchartPath.join(), subchartPath)
+  }
+  return [...paths.values()]
+}
+
+function describeDeployment(chart: Chart, top: Chart): Deployment {
+  // In a chart for Kafka itself, the image and the replicas are at the top, and the settings may be below `kafka`.
+  // Only such a chart has a release of Kafka at the top. The replicas at the top of any other chart are no brokers.
+  const topRelease = findRelease(top, top)
+  const topBrokers = topRelease ? countBrokers(top) : undefined
+  const topLayout = topRelease ? findControllerLayout(top) : undefined
+
+  const layout = findControllerLayout(chart) ?? topLayout
+  const hasZooKeeper = usesZooKeeper(chart)
+  const zooKeeperAddress: Default = { key: 'zookeeper.connect', value: 'host:2181', source: 'The chart', hidden: true }
+  return {
+    brokers: countBrokers(chart) ?? topBrokers,
+    kafka: findRelease(chart, top) ?? topRelease,
+    layout: hasZooKeeper ? undefined : layout,
+    defaults: hasZooKeeper ? [zooKeeperAddress] : [],
+    isPartial: true,
+  }
+}
+
+function usesZooKeeper({ at }: Chart): boolean {
+  const kraftEnabled = at('kraft.enabled')?.value
+  if (kraftEnabled === 'true') return false
+  if (kraftEnabled === 'false') return true
+  return at('zookeeper.enabled')?.value === 'true' || Boolean(at('externalZookeeper.servers')?.value)
+}
+
+function countBrokers({ at }: Chart): Fact<number> | undefined {
+  const controllers = at('controller.replicaCount')
+  const brokers = at('broker.replicaCount')
+  if (!controllers && !brokers) {
+    const replicas = at('brokers') ?? at('replicaCount') ?? at('replicas')
+    return brokersFact(countIn(replicas), `Line ${replicas?.line} sets the number.`)
+  }
+
+  const evidence = 'The nodes with the broker role have this many replicas.'
+  const brokerOnlyCount = brokers ? countIn(brokers) : 0
+  const hasNoCombinedNodes = at('controller.controllerOnly')?.value === 'true' || at('kraft.enabled')?.value === 'false'
+  if (hasNoCombinedNodes) return brokersFact(brokerOnlyCount, evidence)
+  if (controllers) return brokersFact(countIn(controllers) + brokerOnlyCount, evidence)
+  const doubt = `By default, the chart adds ${DEFAULT_CONTROLLERS} combined nodes.`
+  return brokersFact(DEFAULT_CONTROLLERS + brokerOnlyCount, evidence, doubt)
+}
+
+/** Returns the number of KRaft controllers, and whether they are brokers too. Returns undefined if the values state none. */
+function findControllerLayout({ at }: Chart): Deployment['layout'] {
   const controllers = countIn(at('controller.replicaCount'))
-  if (!(controllers > 0) || at('kraft.enabled')?.value === 'false') return undefined
+  const hasControllers = controllers > 0 && at('kraft.enabled')?.value !== 'false'
+  if (!hasControllers) return undefined
   return { controllers, combinedNodes: at('controller.controllerOnly')?.value !== 'true' }
 }
 
-function releaseOf(document: Document, path: readonly string[]): Fact<string> | undefined {
-  const at = (name: string) => document.at(name, path)
-  const [image, tag] = [at('image.repository') ?? at('image.name') ?? at('image'), at('image.tag') ?? at('imageTag')]
-  const leaf = tag ?? image
-  const stated = at('kafkaVersion') ?? (document.at('name')?.value === 'kafka' ? document.at('appVersion') : undefined)
-  // Without replicas, this can be the version of a client or of a chart.
-  const version = path.length > 0 && brokersOf(document, path) ? (at('version') ?? stated) : stated
-  const named = releaseNamed(version?.value ?? '')
-  if (named && !leaf) return shown(named, `Line ${version?.line} names it.`)
-  // Values that only change the tag leave the image to the chart.
-  const name =
-    image?.value ??
-    (at('imageTag') && path.at(-1) === 'cp-kafka'
-      ? 'cp-kafka'
-      : /-debian-/.test(tag?.value ?? '') && (path.length > 0 || at('controller.replicaCount'))
-        ? 'bitnami/kafka'
-        : '')
-  return leaf && releaseOfImage(resolved(tag ? `${name}:${tag.value}` : name) ?? '', leaf.line)
+/** Returns the release of the chart's image. Without an image or a tag, a value such as `kafkaVersion` counts. */
+function findRelease(chart: Chart, top: Chart): Fact<string> | undefined {
+  const { at } = chart
+  const image = at('image.repository') ?? at('image.name') ?? at('image')
+  const tag = at('image.tag') ?? at('imageTag')
+  const citedLeaf = tag ?? image
+  if (!citedLeaf) return findStatedRelease(chart, top)
+
+  const imageName = image?.value ?? guessImageName(chart, tag?.value ?? '')
+  const reference = tag ? `${imageName}:${tag.value}` : imageName
+  return releaseOfImage(resolved(reference) ?? '', citedLeaf.line)
 }
 
-/** The number counts only if the part turns out to hold a broker's settings. */
-export function helmParts(document: Document): DocumentPart[] {
-  const charts = new Map(
-    document.leaves.map(({ path }) => {
-      const chart = path.slice(0, path.slice(0, 2).findIndex((name) => /^(cp-)?kafka$/.test(name)) + 1)
-      return [chart.join(), chart]
-    }),
-  )
-  charts.delete('')
-  // In a chart for Kafka itself, the image and the replicas are at the top, and the settings may be below `kafka`.
-  const ofChart = releaseOf(document, [])
-  return [...charts.values(), []].map((path) => {
-    const hasZooKeeper =
-      (document.at('zookeeper.enabled', path)?.value === 'true' ||
-        document.at('kraft.enabled', path)?.value === 'false' ||
-        Boolean(document.at('externalZookeeper.servers', path)?.value)) &&
-      document.at('kraft.enabled', path)?.value !== 'true'
-    const defaults: Default[] = hasZooKeeper
-      ? [{ key: 'zookeeper.connect', value: 'host:2181', source: 'The chart', hidden: true }]
-      : []
-    return {
-      document,
-      path,
-      line: 1,
-      deployment: {
-        brokers: brokersOf(document, path) ?? (ofChart && brokersOf(document, [])),
-        kafka: releaseOf(document, path) ?? ofChart,
-        layout: hasZooKeeper ? undefined : (layoutOf(document, path) ?? (ofChart && layoutOf(document, []))),
-        defaults,
-        isPartial: true,
-      },
-    }
-  })
+function findStatedRelease(chart: Chart, top: Chart): Fact<string> | undefined {
+  // Without replicas, `version` can be that of a client or of a chart.
+  const isSubchartWithBrokers = chart.path.length > 0 && countBrokers(chart) !== undefined
+  const subchartVersion = isSubchartWithBrokers ? chart.at('version') : undefined
+  const appVersion = top.at('name')?.value === 'kafka' ? top.at('appVersion') : undefined
+  const version = subchartVersion ?? chart.at('kafkaVersion') ?? appVersion
+  const release = releaseNamed(version?.value ?? '')
+  return release ? shown(release, `Line ${version?.line} names it.`) : undefined
+}
+
+/** Returns the chart's own image, for values that only change the tag. Returns '' if the chart is not recognized. */
+function guessImageName({ path, at }: Chart, tag: string): string {
+  if (at('imageTag') && path.at(-1) === 'cp-kafka') return 'cp-kafka'
+  const isChartForKafka = path.length > 0 || at('controller.replicaCount') !== undefined
+  // Bitnami's tags look like `3.7.1-debian-12-r4`.
+  return isChartForKafka && tag.includes('-debian-') ? 'bitnami/kafka' : ''
 }

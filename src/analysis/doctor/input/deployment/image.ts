@@ -1,4 +1,8 @@
-// What the name and the tag of a container image tell.
+// Finds out what the name and the tag of a container image tell about a broker.
+//
+// The name decides how variables become settings, and which settings the broker starts with. The tag gives the release
+// of Kafka. For example, `confluentinc/cp-kafka:7.6.1` is Confluent's image, and Confluent Platform 7.6 has Kafka 3.6.
+// Such a name with its tag is a reference. The functions that return a `Fact` add a sentence that cites the line.
 
 import { exactVersions, minorOf, newestVersion, patchesOf, substituteOf } from '../../../../base/kafka/versions.ts'
 import { assumed, type Fact, type FrameworkId, frameworkNames, guessed, shown } from '../context.ts'
@@ -7,11 +11,13 @@ import type { Default } from '../types.ts'
 type Image = {
   readonly name: RegExp
   readonly framework: FrameworkId
-  /** When it starts from the server.properties in Kafka's archive. Bitnami's defaults are in the table of frameworks. */
+  /** When it starts from the sample server.properties in Kafka's archive. Bitnami's defaults are in the table of frameworks. */
   readonly usesSample?: 'always' | 'without variables'
   /** The release of the tag `latest`, if the image gets no more updates. */
-  readonly last?: string
+  readonly lastRelease?: string
 }
+
+type ImageMention = { readonly reference: string; readonly line: number }
 
 /** Sources: KafkaDockerWrapper.prepareServerConfigs, and the start scripts of the other images. */
 const IMAGES: readonly Image[] = [
@@ -19,58 +25,18 @@ const IMAGES: readonly Image[] = [
   { name: /(^|\/)cp-(kafka|server|enterprise-kafka)$/, framework: 'confluent-image' },
   { name: /(^|\/)confluent-local$/, framework: 'confluent-image', usesSample: 'always' },
   { name: /(^|\/)bitnami\w*\/kafka$/, framework: 'bitnami-image' },
-  { name: /(^|\/)wurstmeister\/kafka$/, framework: 'none', usesSample: 'always', last: '2.8.1' },
+  { name: /(^|\/)wurstmeister\/kafka$/, framework: 'none', usesSample: 'always', lastRelease: '2.8.1' },
 ]
 
-/** The sample sets these to 1. Kafka's defaults need more than 1 broker. */
+/** The sample server.properties sets these to 1. Kafka's defaults need more than 1 broker. */
 export const SAMPLE_KEYS = [
   'offsets.topic.replication.factor',
   'transaction.state.log.replication.factor',
   'transaction.state.log.min.isr',
 ]
 
-const MAX_LINES = 10_000
-const MAX_LINE_LENGTH = 2000
-
-const nameOf = (reference: string): string => reference.replace(/(:[^/@]*)?(@.*)?$/, '')
-
-/** Undefined for an image that has no rules here. */
-export const knownImage = (reference: string): Image | undefined =>
-  IMAGES.find(({ name }) => name.test(nameOf(reference)))
-
-export const isKafkaImage = (reference: string): boolean =>
-  knownImage(reference) !== undefined || /(^|\/)kafka(-kraft|-broker)?$/.test(nameOf(reference))
-
-/** The names of images in a text such as a script, outside comments. */
-export function imagesIn(text: string): { readonly reference: string; readonly line: number }[] {
-  return text.split('\n', MAX_LINES).flatMap((each, index) => {
-    if (each.length > MAX_LINE_LENGTH || /^\s*(#|\/\/)/.test(each) || !/kafka|cp-server|confluent-local/.test(each))
-      return []
-    const words = (each.replace(/\$\{\w+:?-([^${}]*)\}/g, '$1').match(/[\w./:-]+/g) ?? []).filter((word) =>
-      /^\w[\w.-]*\/.*(kafka|cp-server|confluent-local)/.test(word),
-    )
-    return words.map((reference) => ({ reference, line: index + 1 }))
-  })
-}
-
-/** The image whose rules apply to the variables in a script. Undefined unless the text names exactly one kind. */
-export function imageIn(text: string): Fact<FrameworkId> | undefined {
-  const known = imagesIn(text).flatMap(({ reference, line }) => {
-    const value = knownImage(reference)?.framework
-    return value ? shown(value, `Line ${line} names ${frameworkNames[value]}.`) : []
-  })
-  return known.every(({ value }) => value === known[0].value && value !== 'none') ? known.at(0) : undefined
-}
-
-/** The settings that an image gives its broker. `hasVariables`: the container sets a variable that becomes a setting. */
-export function imageDefaults(reference: string, hasVariables: boolean): Default[] {
-  const usesSample = knownImage(reference)?.usesSample
-  if (usesSample !== 'always' && (!usesSample || hasVariables)) return []
-  return SAMPLE_KEYS.map((key) => ({ key, value: '1', source: 'The image' }))
-}
-
 /** The first release of Kafka in each major version of Confluent Platform. Both count their minor versions in step. */
-const CONFLUENT: { readonly [major: string]: string } = {
+const FIRST_KAFKA_IN_CONFLUENT: { readonly [major: string]: string } = {
   3: '0.10.0',
   4: '1.0',
   5: '2.0',
@@ -79,47 +45,117 @@ const CONFLUENT: { readonly [major: string]: string } = {
   8: '4.0',
 }
 
-function fromConfluent(version: string): string {
-  const [major, minor] = version.split('.')
-  if (major === '3' && minor === '3') return '0.11.0'
-  return CONFLUENT[major]?.replace(/\d+$/, (first) => String(Number(first) + Number(minor))) ?? ''
-}
-
 /** A larger major version in a file is more likely one of Confluent Platform, or of other software. */
 const MAX_MAJOR = Number.parseInt(newestVersion, 10) + 1
+const MAX_LINES = 10_000
+const MAX_LINE_LENGTH = 2000
+
+/** Matches the images whose tag is a version of Confluent Platform, such as `confluentinc/cp-kafka-connect`. */
+const CONFLUENT_IMAGE = /(^|\/)(cp-(enterprise-)?(kafka|server)(-connect(-base)?)?|confluent-local)$/
+/** Captures the version in a tag, and before it that of Scala or Strimzi, as in `2.13-2.8.1` or `0.40.0-kafka-3.7.0`. */
+const VERSION_TAG = /^(2\.1[1-3]-|[\w.-]{1,20}-kafka-)?v?(\d+(?:\.\d+){0,3})(?!\w)/
+/** Captures the default in a placeholder such as `${TAG:-3.7}`. */
+const PLACEHOLDER_WITH_DEFAULT = /\$\{\w+:?-([^${}]*)\}/g
+
+/** Returns the release of Kafka in an image, or undefined if the tag is no release or the image has versions of its own. */
+export function releaseOfImage(reference: string, line: number): Fact<string> | undefined {
+  const name = withoutTag(reference)
+  const tag = reference.slice(name.length + 1)
+  const isConfluent = CONFLUENT_IMAGE.test(name)
+  const hasKafkaVersions = isKafkaImage(reference) && !name.includes('debezium')
+  if (!isConfluent && !hasKafkaVersions) return undefined
+
+  const knownImage = findKnownImage(reference)
+  const isLatest = tag === '' || tag === 'latest'
+  if (isLatest && knownImage?.lastRelease)
+    return assumed(knownImage.lastRelease, `This is the last release of the image in line ${line}.`)
+
+  const [, precedingVersion, version = ''] = VERSION_TAG.exec(tag) ?? []
+  const isCertain = isConfluent || precedingVersion !== undefined || knownImage !== undefined
+  if (isCertain) {
+    const release = releaseNamed(version, isConfluent ? 'confluent' : 'apache')
+    return release ? shown(release, `The image in line ${line} contains it.`) : undefined
+  }
+  const release = version.includes('.') ? releaseNamed(version) : undefined
+  return release ? guessed(release, `The tag of the image in line ${line} looks like this release.`) : undefined
+}
 
 /**
- * The release for a version of Kafka or of Confluent Platform: `3.9` for the last patch of 3.9. A version that has a
- * substitute stays as it is. Undefined if none can exist.
+ * Returns the release for a version of Kafka or of Confluent Platform, or undefined if no such release can exist. The
+ * last patch of 3.9 is called `3.9`. A version that is newer than our table stays as it is, and later gets a substitute.
  */
 export function releaseNamed(
   version: string,
   vendor: 'apache' | 'confluent' | 'unknown' = 'unknown',
 ): string | undefined {
-  const names = vendor === 'confluent' ? [fromConfluent(version)] : [version, minorOf(version)]
-  if (substituteOf(names[0]) && (vendor !== 'unknown' || Number.parseInt(version, 10) <= MAX_MAJOR)) return names[0]
-  const exact = names.map((name) => patchesOf(name).at(-1)).find(Boolean)
-  return (
-    exact && (exactVersions.findLast((each) => minorOf(each) === minorOf(exact)) === exact ? minorOf(exact) : exact)
-  )
+  const kafkaVersion = vendor === 'confluent' ? toKafkaVersion(version) : version
+  const isPlausible = vendor !== 'unknown' || Number.parseInt(version, 10) <= MAX_MAJOR
+  if (substituteOf(kafkaVersion) && isPlausible) return kafkaVersion
+
+  let patch = patchesOf(kafkaVersion).at(-1)
+  if (!patch && vendor !== 'confluent') patch = patchesOf(minorOf(version)).at(-1)
+  if (!patch) return undefined
+  const minor = minorOf(patch)
+  const lastPatch = exactVersions.findLast((exact) => minorOf(exact) === minor)
+  return patch === lastPatch ? minor : patch
 }
 
-/** Undefined if the tag is no release, or the image has versions of its own. */
-export function releaseOfImage(reference: string, line: number): Fact<string> | undefined {
-  const name = nameOf(reference)
-  const tag = reference.slice(name.length + 1)
-  const isConfluent = /(^|\/)(cp-(enterprise-)?(kafka|server)(-connect(-base)?)?|confluent-local)$/.test(name)
-  if (!isConfluent && (!isKafkaImage(reference) || name.includes('debezium'))) return undefined
-  const last = knownImage(reference)?.last
-  if (last && /^(latest)?$/.test(tag)) return assumed(last, `This is the last release of the image in line ${line}.`)
-  // The version of Scala or of Strimzi may come first.
-  const [, first, version = ''] = /^(2\.1[1-3]-|[\w.-]{1,20}-kafka-)?v?(\d+(?:\.\d+){0,3})(?!\w)/.exec(tag) ?? []
-  const isCertain = isConfluent || first !== undefined || knownImage(reference) !== undefined
-  const value = isCertain
-    ? releaseNamed(version, isConfluent ? 'confluent' : 'apache')
-    : version.includes('.') && releaseNamed(version)
-  if (!value) return undefined
-  return isCertain
-    ? shown(value, `The image in line ${line} contains it.`)
-    : guessed(value, `The tag of the image in line ${line} looks like this release.`)
+/** Returns the version of Kafka in Confluent Platform, such as `3.6` for `7.6.1`, or '' for an unknown major version. */
+function toKafkaVersion(confluentVersion: string): string {
+  const [major, minor] = confluentVersion.split('.')
+  if (major === '3' && minor === '3') return '0.11.0'
+  const firstVersion = FIRST_KAFKA_IN_CONFLUENT[major]
+  if (firstVersion === undefined) return ''
+  return firstVersion.replace(/\d+$/, (lastPart) => String(Number(lastPart) + Number(minor)))
+}
+
+/** Returns the rules of an image, or undefined if it has none here. */
+export function findKnownImage(reference: string): Image | undefined {
+  const name = withoutTag(reference)
+  return IMAGES.find((image) => image.name.test(name))
+}
+
+export function isKafkaImage(reference: string): boolean {
+  return findKnownImage(reference) !== undefined || /(^|\/)kafka(-kraft|-broker)?$/.test(withoutTag(reference))
+}
+
+/** Turns `apache/kafka:3.9.0@sha256:…` into `apache/kafka`. */
+function withoutTag(reference: string): string {
+  return reference.replace(/(:[^/@]*)?(@.*)?$/, '')
+}
+
+/** Returns the settings that an image gives its broker. `hasVariables` says whether a variable becomes a setting. */
+export function listImageDefaults(reference: string, hasVariables: boolean): Default[] {
+  const usesSample = findKnownImage(reference)?.usesSample
+  const startsFromSample = usesSample === 'always' || (usesSample === 'without variables' && !hasVariables)
+  if (!startsFromSample) return []
+  return SAMPLE_KEYS.map((key) => ({ key, value: '1', source: 'The image' }))
+}
+
+/** Returns the image whose rules apply to the variables in a script, or undefined unless it names exactly one kind. */
+export function findImageOfScript(text: string): Fact<FrameworkId> | undefined {
+  const images: Fact<FrameworkId>[] = []
+  for (const { reference, line } of imagesIn(text)) {
+    const framework = findKnownImage(reference)?.framework
+    if (framework) images.push(shown(framework, `Line ${line} names ${frameworkNames[framework]}.`))
+  }
+  const first = images.at(0)
+  if (!first || first.value === 'none') return undefined
+  return images.every(({ value }) => value === first.value) ? first : undefined
+}
+
+/** Returns the images for Kafka that a text such as a script names outside its comments. */
+export function imagesIn(text: string): ImageMention[] {
+  return text
+    .split('\n', MAX_LINES)
+    .flatMap((lineText, index) => findReferences(lineText).map((reference) => ({ reference, line: index + 1 })))
+}
+
+/** Returns `['apache/kafka:3.9.0']` for the line `docker run apache/kafka:3.9.0`. */
+function findReferences(lineText: string): string[] {
+  if (lineText.length > MAX_LINE_LENGTH) return []
+  const isComment = /^\s*(#|\/\/)/.test(lineText)
+  if (isComment || !/kafka|cp-server|confluent-local/.test(lineText)) return []
+  const words = lineText.replace(PLACEHOLDER_WITH_DEFAULT, '$1').match(/[\w./:-]+/g) ?? []
+  return words.filter((word) => /^\w[\w.-]*\/.*(kafka|cp-server|confluent-local)/.test(word))
 }

@@ -1,56 +1,92 @@
-// The bindings of Spring Cloud Stream: the client and the binder of each (BindingServiceProperties).
+// Finds the Kafka client and the binder of each binding of Spring Cloud Stream (BindingServiceProperties).
+//
+// A binding is one input or output of the application, and a binder connects it to a message broker. Here, the binding
+// `orders-out-0` is a producer, and gets the settings of the binder `eu`:
+//
+//   spring.cloud.stream.bindings.orders-out-0.binder=eu
+//   spring.cloud.stream.binders.eu.type=kafka
+//
+// A pair is one key with its value. Pairs with the same `scope` are checked together, with those of the scope that they inherit.
 
 import type { Pair } from '../pair.ts'
 import { isSpringKey } from '../spring.ts'
 import type { Placed } from './layers.ts'
 
-const BINDING = /^spring\.cloud\.stream\.(?:kafka\.)?bindings\.([^.]+)\.([^.]+)/
+/** The last value of each key of a file. */
+type ValuesByKey = ReadonlyMap<string, string | undefined>
 
-/** Returns the lookup of a binding's binder. `name` is undefined for the binder on the class path. */
-function bindersIn(pairs: readonly Pair[]): (binding: string) => { name: string | undefined; isKafka: boolean } {
-  const values = new Map(pairs.map(({ key, value }) => [key, value?.trim()]))
-  const at = (name: string): string | undefined => values.get(`spring.cloud.stream.${name}`)
-  return (binding) => {
-    const name = at(`bindings.${binding}.binder`) ?? at('default-binder') ?? at('defaultBinder')
-    return { name, isKafka: name === undefined || (at(`binders.${name}.type`) ?? name) === 'kafka' }
-  }
-}
+/** Captures `orders-out-0` and `producer` in `spring.cloud.stream.kafka.bindings.orders-out-0.producer.sync`. */
+const BINDING_KEY = /^spring\.cloud\.stream\.(?:kafka\.)?bindings\.([^.]+)\.([^.]+)/
 
 /**
- * Moves the properties of each binding into the scope of its named binder. A profile can change that choice, so in a file
- * with profiles, each binding is checked with each binder.
+ * Moves the properties of each binding into the scope of its named binder. A profile can change that choice, so a file
+ * with profiles stays as it is, and each binding is then checked with each binder.
  */
 export function withBinderScopes(pairs: readonly Pair[]): readonly Pair[] {
-  const ofSpring = pairs.filter(({ key }) => isSpringKey(key))
-  const [common, ...profiles] = new Set(ofSpring.flatMap(({ binder, scope }) => (binder ? [] : scope)))
-  if (common === undefined || profiles.length > 0 || !ofSpring.some(({ binder }) => binder)) return pairs
-  const binderOf = bindersIn(pairs)
+  const springPairs = pairs.filter(({ key }) => isSpringKey(key))
+  const hasNamedBinder = springPairs.some(({ binder }) => binder)
+  // Each profile has a further scope.
+  const scopesOutsideBinders = new Set(springPairs.filter(({ binder }) => !binder).map(({ scope }) => scope))
+  if (!hasNamedBinder || scopesOutsideBinders.size !== 1) return pairs
+
+  const [commonScope] = scopesOutsideBinders
+  const values = indexValues(pairs)
   return pairs.map((pair) => {
-    const binding = pair.scope === common && BINDING.exec(pair.key)?.[1]
-    const name = binding && binderOf(binding).name
-    return name ? { ...pair, binder: name, scope: `${common} binder ${name}`, inherits: common } : pair
+    if (pair.scope !== commonScope) return pair
+    const binding = BINDING_KEY.exec(pair.key)?.[1]
+    if (!binding) return pair
+    const binder = findBinderName(binding, values)
+    if (!binder) return pair
+    return { ...pair, binder, scope: `${commonScope} binder ${binder}`, inherits: commonScope }
   })
 }
 
-function clientOf(binding: string, property: string): 'producer' | 'consumer' | undefined {
+/**
+ * Returns a pair without a key for the first output binding and the first input binding that have no Kafka setting of
+ * their own. Such a pair makes the check look at the binding's client (its `unit`). That client gets the settings of the
+ * binder, even those that each other binding overrides. `settings` are the Kafka settings among the `pairs`.
+ */
+export function findPlainBindings(pairs: readonly Pair[], settings: readonly Placed[]): Placed[] {
+  const unitsWithSettings = new Set(settings.map(({ unit }) => unit))
+  const values = indexValues(pairs)
+  const plainBindings: Placed[] = []
+  for (const pair of pairs) {
+    const [, binding, property] = BINDING_KEY.exec(pair.key) ?? []
+    if (!binding || unitsWithSettings.has(binding) || !usesKafkaBinder(binding, values)) continue
+    const component = findClient(binding, property)
+    if (component) plainBindings.push({ ...pair, key: '', unit: binding, component })
+  }
+
+  const output = plainBindings.find(({ component }) => component === 'producer')
+  const input = plainBindings.find(({ component }) => component === 'consumer')
+  // With transactions, all output bindings use the binder's one producer.
+  const bindings = unitsWithSettings.has('transaction') ? [input] : [output, input]
+  return bindings.filter((binding) => binding !== undefined)
+}
+
+function indexValues(pairs: readonly Pair[]): ValuesByKey {
+  return new Map(pairs.map(({ key, value }) => [key, value?.trim()]))
+}
+
+/** Returns the binder that the file names for a binding. Without one, the binding uses the binder on the class path. */
+function findBinderName(binding: string, values: ValuesByKey): string | undefined {
+  return (
+    values.get(`spring.cloud.stream.bindings.${binding}.binder`) ??
+    values.get('spring.cloud.stream.default-binder') ??
+    values.get('spring.cloud.stream.defaultBinder')
+  )
+}
+
+function usesKafkaBinder(binding: string, values: ValuesByKey): boolean {
+  const binder = findBinderName(binding, values)
+  if (binder === undefined) return true
+  const type = values.get(`spring.cloud.stream.binders.${binder}.type`) ?? binder
+  return type === 'kafka'
+}
+
+/** Returns the client that a name such as `orders-out-0` or `input` shows, or else the property below that name. */
+function findClient(binding: string, property: string): 'producer' | 'consumer' | undefined {
   if (/-out-\d+$|^output$/.test(binding)) return 'producer'
   if (/-in-\d+$|^input$/.test(binding)) return 'consumer'
   return property === 'producer' || property === 'consumer' ? property : undefined
-}
-
-/**
- * A unit for the output bindings, and one for the input bindings, that have none of `settings` for themselves. They get
- * the settings of the binder, even those that each other binding overrides.
- */
-export function plainBindings(pairs: readonly Pair[], settings: readonly Placed[]): Placed[] {
-  const units = new Set(settings.map(({ unit }) => unit))
-  const binderOf = bindersIn(pairs)
-  const plain = pairs.flatMap((pair): Placed[] => {
-    const [, unit, property] = BINDING.exec(pair.key) ?? []
-    const component = unit && !units.has(unit) && binderOf(unit).isKafka && clientOf(unit, property)
-    return component ? [{ ...pair, key: '', unit, component }] : []
-  })
-  // With transactions, all output bindings use the binder's one producer.
-  const clients = units.has('transaction') ? ['consumer'] : ['producer', 'consumer']
-  return clients.flatMap((client) => plain.find(({ component }) => component === client) ?? [])
 }

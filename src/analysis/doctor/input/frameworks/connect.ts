@@ -1,18 +1,47 @@
-// Kafka Connect's workers and connectors (Worker), and MirrorMaker 2 (MirrorMakerConfig).
+// Finds the settings that Kafka Connect (Worker) and MirrorMaker 2 (MirrorMakerConfig) pass to their Kafka clients.
+//
+// Each takes them under its own prefixes. These lines all set linger.ms for a producer:
+//
+//   producer.linger.ms=5                  in the file of a worker, which is the process that runs connectors
+//   producer.override.linger.ms=5         in the settings of one connector
+//   A->B.producer.override.linger.ms=5    in the file of MirrorMaker, for the flow from cluster A to cluster B
+//
+// A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix, and a
+// later layer overrides an earlier one. `place` removes the prefix, and records the client and its `unit`, such as `A->B`.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { PairGroup } from '../components.ts'
 import { isChecked } from '../keys.ts'
-import type { Pair } from '../pair.ts'
-import { clientGroups, type Framework, LAYER, type Placed, place, shownBy } from './layers.ts'
+import type { AddNote, Pair } from '../pair.ts'
+import type { FileReading } from '../settings.ts'
+import { buildClientGroups, citeFramework, type FrameworkResult, LAYER, type Placed, place } from './layers.ts'
 
-const WORKER_ONLY = /^((offset|config|status)\.storage\.(topic|file\.filename|replication\.factor)|plugin\.path)$/
-const SIGN = /^(connector\.class|(key|value)\.converter)$/
+/** Whose settings a text of Connect has. A pasted text may hold those of a worker and of a connector. */
+type ConnectText = {
+  /** The pair that sets connector.class. */
+  readonly connector: Pair | undefined
+  readonly isWorker: boolean
+  /** The connector is one of MirrorMaker's, such as MirrorSourceConnector. */
+  readonly isMirrorConnector: boolean
+}
+
+const WORKER_ONLY_KEY = /^((offset|config|status)\.storage\.(topic|file\.filename|replication\.factor)|plugin\.path)$/
+const CONNECTOR_OR_CONVERTER_KEY = /^(connector\.class|(key|value)\.converter)$/
+const WORKER_VARIABLE = /^CONNECT_(BOOTSTRAP|PRODUCER|CONSUMER|ADMIN)_/
+/** Without the prefix of a client, these keys have no effect on the tasks. */
+const NEEDS_PREFIX = /^(max\.poll\.(interval\.ms|records)|delivery\.timeout\.ms|max\.block\.ms|acks)$/
+/** Captures the flow in `A->B.enabled`. */
+const FLOW_KEY = /^([\w-]+->[\w-]+)\./
+/** Captures the alias of the cluster in `A.bootstrap.servers`. */
+const CLUSTER_ADDRESS_KEY = /^([\w-]+)\.bootstrap\.servers$/
+
 const CLIENT = '(?<client>producer|consumer|admin)'
 const layer = (prefix: string): RegExp => new RegExp(`^${prefix}\\.(?<key>.+)`)
 
-const LAYERS = [layer(CLIENT), layer(`(?:source|target)\\.${CLIENT}`), layer(`${CLIENT}\\.override`)]
-const MIRROR_LAYERS = [
+const CONNECT_LAYERS = [layer(CLIENT), layer(`(?:source|target)\\.${CLIENT}`), layer(`${CLIENT}\\.override`)]
+/** A pair of the last layer, such as `producer.override.acks`, has at least this priority. */
+const OVERRIDE_PRIORITY = (CONNECT_LAYERS.length - 1) * LAYER
+const MIRROR_MAKER_LAYERS = [
   layer(CLIENT),
   // MirrorConnectorConfig.sourceConsumerConfig applies the cluster's settings after those of the flow.
   layer('(?<unit>[\\w-]+->[\\w-]+)\\.(?<client>consumer)'),
@@ -20,107 +49,156 @@ const MIRROR_LAYERS = [
   layer('(?<unit>[\\w-]+->[\\w-]+)\\.source\\.(?<client>consumer)'),
   layer('(?<unit>[\\w-]+->[\\w-]+)\\.(?<client>producer)\\.override'),
 ]
-const NEEDS_PREFIX = /^(max\.poll\.(interval\.ms|records)|delivery\.timeout\.ms|max\.block\.ms|acks)$/
 
-export const isConnectKey = (key: string): boolean => SIGN.test(key) || WORKER_ONLY.test(key)
-
-/** A worker reads `producer.`, and a connector `producer.override.`. Marks a setting that has the other prefix. */
-function withPrefixOf(reader: 'worker' | 'connector', written: Pair, pair: Placed): Placed {
-  const hasOverride = written.key.includes('.override.')
-  if (hasOverride === (reader === 'connector') || !isChecked(pair.key)) return pair
-  const rename = hasOverride
-    ? pair.written.replace(/override[._]/i, '')
-    : pair.written.replace(/(producer|consumer|admin)\./, '$&override.')
-  const says = `Connect takes a ${reader}’s settings for this client only from ${pair.component}.${hasOverride ? '' : 'override.'}*.`
-  return { ...pair, ignored: { says, ...(rename !== pair.written && { rename }) } }
-}
-
-function clientsOf(connector: string, hasTopics: boolean): ConfigComponent[] {
-  if (/Mirror/.test(connector)) return ['producer', 'consumer']
-  if (/Sink/.test(connector)) return ['consumer']
-  if (/Source|debezium/.test(connector)) return ['producer']
-  return hasTopics ? ['consumer'] : ['producer', 'consumer']
-}
-
-const withOrigin = (groups: readonly PairGroup[], origin: Pair, exactlyOnce: boolean): PairGroup[] =>
-  groups.map((group) => ({ ...group, origin, exactlyOnce, exists: 'alone' }))
-
-const isExactlyOnce = ({ key, value }: Pair): boolean =>
-  key.endsWith('exactly.once.source.support')
-    ? value?.trim() === 'enabled'
-    : key === 'exactly.once.support' && value?.trim() === 'required'
-
-/** MirrorMaker's connectors create their consumer themselves, with the settings below `source.consumer.`. */
-function prefixOf({ component, pairs }: PairGroup, isConnector: boolean, isMirror: boolean): string {
-  const hasOverride = pairs.some(({ priority = 0 }) => priority >= (LAYERS.length - 1) * LAYER)
-  if (isMirror && component === 'consumer' && !hasOverride) return 'source.consumer.'
-  return isConnector || (hasOverride && !pairs.some(({ ignored }) => ignored))
-    ? `${component}.override.`
-    : `${component}.`
-}
-
-export const connect: Framework = (pairs, reading) => {
-  const sign = pairs.find(
-    ({ key, written }) => isConnectKey(key) || /^CONNECT_(BOOTSTRAP|PRODUCER|CONSUMER|ADMIN)_/.test(written),
-  )
-  if (!sign && reading.options.framework !== 'connect') return undefined
-  const origin = sign ?? pairs[0]
+/** Returns the clients of a worker or a connector, or undefined if the pairs are not for Connect. */
+export function readConnect(pairs: readonly Pair[], reading: FileReading): FrameworkResult | undefined {
+  const telltalePair = pairs.find(({ key, written }) => isConnectKey(key) || WORKER_VARIABLE.test(written))
+  if (!telltalePair && reading.options.framework !== 'connect') return undefined
+  const origin = telltalePair ?? pairs[0]
   const connector = pairs.findLast(({ key }) => key === 'connector.class')
-  const isMirror = /Mirror\w+Connector/.test(connector?.value ?? '')
-  const isWorker = pairs.some(({ key }) => WORKER_ONLY.test(key))
-  // MirrorMaker's connectors read both prefixes. A pasted text may hold a worker and a connector.
-  const reader = isMirror || isWorker === (connector !== undefined) ? undefined : isWorker ? 'worker' : 'connector'
-  if (connector && !isWorker)
-    reading.note(connector.line, 'Only the connector’s clients are checked, not its own settings.')
-  for (const { key, line } of pairs.filter((pair) => NEEDS_PREFIX.test(pair.key)))
-    reading.note(
-      line,
-      `Without the prefix of a client, ${key} does not reach the clients of the tasks.`,
-      'skipped',
-      'no client prefix',
-    )
-  const placed = pairs
-    .filter(({ key }) => isMirror || !/^(source|target)\./.test(key))
-    .flatMap((written) => place(written, LAYERS).map((pair) => (reader ? withPrefixOf(reader, written, pair) : pair)))
-  const framework = isMirror
-    ? shownBy('mirror-maker', origin, 'a setting of MirrorMaker')
-    : shownBy('connect', origin, `a ${connector ? 'connector' : 'worker'} of Kafka Connect`)
-  const groups = clientGroups(placed, reading, {
-    framework,
-    always: clientsOf(connector?.value ?? '', !isWorker && pairs.some(({ key }) => /^topics(\.regex)?$/.test(key))),
-  }).map((group) => ({ ...group, prefixes: [prefixOf(group, connector !== undefined, isMirror)] }))
-  return { groups: withOrigin(groups, origin, pairs.some(isExactlyOnce)), rest: [] }
+  const text: ConnectText = {
+    connector,
+    isWorker: pairs.some(({ key }) => WORKER_ONLY_KEY.test(key)),
+    isMirrorConnector: /Mirror\w+Connector/.test(connector?.value ?? ''),
+  }
+  noteUncheckedSettings(pairs, text, reading.note)
+
+  const role = connector ? 'connector' : 'worker'
+  const framework = text.isMirrorConnector
+    ? citeFramework('mirror-maker', origin, 'a setting of MirrorMaker')
+    : citeFramework('connect', origin, `a ${role} of Kafka Connect`)
+  const always = guessClientsOfTasks(pairs, text)
+  const groups = buildClientGroups(placeConnectSettings(pairs, text), reading, { framework, always })
+  const prefixedGroups = groups.map((group) => ({ ...group, prefixes: [choosePrefix(group, text)] }))
+  return toResult(prefixedGroups, origin, pairs)
 }
 
-/** A flow `A->B` consumes from A and produces to B. */
-const contains = (cluster: string, flow: string, client: ConfigComponent): boolean =>
-  flow.split('->')[client === 'consumer' ? 0 : 1] === cluster
-
-/** A client without settings of its own stands for those of all flows, or else of all clusters. */
-function mirrorPrefixesOf({ component, unit }: PairGroup, pairs: readonly Pair[]): string[] {
-  const namesOf = (pattern: RegExp): string[] => [...new Set(pairs.flatMap(({ key }) => pattern.exec(key)?.[1] ?? []))]
-  const flows = namesOf(/^([\w-]+->[\w-]+)\./)
-  const units = unit ? [unit] : flows.length > 0 ? flows : namesOf(/^([\w-]+)\.bootstrap\.servers$/)
-  const ofFlow = component === 'consumer' ? 'source.consumer' : `${component}.override`
-  return units.map((each) => `${each}.${each.includes('->') ? ofFlow : component}.`)
+export function isConnectKey(key: string): boolean {
+  return CONNECTOR_OR_CONVERTER_KEY.test(key) || WORKER_ONLY_KEY.test(key)
 }
 
-/** The file of connect-mirror-maker.sh. */
-export const mirrorMaker: Framework = (pairs, reading) => {
-  const hasAliases = pairs.some(({ key }) => /^[\w-]+\.bootstrap\.servers$/.test(key))
-  const sign = pairs.find(
-    ({ key }) => /^[\w-]+->[\w-]+\./.test(key) || (hasAliases && (key === 'clusters' || WORKER_ONLY.test(key))),
-  )
-  const isWorker = pairs.some(({ key }) => key === 'bootstrap.servers' || key === 'connector.class')
-  if ((!sign || isWorker) && reading.options.framework !== 'mirror-maker') return undefined
-  const origin = sign ?? pairs[0]
+function noteUncheckedSettings(pairs: readonly Pair[], { connector, isWorker }: ConnectText, note: AddNote): void {
+  if (connector && !isWorker) note(connector.line, 'Only the connector’s clients are checked, not its own settings.')
+  for (const { key, line } of pairs) {
+    if (!NEEDS_PREFIX.test(key)) continue
+    const says = `Without the prefix of a client, ${key} does not reach the clients of the tasks.`
+    note(line, says, 'skipped', 'no client prefix')
+  }
+}
+
+/** Returns the settings for clients without their prefixes. Those under the wrong prefix are marked as ignored. */
+function placeConnectSettings(pairs: readonly Pair[], text: ConnectText): Placed[] {
+  // MirrorMaker's connectors read all prefixes.
+  if (text.isMirrorConnector) return pairs.flatMap((pair) => place(pair, CONNECT_LAYERS))
+  const reader = findOnlyReader(text)
+  return pairs
+    .filter(({ key }) => !/^(source|target)\./.test(key))
+    .flatMap((pair) => {
+      const settings = place(pair, CONNECT_LAYERS)
+      return reader ? settings.map((setting) => ignoreIfWrongPrefix(setting, pair.key, reader)) : settings
+    })
+}
+
+/** Returns who reads the text, or undefined if it shows both a worker and a connector, or neither. */
+function findOnlyReader({ connector, isWorker }: ConnectText): 'worker' | 'connector' | undefined {
+  if (isWorker && !connector) return 'worker'
+  if (connector && !isWorker) return 'connector'
+  return undefined
+}
+
+/** A worker reads `producer.`, and a connector `producer.override.`. This marks a setting that has the other prefix. */
+function ignoreIfWrongPrefix(setting: Placed, prefixedKey: string, reader: 'worker' | 'connector'): Placed {
+  const hasOverride = prefixedKey.includes('.override.')
+  const needsOverride = reader === 'connector'
+  if (hasOverride === needsOverride || !isChecked(setting.key)) return setting
+
+  const rightPrefix = needsOverride ? `${setting.component}.override.` : `${setting.component}.`
+  const says = `Connect takes a ${reader}’s settings for this client only from ${rightPrefix}*.`
+  const rename = needsOverride
+    ? setting.written.replace(/(producer|consumer|admin)\./, '$&override.')
+    : setting.written.replace(/override[._]/i, '')
+  return { ...setting, ignored: rename === setting.written ? { says } : { says, rename } }
+}
+
+/** Returns the clients that exist even without a setting: a sink has a consumer, and a source has a producer. */
+function guessClientsOfTasks(pairs: readonly Pair[], { connector, isWorker }: ConnectText): ConfigComponent[] {
+  const connectorClass = connector?.value ?? ''
+  if (/Mirror/.test(connectorClass)) return ['producer', 'consumer']
+  if (/Sink/.test(connectorClass)) return ['consumer']
+  if (/Source|debezium/.test(connectorClass)) return ['producer']
+  const readsTopics = !isWorker && pairs.some(({ key }) => key === 'topics' || key === 'topics.regex')
+  return readsTopics ? ['consumer'] : ['producer', 'consumer']
+}
+
+/** Returns the prefix under which a fix can add a setting for this client. */
+function choosePrefix({ component, pairs }: PairGroup, { connector, isMirrorConnector }: ConnectText): string {
+  const hasOverride = pairs.some(({ priority = 0 }) => priority >= OVERRIDE_PRIORITY)
+  // MirrorMaker's connectors create their consumer themselves, with the settings below `source.consumer.`.
+  if (isMirrorConnector && component === 'consumer' && !hasOverride) return 'source.consumer.'
+  const hasWorkingOverride = hasOverride && !pairs.some(({ ignored }) => ignored)
+  return connector || hasWorkingOverride ? `${component}.override.` : `${component}.`
+}
+
+/** Returns the clients in a file of connect-mirror-maker.sh, or undefined if the pairs are not from such a file. */
+export function readMirrorMaker(pairs: readonly Pair[], reading: FileReading): FrameworkResult | undefined {
+  const telltalePair = findMirrorMakerPair(pairs)
+  const isForConnect = pairs.some(({ key }) => key === 'bootstrap.servers' || key === 'connector.class')
+  const isRecognized = telltalePair !== undefined && !isForConnect
+  if (!isRecognized && reading.options.framework !== 'mirror-maker') return undefined
+
+  const origin = telltalePair ?? pairs[0]
   const ignored = { says: 'MirrorMaker reads the settings of a client only after the alias of a cluster.' }
-  const placed = pairs
-    .flatMap((pair) => place(pair, MIRROR_LAYERS))
-    .map((pair) => (pair.unit || !sign ? pair : { ...pair, ignored }))
-  const framework = shownBy('mirror-maker', origin, 'a setting of MirrorMaker')
-  const groups = clientGroups(placed, reading, { framework, always: ['producer', 'consumer'], contains }).map(
-    (group) => ({ ...group, prefixes: mirrorPrefixesOf(group, pairs) }),
-  )
-  return { groups: withOrigin(groups, origin, pairs.some(isExactlyOnce)), rest: [] }
+  const settings = pairs
+    .flatMap((pair) => place(pair, MIRROR_MAKER_LAYERS))
+    .map((setting) => (telltalePair && !setting.unit ? { ...setting, ignored } : setting))
+  const groups = buildClientGroups(settings, reading, {
+    framework: citeFramework('mirror-maker', origin, 'a setting of MirrorMaker'),
+    always: ['producer', 'consumer'],
+    contains: isClusterOfClient,
+  })
+  const prefixedGroups = groups.map((group) => ({ ...group, prefixes: chooseMirrorMakerPrefixes(group, pairs) }))
+  return toResult(prefixedGroups, origin, pairs)
+}
+
+/** Returns the first pair that shows a file of MirrorMaker, such as `A->B.enabled=true`. */
+function findMirrorMakerPair(pairs: readonly Pair[]): Pair | undefined {
+  const hasAliases = pairs.some(({ key }) => CLUSTER_ADDRESS_KEY.test(key))
+  return pairs.find(({ key }) => {
+    if (FLOW_KEY.test(key)) return true
+    return hasAliases && (key === 'clusters' || WORKER_ONLY_KEY.test(key))
+  })
+}
+
+/** Returns whether a flow's client connects to this cluster. The flow `A->B` consumes from A and produces to B. */
+function isClusterOfClient(cluster: string, flow: string, client: ConfigComponent): boolean {
+  const [source, target] = flow.split('->')
+  return cluster === (client === 'consumer' ? source : target)
+}
+
+/** Returns the prefixes under which a fix can add a setting for this client, such as `A->B.source.consumer.`. */
+function chooseMirrorMakerPrefixes({ component, unit }: PairGroup, pairs: readonly Pair[]): string[] {
+  // A client without settings of its own stands for those of all flows, or else of all clusters.
+  const units = unit ? [unit] : listFlowsOrClusters(pairs)
+  const prefixInFlow = component === 'consumer' ? 'source.consumer' : `${component}.override`
+  return units.map((name) => (name.includes('->') ? `${name}.${prefixInFlow}.` : `${name}.${component}.`))
+}
+
+function listFlowsOrClusters(pairs: readonly Pair[]): string[] {
+  const listCapturedNames = (pattern: RegExp): string[] => {
+    const names = pairs.map(({ key }) => pattern.exec(key)?.[1]).filter((name) => name !== undefined)
+    return [...new Set(names)]
+  }
+  const flows = listCapturedNames(FLOW_KEY)
+  return flows.length > 0 ? flows : listCapturedNames(CLUSTER_ADDRESS_KEY)
+}
+
+/** Completes the groups. Both readers take all pairs, so none is left for another framework. */
+function toResult(groups: readonly PairGroup[], origin: Pair, pairs: readonly Pair[]): FrameworkResult {
+  const exactlyOnce = pairs.some(enablesExactlyOnce)
+  return { groups: groups.map((group) => ({ ...group, origin, exactlyOnce, exists: 'alone' })), rest: [] }
+}
+
+function enablesExactlyOnce({ key, value }: Pair): boolean {
+  if (key.endsWith('exactly.once.source.support')) return value?.trim() === 'enabled'
+  return key === 'exactly.once.support' && value?.trim() === 'required'
 }

@@ -1,4 +1,13 @@
-// What frameworks share: settings under prefixes, of which the more specific one wins.
+// Has what the readers of all frameworks share: they sort prefixed settings into the Kafka clients that get them.
+//
+// A framework takes Kafka's settings under several prefixes, of which the more specific one wins. Each prefix is a layer.
+// Quarkus, for example, has these:
+//
+//   kafka.request.timeout.ms=10000                           for all clients
+//   mp.messaging.outgoing.orders.request.timeout.ms=5000     for the producer of the channel `orders`
+//
+// A pair is one key with its value. `place` turns both lines into pairs with the key request.timeout.ms, and gives the
+// second a higher priority. `buildClientGroups` then makes a group for the producer of `orders`, which has both pairs.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { groupNamed, type PairGroup } from '../components.ts'
@@ -16,96 +25,137 @@ import {
 import type { Pair } from '../pair.ts'
 import { type FileReading, MAX_GROUPS } from '../settings.ts'
 
-/** A unit is one of several clients of a kind, such as a channel or a binding. */
+/** A pair without its prefix. Its `unit` names one of several clients of a kind, such as a channel or a binding. */
 export type Placed = Pair & { readonly unit?: string | undefined }
 
-/** Takes the pairs of one scope. Undefined if the framework does not read them. `rest` is for other readers. */
-export type Framework = (
-  pairs: readonly Pair[],
-  reading: FileReading,
-) => { readonly groups: readonly PairGroup[]; readonly rest: readonly Pair[] } | undefined
+/** The clients that a framework's reader has found. `rest` has the pairs that it leaves to the other readers. */
+export type FrameworkResult = { readonly groups: readonly PairGroup[]; readonly rest: readonly Pair[] }
 
-/** Leaves room for the priorities within a layer. */
-export const LAYER = 10
-
-/**
- * The pair with Kafka's name, in the last layer that matches. Empty if none does. A layer is a pattern with the groups
- * `key`, and optionally `client` and `unit`. Without `client`, the setting is for every client that has it.
- */
-export function place(pair: Pair, layers: readonly RegExp[]): Placed[] {
-  const index = layers.findLastIndex((layer) => layer.test(pair.key))
-  const { key, client = '', unit } = layers[index]?.exec(pair.key)?.groups ?? {}
-  if (key === undefined) return []
-  const component = componentIn(client.replace('incoming', 'consumer').replace('outgoing', 'producer')) ?? 'clients'
-  return [{ ...pair, key, unit, component, priority: index * LAYER + (pair.priority ?? 0) }]
-}
-
-/** `sign` completes the sentence `Line 3 has …`. */
-export const shownBy = (value: FrameworkId, { line }: Pick<Pair, 'line'>, sign: string): Fact<FrameworkId> =>
-  shown(value, `Line ${line} has ${sign}.`)
-
-/** A name that no client has goes to all of them, so that a typo is reported. */
-function reaches({ component, key }: Pair, client: ConfigComponent): boolean {
-  if (component !== 'clients') return component === client
-  const intended = intendedKey(key) ?? key
-  return hasKey(client, intended) || !isKafkaKey(intended)
-}
-
-type Clients = {
+type ClientRules = {
   readonly framework: Fact<FrameworkId>
   /** The clients that exist even without a setting. */
   readonly always?: readonly ConfigComponent[]
   /** The line that stands for such a client, if there is no setting at all. */
   readonly origin?: Pair
-  /** Whether the settings of the unit `outer` also apply to `unit`. */
+  /** Returns whether the settings of the unit `outer` also apply to `unit`. */
   readonly contains?: (outer: string, unit: string, client: ConfigComponent) => boolean
 }
 
-/** A group for each unit, and for each other client that the settings are for. */
-export function clientGroups(placed: readonly Placed[], reading: FileReading, clients: Clients): PairGroup[] {
-  const { framework, always = [], contains } = clients
-  const settings = placed.filter(({ key }) => reading.isSetting(key))
-  const shared = settings.filter(({ unit }) => unit === undefined)
-  const units = new Map(
-    placed.flatMap((pair) => (pair.unit ? [[`${pair.component} ${pair.unit}`, pair] as const] : [])),
-  )
-  const groupOf = (component: ConfigComponent, origin: Pair, unit?: string): PairGroup => ({
+/** Each layer has this much more priority than the one before it. That leaves room for the priorities within a layer. */
+export const LAYER = 10
+
+/**
+ * Returns the pair with Kafka's name for its key, as the last matching layer reads it. The list is empty if none matches.
+ * A layer is a pattern that captures `key`, and optionally `client` and `unit`. Without `client`, the component is
+ * `clients`, which means every client that has the setting.
+ */
+export function place(pair: Pair, layers: readonly RegExp[]): Placed[] {
+  const layerIndex = layers.findLastIndex((layer) => layer.test(pair.key))
+  if (layerIndex < 0) return []
+  const { key, client = '', unit } = layers[layerIndex].exec(pair.key)?.groups ?? {}
+  const clientName = client.replace('incoming', 'consumer').replace('outgoing', 'producer')
+  const component = componentIn(clientName) ?? 'clients'
+  return [{ ...pair, key, unit, component, priority: layerIndex * LAYER + (pair.priority ?? 0) }]
+}
+
+/** Returns a group for each unit, and before those one for each other kind of client that is configured or always exists. */
+export function buildClientGroups(pairs: readonly Placed[], reading: FileReading, rules: ClientRules): PairGroup[] {
+  const { framework, always = [] } = rules
+  const settings = pairs.filter(({ key }) => reading.isSetting(key))
+  const unitGroups = buildUnitGroups(pairs, settings, rules)
+
+  // Settings outside the units make groups of their own if they name a client, or if no client is known otherwise.
+  const sharedSettings = settings.filter(({ unit }) => unit === undefined)
+  const namesClient = sharedSettings.some(({ component }) => component !== 'clients')
+  const knowsNoClient = unitGroups.length === 0 && always.length === 0
+  const needsSharedGroups = sharedSettings.length > 0 && (namesClient || knowsNoClient)
+  const sharedGroups = needsSharedGroups ? groupNamed(sharedSettings, reading.options.component) : []
+
+  const generalGroups: PairGroup[] = sharedGroups.map((group) => ({ ...group, framework }))
+  for (const component of always) {
+    if (hasGroupFor(component, sharedGroups)) continue
+    generalGroups.push(buildGroup({ component, origin: pairs[0] ?? rules.origin }, settings, rules))
+  }
+  return [...generalGroups.filter(({ component }) => !hasGroupFor(component, unitGroups)), ...unitGroups]
+}
+
+function hasGroupFor(component: ConfigComponent, groups: readonly PairGroup[]): boolean {
+  return groups.some((group) => group.component === component)
+}
+
+/** Returns a group for each unit that any of the pairs mentions, even if that pair is no setting of Kafka. */
+function buildUnitGroups(pairs: readonly Placed[], settings: readonly Placed[], rules: ClientRules): PairGroup[] {
+  const lastPairByUnit = new Map<string, Placed>()
+  for (const pair of pairs) {
+    if (pair.unit) lastPairByUnit.set(`${pair.component} ${pair.unit}`, pair)
+  }
+  // One group more than the limit lets the caller notice that there are too many.
+  const origins = [...lastPairByUnit.values()].slice(0, MAX_GROUPS + 1)
+  const groups: PairGroup[] = []
+  for (const origin of origins) {
+    const { component, unit } = origin
+    if (component && component !== 'clients') groups.push(buildGroup({ component, origin, unit }, settings, rules))
+  }
+  return groups
+}
+
+/** Returns the group of one client, with all the settings that reach it. */
+function buildGroup(
+  { component, origin, unit }: Pick<PairGroup, 'component' | 'origin' | 'unit'>,
+  settings: readonly Placed[],
+  { framework, contains }: ClientRules,
+): PairGroup {
+  const reachesUnit = (setting: Placed): boolean => {
+    if (!setting.unit || setting.unit === unit) return true
+    if (!unit || !contains) return false
+    return contains(setting.unit, unit, component)
+  }
+  return {
     component,
     origin,
     unit,
     framework,
     identified: { basis: 'file', evidence: framework.evidence },
-    pairs: settings.filter(
-      (pair) =>
-        (!pair.unit || pair.unit === unit || (unit && contains?.(pair.unit, unit, component))) &&
-        reaches(pair, component),
-    ),
-  })
-  const ofUnits = [...units.values()]
-    .slice(0, MAX_GROUPS + 1)
-    .flatMap((pair) => (pair.component && pair.component !== 'clients' ? groupOf(pair.component, pair, pair.unit) : []))
-  const isNamed = shared.some(({ component }) => component !== 'clients')
-  const needsGuess = ofUnits.length + always.length === 0
-  const others = shared.length > 0 && (isNamed || needsGuess) ? groupNamed(shared, reading.options.component) : []
-  const implied = always.filter((each) => others.every(({ component }) => component !== each))
-  return [
-    ...[
-      ...others.map((group) => ({ ...group, framework })),
-      ...implied.map((each) => groupOf(each, placed[0] ?? clients.origin)),
-    ].filter((group) => ofUnits.every(({ component }) => component !== group.component)),
-    ...ofUnits,
-  ]
+    pairs: settings.filter((setting) => reachesUnit(setting) && reachesClient(setting, component)),
+  }
 }
 
-/** The client's setting that a name stands for. IDs and addresses do not count, because applications often read them. */
+/** Returns whether this kind of client gets a setting. A name that Kafka lacks goes to all, so that a typo is reported. */
+function reachesClient({ component, key }: Pair, client: ConfigComponent): boolean {
+  if (component !== 'clients') return component === client
+  const correctedKey = intendedKey(key) ?? key
+  return hasKey(client, correctedKey) || !isKafkaKey(correctedKey)
+}
+
+/** Returns the framework with its evidence for the user. `sign` completes the sentence `Line 3 has …`. */
+export function citeFramework(framework: FrameworkId, { line }: Pick<Pair, 'line'>, sign: string): Fact<FrameworkId> {
+  return shown(framework, `Line ${line} has ${sign}.`)
+}
+
+/**
+ * Returns the client's setting that a name stands for, such as linger.ms for `lingerMs`. IDs and addresses do not count,
+ * because applications often read them.
+ */
 export function clientKeyNamed(name: string): string | undefined {
   const key = keyNamed(name)
-  return key && isChecked(key) && isJavaClientKey(key) && !isPrivateKey(key) && key !== 'timeout.ms' ? key : undefined
+  if (!key || key === 'timeout.ms' || isPrivateKey(key)) return undefined
+  return isChecked(key) && isJavaClientKey(key) ? key : undefined
 }
 
-/** Marks the settings that the framework replaces. `fixed` has its own values, or undefined for any that it computes. */
-export function withFixed(pair: Placed, fixed: ReadonlyMap<string, string | undefined>, name: string): Placed {
-  const value = fixed.get(pair.key)
-  if (!fixed.has(pair.key) || (value !== undefined && (pair.value ?? value).trim().toLowerCase() === value)) return pair
-  return { ...pair, ignored: { says: `${name} sets ${pair.key}${value ? `=${value}` : ''} itself.` } }
+/**
+ * Marks a setting as ignored if the framework replaces it by another value. `fixedValues` has the framework's own values,
+ * and undefined for any that it computes.
+ */
+export function withFixed(
+  pair: Placed,
+  fixedValues: ReadonlyMap<string, string | undefined>,
+  frameworkName: string,
+): Placed {
+  if (!fixedValues.has(pair.key)) return pair
+  const fixedValue = fixedValues.get(pair.key)
+  if (fixedValue === undefined) return { ...pair, ignored: { says: `${frameworkName} sets ${pair.key} itself.` } }
+  // A value that is not in the file may be the same.
+  const mayBeSame = pair.value === undefined || pair.value.trim().toLowerCase() === fixedValue
+  if (mayBeSame) return pair
+  return { ...pair, ignored: { says: `${frameworkName} sets ${pair.key}=${fixedValue} itself.` } }
 }

@@ -1,117 +1,166 @@
-// Quarkus with SmallRye's Kafka connector (KafkaConnector), or with Kafka Streams.
+// Finds the settings that Quarkus passes to its Kafka clients, through SmallRye's connector (KafkaConnector) or Kafka Streams.
+//
+// Each channel of SmallRye has a client of its own. Here, the producer of the channel `orders` gets acks and linger.ms:
+//
+//   kafka.acks=all
+//   mp.messaging.outgoing.orders.connector=smallrye-kafka
+//   mp.messaging.outgoing.orders.linger.ms=5
+//
+// A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix, and a
+// later layer overrides an earlier one. `place` removes the prefix, and records the client and its channel (`unit`).
 
 import type { PairGroup } from '../components.ts'
 import { isChecked, isJavaClientKey } from '../keys.ts'
 import type { Pair } from '../pair.ts'
-import { clientGroups, clientKeyNamed, type Framework, type Placed, place, shownBy } from './layers.ts'
-import { streamsGroups } from './streams.ts'
+import type { FileReading } from '../settings.ts'
+import { buildClientGroups, citeFramework, clientKeyNamed, type FrameworkResult, type Placed, place } from './layers.ts'
+import { buildStreamsGroups } from './streams.ts'
+
+/** The start of a channel's keys, such as `mp.messaging.outgoing.new.orders.` and `mp.messaging.outgoing.new-orders.`. */
+type ChannelPrefix = { readonly withPeriods: string; readonly withHyphens: string }
 
 const LAYERS = [
   /^kafka\.(?<key>.+)/,
   /^mp\.messaging\.connector\.smallrye[.-]kafka\.(?<key>.+)/,
   /^mp\.messaging\.(?<client>incoming|outgoing)\.(?<unit>"[^"]+"|[^.]+)\.(?<key>.+)/,
 ]
-const STREAMS = /^(quarkus\.)?kafka-streams\./
-/** SmallRye's own attributes that look like Kafka's. */
-const ATTRIBUTE = /^(throttled|checkpoint|dead-letter-queue|delayed-retry-topic|reply)\.|^[^.]*$/
+/** This prefix has only the settings of the extension itself. */
+const EXTENSION_LAYER = /^quarkus\.kafka\.(?<key>.+)/
+const STREAMS_PREFIX = /^(quarkus\.)?kafka-streams\./
+/** Matches SmallRye's own attributes, such as `topic` or `dead-letter-queue.topic`, which look like Kafka's settings. */
+const SMALLRYE_ATTRIBUTE = /^(throttled|checkpoint|dead-letter-queue|delayed-retry-topic|reply)\.|^[^.]*$/
+/** Captures `mp.messaging.outgoing.` and what follows it. */
+const CHANNEL_KEY = /^(mp\.messaging\.(?:incoming|outgoing)\.)(.+)/
 
-/** KafkaRuntimeConfigProducer reads an underscore below `kafka.` as a period. */
-const withPeriods = (pair: Pair): Pair =>
-  pair.key.startsWith('kafka.') ? { ...pair, key: pair.key.replaceAll('_', '.') } : pair
+/** Returns the clients of a Quarkus application, or undefined if the pairs have neither a channel nor Kafka Streams. */
+export function readQuarkus(pairs: readonly Pair[], reading: FileReading): FrameworkResult | undefined {
+  const placedPairs = withHyphensInChannelNames(pairs).flatMap(placePair)
+  const streamsPairs = pairs.filter(({ key }) => STREAMS_PREFIX.test(key))
+  const hasChannel = placedPairs.some(({ unit }) => unit)
+  if (!hasChannel && streamsPairs.length === 0) return undefined
 
-const CHANNEL_VARIABLE = /^(mp\.messaging\.(?:incoming|outgoing)\.)(.+)/
-
-/** In a variable, an underscore also stands for a hyphen in the name of a channel. The name ends where a known key starts. */
-function withChannelNames(pairs: readonly Pair[]): Pair[] {
-  const channels = pairs.flatMap(({ key, format }) => {
-    const [, path, rest = ''] = (format === 'environment' && CHANNEL_VARIABLE.exec(key)) || []
-    const words = rest.split('.')
-    const isKey = (name: string): boolean => name === 'connector' || (isChecked(name) && isJavaClientKey(name))
-    const end = words.findIndex((_, n) => n > 0 && isKey(words.slice(n).join('.')))
-    const name = words.slice(0, end)
-    return end > 1 && !ATTRIBUTE.test(`${words.slice(1, end).join('-')}.`)
-      ? { dotted: `${path}${name.join('.')}.`, named: `${path}${name.join('-')}.` }
-      : []
-  })
-  channels.sort((a, b) => b.dotted.length - a.dotted.length)
-  return pairs.map((pair) => {
-    const channel = pair.format === 'environment' && channels.find(({ dotted }) => pair.key.startsWith(dotted))
-    return channel ? { ...pair, key: channel.named + pair.key.slice(channel.dotted.length) } : pair
-  })
-}
-
-/** `%prod.` for the settings of a profile, because they override those without one. */
-function profileOf(pairs: readonly Pair[]): string {
+  const kafkaPairs = withoutOtherConnectors(placedPairs)
+  // A fix gets a prefix such as `%prod.` too, because the settings of a profile override those without one.
   const profile = pairs.at(-1)?.profile
-  return profile ? `%${profile}.` : ''
+  const profilePrefix = profile ? `%${profile}.` : ''
+  const channelGroups = buildChannelGroups(kafkaPairs, profilePrefix, reading)
+  const streamsGroups = buildGroupsOfStreams(streamsPairs, kafkaPairs, profilePrefix, reading)
+  return { groups: [...channelGroups, ...streamsGroups], rest: pairs.filter((pair) => !isReadHere(pair)) }
 }
 
-function prefixOf({ component, unit }: PairGroup): string {
-  const direction = component === 'producer' ? 'outgoing' : 'incoming'
-  return unit ? `mp.messaging.${direction}.${unit}.` : 'mp.messaging.connector.smallrye-kafka.'
-}
-
-/** `quarkus.kafka.` has only the settings of the extension itself. */
-function unbound(pair: Pair): Placed[] {
-  return place(pair, [/^quarkus\.kafka\.(?<key>.+)/]).flatMap((placed) => {
-    const key = clientKeyNamed(placed.key)
-    const says = 'Quarkus does not pass quarkus.kafka.* to the clients.'
-    return key ? { ...placed, key, ignored: { says, instead: `kafka.${key}` } } : []
+/**
+ * Repairs the keys that come from variables, in which an underscore also stands for a hyphen. So far,
+ * MP_MESSAGING_OUTGOING_NEW_ORDERS_ACKS has the key `mp.messaging.outgoing.new.orders.acks`, but its channel is `new-orders`.
+ */
+function withHyphensInChannelNames(pairs: readonly Pair[]): Pair[] {
+  const isFromVariable = ({ format }: Pair): boolean => format === 'environment'
+  const prefixes = pairs
+    .filter(isFromVariable)
+    .map(({ key }) => findSplitChannelName(key))
+    .filter((prefix) => prefix !== undefined)
+  const longestFirst = prefixes.toSorted((a, b) => b.withPeriods.length - a.withPeriods.length)
+  return pairs.map((pair) => {
+    if (!isFromVariable(pair)) return pair
+    const prefix = longestFirst.find(({ withPeriods }) => pair.key.startsWith(withPeriods))
+    if (!prefix) return pair
+    return { ...pair, key: prefix.withHyphens + pair.key.slice(prefix.withPeriods.length) }
   })
+}
+
+/** Returns the prefix of a key whose channel has a name of several words. The name ends where a known key starts. */
+function findSplitChannelName(key: string): ChannelPrefix | undefined {
+  const match = CHANNEL_KEY.exec(key)
+  if (!match) return undefined
+  const [, path, channelAndKey] = match
+  const words = channelAndKey.split('.')
+  const isKnownKey = (name: string): boolean => name === 'connector' || (isChecked(name) && isJavaClientKey(name))
+  const keyStart = words.findIndex((_, index) => index > 0 && isKnownKey(words.slice(index).join('.')))
+  if (keyStart < 2) return undefined
+
+  const nameWords = words.slice(0, keyStart)
+  // In `orders.dead.letter.queue.acks`, the words after the first are an attribute, and no part of the name.
+  if (SMALLRYE_ATTRIBUTE.test(`${nameWords.slice(1).join('-')}.`)) return undefined
+  return { withPeriods: `${path}${nameWords.join('.')}.`, withHyphens: `${path}${nameWords.join('-')}.` }
+}
+
+/** Returns the pair without its prefix, or an empty list if it has none of Quarkus's prefixes. */
+function placePair(pair: Pair): Placed[] {
+  // KafkaRuntimeConfigProducer reads an underscore below `kafka.` as a period.
+  const normalizedPair = pair.key.startsWith('kafka.') ? { ...pair, key: pair.key.replaceAll('_', '.') } : pair
+  return [...place(normalizedPair, LAYERS).map(ignoreIfQuoted), ...placeSettingOfExtension(pair)]
 }
 
 /** A YAML key with a period gets quotation marks, and the connector passes them on (JsonHelper.asJsonObject). */
-function withQuotedKeyIgnored(pair: Placed): Placed {
+function ignoreIfQuoted(pair: Placed): Placed {
   const { format, within = [], written } = pair
-  if (format !== 'yaml' || !within.includes('messaging') || !written.includes('.')) return pair
+  const getsQuotes = format === 'yaml' && within.includes('messaging') && written.includes('.')
+  if (!getsQuotes) return pair
   const says =
     'Quarkus puts a YAML key with a period in quotation marks, so Kafka does not know it. Give each word its own level.'
   return { ...pair, ignored: { says } }
 }
 
-export const quarkus: Framework = (pairs, reading) => {
-  const placed = withChannelNames(pairs).flatMap((pair) => [
-    ...place(withPeriods(pair), LAYERS).map(withQuotedKeyIgnored),
-    ...unbound(pair),
-  ])
-  const connectors = new Map(
-    placed.flatMap(({ key, unit, component, value }) => (key === 'connector' ? [[`${component} ${unit}`, value]] : [])),
-  )
-  // A channel without a connector gets the only one that the application has.
-  const usesKafka = placed.some(({ key, unit, value }) => !unit || isChecked(key) || value?.includes('kafka'))
-  const own = placed.filter(
-    ({ unit, component }) => !unit || (connectors.get(`${component} ${unit}`)?.includes('kafka') ?? usesKafka),
-  )
-  const channel = own.find(({ unit }) => unit)
-  const application = pairs.filter(({ key }) => STREAMS.test(key))
-  if (placed.every(({ unit }) => !unit) && application.length === 0) return undefined
+/** Returns a mistake such as `quarkus.kafka.linger.ms` as an ignored setting, and an empty list for any other pair. */
+function placeSettingOfExtension(pair: Pair): Placed[] {
+  const setting = place(pair, [EXTENSION_LAYER]).at(0)
+  if (!setting) return []
+  const key = clientKeyNamed(setting.key)
+  if (!key) return []
+  const says = 'Quarkus does not pass quarkus.kafka.* to the clients.'
+  return [{ ...setting, key, ignored: { says, instead: `kafka.${key}` } }]
+}
 
-  // An attribute still shows that its channel exists.
-  const settings = own.map((pair) => (ATTRIBUTE.test(pair.key) && !isChecked(pair.key) ? { ...pair, key: '' } : pair))
-  const ofChannels = channel
-    ? clientGroups(settings, reading, { framework: shownBy('quarkus', channel, 'a channel of SmallRye') })
-    : []
-  const ofStreams =
-    application.length > 0
-      ? streamsGroups(
-          [
-            ...application.map((pair) => ({ ...pair, key: pair.key.replace(STREAMS, ''), priority: 2 })),
-            ...own.filter(({ unit }) => !unit).map((pair) => ({ ...pair, priority: 0 })),
-          ],
-          reading,
-          shownBy('streams', application[0], 'a setting of Kafka Streams'),
-          `${profileOf(pairs)}kafka-streams.`,
-        )
-      : []
-  const groups = ofChannels.map(
-    (group): PairGroup => ({
-      ...group,
-      exists: 'certainly',
-      prefixes: [profileOf(pairs) + prefixOf(group)],
-      exactlyOnce: group.pairs.some(({ key }) => key === 'transactional.id'),
-    }),
-  )
-  const isRead = (pair: Pair): boolean =>
-    STREAMS.test(pair.key) || LAYERS.some((layer) => layer.test(pair.key)) || unbound(pair).length > 0
-  return { groups: [...groups, ...ofStreams], rest: pairs.filter((pair) => !isRead(pair)) }
+/** Drops the pairs of the channels whose connector is not Kafka's, such as `smallrye-amqp`. */
+function withoutOtherConnectors(pairs: readonly Placed[]): Placed[] {
+  const channelId = ({ component, unit }: Placed): string => `${component} ${unit}`
+  const connectorPairs = pairs.filter(({ key }) => key === 'connector')
+  const connectorsByChannel = new Map(connectorPairs.map((pair) => [channelId(pair), pair.value]))
+  const applicationUsesKafka = pairs.some(({ key, unit, value }) => !unit || isChecked(key) || value?.includes('kafka'))
+  return pairs.filter((pair) => {
+    if (!pair.unit) return true
+    const connector = connectorsByChannel.get(channelId(pair))
+    // A channel without a connector gets the only one that the application has.
+    return connector === undefined ? applicationUsesKafka : connector.includes('kafka')
+  })
+}
+
+function buildChannelGroups(pairs: readonly Placed[], profilePrefix: string, reading: FileReading): PairGroup[] {
+  const firstChannelPair = pairs.find(({ unit }) => unit)
+  if (!firstChannelPair) return []
+  // An attribute loses its key, but stays, because it still shows that its channel exists.
+  const isAttribute = ({ key }: Pair): boolean => SMALLRYE_ATTRIBUTE.test(key) && !isChecked(key)
+  const settings = pairs.map((pair) => (isAttribute(pair) ? { ...pair, key: '' } : pair))
+  const framework = citeFramework('quarkus', firstChannelPair, 'a channel of SmallRye')
+  return buildClientGroups(settings, reading, { framework }).map((group) => ({
+    ...group,
+    exists: 'certainly',
+    prefixes: [profilePrefix + choosePrefix(group)],
+    exactlyOnce: group.pairs.some(({ key }) => key === 'transactional.id'),
+  }))
+}
+
+/** Returns the prefix under which a fix can add a setting for this client. */
+function choosePrefix({ component, unit }: PairGroup): string {
+  if (!unit) return 'mp.messaging.connector.smallrye-kafka.'
+  const direction = component === 'producer' ? 'outgoing' : 'incoming'
+  return `mp.messaging.${direction}.${unit}.`
+}
+
+/** Returns the clients of Kafka Streams. They also get the settings outside the channels, at a lower priority. */
+function buildGroupsOfStreams(
+  streamsPairs: readonly Pair[],
+  kafkaPairs: readonly Placed[],
+  profilePrefix: string,
+  reading: FileReading,
+): PairGroup[] {
+  if (streamsPairs.length === 0) return []
+  const settings = streamsPairs.map((pair) => ({ ...pair, key: pair.key.replace(STREAMS_PREFIX, ''), priority: 2 }))
+  const commonSettings = kafkaPairs.filter(({ unit }) => !unit).map((pair) => ({ ...pair, priority: 0 }))
+  const framework = citeFramework('streams', streamsPairs[0], 'a setting of Kafka Streams')
+  return buildStreamsGroups([...settings, ...commonSettings], reading, framework, `${profilePrefix}kafka-streams.`)
+}
+
+function isReadHere(pair: Pair): boolean {
+  if (STREAMS_PREFIX.test(pair.key)) return true
+  return LAYERS.some((layer) => layer.test(pair.key)) || placeSettingOfExtension(pair).length > 0
 }

@@ -1,172 +1,232 @@
-// Spring Boot's `spring.kafka.*` properties (KafkaProperties), and what builds on them.
+// Finds the settings that Spring Boot passes to its Kafka clients (KafkaProperties), also with Spring Cloud Stream or
+// Kafka Streams on top of it. Not every property that looks like a setting arrives:
+//
+//   spring.kafka.producer.batch-size=32KB           Spring Boot's own name for batch.size. It converts the value.
+//   spring.kafka.producer.properties.linger.ms=5    Everything below `properties` is passed on as it is.
+//   spring.kafka.producer.linger-ms=5               Spring Boot has no such property, so the setting is `ignored`.
+//
+// A pair is one key with its value, and a group has the pairs of one client. A pair with the component `clients` is for
+// all clients. Of two pairs with the same key, the one with the higher priority wins.
 
+import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { PairGroup } from '../components.ts'
-import type { Fact, FrameworkId } from '../context.ts'
+import { type Fact, type FrameworkId, guessed } from '../context.ts'
 import { componentIn, hasKey, isChecked, isSecurityKey, isSerializerKey, keyNamed, squash } from '../keys.ts'
 import type { AddNote, FileKey, Pair } from '../pair.ts'
-import { isVariable } from '../settings.ts'
+import { type FileReading, isVariable } from '../settings.ts'
 import { isSpringKey } from '../spring.ts'
-import { plainBindings } from './bindings.ts'
+import { findPlainBindings } from './bindings.ts'
 import { binderPrefixOf, binderSettings, impliesBinder, isBinderKey, streamsBinderSettings } from './cloudStream.ts'
-import { clientGroups, clientKeyNamed, type Framework, shownBy } from './layers.ts'
+import { buildClientGroups, citeFramework, clientKeyNamed, type FrameworkResult } from './layers.ts'
 import { converted } from './springValues.ts'
-import { streamsGroups } from './streams.ts'
+import { buildStreamsGroups } from './streams.ts'
 
-const RENAMED = new Map([
-  ['fetchminsize', 'fetch.min.bytes'],
-  ['transactionidprefix', 'transactional.id'],
-])
-
-/** Spring Boot's own names for checked settings. */
-const SHORT_NAMES: { readonly [component: string]: string } = {
+/** Spring Boot's own properties for the settings that are checked, by client. */
+const BOOT_PROPERTIES: { readonly [component: string]: string } = {
   clients: 'bootstrap-servers',
   admin: '',
   producer: 'acks batch-size bootstrap-servers buffer-memory compression-type retries transaction-id-prefix',
   consumer: `auto-commit-interval auto-offset-reset bootstrap-servers enable-auto-commit fetch-max-wait fetch-min-size
     group-id heartbeat-interval isolation-level max-poll-interval max-poll-records`,
 }
-const STREAMS = /^spring\.kafka\.streams\.(properties\.)?(.*)/s
-const UNBOUND = 'Spring Boot passes only its own properties to Kafka.'
-const ONLY_VARIABLE = 'Spring Boot reads such a name only from the environment, and not from its own files.'
+/** Those of the properties whose name has other words than Kafka's key. They are written without hyphens here. */
+const RENAMED_PROPERTIES = new Map([
+  ['fetchminsize', 'fetch.min.bytes'],
+  ['transactionidprefix', 'transactional.id'],
+])
+
+/** Captures `producer`, `properties.` and `linger.ms` in `spring.kafka.producer.properties.linger.ms`. Only the last is required. */
+const CLIENT_PROPERTY = /^spring\.kafka\.(?:(producer|consumer|admin)\.)?(properties\.)?(.*)/s
+const STREAMS_PROPERTY = /^spring\.kafka\.streams\.(properties\.)?(.*)/s
+/** Matches the files that Spring Boot loads itself, such as `application-prod.properties` or `application.yml`. */
+const BOOT_FILE = /^(application|bootstrap)[\w-]*\.properties(\.(ya?ml|json))?$|^application\.ya?ml$/
+
+const STREAMS_PREFIX = 'spring.kafka.streams.properties.'
+const STREAMS_BINDER_PREFIX = 'spring.cloud.stream.kafka.streams.binder.configuration.'
+
+/** A property of one client wins over a common one. Among equals, a key below `properties` wins. */
+const CLIENT_PRIORITY = 2
+const PASSED_ON_PRIORITY = 1
+const STREAMS_PRIORITY = 4
+
+const NOT_PASSED_ON = 'Spring Boot passes only its own properties to Kafka.'
+const ONLY_AS_VARIABLE = 'Spring Boot reads such a name only from the environment, and not from its own files.'
 const NEW_PROPERTY =
   'This property reaches Kafka from Spring Boot 3.5. In an older version, write spring.kafka.consumer.properties.max.poll.interval.ms.'
 
-/** Writes `a[b.c]` as `a.b.c`. */
-function withPath(pair: Pair): Pair {
+/** Returns the clients of a Spring application, or undefined if none of the pairs is one of Spring's Kafka properties. */
+export function readSpringBoot(pairs: readonly Pair[], reading: FileReading): FrameworkResult | undefined {
+  const properties = pairs.filter(({ key }) => isSpringKey(key)).map(normalizeProperty)
+  if (properties.length === 0) return undefined
+  const bootSettings = readBootSettings(properties, reading)
+  const streamsSettings = [
+    ...properties.map((pair) => toStreamsSetting(pair, reading.note)).filter((setting) => setting !== undefined),
+    ...streamsBinderSettings(properties),
+  ]
+  const clientGroups = buildGroupsOfClients(properties, bootSettings, streamsSettings, reading)
+  const streamsGroups = buildGroupsOfStreams(properties, bootSettings, streamsSettings, reading)
+  return { groups: [...clientGroups, ...streamsGroups], rest: pairs.filter(({ key }) => !isSpringKey(key)) }
+}
+
+/** Writes the key `a[b.c]` as `a.b.c` and `a[0]` as `a`, and marks the format as one of Spring's. */
+function normalizeProperty(pair: Pair): Pair {
   const key = pair.key.replace(/\[\d+\]$|\]/g, '').replace(/\.?\[/g, '.')
   const { format } = pair
   return { ...pair, key, format: format === 'yaml' || format === 'properties' ? `spring-${format}` : format }
 }
 
-/** Kafka's key for a serializer or a security property. The check does not read their values, but lists them. */
-function uncheckedKeyOf(name: string): string | undefined {
-  const key = name
-    .replace(/[a-z](?=[A-Z])/g, '$&-')
-    .toLowerCase()
-    .replace(/[-.]store/, 'store')
-    .replaceAll('-', '.')
-  return isSerializerKey(key) || (isSecurityKey(key) && !key.startsWith('sasl.') && hasKey('producer', key))
-    ? key
-    : undefined
+/** Returns the Kafka settings among the properties below `spring.kafka`, with Kafka's keys. */
+function readBootSettings(properties: readonly Pair[], { options, note }: FileReading): Pair[] {
+  const settings = properties.map((pair) => toClientSetting(pair, note)).filter((setting) => setting !== undefined)
+  if (!BOOT_FILE.test(options.name ?? '')) return settings
+  return settings.map((setting) => {
+    const isTopLevelVariable = !setting.within?.length && isVariable(setting.written)
+    return isTopLevelVariable ? { ...setting, ignored: { says: ONLY_AS_VARIABLE } } : setting
+  })
 }
 
-/** The setting that a property stands for. Empty if it is for Spring itself or for the application. */
-function settingOf(pair: Pair, note: AddNote): Pair[] {
-  const [, client = '', passedOn, name] =
-    /^spring\.kafka\.(?:(producer|consumer|admin)\.)?(properties\.)?(.*)/s.exec(pair.key) ?? []
-  if (name === undefined) return []
+/** Returns the setting that a property stands for, or undefined if it is for Spring itself or for the application. */
+function toClientSetting(property: Pair, note: AddNote): Pair | undefined {
+  const match = CLIENT_PROPERTY.exec(property.key)
+  if (!match) return undefined
+  const [, client = '', passedOn, name] = match
   const component = componentIn(client) ?? 'clients'
-  const placed: Pair = { ...pair, component, priority: (client ? 2 : 0) + (passedOn ? 1 : 0) }
-  if (passedOn) return name.startsWith('spring.') ? [] : [{ ...placed, key: name }]
-  const short = squash(name)
-  const unchecked = uncheckedKeyOf(name)
-  if (unchecked) return [{ ...placed, key: unchecked }]
-  const key = RENAMED.get(short) ?? keyNamed(name) ?? ''
-  if (!isChecked(key) || pair.value === '') return []
-  // From Spring Boot 2.0, a period does not stand for a hyphen. The underscore of a variable still does.
-  const isNested = name.includes('.') && pair.format.startsWith('spring-') && !isVariable(pair.written)
-  if (isNested || !squash(SHORT_NAMES[component]).split(/\s+/).includes(short)) {
-    // It is not renamed, because the application may read it under this name.
-    return [
-      {
-        ...placed,
-        key,
-        ignored: { says: UNBOUND, instead: `spring.kafka.${client && `${client}.`}properties.${key}` },
-      },
-    ]
+  const priority = (client ? CLIENT_PRIORITY : 0) + (passedOn ? PASSED_ON_PRIORITY : 0)
+  const setting: Pair = { ...property, component, priority }
+  if (passedOn) return name.startsWith('spring.') ? undefined : { ...setting, key: name }
+
+  const uncheckedKey = findUncheckedKey(name)
+  if (uncheckedKey) return { ...setting, key: uncheckedKey }
+  const key = RENAMED_PROPERTIES.get(squash(name)) ?? keyNamed(name) ?? ''
+  if (!isChecked(key) || property.value === '') return undefined
+
+  if (!isBootProperty(name, component, property)) {
+    // A fix does not rename it, because the application may read it under this name.
+    const instead = client ? `spring.kafka.${client}.properties.${key}` : `spring.kafka.properties.${key}`
+    return { ...setting, key, ignored: { says: NOT_PASSED_ON, instead } }
   }
-  if (key === 'max.poll.interval.ms') note(pair.line, NEW_PROPERTY)
-  return [
-    { ...placed, key, value: pair.value && converted(key, pair.value), writtenValue: pair.writtenValue ?? pair.value },
-  ]
+  if (key === 'max.poll.interval.ms') note(property.line, NEW_PROPERTY)
+  const value = property.value === undefined ? undefined : converted(key, property.value)
+  return { ...setting, key, value, writtenValue: property.writtenValue ?? property.value }
 }
 
-/** KafkaProperties.Streams has a few properties of its own, and none for a producer or a consumer. */
-function streamsSettingOf(written: Pair, note: AddNote): Pair[] {
-  const [, passedOn, name] = STREAMS.exec(written.key) ?? []
-  if (name === undefined) return []
-  const pair = { ...written, key: name, priority: 4 }
-  if (passedOn) return [pair]
-  if (squash(name) === 'replicationfactor') return [{ ...pair, key: 'replication.factor' }]
-  const [, client = '', rest] = /^((?:producer|consumer)\.)?(?:properties\.)?(.*)/s.exec(name) ?? []
-  const key = clientKeyNamed(rest)
-  const path = 'spring.kafka.streams.properties.'
-  if (key) return [{ ...pair, key: client + key, ignored: { says: UNBOUND, instead: path + client + key } }]
-  const own = ['processing.guarantee', 'commit.interval.ms'].find((each) => squash(each) === squash(name))
-  if (own)
-    note(pair.line, `${UNBOUND} Unless your own code passes this one on, write ${path}${own}.`, 'skipped', 'unbound')
-  // It still shows that the application uses Kafka Streams.
-  return [{ ...pair, key: '' }]
+/** Returns whether Spring Boot has a property of this name, such as `batch-size`, for this client. */
+function isBootProperty(name: string, component: string, { format, written }: Pair): boolean {
+  // From Spring Boot 2.0, a period does not stand for a hyphen. The underscore of a variable still does.
+  const hasRealPeriod = name.includes('.') && format.startsWith('spring-') && !isVariable(written)
+  if (hasRealPeriod) return false
+  const knownNames = squash(BOOT_PROPERTIES[component]).split(/\s+/)
+  return knownNames.includes(squash(name))
 }
 
-/** KafkaProperties.Consumer always has an isolation level, which replaces the common one. */
-function withOwnIsolation(pair: Pair, _: number, all: readonly Pair[]): Pair {
-  if (pair.key !== 'isolation.level' || pair.value?.trim() === 'read_uncommitted') return pair
-  if (all.some(({ key, component }) => key === pair.key && component !== 'clients')) return pair
+/**
+ * Returns Kafka's key for a serializer or a security property, such as ssl.truststore.location for
+ * `ssl.trust-store-location`. The check does not read their values, but lists them.
+ */
+function findUncheckedKey(name: string): string | undefined {
+  const hyphenatedName = name.replace(/[a-z](?=[A-Z])/g, '$&-').toLowerCase()
+  const key = hyphenatedName.replace(/[-.]store/, 'store').replaceAll('-', '.')
+  const isSecurityProperty = isSecurityKey(key) && !key.startsWith('sasl.') && hasKey('producer', key)
+  return isSerializerKey(key) || isSecurityProperty ? key : undefined
+}
+
+/**
+ * Returns the setting of Kafka Streams that a property below `spring.kafka.streams` stands for. KafkaProperties.Streams
+ * has a few properties of its own, and none for a producer or a consumer.
+ */
+function toStreamsSetting(property: Pair, note: AddNote): Pair | undefined {
+  const match = STREAMS_PROPERTY.exec(property.key)
+  if (!match) return undefined
+  const [, passedOn, name] = match
+  const setting = { ...property, key: name, priority: STREAMS_PRIORITY }
+  if (passedOn) return setting
+  if (squash(name) === 'replicationfactor') return { ...setting, key: 'replication.factor' }
+
+  // This splits `consumer.properties.max-poll-records` into `consumer.` and `max-poll-records`.
+  const [, clientPrefix = '', nameInClient] = /^((?:producer|consumer)\.)?(?:properties\.)?(.*)/s.exec(name) ?? []
+  const clientKey = clientKeyNamed(nameInClient)
+  if (clientKey) {
+    const key = clientPrefix + clientKey
+    return { ...setting, key, ignored: { says: NOT_PASSED_ON, instead: STREAMS_PREFIX + key } }
+  }
+  const streamsKey = ['processing.guarantee', 'commit.interval.ms'].find((key) => squash(key) === squash(name))
+  if (streamsKey) {
+    const says = `${NOT_PASSED_ON} Unless your own code passes this one on, write ${STREAMS_PREFIX}${streamsKey}.`
+    note(property.line, says, 'skipped', 'unbound')
+  }
+  // Without a key, it still shows that the application uses Kafka Streams.
+  return { ...setting, key: '' }
+}
+
+/** Returns the clients that Spring Boot or the binder of Spring Cloud Stream creates. */
+function buildGroupsOfClients(
+  properties: readonly Pair[],
+  bootSettings: readonly Pair[],
+  streamsSettings: readonly Pair[],
+  reading: FileReading,
+): PairGroup[] {
+  const framework = detectFramework(properties, reading.keys ?? [])
+  const hasBinder = framework.value === 'spring-cloud-stream'
+  const settingsOfBoot = bootSettings.map((setting) => ignoreIfCommonIsolation(setting, bootSettings))
+  const settings = hasBinder ? binderSettings(properties, settingsOfBoot) : settingsOfBoot
+  const usesOnlyStreams = streamsSettings.length > 0 && settings.every(({ component }) => component === 'clients')
+  if (usesOnlyStreams) return []
+
+  const rules = { framework, always: findImpliedClients(properties, bootSettings), origin: properties[0] }
+  if (!hasBinder) return buildClientGroups(settings, reading, rules)
+  const groups = buildClientGroups([...settings, ...findPlainBindings(properties, settings)], reading, rules)
+  return groups.map((group) => ({ ...group, prefixes: [binderPrefixOf(group, settings)] }))
+}
+
+/** Returns whether Spring Boot or Spring Cloud Stream creates the clients, with the evidence. */
+function detectFramework(properties: readonly Pair[], keys: readonly FileKey[]): Fact<FrameworkId> {
+  const binderProperty = properties.find(({ key }) => isBinderKey(key))
+  if (binderProperty) {
+    const hasNamedBinders = keys.some(({ name }) => name.includes('.stream.binders.'))
+    if (!hasNamedBinders)
+      return citeFramework('spring-cloud-stream', binderProperty, 'a property of Spring Cloud Stream')
+    const doubt = 'The file has named binders, and the check assumes that each inherits the other properties.'
+    return guessed('spring-cloud-stream', doubt)
+  }
+  if (impliesBinder(keys)) {
+    const doubt = 'The file has bindings, which are assumed to use the Kafka binder of Spring Cloud Stream.'
+    return guessed('spring-cloud-stream', doubt)
+  }
+  return citeFramework('spring-boot', properties[0], 'a property of Spring Boot')
+}
+
+/** Marks an isolation level for all clients as ignored, because KafkaProperties.Consumer always has one of its own. */
+function ignoreIfCommonIsolation(setting: Pair, allSettings: readonly Pair[]): Pair {
+  if (setting.key !== 'isolation.level' || setting.value?.trim() === 'read_uncommitted') return setting
+  const isSetForOneClient = allSettings.some(({ key, component }) => key === setting.key && component !== 'clients')
+  if (isSetForOneClient) return setting
   const says =
     'Spring Boot replaces it with its own default, read_uncommitted. Write spring.kafka.consumer.isolation-level.'
-  const rename = pair.written
+  const rename = setting.written
     .replace(/(?<=kafka\.)properties/, 'consumer.$&')
     .replace(/(?<=KAFKA_)PROPERTIES/, 'CONSUMER_$&')
-  return { ...pair, ignored: { says, ...(rename !== pair.written && { rename }) } }
+  return { ...setting, ignored: rename === setting.written ? { says } : { says, rename } }
 }
 
-function frameworkOf(pairs: readonly Pair[], keys: readonly FileKey[]): Fact<FrameworkId> {
-  const guessed = (evidence: string): Fact<FrameworkId> => ({ value: 'spring-cloud-stream', basis: 'guess', evidence })
-  const binder = pairs.find(({ key }) => isBinderKey(key))
-  if (binder)
-    return keys.some(({ name }) => name.includes('.stream.binders.'))
-      ? guessed('The file has named binders, and the check assumes that each inherits the other properties.')
-      : shownBy('spring-cloud-stream', binder, 'a property of Spring Cloud Stream')
-  return impliesBinder(keys)
-    ? guessed('The file has bindings, which are assumed to use the Kafka binder of Spring Cloud Stream.')
-    : shownBy('spring-boot', pairs[0], 'a property of Spring Boot')
+/** Returns the clients with any property, if there are common timeouts. Even one with only a serializer gets those. */
+function findImpliedClients(properties: readonly Pair[], bootSettings: readonly Pair[]): ConfigComponent[] {
+  const hasCommonTimeout = bootSettings.some(({ component, key }) => component === 'clients' && key.endsWith('.ms'))
+  if (!hasCommonTimeout) return []
+  const clients: ConfigComponent[] = ['producer', 'consumer']
+  return clients.filter((client) => properties.some(({ key }) => key.startsWith(`spring.kafka.${client}.`)))
 }
 
-export const springBoot: Framework = (written, reading) => {
-  const pairs = written.filter(({ key }) => isSpringKey(key)).map(withPath)
-  if (pairs.length === 0) return undefined
-  const isOwnFile = /^(application|bootstrap)[\w-]*\.properties(\.(ya?ml|json))?$|^application\.ya?ml$/.test(
-    reading.options.name ?? '',
-  )
-  const boot = pairs
-    .flatMap((pair) => settingOf(pair, reading.note))
-    .map((pair) =>
-      isOwnFile && !pair.within?.length && isVariable(pair.written)
-        ? { ...pair, ignored: { says: ONLY_VARIABLE } }
-        : pair,
-    )
-  // A client that sets only its serializer still gets the shared timeouts.
-  const hasShared = boot.some(({ component, key }) => component === 'clients' && key.endsWith('.ms'))
-  const framework = frameworkOf(pairs, reading.keys ?? [])
-  const hasBinder = framework.value === 'spring-cloud-stream'
-  const always = (['producer', 'consumer'] as const).filter(
-    (client) => hasShared && pairs.some(({ key }) => key.startsWith(`spring.kafka.${client}.`)),
-  )
-  const ofStreams = [...pairs.flatMap((pair) => streamsSettingOf(pair, reading.note)), ...streamsBinderSettings(pairs)]
-  const own = boot.map(withOwnIsolation)
-  const settings = hasBinder ? binderSettings(pairs, own) : own
-  const isOnlyStreams = ofStreams.length > 0 && settings.every(({ component }) => component === 'clients')
-  const groups: PairGroup[] = isOnlyStreams
-    ? []
-    : clientGroups([...settings, ...(hasBinder ? plainBindings(pairs, settings) : [])], reading, {
-        framework,
-        always,
-        origin: pairs[0],
-      }).map((group) => (hasBinder ? { ...group, prefixes: [binderPrefixOf(group, settings)] } : group))
-  if (ofStreams.length > 0) {
-    const ownKeys = new Set(ofStreams.flatMap(({ key, ignored }) => (ignored ? [] : key)))
-    const common = boot.filter(({ component, key }) => component === 'clients' && !ownKeys.has(key))
-    groups.push(
-      ...streamsGroups(
-        [...ofStreams, ...common],
-        reading,
-        shownBy('streams', ofStreams[0], 'a setting of Kafka Streams'),
-        streamsBinderSettings(pairs).length > 0
-          ? 'spring.cloud.stream.kafka.streams.binder.configuration.'
-          : 'spring.kafka.streams.properties.',
-      ),
-    )
-  }
-  return { groups, rest: written.filter(({ key }) => !isSpringKey(key)) }
+/** Returns the clients of Kafka Streams. They also get the common settings that those of Streams do not replace. */
+function buildGroupsOfStreams(
+  properties: readonly Pair[],
+  bootSettings: readonly Pair[],
+  streamsSettings: readonly Pair[],
+  reading: FileReading,
+): PairGroup[] {
+  if (streamsSettings.length === 0) return []
+  const replacedKeys = new Set(streamsSettings.filter(({ ignored }) => !ignored).map(({ key }) => key))
+  const commonSettings = bootSettings.filter(({ component, key }) => component === 'clients' && !replacedKeys.has(key))
+  const framework = citeFramework('streams', streamsSettings[0], 'a setting of Kafka Streams')
+  const prefix = streamsBinderSettings(properties).length > 0 ? STREAMS_BINDER_PREFIX : STREAMS_PREFIX
+  return buildStreamsGroups([...streamsSettings, ...commonSettings], reading, framework, prefix)
 }

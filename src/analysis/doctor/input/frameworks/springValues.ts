@@ -13,8 +13,11 @@ const AMOUNT = /^([-+]?\d{1,12} ?[a-z]{1,2}|p(?=.)(\d{1,12}d)?(t([\d.]{1,12}[hms
 export function converted(key: string, value: string): string {
   const text = value.trim().toLowerCase()
   if (key === 'isolation.level') return squash(text).replace(/^read(?=(un)?committed$)/, 'read_')
-  if (key === 'enable.auto.commit')
-    return /^(on|yes|1)$/.test(text) ? 'true' : /^(off|no|0)$/.test(text) ? 'false' : value
+  if (key === 'enable.auto.commit') {
+    if (/^(on|yes|1)$/.test(text)) return 'true'
+    if (/^(off|no|0)$/.test(text)) return 'false'
+    return value
+  }
   const factors = FACTORS[unitOfSetting(key)]
   if (!factors || !AMOUNT.test(text)) return value
   const terms = [...text.replace('t', '').matchAll(/(-?[\d.]+) ?([a-z]+)/g)]

@@ -1,15 +1,31 @@
-// Gives environment variables Kafka's names, as the image or the framework does.
+// Turns environment variables into Kafka's settings, as a container image or a framework does.
+//
+// For example, `KAFKA_MIN_INSYNC_REPLICAS=2` becomes `min.insync.replicas=2`. But each image reads only its own prefix:
+// Bitnami's ignores that variable, and needs `KAFKA_CFG_MIN_INSYNC_REPLICAS`. The image is known only later, so there are
+// two steps. A pair is one key with its value, and its field `written` keeps the name of the variable.
 
 import { type FrameworkId, frameworkNames } from '../context.ts'
 import { hasKey, isChecked } from '../keys.ts'
 import type { Pair } from '../pair.ts'
 import { isVariable } from '../settings.ts'
 
-/** Variables that the start scripts and the images use themselves. */
+/** Matches the variables that the start scripts and the images use themselves, such as `KAFKA_HEAP_OPTS`. */
 const SCRIPT_VARIABLE =
   /^KAFKA_(CFG_)?(\w*OPTS|(JMX|LOG4J|TOOLS|TLS|KRAFT|CONFLUENT)_\w+|\w+_(USERS?|PASSWORDS?|COMMAND)|CLUSTER_ID|ENABLE_KRAFT|CREATE_TOPICS|VERSION|HOME|INITIAL_CONTROLLERS|ZOOKEEPER_PROTOCOL|CLIENT_LISTENER_NAME)$/
-const PREFIX =
+/**
+ * Matches the prefix to remove, such as `KAFKA_`, `KAFKA_CFG_`, `APP_KAFKA_` or `CONNECT_`. The match is empty for
+ * `SPRING_KAFKA_…` and `MP_MESSAGING_…`, whose readers need the whole name. `CONNECT_TIMEOUT` has no prefix.
+ */
+const VARIABLE_PREFIX =
   /^(?:(?=SPRING_(?:KAFKA|CLOUD_STREAM)_|MP_MESSAGING_)|CONNECT_(?!TIMEOUT|RETR)|(?:\w*?_)??KAFKA_(?:CFG_)?)/
+const SEPARATORS: { readonly [underscores: string]: string } = { _: '.', __: '_', ___: '-' }
+
+/** Apache's and Confluent's images remove only `KAFKA_` (KafkaDockerWrapper, kafka.properties.template). */
+const IMAGE_PREFIXES: { readonly [id in FrameworkId]?: string } = {
+  'apache-image': 'KAFKA_',
+  'confluent-image': 'KAFKA_',
+  'bitnami-image': 'KAFKA_CFG_',
+}
 
 /** Bitnami's image also reads these without `CFG_`, and prefers them (kafka_create_alias_environment_variables). */
 const BITNAMI_ALIASES = new Set(
@@ -21,41 +37,49 @@ const BITNAMI_ALIASES = new Set(
   socket.request.max.bytes socket.send.buffer.bytes ssl.endpoint.identification.algorithm transaction.state.log.min.isr
   transaction.state.log.replication.factor zookeeper.connect zookeeper.connection.timeout.ms`.split(/\s+/),
 )
+const ALIAS_PRIORITY = 2
 
-/** Apache's and Confluent's images remove only `KAFKA_` (KafkaDockerWrapper, kafka.properties.template). */
-const IMAGE_PREFIXES: { readonly [id in FrameworkId]?: string } = {
-  'apache-image': 'KAFKA_',
-  'confluent-image': 'KAFKA_',
-  'bitnami-image': 'KAFKA_CFG_',
+/** The first step returns the variable with Kafka's name as its key. The list is empty if the variable is no setting. */
+export function fromVariable(variable: Pair): Pair[] {
+  if (SCRIPT_VARIABLE.test(variable.key)) return []
+  const prefix = VARIABLE_PREFIX.exec(variable.key)?.[0]
+  const name = variable.key.slice(prefix?.length ?? 0).toLowerCase()
+  const key = name.replace(/_{1,3}/g, (underscores) => SEPARATORS[underscores])
+  const isKnownKey = isChecked(key) || /^(config|offset)\.storage\.topic$/.test(key)
+  if (prefix === undefined && !isKnownKey) return []
+  // Without a container, only the prefix separates a worker of Connect from a broker. Its own scope keeps them apart.
+  const needsOwnScope = prefix === 'CONNECT_' && !variable.deployment?.runs
+  const scope = needsOwnScope ? `${variable.scope} connect` : variable.scope
+  return [{ ...variable, key, scope, format: 'environment' }]
 }
 
-/** Empty if the variable is no setting. `_` stands for a period, `__` for an underscore and `___` for a hyphen. */
-export function fromVariable(pair: Pair): Pair[] {
-  const prefix = PREFIX.exec(pair.key)?.[0]
-  const name = pair.key.slice(prefix?.length).toLowerCase()
-  const key = name.replace(/_{1,3}/g, (run) => '._-'[run.length - 1])
-  const isKnown = isChecked(key) || /^(config|offset)\.storage\.topic$/.test(key)
-  if (SCRIPT_VARIABLE.test(pair.key) || (prefix === undefined && !isKnown)) return []
-  // Without a container, only the prefix separates a worker from a broker.
-  const scope = prefix === 'CONNECT_' && !pair.deployment?.runs ? `${pair.scope} connect` : pair.scope
-  return [{ ...pair, key, scope, format: 'environment' }]
-}
-
-/** Marks the variables of a broker that its image does not pass on, and drops those that are no settings anyway. */
+/** The second step marks the variables of a broker that its image ignores, and drops those that are no settings anyway. */
 export function throughImage(pairs: readonly Pair[], image: FrameworkId): Pair[] {
-  const prefix = IMAGE_PREFIXES[image]
-  if (!prefix) return [...pairs]
-  const prefixOf = ({ written }: Pair): string => /^(KAFKA_(CFG_)?)?/.exec(written)?.[0] ?? ''
+  const imagePrefix = IMAGE_PREFIXES[image]
+  if (!imagePrefix) return [...pairs]
   const isAlias = (pair: Pair): boolean =>
-    image === 'bitnami-image' && prefixOf(pair) === 'KAFKA_' && BITNAMI_ALIASES.has(pair.key)
-  const isRead = (pair: Pair): boolean => !isVariable(pair.written) || prefixOf(pair) === prefix || isAlias(pair)
-  const read = new Set(pairs.filter(isRead).map(({ key }) => key))
-  return pairs.flatMap((pair) => {
-    if (isRead(pair)) return isAlias(pair) ? { ...pair, priority: (pair.priority ?? 0) + 2 } : pair
-    // Another variable may refer to one without a prefix.
-    if (!hasKey('broker', pair.key) || prefixOf(pair) === '') return []
-    const rename = prefix + pair.written.slice(prefixOf(pair).length)
-    const says = `${frameworkNames[image]} takes this setting only from a variable of the form ${prefix}NAME.`
-    return { ...pair, ignored: { says, ...(!read.has(pair.key) && { rename }) } }
-  })
+    image === 'bitnami-image' && findKafkaPrefix(pair) === 'KAFKA_' && BITNAMI_ALIASES.has(pair.key)
+  const reachesBroker = (pair: Pair): boolean =>
+    !isVariable(pair.written) || findKafkaPrefix(pair) === imagePrefix || isAlias(pair)
+  const keysThatReachBroker = new Set(pairs.filter(reachesBroker).map(({ key }) => key))
+
+  const settings: Pair[] = []
+  for (const pair of pairs) {
+    if (reachesBroker(pair)) {
+      settings.push(isAlias(pair) ? { ...pair, priority: (pair.priority ?? 0) + ALIAS_PRIORITY } : pair)
+      continue
+    }
+    // A variable without a prefix is no mistake, because another variable may refer to it.
+    const wrongPrefix = findKafkaPrefix(pair)
+    if (wrongPrefix === '' || !hasKey('broker', pair.key)) continue
+    const says = `${frameworkNames[image]} takes this setting only from a variable of the form ${imagePrefix}NAME.`
+    const rename = imagePrefix + pair.written.slice(wrongPrefix.length)
+    settings.push({ ...pair, ignored: keysThatReachBroker.has(pair.key) ? { says } : { says, rename } })
+  }
+  return settings
+}
+
+function findKafkaPrefix({ written }: Pair): string {
+  if (written.startsWith('KAFKA_CFG_')) return 'KAFKA_CFG_'
+  return written.startsWith('KAFKA_') ? 'KAFKA_' : ''
 }

@@ -1,4 +1,8 @@
-// Turns the pairs of a file for librdkafka into sections.
+// Turns the keys and values of a file (its pairs) into sections, if librdkafka reads that file.
+//
+// A section has the settings of one client, without secrets. For example, a Python file with `Producer({'linger.ms': 5})`
+// and `Consumer({'group.id': 'billing'})` gives the sections "Producer" and "Consumer". The convention of a section is the
+// documented way in which its keys reach the library. Without one, the section is only a guess.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
@@ -6,117 +10,74 @@ import { definitionOf, mainNameOf } from '../../../../base/kafka/librdkafka/defi
 import { componentNames, componentWithArticle } from '../../headline.ts'
 import { noteComputed } from '../computedValues.ts'
 import { type ConventionId, type Fact, noFramework } from '../context.ts'
-import { conventionOf, withChoice } from '../conventions.ts'
-import { plausiblePairs } from '../guesses.ts'
+import { applyUserChoice, findConvention } from '../conventions.ts'
+import { selectPlausiblePairs } from '../guesses.ts'
 import { noteUnseenKeys } from '../includedValues.ts'
-import {
-  intendedLibrdkafkaKey,
-  isJavaClientKey,
-  isLibrdkafkaOnly,
-  isPrivateKey,
-  looksLikeSetting,
-  MAX_KEY_LENGTH,
-  startsLikeClientKey,
-} from '../keys.ts'
+import { isPrivateKey } from '../keys.ts'
 import type { AddNote, Pair, Source } from '../pair.ts'
-import { dotnetPlaceOf } from '../place.ts'
-import { librdkafkaEntryOf } from '../redact.ts'
-import { MAX_UNKNOWN } from '../settings.ts'
-import { canBeOverridden, isGuess, type Section } from '../types.ts'
-import { type ClientPairs, clientsOf, isAddress } from './clients.ts'
-import { isTakenByBinding, splitName, textOf } from './names.ts'
+import { findDotnetPlace } from '../place.ts'
+import { toLibrdkafkaEntry } from '../redact.ts'
+import { canBeOverridden, type Entry, isGuess, type Section } from '../types.ts'
+import { type ClientPairs, findLibrdkafkaClients, isAddress } from './clients.ts'
 import { throughPromiseApi } from './promiseApi.ts'
+import { findClientScopes } from './settings.ts'
 
-const MAX_PAIRS = 20_000
-const MAX_SCOPES = 100
+/** Returns the sections, and the pairs that were given to any client. Clients with the same settings give one section. */
+export function buildLibrdkafkaSections(
+  source: Source,
+  pairs: readonly Pair[],
+): { sections: Section[]; placedPairs: Pair[] } {
+  const { options, note } = source
+  const scopes = findClientScopes(pairs, source)
+  const clients = findLibrdkafkaClients(scopes, source)
+  if (options.component && scopes.length > 0 && clients.length === 0)
+    note(1, `The file has no settings of librdkafka for ${componentWithArticle(options.component)}.`)
 
-/** Code can take a setting out of the map: `conf.pop('name')`, `del conf['name']`, `delete(conf, "name")`. */
-const REMOVAL = /\b(?:pop|del|delete|[rR]emove)\b[ (][\w.*]{0,60}(?:\[|, )?["']([\w.]{1,200})["']/g
-
-type Named = Pair & { readonly prefix: string }
-
-/** The pairs that are settings, or were meant to be. Their keys are safe to show. */
-function settingsIn(pairs: readonly Pair[], { text, note }: Source): Named[] {
-  const removed = new Set([...text.matchAll(REMOVAL)].map(([, key]) => key))
-  const split = pairs.map(splitName)
-  const prefixes = [...new Set(split.flatMap((name) => name?.prefix || []))].slice(0, MAX_SCOPES)
-  let unknown = 0
-  return pairs.flatMap((pair, i) => {
-    const prefix = split[i]?.prefix ?? prefixes.findLast((each) => pair.key.startsWith(each)) ?? ''
-    const key = split[i]?.key ?? pair.key.slice(prefix.length)
-    const value = removed.has(key) ? undefined : textOf(pair, key)
-    const named = {
-      ...pair,
-      prefix,
-      key,
-      value,
-      writtenValue: pair.writtenValue ?? pair.value,
-    }
-    if (isTakenByBinding(named) || pair.component === 'topic') return []
-    if (definitionOf(key)) return key.includes('.') || /^(acks|retries)$/.test(key) ? [named] : []
-    if (removed.has(key)) return []
-    // Outside of code and plain properties, the application has settings of its own next to the client's.
-    const isForClient = prefix === '' && (pair.format === 'code' || pair.format === 'properties')
-    if (!split[i] && (!key.includes('.') || key.length > MAX_KEY_LENGTH)) return []
-    if (split[i]) return isForClient || pair.written.includes(key) ? [named] : []
-    if (++unknown === MAX_UNKNOWN) note(pair.line, 'There are too many unknown names to examine them all.', 'unread')
-    if (unknown >= MAX_UNKNOWN || !pair.written.includes(key)) return []
-    const isMadeUp = isForClient && pair.format === 'code' && startsLikeClientKey(key) && looksLikeSetting(key)
-    if (isMadeUp || intendedLibrdkafkaKey(key)) return [named]
-    if (isForClient) note(pair.line, 'This is not a setting of librdkafka. The application must not pass it on.')
-    return []
-  })
+  const clientsWorthChecking = clients.filter(isWorthChecking)
+  const checkedClients = clientsWorthChecking.length > 0 ? clientsWorthChecking : clients
+  const sections = checkedClients
+    .map((client) => readClient(client, pairs, source))
+    .filter((section) => section !== undefined)
+  noteComputed(sections.flatMap(listComputedEntries), sections, note)
+  return { sections: mergeEqualSections(sections), placedPairs: clients.flatMap((client) => client.pairs) }
 }
 
-/** The settings of each map. `kafka.producer.` overrides `kafka.`, which then needs no section. */
-function scopesOf(settings: readonly Named[], note: AddNote): Named[][] {
-  const layered = settings.map((pair) =>
-    pair.component ? { ...pair, prefix: `${pair.prefix}${pair.component}.` } : pair,
-  )
-  const all = [...groupBy(layered, ({ scope, prefix }) => `${scope} ${prefix}`).values()]
-  if (all.length > MAX_SCOPES)
-    note(all[MAX_SCOPES][0].line, `Only the first ${MAX_SCOPES} configurations are checked.`, 'unread')
-  const scopes = all.slice(0, MAX_SCOPES)
-  const isBase = ([base]: Named[], [own]: Named[]): boolean =>
-    base !== own &&
-    (base.scope === own.scope ? own.prefix.startsWith(base.prefix) : base.scope === own.inherits && !base.prefix)
-  return scopes
-    .filter((base) => !scopes.some((own) => isBase(base, own)))
-    .map((own) => [...scopes.filter((base) => isBase(base, own)).flat(), ...own])
+/** Returns whether a client has more than addresses, IDs and security settings, or is known to exist anyway. */
+function isWorthChecking({ component, pairs }: ClientPairs): boolean {
+  if (pairs.some(({ key }) => !isPrivateKey(key) || !definitionOf(key))) return true
+  // An address alone does not tell which client uses it.
+  const isKindKnown = component.basis !== 'default'
+  return isKindKnown && pairs.some((pair) => isAddress(pair) || pair.key === 'group.id')
 }
 
-/** A map for a new topic, for the schema registry or for other software has some names of a client too. */
-function isClient(pairs: readonly Named[]): boolean {
-  const showsKafka = ({ key, format, scope, prefix }: Named): boolean =>
-    format === 'code' || isLibrdkafkaOnly(key) || /kafka|producer|consumer|^[^a-z]*$/i.test(scope + prefix)
-  const telling = pairs.filter(({ key }) => !/^(ssl\.|retries$|compression\.type$)/.test(key))
-  const own = telling.filter(({ key }) => definitionOf(key) || isJavaClientKey(key))
-  return pairs.some(isAddress) || (own.length * 2 >= telling.length && own.some(showsKafka))
+/** Returns the section of a client, or undefined if it has no convention and too little speaks for Kafka. */
+function readClient(client: ClientPairs, allPairs: readonly Pair[], source: Source): Section | undefined {
+  const neighbors = allPairs.filter(({ scope }) => scope === client.pairs[0].scope)
+  const convention = findConvention({ component: client.component.value, pairs: client.pairs, neighbors }, source)
+  const pairs = isGuess(convention) ? selectPlausiblePairs(client.pairs, source) : client.pairs
+  if (pairs.length === 0) return undefined
+
+  const writtenSection = createSection({ ...client, pairs }, applyUserChoice(convention, source), source.note)
+  // The promise API of Confluent's JavaScript client changes some settings before it passes them on.
+  const section = throughPromiseApi(writtenSection, source)
+  const unseen = noteUnseenKeys({ component: section.component, origin: pairs[0], pairs }, source)
+  return unseen.length > 0 ? { ...section, unseen } : section
 }
 
-function sectionOf({ component, pairs }: ClientPairs, convention: Fact<ConventionId>, note: AddNote): Section {
-  const last = new Map<string, Pair>()
-  for (const pair of pairs) {
-    const earlier = last.get(mainNameOf(pair.key))
-    if (earlier && earlier.key !== pair.key)
-      note(
-        earlier.line,
-        `${pair.key} in line ${pair.line} is the same setting. The order in which the binding applies them decides, and in Go or Rust that is random. Keep only one. The check uses the last.`,
-        undefined,
-        'alias',
-      )
-    last.set(mainNameOf(pair.key), pair)
-  }
-  const winners = pairs.filter((pair) => last.get(mainNameOf(pair.key)) === pair)
-  const unresolved = winners.filter(({ key, value }) => value === undefined && definitionOf(key) && !isPrivateKey(key))
-  const place = dotnetPlaceOf(pairs)
+function createSection({ component, pairs }: ClientPairs, convention: Fact<ConventionId>, note: AddNote): Section {
+  const settings = keepLastOfEachSetting(pairs, note)
+  const unresolvedKeys = settings
+    .filter(({ key, value }) => value === undefined && definitionOf(key) && !isPrivateKey(key))
+    .map(({ key }) => key)
+  const hasComputed = unresolvedKeys.some((key) => definitionOf(key)?.type !== 'string')
+  const place = findDotnetPlace(pairs)
   return {
     title: capitalize(componentNames[component.value]),
     format: pairs[0].format,
     component: component.value,
-    entries: winners.map(librdkafkaEntryOf).sort((a, b) => a.line - b.line),
-    unresolved: unresolved.map(({ key }) => key),
-    ...(unresolved.some(({ key }) => definitionOf(key)?.type !== 'string') && { hasComputed: true }),
+    entries: settings.map(toLibrdkafkaEntry).sort((a, b) => a.line - b.line),
+    unresolved: unresolvedKeys,
+    ...(hasComputed && { hasComputed }),
     context: { component, framework: noFramework, convention },
     defaults: [],
     ignored: [],
@@ -125,47 +86,39 @@ function sectionOf({ component, pairs }: ClientPairs, convention: Fact<Conventio
   }
 }
 
-/** Clients with the same settings give one section. */
-export function librdkafkaSections(source: Source, pairs: readonly Pair[]): { sections: Section[]; placed: Pair[] } {
-  const { options, note } = source
-  if (pairs.length > MAX_PAIRS) note(pairs[MAX_PAIRS].line, `Only the first ${MAX_PAIRS} settings are read.`, 'unread')
-  const scopes = scopesOf(settingsIn(pairs.slice(0, MAX_PAIRS), source), note).filter(
-    (scope, _, all) => isClient(scope) || (all.length === 1 && options.library && options.component),
-  )
-  const clients = clientsOf(scopes, source)
-  if (options.component && scopes.length > 0 && clients.length === 0)
-    note(1, `The file has no settings of librdkafka for ${componentWithArticle(options.component)}.`)
-  // An address alone does not tell which client uses it.
-  const telling = clients.filter(
-    ({ component, pairs }) =>
-      (component.basis !== 'default' && pairs.some((pair) => isAddress(pair) || pair.key === 'group.id')) ||
-      pairs.some(({ key }) => !isPrivateKey(key) || !definitionOf(key)),
-  )
-  const sections = (telling.length > 0 ? telling : clients).flatMap((client) => {
-    const neighbors = pairs.filter(({ scope }) => scope === client.pairs[0].scope)
-    const found = conventionOf({ component: client.component.value, pairs: client.pairs, neighbors }, source)
-    const own = isGuess(found) ? plausiblePairs(client.pairs, source) : client.pairs
-    if (own.length === 0) return []
-    const section = throughPromiseApi(sectionOf({ ...client, pairs: own }, withChoice(found, source), note), source)
-    const unseen = noteUnseenKeys({ component: section.component, origin: own[0], pairs: own }, source)
-    return unseen.length > 0 ? { ...section, unseen } : section
-  })
-  const open = sections.flatMap(({ entries, unresolved, hasComputed }) =>
-    entries.filter(({ key }) => hasComputed && unresolved?.includes(key)),
-  )
-  noteComputed(open, sections, note)
-  const same = groupBy(sections, ({ component, entries, context }) =>
-    [
-      component,
-      context.convention.value,
-      entries.some(canBeOverridden),
-      ...entries.map(({ key, value, hidden }) => `${key}=${value} ${hidden}`).sort(),
-    ].join(),
-  )
-  const distinct = [...same.values()].map(([first, ...copies], i, all) => {
-    const earlier = all.slice(0, i).filter(([{ component }]) => component === first.component).length
-    const title = earlier > 0 ? `${first.title} ${earlier + 1}` : first.title
-    return { ...first, title, copies: copies.map(({ entries }) => entries) }
-  })
-  return { sections: distinct, placed: clients.flatMap((client) => client.pairs) }
+/** Returns the last pair for each setting. It notes a setting with two names, such as linger.ms and queue.buffering.max.ms. */
+function keepLastOfEachSetting(pairs: readonly Pair[], note: AddNote): Pair[] {
+  const lastPairByMainName = new Map<string, Pair>()
+  for (const pair of pairs) {
+    const mainName = mainNameOf(pair.key)
+    const earlierPair = lastPairByMainName.get(mainName)
+    if (earlierPair && earlierPair.key !== pair.key) {
+      const says = `${pair.key} in line ${pair.line} is the same setting. The order in which the binding applies them decides, and in Go or Rust that is random. Keep only one. The check uses the last.`
+      note(earlierPair.line, says, undefined, 'alias')
+    }
+    lastPairByMainName.set(mainName, pair)
+  }
+  return pairs.filter((pair) => lastPairByMainName.get(mainNameOf(pair.key)) === pair)
+}
+
+/** Returns the entries whose value is known only when the application runs. */
+function listComputedEntries({ entries, unresolved = [], hasComputed }: Section): Entry[] {
+  return hasComputed ? entries.filter(({ key }) => unresolved.includes(key)) : []
+}
+
+/** Keeps the first of equal sections, with the others as its copies. Further clients of a kind get titles such as "Producer 2". */
+function mergeEqualSections(sections: readonly Section[]): Section[] {
+  const mergedSections: Section[] = []
+  for (const [first, ...copies] of groupBy(sections, describeSettings).values()) {
+    const earlierCount = mergedSections.filter(({ component }) => component === first.component).length
+    const title = earlierCount > 0 ? `${first.title} ${earlierCount + 1}` : first.title
+    mergedSections.push({ ...first, title, copies: copies.map(({ entries }) => entries) })
+  }
+  return mergedSections
+}
+
+/** Returns a text that is the same for sections that get the same findings. */
+function describeSettings({ component, entries, context }: Section): string {
+  const settings = entries.map(({ key, value, hidden }) => `${key}=${value} ${hidden}`).sort()
+  return [component, context.convention.value, entries.some(canBeOverridden), ...settings].join()
 }
