@@ -1,4 +1,4 @@
-// Decides which system "Review a system" opens.
+// Decides which system "Review a system" opens. A system is a scenario that the review tests against a list of failures.
 //
 // A scenario that the user has made is a new system, but only once. For example, the user edits a preset of Broker
 // failover and opens its review. There they paste 3 files, look at a run in the lab, and choose "Review a system" again.
@@ -15,35 +15,49 @@ import { readWithLab } from './loadPage.ts'
 import { type AppState, appState, isReview } from './state.ts'
 
 let lastSystem: Scenario | undefined
-/** The links of the scenarios that were reviewed, and of the runs that a review has opened. */
-const known = new Set<string>()
 
-const linkWithoutView = (scenario: Scenario): string => encode(setView(scenario, undefined))
+/** The links of the scenarios that are not new: those that were reviewed, and the runs that a review has opened. */
+const knownLinks = new Set<string>()
+
+/**
+ * Returns the user's new scenario, or else the last system, or else an example. It rejects if a script cannot be fetched.
+ * `onLab` is told the name of the example's lab before that lab is loaded.
+ */
+export async function chooseSystem(onLab?: (lab: string) => void): Promise<Scenario> {
+  await loadAll('review')
+  const system = takeNewSystem() ?? lastSystem
+  if (system) return system
+  return readWithLab(() => exampleOf(allOf('review')[0]), onLab)
+}
 
 export function rememberSystem(system: Scenario): void {
   lastSystem = system
 }
 
+/** Records that a review has opened this scenario in the lab, so that it is not taken for a new system. */
 export function rememberRun(scenario: Scenario): void {
-  known.add(linkWithoutView(scenario))
+  knownLinks.add(linkWithoutView(scenario))
 }
 
-/** Rejects if a script cannot be fetched. `onLab` learns the system's lab before that is loaded. */
-export async function chooseSystem(onLab?: (lab: string) => void): Promise<Scenario> {
-  await loadAll('review')
-  return takeOwnScenario() ?? lastSystem ?? readWithLab(() => exampleOf(allOf('review')[0]), onLab)
-}
-
-function takeOwnScenario(): Scenario | undefined {
+/** Returns the scenario in the lab as a system, if the user has made it and it is new. From then on, it is not new. */
+function takeNewSystem(): Scenario | undefined {
   // There is no draft yet if the page starts at the address of the review.
   const { draft }: Partial<AppState> = appState()
-  if (!draft || isReview({ draft }) || !partOf(draft.scenario.lab, 'review')) return undefined
+  if (!draft || isReview({ draft })) return undefined
   const { scenario } = draft
-  const preset = sourcePresetOf(scenario)
+  const canBeReviewed = partOf(scenario.lab, 'review')
+  if (!canBeReviewed) return undefined
+
   const link = linkWithoutView(scenario)
-  if (known.has(link) || (preset && !differsFromPreset(preset.scenario, scenario))) return undefined
-  known.add(link)
+  if (knownLinks.has(link)) return undefined
+  const preset = sourcePresetOf(scenario)
+  const isUneditedPreset = preset && !differsFromPreset(preset.scenario, scenario)
+  if (isUneditedPreset) return undefined
+
+  knownLinks.add(link)
   // The title of a preset names one failure, and not a system.
-  const hasOwnTitle = !relatedPresets(scenario).some(({ title }) => title === scenario.title)
-  return asReview(hasOwnTitle ? scenario : setTitle(scenario, ''))
+  const hasTitleOfPreset = relatedPresets(scenario).some(({ title }) => title === scenario.title)
+  return asReview(hasTitleOfPreset ? setTitle(scenario, '') : scenario)
 }
+
+const linkWithoutView = (scenario: Scenario): string => encode(setView(scenario, undefined))

@@ -1,95 +1,117 @@
-// Lets the browser's Back close a dialog. While any dialog is open, the history has one more entry.
+// Lets the browser's Back button close a dialog. While any dialog is open, the history has one more entry.
+//
+// For example, the user opens Settings, and the history becomes [scenario, dialog]. If they press Back, the browser
+// leaves the dialog's entry, and this module closes the dialog. If they close the dialog with its button instead, this
+// module steps back by itself, so that the next Back is not wasted. That step is asynchronous, and no entry can be added
+// until it has arrived. Dialogs inside of dialogs share the one entry.
 
 import { type OpenPanels, usePanels } from './panels.ts'
 
-type DialogEntry = { readonly dialog: Pick<OpenPanels, 'dialog' | 'hasSettings'>; readonly below: string }
+/** The `history.state` of the dialogs' entry. */
+type DialogEntry = {
+  /** What Forward has to open again. */
+  readonly dialog: Pick<OpenPanels, 'dialog' | 'hasSettings'>
+  /** The URL fragment of the entry before this one, with its #. */
+  readonly below: string
+}
 
 /** The functions that close the open dialogs, innermost last. */
-const open: (() => void)[] = []
+const openDialogs: (() => void)[] = []
 
 /** The entry of the dialogs, while it is the current one. */
-let entry: DialogEntry | undefined
+let dialogEntry: DialogEntry | undefined
 
 /** Set while this module waits for its own step back. */
-let leaving: { readonly done: Promise<void>; readonly resolve: () => void } | undefined
+let pendingStepBack: { readonly done: Promise<void>; readonly resolve: () => void } | undefined
 
 /** Writes the scenario to the current entry. It is set while the page keeps the URL in sync, so never in an embedded page. */
 let writeUrl: (() => void) | undefined
 
-/** Returns a function that stops. */
+/** Starts to give dialogs an entry, and returns a function that stops that. `write` puts the scenario into the URL. */
 export function startDialogHistory(write: () => void): () => void {
   writeUrl = write
   // A dialog that is open again after a reload still has its entry.
-  if (usePanels.getState().dialog && history.state?.dialog) entry = history.state
+  if (usePanels.getState().dialog && history.state?.dialog) dialogEntry = history.state
   // Otherwise the step back would undo a scroll that a dialog's button has caused.
   history.scrollRestoration = 'manual'
   return () => {
-    ;[writeUrl, entry, leaving] = [undefined, undefined, undefined]
+    writeUrl = undefined
+    dialogEntry = undefined
+    pendingStepBack = undefined
   }
 }
 
-/** Call while a dialog is open. Returns the function to call when it has closed. */
+/** Registers a dialog that has opened. Returns the function to call when it has closed. */
 export function trackDialog(close: () => void): () => void {
-  open.push(close)
-  enter()
+  openDialogs.push(close)
+  addDialogEntry()
   return () => {
-    open.splice(open.indexOf(close), 1)
-    // Another dialog or a scenario may take over the entry.
-    setTimeout(leave)
+    openDialogs.splice(openDialogs.indexOf(close), 1)
+    // The step back waits a moment, because another dialog or a scenario may take over the entry.
+    setTimeout(leaveDialogEntry)
   }
 }
 
-function enter(): void {
-  if (entry || leaving || open.length === 0 || !writeUrl) return
+/** Adds the entry, if a dialog is open and has none. */
+function addDialogEntry(): void {
+  const needsEntry = openDialogs.length > 0 && !dialogEntry
+  if (!needsEntry || pendingStepBack || !writeUrl) return
   writeUrl()
   const { dialog, hasSettings } = usePanels.getState()
-  entry = { dialog: { dialog, hasSettings }, below: location.hash }
-  history.pushState(entry, '')
+  dialogEntry = { dialog: { dialog, hasSettings }, below: location.hash }
+  history.pushState(dialogEntry, '')
 }
 
-function leave(): void {
-  if (!entry || leaving || open.length > 0) return
+/** Steps back from the entry, if all dialogs have closed. */
+function leaveDialogEntry(): void {
+  const isEntryUnused = dialogEntry && openDialogs.length === 0
+  if (!isEntryUnused || pendingStepBack) return
   let resolve = (): void => undefined
-  leaving = {
-    done: new Promise((done) => {
-      resolve = done
-    }),
-    resolve: () => resolve(),
-  }
+  const done = new Promise<void>((resolveDone) => {
+    resolve = resolveDone
+  })
+  pendingStepBack = { done, resolve }
   history.back()
 }
 
-/** Resolves when a new entry can be added. Undefined if that is possible now. */
-export const historyBusy = (): Promise<void> | undefined => leaving?.done
+/** Returns a promise that resolves when a new entry can be added, or undefined if that is possible now. */
+export const historyBusy = (): Promise<void> | undefined => pendingStepBack?.done
 
 /**
  * Adds a history entry for another scenario or screen. It takes the place of a dialog's entry. Returns the fragment of
- * the entry before it.
+ * the entry before it, without the #.
  */
 export function pushEntry(url: string, state: unknown): string {
-  const before = entry?.below ?? location.hash
-  if (entry) history.replaceState(state, '', url)
+  const previousHash = dialogEntry?.below ?? location.hash
+  if (dialogEntry) history.replaceState(state, '', url)
   else history.pushState(state, '', url)
-  entry = undefined
-  return before.slice(1)
+  dialogEntry = undefined
+  return previousHash.slice(1)
 }
 
 /**
- * Handles a move in the history. Returns true if it only closed or reopened a dialog. The entry may then have an
- * outdated link, so `keepScenario` is called.
+ * Handles Back or Forward, and returns whether the move only closed or reopened a dialog. The entry that it has arrived
+ * at may then have an outdated link, so `keepScenario` is called.
  */
 export function handleDialogMove(keepScenario: () => void): boolean {
-  const arrived: Partial<DialogEntry> | null = history.state
-  const isBack = entry !== undefined && arrived?.dialog === undefined && location.hash === entry.below
-  const isForward = entry === undefined && arrived?.dialog !== undefined
-  if (entry && arrived?.dialog) return true
-  const ownStep = leaving
-  ;[entry, leaving] = [isForward ? (arrived as DialogEntry) : undefined, undefined]
-  if (entry) usePanels.setState(entry.dialog)
+  const arrivedState: Partial<DialogEntry> | null = history.state
+  const isAtDialogEntry = arrivedState?.dialog !== undefined
+  if (dialogEntry && isAtDialogEntry) return true
+
+  const isBack = dialogEntry !== undefined && location.hash === dialogEntry.below
+  const isForward = isAtDialogEntry
+  const ownStep = pendingStepBack
+  pendingStepBack = undefined
+  dialogEntry = isForward ? (arrivedState as DialogEntry) : undefined
+
+  if (dialogEntry) usePanels.setState(dialogEntry.dialog)
   if (isBack || isForward) keepScenario()
-  if (isBack && !ownStep) open.at(-1)?.()
+  if (isBack && !ownStep) openDialogs.at(-1)?.()
   ownStep?.resolve()
-  // An outer dialog, or one that opened during the step back, needs an entry again.
-  if (isBack && open.length > Number(!ownStep)) enter()
+
+  // An outer dialog, or one that opened during the step back, needs an entry again. The dialog that the user's Back has
+  // just closed does not count.
+  const closingDialogCount = ownStep ? 0 : 1
+  if (isBack && openDialogs.length > closingDialogCount) addDialogEntry()
   return isBack || isForward
 }

@@ -1,4 +1,9 @@
-// User edits of the scenario. A valid edit runs immediately. Invalid input stays in its field.
+// Puts the user's edits into the store. The scenario that is being edited is called the draft.
+//
+// An edit is a function from one scenario to the next, such as "set request.timeout.ms to 10 s". It becomes a step of
+// Undo, and starts a run at once (undo.ts and run.ts). A gesture is a drag, or the typing in one field. Dragging a slider
+// from 30 s to 10 s makes many edits, which share one step of Undo. The values of sliders and fields are first checked
+// in typing.ts. Text that is not a valid value stays in its field as an invalid input, and does not change the scenario.
 
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
 import { withSourcePreset } from '../../base/scenario/findPreset.ts'
@@ -16,36 +21,41 @@ import { changedView } from './view/viewState.ts'
 
 export type ScenarioEdit = (scenario: Scenario) => Scenario
 
-/**
- * Applies a change and updates the variant names that it makes wrong. Returns the same object if nothing changed, so
- * that no undo step is added.
- */
-export function applyChange(scenario: Scenario, change: ScenarioEdit): Scenario {
-  const after = change(scenario)
-  return after === scenario || JSON.stringify(after) === JSON.stringify(scenario)
-    ? scenario
-    : withSourcePreset(scenario, renameOutdatedVariants(scenario, after))
-}
-
-/**
- * Edits the scenario. `gesture` identifies a drag or a field. Its edits form one undo step until `endGesture` is
- * called.
- */
+/** Edits the scenario, and runs it. Edits with the same `gesture` form one step of Undo, until `endGesture` is called. */
 export function edit(change: ScenarioEdit, gesture?: Gesture): void {
   const { draft } = appState()
   const scenario = applyChange(draft.scenario, change)
-  const invalidInputs =
-    gesture?.kind === 'typing' ? withoutInvalidInput(draft.invalidInputs, gesture.id) : draft.invalidInputs
-  if (scenario === draft.scenario && invalidInputs === draft.invalidInputs) return
-  const remaining = remainingInvalidInputs({ ...draft, invalidInputs }, scenario)
-  commitDraft(withValidInputs({ ...draft, scenario, invalidInputs: remaining }), gesture)
+
+  // An edit that was typed replaces the invalid text of its field. The id of such a gesture is the field's path.
+  let { invalidInputs } = draft
+  if (gesture?.kind === 'typing') invalidInputs = withoutInvalidInput(invalidInputs, gesture.id)
+  const isUnchanged = scenario === draft.scenario && invalidInputs === draft.invalidInputs
+  if (isUnchanged) return
+
+  // The edit can have removed other fields with invalid text, or have made their text valid.
+  const remainingInputs = remainingInvalidInputs({ ...draft, invalidInputs }, scenario)
+  const editedDraft = withValidInputs({ ...draft, scenario, invalidInputs: remainingInputs })
+  commitDraft(editedDraft, gesture)
+}
+
+/**
+ * Returns the scenario after a change, without storing it. It updates the names of variants that the change makes wrong.
+ * If nothing has changed, it returns the same object, so that no step of Undo is added.
+ */
+export function applyChange(scenario: Scenario, change: ScenarioEdit): Scenario {
+  const changed = change(scenario)
+  const isUnchanged = changed === scenario || JSON.stringify(changed) === JSON.stringify(scenario)
+  if (isUnchanged) return scenario
+  const renamed = renameOutdatedVariants(scenario, changed)
+  // The result still says which preset it comes from, even if it no longer looks like it.
+  return withSourcePreset(scenario, renamed)
 }
 
 /** Applies the invalid inputs that have become valid, such as the end of a fault after its start has moved. */
 export function withValidInputs(draft: Draft): Draft {
   let { scenario, invalidInputs } = draft
-  for (const [path, { retry }] of Object.entries(draft.invalidInputs)) {
-    const change = retry?.(scenario)
+  for (const [path, invalidInput] of Object.entries(draft.invalidInputs)) {
+    const change = invalidInput.retry?.(scenario)
     if (!change) continue
     scenario = applyChange(scenario, change)
     invalidInputs = withoutInvalidInput(invalidInputs, path)
@@ -53,39 +63,43 @@ export function withValidInputs(draft: Draft): Draft {
   return { ...draft, scenario, invalidInputs }
 }
 
-/** Ends the current drag or typing, so that the next edit is a new undo step. */
-export const endGesture = (): void => {
+/** Ends the current drag or typing, so that the next edit is a new step of Undo. */
+export function endGesture(): void {
   const { gesture, run, view } = appState()
   setAppState({ gesture: undefined })
-  // The length of the run and the view were held during the drag.
-  if (isDrag(gesture)) requestRun('edited')
-  else if (gesture) changeView({ extraTimers: extraTimersIn(run, view.chosen.compared) })
+  if (!gesture) return
+  // The length of the run and the view were held still during the drag, so the scenario runs once more.
+  if (isDrag(gesture)) return requestRun('edited')
+  // No lane was added while the user was typing. Now the timers that decide the result get theirs.
+  changeView({ extraTimers: extraTimersIn(run, view.chosen.compared) })
+}
+
+/** Reverts a gesture that is still in progress, and removes its step of Undo. */
+export function cancelGesture(gesture: Gesture): void {
+  const { past, discardedFuture, gesture: currentGesture } = appState()
+  const stepBeforeGesture = past.at(-1)
+  if (!stepBeforeGesture || !isSameGesture(currentGesture, gesture)) return
+  // The gesture has discarded the steps of Redo. They come back too.
+  returnTo(stepBeforeGesture, { past: past.slice(0, -1), future: discardedFuture })
 }
 
 /** Returns to the values before the user's edits, and to the picture that suits them. This can be undone. */
 export function resetEdits(): void {
   const { draft, view } = appState()
-  const was = originalIn(appState())
-  if (!was) return
-  const { preset: _, ...unnamed } = withValuesOf(draft.scenario, was)
-  const scenario = withSourcePreset(was, unnamed)
-  const hasSameVariants = was.variants.length === draft.scenario.variants.length
-  commitDraft(
-    { ...draft, scenario, invalidInputs: {} },
-    undefined,
-    'opened',
-    hasSameVariants ? withoutEdits(view) : changedView(withoutEdits(view), { compared: undefined, overlay: undefined }),
-  )
+  const original = originalIn(appState())
+  if (!original) return
+
+  // The title stays as it is now, but the name of the preset is taken from the original.
+  const { preset: _, ...withOriginalValues } = withValuesOf(draft.scenario, original)
+  const scenario = withSourcePreset(original, withOriginalValues)
+
+  let resetView = withoutEdits(view)
+  const hasSameVariants = original.variants.length === draft.scenario.variants.length
+  if (!hasSameVariants) resetView = changedView(resetView, { compared: undefined, overlay: undefined })
+  commitDraft({ ...draft, scenario, invalidInputs: {} }, undefined, 'opened', resetView)
 }
 
-/** Reverts a gesture that is still in progress and removes its undo step. */
-export function cancelGesture(gesture: Gesture): void {
-  const { past, discardedFuture, gesture: last } = appState()
-  const before = past.at(-1)
-  if (before && isSameGesture(last, gesture)) returnTo(before, { past: past.slice(0, -1), future: discardedFuture })
-}
-
-/** Discards invalid input, so that the field shows the current value again. */
+/** Discards the invalid text of the field at `path`, so that the field shows the current value again. */
 export function discardInvalidInput(path: string): void {
   const { draft } = appState()
   const invalidInputs = withoutInvalidInput(draft.invalidInputs, path)

@@ -1,65 +1,84 @@
-// The screen that a reload returns to: the gallery, the check, a lesson or a presentation, and the scenario behind it.
+// Saves the screen that a reload returns to: the gallery, the check, a lesson or a presentation, and the scenario behind it.
+//
+// The address alone is not always enough. For example, it is `#examples` in the gallery, and so lacks the scenario that
+// the user was editing before.
 
 import { type Decoded, decodeDraft, encode } from '../../base/scenario/link/link.ts'
 import { parseDraft } from '../../base/scenario/parse/parse.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type OpenPanels, usePanels } from './panels.ts'
 import { keepOverReload, keptValue } from './reload.ts'
-import { appState, isReview } from './state.ts'
+import { type AppState, appState, isReview } from './state.ts'
 import { fitsLink, scenarioWithView } from './view/storedView.ts'
 import { currentWayBack, type WayBack } from './wayBack.ts'
 
-const NAME = 'screen'
+const STORAGE_KEY = 'screen'
 
 type KeptScreen = {
   readonly panels: Pick<OpenPanels, 'dialog' | 'learn' | 'isPresenting'>
   /** The link of the scenario, or the scenario if it is too long for one. Undefined if the address has it. */
   readonly scenario: string | Scenario | undefined
-  /** The result check that came with the scenario. */
+  /** The checksum of the results that came with the scenario. */
   readonly check: string | undefined
-  /** The address of the document whose claims are beside the scenario. */
+  /** The address of the document, such as a KIP, whose claims are shown beside the scenario. */
   readonly document: string | undefined
+  /** The link back to the screen from which the scenario was opened. */
   readonly wayBack?: WayBack | undefined
 }
 
-export const keptScreen = (): KeptScreen | undefined => keptValue(NAME)
+/**
+ * Starts to save the screen for a reload, and returns a function that stops that. `isInAddress` says whether the address
+ * has the current scenario and view.
+ */
+export function keepScreen(isInAddress: () => boolean): () => void {
+  // The steps of a presentation change the values and the view. So the state from before it is saved.
+  let stateBeforePresenting = appState()
+  const stopWatchingPanels = usePanels.subscribe((panels, previousPanels) => {
+    if (panels.isPresenting && !previousPanels.isPresenting) stateBeforePresenting = appState()
+  })
 
-/** Throws `NotLoadedError` until the scenario's lab is loaded. */
+  const draftAtStart = appState().draft
+  const scenarioFromLastReload = keptScreen()?.scenario
+  function chooseScenarioToKeep(state: AppState): string | Scenario {
+    // Without a run, a new link would lack the picture's timers and range. So the restored one is reused until a run ends.
+    const awaitsFirstRun = !state.run && !isReview(state) && state.draft === draftAtStart
+    if (awaitsFirstRun && scenarioFromLastReload !== undefined) return scenarioFromLastReload
+    return linkIfItFits(scenarioWithView(state))
+  }
+
+  const stopKeeping = keepOverReload(STORAGE_KEY, (): KeptScreen => {
+    const { dialog, learn, isPresenting = false, tab, claim } = usePanels.getState()
+    const state = isPresenting ? stateBeforePresenting : appState()
+    const { draft, received } = state
+    const isAddressEnough = isInAddress() && !isPresenting
+    const showsClaims = tab === 'claims' && claim?.scenario === draft.scenario
+    return {
+      panels: { dialog, learn, isPresenting },
+      scenario: isAddressEnough ? undefined : chooseScenarioToKeep(state),
+      check: received?.scenario === draft.scenario ? received.check : undefined,
+      document: showsClaims ? claim.address : undefined,
+      wayBack: currentWayBack(),
+    }
+  })
+
+  return () => {
+    stopWatchingPanels()
+    stopKeeping()
+  }
+}
+
+/** Returns the screen that was saved before the reload, if there is one. */
+export const keptScreen = (): KeptScreen | undefined => keptValue(STORAGE_KEY)
+
+/** Returns the link of a scenario, or the scenario itself if the link would be too long. */
+export function linkIfItFits(scenario: Scenario): string | Scenario {
+  const link = encode(scenario)
+  return fitsLink(link) ? link : scenario
+}
+
+/** Reads what `linkIfItFits` has returned. It throws `NotLoadedError` until the scenario's lab is loaded. */
 export function readKeptScenario(kept: string | Scenario): Decoded {
   if (typeof kept === 'string') return decodeDraft(kept)
   const parsed = parseDraft(kept)
   return 'problems' in parsed ? { problem: 'The scenario from before the reload could not be read.' } : parsed
-}
-
-/** `isInAddress` says whether the address has the current scenario and view. Returns a cleanup function. */
-export function keepScreen(isInAddress: () => boolean): () => void {
-  // The steps of a presentation change the values and the view. So the state from before it is saved.
-  let beforePresenting = appState()
-  // Without a run, a link lacks its question and its range. So the restored link is reused until a run ends.
-  const restored = { draft: appState().draft, scenario: keptScreen()?.scenario }
-  const unsubscribe = usePanels.subscribe((now, before) => {
-    if (now.isPresenting && !before.isPresenting) beforePresenting = appState()
-  })
-  const stop = keepOverReload(NAME, (): KeptScreen => {
-    const { dialog, learn, isPresenting = false, tab, claim } = usePanels.getState()
-    const state = isPresenting ? beforePresenting : appState()
-    const { draft, received } = state
-    const reusable = !state.run && !isReview(state) && draft === restored.draft ? restored.scenario : undefined
-    return {
-      panels: { dialog, learn, isPresenting },
-      scenario: isInAddress() && !isPresenting ? undefined : (reusable ?? linkIfItFits(scenarioWithView(state))),
-      check: received?.scenario === draft.scenario ? received.check : undefined,
-      document: tab === 'claims' && claim?.scenario === draft.scenario ? claim.address : undefined,
-      wayBack: currentWayBack(),
-    }
-  })
-  return () => {
-    unsubscribe()
-    stop()
-  }
-}
-
-export function linkIfItFits(scenario: Scenario): string | Scenario {
-  const link = encode(scenario)
-  return fitsLink(link) ? link : scenario
 }

@@ -4,6 +4,9 @@
 // workload and the settings. The new preset brings its faults, its calls and what its variants compare. For example,
 // the user has set 8 consumers and Kafka 3.9 in "A zone fails", and opens "My consumer crashes". That scenario then has
 // 8 consumers and Kafka 3.9. It does not get the 3 zones, because its lab has no brokers.
+//
+// An input is one named value of a scenario, such as `consumers` or `linger.ms`. Some presets are questions, whose values
+// are there to be filled in. The others are cases, which can depend on a certain release or setting.
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { idleFaultsOf } from '../../analysis/results/notes/untested.ts'
@@ -30,140 +33,203 @@ import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { applyChange } from './edits.ts'
 import type { Carried, RunObstacle } from './state.ts'
 
-/** A value of the user's. `name` is the same in all labs that mean the same thing by it. */
-type OwnValue = { readonly name: string; readonly value: Value; readonly text: string }
+type OwnValue = {
+  /** It is the same in all labs that mean the same thing by it, unlike the id of an input. */
+  readonly name: string
+  readonly value: Value
+  /** How the page lists it, such as `8 consumers`. */
+  readonly text: string
+}
 
+/** The new scenario, with the texts of the values that it has `kept`, and of those that were `left` behind. */
 export type CarriedValues = Pick<Carried, 'kept' | 'left'> & { readonly scenario: Scenario }
 
-/** The preset's scenario with as many of the own values of `from` as it can take. `model` is that of the preset's lab. */
+/** Matches the ids of the inputs that belong to a situation, and not to a system, such as `seed` and those of faults. */
+const SITUATION_INPUT = /^(fault\.|call\.|(seed|until|firstBroker|inOrder|start|order|recordEvery)$)/
+
+/** The release and the clients. They are set first, because they decide which settings exist. */
+const RELEASE_AND_CLIENT_IDS: readonly string[] = ['kafka', ...Object.values(clientInputIds)]
+
+const CLUSTER_SIZE_NAMES = ['brokers', 'zones']
+
+/** Matches a single word in the plural, such as `brokers`. */
+const PLURAL_NOUN = /^\w+s$/
+
+/** Returns the preset's scenario with as many of the own values of `from` as it can take. `model` is that of its lab. */
 export function withOwnValues(preset: Preset, from: Scenario, model: LabModel): CarriedValues {
-  const own = ownValuesOf(from)
+  const ownValues = findOwnValues(from)
   const obstacles = new Map<OwnValue, RunObstacle>()
   let { scenario } = preset
-  // A value can need a later one, as a short delivery.timeout.ms needs a short request.timeout.ms.
-  for (let open = own, before = Infinity; open.length < before; open = [...obstacles.keys()]) {
-    before = open.length
+
+  // A value can need a later one, as a short delivery.timeout.ms needs a short request.timeout.ms. So those that are
+  // left over are tried again, until a round sets none of them.
+  let waitingValues = ownValues
+  let hasSetAny = true
+  while (hasSetAny) {
     obstacles.clear()
-    for (const value of open) {
-      const result = withValue(scenario, value, preset, model)
-      if (typeof result === 'string') obstacles.set(value, result)
+    for (const ownValue of waitingValues) {
+      const result = trySetValue(scenario, ownValue, preset, model)
+      if (typeof result === 'string') obstacles.set(ownValue, result)
       else scenario = result
     }
+    hasSetAny = obstacles.size < waitingValues.length
+    waitingValues = [...obstacles.keys()]
   }
+
   return {
     scenario: applyChange(preset.scenario, () => scenario),
-    kept: own.filter((value) => !obstacles.has(value)).map(({ text }) => text),
+    kept: ownValues.filter((ownValue) => !obstacles.has(ownValue)).map(({ text }) => text),
     left: [...obstacles].map(([{ text }, obstacle]) => ({ text, obstacle })),
   }
 }
 
-/** The inputs that belong to a question, and not to a system. The rate stands for the time between records. */
-const OF_QUESTION = /^(fault\.|call\.|(seed|until|firstBroker|inOrder|start|order|recordEvery)$)/
+/** Returns the values of the system that differ from the scenario's preset, or else from its lab's blank scenario. */
+function findOwnValues(scenario: Scenario): OwnValue[] {
+  const { blank } = labOf(scenario)
+  const preset = basePresetOf(scenario)
+  const original = preset?.scenario ?? blank
+  const inputs = listSystemInputs(scenario)
+  const editedVariants = inputs.map(({ id }) => findEditedVariant(scenario, original, id))
+  const isFilledInQuestion = preset && isQuestion(preset) && editedVariants.some((variant) => variant !== undefined)
 
-/** The release and the clients. They are first, because they decide which settings exist. */
-const CHOICES: readonly string[] = ['kafka', ...Object.values(clientInputIds)]
+  const ownValues: OwnValue[] = []
+  for (const [index, input] of inputs.entries()) {
+    const name = nameAcrossLabs(input, scenario)
+    let variant = editedVariants[index]
+    // A user who fills in a question and leaves its brokers and zones as they are has a cluster of that size.
+    if (isFilledInQuestion && CLUSTER_SIZE_NAMES.includes(name))
+      variant ??= findEditedVariant(scenario, blank, input.id)
+    if (variant === undefined) continue
+    const value = input.get(scenario, variant)
+    if (value === undefined) continue
 
-const systemInputsOf = (scenario: Scenario): Input[] =>
-  variableInputsOf(scenario)
-    .filter(({ id, isImplied }) => !OF_QUESTION.test(id) && (!isImplied || id === 'rate'))
-    .sort((a, b) => Number(CHOICES.includes(b.id)) - Number(CHOICES.includes(a.id)))
+    // An input that appears with an edit, such as the coordinator with the first consumer, was not edited itself.
+    const isNewInput = !settingKeys.includes(input.id) && !inputsById(original).has(input.id)
+    if (isNewInput && isDefaultValue(input, scenario, value)) continue
+    ownValues.push({ name, value, text: describeValue(input, value, scenario, variant) })
+  }
+  return ownValues
+}
 
-function nameOf({ id }: Input, scenario: Scenario): string {
+/** Returns the inputs that describe the system, with the release and the clients first. */
+function listSystemInputs(scenario: Scenario): Input[] {
+  const inputs = variableInputsOf(scenario).filter(({ id, isImplied }) => {
+    if (SITUATION_INPUT.test(id)) return false
+    // The rate follows from another input, but it stands for the time between records, which is left out above.
+    return !isImplied || id === 'rate'
+  })
+  const isSetFirst = (input: Input): boolean => RELEASE_AND_CLIENT_IDS.includes(input.id)
+  return [...inputs.filter(isSetFirst), ...inputs.filter((input) => !isSetFirst(input))]
+}
+
+/** Returns the name under which other labs know an input. For example, `nodes` is `brokers` if the nodes are brokers. */
+function nameAcrossLabs({ id }: Input, scenario: Scenario): string {
   const { host } = labOf(scenario)
   if (id === 'nodes') return `${host}s`
   if (id === 'latency' && host === 'node') return 'latency between nodes'
-  return ['consumer', 'group'].includes(componentOf(scenario.world.workload)) ? consumerKey(id) : id
+  const component = componentOf(scenario.world.workload)
+  const isConsumer = component === 'consumer' || component === 'group'
+  return isConsumer ? consumerKey(id) : id
 }
 
-/** The value of an input as the scenario states it. A setting at its default has none, because that follows the release. */
-function statedValue(scenario: Scenario, id: string, variant: number): Value | undefined {
-  const [own, component] = [scenario.variants[variant], componentOf(scenario.world.workload)]
-  return settingKeys.includes(id)
-    ? own.config[component]?.[settingOf(own, id, component)?.key ?? id]
-    : inputsById(scenario).get(id)?.get(scenario, variant)
+/** Returns the first variant in which the user has changed an input, or undefined if they have not changed it. */
+function findEditedVariant(scenario: Scenario, original: Scenario, id: string): number | undefined {
+  const values = listStatedValues(scenario, id)
+  const originalValues = listStatedValues(original, id)
+  // A variant that was added is only a comparison. So with another number of variants, only the first one counts.
+  if (values.length !== originalValues.length) return originalValues.includes(values[0]) ? undefined : 0
+  const editedVariant = values.findIndex((value, variant) => value !== originalValues[variant])
+  return editedVariant < 0 ? undefined : editedVariant
+}
+
+function listStatedValues(scenario: Scenario, id: string): (Value | undefined)[] {
+  return scenario.variants.map((_, variant) => readStatedValue(scenario, id, variant))
+}
+
+/** Returns an input's value as the scenario states it. A setting at its default has none, because that follows the release. */
+function readStatedValue(scenario: Scenario, id: string, variantIndex: number): Value | undefined {
+  if (!settingKeys.includes(id)) return inputsById(scenario).get(id)?.get(scenario, variantIndex)
+  const variant = scenario.variants[variantIndex]
+  const component = componentOf(scenario.world.workload)
+  const config = variant.config[component]
+  if (!config) return undefined
+  const storedKey = settingOf(variant, id, component)?.key ?? id
+  return config[storedKey]
 }
 
 const inputsById = memoize(
   (scenario: Scenario) => new Map(variableInputsOf(scenario).map((input) => [input.id, input])),
 )
 
-const statedValues = (scenario: Scenario, id: string): (Value | undefined)[] =>
-  scenario.variants.map((_, variant) => statedValue(scenario, id, variant))
-
-/** The first variant in which the user has changed an input, or -1. A variant that was added is only a comparison. */
-function editedVariant(scenario: Scenario, original: Scenario, id: string): number {
-  const [now, before] = [statedValues(scenario, id), statedValues(original, id)]
-  if (now.length !== before.length) return before.includes(now[0]) ? -1 : 0
-  return now.findIndex((value, variant) => value !== before[variant])
+/** Returns whether an input has this value if the scenario leaves it out. */
+function isDefaultValue(input: Input, scenario: Scenario, value: Value): boolean {
+  const withoutValue = input.set(scenario, [0], undefined)
+  return input.get(withoutValue, 0) === value
 }
 
-/** A user who fills in a question and leaves these as they are has a cluster of that size. */
-const SIZES = ['brokers', 'zones']
-
-function ownValuesOf(scenario: Scenario): OwnValue[] {
-  const { blank } = labOf(scenario)
-  const preset = basePresetOf(scenario)
-  const original = preset?.scenario ?? blank
-  const inputs = systemInputsOf(scenario)
-  const edited = inputs.map(({ id }) => editedVariant(scenario, original, id))
-  const isFilledIn = preset?.place !== undefined && edited.some((variant) => variant >= 0)
-  return inputs.flatMap((input, n) => {
-    const name = nameOf(input, scenario)
-    const variant =
-      edited[n] < 0 && isFilledIn && SIZES.includes(name) ? editedVariant(scenario, blank, input.id) : edited[n]
-    const value = variant < 0 ? undefined : input.get(scenario, variant)
-    // An input that appears with an edit, such as the coordinator with the first consumer, was not edited itself.
-    const isNew = !settingKeys.includes(input.id) && !inputsById(original).has(input.id)
-    return value === undefined || (isNew && isUsual(input, scenario, value))
-      ? []
-      : { name, value, text: textOf(input, value, scenario, variant) }
-  })
-}
-
-/** Whether an input has this value if the scenario leaves it out. */
-const isUsual = (input: Input, scenario: Scenario, value: Value): boolean =>
-  input.get(input.set(scenario, [0], undefined), 0) === value
-
-function textOf(input: Input, value: Value, scenario: Scenario, variant: number): string {
+/** Returns a short text for a value, such as `Kafka 3.9`, `linger.ms=20` or `8 consumers`. */
+function describeValue(input: Input, value: Value, scenario: Scenario, variant: number): string {
   if (input.id === 'kafka') return releaseName(String(value))
-  const row = settingOf(scenario.variants[variant], input.id, componentOf(scenario.world.workload))
-  if (row?.client) return `${documentedKeyOf(row.key)}=${input.writtenIn?.(scenario, variant, value) ?? value}`
+
+  // A setting of librdkafka has a key of its own, and can have another unit.
+  const setting = settingOf(scenario.variants[variant], input.id, componentOf(scenario.world.workload))
+  if (setting?.client) {
+    const writtenValue = input.writtenIn?.(scenario, variant, value) ?? value
+    return `${documentedKeyOf(setting.key)}=${writtenValue}`
+  }
   if (input.keyIn) return `${input.id}=${value}`
+
   const label = lowerFirst(input.label)
-  if (input.bounds?.unit === '/s') return `${formatDecimal(Number(value))} ${label}`
-  return input.bounds?.unit === '' && /^\w+s$/.test(label)
-    ? formatCount(Number(value), label.slice(0, -1))
-    : `${label} ${formatInputValue(input, value)}`
+  const unit = input.bounds?.unit
+  if (unit === '/s') return `${formatDecimal(Number(value))} ${label}`
+  const isCount = unit === '' && PLURAL_NOUN.test(label)
+  if (isCount) return formatCount(Number(value), label.slice(0, -1))
+  return `${label} ${formatInputValue(input, value)}`
 }
 
-function withValue(
+/**
+ * Returns the scenario with the value in all variants that have its input. Otherwise it returns the obstacle: the
+ * scenario `lacks` the input, the preset `sets` a value that it needs, or the value `conflicts` with others.
+ */
+function trySetValue(
   scenario: Scenario,
   { name, value }: OwnValue,
   preset: Preset,
   model: LabModel,
 ): Scenario | RunObstacle {
-  const input = systemInputsOf(scenario).find((each) => nameOf(each, scenario) === name)
+  const input = listSystemInputs(scenario).find((candidate) => nameAcrossLabs(candidate, scenario) === name)
   if (!input) return 'lacks'
   const variants = [...scenario.variants.keys()].filter((variant) => input.get(scenario, variant) !== undefined)
-  if (variants.length > 0 && variants.every((variant) => input.get(scenario, variant) === value)) return scenario
-  if (isAbout(preset, input.id)) return 'sets'
-  if (variants.some((variant) => 'problem' in parseInput(input, scenario, variant, String(value), '')))
-    return 'conflicts'
+  const isAlreadySet = variants.length > 0 && variants.every((variant) => input.get(scenario, variant) === value)
+  if (isAlreadySet) return scenario
+  if (needsItsValue(preset, input.id)) return 'sets'
+
+  const isRefused = variants.some((variant) => 'problem' in parseInput(input, scenario, variant, String(value), ''))
+  if (isRefused) return 'conflicts'
   const changed = setInput(scenario, input, variants, value)
-  const isValid = 'scenario' in parse(changed) && configRejectionsOf(changed).length === 0
-  return isValid && idleFaultCount(model, changed) <= idleFaultCount(model, scenario) ? changed : 'conflicts'
+  const canRun = 'scenario' in parse(changed) && configRejectionsOf(changed).length === 0
+  if (!canRun) return 'conflicts'
+  const disablesFault = countIdleFaults(model, changed) > countIdleFaults(model, scenario)
+  return disablesFault ? 'conflicts' : changed
 }
 
-/** Whether a preset compares values of an input, or is a case that needs its release or setting. A question needs none. */
-function isAbout({ scenario, place }: Preset, id: string): boolean {
-  const values = new Set(statedValues(scenario, id))
+/** Returns whether a preset compares values of an input, or is a case that depends on its release or setting. */
+function needsItsValue(preset: Preset, id: string): boolean {
+  const values = new Set(listStatedValues(preset.scenario, id))
   if (values.size > 1) return true
-  if (id === 'kafka' && values.has(DEFAULT_FILE_RELEASE)) return false
-  return (
-    !place && (id === 'kafka' || settingKeys.includes(id)) && !values.has(statedValue(labOf(scenario).blank, id, 0))
-  )
+  if (isQuestion(preset)) return false
+  const isRelease = id === 'kafka'
+  if (!isRelease && !settingKeys.includes(id)) return false
+  if (isRelease && values.has(DEFAULT_FILE_RELEASE)) return false
+  const blankValue = readStatedValue(labOf(preset.scenario).blank, id, 0)
+  return !values.has(blankValue)
 }
 
-/** The faults that cannot happen, such as the loss of a zone that does not exist. */
-const idleFaultCount = (model: LabModel, scenario: Scenario): number =>
-  scenario.variants.flatMap((_, variant) => idleFaultsOf(model, withOnlyVariant(scenario, variant))).length
+/** Only a question has a place in the list of questions. */
+const isQuestion = (preset: Preset): boolean => preset.place !== undefined
+
+/** Counts the faults that cannot happen, such as the loss of a zone that does not exist. */
+function countIdleFaults(model: LabModel, scenario: Scenario): number {
+  const idleFaults = scenario.variants.flatMap((_, variant) => idleFaultsOf(model, withOnlyVariant(scenario, variant)))
+  return idleFaults.length
+}

@@ -1,5 +1,12 @@
-// Runs the sweep of the scenario in the pool, while its tab is open: a curve, or with a requirement or 2 sides the search for safe
-// ranges. The last result is kept, so that Back shows it at once.
+// Keeps the result of the Sweep tab up to date while that tab is open. The tab runs the scenario with many values of one
+// input, in a pool of workers. The input and its range are called the axis: `request.timeout.ms=1000..60000`.
+//
+// There are two kinds of result:
+// - A `curve` plots a measure, such as the outage, over the axis.
+// - A `sweep` searches for the safe ranges. Those are the values that meet the user's requirements, or that suit both
+//   sides of a timeout: it is long enough for a passing delay, and short enough for a real failure.
+//
+// The last result is kept, so that Back shows it at once.
 
 import { create } from 'zustand'
 import { splitAxis } from '../../analysis/sweep/axis.ts'
@@ -18,6 +25,7 @@ import type { Problem } from '../../base/core/problem.ts'
 import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { isLoaded, loadPart } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { openingAxisOf, parseCurveAxis, withRange } from '../sweep/curveAxis.ts'
 import { startingKeyOf, withShownVariant } from '../sweep/sides/shownKey.ts'
 import { performInPool } from './analysis.ts'
@@ -31,9 +39,12 @@ type SweepState = {
   readonly sweep: Sweep | undefined
   readonly curve: Curve | undefined
   readonly isOutdated: boolean
-  /** Only the user's own value has changed since `sweep`. Its chart and its ranges stay until the next one is complete. */
+  /**
+   * Since `sweep`, the user has changed only their own value of the swept input. The chart and its ranges stay until the
+   * next sweep is complete.
+   */
   readonly awaitsOwnValue: boolean
-  /** What keeps the question from being run. */
+  /** What keeps the runs from starting. */
   readonly problems: readonly Problem[]
 }
 
@@ -45,147 +56,189 @@ export const useSweep = create<SweepState>()(() => ({
   problems: [],
 }))
 
-/** The sweep or the curve of the scenario as it is now, once all its runs are done. */
+/** This many points show the shape of a curve. */
+const POINTS_FOR_SHAPE = 8
+
+/** Returns the sweep or the curve of the scenario as it is now, once all its runs are done. */
 export function finishedSweep({ sweep, curve, isOutdated, awaitsOwnValue }: SweepState): Sweep | Curve | undefined {
+  if (isOutdated || (sweep && awaitsOwnValue)) return undefined
   const result = sweep ?? curve
-  return result?.isComplete && !isOutdated && !(sweep && awaitsOwnValue) ? result : undefined
+  return result?.isComplete ? result : undefined
 }
 
-/** Sweeps the scenario, and again after each edit. Returns a function that ends this. */
+/** Computes the tab's result, and again after each edit. Returns a function that stops this. */
 export function followScenario(): () => void {
-  let current = new AbortController()
+  let controller = new AbortController()
   const restart = (): void => {
-    current.abort()
-    current = new AbortController()
-    const { signal } = current
-    const state = appState()
-    const [problem] = draftProblemsOf(state.draft.scenario)
-    if (problem) return refuse(problem)
-    answer(signal).catch((error: unknown) => {
-      if (!signal.aborted) refuse({ path: '', what: `The sweep failed: ${errorMessage(error)}`, hint: '' })
-    })
+    controller.abort()
+    controller = new AbortController()
+    startComputing(controller.signal)
   }
-  const unsubscribe = useAppState.subscribe((state, before) => {
-    const { draft, view, run, openings, gesture, edits } = state
-    if (view.chosen.tab !== 'sweep') return
-    const isEdited = draft.scenario !== before.draft.scenario
-    if (isEdited && (openings !== before.openings || !isEqual(draft.scenario.vary, before.draft.scenario.vary)))
-      setAppState({ curveAxis: draft.scenario.vary?.[0] })
-    const hasMoved = showsSafeRange(state)
-      ? (run !== before.run && isIncomplete(withShownCurve(state))) || isDrag(gesture) !== isDrag(before.gesture)
-      : run !== before.run ||
-        edits !== before.edits ||
-        isDrag(gesture) !== isDrag(before.gesture) ||
-        view.chosen.compared !== before.view.chosen.compared
-    if (isEdited || hasMoved) restart()
+
+  const unsubscribe = useAppState.subscribe((state, previous) => {
+    if (state.view.chosen.tab !== 'sweep') return
+    const isEdited = state.draft.scenario !== previous.draft.scenario
+    if (isEdited && bringsOwnAxis(state, previous)) setAppState({ curveAxis: state.draft.scenario.vary?.[0] })
+    if (isEdited || needsRestart(state, previous)) restart()
   })
   restart()
+
   return () => {
     unsubscribe()
-    current.abort()
+    controller.abort()
     setAppState({ curveAxis: undefined, hasFirstCurve: false, shownSides: undefined })
   }
 }
 
-async function answer(signal: AbortSignal): Promise<void> {
+/** Returns whether another scenario was opened, or an edit has changed the axes that the scenario stores in `vary`. */
+function bringsOwnAxis(state: AppState, previous: AppState): boolean {
+  return state.openings !== previous.openings || !isEqual(state.draft.scenario.vary, previous.draft.scenario.vary)
+}
+
+/** Returns whether something other than the scenario has changed that the result depends on. */
+function needsRestart(state: AppState, previous: AppState): boolean {
+  if (isDrag(state.gesture) !== isDrag(previous.gesture)) return true
+  const hasNewRun = state.run !== previous.run
+  // A sweep needs the page's own run only to suggest a missing input, range or requirement.
+  if (showsSafeRange(state)) return hasNewRun && isIncomplete(withShownCurve(state))
+  return hasNewRun || state.edits !== previous.edits || state.view.chosen.compared !== previous.view.chosen.compared
+}
+
+function startComputing(signal: AbortSignal): void {
+  const [problem] = draftProblemsOf(appState().draft.scenario)
+  if (problem) return showProblem(problem)
+  computeResult(signal).catch((error: unknown) => {
+    if (!signal.aborted) showProblem({ path: '', what: `The sweep failed: ${errorMessage(error)}`, hint: '' })
+  })
+}
+
+async function computeResult(signal: AbortSignal): Promise<void> {
   const { lab } = appState().draft.scenario
   if (!isLoaded(lab, 'tradeOffs')) await loadPart(lab, 'tradeOffs')
   signal.throwIfAborted()
-  const shownSides = sidesToShow(appState())
+
+  const shownSides = chooseSidesToShow(appState())
   if (!isEqual(shownSides, appState().shownSides)) setAppState({ shownSides })
-  return (showsSafeRange(appState()) ? sweepDraft : drawCurve)(appState(), signal)
+  const state = appState()
+  return showsSafeRange(state) ? computeSweep(state, signal) : computeCurve(state, signal)
 }
 
-/** A timeout shows both sides by itself, unless the user has chosen a measure or a requirement for it. */
-function sidesToShow(state: AppState): AppState['shownSides'] {
+/**
+ * Returns the settings of a sweep over both sides of a timeout, or undefined if the tab shows something else. A timeout
+ * shows both sides by itself, unless the user has chosen a measure or a requirement for it.
+ */
+function chooseSidesToShow(state: AppState): AppState['shownSides'] {
   const { scenario } = state.draft
-  const { vary = [], requirements, measure, bothSides: stored } = scenario
-  if (vary.length > 1 || (requirements && !asksBothSides(scenario))) return undefined
-  const timeout = settingIdOf(requirements && stored ? stored.timeout : splitAxis(settleAxis(state)).id)
-  const isIt = (text: string): boolean => settingIdOf(splitAxis(text).id) === timeout
-  const hasStoredKey = stored !== undefined && isIt(stored.timeout)
-  const prefersCurve = measure !== undefined || showsHarmWithoutFault(scenario, timeout)
-  if (!hasStoredKey && prefersCurve) return undefined
-  const bothSides = withShownVariant(scenario, hasStoredKey ? stored : startingKeyOf(scenario, timeout))
-  return bothSides && { bothSides, vary: [vary.find(isIt) ?? timeout] }
+  const { vary: axes = [], requirements, measure, bothSides: storedSides } = scenario
+  if (axes.length > 1) return undefined
+  if (requirements && !asksBothSides(scenario)) return undefined
+
+  const sweptKey = requirements && storedSides ? storedSides.timeout : splitAxis(updateAxis(state)).id
+  const timeoutId = settingIdOf(sweptKey)
+  const namesTimeout = (axis: string): boolean => settingIdOf(splitAxis(axis).id) === timeoutId
+  const hasStoredSides = storedSides !== undefined && namesTimeout(storedSides.timeout)
+  const prefersCurve = measure !== undefined || showsHarmWithoutFault(scenario, timeoutId)
+  if (!hasStoredSides && prefersCurve) return undefined
+
+  const bothSides = withShownVariant(scenario, hasStoredSides ? storedSides : startingKeyOf(scenario, timeoutId))
+  if (!bothSides) return undefined
+  return { bothSides, vary: [axes.find(namesTimeout) ?? timeoutId] }
 }
 
-function refuse(problem: Problem): void {
-  useSweep.setState({ isOutdated: true, problems: [problem] })
-  setAppState({ hasFirstCurve: true })
-}
-
-/** This many points show the shape of a curve. */
-const FIRST_POINTS = 8
-
-function showCurve(curve: Curve): void {
-  useSweep.setState({ sweep: undefined, curve, isOutdated: false, problems: [] })
-  if (!appState().hasFirstCurve && (curve.isComplete || curve.points.length >= FIRST_POINTS))
-    setAppState({ hasFirstCurve: true })
-}
-
-/** The axis of the curve. The range stays during a drag, and an input that the page has chosen goes with its fault or release. */
-function settleAxis(state: AppState): string {
+/** Chooses the axis of the curve, stores it and returns it. It does not change during a drag. */
+function updateAxis(state: AppState): string {
   const { curveAxis, draft, gesture } = state
   const { scenario } = draft
   if (curveAxis !== undefined && isDrag(gesture)) return curveAxis
-  const isKept =
-    curveAxis !== undefined && (curveAxis === scenario.vary?.[0] || 'value' in parseCurveAxis(curveAxis, scenario))
-  const text = withRange(isKept ? curveAxis : openingAxisOf(state), scenario)
-  if (text !== curveAxis) setAppState({ curveAxis: text })
-  return text
+  const keepsInput = curveAxis !== undefined && canKeepAxis(curveAxis, scenario)
+  const axis = withRange(keepsInput ? curveAxis : openingAxisOf(state), scenario)
+  if (axis !== curveAxis) setAppState({ curveAxis: axis })
+  return axis
 }
 
-async function drawCurve(state: AppState, signal: AbortSignal): Promise<void> {
+/** The scenario's own axis always stays. One that the page has chosen goes when its fault or its release is removed. */
+function canKeepAxis(axis: string, scenario: Scenario): boolean {
+  return axis === scenario.vary?.[0] || 'value' in parseCurveAxis(axis, scenario)
+}
+
+async function computeCurve(state: AppState, signal: AbortSignal): Promise<void> {
   const { run, draft, view, openings, edits, gesture } = state
-  const { curve: last } = useSweep.getState()
-  const axis = settleAxis(state)
-  if (run?.openings !== openings || run.scenario.lab !== draft.scenario.lab)
-    return useSweep.setState({ sweep: undefined, isOutdated: true, problems: [] })
-  const isCurrent = run.scenario === draft.scenario && run.edits === edits && !isDrag(gesture)
+  const { curve: lastCurve } = useSweep.getState()
+  const axis = updateAxis(state)
+  const isRunOfThisExample = run?.openings === openings && run.scenario.lab === draft.scenario.lab
+  if (!isRunOfThisExample) return markCurveOutdated()
+
   const question = readCurveQuestion(state, run, axis)
-  if ('problem' in question) return refuse(question.problem)
-  const kept = resumed(last, question, state)
-  if (kept) showCurve(kept)
-  else useSweep.setState({ sweep: undefined, isOutdated: true, problems: [] })
+  if ('problem' in question) return showProblem(question.problem)
+  const reusedCurve = resumed(lastCurve, question, state)
+  if (reusedCurve) showCurve(reusedCurve)
+  else markCurveOutdated()
+
   // The page's own run comes first. It can also change the measure.
-  if (!isCurrent) return
-  const start = kept ?? { question, points: [], isComplete: false }
-  await completeCurve(start, run, { hasOwnLength: view.fitted.hasOwnLength, signal }, showCurve)
+  const isRunCurrent = run.scenario === draft.scenario && run.edits === edits && !isDrag(gesture)
+  if (!isRunCurrent) return
+  const curveSoFar = reusedCurve ?? { question, points: [], isComplete: false }
+  await completeCurve(curveSoFar, run, { hasOwnLength: view.fitted.hasOwnLength, signal }, showCurve)
 }
 
-async function sweepDraft(state: AppState, signal: AbortSignal): Promise<void> {
+async function computeSweep(state: AppState, signal: AbortSignal): Promise<void> {
   const scenario = withShownCurve(state)
-  const { sweep: last } = useSweep.getState()
-  const before = last?.question.scenario
-  if (last?.isComplete && isEqual(before, state.shownSides ? withChosenVariant(scenario) : scenario))
-    return useSweep.setState({ isOutdated: false, awaitsOwnValue: false, problems: [] })
+  const { sweep: lastSweep } = useSweep.getState()
+  const lastScenario = lastSweep?.question.scenario
+  const isUpToDate =
+    lastSweep?.isComplete && isEqual(lastScenario, state.shownSides ? withChosenVariant(scenario) : scenario)
+  if (isUpToDate) return useSweep.setState({ isOutdated: false, awaitsOwnValue: false, problems: [] })
+
   const question = readSweepQuestion(state.draft.page.model, scenario)
-  const show = (sweep: Sweep): void => {
-    useSweep.setState({ sweep, isOutdated: false, awaitsOwnValue: false })
-    if (!appState().hasFirstCurve) setAppState({ hasFirstCurve: true })
-  }
-  if (last && !('problems' in question) && differsOnlyInOwnValue(last.question, question)) {
+  const hasProblems = 'problems' in question
+  if (lastSweep && !hasProblems && differsOnlyInOwnValue(lastSweep.question, question)) {
     useSweep.setState({ isOutdated: false, awaitsOwnValue: true, problems: [] })
-    if (!isDrag(state.gesture)) show(await performInPool(sweepOf(question, last.isComplete ? undefined : show), signal))
-    return
+    if (isDrag(state.gesture)) return
+    // A complete chart is not replaced by a partial one.
+    const onProgress = lastSweep.isComplete ? undefined : showSweep
+    return showSweep(await performInPool(sweepOf(question, onProgress), signal))
   }
-  const problems = 'problems' in question ? question.problems : []
+
   useSweep.setState({
+    sweep: lastScenario?.lab === scenario.lab ? lastSweep : undefined,
     curve: undefined,
     isOutdated: true,
-    problems,
-    ...(before?.lab !== scenario.lab && { sweep: undefined }),
+    problems: hasProblems ? question.problems : [],
   })
-  if (isIncomplete(scenario)) {
-    const { run } = appState()
-    // The sweep starts again when the run of this scenario is there.
-    const complete = run?.scenario === scenario ? withSuggestions(run) : scenario
-    if (isEqual(complete, scenario)) return
-    // A suggestion is no edit of the user's, so it is not an undo step.
-    setAppState(({ draft }) => ({ draft: { ...draft, scenario: complete } }))
-    return runCurrentScenario()
-  }
-  if ('problems' in question) return
-  show(await performInPool(sweepOf(question, show), signal))
+  if (isIncomplete(scenario)) return addSuggestions(scenario)
+  if (hasProblems) return
+  showSweep(await performInPool(sweepOf(question, showSweep), signal))
+}
+
+/** Gives the scenario the input, the range or the requirement that it lacks. They are chosen from its run. */
+function addSuggestions(scenario: Scenario): void {
+  const { run } = appState()
+  // The sweep starts again when the run of this scenario is there.
+  if (run?.scenario !== scenario) return
+  const completeScenario = withSuggestions(run)
+  if (isEqual(completeScenario, scenario)) return
+  // A suggestion is no edit of the user's, so it is not a step of Undo.
+  setAppState(({ draft }) => ({ draft: { ...draft, scenario: completeScenario } }))
+  runCurrentScenario()
+}
+
+function showSweep(sweep: Sweep): void {
+  useSweep.setState({ sweep, isOutdated: false, awaitsOwnValue: false })
+  if (!appState().hasFirstCurve) setAppState({ hasFirstCurve: true })
+}
+
+function showCurve(curve: Curve): void {
+  useSweep.setState({ sweep: undefined, curve, isOutdated: false, problems: [] })
+  const hasShape = curve.isComplete || curve.points.length >= POINTS_FOR_SHAPE
+  if (hasShape && !appState().hasFirstCurve) setAppState({ hasFirstCurve: true })
+}
+
+function markCurveOutdated(): void {
+  useSweep.setState({ sweep: undefined, isOutdated: true, problems: [] })
+}
+
+function showProblem(problem: Problem): void {
+  useSweep.setState({ isOutdated: true, problems: [problem] })
+  // Other work waits for the first curve, which will not come.
+  setAppState({ hasFirstCurve: true })
 }

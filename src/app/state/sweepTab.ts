@@ -1,46 +1,61 @@
-// What the Sweep tab shows, as derived from the store.
+// Tells the rest of the page what the Sweep tab shows. That tab runs the scenario with many values of one input.
+//
+// It shows one of three things:
+// - A curve of a measure over the input.
+// - The safe ranges, if the scenario has a requirement such as `outage <= 10 s`.
+// - The safe range between both sides of a timeout, which can be too short or too long. This has a screen of its own.
 
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type AppState, useAppState } from './state.ts'
 
-export const useIsSweep = (): boolean => useAppState((state) => state.view.chosen.tab === 'sweep')
+const isSweepTab = ({ view }: Pick<AppState, 'view'>): boolean => view.chosen.tab === 'sweep'
 
-/**
- * Whether safe ranges take the place of the run's answer. A sweep with neither a requirement nor 2 sides is only a curve. While the page
- * starts, the view of a link is there before its draft.
- */
-export const showsSafeRange = ({ view, draft, shownSides }: Pick<AppState, 'view'> & Partial<AppState>): boolean =>
-  view.chosen.tab === 'sweep' && (shownSides ?? draft?.scenario.requirements) !== undefined
+export const useIsSweep = (): boolean => useAppState(isSweepTab)
+
+/** Returns whether safe ranges, of either kind, take the place of the run's answer. */
+export function showsSafeRange(state: Pick<AppState, 'view'> & Partial<AppState>): boolean {
+  if (!isSweepTab(state)) return false
+  // While the page starts, the view of a link is there before its draft.
+  return state.shownSides !== undefined || state.draft?.scenario.requirements !== undefined
+}
 
 export const useShowsSafeRange = (): boolean => useAppState(showsSafeRange)
 
-/** Whether the screen is that for choosing a timeout. A stored key counts until the sweep has started, so that no other screen flashes up. */
-function showsSides({ view, draft, shownSides, hasFirstCurve, curveAxis }: AppState): boolean {
-  if (view.chosen.tab !== 'sweep') return false
-  const hasStarted = hasFirstCurve || curveAxis !== undefined
-  return shownSides !== undefined || (!hasStarted && draft.scenario.bothSides !== undefined)
+/** Returns whether the page shows the screen for both sides of a timeout. */
+function showsSides(state: AppState): boolean {
+  if (!isSweepTab(state)) return false
+  if (state.shownSides !== undefined) return true
+  // Until the sweep has started, it counts that the scenario asks for both sides, so that no other screen flashes up.
+  const hasStarted = state.hasFirstCurve || state.curveAxis !== undefined
+  return !hasStarted && state.draft.scenario.bothSides !== undefined
 }
 
 export const useShowsSides = (): boolean => useAppState(showsSides)
 
-/** Whether that screen has no tabs, because its scenario is only a healthy system, with nothing to see on its timeline. */
-export const useShowsOnlySides = (): boolean =>
-  useAppState((state) => {
-    const { scenario } = state.draft
-    const isOnlySystem = scenario.world.faults.length === 0 && scenario.bothSides !== undefined
-    const isExample = sourcePresetOf(scenario)?.scenario.title === scenario.title
-    return showsSides(state) && isOnlySystem && !isExample
-  })
+/** Returns whether that screen has no tabs, because the scenario is only a healthy system, with nothing on its timeline. */
+function showsOnlySides(state: AppState): boolean {
+  const { scenario } = state.draft
+  const isOnlySystem = scenario.world.faults.length === 0 && scenario.bothSides !== undefined
+  const isExample = sourcePresetOf(scenario)?.scenario.title === scenario.title
+  return showsSides(state) && isOnlySystem && !isExample
+}
 
-/** Whether other work with many runs should wait, because the Sweep tab is still empty. */
-export const awaitsCurve = ({ view, hasFirstCurve }: AppState): boolean => view.chosen.tab === 'sweep' && !hasFirstCurve
+export const useShowsOnlySides = (): boolean => useAppState(showsOnlySides)
 
-/** The draft's scenario, with the input of the curve that is shown. */
+/** Returns whether other work with many runs should wait, because the Sweep tab is still empty. */
+export const awaitsCurve = (state: AppState): boolean => isSweepTab(state) && !state.hasFirstCurve
+
+/**
+ * Returns the draft's scenario with what the tab has chosen by itself, such as the axis `linger.ms=0..100`. That choice is
+ * no edit, so the draft does not have it.
+ */
 export function withShownCurve(state: AppState): Scenario {
-  const { curveAxis, draft, view } = state
-  const { scenario } = draft
-  if (view.chosen.tab === 'sweep' && state.shownSides) return { ...scenario, ...state.shownSides }
-  if (view.chosen.tab !== 'sweep' || showsSafeRange(state) || curveAxis === undefined) return scenario
-  return { ...scenario, vary: [curveAxis, ...(scenario.vary ?? []).slice(1)] }
+  const { curveAxis, shownSides } = state
+  const { scenario } = state.draft
+  if (!isSweepTab(state)) return scenario
+  if (shownSides) return { ...scenario, ...shownSides }
+  if (showsSafeRange(state) || curveAxis === undefined) return scenario
+  const furtherAxes = scenario.vary?.slice(1) ?? []
+  return { ...scenario, vary: [curveAxis, ...furtherAxes] }
 }

@@ -1,47 +1,51 @@
-// The baseline is the scenario before the user's edits. Sliders, figures and the dashed outline all compare with it. A link
-// stores it under the key `was`.
+// The baseline is the scenario before the user's edits. Sliders, figures and the dashed outline all compare with it. For
+// example, the user opens a preset with a timeout of 30 s, and changes that to 20 s and then to 10 s. The slider still
+// compares with 30 s. A link stores the baseline under the key `was`.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { differsInValues, isComparable } from '../../../base/scenario/link/was.ts'
 import { parse } from '../../../base/scenario/parse/parse.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import type { AppState } from '../state.ts'
 import { changedView, type ViewState } from './viewState.ts'
 
-/** The scenario before the edits. Undefined if the draft has the same values. */
+/** Returns the scenario before the edits. Undefined if the draft has the same values, or cannot be compared with it. */
 export function baselineScenarioIn({ view, draft }: Pick<AppState, 'view' | 'draft'>): Scenario | undefined {
   const { baselineScenario } = view.chosen
-  return baselineScenario &&
-    isComparable(baselineScenario, draft.scenario) &&
-    differsInValues(baselineScenario, draft.scenario)
-    ? baselineScenario
-    : undefined
+  if (!baselineScenario || !isComparable(baselineScenario, draft.scenario)) return undefined
+  return differsInValues(baselineScenario, draft.scenario) ? baselineScenario : undefined
 }
 
 /**
- * Returns the baseline once an edit has turned `before` into `after`. It gains and loses variants with the scenario. Another lab or
- * kind of workload has nothing to compare with.
+ * Returns the baseline once an edit has turned `before` into `after`. The two are compared variant by variant, so the
+ * baseline gains, loses and reorders variants with the scenario. Another lab or kind of workload has no baseline.
  */
 export function baselineAfterEdit(baselineScenario: Scenario, before: Scenario, after: Scenario): Scenario | undefined {
-  const hasMoved = after.variants.some(
-    (variant, n) => variant !== before.variants[n] && before.variants.includes(variant),
+  const hasMovedVariant = after.variants.some(
+    (variant, index) => variant !== before.variants[index] && before.variants.includes(variant),
   )
-  if (isComparable(baselineScenario, after) && !hasMoved) return baselineScenario
-  const variants = after.variants.map((variant) => {
-    const same = before.variants.indexOf(variant)
-    const index =
-      same >= 0 ? same : before.variants.findIndex((each) => isEqual({ ...each, name: variant.name }, variant))
-    return baselineScenario.variants[index] ?? variant
-  })
-  const aligned = { ...baselineScenario, variants }
+  if (isComparable(baselineScenario, after) && !hasMovedVariant) return baselineScenario
+
+  // A variant that is new is its own baseline.
+  const variants = after.variants.map((variant) => baselineScenario.variants[findVariant(before, variant)] ?? variant)
+  const alignedBaseline = { ...baselineScenario, variants }
+  if (!isComparable(alignedBaseline, after)) return undefined
   // A new variant can refer to a fault that the earlier world lacks.
-  return isComparable(aligned, after) && 'scenario' in parse(aligned) ? aligned : undefined
+  const isValid = 'scenario' in parse(alignedBaseline)
+  return isValid ? alignedBaseline : undefined
 }
 
-/** The view without what edits have left in it. The next run chooses the question and the range. */
-export const withoutEdits = (view: ViewState): ViewState =>
-  changedView(view, {
+/** Returns the index of a variant in a scenario, even if it has another name there, or -1. */
+function findVariant({ variants }: Scenario, variant: Variant): number {
+  const index = variants.indexOf(variant)
+  if (index >= 0) return index
+  return variants.findIndex((candidate) => isEqual({ ...candidate, name: variant.name }, variant))
+}
+
+/** Returns the view without what edits have left in it. The next run chooses the measure, the timers and the range anew. */
+export function withoutEdits(view: ViewState): ViewState {
+  return changedView(view, {
     baselineScenario: undefined,
     question: undefined,
     kept: undefined,
@@ -52,12 +56,18 @@ export const withoutEdits = (view: ViewState): ViewState =>
     picksRange: true,
     selected: undefined,
   })
+}
 
-/** What Reset returns to: the scenario before the edits or, once they have become a further variant, the example itself. */
+/** Returns the scenario that Reset goes back to, or undefined if there is nothing to reset. */
 export function originalIn(state: Pick<AppState, 'view' | 'draft' | 'past'>): Scenario | undefined {
+  const baselineScenario = baselineScenarioIn(state)
+  if (baselineScenario) return baselineScenario
+
+  // Once the edits have become a further variant, no value differs from the baseline. Reset then goes to the preset.
+  const canUndo = state.past.length > 0
+  if (!canUndo) return undefined
   const { scenario } = state.draft
-  const example = state.past.length > 0 ? sourcePresetOf(scenario)?.scenario : undefined
-  return (
-    baselineScenarioIn(state) ?? (example && example.variants.length < scenario.variants.length ? example : undefined)
-  )
+  const presetScenario = sourcePresetOf(scenario)?.scenario
+  const hasAddedVariant = presetScenario && presetScenario.variants.length < scenario.variants.length
+  return hasAddedVariant ? presetScenario : undefined
 }

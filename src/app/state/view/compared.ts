@@ -1,3 +1,9 @@
+// A scenario has up to four variants, and the headline and the picture compare two of them. This changes which two.
+//
+// The variant that the user has chosen last stays in the pair, so two clicks reach any pair. For example, A and B are
+// compared. A click on C gives C and one of those two, and a click on D then gives C and D.
+
+import type { Compared } from '../../../analysis/results/result.ts'
 import { initialRange } from '../../../analysis/results/view.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, appState } from '../state.ts'
@@ -5,55 +11,65 @@ import { changeView, type ViewAction } from './changeView.ts'
 import { extraTimersIn } from './question.ts'
 import { activeOverlay, selectedEvent } from './view.ts'
 
-/** The view that compares two variants at their default selection. A range that the user chose is kept. */
-function comparing(state: AppState, kept: number, added: number): ViewAction {
-  const { run } = state
-  const { overlay, range } = state.view.chosen
-  const { opens } = state.view.fitted
-  const compared = [Math.min(kept, added), Math.max(kept, added)] as const
-  const initial = run && initialRange(run, compared)
-  return {
+export function includeInCompared(variant: number): void {
+  changeView((state) => withVariantCompared(state, variant))
+}
+
+/** Returns the change of the view that makes a variant one of the compared two. It also resets the selection and pauses. */
+export function withVariantCompared(state: AppState, addedVariant: number): ViewAction {
+  const { run, view } = state
+  if (!run) return {}
+  const oldPair = comparedIn(run, view.chosen.compared)
+  if (oldPair.includes(addedVariant)) return {}
+
+  const keptVariant = chooseVariantToKeep(state, oldPair)
+  const compared = [Math.min(keptVariant, addedVariant), Math.max(keptVariant, addedVariant)] as const
+  const change: ViewAction = {
     compared,
-    chosenLast: added,
+    chosenLast: addedVariant,
     extraTimers: extraTimersIn(run, compared),
-    overlay: overlay && compared,
+    overlay: view.chosen.overlay ? compared : undefined,
     revealed: [],
     selected: undefined,
     playhead: undefined,
     playing: false,
     palesFuture: false,
-    ...(range === opens && { range: initial, opens: initial }),
   }
+
+  // `opens` is the time range that the page has chosen. It follows the new pair, but a range that the user chose is kept.
+  const isRangeAutomatic = view.chosen.range === view.fitted.opens
+  if (!isRangeAutomatic) return change
+  const range = initialRange(run, compared)
+  return { ...change, range, opens: range }
 }
 
-/**
- * The variant that stays in the picture when another one is compared. It is the one that was chosen last, so that 2
- * clicks reach any pair. At first, it is the variant of the selected event.
- */
+/** Returns the variant that stays in the picture when another one is compared. Undefined if there is no run. */
 export function keptVariantIn(state: AppState): number | undefined {
-  const pair = state.run && comparedIn(state.run, state.view.chosen.compared)
-  if (!pair) return undefined
-  const preferred = state.view.chosen.compared ? state.view.fitted.chosenLast : undefined
-  return [preferred, selectedEvent(state)?.variant].find((each) => each !== undefined && pair.includes(each)) ?? pair[0]
+  if (!state.run) return undefined
+  return chooseVariantToKeep(state, comparedIn(state.run, state.view.chosen.compared))
 }
 
-/** The view in which a variant is one of the compared two. */
-export function withVariantCompared(state: AppState, variant: number): ViewAction {
-  const pair = state.run && comparedIn(state.run, state.view.chosen.compared)
-  if (!pair || pair.includes(variant)) return {}
-  return comparing(state, keptVariantIn(state) ?? pair[0], variant)
+/** Returns the variant of the pair that was chosen last. Until the user chooses one, it is that of the selected event. */
+function chooseVariantToKeep(state: AppState, pair: Compared): number {
+  const { chosen, fitted } = state.view
+  const lastChosenVariant = chosen.compared ? fitted.chosenLast : undefined
+  if (lastChosenVariant !== undefined && pair.includes(lastChosenVariant)) return lastChosenVariant
+  const selectedVariant = selectedEvent(state)?.variant
+  if (selectedVariant !== undefined && pair.includes(selectedVariant)) return selectedVariant
+  return pair[0]
 }
 
 /** Makes a drawn variant the one that stays when the next edit adds a variant. */
-export const keepInPicture = (variant: number): void =>
+export function keepInPicture(variant: number): void {
   changeView(({ run, view }) => {
-    const [first, second] = run ? comparedIn(run, view.chosen.compared) : []
-    return first === undefined || second === undefined ? {} : { compared: [first, second], chosenLast: variant }
+    if (!run) return {}
+    const [first, second] = comparedIn(run, view.chosen.compared)
+    if (second === undefined) return {}
+    return { compared: [first, second], chosenLast: variant }
   })
+}
 
-export const includeInCompared = (variant: number): void => changeView((state) => withVariantCompared(state, variant))
-
-/** Draws the compared variants in one lane group, or separates them again. */
+/** Draws the compared variants in the same lanes, or separates them again. */
 export function toggleOverlay(): void {
   const state = appState()
   if (!state.run || activeOverlay(state)) return changeView({ overlay: undefined })

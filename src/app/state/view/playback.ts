@@ -1,4 +1,8 @@
-// Playback moves the cursor at the selected pace to the end of the run, or loops within the marked range.
+// Plays a run: in each animation frame, the cursor moves on, until the end of the run. In a marked range, it loops.
+//
+// The user chooses a pace in real ms per simulated second, and the code works with the speed in simulated ms per real ms.
+// For example, a pace of 100 is a speed of 10, so a frame of 16 ms moves the cursor by 160 ms. Without a chosen pace,
+// the speed varies along the run (automaticPace.ts). A live run is a healthy system for the user to break while it plays.
 
 import { lastEvent } from '../../../analysis/results/story/notableEvents.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -14,86 +18,151 @@ import { changeView, type ViewAction } from './changeView.ts'
 import { hidesFuture, isLiveRun } from './hiddenFuture.ts'
 import { cursorTime, markedRange, seek, withoutSweep, withPlayheadAt } from './view.ts'
 
-/** The selectable paces, in real milliseconds per simulated second. */
+/** The selectable paces, in real ms per simulated second. */
 export const paces: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000]
+
+/** The pace at which a simulated second takes a real one. */
+export const REAL_TIME = 1000
+
+/** Each start of playback gets the next id. Only the latest one may draw frames. */
+let latestPlaybackId = 0
+
+/** Undefined until automaticPace.ts is loaded. */
+let advanceAutomatically: Advance | undefined
 
 export const setPace = (pace: number | undefined): void => setAppState({ pace })
 
-export const REAL_TIME = 1000
-
-/** Simulated ms per real ms. Undefined if the speed is automatic. A system to break runs in real time instead. */
-export const fixedSpeedOf = ({ pace, run }: AppState): number | undefined =>
-  pace === undefined ? (run && isLiveRun(run) ? 1 : undefined) : REAL_TIME / pace
-
-/** Simulated ms per real ms at the playhead. An automatic speed is known only during playback. */
-export function currentSpeedOf(state: AppState): number | undefined {
-  const { run, playing, playedTo } = state
-  const fixed = fixedSpeedOf(state)
-  if (fixed || !run || !playing || !advanceAutomatically) return fixed
-  return advanceAutomatically(state, rangeToPlay(state, run), playedTo, 1) - playedTo
-}
-
-/** Until the user has moved the cursor, it is at the result. */
-export const isCursorUnmoved = ({ view: { chosen } }: AppState): boolean =>
-  chosen.playhead === undefined && chosen.selected === undefined
-
-/** Starts or pauses playback. Rewinds first if the user has not placed the cursor, or if it is at the end of the range to play, or outside it. */
+/** Starts or pauses playback. It rewinds first, unless the user has placed the cursor within the range to play. */
 export function playOrPause(): void {
-  const { playing, run } = appState()
-  if (run === undefined) return
-  if (playing) return setAppState({ playing: false })
-  const { from, to } = rangeToPlay(appState(), run)
-  const cursor = cursorTime(appState())
-  if (isCursorUnmoved(appState()) || cursor < from || cursor >= to) seek(from)
+  const state = appState()
+  if (state.run === undefined) return
+  if (state.playing) return setAppState({ playing: false })
+  const { from, to } = rangeToPlay(state, state.run)
+  const cursorAt = cursorTime(state)
+  const isOutsideRange = cursorAt < from || cursorAt >= to
+  if (isCursorUnmoved(state) || isOutsideRange) seek(from)
   playFrom(cursorTime(appState()))
 }
 
-/** Plays from `at` ms, with a further change of the view. */
+/** Plays from `at` ms, with a further change of the view. What the cursor has not reached yet is drawn pale. */
 export function playFrom(at: number, change?: ViewAction): void {
-  const playing = { playing: true, playedTo: at, playhead: at, palesFuture: true, isSelectionAutomatic: true }
-  changeView((state) => ({ ...change, ...playing, ...withoutSweep(state) }))
-  const playback = ++lastPlayback
-  requestAnimationFrame((now) => playFrame(playback, now, now))
+  changeView((state) => ({
+    ...change,
+    playing: true,
+    playedTo: at,
+    playhead: at,
+    palesFuture: true,
+    isSelectionAutomatic: true,
+    ...withoutSweep(state),
+  }))
+  const playbackId = ++latestPlaybackId
+  requestAnimationFrame((now) => playFrame(playbackId, now, now))
 }
 
-/** Whether playback runs, or has left a part of the picture pale. A system to break keeps its future hidden. */
-export function isPlaybackUnfinished(state: AppState): boolean {
-  return !hidesFuture(state) && (state.playing || state.view.fitted.palesFuture)
+/** Starts a live run that is at its start in the Cluster tab. With reduced motion, it waits for Play. */
+export function playIfLive(): void {
+  const { draft, playing, view } = appState()
+  // A live scenario has an invitation to break it as its headline, until it has a fault.
+  const isLiveAndHealthy = invitationAt(draft.scenario, Infinity)
+  const isAtStart = view.chosen.tab === 'cluster' && view.chosen.playhead === 0
+  if (isLiveAndHealthy && isAtStart && !playing && !prefersReducedMotion()) playOrPause()
 }
 
 /** Ends playback, so that nothing is pale. The playhead stays. */
 export const showWholeRun = (): void => changeView({ playing: false, palesFuture: false })
 
-/** Starts a healthy system that is there to be broken, if it is at its start. With reduced motion, it waits for Play. */
-export function playIfLive(): void {
-  const { draft, playing } = appState()
-  const { tab, playhead } = appState().view.chosen
-  if (
-    invitationAt(draft.scenario, Infinity) &&
-    tab === 'cluster' &&
-    playhead === 0 &&
-    !playing &&
-    !prefersReducedMotion()
-  )
-    playOrPause()
+/** Returns whether playback runs, or has left a part of the picture pale. It is false while a live run hides its future. */
+export function isPlaybackUnfinished(state: AppState): boolean {
+  if (hidesFuture(state)) return false
+  return state.playing || state.view.fitted.palesFuture
 }
 
-/** Unless a range is marked, the automatic speed plays what the first view shows. */
+/** Returns whether the cursor is still where the page has put it, which is at the result. */
+export function isCursorUnmoved({ view }: AppState): boolean {
+  return view.chosen.playhead === undefined && view.chosen.selected === undefined
+}
+
+/** Returns the speed in simulated ms per real ms, or undefined if it is automatic. A live run is in real time by default. */
+export function fixedSpeedOf({ pace, run }: AppState): number | undefined {
+  if (pace !== undefined) return REAL_TIME / pace
+  return run && isLiveRun(run) ? 1 : undefined
+}
+
+/** Returns the speed at the playhead, in simulated ms per real ms. An automatic speed is known only during playback. */
+export function currentSpeedOf(state: AppState): number | undefined {
+  const fixedSpeed = fixedSpeedOf(state)
+  if (fixedSpeed) return fixedSpeed
+  const { run, playing, playedTo } = state
+  if (!run || !playing || !advanceAutomatically) return undefined
+  const afterOneRealMs = advanceAutomatically(state, rangeToPlay(state, run), playedTo, 1)
+  return afterOneRealMs - playedTo
+}
+
+/** Returns the marked range, or else the run from its start. The automatic speed ends where the run's first view ends. */
 export function rangeToPlay(state: AppState, run: StoredRun): Range {
-  const { opens } = state.view.fitted
+  const marked = markedRange(state)
+  if (marked) return marked
   const { range } = state.view.chosen
-  const to = !fixedSpeedOf(state) && range === opens && !state.view.fitted.kept ? range?.to : undefined
-  return markedRange(state) ?? { from: 0, to: Math.min(Math.ceil(to ?? run.until), run.until) }
+  const { opens: automaticRange, kept: keptByEdit } = state.view.fitted
+  const showsFirstView = range !== undefined && range === automaticRange && !keptByEdit
+  const endAt = showsFirstView && !fixedSpeedOf(state) ? range.to : run.until
+  return { from: 0, to: Math.min(Math.ceil(endAt), run.until) }
 }
 
-/** The number of the playback that may draw frames. */
-let lastPlayback = 0
+/** Returns the time of the cursor in ms, with a fraction that places the messages on their links. */
+export function exactCursor(state: AppState): number {
+  const movesSmoothly = state.playing && !prefersReducedMotion()
+  return movesSmoothly ? state.playedTo : cursorTime(state) + STILL
+}
 
-let advanceAutomatically: Advance | undefined
+/** Moves the cursor for one frame, and requests the next one. `lastFrameAt` and `now` are real times in ms. */
+function playFrame(playbackId: number, lastFrameAt: number, now: number): void {
+  const state = appState()
+  const { run } = state
+  if (!state.playing || run === undefined || playbackId !== latestPlaybackId) return
+  if (isClockWaiting(state, run)) return requestNextFrame(playbackId, now)
 
-/** The cursor waits until the automatic speed is loaded. */
-const advanceOnceLoaded: Advance = (state, range, at, elapsed) => {
-  if (advanceAutomatically) return advanceAutomatically(state, range, at, elapsed)
+  const range = rangeToPlay(state, run)
+  const reachedAt = advanceCursor(state, run, range, now - lastFrameAt)
+  const isPastEnd = reachedAt >= range.to
+  const isOver = isPastEnd && markedRange(state) === undefined
+  let playedTo = reachedAt
+  if (isOver) playedTo = range.to
+  else if (isPastEnd) playedTo = range.from + ((reachedAt - range.to) % (range.to - range.from))
+
+  // Each change of the store runs the selectors of the whole page, so a frame makes only one.
+  const playhead = isOver ? playedTo : toPlayhead(run, playedTo, range)
+  changeView({ ...withPlayheadAt(state, playhead), isSelectionAutomatic: true, playedTo })
+  if (isOver) showWholeRun()
+  else requestNextFrame(playbackId, now)
+}
+
+function requestNextFrame(playbackId: number, lastFrameAt: number): void {
+  requestAnimationFrame((now) => playFrame(playbackId, lastFrameAt, now))
+}
+
+/** The clock waits while the user chooses a fault, and until the run with that fault has arrived. */
+function isClockWaiting(state: AppState, run: StoredRun): boolean {
+  if (useFaultMenu.getState().request) return true
+  const isRunOutdated = run.edits < state.edits
+  return isRunOutdated && !isDrag(state.gesture) && !state.notice && !cannotRun(state)
+}
+
+/** Returns the simulated time that the cursor reaches after `elapsedRealMs`. It can be beyond the range. */
+function advanceCursor(state: AppState, run: StoredRun, range: Range, elapsedRealMs: number): number {
+  // If the user has moved the cursor since the last frame, playback continues from there.
+  const wasMovedByUser = state.view.chosen.playhead !== toPlayhead(run, state.playedTo, range)
+  const startAt = wasMovedByUser ? cursorTime(state) : state.playedTo
+
+  const fixedSpeed = fixedSpeedOf(state)
+  if (fixedSpeed) return startAt + elapsedRealMs * fixedSpeed
+  if (advanceAutomatically) return advanceAutomatically(state, range, startAt, elapsedRealMs)
+  // The cursor waits until the automatic speed is loaded.
+  loadAutomaticPace()
+  return startAt
+}
+
+function loadAutomaticPace(): void {
   loadWithLabs('clusterOf')
     .then(() => import('./automaticPace.ts'))
     .then(
@@ -105,46 +174,20 @@ const advanceOnceLoaded: Advance = (state, range, at, elapsed) => {
         reportLoadError(error)
       },
     )
-  return at
 }
 
-function playFrame(playback: number, before: number, now: number): void {
-  const state = appState()
-  const { playing, run, playedTo } = state
-  const { playhead } = state.view.chosen
-  if (!playing || run === undefined || playback !== lastPlayback) return
-  // The clock waits while the user chooses a fault, and until its run has arrived.
-  const isWaiting =
-    useFaultMenu.getState().request ||
-    (run.edits < state.edits && !isDrag(state.gesture) && !state.notice && !cannotRun(state))
-  if (isWaiting) return void requestAnimationFrame((later) => playFrame(playback, now, later))
-  const range = rangeToPlay(state, run)
-  // If the user moved the cursor since the last frame, continue from there.
-  const from = playhead === shownAt(run, playedTo, range) ? playedTo : cursorTime(state)
-  const speed = fixedSpeedOf(state)
-  const next = speed ? from + (now - before) * speed : advanceOnceLoaded(state, range, from, now - before)
-  const isOver = next >= range.to && markedRange(state) === undefined
-  const at = next < range.to ? next : isOver ? range.to : range.from + ((next - range.to) % (range.to - range.from))
-  // Each change of the store runs the selectors of the whole page, so a frame makes only one.
-  const moved = withPlayheadAt(state, isOver ? at : shownAt(run, at, range))
-  changeView({ ...moved, isSelectionAutomatic: true, playedTo: at })
-  if (isOver) return showWholeRun()
-  requestAnimationFrame((later) => playFrame(playback, now, later))
+/** Returns where the playhead is shown for an exact time: at its whole ms, or with reduced motion at the last event. */
+function toPlayhead(run: StoredRun, at: number, range: Range): number {
+  if (!prefersReducedMotion()) return Math.floor(at)
+  return Math.max(findLastEventTime(run, at), range.from)
 }
 
-/** With reduced motion, the cursor jumps from event to event. */
-const shownAt = (run: StoredRun, at: number, { from }: Range): number =>
-  prefersReducedMotion() ? Math.max(lastEventTime(run, at), from) : Math.floor(at)
-
-/** The time of the cursor in ms, with a fraction that places the messages on their links. */
-export const exactCursor = (state: AppState): number =>
-  state.playing && !prefersReducedMotion() ? state.playedTo : cursorTime(state) + STILL
-
-/** The time of the last event at or before `at` in any variant. */
-function lastEventTime(run: StoredRun, at: number): number {
-  const moments = run.traces.map((trace) => {
-    const row = lastEvent(trace, at)
-    return row === undefined ? 0 : timeOfRow(trace, row)
-  })
-  return moments.reduce((a, b) => Math.max(a, b), 0)
+/** Returns the time of the last event at or before `at` in any variant, or 0. */
+function findLastEventTime(run: StoredRun, at: number): number {
+  let latestAt = 0
+  for (const trace of run.traces) {
+    const event = lastEvent(trace, at)
+    if (event !== undefined) latestAt = Math.max(latestAt, timeOfRow(trace, event))
+  }
+  return latestAt
 }

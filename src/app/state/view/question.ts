@@ -1,4 +1,7 @@
-// Keeps the picture's question in the view and in its link. results/picture/pictureQuestion.ts chooses it.
+// Keeps the picture's question in the view and in its link. The question says what the picture is about: one measure,
+// such as `outage`, and the timers that have a lane. analysis/results/picture/pictureQuestion.ts chooses it.
+//
+// A timer that is not in the question can still decide the result. It is then an extra timer, and gets a further lane.
 
 import { extraTimersOf } from '../../../analysis/results/picture/extraTimers.ts'
 import { questionOf, viewOfQuestion, withAddedTimers } from '../../../analysis/results/picture/pictureQuestion.ts'
@@ -12,31 +15,44 @@ import { comparedIn } from '../results.ts'
 import type { StoredRun } from '../state.ts'
 import type { ViewState } from './viewState.ts'
 
+/** Returns the lanes of each variant. */
 export const groupsOf = ({ variants }: StoredRun): LaneGroup[] => variants.map(({ group }) => group)
 
-/** The timers that have further lanes, because they decide in a compared variant. Undefined if there is none. */
+/** Returns the ids of the extra timers of the compared variants, or undefined if there is none. */
 export function extraTimersIn(
   run: StoredRun | undefined,
   compared: Compared | undefined,
 ): readonly string[] | undefined {
-  const ids = run && extraTimersOf(run, comparedIn(run, compared))
-  return ids?.length ? ids : undefined
+  if (!run) return undefined
+  const timerIds = extraTimersOf(run, comparedIn(run, compared))
+  return timerIds.length > 0 ? timerIds : undefined
 }
 
-const firstQuestionOf = memoize(
+/** Returns the keys that store a run's question in a link. There are none if its recipient gets that question anyway. */
+export function writeQuestion(run: StoredRun): View {
+  if (!run.question) return {}
+  if (isEqual(run.question, chooseDefaultQuestion(run))) return {}
+  return viewOfQuestion(run.question)
+}
+
+/** Returns the question that the page chooses for a run whose link names none. */
+const chooseDefaultQuestion = memoize(
   (run: StoredRun): PictureQuestion => questionOf({ ...run, question: undefined }, groupsOf(run)),
 )
 
-/** The keys of a link for a run's question. None if its recipient gets that question anyway. */
-export const writeQuestion = (run: StoredRun): View =>
-  !run.question || isEqual(run.question, firstQuestionOf(run)) ? {} : viewOfQuestion(run.question)
-
-/** An edit removes no lane, and moves none. If it would, the extra timers in view become part of the question, and so of the link. */
+/**
+ * Returns the question for the run after an edit. An edit must not remove or move a lane. If it would, the extra timers
+ * that are in view become part of the question, and so of the link.
+ */
 export function withKeptLanes(
   run: StoredRun & { readonly question: PictureQuestion },
-  { fitted, chosen }: ViewState,
+  view: ViewState,
 ): PictureQuestion {
-  const inView = fitted.extraTimers?.filter((id) => !run.question.timers.includes(id)) ?? []
-  const next = inView.length > 0 ? extraTimersIn(run, chosen.compared) : []
-  return inView.every((id, n) => id === next?.[n]) ? run.question : withAddedTimers(run.question, inView)
+  const { question } = run
+  const oldExtraTimers = view.fitted.extraTimers?.filter((id) => !question.timers.includes(id)) ?? []
+  if (oldExtraTimers.length === 0) return question
+
+  const newExtraTimers = extraTimersIn(run, view.chosen.compared) ?? []
+  const lanesStayInPlace = oldExtraTimers.every((id, index) => id === newExtraTimers[index])
+  return lanesStayInPlace ? question : withAddedTimers(question, oldExtraTimers)
 }

@@ -1,6 +1,8 @@
-// After an edit, the axis grows to hold the result, the periods nearest to expiry, and the faults that have moved.
-// It shrinks only if another fault has made the result too small to see. For example, killed brokers cost 312 ms, and the
-// axis for offline brokers was 300 s long.
+// Chooses the visible time range after an edit. It stays if it can, so that the user sees only the result move.
+//
+// The range grows to hold the result, the timers that come nearest to expiry, and the faults that have moved. It shrinks
+// only if another kind of fault has made the result too small to see. For example, the axis for offline brokers is 300 s
+// long. The user then kills the brokers instead, which costs only 312 ms.
 
 import { measureOf } from '../../../analysis/results/measures.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
@@ -17,65 +19,90 @@ import type { ViewAction } from './changeView.ts'
 import { hidesFuture } from './hiddenFuture.ts'
 import { isZoomed, visibleRange } from './view.ts'
 
-/** A widened range has this share of its length as a margin. */
-const MARGIN = 0.08
-
-/** The starts and ends of faults that the edit has set. */
-function instantsOfFaults({ scenario, until: end }: StoredRun, before: StoredRun): number[] {
-  const edgesOf = ({ world }: Scenario): number[] => world.faults.flatMap(({ at, until = at }) => [at, until])
-  const known = edgesOf(before.scenario)
-  return edgesOf(scenario).filter((at) => at <= end && !known.includes(at))
-}
-
-/** The start and end of the result, and the periods nearest to expiry that Why tells. */
-function instantsOfResult(run: StoredRun, compared: Compared): number[] {
-  const result = resultRangeOf(run, compared)
-  const steps = compared.flatMap((variant) => (variant === undefined ? [] : storyIn(run, compared, variant).steps))
-  return [...(result ? [result.from, result.to] : []), ...steps.flatMap(({ role, at }) => (role === 'miss' ? at : []))]
-}
-
-const faultKindsIn = ({ scenario }: StoredRun): string[] => enabledFaultsOf(scenario).map(({ kind }) => kind)
-
-/** A wait that ends within this share of the axis is too small to read. */
-const SMALLEST_SHARE = 0.05
+/** A range that grows or shrinks gets this share of its length as a margin. */
+const MARGIN_SHARE = 0.08
+/** A wait that takes less than this share of the axis is too small to read. */
+const SMALLEST_READABLE_SHARE = 0.05
 /** The shorter axis is this many times as long as the wait, which leaves room for its labels. */
-const LABEL_ROOM = 2.5
+const AXIS_TO_WAIT_RATIO = 2.5
 
-/** Returns a range that fits the measured waits, if those that end are too small on an axis of `axisMs`. */
-function shorterRangeOf(run: StoredRun, compared: Compared, axisMs: number): Range | undefined {
-  const isWait = labOf(run.scenario).measures[measureOf(run)].unit === 'ms'
-  const result = isWait ? resultRangeOf(run, compared) : undefined
-  if (!result || lengthOf(result) === 0) return undefined
-  const faultStarts = enabledFaultsOf(run.scenario).map(({ at }) => at)
-  const start = Math.min(result.from, ...faultStarts)
-  const end = Math.max(...instantsOfResult(run, compared), ...faultStarts)
-  const neededMs = end - start
-  if (neededMs >= SMALLEST_SHARE * axisMs) return undefined
-  const from = start < neededMs ? 0 : Math.floor(start - MARGIN * neededMs)
-  return { from, to: Math.ceil(start + LABEL_ROOM * neededMs) }
-}
-
-/** `state` still has the previous run. `before` is the run before the edit or the gesture. */
-export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compared, before: StoredRun): ViewAction {
-  const { from, to } = visibleRange(state)
-  const isShown = (at: number): boolean => from <= at && at <= to
+/**
+ * Returns the change of the view for a new run. `state` still has the previous run, and `runBefore` is the one before the
+ * edit or the whole drag. Setting `opens` as well as `range` says that the page has chosen the range, and not the user.
+ */
+export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compared, runBefore: StoredRun): ViewAction {
+  // A lab that counts steps has no time axis.
   if (isStepBased(run.scenario)) return {}
+  const visible = visibleRange(state)
+  const hasUserZoomed = isZoomed(state.view)
   // The axis does not move under the pointer or during playback, and does not point to an outcome that is hidden.
   const isAxisFixed = isDrag(state.gesture) || state.playing || hidesFuture(state)
-  const mayShrink = !isAxisFixed && !isZoomed(state.view) && !isEqual(faultKindsIn(run), faultKindsIn(before))
-  const shorter = mayShrink ? shorterRangeOf(run, compared, to - from) : undefined
-  if (shorter) return { range: shorter, opens: shorter }
-  const instantsToShow = (): number[] => [
-    ...(isZoomed(state.view) ? [] : instantsOfResult(run, compared)),
-    ...instantsOfFaults(run, before),
-  ]
-  const missing = isAxisFixed ? [] : instantsToShow().filter((at) => !isShown(at))
-  const [first, last] = [Math.min(from, ...missing), Math.max(to, ...missing)]
-  const margin = Math.ceil(MARGIN * (last - first))
-  const wanted = {
-    from: first < from ? Math.max(first - margin, 0) : from,
-    to: last > to ? Math.min(last + margin, run.until) : to,
+
+  const mayShrink = !isAxisFixed && !hasUserZoomed && !isEqual(listFaultKinds(run), listFaultKinds(runBefore))
+  const shorterRange = mayShrink ? findShorterRange(run, compared, lengthOf(visible)) : undefined
+  if (shorterRange) return { range: shorterRange, opens: shorterRange }
+
+  let instantsToShow: number[] = []
+  if (!isAxisFixed) {
+    const resultInstants = hasUserZoomed ? [] : listResultInstants(run, compared)
+    instantsToShow = [...resultInstants, ...listMovedFaultInstants(run, runBefore)]
   }
-  if (missing.length === 0 && (state.view.chosen.range ? state.view.chosen.range.to <= to : run.until <= to)) return {}
-  return { range: wanted, ...(!isZoomed(state.view) && { opens: wanted }) }
+  const hiddenInstants = instantsToShow.filter((at) => at < visible.from || at > visible.to)
+
+  // Without a stored range, the whole run is visible. So a longer run needs a range, just to keep the axis as it is.
+  const endWithoutChange = state.view.chosen.range?.to ?? run.until
+  if (hiddenInstants.length === 0 && endWithoutChange <= visible.to) return {}
+  const range = widenRange(visible, hiddenInstants, run.until)
+  return hasUserZoomed ? { range } : { range, opens: range }
 }
+
+/** Returns a range that also holds the instants. A side that moves gets a margin, within a run that ends at `runEndAt`. */
+function widenRange({ from, to }: Range, instants: readonly number[], runEndAt: number): Range {
+  const firstAt = Math.min(from, ...instants)
+  const lastAt = Math.max(to, ...instants)
+  const marginMs = Math.ceil(MARGIN_SHARE * (lastAt - firstAt))
+  return {
+    from: firstAt < from ? Math.max(firstAt - marginMs, 0) : from,
+    to: lastAt > to ? Math.min(lastAt + marginMs, runEndAt) : to,
+  }
+}
+
+/** Returns a range that fits the faults and the measured waits, if they are too small on an axis of `axisMs`. */
+function findShorterRange(run: StoredRun, compared: Compared, axisMs: number): Range | undefined {
+  const measuresWait = labOf(run.scenario).measures[measureOf(run)].unit === 'ms'
+  if (!measuresWait) return undefined
+  const resultRange = resultRangeOf(run, compared)
+  if (!resultRange || lengthOf(resultRange) === 0) return undefined
+
+  const faultStarts = enabledFaultsOf(run.scenario).map(({ at }) => at)
+  const startAt = Math.min(resultRange.from, ...faultStarts)
+  const endAt = Math.max(...listResultInstants(run, compared), ...faultStarts)
+  const neededMs = endAt - startAt
+  if (neededMs >= SMALLEST_READABLE_SHARE * axisMs) return undefined
+
+  const startsNearZero = startAt < neededMs
+  const from = startsNearZero ? 0 : Math.floor(startAt - MARGIN_SHARE * neededMs)
+  return { from, to: Math.ceil(startAt + AXIS_TO_WAIT_RATIO * neededMs) }
+}
+
+/** Returns the start and the end of the result, and the near misses of timers that the Why panel tells. */
+function listResultInstants(run: StoredRun, compared: Compared): number[] {
+  const resultRange = resultRangeOf(run, compared)
+  const instants = resultRange ? [resultRange.from, resultRange.to] : []
+  for (const variant of compared) {
+    if (variant === undefined) continue
+    const nearMisses = storyIn(run, compared, variant).steps.filter(({ role }) => role === 'miss')
+    instants.push(...nearMisses.map(({ at }) => at))
+  }
+  return instants
+}
+
+/** Returns the starts and ends of faults that the edit has set, as far as they are within the run. */
+function listMovedFaultInstants(run: StoredRun, runBefore: StoredRun): number[] {
+  const instantsBefore = listFaultInstants(runBefore.scenario)
+  return listFaultInstants(run.scenario).filter((at) => at <= run.until && !instantsBefore.includes(at))
+}
+
+const listFaultInstants = ({ world }: Scenario): number[] => world.faults.flatMap(({ at, until }) => [at, until ?? at])
+
+const listFaultKinds = ({ scenario }: StoredRun): string[] => enabledFaultsOf(scenario).map(({ kind }) => kind)

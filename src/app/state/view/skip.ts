@@ -1,9 +1,21 @@
-// Goes to the next timeout. Playback continues from just before it, and a paused page stops at it.
+// The Skip button goes to the next timeout, so that the user need not watch a timer run for 30 s. Playback continues from
+// one real second before the timeout, and a paused page stops right at it.
+//
+// A live run is a healthy system for the user to break while it plays. If its next timeout is after its end, it is first
+// run again for longer.
 
 import { milestonesIn } from '../../../analysis/results/story/milestones.ts'
 import { lengthOf } from '../../../base/core/range.ts'
+import { NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { limits } from '../../../base/scenario/limits.ts'
-import { lengthBeyond, lengthForTimeouts, nextStop, type Stop } from '../../../drawing/cluster/live/timeouts.ts'
+import {
+  lengthBeyond,
+  lengthForTimeouts,
+  nextStop,
+  type RunningVariant,
+  type Stop,
+} from '../../../drawing/cluster/live/timeouts.ts'
+import type { TimerInRun } from '../../../drawing/cluster/periods.ts'
 import { shiftView } from '../../../drawing/timeline/axis/view.ts'
 import { clusterIn } from '../clusters.ts'
 import { comparedIn } from '../results.ts'
@@ -25,63 +37,97 @@ import {
 } from './view.ts'
 import { drawnVariantsIn } from './visibleLanes.ts'
 
-/** The real ms from a skip to its timeout. */
-const LEAD_MS = 1000
-/** The share of the visible range before a timeout that was out of view. */
-const SHARE_BEFORE = 0.7
+/** After a skip, playback takes this many real ms to reach the timeout. */
+const LEAD_REAL_MS = 1000
+/** A timeout that was out of view is scrolled to this share of the visible range. */
+const POSITION_IN_VIEW = 0.7
 
-/** The time that the last skip plays up to its timeout. Another skip in it goes on to the timeout after that. */
-let approach: { readonly run: StoredRun; readonly from: number; readonly to: number } | undefined
+/** A variant with the timers, the waits and the main events from which its next timeout is found. */
+type VariantToSearch = RunningVariant & { readonly variant: number; readonly timers: readonly TimerInRun[] }
 
-/** Resolves to false if no further timeout expires. The run of a system to break is first made long enough. */
+/** The stretch of time that the last skip plays up to its timeout. */
+let lastLeadIn: { readonly run: StoredRun; readonly from: number; readonly to: number } | undefined
+
+/** Goes to the next timeout. Resolves to false if no further timeout expires. */
 export async function skipToNextTimeout(): Promise<boolean> {
   const { run } = await stateWhere(hasLatestRun)
   if (!run) return false
   const state = appState()
-  const cursor = isCursorUnmoved(state) ? (pickedMoment(state) ?? 0) : cursorTime(state)
-  const after =
-    state.playing && approach?.run === run && cursor >= approach.from ? Math.max(cursor, approach.to) : cursor
-  // Only a page that hides the future announces what its variants wait for.
-  const announces = hidesFuture(state)
-  const shown: readonly (number | undefined)[] = announces
-    ? comparedIn(run, state.view.chosen.compared)
-    : drawnVariantsIn(run, state)
-  const variants = shown
-    .filter((variant) => variant !== undefined)
-    .map((variant) => {
-      const { activities, timers } = clusterIn(run, variant)
-      return { variant, timers, activities: announces ? activities : [], milestones: milestonesIn(run, variant) }
-    })
-  const stop = nextStop(variants, after)
+  const searchFromAt = findSearchStart(state, run)
+  const variants = listVariantsToSearch(state, run)
+  const stop = nextStop(variants, searchFromAt)
   if (stop && stop.at <= run.until) {
-    goTo(run, variants[stop.index].variant, after, stop)
+    scrollIntoView(stop.at)
+    moveCursorToStop(run, variants[stop.index].variant, stop, searchFromAt)
     return true
   }
-  const lengths = variants.map(({ milestones, timers }) => lengthForTimeouts(milestones, timers))
-  const until = Math.min(Math.max(...lengths, stop ? lengthBeyond(stop.at) : 0), limits.untilMs)
-  if (!isLiveRun(run) || until <= run.until || until === state.draft.scenario.until) return false
-  lengthenRun(until)
+
+  const neededLengthMs = findNeededLength(variants, stop)
+  const canLengthen = isLiveRun(run) && neededLengthMs > run.until && neededLengthMs !== state.draft.scenario.until
+  if (!canLengthen) return false
+  lengthenRun(neededLengthMs)
   return skipToNextTimeout()
 }
 
-const hasLatestRun = ({ run, edits, notice }: AppState): boolean => !run || run.edits >= edits || endsRun(notice)
+/** Returns whether there is no run to wait for: that of the last edit has arrived, or has ended without a result. */
+function hasLatestRun({ run, edits, notice }: AppState): boolean {
+  return !run || run.edits >= edits || endsRun(notice)
+}
 
-function goTo(run: StoredRun, variant: number, earliest: number, { at, row }: Stop): void {
-  const range = visibleRange(appState())
-  if (at < range.from || at >= range.to)
-    setVisibleRange(shiftView(range, at - range.from - SHARE_BEFORE * lengthOf(range), axisEnd(appState())))
+/** Returns the time in ms after which the next timeout is looked for. */
+function findSearchStart(state: AppState, run: StoredRun): number {
+  // A cursor that the user has not moved is at the result. The search then starts at the moment that is drawn, or at 0.
+  const cursorAt = isCursorUnmoved(state) ? (pickedMoment(state) ?? 0) : cursorTime(state)
+  if (!state.playing || lastLeadIn?.run !== run || cursorAt < lastLeadIn.from) return cursorAt
+  // A second skip during the lead-in goes on to the timeout after that.
+  return Math.max(cursorAt, lastLeadIn.to)
+}
+
+function listVariantsToSearch(state: AppState, run: StoredRun): VariantToSearch[] {
+  // Only a page that hides the future announces what its variants wait for, which is in their activities.
+  const announcesWaits = hidesFuture(state)
+  const shownVariants = announcesWaits
+    ? comparedIn(run, state.view.chosen.compared).filter((variant) => variant !== undefined)
+    : drawnVariantsIn(run, state)
+  return shownVariants.map((variant) => {
+    const { activities, timers } = clusterIn(run, variant)
+    return { variant, timers, activities: announcesWaits ? activities : [], milestones: milestonesIn(run, variant) }
+  })
+}
+
+/** Returns the length in ms that the run needs for its timers to expire, and to include a stop that is after its end. */
+function findNeededLength(variants: readonly VariantToSearch[], stop: Stop | undefined): number {
+  const lengthsMs = variants.map(({ milestones, timers }) => lengthForTimeouts(milestones, timers))
+  const lengthForStopMs = stop ? lengthBeyond(stop.at) : 0
+  return Math.min(Math.max(...lengthsMs, lengthForStopMs), limits.untilMs)
+}
+
+/** Scrolls the timeline to an instant that is out of view, and removes a marked range that does not contain it. */
+function scrollIntoView(at: number): void {
+  const visible = visibleRange(appState())
+  if (at < visible.from || at >= visible.to) {
+    const shiftMs = at - visible.from - POSITION_IN_VIEW * lengthOf(visible)
+    setVisibleRange(shiftView(visible, shiftMs, axisEnd(appState())))
+  }
   const marked = markedRange(appState())
   if (marked && (at < marked.from || at >= marked.to)) changeView({ brush: undefined })
+}
+
+/** Puts a paused cursor on the stop. Playback continues from shortly before it, but not from before `earliestAt`. */
+function moveCursorToStop(run: StoredRun, variant: number, stop: Stop, earliestAt: number): void {
   const state = appState()
-  // The state machine is that of the selected variant.
-  const following = { isSelectionAutomatic: true, node: undefined }
+  // Without a selected node, the side column shows a state machine of the variant that gets selected here.
+  const followVariant = { isSelectionAutomatic: true, node: undefined }
   if (!state.playing) {
-    const selected = row < 0 ? lastEventRef(run, at, variant) : { variant, row }
-    return changeView({ ...following, ...withoutSweep(state), selected, playhead: at, palesFuture: true })
+    const selected = stop.row === NO_EVENT ? lastEventRef(run, stop.at, variant) : { variant, row: stop.row }
+    return changeView({ ...followVariant, ...withoutSweep(state), selected, playhead: stop.at, palesFuture: true })
   }
-  const speed = fixedSpeedOf(state)
-  const start = speed ? at - speed * LEAD_MS : advanceAutomatically(state, rangeToPlay(state, run), at, -LEAD_MS)
-  const from = Math.max(Math.floor(start), earliest)
-  approach = { run, from, to: at }
-  playFrom(from, { ...following, selected: lastEventRef(run, from, variant) })
+
+  const fixedSpeed = fixedSpeedOf(state)
+  const leadInAt = fixedSpeed
+    ? stop.at - fixedSpeed * LEAD_REAL_MS
+    : advanceAutomatically(state, rangeToPlay(state, run), stop.at, -LEAD_REAL_MS)
+  const startAt = Math.max(Math.floor(leadInAt), earliestAt)
+  lastLeadIn = { run, from: startAt, to: stop.at }
+  playFrom(startAt, { ...followVariant, selected: lastEventRef(run, startAt, variant) })
 }

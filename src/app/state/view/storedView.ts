@@ -1,4 +1,10 @@
-// Converts between the view in the app state and the view that a link, a file or a presented step stores.
+// Converts between the view in the app state (`ViewState`) and the `View` that a link, a file or a presented step stores.
+//
+// A stored view has only what its recipient would not get anyway. For example, a user who has zoomed in and put the
+// cursor at 12 s shares `{ from: 10000, to: 20000, playhead: 12000 }`. A user who has done nothing shares no view at all.
+//
+// There are two ways to store a time range. `from` and `to` are a zoom of the user's. `range` is an axis that the page has
+// chosen, and kept over edits. In the app state, the range that the page has chosen is called `opens`.
 
 import { readQuestion } from '../../../analysis/results/picture/pictureQuestion.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
@@ -23,130 +29,166 @@ import { writeQuestion } from './question.ts'
 import { isSelectionAutomatic, pickedMoment, rangeWithin, visibleRange } from './view.ts'
 import { type ChosenView, changedView, initialView, type ViewChange, type ViewState } from './viewState.ts'
 
-/** Rounds a range outward to whole milliseconds and clips it to the run. Undefined if it is outside the run. */
-const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
-  clipRange({ from: Math.floor(from), to: Math.ceil(to) }, until)
+type WritableView = { -readonly [Key in keyof View]: View[Key] }
 
-/**
- * The range to store in a link. The automatic initial range is omitted. If there is one and the user zoomed all the way
- * out, the whole run is stored explicitly.
- */
-function rangeForLink(range: Range | undefined, opens: Range | undefined, until: number): Range | undefined {
-  if (opens === undefined) return range && roundedRange(range, until)
-  return range === opens ? undefined : roundedRange(range ?? { from: 0, to: until }, until)
-}
-
-/** The view to store in a link. It has only what the user chose and what is valid for the scenario. */
+/** Returns the view to store. It has only what the user chose and what is valid for the scenario. */
 export function viewOf(state: AppState): View | undefined {
-  const { range, brush, selected, axis, overlay, only, opened, allLanes, allMessages } = state.view.chosen
-  const playhead = state.view.chosen.playhead ?? pickedMoment(state)
-  const { opens } = state.view.fitted
-  const { draft } = state
-  const { tab, node, hideRoutine, realRun, allVariants, allTimers, eachNode } = state.view.chosen
-  if (isReview(state)) return reviewViewOf(state.view.chosen, draft.scenario)
-  const edits = editKeysOf(state)
-  if (tab === 'sweep') return { tab, ...edits }
-  const [first = 0, second] = state.view.chosen.compared ?? []
-  const { variants } = draft.scenario
-  const until = draft.scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : draft.scenario.until
-  const marked = brush && roundedRange(brush, until)
-  // An overlay already names the compared variants.
-  const hasPair = !overlay && second !== undefined && second < variants.length && variants.length > 2
-  const options: View = {
-    ...(marked && { brush: [marked.from, marked.to] as const }),
-    ...(playhead !== undefined && { playhead: Math.min(Math.max(playhead, 0), until) }),
-    ...(selected &&
-      selected.variant < variants.length &&
-      !isSelectionAutomatic(state) && { selected: [selected.variant, selected.row] as const }),
-    ...(axis === 'elastic' && { axis }),
-    ...(overlay?.every((variant) => variant < variants.length) && { overlay }),
-    ...(only && { only }),
-    ...(opened && { opened: [opened.lane, opened.first] as const }),
-    ...(hasPair && { compared: [first, second] as const }),
-    ...(allTimers && { allTimers }),
-    ...(allLanes && { allLanes }),
-    ...(allMessages && { allMessages }),
-    ...(realRun !== showsRealRun(draft.scenario) && { realRun }),
-    ...(tab && { tab, ...(hideRoutine && { hideRoutine }) }),
-    ...(node && { node }),
-    ...(allVariants && variants.length > 2 && { allVariants }),
-  }
-  const chosen: View = { ...options, ...(eachNode !== showsEachNode(options) && { eachNode }) }
-  // Only a link without a view gets the automatic range, so any other link must store it.
-  const automatic = range && Object.keys(chosen).length > 0 ? undefined : opens
-  const view = { ...(keptRangeOf(state, until) ?? rangeForLink(range, automatic, until)), ...chosen, ...edits }
+  const { chosen } = state.view
+  const { scenario } = state.draft
+  if (isReview(state)) return writeReviewView(chosen, scenario)
+  const editKeys = writeEditKeys(state)
+  if (chosen.tab === 'sweep') return { tab: chosen.tab, ...editKeys }
+
+  const runEndAt = scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : scenario.until
+  const choices: WritableView = { ...writeCursor(state, runEndAt), ...writeOptions(chosen, scenario) }
+  // The default of this option depends on the other keys.
+  if (chosen.eachNode !== showsEachNode(choices)) choices.eachNode = chosen.eachNode
+
+  const hasChoices = Object.keys(choices).length > 0
+  const rangeKeys = writeKeptAxis(state, runEndAt) ?? writeZoom(state.view, hasChoices, runEndAt)
+  const view = { ...rangeKeys, ...choices, ...editKeys }
   return Object.keys(view).length > 0 ? view : undefined
 }
 
-/** The keys for what a recipient cannot tell from the scenario: what it was, and the question that it has kept. */
-function editKeysOf(state: AppState): View {
+/** Returns the keys for the marked range, the playhead and the selected event. */
+function writeCursor(state: AppState, runEndAt: number): View {
+  const { brush, selected } = state.view.chosen
+  const keys: WritableView = {}
+  const marked = brush && roundOutward(brush, runEndAt)
+  if (marked) keys.brush = [marked.from, marked.to]
+
+  const playhead = state.view.chosen.playhead ?? pickedMoment(state)
+  if (playhead !== undefined) keys.playhead = Math.min(Math.max(playhead, 0), runEndAt)
+
+  const hasValidSelection = selected && selected.variant < state.draft.scenario.variants.length
+  if (hasValidSelection && !isSelectionAutomatic(state)) keys.selected = [selected.variant, selected.row]
+  return keys
+}
+
+/** Returns the keys for the options of the picture that are not at their defaults. */
+function writeOptions(chosen: ChosenView, scenario: Scenario): View {
+  const variantCount = scenario.variants.length
+  const hasFurtherVariants = variantCount > 2
+  const keys: WritableView = {}
+  if (chosen.axis === 'elastic') keys.axis = chosen.axis
+  if (chosen.overlay?.every((variant) => variant < variantCount)) keys.overlay = chosen.overlay
+  if (chosen.only) keys.only = chosen.only
+  if (chosen.opened) keys.opened = [chosen.opened.lane, chosen.opened.first]
+
+  // An overlay already names the compared variants.
+  if (chosen.compared && !chosen.overlay && hasFurtherVariants) {
+    const [first, second] = chosen.compared
+    if (second !== undefined && second < variantCount) keys.compared = [first, second]
+  }
+
+  if (chosen.allTimers) keys.allTimers = true
+  if (chosen.allLanes) keys.allLanes = true
+  if (chosen.allMessages) keys.allMessages = true
+  if (chosen.realRun !== showsRealRun(scenario)) keys.realRun = chosen.realRun
+  if (chosen.tab) keys.tab = chosen.tab
+  if (chosen.tab && chosen.hideRoutine) keys.hideRoutine = true
+  if (chosen.node) keys.node = chosen.node
+  if (chosen.allVariants && hasFurtherVariants) keys.allVariants = true
+  return keys
+}
+
+/** Returns the keys for what edits have left behind: the picture's measure and timers, and the baseline, as `was`. */
+function writeEditKeys(state: AppState): View {
   const { run, draft, openings } = state
-  const earlier = baselineScenarioIn(state)
-  const was = earlier && writeWas(earlier, draft.scenario)
-  return { ...(run?.openings === openings && writeQuestion(run)), ...(was && { was }) }
+  const isRunOfThisScenario = run?.openings === openings
+  const questionKeys = isRunOfThisScenario ? writeQuestion(run) : {}
+  const baselineScenario = baselineScenarioIn(state)
+  const was = baselineScenario && writeWas(baselineScenario, draft.scenario)
+  return was ? { ...questionKeys, was } : questionKeys
 }
 
-/** The key for an axis that edits have kept. Undefined if the run would choose it too, or for a zoom within `until` ms. */
-function keptRangeOf(state: AppState, until: number): View | undefined {
+/** Returns the key `range`, if the visible range must be stored and `from` and `to` do not suit. */
+function writeKeptAxis(state: AppState, runEndAt: number): View | undefined {
   const { run, view } = state
-  const { range, compared } = view.chosen
-  const { kept, opens } = view.fitted
-  if (run?.openings !== state.openings || isStepBased(run.scenario) || !(kept || opens)) return undefined
-  const shown = visibleRange(state)
-  const automatic = rangeWithin(initialRange(run, comparedIn(run, compared)), run.until)
-  // A recipient takes `from` and `to` for a zoom, and shows the minimap.
-  const isKept =
-    range === opens ? !sameRange(shown, automatic) || baselineScenarioIn(state) : shown.to > until && run.until <= until
-  return isKept ? { range: [Math.floor(shown.from), Math.ceil(shown.to)] } : undefined
+  const isRunOfThisScenario = run?.openings === state.openings
+  if (!isRunOfThisScenario || isStepBased(run.scenario)) return undefined
+  if (!view.fitted.kept && !view.fitted.opens) return undefined
+
+  const visible = visibleRange(state)
+  const keys: View = { range: [Math.floor(visible.from), Math.ceil(visible.to)] }
+  const isUsersZoom = view.chosen.range !== view.fitted.opens
+  if (isUsersZoom) {
+    // `from` and `to` cannot reach beyond the run, as the axis does after an edit has made the run shorter.
+    const reachesBeyondRun = visible.to > runEndAt && run.until <= runEndAt
+    return reachesBeyondRun ? keys : undefined
+  }
+
+  // The recipient would take `from` and `to` for a zoom, and show the minimap.
+  const recipientsRange = rangeWithin(initialRange(run, comparedIn(run, view.chosen.compared)), run.until)
+  const isEdited = baselineScenarioIn(state) !== undefined
+  return isEdited || !sameRange(visible, recipientsRange) ? keys : undefined
 }
 
-const reviewViewOf = ({ reviewed, row, rowMeasure, draft }: ChosenView, { variants }: Scenario): View => ({
-  tab: 'review',
-  ...(reviewed > 0 && reviewed < variants.length && { reviewed }),
-  ...(row && { row }),
-  ...(rowMeasure && { rowMeasure }),
-  ...(draft && { draft }),
-})
-
-function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
-  return view === undefined ? scenario : { ...scenario, view }
+/** Returns the keys `from` and `to`, or undefined if the recipient gets the visible range without them. */
+function writeZoom({ chosen, fitted }: ViewState, hasChoices: boolean, runEndAt: number): Range | undefined {
+  const { range } = chosen
+  if (!range) {
+    // The whole run is visible. That has to be stored if the page would choose a part of it.
+    return fitted.opens && roundOutward({ from: 0, to: runEndAt }, runEndAt)
+  }
+  // Only a link without a view gets the automatic range, so any other link must store it.
+  const isAutomatic = range === fitted.opens && !hasChoices
+  return isAutomatic ? undefined : roundOutward(range, runEndAt)
 }
 
-/** The current scenario, including the view. "was" is left out if the link would be too long with it. */
+/** Rounds a range outward to whole ms, and clips it to the run. Returns undefined if it is outside the run. */
+function roundOutward({ from, to }: Range, runEndAt: number): Range | undefined {
+  return clipRange({ from: Math.floor(from), to: Math.ceil(to) }, runEndAt)
+}
+
+/** Returns the view of a review: its variant, its selected failure and measure, and the proposal that it last showed. */
+function writeReviewView({ reviewed, row, rowMeasure, draft }: ChosenView, { variants }: Scenario): View {
+  const view: WritableView = { tab: 'review' }
+  if (reviewed > 0 && reviewed < variants.length) view.reviewed = reviewed
+  if (row) view.row = row
+  if (rowMeasure) view.rowMeasure = rowMeasure
+  if (draft) view.draft = draft
+  return view
+}
+
+/** Returns the current scenario, including the view. The baseline is left out if the link would be too long with it. */
 export function scenarioWithView(state: AppState): Scenario {
-  const whole = withView(withShownCurve(state), viewOf(state))
-  const { was, ...others } = whole.view ?? {}
-  const fits = !was || JSON.stringify(whole).length < limits.linkLength / 4 || fitsLink(encode(whole))
-  return fits ? whole : withView(whole, others)
+  const scenario = withView(withShownCurve(state), viewOf(state))
+  const { was, ...viewWithoutBaseline } = scenario.view ?? {}
+  if (!was) return scenario
+  // A scenario that is far below the limit need not be encoded to find that out.
+  const isSurelyShort = JSON.stringify(scenario).length < limits.linkLength / 4
+  if (isSurelyShort || fitsLink(encode(scenario))) return scenario
+  return withView(scenario, viewWithoutBaseline)
 }
 
-/** The link to the current scenario and view, without the leading #. */
+/** Returns the link to the current scenario and view, without the leading #. */
 export const linkOf = (state: AppState): string => encode(scenarioWithView(state))
 
-/** Whether a link is within the length limit. */
 export const fitsLink = (link: string): boolean => link.length <= limits.linkLength
 
-/** The view that a scenario opens with. */
+/** Returns the view that a scenario opens with. `opening` is the number of scenarios that were opened before it. */
 export function viewStateOf(scenario: Scenario, opening: number): ViewState {
   const { view } = scenario
-  const { from, to, brush: marked, selected, compared, tab, ...plain } = view ?? {}
-  const isWhole = from === undefined || to === undefined || (from <= 0 && to >= endOf(scenario))
-  const opens = view?.range && { from: view.range[0], to: view.range[1] }
-  const range = isWhole ? opens : { from, to }
-  const brush = marked && { from: marked[0], to: marked[1] }
+  // The other keys have the same form in the app state, or are replaced below.
+  const { from, to, brush, selected, compared, tab, ...otherKeys } = view ?? {}
+  const keptAxis = view?.range && { from: view.range[0], to: view.range[1] }
+  const hasZoom = from !== undefined && to !== undefined && (from > 0 || to < endOf(scenario))
+  const range = hasZoom ? { from, to } : keptAxis
+  const marked = brush && { from: brush[0], to: brush[1] }
   const pair = view?.overlay ?? compared
   return changedView(initialView, {
-    ...plain,
+    ...otherKeys,
     opening,
     baselineScenario: readWas(scenario),
     question: readQuestion(view),
-    opens,
+    opens: keptAxis,
     given: range,
     range,
     picksRange: leavesRangeOpen(view) || tab === 'sweep',
-    // A visible range that equals the marked range counts as a zoom into it.
-    trail: range && sameRange(range, brush) ? [range] : [],
-    brush,
+    // `trail` is the history of zooms. A visible range that equals the marked range counts as a zoom into it.
+    trail: range && sameRange(range, marked) ? [range] : [],
+    brush: marked,
     selected: selected && { variant: selected[0], row: selected[1] },
     compared: pair && [Math.min(...pair), Math.max(...pair)],
     ...detailsOf(view),
@@ -155,12 +197,20 @@ export function viewStateOf(scenario: Scenario, opening: number): ViewState {
   })
 }
 
-/** A scenario as a draft has it: without its view, except for the mark of a review. */
-export const withoutView = (scenario: Scenario): Scenario =>
-  withView(scenario, scenario.view?.tab === 'review' ? { tab: 'review' } : undefined)
-
-/** Shows a scenario's view, without a step of Undo. Returns the scenario for the draft. `kept` replaces parts of it. */
-export function applyView(scenario: Scenario, kept: ViewChange = {}): Scenario {
-  setAppState(({ view }) => ({ view: changedView(viewStateOf(scenario, view.fitted.opening), kept), playing: false }))
+/** Shows a scenario's view with some `overrides`, without a step of Undo. Returns the scenario for the draft. */
+export function applyView(scenario: Scenario, overrides: ViewChange = {}): Scenario {
+  setAppState((state) => {
+    const storedView = viewStateOf(scenario, state.view.fitted.opening)
+    return { view: changedView(storedView, overrides), playing: false }
+  })
   return withoutView(scenario)
+}
+
+/** Returns a scenario as the draft has it: without its view, except for the mark of a review. */
+export function withoutView(scenario: Scenario): Scenario {
+  return withView(scenario, scenario.view?.tab === 'review' ? { tab: 'review' } : undefined)
+}
+
+function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
+  return view === undefined ? scenario : { ...scenario, view }
 }

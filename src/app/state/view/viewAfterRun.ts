@@ -3,6 +3,9 @@
 // A scenario that is opened gets the view that suits its result. An edit keeps the view, so that only its consequences
 // move. For example, writes stop for 31 s, and a shorter timeout makes that 11 s. The axis and the lanes
 // stay, so the bar is a third as long. Undo returns to the picture that the scenario had.
+//
+// In a view, `range` is the visible time range, and `opens` is the one that the page has chosen. They are the same object
+// until the user zooms. `kept` says how far the axis reaches, even if an edit has made the run shorter.
 
 import type { EventRef } from '../../../analysis/results/result.ts'
 import { initialEvent, initialRange } from '../../../analysis/results/view.ts'
@@ -17,131 +20,165 @@ import { withVariantCompared } from './compared.ts'
 import { followsPlayhead } from './hiddenFuture.ts'
 import { newVariantIndexes, selectionInNewRun } from './keepSelection.ts'
 import { rangeAfterEdit } from './rangeAfterEdit.ts'
-import { hasResultWithEnd, lastEventRef, selectedEvent, stripRangeOf, visibleRange, withResultFitted } from './view.ts'
+import {
+  findLiveClusterRange,
+  hasResultWithEnd,
+  lastEventRef,
+  selectedEvent,
+  visibleRange,
+  withResultFitted,
+} from './view.ts'
 import type { ViewState } from './viewState.ts'
 import { drawnVariantsIn } from './visibleLanes.ts'
 
 /** Why a scenario was run. `undone` is also a redo. `repeated` is a run of the same scenario, as after a crash. */
 export type RunReason = 'opened' | 'edited' | 'undone' | 'repeated'
 
-/** `state` still has the previous run. `before` is the run before the edit or the gesture. */
+type StateWithRun = AppState & { readonly run: StoredRun }
+
+/**
+ * Returns the change of the view for a new run. `state` still has the last run. `runBeforeGesture` is the run before the
+ * edit or the whole drag. After Undo or Redo, `restored` is the view that the scenario had.
+ */
 export function viewAfterRun(
   state: AppState,
   run: StoredRun,
   reason: RunReason,
-  before?: StoredRun,
+  runBeforeGesture?: StoredRun,
   restored?: ViewState,
 ): ViewAction {
-  const { run: last } = state
-  const { kept, opens } = state.view.fitted
-  const { range } = state.view.chosen
-  if (!last || reason === 'opened') {
-    const selected = selectionInNewRun(undefined, run, state.view.chosen.selected)
-    // A link to the timeline of a live run can still have the time range of the Cluster tab.
-    if (range && !state.view.chosen.tab && sameRange(range, stripRangeOf(run)) && hasResultWithEnd(run))
-      return { selected, picksRange: false, ...withResultFitted({ ...state, run }) }
-    return { selected, picksRange: false, ...(state.view.fitted.picksRange && !range && automaticRange(state, run)) }
+  const lastRun = state.run
+  if (!lastRun || reason === 'opened') return viewAfterOpening(state, run)
+
+  const sameEvent = selectionInNewRun(lastRun, run, state.view.chosen.selected)
+  const stateWithNewRun = withViewChanged({ ...state, run }, { selected: sameEvent })
+  const hasSameVariants = lastRun.variants.length === run.variants.length
+  if (!hasSameVariants || !isSameExample(lastRun, run)) {
+    // The two pictures cannot be compared, so the axis is not kept.
+    const pairChange = hasSameVariants ? {} : renumberCompared(stateWithNewRun, lastRun, reason)
+    const rangeChange = refitUnlessZoomed(withViewChanged(stateWithNewRun, pairChange))
+    return { selected: sameEvent, ...pairChange, kept: undefined, ...rangeChange }
   }
-  const carried = withViewChanged(
-    { ...state, run },
-    { selected: selectionInNewRun(last, run, state.view.chosen.selected) },
-  )
-  const hasSameVariants = last.variants.length === run.variants.length
-  if (!hasSameVariants || !isSameExample(last, run)) {
-    const variants = hasSameVariants ? {} : comparedAfter(carried, last, reason)
-    const fitted = range === opens ? automaticRange(withViewChanged(state, variants), run) : { opens: undefined }
-    return { selected: carried.view.chosen.selected, ...variants, kept: undefined, ...fitted }
+
+  const pairChange = restored ? { compared: restored.chosen.compared } : keepCompared(stateWithNewRun, lastRun)
+  const nextState = withViewChanged(stateWithNewRun, pairChange)
+  const change: ViewAction = { ...pairChange, selected: selectionAfterEdit(state, nextState, lastRun) }
+  if (restored) return { ...change, ...restoreAxis(state.view, restored) }
+  if (!keepsAxis(state.view, lastRun, run.scenario)) {
+    return { ...change, kept: { axisEnd: 0 }, ...refitUnlessZoomed(nextState) }
   }
-  const variants = restored ? { compared: restored.chosen.compared } : withEditedCompared(carried, last)
-  const next = withViewChanged(carried, variants)
-  const selected = selectionAfterEdit(next, state, last)
-  if (restored)
-    return {
-      ...variants,
-      kept: restored.fitted.kept,
-      opens: restored.fitted.opens,
-      selected,
-      range: range === opens ? restored.chosen.range : range,
-    }
-  if (!keepsAxis(state.view, last, run.scenario))
-    return {
-      ...variants,
-      selected,
-      kept: { axisEnd: 0 },
-      ...(range === opens ? automaticRange(next, run) : { opens: undefined }),
-    }
-  return {
-    ...variants,
-    selected,
-    // The user has clicked the node to break or repair it. The state machine goes on to the node that reacts.
-    ...(followsPlayhead(state) &&
-      !isEqual(last.scenario.world.faults, run.scenario.world.faults) && { node: undefined }),
-    ...rangeAfterEdit(state, run, comparedIn(run, next.view.chosen.compared), before ?? last),
-    kept: { axisEnd: Math.max(kept?.axisEnd ?? 0, visibleRange(state).to) },
-  }
+
+  const compared = comparedIn(run, nextState.view.chosen.compared)
+  const rangeChange = rangeAfterEdit(state, run, compared, runBeforeGesture ?? lastRun)
+  const axisEnd = Math.max(state.view.fitted.kept?.axisEnd ?? 0, visibleRange(state).to)
+  const changeWithAxis: ViewAction = { ...change, ...rangeChange, kept: { axisEnd } }
+  // If the user has clicked a node to break or repair it, the state machine goes on to the node that reacts.
+  const releasesNode = followsPlayhead(state) && !isEqual(lastRun.scenario.world.faults, run.scenario.world.faults)
+  return releasesNode ? { ...changeWithAxis, node: undefined } : changeWithAxis
 }
 
-/** Whether an edit keeps the time axis. It does not if the variants change, or if the user sets the length of the run. */
-export const keepsAxis = ({ fitted }: ViewState, last: StoredRun, scenario: Scenario): boolean =>
-  isSameExample(last, { scenario }) &&
-  last.variants.length === scenario.variants.length &&
-  !(fitted.hasOwnLength && last.scenario.until !== scenario.until)
+/** Returns whether an edit keeps the time axis. It does not if the variants change, or if the user sets the length of the run. */
+export function keepsAxis({ fitted }: ViewState, lastRun: StoredRun, scenario: Scenario): boolean {
+  if (!isSameExample(lastRun, { scenario })) return false
+  if (lastRun.variants.length !== scenario.variants.length) return false
+  const hasUserSetLength = fitted.hasOwnLength && lastRun.scenario.until !== scenario.until
+  return !hasUserSetLength
+}
 
-/** An edit can convert a scenario to another lab or kind of workload. */
-export const isSameExample = ({ scenario: a }: StoredRun, { scenario: b }: Pick<StoredRun, 'scenario'>): boolean =>
-  a.lab === b.lab && a.world.workload.kind === b.world.workload.kind && sourcePresetOf(a)?.id === sourcePresetOf(b)?.id
+/** Returns whether two runs have the same lab, kind of workload and preset. An edit can convert a scenario to another. */
+export function isSameExample({ scenario: a }: StoredRun, { scenario: b }: Pick<StoredRun, 'scenario'>): boolean {
+  if (a.lab !== b.lab || a.world.workload.kind !== b.world.workload.kind) return false
+  return sourcePresetOf(a)?.id === sourcePresetOf(b)?.id
+}
 
-function automaticRange({ view }: AppState, run: StoredRun): ViewAction {
-  const { compared } = view.chosen
-  const range = initialRange(run, comparedIn(run, compared))
+/** Returns the view for a scenario's first run. The page chooses the range, unless the scenario came with a view. */
+function viewAfterOpening({ view }: AppState, run: StoredRun): ViewAction {
+  const { range, tab, selected } = view.chosen
+  const change: ViewAction = { selected: selectionInNewRun(undefined, run, selected), picksRange: false }
+  if (!range) return view.fitted.picksRange ? { ...change, ...chooseRange(run, view) } : change
+
+  // A link to the timeline of a system that the user has broken can still have the time range of the Cluster tab.
+  const isTimeline = tab === undefined
+  const hasRangeOfCluster = isTimeline && sameRange(range, findLiveClusterRange(run))
+  if (hasRangeOfCluster && hasResultWithEnd(run)) return { ...change, ...withResultFitted({ run, view }) }
+  return change
+}
+
+function chooseRange(run: StoredRun, view: ViewState): ViewAction {
+  const range = initialRange(run, comparedIn(run, view.chosen.compared))
   return { range, opens: range }
 }
 
-/** The same variants stay compared when others are added or removed. One that an edit adds is compared at once. */
-function comparedAfter(state: AppState & { run: StoredRun }, last: StoredRun, reason: RunReason): ViewAction {
+/** Chooses the range anew. If the user has zoomed, their range stays, and the page's outdated choice is dropped. */
+function refitUnlessZoomed({ run, view }: StateWithRun): ViewAction {
+  return hasAutomaticRange(view) ? chooseRange(run, view) : { opens: undefined }
+}
+
+/** Brings back the axis of a step of Undo. A zoom of the user's stays. */
+function restoreAxis(view: ViewState, restored: ViewState): ViewAction {
+  const range = hasAutomaticRange(view) ? restored.chosen.range : view.chosen.range
+  return { kept: restored.fitted.kept, opens: restored.fitted.opens, range }
+}
+
+const hasAutomaticRange = ({ chosen, fitted }: ViewState): boolean => chosen.range === fitted.opens
+
+/** Keeps the same variants compared when others are added or removed. One that an edit adds is compared at once. */
+function renumberCompared(state: StateWithRun, lastRun: StoredRun, reason: RunReason): ViewAction {
   const { run } = state
   const { compared, overlay } = state.view.chosen
-  const indexes = newVariantIndexes(last, run)
-  const [first, second] = indexes.filter((_, old) => compared?.includes(old))
-  const pair = first === undefined || second === undefined ? undefined : ([first, second] as const)
-  const renumbered = { compared: pair, overlay: overlay && pair, revealed: [] }
-  const added = run.variants.findIndex((_, variant) => !indexes.includes(variant))
-  return {
-    ...renumbered,
-    // The run of an edit is repeated if it needs more time.
-    ...(reason !== 'undone' && added >= 0 && withVariantCompared(withViewChanged(state, renumbered), added)),
-  }
+  const newIndexes = newVariantIndexes(lastRun, run)
+  const [first, second] = newIndexes.filter((_, oldIndex) => compared?.includes(oldIndex))
+  const hasBoth = first !== undefined && second !== undefined
+  const pair = hasBoth ? ([first, second] as const) : undefined
+  const renumbered: ViewAction = { compared: pair, overlay: overlay ? pair : undefined, revealed: [] }
+
+  // The reason of an edit can also be `repeated`, because its run is repeated if it needs more time.
+  if (reason === 'undone') return renumbered
+  const addedVariant = run.variants.findIndex((_, variant) => !newIndexes.includes(variant))
+  if (addedVariant < 0) return renumbered
+  return { ...renumbered, ...withVariantCompared(withViewChanged(state, renumbered), addedVariant) }
 }
 
-/** The 2 compared variants stay after an edit. If it changes only other variants, the first of those replaces one of the 2. */
-function withEditedCompared(state: AppState & { run: StoredRun }, last: StoredRun): ViewAction {
-  const changed = changedVariants(last, state.run)
-  const compared = comparedIn(last, state.view.chosen.compared)
-  if (changed.length > 0 && !changed.some((variant) => compared.includes(variant)))
-    return withVariantCompared(withViewChanged(state, { compared }), changed[0])
-  return isEqual(compared, comparedIn(state.run, state.view.chosen.compared)) ? {} : { compared }
+/** Keeps the two compared variants after an edit. If it changes only other variants, the first of those joins the pair. */
+function keepCompared(state: StateWithRun, lastRun: StoredRun): ViewAction {
+  const chosenPair = state.view.chosen.compared
+  const lastPair = comparedIn(lastRun, chosenPair)
+  const editedVariants = findEditedVariants(lastRun.scenario, state.run.scenario)
+  const isEditOutOfView = editedVariants.length > 0 && !editedVariants.some((variant) => lastPair.includes(variant))
+  if (isEditOutOfView) return withVariantCompared(withViewChanged(state, { compared: lastPair }), editedVariants[0])
+
+  // The new run can have another default pair. The last pair then has to be stored.
+  return isEqual(lastPair, comparedIn(state.run, chosenPair)) ? {} : { compared: lastPair }
 }
 
-/** The selection stays in its variant. If it was on the result, or if its event is gone, it goes to the new result. */
-function selectionAfterEdit(
-  next: AppState & { run: StoredRun },
-  state: AppState,
-  last: StoredRun,
-): EventRef | undefined {
-  const { run } = next
-  const { selected, playhead } = next.view.chosen
-  const { variant = 0 } = selectedEvent(state) ?? {}
-  if (!drawnVariantsIn(run, next).includes(variant)) return undefined
-  if (playhead !== undefined) return state.view.chosen.selected && (selected ?? lastEventRef(run, playhead, variant))
-  if (selected && !isEqual(state.view.chosen.selected, initialEvent(last, [variant, variant]))) return selected
-  const isDefault = selectedEvent(withViewChanged(next, { selected: undefined }))?.variant === variant
-  return isDefault ? undefined : initialEvent(run, [variant, variant])
-}
-
-/** The indexes of the variants that changed. Empty if the world changed, or the number of variants. */
-function changedVariants({ scenario: before }: StoredRun, { scenario: after }: StoredRun): number[] {
+/** Returns the indexes of the variants that have changed in more than their name. Empty if the world has changed. */
+function findEditedVariants(before: Scenario, after: Scenario): number[] {
   if (before.variants.length !== after.variants.length || !isEqual(before.world, after.world)) return []
-  return after.variants.flatMap((variant, index) =>
-    isEqual(variant, { ...before.variants[index], name: variant.name }) ? [] : index,
-  )
+  return [...after.variants.keys()].filter((index) => {
+    const variant = after.variants[index]
+    return !isEqual(variant, { ...before.variants[index], name: variant.name })
+  })
 }
+
+/**
+ * Returns the event to select, or undefined for the run's default. The selection stays in its variant. If it was on the
+ * result, or if its event is gone, it goes to the new result.
+ */
+function selectionAfterEdit(lastState: AppState, nextState: StateWithRun, lastRun: StoredRun): EventRef | undefined {
+  const { run } = nextState
+  const lastSelection = lastState.view.chosen.selected
+  const { selected: sameEvent, playhead } = nextState.view.chosen
+  const variant = selectedEvent(lastState)?.variant ?? 0
+  if (!drawnVariantsIn(run, nextState).includes(variant)) return undefined
+
+  if (playhead !== undefined) {
+    if (!lastSelection) return undefined
+    return sameEvent ?? lastEventRef(run, playhead, variant)
+  }
+  if (sameEvent && !isEqual(lastSelection, findResultEvent(lastRun, variant))) return sameEvent
+
+  const defaultEvent = selectedEvent(withViewChanged(nextState, { selected: undefined }))
+  return defaultEvent?.variant === variant ? undefined : findResultEvent(run, variant)
+}
+
+const findResultEvent = (run: StoredRun, variant: number): EventRef => initialEvent(run, [variant, variant])
