@@ -1,55 +1,71 @@
+// The first entry of the Compare menu, once the user has changed something. It turns one edited variant into two. For
+// example, after an edit of a timeout from 30 s to 10 s, the picture then has a variant with 30 s and one with 10 s.
+
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { beforeAndAfter, hasChanged } from '../../base/scenario/edit/beforeAndAfter.ts'
 import { withSourcePreset } from '../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { comparedIn } from '../state/results.ts'
 import { type AppState, appState, useAppState } from '../state/state.ts'
 import { commitDraft } from '../state/undo.ts'
 import { baselineScenarioIn, withoutEdits } from '../state/view/baseline.ts'
 import { changedView } from '../state/view/viewState.ts'
 
-/** Of the variants with changes, the one whose result has moved most. Drawn ones come first. */
-function changedVariantIn(state: AppState): number | undefined {
-  const { draft, run, baselineRun, view } = state
-  const was = baselineScenarioIn(state)
-  const drawn: readonly (number | undefined)[] = run ? comparedIn(run, view.chosen.compared) : []
-  const gapOf = (variant: number): number => {
-    const [earlier, now] = [baselineRun, run].map(
-      (each) => each?.readings[variant]?.[run?.question?.measure ?? '']?.value,
-    )
-    return Math.abs(Number(now ?? 0) - Number(earlier ?? 0)) || 0
-  }
-  return [...draft.scenario.variants.keys()]
-    .filter((variant) => was && hasChanged(draft.scenario, was, variant))
-    .sort((a, b) => Number(drawn.includes(a)) - Number(drawn.includes(b)) || gapOf(a) - gapOf(b))
-    .at(-1)
-}
+type Comparison = ReturnType<typeof beforeAndAfter>
 
-/** The first entry of the Compare menu, if there are changes. The comparison is the start for further ones. */
-export function BeforeAndAfter({ close }: { readonly close: () => void }) {
+export function BeforeAndAfter({ close: closeMenu }: { readonly close: () => void }) {
   const { scenario } = useAppState((state) => state.draft)
-  const [was, variant] = [useAppState(baselineScenarioIn), useAppState(changedVariantIn)]
-  if (!was || variant === undefined) return null
-  const result = beforeAndAfter(scenario, was, variant)
-  const compare = (): void => {
-    if (!result) return
+  const baselineScenario = useAppState(baselineScenarioIn)
+  const variant = useAppState(chooseChangedVariant)
+  if (!baselineScenario || variant === undefined) return null
+
+  const comparison = beforeAndAfter(scenario, baselineScenario, variant)
+  const note = describeEffect(scenario, variant, comparison)
+  const onClick = (): void => {
+    if (!comparison) return
     const { draft, view } = appState()
+    closeMenu()
+    // The comparison is the new baseline for further edits. The picture keeps its question: its measure and its timers.
     const { question } = view.chosen
-    close()
-    commitDraft(
-      { ...draft, scenario: withSourcePreset(scenario, result.scenario), invalidInputs: {} },
-      undefined,
-      'opened',
-      changedView(withoutEdits(view), { question, compared: result.pair, overlay: undefined }),
-    )
+    const newView = changedView(withoutEdits(view), { question, compared: comparison.pair, overlay: undefined })
+    const newDraft = { ...draft, scenario: withSourcePreset(scenario, comparison.scenario), invalidInputs: {} }
+    commitDraft(newDraft, undefined, 'opened', newView)
   }
-  const note = !result
-    ? 'Not possible for these changes. All variants share the nodes and the workload, and each must be valid.'
-    : result.removed !== undefined
-      ? `Replaces the variant “${variantName(scenario, result.removed)}”`
-      : scenario.variants.length > 1 && `For “${variantName(scenario, variant)}”`
   return (
-    <button type="button" className="with-note" disabled={!result} onClick={compare}>
+    <button type="button" className="with-note" disabled={!comparison} onClick={onClick}>
       Before and after my changes {note && <small>{note}</small>}
     </button>
   )
+}
+
+/** Returns the small text of the entry: why it is disabled, which variant has to make room, or which one is compared. */
+function describeEffect(scenario: Scenario, variant: number, comparison: Comparison): string | undefined {
+  if (!comparison) {
+    return 'Not possible for these changes. All variants share the nodes and the workload, and each must be valid.'
+  }
+  if (comparison.removed !== undefined) return `Replaces the variant “${variantName(scenario, comparison.removed)}”`
+  return scenario.variants.length > 1 ? `For “${variantName(scenario, variant)}”` : undefined
+}
+
+/** Returns the changed variant whose result has moved most. One that is drawn is preferred. */
+function chooseChangedVariant(state: AppState): number | undefined {
+  const { draft, run, view } = state
+  const baselineScenario = baselineScenarioIn(state)
+  if (!baselineScenario) return undefined
+  const allVariants = [...draft.scenario.variants.keys()]
+  const changedVariants = allVariants.filter((variant) => hasChanged(draft.scenario, baselineScenario, variant))
+
+  const drawnPair = run && comparedIn(run, view.chosen.compared)
+  const drawnVariants = changedVariants.filter((variant) => drawnPair?.includes(variant))
+  const candidates = drawnVariants.length > 0 ? drawnVariants : changedVariants
+  return candidates.sort((a, b) => measureChange(state, a) - measureChange(state, b)).at(-1)
+}
+
+/** Returns how far the picture's measure is from its value in the baseline. A missing value counts as 0. */
+function measureChange({ run, baselineRun }: AppState, variant: number): number {
+  const measureId = run?.question?.measure
+  if (measureId === undefined) return 0
+  const valueBefore = baselineRun?.readings[variant]?.[measureId]?.value ?? 0
+  const valueNow = run?.readings[variant]?.[measureId]?.value ?? 0
+  return Math.abs(valueNow - valueBefore) || 0
 }

@@ -1,47 +1,64 @@
-import type { ReactNode } from 'react'
-import { basePresetOf, differsFromPreset, keepsPremise, presetOf } from '../../base/scenario/findPreset.ts'
-import { navigateToScenario } from '../state/addressBar.ts'
-import { useAppState } from '../state/state.ts'
+// Shows the question that the scenario's preset explores, in one sentence.
+//
+// Edits can make that question wrong, for example if the user removes the fault that it is about. A way back to the preset
+// then takes its place. Old links keep the revision of the preset that they were made with, so they get a way to the latest.
 
-/** The question of the preset, or a way back to it if the edits have left it behind. */
+import { basePresetOf, differsFromPreset, keepsPremise, presetOf } from '../../base/scenario/findPreset.ts'
+import type { Preset } from '../../base/scenario/preset.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { navigateToScenario } from '../state/addressBar.ts'
+import { type AppState, useAppState } from '../state/state.ts'
+
 export function Question() {
-  // The text changes only after typing has ended, so that the fields below it do not move.
-  const scenario = useAppState(({ draft, past, gesture }) => ((gesture && past.at(-1)?.draft) || draft).scenario)
+  const scenario = useAppState(selectScenarioBeforeGesture)
   const preset = basePresetOf(scenario)
-  const current = preset && presetOf(preset.id)
-  const isEdited = preset && !preset.place && differsFromPreset(preset.scenario, scenario)
-  const applies = preset && keepsPremise(preset, scenario)
-  const reopen = (label: string): ReactNode =>
-    current && (
-      <button type="button" className="link" onClick={() => void navigateToScenario(current.scenario)}>
-        {label}
-      </button>
-    )
+  if (!preset) return null
+
+  const latestRevision = presetOf(preset.id)
+  const questionApplies = keepsPremise(preset, scenario)
+  // A preset with a place in the list of questions is there to be filled in, so it does not count as edited.
+  const isEdited = !preset.place && differsFromPreset(preset.scenario, scenario)
   return (
     <>
-      {preset && (
-        // The question keeps its room, so that the fields keep their places.
-        <div className="scenario-question">
-          {applies ? (
-            <p>{preset.question}</p>
-          ) : (
-            <>
-              <p className="outdated" data-text={preset.question} />
-              <p>No longer the preset. {reopen('Restore it')}</p>
-            </>
-          )}
-        </div>
-      )}
-      {isEdited && applies && (
+      <div className="scenario-question">
+        {questionApplies ? (
+          <p>{preset.question}</p>
+        ) : (
+          <>
+            {/* The question keeps its room, so that the fields keep their places. */}
+            <p className="outdated" data-text={preset.question} />
+            <p>
+              No longer the preset. <OpenPresetButton preset={latestRevision} label="Restore it" />
+            </p>
+          </>
+        )}
+      </div>
+      {questionApplies && isEdited && (
         <p className="aside" title="This text describes the preset before your edits.">
           Preset was edited
         </p>
       )}
-      {applies && current !== preset && (
+      {questionApplies && latestRevision !== preset && (
         <p className="gone">
-          This link is for an earlier revision of the preset. {reopen('Open the current revision')}
+          This link is for an earlier revision of the preset.{' '}
+          <OpenPresetButton preset={latestRevision} label="Open the current revision" />
         </p>
       )}
     </>
+  )
+}
+
+/** The text changes only after a drag or typing has ended, so that the fields below it do not move. */
+function selectScenarioBeforeGesture({ draft, past, gesture }: AppState): Scenario {
+  const lastUndoStep = past.at(-1)
+  return gesture && lastUndoStep ? lastUndoStep.draft.scenario : draft.scenario
+}
+
+function OpenPresetButton({ preset, label }: { readonly preset: Preset | undefined; readonly label: string }) {
+  if (!preset) return null
+  return (
+    <button type="button" className="link" onClick={() => void navigateToScenario(preset.scenario)}>
+      {label}
+    </button>
   )
 }

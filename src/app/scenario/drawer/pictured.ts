@@ -1,4 +1,7 @@
-// Connects the drawer and the picture: the inputs of the drawn timers, and a lane for a timer that is changed in the drawer.
+// Connects the Settings drawer and the picture, in both directions. The drawer asks for the inputs of the timers that are
+// drawn. And if the user changes `linger.ms` in the drawer, the picture gets a lane for that timer.
+//
+// The picture's question has the ids of the timers with a lane. Its extra timers are further ones that decide the result.
 
 import { withAddedTimers } from '../../../analysis/results/picture/pictureQuestion.ts'
 import { type Timer, timerWithKey } from '../../../base/core/timers.ts'
@@ -10,36 +13,67 @@ import { runCurrentScenario } from '../../state/run.ts'
 import { type AppState, appState, type StoredRun } from '../../state/state.ts'
 import { changeView } from '../../state/view/changeView.ts'
 
-/** A timer can have another input in each variant, as a broker's session has with KRaft and with ZooKeeper. */
-const timersOf = ({ model, scenario }: StoredRun): Timer[] =>
-  scenario.variants.flatMap((_, variant) => model.timers?.(scenario, variant) ?? []).filter(({ absence }) => !absence)
-
-/** The ids of the inputs of the drawn timers, in the order of their lanes. A lab with steps has those of its question. */
+/** Returns the ids of the inputs of the drawn timers, in the order of their lanes. */
 export function picturedInputsIn({ draft: { scenario }, run, view }: AppState): string[] {
+  // A lab that counts steps draws no timers, so its main inputs take their place.
   if (labOf(scenario).steps) return [...mainInputsOf(scenario)]
-  if (run?.scenario.lab !== scenario.lab) return []
-  const timers = timersOf(run)
-  const drawn = [...(run.question?.timers ?? []), ...(view.fitted.extraTimers ?? [])]
-  return [...new Set(drawn.flatMap((id) => timers.flatMap((timer) => (timer.id === id && timer.input) || [])))]
+  if (!run || run.scenario.lab !== scenario.lab) return []
+
+  const timers = listTimers(run)
+  const questionTimerIds = run.question?.timers ?? []
+  const extraTimerIds = view.fitted.extraTimers ?? []
+  const inputIds = new Set<string>()
+  for (const timerId of [...questionTimerIds, ...extraTimerIds]) {
+    for (const timer of timers) {
+      if (timer.id === timerId && timer.input) inputIds.add(timer.input)
+    }
+  }
+  return [...inputIds]
 }
 
-/** The first input with each key, as its slider is. With the consumer protocol, "Session timeout" has the broker's key. */
+/** Returns the first input for each of the ids or keys, without repeats. */
 export function inputsWithKeys(keys: readonly string[], inputs: readonly Input[], scenario: Scenario): Input[] {
-  const hasKey = (input: Input, key: string): boolean =>
-    input.id === key || scenario.variants.some((_, variant) => input.keyIn?.(scenario, variant) === key)
-  return [...new Set(keys.flatMap((key) => inputs.find((input) => hasKey(input, key)) ?? []))]
+  const foundInputs = new Set<Input>()
+  for (const key of keys) {
+    const input = inputs.find((candidate) => hasKey(candidate, key, scenario))
+    if (input) foundInputs.add(input)
+  }
+  return [...foundInputs]
 }
 
-/** Call it after an edit of the inputs with these ids or keys. An input that already has a lane gets no second one. */
+/** An input's key can depend on the variant. With the consumer protocol, "Session timeout" has the broker's key. */
+function hasKey(input: Input, key: string, scenario: Scenario): boolean {
+  if (input.id === key) return true
+  return scenario.variants.some((_, variant) => input.keyIn?.(scenario, variant) === key)
+}
+
+/** Gives a lane to the timers of these edited inputs, by their ids or keys. An input that has a lane gets no second one. */
 export function drawTimersOf(keys: readonly string[]): void {
   const { run, draft, view } = appState()
   const question = view.chosen.question ?? run?.question
   if (!run || !question) return
-  const timers = timersOf(run)
-  const drawn = timers.filter(({ id }) => question.timers.includes(id))
-  const added = keys.flatMap((key) => (timerWithKey(drawn, key) ? [] : (timerWithKey(timers, key)?.id ?? [])))
-  if (added.length === 0) return
-  changeView({ question: withAddedTimers(question, added) })
-  // A run that is under way gets its question from the view.
-  if (run.scenario === draft.scenario) runCurrentScenario()
+
+  const timers = listTimers(run)
+  const drawnTimers = timers.filter(({ id }) => question.timers.includes(id))
+  const addedIds: string[] = []
+  for (const key of keys) {
+    if (timerWithKey(drawnTimers, key)) continue
+    const timer = timerWithKey(timers, key)
+    if (timer) addedIds.push(timer.id)
+  }
+  if (addedIds.length === 0) return
+
+  changeView({ question: withAddedTimers(question, addedIds) })
+  // A run that is under way gets its question from the view when it arrives. Otherwise the scenario has to run again.
+  const isRunUnderWay = run.scenario !== draft.scenario
+  if (!isRunUnderWay) runCurrentScenario()
+}
+
+/**
+ * Returns the timers that each variant has. The same timer is listed once for each variant, because it can have another
+ * input there, as a broker's session has with KRaft and with ZooKeeper.
+ */
+function listTimers({ model, scenario }: StoredRun): Timer[] {
+  const declaredTimers = scenario.variants.flatMap((_, variant) => model.timers?.(scenario, variant) ?? [])
+  return declaredTimers.filter(({ absence }) => !absence)
 }

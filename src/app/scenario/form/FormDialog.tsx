@@ -36,23 +36,22 @@ function CurrentResult() {
   const error = useDraftProblems().at(0)?.what ?? crash
   const isOutdated = useAppState((state) => endsRun(state.notice))
   const headline = useHeadline()
+
+  const renderResult = (): ReactNode => {
+    if (error) return <span className="bad">The scenario cannot run. {error}</span>
+    if (isOutdated) return 'No result. The run did not finish.'
+    return headline?.sentence.map((part, index) => {
+      if (typeof part === 'string') return part
+      return (
+        <mark key={index} className={`tone-${part.tone}`}>
+          {part.text}
+        </mark>
+      )
+    })
+  }
   return (
     <p className="form-result" aria-live="polite" aria-atomic="true">
-      {error ? (
-        <span className="bad">The scenario cannot run. {error}</span>
-      ) : isOutdated ? (
-        'No result. The run did not finish.'
-      ) : (
-        headline?.sentence.map((part, index) =>
-          typeof part === 'string' ? (
-            part
-          ) : (
-            <mark key={index} className={`tone-${part.tone}`}>
-              {part.text}
-            </mark>
-          ),
-        )
-      )}
+      {renderResult()}
     </p>
   )
 }

@@ -1,4 +1,6 @@
-// Describes a variant's world and behavior overrides, for chips and suggested names.
+// A variant can override parts of the shared world, turn faults on or off, and change switches of its release. Its form
+// shows each such override as a chip, which is a small label that can be removed, such as `latency 200 ms`. The overrides
+// also suggest a name for the variant, such as `Kafka 2.7, last visited`. Settings are not overrides.
 
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { changedSysctls } from '../../../base/kafka/kernel/edit.ts'
@@ -22,88 +24,99 @@ import { formatSwitchValue, shortSwitchText } from '../../../base/scenario/switc
 import type { ScenarioEdit } from '../../state/edits.ts'
 
 type OverrideChip = {
+  /** It is unique among the chips of a variant. */
   readonly key: string
-  /** The text of the chip. */
   readonly text: string
   /** The short form for a variant's name. */
   readonly short: string
+  /** The edit that removes the override. */
   readonly drop: ScenarioEdit
 }
 
-/** A variant's overrides of the world, faults and behavior switches. Settings are not included. */
-export const overrideChipsOf = (scenario: Scenario, variant: Variant, index: number): readonly OverrideChip[] => [
-  ...worldChips(scenario, variant, index),
-  ...faultChips(scenario, variant, index),
-  ...switchChips(variant, index),
-]
+/** Returns a chip for each override of a variant. `index` is the variant's position in the scenario. */
+export function overrideChipsOf(scenario: Scenario, variant: Variant, index: number): readonly OverrideChip[] {
+  return [
+    ...listWorldChips(scenario, variant, index),
+    ...listFaultChips(scenario, variant, index),
+    ...listSwitchChips(variant, index),
+  ]
+}
 
-function worldChips({ world: common }: Scenario, { world = {} }: Variant, index: number): OverrideChip[] {
-  const { seed, latency, jitter, dnsCacheTtl, kernel } = world
-  const said = {
-    seed: seed !== undefined && `seed ${seed}`,
-    latency: latency !== undefined && `latency ${latency} ms`,
-    jitter: jitter !== undefined && (jitter ? 'with jitter' : 'without jitter'),
-    dnsCacheTtl: dnsCacheTtl !== undefined && `${DNS_TTL_KEY}=${dnsCacheTtl}`,
-    kernel: kernel !== undefined && describeKernelOverride(kernel, common.kernel),
+/** Returns a name that mentions the variant's first override, or undefined if it should keep its name. */
+export function suggestedName(scenario: Scenario, variant: Variant, index: number): string | undefined {
+  const chips = overrideChipsOf(scenario, variant, index)
+  if (chips.length === 0) return undefined
+  const firstOverride = chips[0].short
+  if (variant.name.includes(firstOverride)) return undefined
+
+  // A name that the user has chosen stays, unless another variant has it too.
+  const release = releaseName(variant.kafka)
+  const isDuplicate = scenario.variants.some((other, otherIndex) => otherIndex !== index && other.name === variant.name)
+  if (variant.name !== release && !isDuplicate) return undefined
+
+  const name = chips.length > 1 ? `${release}, ${firstOverride} and more` : `${release}, ${firstOverride}`
+  return name.length <= limits.nameLength ? name : undefined
+}
+
+function listWorldChips({ world: sharedWorld }: Scenario, variant: Variant, index: number): OverrideChip[] {
+  const chips: OverrideChip[] = []
+  const addChip = (key: string, text: string): void => {
+    const drop: ScenarioEdit = (scenario) => setWorldOverrides(scenario, index, { [key]: undefined })
+    chips.push({ key, text, short: text, drop })
   }
-  return Object.entries(said).flatMap(([key, text]) =>
-    text === false
-      ? []
-      : [{ key, text, short: text, drop: (scenario) => setWorldOverrides(scenario, index, { [key]: undefined }) }],
-  )
+  const { seed, latency, jitter, dnsCacheTtl, kernel } = variant.world ?? {}
+  if (seed !== undefined) addChip('seed', `seed ${seed}`)
+  if (latency !== undefined) addChip('latency', `latency ${latency} ms`)
+  if (jitter !== undefined) addChip('jitter', jitter ? 'with jitter' : 'without jitter')
+  if (dnsCacheTtl !== undefined) addChip('dnsCacheTtl', `${DNS_TTL_KEY}=${dnsCacheTtl}`)
+  if (kernel !== undefined) addChip('kernel', describeKernelOverride(kernel, sharedWorld.kernel))
+  return chips
 }
 
-/**
- * Describes how a kernel differs from the shared one: `tcp_syn_retries=2`, or `Linux 3.7 to 6.4` for another release.
- */
-function describeKernelOverride(kernel: Kernel, common: Kernel): string {
+/** Describes how a kernel differs from the shared one: `tcp_syn_retries=2`, or `Linux 3.7 to 6.4` for another release. */
+function describeKernelOverride(kernel: Kernel, sharedKernel: Kernel): string {
+  // A kernel without a release is one that the user has defined.
   if (!('release' in kernel)) return `kernel ${kernelSummary(kernel)}`
-  if (!('release' in common) || common.release !== kernel.release) return kernelSummary(kernel)
-  const numbers = sysctlsOf(kernel)
-  const texts = changedSysctls(kernel, common).map(
-    (sysctl) => `${sysctlNames[sysctl]}=${formatSysctl(sysctl, numbers[sysctl])}`,
+  const isSameRelease = 'release' in sharedKernel && sharedKernel.release === kernel.release
+  if (!isSameRelease) return kernelSummary(kernel)
+
+  const values = sysctlsOf(kernel)
+  const differences = changedSysctls(kernel, sharedKernel).map(
+    (sysctl) => `${sysctlNames[sysctl]}=${formatSysctl(sysctl, values[sysctl])}`,
   )
-  const late = kernel.wheel?.hz !== common.wheel?.hz || kernel.wheel?.phase !== common.wheel?.phase
-  return [...texts, ...(late ? [kernel.wheel ? `timers late, HZ=${kernel.wheel.hz}` : 'timers on time'] : [])].join(
-    ', ',
-  )
+  // Linux's timer wheel makes timers fire late. Without one, they are on time.
+  const { wheel } = kernel
+  const hasOtherWheel = wheel?.hz !== sharedKernel.wheel?.hz || wheel?.phase !== sharedKernel.wheel?.phase
+  if (hasOtherWheel) differences.push(wheel ? `timers late, HZ=${wheel.hz}` : 'timers on time')
+  return differences.join(', ')
 }
 
-function faultChips({ world, lab }: Scenario, variant: Variant, index: number): OverrideChip[] {
-  return (variant.world?.faults ?? []).flatMap(([number, on]) => {
-    const fault = world.faults[number]
-    if (fault === undefined) return []
-    const text = `Fault ${on ? 'on' : 'off'}: ${describeFault(fault, world.nodes, lab)}`
-    const short = `${on ? 'with' : 'without'} fault ${number + 1}`
-    const drop: ScenarioEdit = (scenario) => setVariantFault(scenario, index, number, undefined)
-    return [{ key: `fault ${number}`, text, short, drop }]
-  })
+function listFaultChips({ world, lab }: Scenario, variant: Variant, index: number): OverrideChip[] {
+  const chips: OverrideChip[] = []
+  for (const [faultIndex, isOn] of variant.world?.faults ?? []) {
+    const fault = world.faults[faultIndex]
+    if (fault === undefined) continue
+    chips.push({
+      key: `fault ${faultIndex}`,
+      text: `Fault ${isOn ? 'on' : 'off'}: ${describeFault(fault, world.nodes, lab)}`,
+      short: `${isOn ? 'with' : 'without'} fault ${faultIndex + 1}`,
+      drop: (scenario) => setVariantFault(scenario, index, faultIndex, undefined),
+    })
+  }
+  return chips
 }
 
-function switchChips(variant: Variant, index: number): OverrideChip[] {
-  const { kafka } = variant
-  const release = releaseById(kafka)?.label ?? kafka
+/** The chip of a switch has the variant's value, and in parentheses that of its release. */
+function listSwitchChips(variant: Variant, index: number): OverrideChip[] {
+  const release = releaseById(variant.kafka)?.label ?? variant.kafka
   return changedSwitches(variant).map((name) => {
     const value = switchValue(variant, name)
+    const valueOfRelease = releaseSwitchValue(variant.kafka, name)
     return {
       key: name,
-      text: `${switchNamed(name).label}: ${formatSwitchValue(value)} (${release}: ${formatSwitchValue(releaseSwitchValue(kafka, name))})`,
+      text: `${switchNamed(name).label}: ${formatSwitchValue(value)} (${release}: ${formatSwitchValue(valueOfRelease)})`,
       short: shortSwitchText(name, value),
       drop: (scenario) => setSwitch(scenario, index, name, undefined),
     }
   })
-}
-
-/**
- * A name that describes the overrides, such as `Kafka 2.7, last visited`. Undefined if there are none, the current name
- * already mentions the first one or is a custom name, or the suggestion is too long.
- */
-export function suggestedName(scenario: Scenario, variant: Variant, index: number): string | undefined {
-  const [first, ...more] = overrideChipsOf(scenario, variant, index)
-  const release = releaseName(variant.kafka)
-  const shared = scenario.variants.some((other, i) => i !== index && other.name === variant.name)
-  if (first === undefined || !(shared || variant.name === release) || variant.name.includes(first.short))
-    return undefined
-  const name = `${release}, ${first.short}${more.length > 0 ? ' and more' : ''}`
-  return name.length <= limits.nameLength ? name : undefined
 }

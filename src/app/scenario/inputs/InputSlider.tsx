@@ -1,4 +1,12 @@
-// One slider of the input bar. Moving it, or typing its value, edits the scenario.
+// One slider of the input bar. An input is a named value of the scenario, such as a setting of Kafka or the latency.
+//
+//   Kafka 4.4                          the variants that it edits, unless it edits all that are drawn
+//   Request timeout     30 s → 10 s    its label, the value before the user's edits, and a field to type in
+//   ------o------------------------    the slider. An input with choices has none, and its field is a list.
+//   request.timeout.ms      [reset]    Kafka's name for it, and a button if it was edited
+//
+// Moving the slider passes the value to `applyNamedInput` in state/typing.ts. That checks it, and edits the scenario with
+// the functions of state/edits.ts. The scenario then runs again, and the picture follows.
 
 import { asHeading, variantName } from '../../../analysis/results/headline/variantNames.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
@@ -23,86 +31,118 @@ type Props = {
   readonly scenario: Scenario
   /** Other variants have a field of their own for this input. */
   readonly isSplit: boolean
-  /** The variants in the picture. Their names come first. */
+  /** The variants in the picture. By default, all are. */
   readonly drawn?: readonly number[]
   /** The id of the element that shows its error. */
   readonly errorId: string
 }
 
-/** An input with its label, a value that can be typed, a slider, and Kafka's name for it. A choice has a list instead. */
 export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId }: Props) {
-  const inView = drawn ?? [...scenario.variants.keys()]
-  const names = formatList(
-    variants
-      .toSorted((a, b) => Number(inView.includes(b)) - Number(inView.includes(a)))
-      .map((variant) => variantName(scenario, variant)),
-  )
-  const drawnNames = formatList(
-    variants.filter((variant) => inView.includes(variant)).map((variant) => variantName(scenario, variant)),
-  )
-  const name = labelFor(input, scenario, variants)
-  const label = isSplit ? `${name}, ${names}` : name
   const path = input.path(scenario, variants[0])
-  const refused = useAppState((state) => state.draft.invalidInputs[path]?.text)
+  const invalidText = useAppState((state) => state.draft.invalidInputs[path]?.text)
+  const baselineScenario = useAppState(baselineScenarioIn)
+  const change = baselineScenario && changeOf(input, scenario, variants, baselineScenario)
+  const isNumber = input.bounds !== undefined
+
+  const drawnVariants = drawn ?? [...scenario.variants.keys()]
+  const editsAllDrawn = drawnVariants.every((variant) => variants.includes(variant))
+  const { allNames, drawnNames } = nameVariants(scenario, variants, drawnVariants)
+  const label = labelFor(input, scenario, variants)
+  const accessibleLabel = isSplit ? `${label}, ${allNames}` : label
+
+  // The handle stays at a number that was rejected. For an input without a value, it is at the upper end.
   const range = sliderRangeOf(input)
-  const value = Number(refused) || Number(input.get(scenario, variants[0]) ?? range?.[1])
-  const was = useAppState(baselineScenarioIn)
-  const change = was && changeOf(input, scenario, variants, was)
-  const cap = capOf(scenario, variants, input.id)
+  const currentValue = Number(input.get(scenario, variants[0]) ?? range?.[1])
+  const handleValue = Number(invalidText) || currentValue
+  const onSliderMove = (value: number, isDragged: boolean): void => {
+    // All edits of one gesture form one step of Undo. Moving the handle with the keys counts as typing.
+    applyNamedInput(input, variants, String(value), { kind: isDragged ? 'drag' : 'typing', id: path })
+  }
+
   return (
-    <div className={input.bounds ? 'input' : 'input choice'}>
-      {inView.some((variant) => !variants.includes(variant)) && (
-        <span className="input-variant" title={`Only for ${names}`}>
-          {asHeading(drawnNames || names)}
+    <div className={isNumber ? 'input' : 'input choice'}>
+      {!editsAllDrawn && (
+        <span className="input-variant" title={`Only for ${allNames}`}>
+          {asHeading(drawnNames || allNames)}
         </span>
       )}
-      <span className="input-label">{name}</span>
+      <span className="input-label">{label}</span>
       <span className="input-value">
-        {change && input.bounds && <span className="earlier">{change.was} →</span>}
-        <ChoiceField {...{ input, variants, errorId, label }} isChanged={change !== undefined} />
+        {change && isNumber && <span className="earlier">{change.was} →</span>}
+        <ChoiceField
+          input={input}
+          variants={variants}
+          errorId={errorId}
+          label={accessibleLabel}
+          isChanged={change !== undefined}
+        />
       </span>
       {range && (
         <Slider
-          {...{ label, range, value }}
+          label={accessibleLabel}
+          range={range}
+          value={handleValue}
           unit={input.bounds?.unit ?? ''}
-          onValue={(next, isDragged) =>
-            applyNamedInput(input, variants, String(next), { kind: isDragged ? 'drag' : 'typing', id: path })
-          }
+          onValue={onSliderMove}
         />
       )}
       <small className="input-note">
-        {cap ? (
-          <button type="button" className="link" title={`${cap.key} caps it`} onClick={cap.raise}>
-            Raise its cap of {cap.value}
-          </button>
-        ) : (
-          <span className="input-key">
-            <DottedName text={subtitleOf(input, scenario, variants)} />
-          </span>
-        )}
-        {change && (
-          <>
-            {!input.bounds && <span className="earlier">was {change.was}</span>}
-            <ResetButton change={change} />
-          </>
-        )}
+        <KeyOrCap input={input} variants={variants} scenario={scenario} />
+        {change && !isNumber && <span className="earlier">was {change.was}</span>}
+        {change && <ResetButton change={change} />}
       </small>
     </div>
   )
 }
 
-/** The name in Kafka, librdkafka or Linux, or else the input's note. */
-export function subtitleOf(input: Input, scenario: Scenario, variants: readonly number[]): string {
-  const key = formatList(shownKeysOf(input, scenario, variants))
-  return key && key !== input.label ? key : (input.noteIn?.(scenario) ?? input.note ?? '')
+/** Returns the names of the variants as a list with the drawn ones first, and a list of only the drawn ones. */
+function nameVariants(
+  scenario: Scenario,
+  variants: readonly number[],
+  drawnVariants: readonly number[],
+): { allNames: string; drawnNames: string } {
+  const toName = (variant: number): string => variantName(scenario, variant)
+  const drawnNames = variants.filter((variant) => drawnVariants.includes(variant)).map(toName)
+  const otherNames = variants.filter((variant) => !drawnVariants.includes(variant)).map(toName)
+  return { allNames: formatList([...drawnNames, ...otherNames]), drawnNames: formatList(drawnNames) }
 }
 
-/** The upper end of the slider of a number that has no typical values. */
-const USUAL_MOST = { ms: 600_000, other: 1000 }
+/**
+ * Shows Kafka's name for the input. If another setting caps the value, as socket.connection.setup.timeout.max.ms can, it
+ * offers to raise that setting instead.
+ */
+function KeyOrCap({ input, variants, scenario }: Pick<Props, 'input' | 'variants' | 'scenario'>) {
+  const cap = capOf(scenario, variants, input.id)
+  if (cap) {
+    return (
+      <button type="button" className="link" title={`${cap.key} caps it`} onClick={cap.raise}>
+        Raise its cap of {cap.value}
+      </button>
+    )
+  }
+  return (
+    <span className="input-key">
+      <DottedName text={subtitleOf(input, scenario, variants)} />
+    </span>
+  )
+}
 
-/** Undefined for a choice, and for a seed, whose values have no order. */
+/** Returns the input's name in Kafka, librdkafka or Linux. If it has none besides its label, this returns its note. */
+export function subtitleOf(input: Input, scenario: Scenario, variants: readonly number[]): string {
+  const keys = formatList(shownKeysOf(input, scenario, variants))
+  if (keys && keys !== input.label) return keys
+  return input.noteIn?.(scenario) ?? input.note ?? ''
+}
+
+/** Where the slider ends, if its input declares no range of typical values. */
+const DEFAULT_MAX_MS = 600_000
+const DEFAULT_MAX_NUMBER = 1000
+
+/** Returns the two ends of an input's slider. Undefined for a choice, and for a seed, whose values have no order. */
 export function sliderRangeOf({ id, range, bounds }: Input): readonly [number, number] | undefined {
   if (!bounds || id === 'seed') return undefined
-  const most = Math.min(bounds.max, USUAL_MOST[bounds.unit === 'ms' ? 'ms' : 'other'])
-  return range ?? (bounds.min < most ? [Math.ceil(bounds.min), most] : undefined)
+  if (range) return range
+  const defaultMax = bounds.unit === 'ms' ? DEFAULT_MAX_MS : DEFAULT_MAX_NUMBER
+  const max = Math.min(bounds.max, defaultMax)
+  return bounds.min < max ? [Math.ceil(bounds.min), max] : undefined
 }

@@ -1,4 +1,8 @@
-// Chooses the fields of the input bar. Sizes are in pixels at the usual font size, as in inputs.css.
+// Chooses the fields of the input bar, which is the row of sliders above the picture. The other inputs are in Settings.
+//
+// An input has one field for each group of variants that share its value. For example, if two variants compare request
+// timeouts of 30 s and 10 s, that input is split into two fields. The most important fields are taken while they fit.
+// Sizes are in pixels at the usual font size, as in inputs.css.
 
 import { sum } from '../../../base/core/sum.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -11,92 +15,130 @@ import type { ShownInput } from './shownInputs.ts'
 export type BarField = {
   readonly input: Input
   readonly variants: readonly number[]
+  /** Other variants have a field of their own for this input. */
   readonly isSplit: boolean
   readonly width: number
 }
 
+/** The bar has at least this many fields, however narrow it is. */
+const MIN_FIELDS = 2
 /** More would compete with the picture, unless an example needs them. */
 const MAX_FIELDS = 4
 const GAP = 20
-const LEAST_WIDTH = 152
+const MARGINS = 32
+const MIN_FIELD_WIDTH = 152
+const LABEL_FONT_SIZE = 12
 /** The typed value beside the label. */
 const VALUE_WIDTH = { usual: 76, long: 124 }
-const MARGINS = 32
+/** One character of the key below the slider. */
+const KEY_CHARACTER_WIDTH = 7.1
 /** The buttons beside the sliders. */
 const ACTIONS_WIDTH = 308
-const MONO_CHARACTER = 7.1
 
-/** It does not depend on the value, which changes under the pointer. `retries` is 2,147,483,647 by default. */
-function valueWidthOf({ id, bounds }: Input): number {
-  return bounds ? VALUE_WIDTH[id === 'retries' ? 'long' : 'usual'] : 0
-}
+/** The order of the inputs, after those that are asked for by name. */
+const RANK = { size: 0, settingWithSlider: 1, settingWithChoices: 2, otherSlider: 3, otherChoice: 4 }
 
 /**
- * The sliders that an example asks for come first, then its size, Kafka's settings, other numbers, and choices. The seed and
- * the run length are in the drawer.
- */
-function rankOf({ input, groups }: ShownInput, scenario: Scenario, first: readonly string[]): number {
-  if (first.includes(input.id)) return first.indexOf(input.id) - first.length - 1
-  if (input.isSize) return -1
-  if (!sliderRangeOf(input)) return input.keyIn?.(scenario, groups[0][0]) ? 1 : 3
-  return input.keyIn?.(scenario, groups[0][0]) || groups.length > 1 ? 0 : 2
-}
-
-const isChoice = ({ input, variants, isSplit }: BarField, scenario: Scenario): boolean =>
-  !isSplit && !sliderRangeOf(input) && input.keyIn?.(scenario, variants[0]) !== undefined
-
-/**
- * The fields of the drawn variants that fit into the bar, and at least two. The latency is always there. It comes last,
- * unless it is among `leading`, which are the ids of the inputs that come before those of the example.
+ * Returns the fields of the drawn variants that fit into the bar. The latency is always there. It comes last, unless it
+ * is among `leadingIds`, which are the inputs that come even before those that the example asks for.
  */
 export function barFieldsOf(
-  shown: readonly ShownInput[],
+  shownInputs: readonly ShownInput[],
   scenario: Scenario,
-  drawn: readonly number[],
+  drawnVariants: readonly number[],
   barWidth: number,
-  leading: readonly string[] = [],
+  leadingIds: readonly string[] = [],
 ): BarField[] {
-  const first = [...leading, ...firstSlidersOf(scenario)]
-  const main = mainInputsOf(scenario)
-  const firstDrawnOf = (variants: readonly number[]): number =>
-    Math.min(...variants.filter((each) => drawn.includes(each)))
-  const fields = shown
-    .filter(
-      ({ input, groups }) => main.includes(input.id) && !['seed', 'until'].includes(input.id) && groups.length > 0,
-    )
-    .toSorted((a, b) => rankOf(a, scenario, first) - rankOf(b, scenario, first))
-    .flatMap(({ input, groups }) =>
-      groups
-        .filter((variants) => variants.some((variant) => drawn.includes(variant)))
-        .sort((a, b) => firstDrawnOf(a) - firstDrawnOf(b))
-        .map((variants): BarField => {
-          const label = estimateWidth(input.label, 12) + valueWidthOf(input)
-          const width = Math.max(LEAST_WIDTH, label, subtitleOf(input, scenario, variants).length * MONO_CHARACTER)
-          return { input, variants, isSplit: groups.length > 1, width }
-        }),
-    )
-  const latency = fields.filter(({ input }) => input.id === 'latency')
-  const leastOthers = latency.length > 0 ? 1 : 2
-  let left = barWidth - MARGINS + GAP - widthOf(latency)
-  const others = fields
-    .filter((field) => !latency.includes(field))
-    .filter(({ input, width }, n, all) => {
-      left -= width + GAP
-      // Settings with choices, such as a protocol and an instance ID, are alternatives. So 2 of them stay together.
-      const isPair = n > 0 && isChoice(all[n - 1], scenario) && isChoice(all[n], scenario)
-      return (
-        n < leastOthers || (left >= 0 && (n < MAX_FIELDS - (isPair ? 0 : latency.length) || first.includes(input.id)))
-      )
-    })
-  return leading.includes('latency')
-    ? fields.filter((field) => others.includes(field) || latency.includes(field))
-    : [...others, ...latency]
+  const requestedIds = [...leadingIds, ...firstSlidersOf(scenario)]
+  const mainIds = mainInputsOf(scenario)
+  // The seed and the length of the run are only in Settings.
+  const candidates = shownInputs.filter(
+    ({ input: { id }, groups }) => mainIds.includes(id) && id !== 'seed' && id !== 'until' && groups.length > 0,
+  )
+  candidates.sort((a, b) => rankInput(a, scenario, requestedIds) - rankInput(b, scenario, requestedIds))
+  const fields = candidates.flatMap((candidate) => createFields(candidate, scenario, drawnVariants))
+
+  const latencyFields = fields.filter(isLatency)
+  const otherFields = chooseOtherFields(fields, scenario, barWidth, requestedIds)
+  if (!leadingIds.includes('latency')) return [...otherFields, ...latencyFields]
+  return fields.filter((field) => isLatency(field) || otherFields.includes(field))
 }
 
-const widthOf = (fields: readonly BarField[]): number => sum(fields.map(({ width }) => width + GAP))
+/** Returns a number that is lower for an input that comes earlier. A setting is an input with a key in Kafka or Linux. */
+function rankInput({ input, groups }: ShownInput, scenario: Scenario, requestedIds: readonly string[]): number {
+  // These ranks are negative, in the order of the list.
+  if (requestedIds.includes(input.id)) return requestedIds.indexOf(input.id) - requestedIds.length
+  if (input.isSize) return RANK.size
+  const firstVariant = groups[0][0]
+  const isSetting = Boolean(input.keyIn?.(scenario, firstVariant))
+  if (!sliderRangeOf(input)) return isSetting ? RANK.settingWithChoices : RANK.otherChoice
+  // A number that the variants compare is as important as a setting.
+  const isSplit = groups.length > 1
+  return isSetting || isSplit ? RANK.settingWithSlider : RANK.otherSlider
+}
 
-/** Whether the buttons fit beside the fields. */
+/** Returns a field for each group of variants that has a drawn one, in the order of the drawn variants. */
+function createFields({ input, groups }: ShownInput, scenario: Scenario, drawnVariants: readonly number[]): BarField[] {
+  const isDrawn = (variant: number): boolean => drawnVariants.includes(variant)
+  const findFirstDrawn = (variants: readonly number[]): number => Math.min(...variants.filter(isDrawn))
+  const drawnGroups = groups.filter((variants) => variants.some(isDrawn))
+  drawnGroups.sort((a, b) => findFirstDrawn(a) - findFirstDrawn(b))
+  return drawnGroups.map((variants) => ({
+    input,
+    variants,
+    isSplit: groups.length > 1,
+    width: estimateFieldWidth(input, scenario, variants),
+  }))
+}
+
+function estimateFieldWidth(input: Input, scenario: Scenario, variants: readonly number[]): number {
+  const labelLineWidth = estimateWidth(input.label, LABEL_FONT_SIZE) + estimateValueWidth(input)
+  const keyLineWidth = subtitleOf(input, scenario, variants).length * KEY_CHARACTER_WIDTH
+  return Math.max(MIN_FIELD_WIDTH, labelLineWidth, keyLineWidth)
+}
+
+/** The width does not depend on the value, which changes under the pointer. `retries` is 2,147,483,647 by default. */
+function estimateValueWidth({ id, bounds }: Input): number {
+  if (!bounds) return 0
+  return id === 'retries' ? VALUE_WIDTH.long : VALUE_WIDTH.usual
+}
+
+/** Returns the fields that get a place beside those of the latency. `fields` has the most important first. */
+function chooseOtherFields(
+  fields: readonly BarField[],
+  scenario: Scenario,
+  barWidth: number,
+  requestedIds: readonly string[],
+): BarField[] {
+  const latencyFields = fields.filter(isLatency)
+  const candidates = fields.filter((field) => !isLatency(field))
+  const minCount = latencyFields.length > 0 ? MIN_FIELDS - 1 : MIN_FIELDS
+  let freeWidth = barWidth - MARGINS + GAP - sumWidths(latencyFields)
+
+  const chosenFields: BarField[] = []
+  for (const [index, field] of candidates.entries()) {
+    freeWidth -= field.width + GAP
+    // Settings with choices, such as a protocol and an instance ID, are alternatives. So two of them stay together.
+    const completesPair =
+      index > 0 && isSettingWithChoices(candidates[index - 1], scenario) && isSettingWithChoices(field, scenario)
+    const maxCount = completesPair ? MAX_FIELDS : MAX_FIELDS - latencyFields.length
+    const isWanted = index < maxCount || requestedIds.includes(field.input.id)
+    if (index < minCount || (isWanted && freeWidth >= 0)) chosenFields.push(field)
+  }
+  return chosenFields
+}
+
+const isLatency = ({ input }: BarField): boolean => input.id === 'latency'
+
+function isSettingWithChoices({ input, variants, isSplit }: BarField, scenario: Scenario): boolean {
+  return !isSplit && !sliderRangeOf(input) && input.keyIn?.(scenario, variants[0]) !== undefined
+}
+
+const sumWidths = (fields: readonly BarField[]): number => sum(fields.map(({ width }) => width + GAP))
+
+/** Returns whether the buttons fit beside the fields. */
 export const hasRoomForActions = (fields: readonly BarField[], barWidth: number): boolean =>
-  MARGINS + widthOf(fields) + ACTIONS_WIDTH <= barWidth
+  MARGINS + sumWidths(fields) + ACTIONS_WIDTH <= barWidth
 
-export const fieldKeyOf = ({ id }: Input, [variant]: readonly number[]): string => `${id} ${variant}`
+/** Returns a key that tells a field from the others: the id of its input, and its first variant. */
+export const fieldKeyOf = ({ id }: Input, [firstVariant]: readonly number[]): string => `${id} ${firstVariant}`
