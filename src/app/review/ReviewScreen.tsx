@@ -1,3 +1,7 @@
+// The screen "Review a system". A review runs the user's system through a list of failures, such as the loss of a broker,
+// and proposes better settings. From top to bottom, the screen has the headline, the description of the system, and the
+// list of failures beside the picture of the selected one.
+
 import { useEffect, useLayoutEffect } from 'react'
 import type { Headline } from '../../analysis/results/result.ts'
 import { headlineNotesOf } from '../../analysis/review/headline.ts'
@@ -24,51 +28,55 @@ import { SystemSentences } from './system/SystemSentences.tsx'
 import '../scenario/scenario.css'
 import './review.css'
 
-/** "Review a system": the answer, the system, and the list of failures beside the picture of the selected one. */
 export function ReviewScreen() {
   const title = useAppState((state) => state.draft.scenario.title)
-  const openings = useAppState((state) => state.openings)
+  const openedScenarioCount = useAppState((state) => state.openings)
   const { review, problems } = useReview()
-  const isInvalid = useAppState(cannotRun)
+  const isSystemInvalid = useAppState(cannotRun)
   const selection = useSelection()
-  const removed = review ? removedFailuresOf(review.system).length : 0
+  // The review runs while this screen is shown, and starts again after each edit.
   useLayoutEffect(followSystem, [])
   useEffect(() => reportDrawn(), [])
   useEffect(listenForUndo, [])
   useDraftInView(review, selection)
   useDocumentTitle(review ? titleOf(review) : 'Review a system')
+
+  const removedFailureCount = review ? removedFailuresOf(review.system).length : 0
+  const comparesVariants = review && review.variants.length > 1
   return (
     <>
-      <div className={review && review.variants.length > 1 ? 'answer compared' : 'answer'}>
+      <div className={comparesVariants ? 'answer compared' : 'answer'}>
         <div className="review-title">
           <strong>{title || 'Your system'}</strong>
-          {removed > 0 && <span>{formatCount(removed, 'row')} removed</span>}
+          {removedFailureCount > 0 && <span>{formatCount(removedFailureCount, 'row')} removed</span>}
           <AssumedSizes />
           {review && <Progress review={review} />}
         </div>
-        <HeadlineView sentence={review ? sentenceOf(review) : ['The review cannot run']} />
+        <HeadlineView sentence={writeHeadline(review)} />
         {review && selection && <Notes review={review} variant={selection.variant} />}
-        {problems.length > 0 && (
-          <p>{isInvalid ? 'Correct the system below.' : withNonBreakingSpaces(problems.map(describe).join(' '))}</p>
-        )}
+        {problems.length > 0 && <p>{isSystemInvalid ? 'Correct the system below.' : describeProblems(problems)}</p>}
       </div>
       <SystemSentences />
-      {review && selection && <Results key={openings} {...{ review, selection }} />}
+      {/* The key resets the list when another system is opened. */}
+      {review && selection && <Results key={openedScenarioCount} review={review} selection={selection} />}
       {review && <PrintedPictures review={review} />}
       <EditedFailure />
     </>
   )
 }
 
-/** The line is there even without a text, so that the list stays in place. */
+/**
+ * The line below the headline. It names the longest stop that no requirement limits, and offers to set a limit. The line
+ * is there even without a text, so that the list stays in place.
+ */
 function Notes({ review, variant }: { readonly review: Review; readonly variant: VariantReview }) {
   const stop = unlimitedStopOf(review, variant)
-  const name = review.variants.length > 1 ? `${variant.name}: ` : ''
+  const variantPrefix = review.variants.length > 1 ? `${variant.name}: ` : ''
   return (
     <p className="review-notes">
       {stop && (
         <>
-          {withNonBreakingSpaces(name + stop.text)}{' '}
+          {withNonBreakingSpaces(variantPrefix + stop.text)}{' '}
           <button type="button" className="link" onClick={() => goToFirst(`[name="limit.${stop.id}"]`, 'nearest')}>
             Set a limit for {stop.subject}
           </button>{' '}
@@ -79,6 +87,7 @@ function Notes({ review, variant }: { readonly review: Review; readonly variant:
   )
 }
 
+/** Shows what the review is doing. When it is done, only screen readers are told. */
 function Progress({ review: { activity, progress } }: { readonly review: Review }) {
   return (
     <span className="review-progress">
@@ -88,10 +97,16 @@ function Progress({ review: { activity, progress } }: { readonly review: Review 
   )
 }
 
-/** The strong pieces of the headline are such as `2 of 12` and `1 change`. */
-const sentenceOf = (review: Review): Headline['sentence'] =>
-  shortHeadlineOf(review).map((part) =>
-    typeof part === 'string' ? part : { text: part.text, tone: part.isGood ? 'good' : 'bad' },
-  )
+/** Returns the parts of the headline. Figures such as `2 of 12` and `1 change` are colored as good or bad. */
+function writeHeadline(review: Review | undefined): Headline['sentence'] {
+  if (!review) return ['The review cannot run']
+  return shortHeadlineOf(review).map((part) => {
+    if (typeof part === 'string') return part
+    return { text: part.text, tone: part.isGood ? 'good' : 'bad' }
+  })
+}
 
-const describe = ({ what, hint }: Problem): string => `${what} ${hint}`
+function describeProblems(problems: readonly Problem[]): string {
+  const sentences = problems.map(({ what, hint }) => `${what} ${hint}`)
+  return withNonBreakingSpaces(sentences.join(' '))
+}

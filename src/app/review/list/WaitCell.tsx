@@ -1,3 +1,8 @@
+// One cell in a review's list of failures: how long the application waits in that failure, as a bar and a figure.
+//
+// If the proposed settings change the wait, the figure is like `30 s → 10 s`. The bar is then the proposed wait, and today's
+// is an outline. Otherwise an outline is the wait before the user's last edit. That has no figure, because it is not current.
+
 import type { CSSProperties } from 'react'
 import type { WaitBar } from '../../../analysis/export/document/blocks.ts'
 import { differsIn, hasArrow, waitBarOf } from '../../../analysis/review/shownRows.ts'
@@ -5,34 +10,34 @@ import type { FailureResult, Review } from '../../../analysis/review/types.ts'
 import { cellOf } from '../../../analysis/review/words.ts'
 import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
 
-/** One failure in one variant: today, with the proposal, and as it was before the last edit of the system. */
+/** The results of one failure in one variant. */
 export type RowVersions = {
+  /** With today's settings. */
   readonly row: FailureResult
   readonly proposed: FailureResult | undefined
+  /** Before the last edit of the system. */
   readonly earlier: FailureResult | undefined
 }
 
-type Props = RowVersions & { readonly review: Review; readonly id: string; readonly scale: number }
+type Props = RowVersions & {
+  readonly review: Review
+  /** The id of the measure. */
+  readonly id: string
+  /** The wait in ms that fills the cell. */
+  readonly scale: number
+}
 
-/**
- * The bar and the figure of a wait. If the proposal changes the wait, the bar is the proposed one, and today's is an
- * outline. Otherwise an outline is the wait before the last edit. That one has no figure, because it is not current.
- */
-export function WaitCell({ review, id, scale, row, proposed, earlier }: Props) {
-  const changed = hasArrow(review, id, row, proposed) ? proposed : undefined
-  const shown = changed ?? row
-  const was = changed
-    ? row
-    : row.runs === 0 || (row.sharedRuns && differsIn(review, id, earlier, row))
-      ? earlier
-      : undefined
-  const [bar, outline] = [shown, was].map((each) => {
-    const reading = each?.outcomes[id]?.reading
-    return reading && reading.severity !== 'none' ? waitBarOf(reading, scale) : undefined
-  })
-  const figureOf = (each: FailureResult) => {
-    const { text, tone } = cellOf(review, each, id)
-    return <span className={each.sharedRuns ? tone : `${tone} unfinished`}>{withNonBreakingSpaces(text)}</span>
+export function WaitCell({ review, id: measureId, scale: scaleMs, row: today, proposed, earlier }: Props) {
+  const changedByProposal = hasArrow(review, measureId, today, proposed) ? proposed : undefined
+  const bar = findBar(changedByProposal ?? today, measureId, scaleMs)
+
+  let outline: WaitBar | undefined
+  if (changedByProposal) outline = findBar(today, measureId, scaleMs)
+  else if (showsEarlierWait(review, measureId, today, earlier)) outline = findBar(earlier, measureId, scaleMs)
+
+  const renderFigure = (result: FailureResult) => {
+    const { text, tone } = cellOf(review, result, measureId)
+    return <span className={canBeCompared(result) ? tone : `${tone} unfinished`}>{withNonBreakingSpaces(text)}</span>
   }
   return (
     <>
@@ -43,11 +48,32 @@ export function WaitCell({ review, id, scale, row, proposed, earlier }: Props) {
         </span>
       )}
       <span className="review-figure">
-        {row.runs > 0 && figureOf(row)}
-        {changed && <> → {figureOf(changed)}</>}
+        {today.runs > 0 && renderFigure(today)}
+        {changedByProposal && <> → {renderFigure(changedByProposal)}</>}
       </span>
     </>
   )
+}
+
+/** The wait before the edit is outlined until the first new run is there, and again once it is known to differ. */
+function showsEarlierWait(
+  review: Review,
+  measureId: string,
+  today: FailureResult,
+  earlier: FailureResult | undefined,
+): boolean {
+  if (today.runs === 0) return true
+  return canBeCompared(today) && differsIn(review, measureId, earlier, today)
+}
+
+/** A result can be compared with another once it has the runs whose timings they share. */
+const canBeCompared = (result: FailureResult): boolean => result.sharedRuns !== undefined
+
+/** Returns the bar of a wait, or undefined if there is no wait that matters. */
+function findBar(result: FailureResult | undefined, measureId: string, scaleMs: number): WaitBar | undefined {
+  const reading = result?.outcomes[measureId]?.reading
+  if (!reading || reading.severity === 'none') return undefined
+  return waitBarOf(reading, scaleMs)
 }
 
 const Bar = ({ kind, share, isCut }: WaitBar & { readonly kind: 'now' | 'was' }) => (
