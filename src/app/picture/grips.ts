@@ -2,6 +2,8 @@
 // from the scenario, so the owner of a picture says only what a change does:
 //
 //   <Picture run={run} grips={{ set: ({ input, variants, value }) => runAgain(input.set(run.scenario, variants, value)) }} />
+//
+// This file turns those `Grips` into the `GripActions` that the canvas calls. A gesture is one drag, or one held key.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { memoize } from '../../base/core/memoize.ts'
@@ -21,7 +23,7 @@ import { formatFieldDuration, valueAfterKey } from '../controls/values.ts'
 import { kernelLengthsOf } from './kernelTimers.ts'
 import { acceptedValue } from './timerValues.ts'
 
-/** `value` is round, and Kafka accepts it. */
+/** A new value for an input in some variants. The value is round, and Kafka accepts it. */
 type GripChange = { readonly input: Input; readonly variants: readonly number[]; readonly value: number }
 
 export type Grips = {
@@ -32,51 +34,119 @@ export type Grips = {
   scenario?(): Scenario | undefined
   /** The variants that a grip changes. By default, only its own. */
   variantsOf?(input: Input, variant: number, gesture: Gesture): readonly number[]
+  /** The other setting that keeps the timer shorter than its value, if there is one. */
   capOf?(input: Input, variant: number): TimerSetting['cap']
+  /** Called when a gesture has ended. */
   end?(): void
   /** Reverts a gesture. By default, `set` gets the value from before it. */
   cancel?(gesture: Gesture): void
 }
 
-type KnownSetting = Omit<TimerSetting, 'drawnValue' | 'cap'> & { readonly input: Input }
+/** What the scenario alone says about the setting of a grip. */
+type GripSetting = Omit<TimerSetting, 'drawnValue' | 'cap'> & { readonly input: Input }
+
+/** The owner's grips, and the scenario of the run that is drawn. Both can change during a gesture. */
+type PictureState = { readonly grips: Grips | undefined; readonly drawn: Scenario }
+
+type ActiveGrip = {
+  readonly grips: Grips
+  /** The scenario with the present values. During a drag, it is ahead of the one that is drawn. */
+  readonly scenario: Scenario
+  readonly setting: GripSetting
+  readonly drawnValue: number
+}
+
+/** Returns the actions with which the canvas reads and changes the settings of its timers. */
+export function gripActionsOf(readPicture: () => PictureState): GripActions {
+  let changeThatReverts: GripChange | undefined
+  return {
+    settingOf(variant, key) {
+      const grip = findGrip(readPicture(), variant, key)
+      if (!grip || grip.drawnValue <= 0) return undefined
+      const { grips, setting, drawnValue } = grip
+      return { ...setting, drawnValue, cap: grips.capOf?.(setting.input, variant) }
+    },
+    set(variant, key, wantedValue, gesture) {
+      const grip = findGrip(readPicture(), variant, key)
+      if (!grip) return undefined
+      const { grips, scenario, setting } = grip
+      const { input } = setting
+      const variants = grips.variantsOf?.(input, variant, gesture) ?? [variant]
+      const { value, refusal } = acceptedValue(scenario, variants, input, wantedValue)
+      // Kafka can have raised `setting.value`. The value to go back to is the one that the scenario states.
+      changeThatReverts ??= { input, variants, value: Number(input.get(scenario, variant)) }
+      if (value !== setting.value) grips.set({ input, variants, value }, gesture)
+      return refusal
+    },
+    valueAfterKey: findValueAfterKey,
+    format: ({ value, lengths }) => (lengths ? formatCount(value, 'retry', 'retries') : formatFieldDuration(value)),
+    endGesture() {
+      changeThatReverts = undefined
+      readPicture().grips?.end?.()
+    },
+    cancelGesture(gesture) {
+      const { grips } = readPicture()
+      if (grips?.cancel) grips.cancel(gesture)
+      else if (changeThatReverts) grips?.set(changeThatReverts, gesture)
+      changeThatReverts = undefined
+    },
+  }
+}
+
+/** Returns the grip of a setting in a variant, or undefined if it has none at the moment. */
+function findGrip({ grips, drawn }: PictureState, variant: number, key: string): ActiveGrip | undefined {
+  if (!grips) return undefined
+  const scenario = grips.scenario ? grips.scenario() : drawn
+  if (!scenario || scenario.variants.length !== drawn.variants.length) return undefined
+  if (grips.has?.(variant, key) === false) return undefined
+  const setting = settingIn(scenario, variant, key)
+  if (!setting) return undefined
+  return { grips, scenario, setting, drawnValue: settingIn(drawn, variant, key)?.value ?? 0 }
+}
+
+/** Returns the value after a key on the keyboard, as on a slider. An arrow key changes a count of retries by 1. */
+function findValueAfterKey(pressedKey: string, { value, lengths, range }: TimerSetting): number | undefined {
+  const [min, max] = range
+  const nextValue = valueAfterKey(pressedKey, value, Math.min(min, value), Math.max(max, value))
+  if (nextValue === undefined) return undefined
+  const stepsByOne = lengths && pressedKey.startsWith('Arrow')
+  return stepsByOne ? value + Math.sign(nextValue - value) : nextValue
+}
 
 /** One cache for each scenario, because the grips ask for their settings in each frame. */
-const settingsIn = memoize(() => new Map<string, KnownSetting | undefined>())
+const settingCacheOf = memoize(() => new Map<string, GripSetting | undefined>())
 
-/** Undefined if a grip cannot change the setting. */
-export function settingIn(scenario: Scenario, variant: number, key: string): KnownSetting | undefined {
-  const [known, id] = [settingsIn(scenario), `${variant} ${key}`]
-  if (!known.has(id)) known.set(id, readSetting(scenario, variant, key))
-  return known.get(id)
+/** Returns the value, the range and the name of a setting in a variant. Undefined if a grip cannot change it. */
+export function settingIn(scenario: Scenario, variant: number, key: string): GripSetting | undefined {
+  const cache = settingCacheOf(scenario)
+  const cacheKey = `${variant} ${key}`
+  if (!cache.has(cacheKey)) cache.set(cacheKey, readSetting(scenario, variant, key))
+  return cache.get(cacheKey)
 }
 
-/** A duration without a slider, such as the idle limit of a firewall, can have any valid value. */
-const rangeOf = ({ range, bounds }: Input): Input['range'] =>
-  range ?? (bounds?.unit === 'ms' ? [bounds.min, bounds.max] : undefined)
-
-/** The key of librdkafka for the id of a setting. With any other client, it is the id. */
-function librdkafkaKeyIn({ variants, world }: Scenario, variant: number, id: string): string {
-  const row = settingOf(variants[variant], id, componentOf(world.workload))
-  return row?.client ? row.key : id
-}
-
-function readSetting(scenario: Scenario, variant: number, key: string): KnownSetting | undefined {
+function readSetting(scenario: Scenario, variant: number, key: string): GripSetting | undefined {
   // A frame can come before React has passed on the lanes of a run with fewer variants.
   if (variant >= scenario.variants.length) return undefined
-  const isSetting = settingKeysIn(scenario).includes(key)
-  const input = isSetting ? settingInput(scenario, key) : inputOf(scenario, key)
-  const raised = input && raisedValueOf(scenario, variant, input)
-  const value = raised?.value ?? input?.get(scenario, variant)
+  const isKafkaSetting = settingKeysIn(scenario).includes(key)
+  const input = isKafkaSetting ? settingInput(scenario, key) : inputOf(scenario, key)
+  if (!input) return undefined
+
+  // Because of other settings, Kafka can use a higher value than the input has.
+  const raised = raisedValueOf(scenario, variant, input)
+  const value = raised?.value ?? input.get(scenario, variant)
+  if (typeof value !== 'number') return undefined
+
   // A kernel setting is a count of retries. `lengths` has the timer's length in ms for each count.
   const lengths = kernelLengthsOf(scenario, variant, key)
-  const range = lengths ? ([1, lengths.length - 1] as const) : input && rangeOf(input)
-  if (!input || !range || typeof value !== 'number' || (lengths && value > range[1])) return undefined
-  const ownKey = documentedKeyOf(
-    isSetting ? librdkafkaKeyIn(scenario, variant, key) : (input.keyIn?.(scenario, variant) ?? key),
-  )
+  if (lengths && value > lengths.length - 1) return undefined
+  const range = lengths ? ([1, lengths.length - 1] as const) : findDragRange(input)
+  if (!range) return undefined
+
+  const keyInVariant = isKafkaSetting ? findKeyOfClient(scenario, variant, key) : input.keyIn?.(scenario, variant)
+  const shownKey = documentedKeyOf(keyInVariant ?? key)
   return {
-    name: `${ownKey} timer, ${variantName(scenario, variant)}`,
-    key: ownKey,
+    name: `${shownKey} timer, ${variantName(scenario, variant)}`,
+    key: shownKey,
     value,
     range,
     lengths,
@@ -85,51 +155,14 @@ function readSetting(scenario: Scenario, variant: number, key: string): KnownSet
   }
 }
 
-/** `read` returns the grips and the scenario of the run that is drawn. Both can change during a gesture. */
-export function gripActionsOf(
-  read: () => { readonly grips: Grips | undefined; readonly drawn: Scenario },
-): GripActions {
-  let beforeGesture: GripChange | undefined
-  const gripped = (variant: number, key: string) => {
-    const { grips, drawn } = read()
-    const scenario = grips?.scenario ? grips.scenario() : drawn
-    if (!grips || scenario?.variants.length !== drawn.variants.length || grips.has?.(variant, key) === false)
-      return undefined
-    const setting = settingIn(scenario, variant, key)
-    return setting && { grips, scenario, setting, drawnValue: settingIn(drawn, variant, key)?.value ?? 0 }
-  }
-  return {
-    settingOf(variant, key) {
-      const found = gripped(variant, key)
-      if (!found || found.drawnValue <= 0) return undefined
-      const { grips, setting, drawnValue } = found
-      return { ...setting, drawnValue, cap: grips.capOf?.(setting.input, variant) }
-    },
-    set(variant, key, wanted, gesture) {
-      const found = gripped(variant, key)
-      if (!found) return undefined
-      const { input, value: present } = found.setting
-      const variants = found.grips.variantsOf?.(input, variant, gesture) ?? [variant]
-      const { value, refusal } = acceptedValue(found.scenario, variants, input, wanted)
-      // A value that Kafka has raised is not the one to go back to.
-      beforeGesture ??= { input, variants, value: Number(input.get(found.scenario, variant)) }
-      if (value !== present) found.grips.set({ input, variants, value }, gesture)
-      return refusal
-    },
-    valueAfterKey(pressedKey, { value, lengths, range: [from, to] }) {
-      const next = valueAfterKey(pressedKey, value, Math.min(from, value), Math.max(to, value))
-      return lengths && next !== undefined && pressedKey.startsWith('Arrow') ? value + Math.sign(next - value) : next
-    },
-    format: ({ value, lengths }) => (lengths ? formatCount(value, 'retry', 'retries') : formatFieldDuration(value)),
-    endGesture() {
-      beforeGesture = undefined
-      read().grips?.end?.()
-    },
-    cancelGesture(gesture) {
-      const { grips } = read()
-      if (grips?.cancel) grips.cancel(gesture)
-      else if (beforeGesture) grips?.set(beforeGesture, gesture)
-      beforeGesture = undefined
-    },
-  }
+/** Returns the range of the input's slider. A duration without one, such as a firewall's idle limit, can have any valid value. */
+function findDragRange({ range, bounds }: Input): Input['range'] {
+  if (range) return range
+  return bounds?.unit === 'ms' ? [bounds.min, bounds.max] : undefined
+}
+
+/** Returns librdkafka's key for a setting, if the variant uses that client. With any other client, the key is the id. */
+function findKeyOfClient({ variants, world }: Scenario, variant: number, id: string): string {
+  const setting = settingOf(variants[variant], id, componentOf(world.workload))
+  return setting?.client ? setting.key : id
 }

@@ -1,55 +1,69 @@
-// What presenting a lesson and a scenario have in common: the large text, and the keys.
+// A lesson and a scenario can both be presented to an audience. This has what they share: the large text, and the keys
+// that go from step to step.
 
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { usePanels } from '../state/panels.ts'
 import './present.css'
 
-export function stopPresenting(): void {
-  usePanels.setState({ isPresenting: false })
-}
+type StepMoves = { next(): void; back(): void }
 
-/** Enlarges the page while it is presented. Leaving the full screen ends that. */
+/** Matches the elements that use the arrow keys themselves: fields, and the timers and faults that can be moved. */
+const ARROW_KEY_USERS = 'input, select, textarea, .timeline-timer, .fault-label'
+
+/** Returns whether the page is being presented, and enlarges it meanwhile. Leaving the full screen ends the presentation. */
 export function usePresenting(): boolean {
   const isPresenting = usePanels((state) => state.isPresenting ?? false)
   useLayoutEffect(() => {
     if (!isPresenting) return undefined
-    const follow = (): void => void (document.fullscreenElement || stopPresenting())
+    const onFullscreenChange = (): void => {
+      if (!document.fullscreenElement) stopPresenting()
+    }
     document.documentElement.classList.add('presenting')
-    document.addEventListener('fullscreenchange', follow)
+    document.addEventListener('fullscreenchange', onFullscreenChange)
     return () => {
       document.documentElement.classList.remove('presenting')
-      document.removeEventListener('fullscreenchange', follow)
-      if (document.fullscreenElement && !usePanels.getState().isPresenting) void document.exitFullscreen()
+      document.removeEventListener('fullscreenchange', onFullscreenChange)
+      // The component can also go away while the presentation goes on.
+      const hasEnded = !usePanels.getState().isPresenting
+      if (hasEnded && document.fullscreenElement) void document.exitFullscreen()
     }
   }, [isPresenting])
   return isPresenting
 }
 
-type Moves = { next(): void; back(): void }
+export function stopPresenting(): void {
+  usePanels.setState({ isPresenting: false })
+}
 
-/** A presenter's remote control sends Page Up and Page Down. A field keeps its arrow keys. */
-export function useStepKeys(moves: Moves): void {
-  const latest = useRef(moves)
-  latest.current = moves
+/** Lets the keyboard go to the next step and back, unless a dialog or a menu is open. */
+export function useStepKeys(moves: StepMoves): void {
+  const latestMoves = useRef(moves)
+  latestMoves.current = moves
   useEffect(() => {
-    const keyed = (event: KeyboardEvent): void => {
-      const { next, back } = latest.current
-      const isField =
-        event.target instanceof Element &&
-        event.target.matches('input, select, textarea, .timeline-timer, .fault-label')
-      const actions: { readonly [key: string]: () => void } = {
-        ...(!isField && { ArrowRight: next, ArrowLeft: back }),
-        ...(usePanels.getState().isPresenting && { PageDown: next, PageUp: back, Escape: stopPresenting }),
-        ...(usePanels.getState().isPresenting && !isField && { ArrowDown: next, ArrowUp: back }),
-      }
-      const isForOther =
-        event.altKey || event.ctrlKey || event.metaKey || document.querySelector('dialog[open], .dropdown-panel')
-      if (isForOther || !Object.hasOwn(actions, event.key)) return
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (event.altKey || event.ctrlKey || event.metaKey) return
+      if (document.querySelector('dialog[open], .dropdown-panel')) return
+      const action = findKeyAction(event, latestMoves.current)
+      if (!action) return
       event.preventDefault()
       event.stopPropagation()
-      actions[event.key]()
+      action()
     }
-    addEventListener('keydown', keyed, { capture: true })
-    return () => removeEventListener('keydown', keyed, { capture: true })
+    addEventListener('keydown', onKeyDown, { capture: true })
+    return () => removeEventListener('keydown', onKeyDown, { capture: true })
   }, [])
+}
+
+/** Returns what a key does. Left and Right always work, and the others only during a presentation. */
+function findKeyAction({ key, target }: KeyboardEvent, { next, back }: StepMoves): (() => void) | undefined {
+  const targetUsesArrows = target instanceof Element && target.matches(ARROW_KEY_USERS)
+  if (targetUsesArrows && key.startsWith('Arrow')) return undefined
+  if (key === 'ArrowRight') return next
+  if (key === 'ArrowLeft') return back
+
+  if (!usePanels.getState().isPresenting) return undefined
+  // A presenter's remote control sends Page Down and Page Up.
+  if (key === 'PageDown' || key === 'ArrowDown') return next
+  if (key === 'PageUp' || key === 'ArrowUp') return back
+  return key === 'Escape' ? stopPresenting : undefined
 }
