@@ -1,4 +1,7 @@
-import type { Note } from '../../analysis/results/notes/note.ts'
+// Shows a note, which is a warning or a fact about the result of a run. A note can have an action. For example, if the run
+// ends before the outcome is known, its note has the button "Show the longer run".
+
+import type { Note, NoteAction } from '../../analysis/results/notes/note.ts'
 import { setMeasure, setUntil } from '../../base/scenario/edit/edit.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { edit } from '../state/edits.ts'
@@ -6,35 +9,57 @@ import type { StoredRun } from '../state/state.ts'
 import { showCase } from '../state/suggestedEdits.ts'
 import { Referral } from './Referral.tsx'
 
-type Props = { readonly run: StoredRun; readonly note: Note; readonly isEditable: boolean }
+type Props = {
+  readonly run: StoredRun
+  readonly note: Note
+  /** Where the scenario cannot be edited, the note has no button. */
+  readonly isEditable: boolean
+}
 
-/** The text of a note, and the button for its action. */
 export function NoteView({ run, note, isEditable }: Props) {
   const action = isEditable ? note.action : undefined
-  const longer =
-    run.longer?.outlastsAuto || run.longer?.progress.some(({ autoEndsAt }) => autoEndsAt !== undefined)
-      ? run.longer.until
-      : 'auto'
   return (
     <>
-      <RichTextView richText={note.text} />{' '}
-      {action?.kind === 'case' && (
-        <button type="button" className="link" onClick={() => showCase(action.show)}>
-          {action.isUsual ? 'Show a usual run' : 'Show such a run'}
-        </button>
-      )}
-      {action?.kind === 'lab' && <Referral run={run} lab={action.lab} />}
-      {action?.kind === 'longer run' && (
-        <button type="button" className="link" onClick={() => edit((scenario) => setUntil(scenario, longer))}>
-          Show the longer run
-        </button>
-      )}
-      {action?.kind === 'measure' && (
-        <button type="button" className="link" onClick={() => edit((scenario) => setMeasure(scenario, action.measure))}>
-          Show these records
-        </button>
-      )}
+      <RichTextView richText={note.text} /> {action && <ActionButton run={run} action={action} />}
       {action && ' '}
     </>
   )
+}
+
+function ActionButton({ run, action }: { readonly run: StoredRun; readonly action: NoteAction }) {
+  switch (action.kind) {
+    case 'case':
+      // A case is a run of the same scenario with another timing.
+      return (
+        <button type="button" className="link" onClick={() => showCase(action.show)}>
+          {action.isUsual ? 'Show a usual run' : 'Show such a run'}
+        </button>
+      )
+    case 'lab':
+      // This leads to the lab that simulates what this one leaves out.
+      return <Referral run={run} lab={action.lab} />
+    case 'longer run':
+      return (
+        <button type="button" className="link" onClick={() => showLongerRun(run)}>
+          Show the longer run
+        </button>
+      )
+    case 'measure':
+      return (
+        <button type="button" className="link" onClick={() => edit((scenario) => setMeasure(scenario, action.measure))}>
+          Show these records
+        </button>
+      )
+  }
+}
+
+function showLongerRun(run: StoredRun): void {
+  edit((scenario) => setUntil(scenario, chooseLongerLength(run)))
+}
+
+/** Returns the automatic length, or the length in ms of the longer run if an automatic run could end before it. */
+function chooseLongerLength({ longer }: StoredRun): number | 'auto' {
+  if (!longer) return 'auto'
+  const autoEndsEarlier = longer.outlastsAuto || longer.progress.some(({ autoEndsAt }) => autoEndsAt !== undefined)
+  return autoEndsEarlier ? longer.until : 'auto'
 }

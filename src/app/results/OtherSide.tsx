@@ -1,3 +1,7 @@
+// A timeout has two sides: a short one gives up on a passing delay, and a long one is slow to notice a real failure. The
+// picture shows only one of them. So after the user has edited a timeout, this line tests the other side in the
+// background, and says what the edit costs or gains there. Its sentence starts with "Drawback:" or "Benefit:".
+
 import { useMemo } from 'react'
 import { describeOtherSide, type TimeoutEdit, timeoutEditsOf } from '../../analysis/sweep/sides/otherSide.ts'
 import { isComparable } from '../../base/scenario/link/was.ts'
@@ -10,39 +14,59 @@ import { baselineScenarioIn } from '../state/view/baseline.ts'
 import { BothSidesLink } from '../sweep/BothSidesLink.tsx'
 import { openWithWayBack } from '../sweep/openRun.ts'
 
-/** Of several edited timeouts, the one that the last step has changed. */
-function lastEditIn({ past }: AppState, scenario: Scenario, was: Scenario): TimeoutEdit | undefined {
-  const edits = timeoutEditsOf(scenario, was)
-  const previous = past.at(-1)?.draft.scenario
-  const [latest] = previous && isComparable(previous, scenario) ? timeoutEditsOf(scenario, previous) : []
-  return edits.find(({ sides, to }) => sides.timeout === latest?.sides.timeout && to === latest.to) ?? edits.at(0)
-}
-
-/** After an edit of a timeout: what it costs or gains on the side that the picture does not show. */
 export function OtherSide() {
-  const run = useAppState(({ run, draft, gesture }) =>
-    run?.scenario === draft.scenario && !isDrag(gesture) ? run : undefined,
-  )
-  const was = useAppState(baselineScenarioIn)
-  const isDeclared = useLabPart(run?.scenario.lab, 'tradeOffs') !== undefined
-  const last = useMemo(
-    () => (run && was && isDeclared ? lastEditIn(appState(), run.scenario, was) : undefined),
-    [run, was, isDeclared],
-  )
-  const { result, error } = useExperiment(
-    useMemo(() => run && last && (() => describeOtherSide(run.model, last)), [run, last]),
-  )
-  const text = result ?? (error && `The test of the other side failed: ${error}`)
-  if (!run || !last) return null
+  const run = useAppState(selectUpToDateRun)
+  const baselineScenario = useAppState(baselineScenarioIn)
+  // The part of a lab that declares the sides of its timeouts is loaded on demand.
+  const areSidesLoaded = useLabPart(run?.scenario.lab, 'tradeOffs') !== undefined
+
+  const timeoutEdit = useMemo(() => {
+    if (!run || !baselineScenario || !areSidesLoaded) return undefined
+    return findLatestTimeoutEdit(appState(), run.scenario, baselineScenario)
+  }, [run, baselineScenario, areSidesLoaded])
+
+  const startTest = useMemo(() => {
+    if (!run || !timeoutEdit) return undefined
+    return () => describeOtherSide(run.model, timeoutEdit)
+  }, [run, timeoutEdit])
+  const { result, error } = useExperiment(startTest)
+
+  if (!run || !timeoutEdit) return null
+  const errorText = error && `The test of the other side failed: ${error}`
+  const text = result ?? errorText
   return (
     <small className="other-side">
       <span title={text}>{text && withNonBreakingSpaces(text)}</span>{' '}
       <BothSidesLink
         scenario={run.scenario}
-        timeout={last.sides.timeout}
-        variant={last.variant}
+        timeout={timeoutEdit.sides.timeout}
+        variant={timeoutEdit.variant}
         onOpen={(chart) => openWithWayBack(chart, 'Your edit')}
       />
     </small>
   )
+}
+
+/** Returns the run, unless the user is dragging or the run of their last edit has not arrived yet. */
+function selectUpToDateRun({ run, draft, gesture }: AppState): AppState['run'] {
+  const isUpToDate = run?.scenario === draft.scenario && !isDrag(gesture)
+  return isUpToDate ? run : undefined
+}
+
+/** Returns the timeout that the last step of Undo has changed, or else the first one that differs from the baseline. */
+function findLatestTimeoutEdit(
+  { past }: AppState,
+  scenario: Scenario,
+  baselineScenario: Scenario,
+): TimeoutEdit | undefined {
+  const allEdits = timeoutEditsOf(scenario, baselineScenario)
+  const previousScenario = past.at(-1)?.draft.scenario
+  if (!previousScenario || !isComparable(previousScenario, scenario)) return allEdits.at(0)
+
+  const lastStep = timeoutEditsOf(scenario, previousScenario).at(0)
+  if (!lastStep) return allEdits.at(0)
+  const editOfLastStep = allEdits.find(
+    ({ sides, to }) => sides.timeout === lastStep.sides.timeout && to === lastStep.to,
+  )
+  return editOfLastStep ?? allEdits.at(0)
 }

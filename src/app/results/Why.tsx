@@ -99,7 +99,8 @@ function EventCauses({ run, place, show }: Props & { readonly show: (row?: numbe
   const factor = events.decided(trace, row, scenario, variant)
   const causes = events.causes(trace, row, scenario, variant)
   const main = mainCausesOf(run, place, measure)
-  const hidden = causes.filter((cause) => main.every((each) => each.row !== cause.row)).length
+  const hiddenCount = causes.filter((cause) => main.every((mainCause) => mainCause.row !== cause.row)).length
+  const showDetailsLabel = hiddenCount > 0 ? formatCount(hiddenCount, 'more cause') : 'Details'
 
   return (
     <>
@@ -125,7 +126,7 @@ function EventCauses({ run, place, show }: Props & { readonly show: (row?: numbe
       )}
       {detailed && <Notes {...{ run, place, causes, factor, measure }} />}
       <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
-        {detailed ? 'Hide details' : hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'}
+        {detailed ? 'Hide details' : showDetailsLabel}
       </button>
     </>
   )

@@ -1,7 +1,7 @@
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatMeasured, measureOf } from '../../analysis/results/measures.ts'
 import { describeDifference, detailsOf } from '../../analysis/results/text/details.ts'
-import { failureWords } from '../../base/core/measure.ts'
+import { failureWords, type Measure, type Reading } from '../../base/core/measure.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
@@ -70,15 +70,20 @@ function MeasureTable({ run }: { readonly run: StoredRun }) {
           <tr key={id}>
             <th scope="row">{measure.label}</th>
             {run.readings.map(({ [id]: reading }, variant) => (
-              <td key={variant}>
-                {reading
-                  ? `${reading.atLeast ? 'at least ' : reading.fails ? `${failureWords(reading)} after ` : ''}${formatMeasured(measure, reading.value)}`
-                  : '–'}
-              </td>
+              <td key={variant}>{formatReading(measure, reading)}</td>
             ))}
           </tr>
         ))}
       </tbody>
     </table>
   )
+}
+
+/** Returns the text of a cell, such as `30 s`, or `at least 30 s` if the run has ended first. */
+function formatReading(measure: Measure, reading: Reading | undefined): string {
+  if (!reading) return '–'
+  const amount = formatMeasured(measure, reading.value)
+  if (reading.atLeast) return `at least ${amount}`
+  if (reading.fails) return `${failureWords(reading)} after ${amount}`
+  return amount
 }

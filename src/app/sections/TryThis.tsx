@@ -1,4 +1,10 @@
-import { useMemo } from 'react'
+// An example can have a series of things to try, such as "Set the setup timeout to 3 s". Below the story in the Why panel,
+// this shows the outcome of the thing that was just tried, and a button for the next one.
+//
+// Each thing starts from the example's own values. So none is offered after other edits, which it would undo. It selects
+// no event, because that would replace the story.
+
+import { type MouseEvent, useMemo } from 'react'
 import { runsAlike, scenarioToTry } from '../../analysis/learn/thingToTry.ts'
 import { withValues } from '../../analysis/results/values.ts'
 import { presetOf, sourcePresetOf } from '../../base/scenario/findPreset.ts'
@@ -8,41 +14,39 @@ import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import './thingsToTry.css'
 
-/**
- * The example's next thing to try, after the outcome of the last one. Each starts from the example's own values, so
- * none is offered after other edits, which it would undo. It selects no event, because that would replace the story.
- */
 export default function TryThis() {
   const run = useAppState((state) => state.run)
-  const source = run && sourcePresetOf(run.scenario)
-  // The things to try belong to the latest revision.
-  const preset = source && presetOf(source.id)
-  const ofLab = useLabPart(
-    useAppState(({ draft }) => draft.scenario.lab),
-    'thingsToTry',
-  )
-  const things = useMemo(
-    () => (preset && ofLab?.[preset.id]?.map((thing) => ({ ...thing, scenario: scenarioToTry(preset, thing) }))) ?? [],
-    [preset, ofLab],
-  )
+  const lab = useAppState((state) => state.draft.scenario.lab)
+  const thingsByPreset = useLabPart(lab, 'thingsToTry')
+  // The things to try belong to the latest revision of the preset.
+  const sourcePreset = run && sourcePresetOf(run.scenario)
+  const preset = sourcePreset && presetOf(sourcePreset.id)
+  const things = useMemo(() => {
+    if (!preset) return []
+    const declaredThings = thingsByPreset?.[preset.id] ?? []
+    return declaredThings.map((thing) => ({ ...thing, scenario: scenarioToTry(preset, thing) }))
+  }, [preset, thingsByPreset])
   if (!run || !preset || things.length === 0) return null
-  const tried = things.find(({ scenario }) => runsAlike(run.scenario, scenario))
-  if (!tried && !runsAlike(run.scenario, preset.scenario)) return null
-  const next = things.at(tried ? things.indexOf(tried) + 1 : 0)
+
+  const triedThing = things.find(({ scenario }) => runsAlike(run.scenario, scenario))
+  const hasOtherEdits = !triedThing && !runsAlike(run.scenario, preset.scenario)
+  if (hasOtherEdits) return null
+  const nextThing = things.at(triedThing ? things.indexOf(triedThing) + 1 : 0)
+
+  const tryNextThing = ({ currentTarget: button }: MouseEvent<HTMLButtonElement>): void => {
+    if (!nextThing) return
+    // The last thing removes this button, so the panel takes the focus.
+    if (nextThing === things.at(-1)) button.closest<HTMLElement>('.why')?.focus({ preventScroll: true })
+    edit(() => nextThing.scenario)
+  }
+  // The text of an outcome has slots for its numbers, which come from the run.
+  const outcome = triedThing && withValues(triedThing.outcome, { run, moments: triedThing.moments })
   return (
     <div className="try-this">
-      {tried && <p>{withNonBreakingSpaces(withValues(tried.outcome, { run, moments: tried.moments }))}</p>}
-      {next && (
-        <button
-          type="button"
-          className="link"
-          onClick={({ currentTarget }) => {
-            // The last thing removes this button, so the panel takes the focus.
-            if (next === things.at(-1)) currentTarget.closest<HTMLElement>('.why')?.focus({ preventScroll: true })
-            edit(() => next.scenario)
-          }}
-        >
-          <b>Try this:</b> {withNonBreakingSpaces(next.action)}
+      {outcome !== undefined && <p>{withNonBreakingSpaces(outcome)}</p>}
+      {nextThing && (
+        <button type="button" className="link" onClick={tryNextThing}>
+          <b>Try this:</b> {withNonBreakingSpaces(nextThing.action)}
         </button>
       )}
     </div>

@@ -29,12 +29,9 @@ export function VariantTable({ layout, rows, look, veil, selected, onSelect }: P
   const [[focusedRow, focusedStep], setFocused] = useState<Place>([0, 0])
   const tabStop = nearest(cells[focusedRow] ?? [], focusedStep) ?? cells.flat()[0]
   // Several cells can stand for one event. The one that the user has chosen comes first.
-  const outlined =
-    tabStop?.content.row === selected
-      ? tabStop
-      : selected === undefined
-        ? undefined
-        : cellOfEvent(layout, rows, selected)
+  let outlined: PlacedCell | undefined
+  if (tabStop?.content.row === selected) outlined = tabStop
+  else if (selected !== undefined) outlined = cellOfEvent(layout, rows, selected)
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>, row: number, cell: PlacedCell): void => {
     const next = placeAfter(event.key, cells, row, cell)
@@ -82,8 +79,10 @@ export function VariantTable({ layout, rows, look, veil, selected, onSelect }: P
 
 /** For example, `Steps 1 to 2: waits for 2 replicas`. */
 function describeCell({ first, last, content }: PlacedCell): string {
-  const steps = last === 0 ? 'Start' : first === last ? `Step ${first}` : `Steps ${first} to ${last}`
-  return `${steps}: ${'texts' in content ? content.texts[0] : content.description}`
+  const text = 'texts' in content ? content.texts[0] : content.description
+  if (last === 0) return `Start: ${text}`
+  if (first === last) return `Step ${first}: ${text}`
+  return `Steps ${first} to ${last}: ${text}`
 }
 
 const nearest = (cells: readonly PlacedCell[], step: number): PlacedCell | undefined =>

@@ -1,3 +1,7 @@
+// Asks for the first requirement of a sweep, which is a limit on one measure. For example, the user types `10` for the
+// outage, and the scenario gets the requirement `outage <= 10 s`. The Sweep tab then searches for the values that meet it.
+// The field starts empty, because only the user knows what the application needs.
+
 import { type FormEvent, useId, useState } from 'react'
 import { parseRequirement } from '../../analysis/trials/parseRequirement.ts'
 import { formatRequirement } from '../../analysis/trials/requirement.ts'
@@ -9,36 +13,54 @@ import { unitOfTyped } from '../controls/values.ts'
 import { focusOnMount } from '../share/focusOnMount.ts'
 import { edit } from '../state/edits.ts'
 
-/** `id` is that of the measure, and `vary` has the axes that are shown. */
-type Props = { readonly scenario: Scenario; readonly id: string; readonly vary: readonly string[]; onClose(): void }
+type Props = {
+  readonly scenario: Scenario
+  /** The id of the measure. */
+  readonly id: string
+  /** The inputs that the tab varies, with their ranges. They are stored together with the requirement. */
+  readonly vary: readonly string[]
+  onClose(): void
+}
 
-/** Asks for the first requirement. The field starts empty, because only the user knows what the application needs. */
-export function LimitForm({ scenario, id, vary, onClose }: Props) {
+/** Matches a text that starts with a comparison of its own, such as `< 5 s`. */
+const STARTS_WITH_OPERATOR = /^\s*[<>=≤≥]/
+
+export function LimitForm({ scenario, id: measureId, vary, onClose }: Props) {
   const [text, setText] = useState('')
   const [problem, setProblem] = useState<Problem>()
   const problemId = useId()
-  const { column, better, unit, isExact } = labOf(scenario).measures[id]
-  const timeUnit = isExact ? 'ms' : 's'
-  const submit = (event: FormEvent): void => {
+  const measure = labOf(scenario).measures[measureId]
+  const isMoreBetter = measure.better === 'more'
+  const isDuration = measure.unit === 'ms'
+  const defaultTimeUnit = measure.isExact ? 'ms' : 's'
+
+  /** Returns the typed text as a whole requirement, with the operator and the unit that the user has left out. */
+  const completeRequirement = (): string => {
+    const defaultOperator = isMoreBetter ? '>=' : '<='
+    const addedOperator = STARTS_WITH_OPERATOR.test(text) ? '' : defaultOperator
+    const mayLackUnit = isDuration && text.trim() !== ''
+    const addedUnit = mayLackUnit ? unitOfTyped(text, defaultTimeUnit) : undefined
+    return `${measureId} ${addedOperator} ${text} ${addedUnit ?? ''}`
+  }
+
+  const onSubmit = (event: FormEvent): void => {
     event.preventDefault()
-    const isAmount = !/^\s*[<>=≤≥]/.test(text)
-    const added = (unit === 'ms' && text.trim() && unitOfTyped(text, timeUnit)) || ''
-    const operator = isAmount ? (better === 'more' ? '>=' : '<=') : ''
-    const parsed = parseRequirement(`${id} ${operator} ${text} ${added}`, scenario, '')
+    const parsed = parseRequirement(completeRequirement(), scenario, '')
     if ('problem' in parsed) return setProblem(parsed.problem)
     onClose()
     edit((before) => setQuestion(before, { vary, requirements: [formatRequirement(parsed.value)] }))
   }
+
   return (
-    <form className="sweep-limit" onSubmit={submit}>
+    <form className="sweep-limit" onSubmit={onSubmit}>
       {vary.length > 1 && <span>A map of 2 inputs shows where a limit holds.</span>}
       <label>
-        {column}: at {better === 'more' ? 'least' : 'most'}{' '}
+        {measure.column}: at {isMoreBetter ? 'least' : 'most'}{' '}
         <input
           type="text"
           autoComplete="off"
           ref={focusOnMount}
-          placeholder={unit === 'ms' ? `time in ${timeUnit}` : 'number'}
+          placeholder={isDuration ? `time in ${defaultTimeUnit}` : 'number'}
           aria-invalid={problem !== undefined}
           aria-describedby={problem && problemId}
           value={text}

@@ -33,7 +33,8 @@ export function Requirements(props: Props) {
 
 export function usualCondition(scenario: Scenario, id: string): string {
   const { better, unit } = labOf(scenario).measures[id]
-  return better === 'more' ? '> 0' : unit === 'ms' ? '<= 10 s' : '= 0'
+  if (better === 'more') return '> 0'
+  return unit === 'ms' ? '<= 10 s' : '= 0'
 }
 
 /** All cases, each fault alone, the faults of each variant, and none. */
@@ -67,7 +68,9 @@ function RequirementFields({
     setEntry('requirements', texts, index, joinRequirement({ ...parts, ...changed }))
   const type = (typed: string): void => {
     // A number alone is a limit on the bad side.
-    const operator = /^\s*\d/.test(typed) ? (measures[id]?.better === 'more' ? '>= ' : '<= ') : ''
+    const startsWithDigit = /^\s*\d/.test(typed)
+    const defaultOperator = measures[id]?.better === 'more' ? '>= ' : '<= '
+    const operator = startsWithDigit ? defaultOperator : ''
     const { condition, scope } = splitRequirement(`${id} ${operator}${typed}`)
     change({ condition, ...(scope && { scope }) })
   }

@@ -20,11 +20,9 @@ export function SweepResult() {
   const sweep = useSweep((state) => finishedSweep(state) && state.sweep)
   const problems = useSweep((state) => state.problems)
   const scenario = useAppState((state) => state.draft.scenario)
-  const status = sweep
-    ? 'The sweep is complete.'
-    : problems.length > 0
-      ? 'There is no result until the question is corrected.'
-      : 'Testing…'
+  let status = 'Testing…'
+  if (sweep) status = 'The sweep is complete.'
+  else if (problems.length > 0) status = 'There is no result until the question is corrected.'
   return (
     <div className="sweep-result">
       <div className="sweep-form">
