@@ -1,4 +1,8 @@
-// The sentences about who wrote a message, its timer and its runs.
+// Writes the sentences about one known message of a log: who wrote it, which timer expired, and what a run has shown.
+// An example is "The timer is request.timeout.ms (by default 30 s). No certain value was read from the text."
+//
+// An occurrence stands for all lines with the same message. Several clients can use the same words. The text is then read
+// as the message of the first one, and `alternatives` has the same line as each of the others would mean it.
 
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
@@ -8,118 +12,169 @@ import { BROKER_IDLE } from './events/connections.ts'
 import type { Occurrence } from './log/log.ts'
 import { clientOf, clients } from './messages.ts'
 import type { ReproductionAttempt } from './reproduce.ts'
-import type { ImpliedValues, MessageFacts } from './types.ts'
+import type { ImpliedValues, LoggingClient, MessageFacts, ValueRange } from './types.ts'
 
-/** A sentence as a part of another one. */
-export const lowered = (text: string): string =>
-  text.replace(/^[A-Z](?![A-Z]|ooKeeper|afka)/, (letter) => letter.toLowerCase())
+/** If a timeout can be anything from 0 to more than this, the text does not call any value likely. */
+const WIDE_RANGE_MS = 1000
 
-/** Undefined if no command of these causes needs it. */
-export const noteOnCommands = (shown: readonly { readonly confirm: RichText }[]): string | undefined =>
-  shown.some(({ confirm }) => toPlainText(confirm).includes('CLIENT.properties'))
-    ? 'In the commands, CLIENT.properties has the TLS and SASL settings for Kafka’s own tools. Without either, it is an empty file.'
-    : undefined
+/** Returns who wrote a message, such as `librdkafka 1.9.2 producer, Produce request`. */
+export function describeWriter(occurrence: Occurrence, version: string | undefined): string {
+  const writer = describeProcess(occurrence, version)
+  return occurrence.request ? `${writer}, ${occurrence.request} request` : writer
+}
 
-const fitsAnyClient = ({ alternatives }: Occurrence): boolean => alternatives.length === clients.length - 1
+function describeProcess(occurrence: Occurrence, version: string | undefined): string {
+  const withVersion = (name: string): string => (version ? `${name} ${version}` : name)
+  if (occurrence.role === 'server') return withVersion('Server or framework')
+  if (fitsAnyClient(occurrence)) return `${withVersion('Any')} ${describeRole(occurrence)}`
+  const clientNames = formatList(listClientNames(occurrence), 'or')
+  if (!occurrence.isWriterShown) return `Unknown client, read as ${clientNames}`
+  return `${withVersion(clientNames)} ${describeRole(occurrence)}`
+}
 
-const namesOf = ({ message, alternatives }: Occurrence): string[] =>
-  [message, ...alternatives].map(({ client }) => clientOf(client).name)
+/** Returns the kind of process, such as `producer`, or `client, probably a consumer` if the text only suggests it. */
+function describeRole({ message, alternatives, role, isRoleShown }: Occurrence): string {
+  const isOnlyJava = message.client === 'java' && alternatives.length === 0
+  const unknownRole = isOnlyJava ? 'client or server' : 'client'
+  if (!role) return unknownRole
+  if (!isRoleShown) return `${unknownRole}, probably a ${role}`
+  return role === 'admin' ? 'admin client' : role
+}
 
-/** `kafka-python or aiokafka`. Of more than 2 clients that fit, it names the one that the message is read as. */
+/** Returns the clients that fit a message, such as `kafka-python or aiokafka`. Of more than two, it names only the first. */
 export function describeReadClients(occurrence: Occurrence): string {
-  const names = namesOf(occurrence)
+  const names = listClientNames(occurrence)
   return names.length > 2 ? names[0] : formatList(names, 'or')
 }
 
-/** `librdkafka 1.9.2 producer, Produce request`. */
-export function describeWriter(occurrence: Occurrence, version: string | undefined): string {
-  const { role, request, message, isWriterShown, isRoleShown } = occurrence
-  const names = formatList(namesOf(occurrence), 'or')
-  const isJava = message.client === 'java' && occurrence.alternatives.length === 0
-  const any = isJava ? 'client or server' : 'client'
-  const kind = !role ? any : isRoleShown ? role.replace('admin', 'admin client') : `${any}, probably a ${role}`
-  const who =
-    role === 'server'
-      ? ['Server or framework', version]
-      : fitsAnyClient(occurrence)
-        ? ['Any', version, kind]
-        : isWriterShown
-          ? [names, version, kind]
-          : [`Unknown client, read as ${names}`]
-  return who.filter(Boolean).join(' ') + (request ? `, ${request} request` : '')
-}
-
+/** Returns the request to choose a client, or undefined if no message needs that. */
 export function describeAmbiguity(occurrences: readonly Occurrence[]): string | undefined {
-  const open = occurrences.find(
-    (each) => each.alternatives.length > 0 && (!fitsAnyClient(each) || each.message.settings.length > 0),
-  )
-  return (
-    open &&
-    `The text fits ${fitsAnyClient(open) ? 'any client' : formatList(namesOf(open))}. Choose your client, on the command line with --client.`
-  )
+  const ambiguous = occurrences.find(needsChoiceOfClient)
+  if (!ambiguous) return undefined
+  const fittingClients = fitsAnyClient(ambiguous) ? 'any client' : formatList(listClientNames(ambiguous))
+  return `The text fits ${fittingClients}. Choose your client, on the command line with --client.`
 }
 
-export function describeTimer({ message, alternatives, isWriterShown }: Occurrence, values: ImpliedValues): RichText {
-  const { settings } = message
-  const all = [message, ...alternatives]
-  if (alternatives.some((other) => other.settings.join() !== settings.join())) {
-    const each = all.map((one) => [
-      ...(one.settings.length > 0 ? listTimers(one, values) : ['none']),
-      ` in ${clientOf(one.client).name}`,
-    ])
-    return ['The timer depends on the client: ', ...joinRichText(each, '; '), '.']
+function needsChoiceOfClient(occurrence: Occurrence): boolean {
+  if (occurrence.alternatives.length === 0) return false
+  const namesTimer = occurrence.message.settings.length > 0
+  return namesTimer || !fitsAnyClient(occurrence)
+}
+
+function fitsAnyClient({ alternatives }: Occurrence): boolean {
+  return alternatives.length === clients.length - 1
+}
+
+function listClientNames({ message, alternatives }: Occurrence): string[] {
+  return [message, ...alternatives].map(({ client }) => clientOf(client).name)
+}
+
+/** Returns the sentences that say which timer expired. `values` has what the log implies about each setting. */
+export function describeTimer(occurrence: Occurrence, values: ImpliedValues): RichText {
+  const { message, alternatives } = occurrence
+  const dependsOnClient = alternatives.some((other) => other.settings.join() !== message.settings.join())
+  if (dependsOnClient) {
+    const timersByClient = [message, ...alternatives].map((reading) => listTimersOfClient(reading, values))
+    return ['The timer depends on the client: ', ...joinRichText(timersByClient, '; '), '.']
   }
-  if (settings.length === 0 && message.timerNote) return [message.timerNote]
-  if (settings.length === 0 && message.event === 'call-timeout')
-    return ['The timer is most likely the application’s own. The lines before the error can show another.']
-  if (settings.length === 0) return ['This message names no timeout setting.']
-  if (settings[0] === BROKER_IDLE)
-    return [
-      `If the connection was idle, the timer is ${message.client === 'java' ? '' : 'the broker’s '}`,
-      code(BROKER_IDLE),
-      '.',
-    ]
-  const unknown = settings.some((key) => key in values) ? [] : [' No certain value was read from the text.']
-  const notes = settings.flatMap((key) => (values[key]?.note ? ` ${values[key].note}` : []))
-  if (message.timerNote) notes.push(` ${message.timerNote}`)
-  // Clients with the same names have different defaults.
-  const where = isWriterShown || all.length > 1 ? '' : ` in ${clientOf(message.client).name}`
-  const start = message.isTimerOptional ? `If a timer expired${where}, it is ` : `The timer${where} is `
-  return [start, ...listTimers(all.length > 1 ? { settings } : message, values), '.', ...notes, ...unknown]
+  if (message.settings.length === 0) return [describeMissingTimer(message)]
+  if (message.settings[0] === BROKER_IDLE) {
+    const owner = message.client === 'java' ? '' : 'the broker’s '
+    return [`If the connection was idle, the timer is ${owner}`, code(BROKER_IDLE), '.']
+  }
+  return [...nameTimers(occurrence, values), ...listTimerNotes(message, values)]
 }
 
-function listTimers(
-  { settings, client = '' }: Pick<MessageFacts, 'settings'> & { readonly client?: string },
-  values: ImpliedValues,
-): RichText {
-  const { timers, otherDefaults } = clientOf(client)
-  const each = settings.map((key): RichText => {
-    const [usual] = timers[key] ?? []
-    const other = otherDefaults?.[key] ? `, but ${otherDefaults[key]}` : ''
-    if (!values[key]) return [code(key), usual ? ` (by default ${formatPreciseDuration(usual)}${other})` : '']
-    const { min, max, likely } = values[key]
-    if (min === 0 && max > 1000)
-      return [code(key), ` (at most ${formatNumber(max)} ms; the runs take ${formatPreciseDuration(likely)})`]
-    const range = min === max ? '' : `, or between ${formatNumber(min)} and ${formatNumber(max)} ms`
-    return [code(key), ` (${min === max ? '' : 'most likely '}${formatPreciseDuration(likely)}${range})`]
+function listTimersOfClient(message: MessageFacts, values: ImpliedValues): RichText {
+  const client = clientOf(message.client)
+  const timers = message.settings.length > 0 ? listTimers(message.settings, client, values) : ['none']
+  return [...timers, ` in ${client.name}`]
+}
+
+function describeMissingTimer({ timerNote, event }: MessageFacts): string {
+  if (timerNote) return timerNote
+  if (event === 'call-timeout')
+    return 'The timer is most likely the application’s own. The lines before the error can show another.'
+  return 'This message names no timeout setting.'
+}
+
+/** Returns a sentence such as "The timer is request.timeout.ms (30 s)." */
+function nameTimers({ message, alternatives, isWriterShown }: Occurrence, values: ImpliedValues): RichText {
+  const fitsSeveralClients = alternatives.length > 0
+  const client = clientOf(fitsSeveralClients ? 'java' : message.client)
+  // Clients with the same names for their settings have different defaults, so the sentence names a guessed client.
+  const isClientGuessed = !isWriterShown && !fitsSeveralClients
+  const inClient = isClientGuessed ? ` in ${client.name}` : ''
+  const start = message.isTimerOptional ? `If a timer expired${inClient}, it is ` : `The timer${inClient} is `
+  return [start, ...listTimers(message.settings, client, values), '.']
+}
+
+/** Returns the sentences that follow the timers. Each starts with a space. */
+function listTimerNotes({ settings, timerNote }: MessageFacts, values: ImpliedValues): string[] {
+  const notes: string[] = []
+  for (const key of settings) {
+    const note = values[key]?.note
+    if (note) notes.push(` ${note}`)
+  }
+  if (timerNote) notes.push(` ${timerNote}`)
+  const hasValue = settings.some((key) => key in values)
+  if (!hasValue) notes.push(' No certain value was read from the text.')
+  return notes
+}
+
+/** Returns each setting with its value in the log, or else with its default in the client. */
+function listTimers(keys: readonly string[], client: LoggingClient, values: ImpliedValues): RichText {
+  const timers = keys.map((key): RichText => {
+    const valueText = values[key] ? describeValue(values[key]) : describeDefault(key, client)
+    return [code(key), valueText]
   })
-  return joinRichText(each, ', or else ')
+  return joinRichText(timers, ', or else ')
 }
 
-/** `In 3 lines, from 12:00:01 to 12:00:09, first in line 7`. A client can log 1 event in several lines. */
-export function describeCount({ count, first, last, line }: Occurrence): string {
-  const times = first && (first === last ? `at ${first}` : `from ${first} to ${last}`)
-  const parts = [
-    count > 1 ? `In ${formatCount(count, 'line')}` : 'Once',
-    times,
-    `${count > 1 ? 'first in ' : ''}line ${line}`,
-  ]
-  return parts.filter(Boolean).join(', ')
+function describeValue({ min, max, likely }: ValueRange): string {
+  const duration = formatPreciseDuration(likely)
+  if (min === 0 && max > WIDE_RANGE_MS) return ` (at most ${formatNumber(max)} ms; the runs take ${duration})`
+  if (min === max) return ` (${duration})`
+  return ` (most likely ${duration}, or between ${formatNumber(min)} and ${formatNumber(max)} ms)`
 }
 
-/** What a run has shown, or why there is none. */
+function describeDefault(key: string, { timers, otherDefaults }: LoggingClient): string {
+  const [defaultMs] = timers[key] ?? []
+  if (!defaultMs) return ''
+  const duration = formatPreciseDuration(defaultMs)
+  const exception = otherDefaults?.[key]
+  return exception ? ` (by default ${duration}, but ${exception})` : ` (by default ${duration})`
+}
+
+/**
+ * Returns where a message is, such as `In 3 lines, from 12:00:01 to 12:00:09, first in line 7`. It counts lines and not
+ * events, because a client can log one event in several lines.
+ */
+export function describeCount({ count, first: firstTime, last: lastTime, line }: Occurrence): string {
+  const isRepeated = count > 1
+  const parts = [isRepeated ? `In ${formatCount(count, 'line')}` : 'Once']
+  if (firstTime) parts.push(firstTime === lastTime ? `at ${firstTime}` : `from ${firstTime} to ${lastTime}`)
+  parts.push(isRepeated ? `first in line ${line}` : `line ${line}`)
+  return parts.join(', ')
+}
+
+/** Returns what the run of a cause has shown, or why there is no run. */
 export function describeAttempt(attempt: ReproductionAttempt): string {
   if (attempt === 'not simulated') return 'Not simulated.'
   if (attempt === 'differs') return 'The simulation does not give this error for this cause. That does not rule it out.'
-  return `Simulated${attempt.isStandIn ? ' with the Java client in its place' : ''}, at ${formatPreciseDuration(attempt.at)}: ${attempt.sentence}`
+  const time = formatPreciseDuration(attempt.at)
+  if (attempt.isStandIn) return `Simulated with the Java client in its place, at ${time}: ${attempt.sentence}`
+  return `Simulated, at ${time}: ${attempt.sentence}`
+}
+
+/** Returns the note that explains the file CLIENT.properties, or undefined if no command that confirms a cause uses it. */
+export function noteOnCommands(shownCauses: readonly { readonly confirm: RichText }[]): string | undefined {
+  const usesFile = shownCauses.some(({ confirm }) => toPlainText(confirm).includes('CLIENT.properties'))
+  if (!usesFile) return undefined
+  return 'In the commands, CLIENT.properties has the TLS and SASL settings for Kafka’s own tools. Without either, it is an empty file.'
+}
+
+/** Puts the first letter of a sentence in lower case, so that it can continue another. `TLS`, `ZooKeeper` and `Kafka` stay. */
+export function lowered(text: string): string {
+  return text.replace(/^[A-Z](?![A-Z]|ooKeeper|afka)/, (letter) => letter.toLowerCase())
 }

@@ -1,269 +1,243 @@
-// Orders the causes by the whole text.
+// Orders the possible causes of the errors in a log by what the whole text says.
 //
-// A cause has one of 4 ranks. It is named if any line states it, and supported if words next to a message or several
-// kinds of errors speak for it. It is unlikely if a fact of the text excludes it (facts.ts). All
-// others keep the usual order of their message. For example, "Timed out waiting for a node assignment" usually comes from
-// a wrong bootstrap address. With a broker's "SSL handshake failed" anywhere in the text, the security protocol is
-// first. With "Cluster ID: …" instead, both go last, and the advertised address is first. Such a line can belong to
-// another incident, so the evidence gives its number. What follows from the order of the lines (order/inferences.ts)
-// ranks between named and supported. An unlikely cause is listed only after 3 others.
+// For example, "Timed out waiting for a node assignment" usually comes from a wrong bootstrap address. With a broker's
+// "SSL handshake failed" anywhere in the text, the security protocol is first. With "Cluster ID: …" instead, both go last,
+// and the advertised address is first. Such a line can belong to another incident, so the evidence gives its number.
+//
+// Each cause gets a score, which puts it into one of these ranks:
+//
+// 1. Named: a line states the cause, or the logged settings are enough to give the error.
+// 2. Inferred: it follows from the order of the lines, or from their numbers.
+// 3. Supported: it explains several kinds of errors, or a sign speaks for it, which is a few words next to a message.
+// 4. All others keep the usual order of their message.
+// 5. Unlikely: the text speaks against it, for example because the client has already worked.
+//
+// An occurrence stands for all lines of the log that have the same message.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
-import { actsLike, type CauseLine, describeLine } from './causeLines.ts'
+import { describeLine } from './causeLines.ts'
 import type { UsualCause } from './causes/parts.ts'
 import { type CauseId, causes } from './causes.ts'
-import { type ClientFact, factWords, implies } from './facts.ts'
 import type { Log, Occurrence } from './log/log.ts'
-import { msBetween } from './log/times.ts'
-import { logEventOf } from './logEvents.ts'
-import { type FoundLine, foundLinesOf, isInPlace } from './order/foundLines.ts'
+import { collectClues, findInnerException, isCauseDoubted, type LogClues } from './order/clues.ts'
+import type { FoundLine } from './order/foundLines.ts'
 import type { Inference } from './order/inference.ts'
-import { inferencesOf } from './order/inferences.ts'
-import { printedFindingsOf } from './printedSettings.ts'
-import { describeSign, signs } from './signs.ts'
+import { listPossibleCauses } from './order/possibleCauses.ts'
+import { describeProgress } from './order/progress.ts'
+import { describeSign } from './signs.ts'
 
-/** A client whose first error comes this many ms after its creation has usually worked. */
-const LONG_RUNNING_MS = 600_000
-
-const isLate = ({ createdAt, firstAt }: Occurrence): boolean => msBetween(createdAt, firstAt) > LONG_RUNNING_MS
-
-/** A client with a wrong setup fails again within seconds. */
-const RARE_MS = 300_000
-const isRareDisconnect = ({ message, count, firstAt, lastAt }: Occurrence): boolean =>
-  message.causes.includes('idle-closed') && msBetween(firstAt, lastAt) > RARE_MS * (count - 1)
-
-/** A broker that has stopped can give any timeout of a client. It follows the first 3 usual causes. Until a client has worked, `bootstrap` covers it. */
-function withStoppedBroker({ message, role }: Occurrence, hasWorked: boolean): readonly CauseId[] {
-  const { causes: usual, settings } = message
-  const { connection, proves } = logEventOf(message)
-  const isOfHandshake = connection === 'new'
-  const awaitsResponse = usual.includes('broker-paused') && !isOfHandshake
-  const needsBroker = actsLike['broker-down']?.some((each) => usual.includes(each))
-  const isTimeout = settings.length > 0 || (proves !== undefined && !proves.isUntimed)
-  const fits =
-    role !== 'server' &&
-    isTimeout &&
-    (awaitsResponse || (needsBroker && (hasWorked || !(usual.includes('bootstrap') || isOfHandshake))))
-  return fits && !usual.includes('broker-down') ? usual.toSpliced(3, 0, 'broker-down') : usual
-}
-
-export const mayBeProduce = (role: Occurrence['role'], request: string | undefined): boolean =>
-  request ? /produce/i.test(request) : role === undefined || role === 'producer'
-
-/** The usual causes of a message that its own words, its writer and its request leave, and the named ones that fit. */
-function possibleCauses(occurrence: Occurrence, named: readonly CauseId[], hasWorked: boolean): readonly CauseId[] {
-  const { message, alternatives, role, request, signs: found } = occurrence
-  const isProduce = mayBeProduce(role, request)
-  const excluded: CauseId[] = [
-    ...found.flatMap((n) => signs[n].rulesOut ?? []),
-    ...(isProduce || message.process ? [] : ['too-fast' as const]),
-    // A broker receives the requests of producers.
-    ...(isProduce || message.process || role === 'server' ? [] : ['too-large' as const]),
-    // A commit waits for followers too.
-    ...(isProduce || message.process || /commit/i.test(request ?? '') ? [] : ['follower' as const]),
-    // These are sent all the time.
-    ...(/^fetch$|heartbeat$/i.test(request ?? '') ? (['idle-dropped', 'idle-closed'] as const) : []),
-    ...(/heartbeat$/i.test(request ?? '') ? ['commit-in-rebalance' as const] : []),
-  ]
-  const added = [...named, ...found.flatMap((n) => signs[n].adds ?? [])].filter((id) =>
-    actsLike[id]?.some((usual) => message.causes.includes(usual)),
-  )
-  // If several clients fit, the most common cause in each comes first.
-  const firsts = [message, ...alternatives].map(({ causes: [first] }) => first)
-  const left = [...new Set([...firsts, ...withStoppedBroker(occurrence, hasWorked), ...added])].filter(
-    (id) =>
-      !excluded.includes(id) &&
-      !found.some((n) => signs[n].shows === 'response' && excludes('response', id) && !named.includes(id)),
-  )
-  return left.length > 0 ? left : message.causes
-}
-
-type Weights = {
-  /** The most likely one first. */
+export type CauseRanking = {
+  /** Returns the causes of a message, the most likely one first. */
   causesOf(occurrence: Occurrence): readonly CauseId[]
-  /** More is more likely. */
+  /** Returns a number that is higher for a more likely cause, and negative for an unlikely one. */
   scoreOf(id: CauseId): number
-  /** What in the text speaks for a cause, as a sentence. Undefined if nothing does. */
+  /** Returns a sentence about what in the text speaks for a cause, or undefined if nothing does. */
   evidenceFor(id: CauseId): string | undefined
   isNamed(id: CauseId): boolean
   /** The lines that name a cause. */
-  readonly naming: readonly FoundLine[]
+  readonly namingLines: readonly FoundLine[]
+  /** Whether a client has already worked with a broker. */
   readonly hasWorked: boolean
   /** What the configuration check says about the logged timers, in sentences. */
   readonly findings: readonly string[]
-  /** Why a listed cause has moved down, as a sentence. */
-  readonly against: string | undefined
+  /** A sentence that says why a listed cause has moved down. Undefined if none has. */
+  readonly whyUnlikely: string | undefined
 }
 
-/** Words for a cause count for about as much as a further kind of error that it explains. */
-const SIGN_WEIGHT = 1.2
+/** One event is often logged in several messages. Those with the same usual causes count as one kind of error. */
+type ErrorKind = { readonly title: string; readonly line: number; readonly causes: readonly CauseId[] }
+
+/** The clues of a log, and what follows from them for all causes together. */
+type Evidence = LogClues & {
+  readonly errorKinds: readonly ErrorKind[]
+  readonly unlikelyCauses: ReadonlySet<CauseId>
+}
+
 /** Each kind of line that names a cause counts for more than any number of errors. */
 const NAMED_WEIGHT = 1000
-/** The first cause of an inference counts for more than any number of errors, and for less than a line that names one. */
+/** The first inferred cause counts for more than any number of errors, and for less than a line that names a cause. */
 const INFERRED_WEIGHT = 100
-/** This many causes are shown at once. */
-const SHOWN = 3
-const excludes = (fact: ClientFact | undefined, id: CauseId): boolean =>
-  implies(fact, (causes[id] as UsualCause).excludedBy)
+/** A sign counts for about as much as a further kind of error that the cause explains. */
+const SIGN_WEIGHT = 1.2
+const UNLIKELY_SCORE = -1
+/** This many causes are shown at once. An unlikely cause is only listed if it would not be among them. */
+const CAUSES_SHOWN_AT_ONCE = 3
 
-export function weigh(log: Log): Weights {
-  const { occurrences, kafka, nodes } = log
-  const inferences = inferencesOf(log)
-  const inferred = inferences.flatMap(({ supports }) => supports)
-  const inferenceFor = (id: CauseId): Inference | undefined => inferences.find(({ supports }) => supports.includes(id))
-  const inferenceAgainst = (id: CauseId): Inference | undefined => inferences.find((each) => each.excludes.includes(id))
-  // An inner exception decides the order for the outer one, unless that has only 1 cause.
-  const innerOf = ({ innerId, message }: Occurrence): Occurrence | undefined =>
-    message.causes.length > 1 && innerId !== message.id
-      ? occurrences.find((each) => each.message.id === innerId)
-      : undefined
-  const inners = occurrences.flatMap((each) => innerOf(each) ?? [])
-  const major = occurrences.filter((each) => !each.message.isMinor || inners.includes(each))
-  const found = occurrences.flatMap((each) => each.signs.map((n) => ({ ...signs[n], line: each.line })))
-  const lines = foundLinesOf(log)
-  const failing = nodes.failing.filter(({ listener }) => listener === 'client')
-  const shown = [
-    ...lines,
-    ...major.map(({ message: { shows }, line }) => ({ shows, line })),
-    ...found,
-    ...failing.flatMap(({ reached }) => (reached ? { shows: 'work' as const, line: reached } : [])),
-  ]
-  const furthest = shown.find(
-    ({ shows }) => shows && shown.every((other) => !other.shows || implies(shows, other.shows)),
-  )
-  // The times only suggest it, so no line can be named.
-  const seemsToWork = major.slice(0, 1).some(isLate) || major.some(isRareDisconnect)
-  const fact = seemsToWork ? 'work' : furthest?.shows
-  const hasWorked = fact === 'work'
-  // A process often has several clients, of which one lacks the address or the security settings.
-  const failsInBootstrap = found.some((sign) => sign.isOfBootstrap) && !major.some(isRareDisconnect)
-  // The client has used this address to bootstrap, so it can reach it.
-  const knowsAddress = major.some((each) => each.namesBootstrapServer && each.message.id === 'connection-broker')
-  const has = (address: CauseLine['address']): boolean => lines.some((each) => each.address === address)
-  // Each broker advertises its own address, and a join shows only that of the coordinator.
-  const hasOnlyJoined =
-    !seemsToWork &&
-    shown.every((each) => each.shows !== 'work' || ('address' in each && each.address === 'coordinator works'))
-  const hasMixedAddresses = has('loopback fails') && has('coordinator is remote')
-  const failsAtOtherBroker =
-    !has('loopback fails') &&
-    !has('coordinator fails') &&
-    major.some(({ message }) => ['connection-broker', 'unknown-host'].includes(message.id))
-  const failsAtNewNode = nodes.hasReachedAny && failing.some(({ reached }) => !reached)
-  const isAddressOpen = hasMixedAddresses || (hasOnlyJoined ? failsAtOtherBroker : failsAtNewNode)
-  const isDoubted = (id: CauseId): boolean =>
-    inferenceAgainst(id) !== undefined ||
-    (id === 'advertised'
-      ? knowsAddress || (hasWorked && !isAddressOpen)
-      : excludes(fact, id) && !(failsInBootstrap && excludes('response', id)))
-  // After a working connection, a failed lookup no longer shows a wrong name.
-  const isOutweighed = (id: CauseId): boolean =>
-    inferences.some((each) => each.supports.length > 0 && each.excludes.includes(id))
-  const counts = (each: FoundLine, id: CauseId): boolean =>
-    !isOutweighed(id) &&
-    (!each.needs || implies(fact, each.needs)) &&
-    isInPlace(each, occurrences) &&
-    (!each.isWeak || !(id === 'advertised' ? isDoubted(id) : hasWorked && !failsInBootstrap))
-  const printed = occurrences.flatMap((each) => printedFindingsOf(each, kafka))
-  const configuredIn = (occurrence: Occurrence): CauseId[] =>
-    printed.flatMap((each) => (each.occurrence === occurrence && each.cause) || [])
-  const configured = new Set(printed.flatMap(({ isDecisive, cause }) => (isDecisive && cause) || []))
-  const isInRelease = (id: CauseId): boolean => {
-    const { since } = causes[id] as UsualCause
-    return !since || !kafka || compareVersions(kafka, since) >= 0
-  }
-  const lineFor = (id: CauseId): FoundLine | undefined =>
-    lines.find((each) => each.names?.includes(id) && counts(each, id))
-  const named = lines.flatMap((each) => each.names?.filter((id) => counts(each, id)) ?? [])
-  const decisive = lines.flatMap((each) =>
-    each.isDecisive || (hasMixedAddresses && each.address === 'loopback fails')
-      ? (each.names?.filter((id) => counts(each, id)) ?? [])
-      : [],
-  )
-  const listOf = (occurrence: Occurrence): readonly CauseId[] => {
-    const chain = [innerOf(occurrence) ?? [], occurrence].flat()
-    const all = [
-      ...new Set(
-        chain.flatMap((each) => possibleCauses(each, [...named, ...inferred, ...configuredIn(each)], hasWorked)),
-      ),
-    ].filter(isInRelease)
-    // A consumer's requests do not wait for the controller, and neither does the inner exception of its error.
-    const isOfConsumer = occurrences.some(
-      (each) => each.role === 'consumer' && (each === occurrence || innerOf(each) === occurrence),
-    )
-    return isOfConsumer && all.length > 1 ? all.filter((id) => id !== 'controller-paused') : all
-  }
-  const isExcluded = (id: CauseId): boolean => isDoubted(id) && !named.includes(id)
-  // A message has some cause, so one whose causes are all excluded speaks against those exclusions.
-  const needed = new Set(occurrences.map(listOf).flatMap((list) => (list.every(isExcluded) ? list : [])))
-  const isUnlikely = (id: CauseId): boolean => isExcluded(id) && !needed.has(id)
-
-  // One event is often logged in several messages, which have the same causes.
-  const deciding = major.filter((each) => !innerOf(each) || inners.includes(each))
-  const kinds = [...new Map(deciding.map((each) => [each.message.causes.join(), each])).values()].map((each) => ({
-    title: each.message.title,
-    line: each.line,
-    list: listOf(each),
-  }))
-  const fitting = (id: CauseId): typeof kinds => kinds.filter(({ list }) => list.includes(id))
-  const supportFor = (id: CauseId): string | undefined => {
-    const finding = printed.find(({ cause }) => cause === id)
-    if (finding) return finding.sentence
-    const sign = found.find(({ supports }) => supports?.includes(id))
-    const ofNumbers = occurrences.map(({ values }) => (causes[id] as UsualCause).supportIn?.(values))
-    return sign ? describeSign(sign.line, sign.words) : ofNumbers.find(Boolean)
-  }
-  // A cause counts for each kind of error that it explains, and a little for its place in a short list.
-  const scoreOf = (id: CauseId): number =>
-    isUnlikely(id)
-      ? -1
-      : fitting(id).reduce(
-          (sum, { list }) => sum + 1 + 1 / (2 + list.indexOf(id)) / Math.sqrt(list.length),
-          NAMED_WEIGHT * [...named, ...decisive, ...configured].filter((each) => each === id).length +
-            (inferred.includes(id) ? INFERRED_WEIGHT / (1 + inferred.indexOf(id)) : 0) +
-            (supportFor(id) ? SIGN_WEIGHT : 0),
-        )
-  const reason =
-    furthest?.shows && furthest.shows === fact
-      ? `Line ${furthest.line} shows that ${factWords[fact]}, so ${hasWorked ? 'a mistake in the setup is less likely' : 'the bootstrap is less likely to be at fault'}.`
-      : hasWorked
-        ? 'The times suggest that a client has already worked with a broker, so a mistake in the setup is less likely.'
-        : 'The failing address is also a bootstrap server, so a wrong advertised address is less likely.'
-  const unlikely = occurrences.flatMap(listOf).filter(isUnlikely)
-  const [inference] = inferences.filter((each) => each.excludes.some((id) => unlikely.includes(id)))
-  const [best] = occurrences.flatMap(listOf).toSorted((a, b) => scoreOf(b) - scoreOf(a))
-  // The sentence of the first cause is shown anyway.
-  const against = inference
-    ? `${(inferenceFor(best)?.sentence ?? supportFor(best)) === inference.sentence ? '' : `${inference.sentence} `}${inference.excluded} is thus less likely.`
-    : reason
+/** Returns the ranking of the causes for a log. */
+export function weigh(log: Log): CauseRanking {
+  const clues = collectClues(log)
+  const evidence: Evidence = { ...clues, errorKinds: listErrorKinds(clues), unlikelyCauses: findUnlikelyCauses(clues) }
   return {
-    hasWorked,
-    findings: [...new Set(printed.map(({ sentence }) => sentence))],
-    isNamed: (id) => named.includes(id) || configured.has(id),
-    naming: lines.filter((each) => each.names?.some((id) => counts(each, id))),
-    against: unlikely.length > 0 ? against : undefined,
-    scoreOf,
-    causesOf(occurrence) {
-      const all = listOf(occurrence).toSorted((a, b) => scoreOf(b) - scoreOf(a))
-      const likely = all.filter((id) => !isUnlikely(id))
-      return likely.length < SHOWN ? likely : all
-    },
-    evidenceFor(id) {
-      const [line, only] = [lineFor(id), fitting(id).find(({ list }) => list.length === 1)]
-      if (isUnlikely(id)) return undefined
-      if (inferenceFor(id)) return inferenceFor(id)?.sentence
-      if (line) return describeLine(line)
-      if (supportFor(id)) return supportFor(id)
-      if (only) return `It is the usual cause of “${only.title}”.`
-      const inner = inners.find((each) => listOf(each)[0] === id)
-      if (inner) return `It is the most common cause of the inner exception in line ${inner.line}.`
-      // The messages of 1 line are 1 error.
-      const titles = [...new Map(fitting(id).map(({ line, title }) => [line, `“${title}”`])).values()]
-      if (titles.length < 2) return undefined
-      return titles.length > 2
-        ? `It fits ${titles.length} of the ${kinds.length} kinds of errors.`
-        : `It fits both ${formatList(titles)}.`
-    },
+    causesOf: (occurrence) => rankCauses(occurrence, evidence),
+    scoreOf: (id) => scoreCause(id, evidence),
+    evidenceFor: (id) => describeEvidence(id, evidence),
+    isNamed: (id) => isMentioned(id, clues) || isShownBySettings(id, clues),
+    namingLines: [...new Set(clues.mentions.map(({ line }) => line))],
+    hasWorked: clues.progress.hasWorked,
+    findings: [...new Set(clues.printedFindings.map(({ sentence }) => sentence))],
+    whyUnlikely: describeWhyUnlikely(evidence),
   }
+}
+
+function listErrorKinds(clues: LogClues): ErrorKind[] {
+  const lastByUsualCauses = new Map<string, Occurrence>()
+  for (const occurrence of clues.majorOccurrences) {
+    // An inner exception stands for the message around it.
+    const isOnlyWrapper = findInnerException(occurrence, clues.log) && !clues.innerExceptions.includes(occurrence)
+    if (!isOnlyWrapper) lastByUsualCauses.set(occurrence.message.causes.join(), occurrence)
+  }
+  return [...lastByUsualCauses.values()].map((occurrence) => ({
+    title: occurrence.message.title,
+    line: occurrence.line,
+    causes: listCauses(occurrence, clues),
+  }))
+}
+
+/** Returns the causes that the log speaks against, and that no line names. */
+function findUnlikelyCauses(clues: LogClues): Set<CauseId> {
+  const allCauses = Object.keys(causes) as CauseId[]
+  const excludedCauses = new Set(allCauses.filter((id) => isCauseDoubted(id, clues) && !isMentioned(id, clues)))
+  // Each message has some cause. If all of its causes are excluded, that speaks against the exclusions.
+  const causeLists = clues.log.occurrences.map((occurrence) => listCauses(occurrence, clues))
+  const neededCauses = causeLists.filter((list) => list.every((id) => excludedCauses.has(id))).flat()
+  for (const id of neededCauses) excludedCauses.delete(id)
+  return excludedCauses
+}
+
+/** Returns the causes of a message in their usual order, after those of its inner exception. */
+function listCauses(occurrence: Occurrence, clues: LogClues): readonly CauseId[] {
+  const { log, progress } = clues
+  const inner = findInnerException(occurrence, log)
+  const chain = inner ? [inner, occurrence] : [occurrence]
+  const possibleCauses = chain.flatMap((link) =>
+    listPossibleCauses(link, listIndicatedCauses(link, clues), progress.hasWorked),
+  )
+  const listed = [...new Set(possibleCauses)].filter((id) => existsInRelease(causes[id], log.kafka))
+  // A consumer's requests do not wait for the controller.
+  if (listed.length > 1 && isErrorOfConsumer(occurrence, log)) return listed.filter((id) => id !== 'controller-paused')
+  return listed
+}
+
+/** Returns the causes that the lines, the inferences, and the logged settings of this message's client point to. */
+function listIndicatedCauses(occurrence: Occurrence, clues: LogClues): CauseId[] {
+  const indicated = [...clues.mentions.map(({ id }) => id), ...listInferredCauses(clues)]
+  for (const finding of clues.printedFindings) {
+    if (finding.occurrence === occurrence && finding.cause) indicated.push(finding.cause)
+  }
+  return indicated
+}
+
+function listInferredCauses({ inferences }: LogClues): CauseId[] {
+  return inferences.flatMap(({ supports }) => supports)
+}
+
+function existsInRelease({ since }: UsualCause, kafka: string | undefined): boolean {
+  if (!since || !kafka) return true
+  return compareVersions(kafka, since) >= 0
+}
+
+/** Returns whether a consumer has logged the message, or an error that has it as its inner exception. */
+function isErrorOfConsumer(occurrence: Occurrence, log: Log): boolean {
+  if (occurrence.role === 'consumer') return true
+  return log.occurrences.some((outer) => outer.role === 'consumer' && findInnerException(outer, log) === occurrence)
+}
+
+function isMentioned(id: CauseId, { mentions }: LogClues): boolean {
+  return mentions.some((mention) => mention.id === id)
+}
+
+/** Returns whether the logged settings alone are enough to give an error with this cause. */
+function isShownBySettings(id: CauseId, { printedFindings }: LogClues): boolean {
+  return printedFindings.some((finding) => finding.isDecisive && finding.cause === id)
+}
+
+function rankCauses(occurrence: Occurrence, evidence: Evidence): CauseId[] {
+  const ranked = sortByScore(listCauses(occurrence, evidence), evidence)
+  const likelyCauses = ranked.filter((id) => !evidence.unlikelyCauses.has(id))
+  return likelyCauses.length < CAUSES_SHOWN_AT_ONCE ? likelyCauses : ranked
+}
+
+function sortByScore(ids: readonly CauseId[], evidence: Evidence): CauseId[] {
+  return ids.toSorted((a, b) => scoreCause(b, evidence) - scoreCause(a, evidence))
+}
+
+function scoreCause(id: CauseId, evidence: Evidence): number {
+  if (evidence.unlikelyCauses.has(id)) return UNLIKELY_SCORE
+
+  let score = 0
+  for (const mention of evidence.mentions) {
+    if (mention.id === id) score += mention.isDecisive ? 2 * NAMED_WEIGHT : NAMED_WEIGHT
+  }
+  if (isShownBySettings(id, evidence)) score += NAMED_WEIGHT
+
+  const inferredIndex = listInferredCauses(evidence).indexOf(id)
+  if (inferredIndex >= 0) score += INFERRED_WEIGHT / (1 + inferredIndex)
+  if (describeSupport(id, evidence)) score += SIGN_WEIGHT
+
+  // Each kind of error that the cause explains counts 1, and a little more for an early place in a short list.
+  // The first of 4 causes gets 0.25 more, and the last 0.1.
+  for (const kind of listExplainedKinds(id, evidence)) {
+    const placeBonus = 1 / (2 + kind.causes.indexOf(id)) / Math.sqrt(kind.causes.length)
+    score = score + 1 + placeBonus
+  }
+  return score
+}
+
+function listExplainedKinds(id: CauseId, { errorKinds }: Evidence): ErrorKind[] {
+  return errorKinds.filter((kind) => kind.causes.includes(id))
+}
+
+function findSupportingInference(id: CauseId, { inferences }: LogClues): Inference | undefined {
+  return inferences.find(({ supports }) => supports.includes(id))
+}
+
+/** Returns a sentence about the first clue for a cause. Returns undefined if it has none, or if it is unlikely. */
+function describeEvidence(id: CauseId, evidence: Evidence): string | undefined {
+  if (evidence.unlikelyCauses.has(id)) return undefined
+  const inference = findSupportingInference(id, evidence)
+  if (inference) return inference.sentence
+  const mention = evidence.mentions.find((candidate) => candidate.id === id)
+  if (mention) return describeLine(mention.line)
+  return describeSupport(id, evidence) ?? describeExplainedErrors(id, evidence)
+}
+
+/** Returns a sentence about the logged setting, the sign or the number in a message that speaks for a cause. */
+function describeSupport(id: CauseId, { log, printedFindings, foundSigns }: LogClues): string | undefined {
+  const finding = printedFindings.find(({ cause }) => cause === id)
+  if (finding) return finding.sentence
+  const sign = foundSigns.find(({ supports }) => supports?.includes(id))
+  if (sign) return describeSign(sign.line, sign.words)
+  const cause: UsualCause = causes[id]
+  return log.occurrences.map(({ values }) => cause.supportIn?.(values)).find(Boolean)
+}
+
+/** Returns a sentence about the errors that a cause explains. Returns undefined if it is just one cause of one error. */
+function describeExplainedErrors(id: CauseId, evidence: Evidence): string | undefined {
+  const kinds = listExplainedKinds(id, evidence)
+  const kindWithoutOtherCause = kinds.find((kind) => kind.causes.length === 1)
+  if (kindWithoutOtherCause) return `It is the usual cause of “${kindWithoutOtherCause.title}”.`
+  const inner = evidence.innerExceptions.find((occurrence) => listCauses(occurrence, evidence)[0] === id)
+  if (inner) return `It is the most common cause of the inner exception in line ${inner.line}.`
+
+  // The messages of one line are one error.
+  const titleByLine = new Map(kinds.map(({ line, title }) => [line, `“${title}”`]))
+  const titles = [...titleByLine.values()]
+  if (titles.length < 2) return undefined
+  if (titles.length === 2) return `It fits both ${formatList(titles)}.`
+  return `It fits ${titles.length} of the ${evidence.errorKinds.length} kinds of errors.`
+}
+
+function describeWhyUnlikely(evidence: Evidence): string | undefined {
+  const listedCauses = evidence.log.occurrences.flatMap((occurrence) => listCauses(occurrence, evidence))
+  const movedDown = listedCauses.filter((id) => evidence.unlikelyCauses.has(id))
+  if (movedDown.length === 0) return undefined
+  const inference = evidence.inferences.find(({ excludes }) => excludes.some((id) => movedDown.includes(id)))
+  if (!inference) return describeProgress(evidence.progress)
+
+  const conclusion = `${inference.excluded} is thus less likely.`
+  // The sentence for the first cause is shown anyway, so it is not repeated.
+  const [firstCause] = sortByScore(listedCauses, evidence)
+  const shownSentence = findSupportingInference(firstCause, evidence)?.sentence ?? describeSupport(firstCause, evidence)
+  return shownSentence === inference.sentence ? conclusion : `${inference.sentence} ${conclusion}`
 }

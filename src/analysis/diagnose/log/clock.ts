@@ -18,22 +18,7 @@ export type Stamp = { readonly kind: ClockKind; readonly at: number }
 export const DAY_MS = 1000 * DAY
 export const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
-const MONTH = `(?<name>${MONTHS.join('|')})[a-z]*`
-/** The dates that can stand before a time: of Tomcat, of java.util.logging and syslog, in numbers, and of glog. */
-const DATES = [
-  new RegExp(`\\b(?<day>\\d\\d?)[-/ ]${MONTH}[-/ ](?<year>\\d{4})[ :]$`),
-  new RegExp(`\\b${MONTH} +(?<day>\\d\\d?)(?:,? (?<year>\\d{4}))?(?:,| @)? $`),
-  /\b(?<year>20\d\d)\.?(?<month>[01]\d)\.?(?<day>[0-3]\d)[T -]$/,
-  /\b(?<day>\d\d?)\.(?<month>\d\d?)\.(?<year>20\d\d),? $/,
-  /\b(?<month>\d\d?)(?<slash>[-/])(?<day>\d\d?)[-/](?<year>(?:20)?\d\d),? $/,
-  /(?:^|\b[IWEF])(?<month>[01]\d)-?(?<day>[0-3]\d) $/,
-]
-const TIME_KEY = /\b(?:time|timestamp|ts)="?$/
-const LONGEST_DATE = 24
-/** A date with a short year is read as year, month and day. In another order, the next day would be a month or a year later. */
-const MAX_DAY_GAP = 27
-
-/** A date without a year has none here. In `03/04/2025`, the month and the day may be swapped. */
+/** The year can be missing, or have only 2 digits. In `03/04/2025`, the month and the day may be swapped. */
 type CalendarDay = {
   readonly year: number | undefined
   readonly month: number
@@ -41,149 +26,239 @@ type CalendarDay = {
   readonly mayBeSwapped?: boolean
 }
 
-// biome-ignore lint/style/noRestrictedGlobals: this converts a given date, and reads no clock.
-const daysOf = (year: number, { month, day }: CalendarDay): number => Date.UTC(year, month - 1, day) / DAY_MS
-
-/** Spark writes `25/03/04` with the year first. WebSphere has the year last, and is known by the colon before its ms. */
-const dateOf = ([first, second, third]: readonly number[], time: string): CalendarDay =>
-  first < 1000 && /:\d{3}\b/.test(time)
-    ? { year: third, month: first, day: second, mayBeSwapped: true }
-    : { year: first, month: second, day: third }
-
-function dateAtEndOf(text: string): CalendarDay | undefined {
-  for (const pattern of DATES) {
-    const { year, month, name, day, slash } = pattern.exec(text)?.groups ?? {}
-    if (day)
-      return {
-        year: year ? +year : undefined,
-        month: name ? MONTHS.indexOf(name) + 1 : +month,
-        day: +day,
-        mayBeSwapped: slash !== undefined,
-      }
-  }
-  return undefined
+/** A timestamp such as `2025-03-04 09:20:12,345Z`, taken apart so that the next ones of its minute need no parsing. */
+type KnownMinute = {
+  readonly kind: ClockKind
+  readonly startAt: number
+  readonly textLength: number
+  readonly textBeforeSeconds: string
+  readonly textAfterMillis: string
 }
 
-/** The days between 2 dates without a full year. Undefined if the order of their parts is in doubt. */
-function daysBetween(from: CalendarDay, to: CalendarDay): number | undefined {
-  if (from.mayBeSwapped && to.mayBeSwapped) {
-    const swapped = ({ year, month, day }: CalendarDay): CalendarDay => ({ year, month: day, day: month })
-    const dayNumberOf = (date: CalendarDay): number => daysOf(2000 + ((date.year ?? 0) % 100), date)
-    const readings = [
-      [from, to],
-      [swapped(from), swapped(to)],
-    ].filter((pair) => pair.every(({ month }) => month <= 12))
-    // The lines of a log are more likely days apart than months.
-    return readings
-      .map(([a, b]) => dayNumberOf(b) - dayNumberOf(a))
-      .sort((a, b) => Math.abs(a) - Math.abs(b))
-      .at(0)
-  }
-  if (from.year !== undefined && to.year !== undefined) {
-    const days = daysOf(2000 + to.year, to) - daysOf(2000 + from.year, from)
-    return Math.abs(days) <= MAX_DAY_GAP ? days : undefined
-  }
-  const year = [from, to].some(({ month, day }) => month === 2 && day === 29) ? 2004 : 2002
-  return daysOf(year + Math.round((from.month - to.month) / 12), to) - daysOf(year, from)
-}
+/** Where the seconds start in a timestamp with a full date, and where its ms end. */
+const SECONDS_INDEX = '2025-03-04 09:20:'.length
+const MILLIS_END_INDEX = '2025-03-04 09:20:12,345'.length
+const CHAR_CODE_OF_ZERO = 48
+/** Matches a text that ends in the name of a field for the time, such as `ts=`. */
+const TIME_KEY = /\b(?:time|timestamp|ts)="?$/
 
-/** Where the seconds start in a timestamp with a full date. */
-const SECONDS = '2025-03-04 09:20:'.length
-const digitAt = (time: string, n: number): number => time.charCodeAt(SECONDS + n) - 48
-const msOfMinute = (time: string): number =>
-  10_000 * digitAt(time, 0) +
-  1000 * digitAt(time, 1) +
-  100 * digitAt(time, 3) +
-  10 * digitAt(time, 4) +
-  digitAt(time, 5)
-
+/** Converts the timestamps of a log. It gets each line, but converts most only on demand. */
 export class LogTimeReader {
   /** The offset from UTC in ms of the first timestamp with a zone. All later ones are shown in that zone. */
   zone: number | undefined
-  private line: Pick<Line, 'text' | 'time'> | undefined
+  /** The latest line with a timestamp, until that is converted to `stamp`. */
+  private pendingLine: Pick<Line, 'text' | 'time'> | undefined
   private stamp: Stamp | undefined
-  /** The latest timestamp with a full date and ms, the text around its seconds and ms, and the start of its minute. */
-  private dated: (Stamp & { readonly time: string; readonly minute: string; readonly rest: string }) | undefined
-  private counted: { readonly at: number; readonly date: CalendarDay | undefined; readonly time: string } | undefined
+  private lastMinute: KnownMinute | undefined
+  /** The latest timestamp without a certain date. */
+  private lastCounted:
+    | { readonly at: number; readonly date: CalendarDay | undefined; readonly time: string }
+    | undefined
 
-  /**
-   * Takes each line, with the index of its first message. Most lines are converted only on demand, but a log without
-   * dates needs each minute to count its days.
-   */
+  /** Takes each line in turn. `messageIndex` is where its first known message starts. */
   read(line: Line, messageIndex = Infinity): void {
-    const { text, time, place } = line
+    const { time } = line
     if (time === undefined) return
-    const index = place === 'plain' && messageIndex < text.length ? text.indexOf(time) : -1
-    // A message can have a time of its own, such as the end of a token. After the message, only a field such as `time=` counts.
-    const isInMessage = index > messageIndex && !TIME_KEY.test(text.slice(0, index))
-    this.line = isInMessage ? undefined : line
+    this.pendingLine = isTimeInMessage(line, time, messageIndex) ? undefined : line
     this.stamp = undefined
-    if (time[4] !== '-' && time[4] !== '/' && !this.counted?.time.startsWith(time.slice(0, 5))) this.now()
+
+    // A log without dates needs a time from each minute to count its days.
+    const startsWithFullYear = time[4] === '-' || time[4] === '/'
+    if (startsWithFullYear) return
+    const isSameMinute = this.lastCounted?.time.startsWith(time.slice(0, '09:20'.length))
+    if (!isSameMinute) this.now()
   }
 
-  /** Most lines are in the same minute as the one before, and have only other seconds and ms. */
-  private inSameMinute(time: string): Stamp | undefined {
-    const { dated } = this
-    if (!dated || time.length !== dated.time.length || !time.startsWith(dated.minute)) return undefined
-    return time.endsWith(dated.rest) ? { kind: dated.kind, at: dated.at + msOfMinute(time) } : undefined
-  }
-
-  /** The latest timestamp. Undefined if it is no time, but for example a part of an IPv6 address. */
+  /** Returns the latest timestamp. Returns undefined if it is no time, but for example a part of an IPv6 address. */
   now(): Stamp | undefined {
-    if (this.line?.time) this.stamp = this.inSameMinute(this.line.time) ?? this.stampOf(this.line.time, this.line.text)
-    this.line = undefined
+    const line = this.pendingLine
+    if (line?.time) this.stamp = this.convertInSameMinute(line.time) ?? this.convert(line.time, line.text)
+    this.pendingLine = undefined
     return this.stamp
   }
 
-  private stampOf(time: string, text: string): Stamp | undefined {
+  /** This is a shortcut. Most lines are in the same minute as the one before, and have only other seconds and ms. */
+  private convertInSameMinute(time: string): Stamp | undefined {
+    const minute = this.lastMinute
+    if (!minute || time.length !== minute.textLength) return undefined
+    if (!time.startsWith(minute.textBeforeSeconds) || !time.endsWith(minute.textAfterMillis)) return undefined
+    return { kind: minute.kind, at: minute.startAt + readMsOfMinute(time) }
+  }
+
+  private convert(time: string, lineText: string): Stamp | undefined {
     const parsed = parseTimestamp(time)
     if (!parsed) return undefined
-    const { date: own, ofDay, hasMillis, offset = 0 } = parsed
-    const index = own ? 0 : Math.max(text.indexOf(time), 0)
-    const date = own ? dateOf(own, time) : dateAtEndOf(text.slice(Math.max(index - LONGEST_DATE, 0), index))
-    if (!date?.year || date.year < 1000 || date.month > 12 || date.mayBeSwapped)
-      return this.countedStampOf(ofDay, date, time)
-    const at = DAY_MS * daysOf(date.year, date) + ofDay
-    const zone = parsed.offset === undefined ? undefined : (this.zone ?? offset)
-    this.zone ??= zone
-    const stamp: Stamp = zone === undefined ? { kind: 'dated', at } : { kind: 'zoned', at: at - offset + zone }
-    if (own && hasMillis && time[SECONDS - 1] === ':') {
-      const [minute, rest] = [time.slice(0, SECONDS), time.slice(SECONDS + '12,345'.length)]
-      this.dated = { kind: stamp.kind, at: stamp.at - msOfMinute(time), time, minute, rest }
-    }
+    const date = parsed.date ? toCalendarDay(parsed.date, time) : findDateBefore(time, lineText)
+    if (!isCertainDate(date)) return this.convertWithoutDate(parsed.ofDay, date, time)
+
+    const printedAt = DAY_MS * countDaysSince1970(date.year, date) + parsed.ofDay
+    const stamp = this.toZoneOfLog(printedAt, parsed.offset)
+    const hasUsualForm = parsed.date && parsed.hasMillis && time[SECONDS_INDEX - 1] === ':'
+    if (hasUsualForm) this.lastMinute = toKnownMinute(time, stamp)
     return stamp
   }
 
-  private countedStampOf(ofDay: number, date: CalendarDay | undefined, time: string): Stamp {
-    const { at: last = ofDay, date: lastDate } = this.counted ?? {}
-    const midnight = DAY_MS * Math.floor(last / DAY_MS)
-    const days = date && lastDate && daysBetween(lastDate, date)
-    const at = days === undefined ? last + stepBetween(last - midnight, ofDay) : midnight + DAY_MS * days + ofDay
-    this.counted = { at, date, time }
+  private toZoneOfLog(printedAt: number, offsetMs: number | undefined): Stamp {
+    if (offsetMs === undefined) return { kind: 'dated', at: printedAt }
+    this.zone ??= offsetMs
+    return { kind: 'zoned', at: printedAt - offsetMs + this.zone }
+  }
+
+  /** Counts on from the last such timestamp: by the days between the two dates, or else by the times of day alone. */
+  private convertWithoutDate(msOfDay: number, date: CalendarDay | undefined, time: string): Stamp {
+    const lastAt = this.lastCounted?.at ?? msOfDay
+    const lastDate = this.lastCounted?.date
+    const midnightAt = DAY_MS * Math.floor(lastAt / DAY_MS)
+    const days = date && lastDate ? countDaysBetween(lastDate, date) : undefined
+    let at: number
+    if (days === undefined) at = lastAt + stepBetween(lastAt - midnightAt, msOfDay)
+    else at = midnightAt + DAY_MS * days + msOfDay
+    this.lastCounted = { at, date, time }
     return { kind: 'counted', at }
   }
 }
 
-/** Time zones differ by at least 15 minutes. */
-const SAME_TIME = 14 * 60_000
+/** Returns whether a time belongs to the words of a message, such as the end of a token. A field such as `time=` does not. */
+function isTimeInMessage({ text, place }: Line, time: string, messageIndex: number): boolean {
+  if (place !== 'plain' || messageIndex >= text.length) return false
+  const timeIndex = text.indexOf(time)
+  return timeIndex > messageIndex && !TIME_KEY.test(text.slice(0, timeIndex))
+}
 
-/** What to add to the times of each clock to get those of `main`. `stamps` are in the order of the text. */
+function toKnownMinute(time: string, { kind, at }: Stamp): KnownMinute {
+  return {
+    kind,
+    startAt: at - readMsOfMinute(time),
+    textLength: time.length,
+    textBeforeSeconds: time.slice(0, SECONDS_INDEX),
+    textAfterMillis: time.slice(MILLIS_END_INDEX),
+  }
+}
+
+/** Returns 12345 for `2025-03-04 09:20:12,345`. */
+function readMsOfMinute(time: string): number {
+  const seconds = 10 * readDigit(time, 0) + readDigit(time, 1)
+  const ms = 100 * readDigit(time, 3) + 10 * readDigit(time, 4) + readDigit(time, 5)
+  return 1000 * seconds + ms
+}
+
+function readDigit(time: string, indexFromSeconds: number): number {
+  return time.charCodeAt(SECONDS_INDEX + indexFromSeconds) - CHAR_CODE_OF_ZERO
+}
+
+const MONTH = `(?<name>${MONTHS.join('|')})[a-z]*`
+/** The dates that can stand directly before a time. */
+const DATE_PATTERNS = [
+  // `04-Mar-2025 `, from Tomcat.
+  new RegExp(`\\b(?<day>\\d\\d?)[-/ ]${MONTH}[-/ ](?<year>\\d{4})[ :]$`),
+  // `Mar 04, 2025 ` from java.util.logging, or `Mar  4 ` from syslog.
+  new RegExp(`\\b${MONTH} +(?<day>\\d\\d?)(?:,? (?<year>\\d{4}))?(?:,| @)? $`),
+  // `20250304 ` or `2025.03.04 `.
+  /\b(?<year>20\d\d)\.?(?<month>[01]\d)\.?(?<day>[0-3]\d)[T -]$/,
+  // `4.3.2025 `.
+  /\b(?<day>\d\d?)\.(?<month>\d\d?)\.(?<year>20\d\d),? $/,
+  // `03/04/2025 ` or `3-4-25 `.
+  /\b(?<month>\d\d?)(?<slash>[-/])(?<day>\d\d?)[-/](?<year>(?:20)?\d\d),? $/,
+  // `I0304 `, from glog.
+  /(?:^|\b[IWEF])(?<month>[01]\d)-?(?<day>[0-3]\d) $/,
+]
+const MAX_DATE_LENGTH = 24
+const MIN_FULL_YEAR = 1000
+/** A date with a short year is read as year, month and day. In another order, the next day would be a month or a year later. */
+const MAX_DAY_GAP = 27
+const LEAP_YEAR = 2004
+/** Neither this year nor its neighbors have a February 29. */
+const COMMON_YEAR = 2002
+
+/** Returns the date for the three numbers in a timestamp. Most loggers write the year first, as in Spark's `25/03/04`. */
+function toCalendarDay([first, second, third]: readonly number[], time: string): CalendarDay {
+  // WebSphere has the year last, and is known by the colon before its ms.
+  const isWebSphere = first < MIN_FULL_YEAR && /:\d{3}\b/.test(time)
+  if (isWebSphere) return { year: third, month: first, day: second, mayBeSwapped: true }
+  return { year: first, month: second, day: third }
+}
+
+function findDateBefore(time: string, lineText: string): CalendarDay | undefined {
+  const timeIndex = Math.max(lineText.indexOf(time), 0)
+  const textBefore = lineText.slice(Math.max(timeIndex - MAX_DATE_LENGTH, 0), timeIndex)
+  for (const pattern of DATE_PATTERNS) {
+    const groups = pattern.exec(textBefore)?.groups
+    if (!groups) continue
+    return {
+      year: groups.year ? Number(groups.year) : undefined,
+      month: groups.name ? MONTHS.indexOf(groups.name) + 1 : Number(groups.month),
+      day: Number(groups.day),
+      mayBeSwapped: groups.slash !== undefined,
+    }
+  }
+  return undefined
+}
+
+function isCertainDate(date: CalendarDay | undefined): date is CalendarDay & { readonly year: number } {
+  if (date?.year === undefined) return false
+  return date.year >= MIN_FULL_YEAR && date.month <= 12 && !date.mayBeSwapped
+}
+
+function countDaysSince1970(year: number, { month, day }: CalendarDay): number {
+  // biome-ignore lint/style/noRestrictedGlobals: this converts a given date, and reads no clock.
+  return Date.UTC(year, month - 1, day) / DAY_MS
+}
+
+/** Returns the days between two dates that are not certain, or undefined if the order of their parts stays in doubt. */
+function countDaysBetween(from: CalendarDay, to: CalendarDay): number | undefined {
+  if (from.mayBeSwapped && to.mayBeSwapped) {
+    const asWritten = countDaysIfValid(from, to)
+    const ifSwapped = countDaysIfValid(swapMonthAndDay(from), swapMonthAndDay(to))
+    if (asWritten === undefined || ifSwapped === undefined) return asWritten ?? ifSwapped
+    // The lines of a log are more likely days apart than months.
+    return Math.abs(ifSwapped) < Math.abs(asWritten) ? ifSwapped : asWritten
+  }
+  if (from.year !== undefined && to.year !== undefined) {
+    const days = countDaysSince1970(2000 + to.year, to) - countDaysSince1970(2000 + from.year, from)
+    return Math.abs(days) <= MAX_DAY_GAP ? days : undefined
+  }
+  // Without years, the dates are taken to be at most half a year apart. So January follows December.
+  const fromYear = isLeapDay(from) || isLeapDay(to) ? LEAP_YEAR : COMMON_YEAR
+  const toYear = fromYear + Math.round((from.month - to.month) / 12)
+  return countDaysSince1970(toYear, to) - countDaysSince1970(fromYear, from)
+}
+
+function countDaysIfValid(from: CalendarDay, to: CalendarDay): number | undefined {
+  if (from.month > 12 || to.month > 12) return undefined
+  return countDaysSince1970(toFullYear(to), to) - countDaysSince1970(toFullYear(from), from)
+}
+
+const toFullYear = ({ year = 0 }: CalendarDay): number => 2000 + (year % 100)
+const swapMonthAndDay = ({ year, month, day }: CalendarDay): CalendarDay => ({ year, month: day, day: month })
+const isLeapDay = ({ month, day }: CalendarDay): boolean => month === 2 && day === 29
+
+/** Two clocks that differ by at most this show the same time, because time zones differ by at least 15 minutes. */
+const SAME_TIME_MS = 14 * 60_000
+
+/**
+ * Returns the ms to add to the times of each clock to get those of `main`. A clock that cannot be joined is missing.
+ * `stamps` are in the order of the text.
+ */
 export function offsetsTo(main: ClockKind, stamps: readonly Stamp[]): Map<ClockKind, number> {
   const offsets = new Map([[main, 0]])
-  const compare = (own: Stamp | undefined, other: Stamp | undefined): void => {
-    if (own?.kind !== main || !other || offsets.has(other.kind)) return
+  function joinIfSameTime(mainStamp: Stamp | undefined, other: Stamp | undefined): void {
+    if (mainStamp?.kind !== main || !other || offsets.has(other.kind)) return
+    const differenceMs = mainStamp.at - other.at
+    // A clock without dates can be off by whole days.
     const lacksDate = main === 'counted' || other.kind === 'counted'
-    const offset = lacksDate ? DAY_MS * Math.round((own.at - other.at) / DAY_MS) : 0
-    if (Math.abs(own.at - other.at - offset) <= SAME_TIME) offsets.set(other.kind, offset)
+    const offsetMs = lacksDate ? DAY_MS * Math.round(differenceMs / DAY_MS) : 0
+    if (Math.abs(differenceMs - offsetMs) <= SAME_TIME_MS) offsets.set(other.kind, offsetMs)
   }
-  for (const [n, stamp] of stamps.entries()) {
-    compare(stamps[n - 1], stamp)
-    compare(stamps[n + 1], stamp)
+
+  for (const [index, stamp] of stamps.entries()) {
+    joinIfSameTime(stamps[index - 1], stamp)
+    joinIfSameTime(stamps[index + 1], stamp)
   }
-  // The logs of 2 processes are often pasted one after the other, so their starts or their ends agree.
-  for (const list of [stamps, stamps.toReversed()]) {
-    const firstOf = (kind: ClockKind): Stamp | undefined => list.find((stamp) => stamp.kind === kind)
-    for (const kind of new Set(list.map((stamp) => stamp.kind))) compare(firstOf(main), firstOf(kind))
+  // The logs of two processes are often pasted one after the other, so their starts or their ends agree.
+  for (const ordered of [stamps, stamps.toReversed()]) {
+    const findFirst = (kind: ClockKind): Stamp | undefined => ordered.find((stamp) => stamp.kind === kind)
+    const kinds = new Set(ordered.map((stamp) => stamp.kind))
+    for (const kind of kinds) joinIfSameTime(findFirst(main), findFirst(kind))
   }
   return offsets
 }

@@ -105,8 +105,13 @@ export function timedPartOf(
       ),
     )
     .sort((a, b) => a.line - b.line)
-  const weightOf = (kind: ClockKind): number =>
-    all.reduce((sum, each) => sum + (each.kind !== kind ? 0 : each.stated.length ? all.length : 1), 0)
+  const weightOf = (kind: ClockKind): number => {
+    const onClock = all.filter((entry) => entry.kind === kind)
+    const timerCount = onClock.filter(({ stated }) => stated.length).length
+    const otherCount = onClock.length - timerCount
+    // One entry with a timer outweighs all entries without one.
+    return timerCount * all.length + otherCount
+  }
   const [main] = [...new Set(all.map(({ kind }) => kind))].sort((a, b) => weightOf(b) - weightOf(a))
   const offsets = offsetsTo(main, all)
   const clientNames = [...new Set(all.map(({ clientName }) => clientName))]

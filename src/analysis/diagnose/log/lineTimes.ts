@@ -9,12 +9,18 @@
 
 import { parseTimestamp, TIMESTAMP } from './timestamp.ts'
 
-/** The time of a plain line is within this many characters. */
-const START = 160
+/** The time of a plain line is within this many characters of its start. */
+const MAX_TIME_COLUMN = 160
+/** A collector reads the lines of a stack trace within this time. */
+const SAME_RECORD_MS = 1000
 
-/** It captures ms, or else seconds with their fraction or their ns. */
-const EPOCH =
-  /(?:"(?:timeMillis|timestamp|ts|time)": ?|"__REALTIME_TIMESTAMP" ?: ?"|^)(\d{13})(?:\d{3})?\b|(?:"(?:epochSecond|timestamp|ts|time)": ?|^%\d\|)(\d{10})\b(?:\.(\d{1,3})|, ?"nanoOfSecond": ?(\d{1,9}))?/
+/** Captures the ms since 1970 in `"timeMillis":1741080012530`, in a field of journald, or at the start of a line. */
+const EPOCH_MILLIS = /(?:"(?:timeMillis|timestamp|ts|time)": ?|"__REALTIME_TIMESTAMP" ?: ?"|^)(\d{13})(?:\d{3})?\b/
+/** Captures the seconds and their fraction in `%3|1741080012.530`, or the seconds and the ns in `"epochSecond":…,"nanoOfSecond":…`. */
+const EPOCH_SECONDS =
+  /(?:"(?:epochSecond|timestamp|ts|time)": ?|^%\d\|)(\d{10})\b(?:\.(\d{1,3})|, ?"nanoOfSecond": ?(\d{1,9}))?/
+const EPOCH = new RegExp(`${EPOCH_MILLIS.source}|${EPOCH_SECONDS.source}`)
+/** Captures the time in `"@timestamp":"2025-03-04T09:16:12.345Z"`. */
 const TIME_FIELD = new RegExp(`"(?:@t|@?timestamp|ts|time|asctime)": ?"(${TIMESTAMP.source})`)
 
 const LEVEL = '(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE)'
@@ -23,7 +29,7 @@ const BEFORE_TIME = String.raw`(?:(?:${LEVEL} +)?\[|\[[\w-]+\] |(?:level=\w+ )?(
 /** A record starts with a JSON object, with the prefix of librdkafka, or with a time that further text follows. */
 const RECORD = String.raw`(?=\{ ?\\?"|%\d\|\d{10}|${BEFORE_TIME}${TIMESTAMP.source}"?[\s\]|])`
 
-/** What follows the time of a collector. */
+/** What stands between the time of a collector and the application's record. */
 const HEADERS = [
   // Docker and kubectl, and with the stream, containerd.
   String.raw`\]?\s+(?:std(?:out|err) [FP] )?`,
@@ -35,67 +41,90 @@ const HEADERS = [
   '"?,(?:[^,]{0,80},){0,4}?"?',
 ]
 const BEHIND_HEADER = new RegExp(`^(?:${HEADERS.join('|')})${RECORD}`)
+/** Matches the `"log":"` of a collector's JSON object, if a record follows. */
 const IN_FIELD = new RegExp(`"(?:log|line|message|MESSAGE|textPayload)" ?: ?"${RECORD}`)
 const LEADING_MILLIS = /^\d{13}\b/
-/** A collector reads the lines of a stack trace within this time. */
-const SAME_RECORD_MS = 1000
+
+/** A line with two times. `source` is the container that wrote it. */
+type CollectedLine = { readonly source: string; readonly collectorTime: string; readonly recordTime: string }
 
 export class LineTimes {
-  /** The latest line with two times, while the next lines can belong to its record. */
-  private collected: { readonly source: string; readonly outer: string; readonly inner: string } | undefined
+  /** The latest line with two times, for as long as the next lines can belong to its record. */
+  private collected: CollectedLine | undefined
 
   /** Takes each line in turn, and returns its time. `source` is its container. */
   read(line: string, isJson: boolean, source: string): string | undefined {
-    const outer = outerTimeIn(line, isJson)
-    if (!outer) return undefined
-    const inner = innerTimeIn(line, outer, isJson)
-    if (inner) {
-      this.collected = { source, outer, inner }
-      return inner
+    const firstTime = findFirstTime(line, isJson)
+    if (!firstTime) return undefined
+    const recordTime = findRecordTime(line, firstTime, isJson)
+    if (recordTime) {
+      this.collected = { source, collectorTime: firstTime, recordTime }
+      return recordTime
     }
-    // The lines of a stack trace have only the collector's time.
-    if (this.collected?.source !== source) return outer
-    if (areClose(this.collected.outer, outer)) return this.collected.inner
+
+    // The lines of a stack trace have only the collector's time, so they take the time of their record.
+    if (this.collected?.source !== source) return firstTime
+    if (areClose(this.collected.collectorTime, firstTime)) return this.collected.recordTime
     this.collected = undefined
-    return outer
+    return firstTime
   }
 }
 
-const areClose = (a: string, b: string): boolean =>
-  Math.abs(Number(parseTimestamp(a)?.ofDay) - Number(parseTimestamp(b)?.ofDay)) <= SAME_RECORD_MS
-
 /** Returns the first time of a plain line, the time before a JSON object, or else that of the object's field. */
-function outerTimeIn(line: string, isJson: boolean): string | undefined {
-  const own =
-    isJson && (TIMESTAMP.exec(line.slice(0, Math.min(line.indexOf('{'), START)))?.[0] ?? TIME_FIELD.exec(line)?.[1])
-  if (own) return own
-  const [, ms, seconds, digits = '', nanos] = ((isJson || line[0] === '%' || line[0] === '1') && EPOCH.exec(line)) || []
-  const fraction = nanos ? nanos.padStart(9, '0').slice(0, 3) : digits.padEnd(3, '0')
+function findFirstTime(line: string, isJson: boolean): string | undefined {
+  if (isJson) {
+    const beforeObject = line.slice(0, Math.min(line.indexOf('{'), MAX_TIME_COLUMN))
+    return findTimestamp(beforeObject) ?? TIME_FIELD.exec(line)?.[1] ?? findEpochTime(line) ?? findTimestamp(line)
+  }
+  // A time since 1970 starts with 1, or follows the `%3|` of librdkafka.
+  const canHaveEpochTime = line[0] === '%' || line[0] === '1'
+  const epochTime = canHaveEpochTime ? findEpochTime(line) : undefined
+  return epochTime ?? findTimestamp(line.slice(0, MAX_TIME_COLUMN))
+}
+
+function findTimestamp(text: string): string | undefined {
+  return TIMESTAMP.exec(text)?.[0]
+}
+
+/** Returns the first time since 1970 in a line, in the form `2025-03-04T09:20:12.530Z`. */
+function findEpochTime(line: string): string | undefined {
+  const match = EPOCH.exec(line)
+  if (!match) return undefined
+  const [, epochMs, epochSeconds, fraction = '', nanos] = match
+  const msDigits = nanos ? nanos.padStart(9, '0').slice(0, 3) : fraction.padEnd(3, '0')
   // biome-ignore lint/style/noRestrictedGlobals: this formats a given time, and reads no clock.
-  if (ms || seconds) return new Date(Number(ms ?? `${seconds}${fraction}`)).toISOString()
-  return TIMESTAMP.exec(isJson ? line : line.slice(0, START))?.[0]
+  return new Date(Number(epochMs ?? `${epochSeconds}${msDigits}`)).toISOString()
 }
 
 /** Returns the time of the application's record within a collector's line. Undefined if the line has no such record. */
-function innerTimeIn(line: string, outer: string, isJson: boolean): string | undefined {
-  const record = recordBehindHeader(line, outer) ?? (isJson ? recordInField(line) : undefined)
+function findRecordTime(line: string, collectorTime: string, isJson: boolean): string | undefined {
+  let record = findRecordBehindHeader(line, collectorTime)
+  if (isJson) record ??= findRecordInField(line)
   if (record === undefined) return undefined
   const isObject = record.startsWith('{')
   // In a field, the quotes of an object are escaped.
-  return outerTimeIn(isObject ? record.replaceAll('\\"', '"') : record, isObject)
+  return findFirstTime(isObject ? record.replaceAll('\\"', '"') : record, isObject)
 }
 
-function recordBehindHeader(line: string, outer: string): string | undefined {
-  const printed = LEADING_MILLIS.exec(line)?.[0] ?? outer
-  const index = line.indexOf(printed)
+function findRecordBehindHeader(line: string, collectorTime: string): string | undefined {
+  // A time since 1970 has been converted, so the line has it in another form.
+  const printedTime = LEADING_MILLIS.exec(line)?.[0] ?? collectorTime
+  const index = line.indexOf(printedTime)
   const isInObject = line.lastIndexOf('{', index) >= 0
   if (index < 0 || isInObject) return undefined
-  const rest = line.slice(index + printed.length)
-  const header = BEHIND_HEADER.exec(rest)
-  return header ? rest.slice(header[0].length) : undefined
+  const afterTime = line.slice(index + printedTime.length)
+  const header = BEHIND_HEADER.exec(afterTime)
+  return header ? afterTime.slice(header[0].length) : undefined
 }
 
-function recordInField(line: string): string | undefined {
+function findRecordInField(line: string): string | undefined {
   const field = IN_FIELD.exec(line)
   return field ? line.slice(field.index + field[0].length) : undefined
+}
+
+function areClose(time: string, otherTime: string): boolean {
+  const ms = parseTimestamp(time)?.ofDay
+  const otherMs = parseTimestamp(otherTime)?.ofDay
+  if (ms === undefined || otherMs === undefined) return false
+  return Math.abs(ms - otherMs) <= SAME_RECORD_MS
 }
