@@ -1,4 +1,7 @@
-// Builds the system that a timeout of the list opens in, and recognizes it again.
+// Builds the example system that opens when the user picks a timeout from the list "Choose a timeout", and recognizes it again.
+//
+// An entry of the list is a choice. Its system is the blank scenario of a lab with a few inputs changed. For example, the
+// choice for the ZooKeeper session sets 3 partitions, Kafka 3.9 and the mode ZooKeeper.
 //
 // Such a system is no preset, and its scenario has no mark. It counts as the list's for as long as it equals the one that
 // would be built now, apart from the timeout itself. After any other edit, it is the user's own.
@@ -15,39 +18,46 @@ import { readSides, withBothSides } from '../sweep/sides/sides.ts'
 import { keyOfChoice, type TimeoutChoice } from './choices.ts'
 
 /**
- * Returns the scenario that shows the safe range of a timeout, with example numbers. An entry without a choice of clients
- * ignores `client`. The parts `lab`, `model` and `tradeOffs` of its lab must be loaded.
+ * Returns the scenario that shows the safe range of a timeout. The range has two sides, and each gets an example number: the
+ * timeout must outlast a harmless `delay`, and must detect a failure within a `limit`.
+ *
+ * A choice that only Java has ignores `client`. The parts `lab`, `model` and `tradeOffs` of its lab must be loaded.
  */
 export function scenarioOfChoice(choice: TimeoutChoice, client: Client = 'java'): Scenario {
-  const system = systemOf(choice, client)
+  const system = buildSystem(choice, client)
   const timeout = choice.key
   const sides = readSides(system, { timeout })
   assert(sides !== undefined, `The system of ${timeout} lacks that timeout`)
-  const ownLimitMs = client === 'librdkafka' ? choice.librdkafka?.exampleLimitMs : undefined
-  const { exampleLimit, delay } = sides.tradeOff
-  return withBothSides(system, { timeout, limit: ownLimitMs ?? exampleLimit, delay: delay.length })
+
+  const clientLimitMs = client === 'librdkafka' ? choice.librdkafka?.exampleLimitMs : undefined
+  const limitMs = clientLimitMs ?? sides.tradeOff.exampleLimit
+  const delayMs = sides.tradeOff.delay.length
+  return withBothSides(system, { timeout, limit: limitMs, delay: delayMs })
 }
 
-function systemOf(choice: TimeoutChoice, client: Client): Scenario {
+/** Returns the client that has the timeout of a choice in a variant. */
+export function clientOfChoice(choice: TimeoutChoice, scenario: Scenario, variant = 0): Client {
+  if (!choice.librdkafka) return 'java'
+  const clientsByRole = scenario.variants[variant]?.clients
+  return clientsByRole?.[choice.librdkafka.role] ?? 'java'
+}
+
+/** Returns whether a scenario is the system that a choice opens, with any value of the timeout, the limit and the delay. */
+export function isListedSystem(scenario: Scenario, choice: TimeoutChoice): boolean {
+  if (scenario.lab !== choice.lab || scenario.variants.length > 1) return false
+  const client = clientOfChoice(choice, scenario)
+  const listedSystem = buildSystem(choice, client)
+  const withDefaultTimeout = resetSetting(scenario, keyOfChoice(choice, client))
+  return scenario.title === listedSystem.title && !differsFromPreset(listedSystem, withDefaultTimeout)
+}
+
+function buildSystem(choice: TimeoutChoice, client: Client): Scenario {
   let system: Scenario = { ...labOf(choice).blank, until: 'auto' }
   for (const [id, value] of Object.entries(choice.inputs)) {
     const input = inputNamed(system, id)
     assert(input !== undefined, `The system of ${choice.key} has no input ${id}`)
     system = input.set(system, [0], value)
   }
-  return choice.librdkafka ? setClient(system, 0, choice.librdkafka.role, client) : system
-}
-
-/** Returns the client that has the entry's timeout in a variant. */
-export function clientOfChoice({ librdkafka }: TimeoutChoice, scenario: Scenario, variant = 0): Client {
-  return (librdkafka && scenario.variants[variant]?.clients?.[librdkafka.role]) ?? 'java'
-}
-
-/** Whether a scenario is the system that the entry opens, with any value of the timeout and any two numbers. */
-export function isListedSystem(scenario: Scenario, choice: TimeoutChoice): boolean {
-  if (scenario.lab !== choice.lab || scenario.variants.length > 1) return false
-  const client = clientOfChoice(choice, scenario)
-  const listed = systemOf(choice, client)
-  const withDefault = resetSetting(scenario, keyOfChoice(choice, client))
-  return scenario.title === listed.title && !differsFromPreset(listed, withDefault)
+  if (!choice.librdkafka) return system
+  return setClient(system, 0, choice.librdkafka.role, client)
 }

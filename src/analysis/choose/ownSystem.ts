@@ -1,4 +1,8 @@
-// Opens the safe range of a timeout in the user's own scenario, from a link or from the list.
+// Opens the safe range of a timeout in the user's own scenario, from a link or from the list "Choose a timeout".
+//
+// The range has two sides. A timeout must be long enough to outlast a harmless delay, and short enough to detect a failure
+// within a limit. For example, if the user requires `outage <= 20 s`, then 20 s is the limit for a timeout that ends an outage.
+// A scenario stores the timeout, the delay and the limit under its key `bothSides`.
 
 import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
@@ -9,41 +13,59 @@ import type { SidesKey } from '../sweep/sides/tradeOff.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
 import { choiceWithKey, type TimeoutChoice } from './choices.ts'
 
-/** `timeout` is the id of the input, and `key` its name in the scenario's client. */
-type OwnTimeout = { readonly choice: TimeoutChoice; readonly timeout: string; readonly key: string }
+type OwnTimeout = {
+  /** Its entry in the list. */
+  readonly choice: TimeoutChoice
+  /** The id of its input. */
+  readonly timeout: string
+  /** Its name in the scenario's client. */
+  readonly key: string
+}
 
 /** Returns the timeouts that have a range in any variant. The part `choices` of all labs must be loaded. */
 export function ownTimeoutsOf(scenario: Scenario): OwnTimeout[] {
-  const found: OwnTimeout[] = []
-  for (const timeout of new Set(twoSidedTimersOf(scenario).map(({ timer }) => timer.input ?? ''))) {
+  const inputIds = new Set(twoSidedTimersOf(scenario).map(({ timer }) => timer.input ?? ''))
+  const timeouts: OwnTimeout[] = []
+  for (const timeout of inputIds) {
     const choice = choiceWithKey(timeout)
-    const keys = scenario.variants.map((_, variant) => inputOf(scenario, timeout)?.keyIn?.(scenario, variant))
-    const sharedKey = keys.every((key) => key === keys[0]) ? keys[0] : undefined
-    if (choice) found.push({ choice, timeout, key: sharedKey ?? timeout })
+    if (choice) timeouts.push({ choice, timeout, key: findSharedKey(scenario, timeout) ?? timeout })
   }
-  return found
+  return timeouts
+}
+
+/** Returns the key that all variants have for an input, or undefined if their clients or releases name it differently. */
+function findSharedKey(scenario: Scenario, inputId: string): string | undefined {
+  const input = inputOf(scenario, inputId)
+  const keys = scenario.variants.map((_, variant) => input?.keyIn?.(scenario, variant))
+  const [firstKey] = keys
+  return keys.every((key) => key === firstKey) ? firstKey : undefined
 }
 
 /**
  * Returns the scenario that shows the range of a timeout. It always has a limit, so that its headline is a range: the one
  * that it had for this timeout, or that of its requirements, or else the lab's example. The part `tradeOffs` must be loaded.
  */
-export function withChosenTimeout(scenario: Scenario, { variant, ...key }: SidesKey): Scenario {
-  const chosen = withBothSides(scenario, canShowVariant(scenario, key.timeout, variant) ? { ...key, variant } : key)
-  const sides = readSides(chosen, chosen.bothSides ?? key)
-  if (!sides || sides.limit !== undefined) return chosen
+export function withChosenTimeout(scenario: Scenario, { variant, ...request }: SidesKey): Scenario {
+  const validRequest = canShowVariant(scenario, request.timeout, variant) ? { ...request, variant } : request
+  const opened = withBothSides(scenario, validRequest)
+  const sides = readSides(opened, opened.bothSides ?? request)
+  if (!sides || sides.limit !== undefined) return opened
+
   const { failure, exampleLimit } = sides.tradeOff
-  return withBothSides(chosen, { ...key, limit: requiredLimitOf(scenario, failure.measure) ?? exampleLimit })
+  const limitMs = findRequiredLimit(scenario, failure.measure) ?? exampleLimit
+  return withBothSides(opened, { ...request, limit: limitMs })
 }
 
-/** Whether there are several variants to choose from, and this one has the timeout. */
+/** Returns whether there are several variants to choose from, and this one has the timeout. */
 function canShowVariant(scenario: Scenario, timeout: string, variant: number | undefined): variant is number {
-  if (variant === undefined || scenario.variants.length === 1 || variant >= scenario.variants.length) return false
+  if (variant === undefined) return false
+  const variantCount = scenario.variants.length
+  if (variantCount === 1 || variant >= variantCount) return false
   return hasTwoSides(withOnlyVariant(scenario, variant), settingIdOf(timeout))
 }
 
 /** Returns the strictest upper limit that the scenario's requirements set for a measure, in ms. */
-function requiredLimitOf(scenario: Scenario, measure: string): number | undefined {
+function findRequiredLimit(scenario: Scenario, measure: string): number | undefined {
   const limitsMs: number[] = []
   for (const text of scenario.requirements ?? []) {
     const parsed = parseRequirement(text, scenario, '')
