@@ -7,7 +7,7 @@
 
 import type { ValueChange } from '../results/applied.ts'
 
-/** What the order needs to know about a change. A gain is from -1 to 1, as in gain.ts. */
+/** What the order needs to know about a change. A gain is the fraction by which a measure improves, from -1 to 1. */
 export type RatedChange = {
   readonly settings: readonly Pick<ValueChange, 'id' | 'to'>[]
   /** The gain in the headline's measure. */
@@ -29,36 +29,57 @@ export type RatedChange = {
 /** Gains that differ by no more than this count as the same. */
 export const SIMILAR_GAIN = 0.05
 
-/** `changes` are in the lab's order, which decides between similar gains. */
+/** Returns the changes that are worth offering, the best first. `changes` are in the lab's order, which decides between similar gains. */
 export function orderByGain<Change extends RatedChange>(changes: readonly Change[]): Change[] {
-  const useful = changes.filter((large) =>
-    changes.every((small) => small === large || !includes(large, small) || showsMore(large, small)),
-  )
-  const usual = useful.filter(({ isDrastic }) => !isDrastic)
-  const others = usual.filter(({ saves }) => saves !== 'all')
-  const ordered = [
-    ...usual.filter(({ saves }) => saves === 'all'),
-    ...largestFirst(others.filter(isPreferred)),
-    ...largestFirst(others.filter((change) => !isPreferred(change))),
-    ...largestFirst(useful.filter(({ isDrastic }) => isDrastic)),
-  ]
-  const first = ordered.findIndex((change) => isPreferred(change) || change.avoidsDisruption)
-  return first < 0 ? [] : ordered.slice(first)
+  const savingAll: Change[] = []
+  const preferred: Change[] = []
+  const lengthening: Change[] = []
+  const drastic: Change[] = []
+  for (const change of changes) {
+    if (changes.some((other) => isMadeRedundant(change, other))) continue
+    if (change.isDrastic) drastic.push(change)
+    else if (change.saves === 'all') savingAll.push(change)
+    else if (onlyLengthensWait(change)) lengthening.push(change)
+    else preferred.push(change)
+  }
+  const ordered = [...savingAll, ...sortByGain(preferred), ...sortByGain(lengthening), ...sortByGain(drastic)]
+
+  const firstIndex = ordered.findIndex(canBeOfferedFirst)
+  return firstIndex < 0 ? [] : ordered.slice(firstIndex)
 }
 
-const isPreferred = ({ lengthens, saves }: RatedChange): boolean => !lengthens || saves !== 'none'
+/** Returns whether a change makes the headline's wait longer, and saves no record in return. */
+function onlyLengthensWait({ lengthens, saves }: RatedChange): boolean {
+  return lengthens && saves === 'none'
+}
 
-const includes = (large: RatedChange, small: RatedChange): boolean =>
-  small.settings.every(({ id, to }) => large.settings.some((step) => step.id === id && step.to === to))
+function canBeOfferedFirst(change: RatedChange): boolean {
+  return change.avoidsDisruption || !onlyLengthensWait(change)
+}
 
-const showsMore = (large: RatedChange, small: RatedChange): boolean =>
-  large.result !== small.result &&
-  ((large.saves === 'all' && small.saves !== 'all') ||
-    Object.entries(large.statedGains).some(([id, gain]) => gain > (small.statedGains[id] ?? 0) + SIMILAR_GAIN))
+/** Returns whether `change` has all the settings of `smaller`, and still gains no more. */
+function isMadeRedundant(change: RatedChange, smaller: RatedChange): boolean {
+  if (change === smaller) return false
+  const includesSmaller = smaller.settings.every(({ id, to }) =>
+    change.settings.some((setting) => setting.id === id && setting.to === to),
+  )
+  return includesSmaller && !statesMoreGain(change, smaller)
+}
 
-/** "Similar" is not transitive, so this is no sort. Each place goes to the first change that is close to the best one left. */
-function largestFirst<Change extends RatedChange>(changes: readonly Change[]): Change[] {
-  const best = Math.max(...changes.map(({ gain }) => gain))
-  const next = changes.find(({ gain }) => gain >= best - SIMILAR_GAIN)
-  return next ? [next, ...largestFirst(changes.filter((change) => change !== next))] : []
+function statesMoreGain(change: RatedChange, other: RatedChange): boolean {
+  if (change.result === other.result) return false
+  if (change.saves === 'all' && other.saves !== 'all') return true
+  return Object.entries(change.statedGains).some(([id, gain]) => gain > (other.statedGains[id] ?? 0) + SIMILAR_GAIN)
+}
+
+/**
+ * Returns the changes with the largest gain first. "Similar" is not transitive, so an ordinary sort would not work. Each
+ * place goes to the first change that is close to the best one left.
+ */
+function sortByGain<Change extends RatedChange>(changes: readonly Change[]): Change[] {
+  const bestGain = Math.max(...changes.map(({ gain }) => gain))
+  const first = changes.find(({ gain }) => gain >= bestGain - SIMILAR_GAIN)
+  if (!first) return []
+  const remaining = changes.filter((change) => change !== first)
+  return [first, ...sortByGain(remaining)]
 }

@@ -1,15 +1,30 @@
-// What the run itself says about its cause: the timers of its wait, and the suspects of the lab's statements.
+// Reads from one run which inputs could be the cause of a result. Trials with changed inputs decide among them later.
+//
+// A lab divides a wait into parts, and each part is ended by something, such as a timer. Parts of the same kind add up to a
+// share. For example, a client waits 262 s for metadata. The largest share is 2 connection attempts of 131 s, which the
+// kernel ends after `tcp_syn_retries=6`, so that input is the first candidate.
+//
+// A lab also makes statements about a run. Each is a sentence with the inputs that act in it, which are called suspects.
 
 import { isTimeoutKey, type Timer } from '../../base/core/timers.ts'
 import { INJECTED_FAULT, rules } from '../../base/core/trace/rules.ts'
-import { armedByOf, causeOf, ruleOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import {
+  armedByOf,
+  causeOf,
+  type EventIndex,
+  NO_EVENT,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+} from '../../base/core/trace/trace.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Statement } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
-import type { Share, WaitPart } from '../results/waits/wait.ts'
+import type { Share, Wait, WaitPart } from '../results/waits/wait.ts'
 import { type WaitContext, waitContextOf } from '../results/waits/waitContext.ts'
 import { type EndedPart, endedPartsOf, endedSharesOf, withoutFillingBackoffs } from '../results/waits/waitEnds.ts'
-import { defaultValues, factorsOf, idInForce, isDuration, isLimit, keyInForce } from './changes.ts'
+import { defaultValues, factorsOf, idInForce, isConfigurable, isDuration, keyInForce } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Candidates = {
@@ -47,16 +62,34 @@ export type Candidates = {
 }
 
 type FailedWait = {
+  /** The limit at which it fails. */
   readonly deadline: Input
   /** What decides the largest part of the wait. Undefined if no input does. */
   readonly waited: Input | undefined
+  /** The largest part waits for work that is ahead of it. */
   readonly isBacklog: boolean
   /** The limit is below Kafka's default, and the wait comes from timers at their defaults. */
   readonly isDeadlineShort: boolean
 }
 
-/** The input behind a part that no setting ends, by the id of its rule. */
-const conditionsByRule: { readonly [rule: string]: string | undefined } = {
+/** What the trace shows about the result to explain. */
+type ObservedWait = {
+  readonly scenario: Scenario
+  readonly trace: Trace
+  readonly context: WaitContext
+  /** The measured value, which is in ms unless it is a count. */
+  readonly value: number
+  /** The event that shows it. */
+  readonly event: EventIndex
+  readonly isTime: boolean
+  /** The shares of the wait, the largest first. Empty for a count, and for a wait that the lab does not divide. */
+  readonly shares: readonly Share<EndedPart>[]
+  /** Returns the inputs that have these keys or ids, each once. */
+  findInputs(keys: readonly string[]): Input[]
+}
+
+/** The id of the input behind a part that no setting ends, by the id of the part's rule. */
+const CONDITION_BY_RULE: { readonly [rule: string]: string | undefined } = {
   latency: 'latency',
   service: 'service',
   'one-request-at-a-time': 'service',
@@ -64,124 +97,217 @@ const conditionsByRule: { readonly [rule: string]: string | undefined } = {
 
 /** The fraction of a wait from which a part is large. */
 const LARGE_PART = 0.2
+/** Stands for the start of a timeout if an event is no expiry of one. */
+const NOT_ARMED_AT = -1
 
+/** Returns the inputs that the subject's own run proposes as its cause. */
 export function candidatesOf(model: LabModel, { scenario, measure, isTime, base, trace }: CauseSubject): Candidates {
-  const factors = factorsOf(scenario)
-  const inputsNamed = (keys: readonly string[]): Input[] =>
-    [...new Set(keys.map((key) => idInForce(scenario, key)))].flatMap((key) =>
-      factors.filter((input) => keyInForce(scenario, input) === key),
-    )
-  const wait = model.waits?.(trace, scenario, 0).find((each) => each.measure === measure)
+  const findInputs = createInputFinder(scenario)
+  const wait = model.waits?.(trace, scenario, 0).find((candidate) => candidate.measure === measure)
   const context = waitContextOf({ model, scenario, traces: [trace] }, 0)
   // The timeouts within a fault's part stay candidates, because a shorter one can reach another node. Trials decide.
   const parts = wait ? endedPartsOf(wait, context) : []
-  const all = endedSharesOf(parts)
-  const shares = isTime ? all : []
-  const { value = 0, row = -1 } = base.readings[measure] ?? {}
-  const large = LARGE_PART * value
-  const largeShares = shares.filter(({ total }) => total >= large)
-  // A wait that the lab does not divide is one part, which ends with its event.
-  const end = isTime && row >= 0 ? timeOfRow(trace, row) : 0
-  const spans = shares.length > 0 ? largeShares : [{ from: end - value, to: end }]
-  const timersOf = (some: readonly WaitPart[]): string[] => some.flatMap(({ rule }) => rule.setting ?? [])
+  // A count of failures has the wait of its first failure, which only says why that one fails.
+  const sharesOfWait = endedSharesOf(parts)
+  const shares = isTime ? sharesOfWait : []
+  const value = base.readings[measure]?.value ?? 0
+  const event = base.readings[measure]?.row ?? NO_EVENT
+  const observed: ObservedWait = { scenario, trace, context, value, event, isTime, shares, findInputs }
+
   const statements = model.statements(trace, scenario, measure)
-  const [race] = statements.flatMap(({ suspects: [key], reversedAt: value }) =>
-    value === undefined ? [] : inputsNamed([key]).map((input) => ({ input, value })),
-  )
-  const named = inputsNamed(statements.flatMap((each) => each.suspects))
-  // An operator can choose how a restart works just like a setting, but not the latency or the load.
-  const isChosen = (input: Input): boolean => isLimit(input) || input.choices !== undefined
-  const leading = named.filter((input, n) => isChosen(input) || !named.slice(0, n).some(isLimit))
-  const expiring = inputsNamed(spans.flatMap((part) => timeoutsIn(trace, context.timers, part, large)))
-  const suspects = [...new Set([...leading, ...expiring])]
-  const expired = [...expiring, ...inputsNamed(timersOf(shares))]
-  const outlastsFault = (input: Input): boolean =>
-    shares[0]?.end === 'fault' || (hasFaultEndIn(context, shares[0]) && Number(input.get(scenario, 0)) > value)
-  const acting = inputsNamed([...timersOf(shares), ...settingsBehind(trace, row)])
-  const backoffs = shares[0]?.tone === 'backoff' ? parts.filter(({ tone }) => tone === 'backoff') : []
+  const namedInputs = findInputs(statements.flatMap((statement) => statement.suspects))
+  const expiringInputs = findExpiringTimeouts(observed)
+  const suspects = [...new Set([...selectSuspects(namedInputs), ...expiringInputs])]
+  const actingInputs = findInputs([...listEndingKeys(shares), ...listKeysBehindEvent(trace, event)])
+  const conditions = [...new Set([...namedInputs, ...findConditionOfLargestShare(observed)])]
+  const deadlineKey = wait?.deadline
   return {
     declaredTimers: context.timers,
-    timers: inputsNamed(timersOf(largeShares)),
-    longBackoffs: inputsNamed(timersOf(backoffs.filter(({ from, to }) => to - from >= large).reverse())),
-    largestPart: {
-      timer: inputsNamed(timersOf(shares.slice(0, 1))).at(0),
-      endsWithFault: shares[0]?.rule === rules[INJECTED_FAULT],
-      fraction: (shares.at(0)?.total ?? 0) / (value || 1),
-    },
-    race,
+    timers: findInputs(listEndingKeys(listLargeShares(observed))),
+    longBackoffs: findLongBackoffs(parts, observed),
+    largestPart: describeLargestShare(observed),
+    race: findRace(statements, observed),
     suspects,
-    acting: suspects.filter((input) => acting.includes(input)),
-    unexpired: suspects.filter(
-      (input) => isLimit(input) && isDuration(input) && !expired.includes(input) && outlastsFault(input),
-    ),
-    lowered:
-      wait?.deadline === undefined || row < 0
-        ? []
-        : inputsNamed(timeoutsIn(trace, context.timers, { from: 0, to: timeOfRow(trace, row) }, 0)).filter((input) =>
-            isBelowDefault(scenario, input),
-          ),
-    conditions: [...new Set([...named, ...inputsNamed([conditionsByRule[shares[0]?.rule.id] ?? ''])])].filter(
-      (input) => !suspects.includes(input),
-    ),
-    failure: wait?.deadline === undefined ? undefined : failedWaitOf(scenario, wait.deadline, all, inputsNamed),
-    isFilledByBackoffs: wait !== undefined && endedSharesOf(withoutFillingBackoffs(wait, parts))[0]?.end === 'attempts',
+    acting: suspects.filter((input) => actingInputs.includes(input)),
+    unexpired: findUnexpiredTimeouts(suspects, expiringInputs, observed),
+    lowered: deadlineKey === undefined ? [] : findLoweredTimeouts(observed),
+    conditions: conditions.filter((input) => !suspects.includes(input)),
+    failure: deadlineKey === undefined ? undefined : describeFailedWait(deadlineKey, sharesOfWait, observed),
+    isFilledByBackoffs: wait !== undefined && isFilledByBackoffs(wait, parts),
   }
 }
 
-const hasFaultEndIn = ({ faults }: WaitContext, part: WaitPart | undefined): boolean =>
-  part !== undefined && faults.some(({ on, until = Infinity }) => on && part.from < until && until <= part.to)
+function createInputFinder(scenario: Scenario): ObservedWait['findInputs'] {
+  const factors = factorsOf(scenario)
+  return (keys) => {
+    // The variant's release or client can have another name for a setting.
+    const keysInForce = new Set(keys.map((key) => idInForce(scenario, key)))
+    return [...keysInForce].flatMap((key) => factors.filter((input) => keyInForce(scenario, input) === key))
+  }
+}
 
-const isBelowDefault = (scenario: Scenario, input: Input): boolean =>
-  defaultValues(scenario, input).some((usual) => Number(input.get(scenario, 0)) < Number(usual))
+/** Returns the keys of the settings that end these parts. */
+function listEndingKeys(parts: readonly WaitPart[]): string[] {
+  return parts.map(({ rule }) => rule.setting).filter((key) => key !== undefined)
+}
 
-function failedWaitOf(
-  scenario: Scenario,
-  key: string,
-  shares: readonly Share<EndedPart>[],
-  inputsNamed: (keys: readonly string[]) => Input[],
-): FailedWait | undefined {
-  const [deadline] = inputsNamed([key])
-  if (!deadline || shares.length === 0) return undefined
-  const inputBehind = ({ rule, timer, error }: WaitPart): Input | undefined =>
-    inputsNamed(error ? [] : [timer?.ownKey ?? timer?.key ?? rule.setting ?? conditionsByRule[rule.id] ?? '']).find(
-      (input) => input !== deadline,
-    )
-  const large = shares.filter(({ total }) => total >= LARGE_PART * shares[0].total)
-  const timers = large.flatMap((part) => inputBehind(part) ?? [])
-  // A backoff can grow until its maximum decides it, so the longest one counts.
-  const main = large.find(({ backoff = 0 }) => backoff > (shares[0].backoff ?? Infinity)) ?? shares[0]
-  const [waited, isBacklog] = [inputBehind(main), shares[0].end === 'backlog']
-  const isUsualWait =
-    waited !== undefined &&
-    !isBacklog &&
-    timers.every((timer) => isLimit(timer) && defaultValues(scenario, timer).length === 0)
-  return { deadline, waited, isBacklog, isDeadlineShort: isBelowDefault(scenario, deadline) && isUsualWait }
+function listLargeShares({ shares, value }: ObservedWait): Share<EndedPart>[] {
+  return shares.filter(({ total }) => total >= LARGE_PART * value)
+}
+
+/** Returns the settings and the choices among these inputs, and any other input that comes before the first setting. */
+function selectSuspects(namedInputs: readonly Input[]): Input[] {
+  return namedInputs.filter((input, index) => {
+    // An operator can choose how a restart works just like a setting, but not the latency or the load.
+    const canBeChosen = isConfigurable(input) || input.choices !== undefined
+    return canBeChosen || !namedInputs.slice(0, index).some(isConfigurable)
+  })
+}
+
+/** Returns the timeouts that run for a large part of the wait, and expire within one of its large shares. */
+function findExpiringTimeouts(observed: ObservedWait): Input[] {
+  const { trace, value, event, isTime, shares, findInputs } = observed
+  // A wait that the lab does not divide is one part, which ends with its event.
+  const endAt = isTime && event !== NO_EVENT ? timeOfRow(trace, event) : 0
+  const ranges = shares.length > 0 ? listLargeShares(observed) : [{ from: endAt - value, to: endAt }]
+  return findInputs(ranges.flatMap((range) => listExpiredKeys(observed, range, LARGE_PART * value)))
+}
+
+function findLoweredTimeouts(observed: ObservedWait): Input[] {
+  const { scenario, trace, event, findInputs } = observed
+  if (event === NO_EVENT) return []
+  const expiredKeys = listExpiredKeys(observed, { from: 0, to: timeOfRow(trace, event) }, 0)
+  return findInputs(expiredKeys).filter((input) => isBelowDefault(scenario, input))
 }
 
 /**
- * The keys of the timeouts that start and expire within a part, after at least `least` ms. For example, a record waits
- * for metadata under max.block.ms, and the setup timeout of a connection takes most of that time.
+ * Returns the keys of the timeouts that start and expire within a range, after at least `minLengthMs`. For example, a record
+ * waits for metadata under max.block.ms, and the setup timeout of a connection takes most of that time.
  */
-function timeoutsIn(
-  trace: Trace,
-  timers: readonly Timer[],
-  { from, to }: Pick<WaitPart, 'from' | 'to'>,
-  least: number,
+function listExpiredKeys(
+  { trace, context }: ObservedWait,
+  range: Pick<WaitPart, 'from' | 'to'>,
+  minLengthMs: number,
 ): string[] {
   const keys = new Set<string>()
-  for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= to; row++) {
-    const { setting } = ruleOf(trace, row)
-    const armedBy = isTimeoutKey(timers, setting) ? armedByOf(trace, row) : -1
-    const armedAt = armedBy < 0 ? -1 : timeOfRow(trace, armedBy)
-    if (setting && armedAt >= from && timeOfRow(trace, row) - armedAt >= least) keys.add(setting)
+  for (let event = 0; event < trace.rows && timeOfRow(trace, event) <= range.to; event++) {
+    const { setting } = ruleOf(trace, event)
+    if (!setting) continue
+    const armingEvent = isTimeoutKey(context.timers, setting) ? armedByOf(trace, event) : NO_EVENT
+    const armedAt = armingEvent === NO_EVENT ? NOT_ARMED_AT : timeOfRow(trace, armingEvent)
+    const lengthMs = timeOfRow(trace, event) - armedAt
+    if (armedAt >= range.from && lengthMs >= minLengthMs) keys.add(setting)
   }
   return [...keys]
 }
 
-/** The keys that the rules name in the chain of causes of an event. */
-function settingsBehind(trace: Trace, row: number): string[] {
-  const chain = new Set(row < 0 ? [] : [row])
-  for (const each of chain)
-    for (const earlier of [armedByOf(trace, each), causeOf(trace, each)]) if (earlier >= 0) chain.add(earlier)
-  return [...chain].flatMap((each) => ruleOf(trace, each).setting ?? [])
+/** Returns the keys of the settings in the chain of causes of an event. */
+function listKeysBehindEvent(trace: Trace, lastEvent: EventIndex): string[] {
+  if (lastEvent === NO_EVENT) return []
+  const keys: string[] = []
+  // The loop also visits the events that it adds to the set.
+  const chain = new Set([lastEvent])
+  for (const event of chain) {
+    const { setting } = ruleOf(trace, event)
+    if (setting !== undefined) keys.push(setting)
+    for (const earlierEvent of [armedByOf(trace, event), causeOf(trace, event)]) {
+      if (earlierEvent !== NO_EVENT) chain.add(earlierEvent)
+    }
+  }
+  return keys
+}
+
+function findLongBackoffs(parts: readonly EndedPart[], { shares, value, findInputs }: ObservedWait): Input[] {
+  if (shares.at(0)?.tone !== 'backoff') return []
+  const longBackoffs = parts.filter(({ tone, from, to }) => tone === 'backoff' && to - from >= LARGE_PART * value)
+  return findInputs(listEndingKeys(longBackoffs.reverse()))
+}
+
+function describeLargestShare({ shares, value, findInputs }: ObservedWait): Candidates['largestPart'] {
+  const largest = shares.at(0)
+  if (!largest) return { timer: undefined, endsWithFault: false, fraction: 0 }
+  return {
+    timer: findInputs(listEndingKeys([largest])).at(0),
+    endsWithFault: largest.rule === rules[INJECTED_FAULT],
+    fraction: largest.total / (value || 1),
+  }
+}
+
+function findConditionOfLargestShare({ shares, findInputs }: ObservedWait): Input[] {
+  const largest = shares.at(0)
+  const inputId = largest && CONDITION_BY_RULE[largest.rule.id]
+  return inputId ? findInputs([inputId]) : []
+}
+
+function findRace(statements: readonly Statement[], { findInputs }: ObservedWait): Candidates['race'] {
+  for (const { suspects, reversedAt } of statements) {
+    if (reversedAt === undefined) continue
+    const [input] = findInputs(suspects.slice(0, 1))
+    if (input) return { input, value: reversedAt }
+  }
+  return undefined
+}
+
+function findUnexpiredTimeouts(
+  suspects: readonly Input[],
+  expiringInputs: readonly Input[],
+  observed: ObservedWait,
+): Input[] {
+  const { scenario, context, value: waitMs, shares, findInputs } = observed
+  const largest = shares.at(0)
+  if (!largest) return []
+  const expiredInputs = [...expiringInputs, ...findInputs(listEndingKeys(shares))]
+  const timeouts = suspects.filter(
+    (input) => isConfigurable(input) && isDuration(input) && !expiredInputs.includes(input),
+  )
+  if (largest.end === 'fault') return timeouts
+
+  const hasFaultEnd = context.faults.some(
+    ({ on, until = Infinity }) => on && largest.from < until && until <= largest.to,
+  )
+  if (!hasFaultEnd) return []
+  return timeouts.filter((input) => Number(input.get(scenario, 0)) > waitMs)
+}
+
+function isFilledByBackoffs(wait: Wait, parts: EndedPart[]): boolean {
+  const largest = endedSharesOf(withoutFillingBackoffs(wait, parts)).at(0)
+  return largest?.end === 'attempts'
+}
+
+function describeFailedWait(
+  deadlineKey: string,
+  shares: readonly Share<EndedPart>[],
+  observed: ObservedWait,
+): FailedWait | undefined {
+  const { scenario, findInputs } = observed
+  const [deadline] = findInputs([deadlineKey])
+  const [largest] = shares
+  if (!deadline || !largest) return undefined
+
+  /** Returns the input that decides the length of a part, other than the deadline itself. */
+  function findInputBehind({ rule, timer, error }: WaitPart): Input | undefined {
+    const key = timer?.ownKey ?? timer?.key ?? rule.setting ?? CONDITION_BY_RULE[rule.id]
+    if (error || key === undefined) return undefined
+    return findInputs([key]).find((input) => input !== deadline)
+  }
+
+  const largeShares = shares.filter(({ total }) => total >= LARGE_PART * largest.total)
+  // A backoff can grow until its maximum decides it, so a longer backoff counts in place of the largest share.
+  const longerBackoff = largeShares.find(
+    ({ backoff = 0 }) => largest.backoff !== undefined && backoff > largest.backoff,
+  )
+  const waited = findInputBehind(longerBackoff ?? largest)
+  const isBacklog = largest.end === 'backlog'
+
+  const decidingInputs = largeShares.map(findInputBehind).filter((input) => input !== undefined)
+  const areAtDefaults = decidingInputs.every(
+    (input) => isConfigurable(input) && defaultValues(scenario, input).length === 0,
+  )
+  const isUsualWait = waited !== undefined && !isBacklog && areAtDefaults
+  return { deadline, waited, isBacklog, isDeadlineShort: isUsualWait && isBelowDefault(scenario, deadline) }
+}
+
+function isBelowDefault(scenario: Scenario, input: Input): boolean {
+  const presentValue = Number(input.get(scenario, 0))
+  return defaultValues(scenario, input).some((defaultValue) => presentValue < Number(defaultValue))
 }

@@ -1,4 +1,10 @@
-// Finds the cause of a variant's result: it gathers the evidence, and applies the rules in their order.
+// Finds the cause of one result of a variant, which is called the subject.
+//
+// A cause needs two kinds of evidence. The trace proposes candidates, such as the timer that ends a wait, and a trial must
+// confirm one of them. For example, a client waits 262 s because the kernel repeats its SYN with `tcp_syn_retries=6`. With
+// half of that value, it waits 38 s, so that input is the cause.
+//
+// The rules in causeRules.ts say which trials to run. They are applied in their order, and the first that picks something decides.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -8,7 +14,7 @@ import { isBad } from '../results/measures.ts'
 import type { Tester } from '../trials/tester.ts'
 import { type Candidates, candidatesOf } from './candidates.ts'
 import { type CauseRuleName, causeRules, type Evidence } from './causeRules.ts'
-import { type Factor, factorOf, faultId, keyInForce } from './changes.ts'
+import { type Factor, keyInForce, toFactor, toFaultInputId } from './changes.ts'
 import { neededFaults } from './neededFaults.ts'
 import { type Effect, LARGE_GAIN, type OtherCases, Search } from './search.ts'
 import type { CauseSubject } from './subject.ts'
@@ -33,63 +39,75 @@ export type CauseFinding = {
   readonly keys: readonly string[]
 }
 
-/** Doubling the period of a problem that repeats without end halves its count, and explains nothing. */
+/** The gain that explains a problem which repeats without end. Doubling its period halves its count, and explains nothing. */
 const ENDLESS_GAIN = 0.7
-
-/** `others` are the cases that tell a real effect from luck. */
-export function* findCause(
-  subject: CauseSubject,
-  tester: Tester,
-  others: OtherCases,
-  candidates: Candidates = candidatesOf(tester.model, subject),
-): Experiment<CauseFinding> {
-  const keys = keysOf(candidates)
-  const nothing = { cause: { kind: 'none', inputs: [] }, rule: undefined, main: undefined, factors: [], keys } as const
-  const { fails = false } = subject.base.readings[subject.measure] ?? {}
-  if (!needsCause(subject, candidates)) return { ...nothing, faults: [], isComplete: true }
-
-  const search = new Search(subject, tester, others)
-  const { faults, isTested } = yield* neededFaults(subject, tester)
-  search.isComplete = isTested
-  const isWait = subject.isTime && !fails
-  const found = { ...candidates, subject, search, faults, isWait, enough: subject.repeats ? ENDLESS_GAIN : LARGE_GAIN }
-  const tested = { faults, keys }
-  for (const { name, pick } of causeRules) {
-    const picked = yield* pick(found)
-    if (!picked) continue
-    const main = picked === 'faults' ? undefined : picked
-    // Only their removal confirms the faults.
-    if (!main && !isTested) continue
-    return { ...tested, ...causeFrom(found, main?.changes ?? []), rule: name, main, isComplete: search.isComplete }
-  }
-  return { ...nothing, ...tested, isComplete: search.isComplete }
-}
-
-const keysOf = ({ timers, suspects }: Candidates): string[] => [...timers, ...suspects].map(({ id }) => id)
-
 /** A shorter wait is noise, unless a timer ends it or its lab counts milliseconds. */
 const NOISE_MS = 1000
 
+/** Returns the cause of a subject. `otherCases` are the seeds and fault times that tell a real effect from luck. */
+export function* findCause(
+  subject: CauseSubject,
+  tester: Tester,
+  otherCases: OtherCases,
+  candidates: Candidates = candidatesOf(tester.model, subject),
+): Experiment<CauseFinding> {
+  const keys = [...candidates.timers, ...candidates.suspects].map(({ id }) => id)
+  const noCause = { cause: { kind: 'none', inputs: [] }, rule: undefined, main: undefined, factors: [], keys } as const
+  if (!needsCause(subject, candidates)) return { ...noCause, faults: [], isComplete: true }
+
+  const search = new Search(subject, tester, otherCases)
+  const { faults, isTested: areFaultsTested } = yield* neededFaults(subject, tester)
+  search.isComplete = areFaultsTested
+  const evidence: Evidence = {
+    ...candidates,
+    subject,
+    search,
+    faults,
+    isWait: subject.isTime && !subject.base.readings[subject.measure]?.fails,
+    requiredGain: subject.repeats ? ENDLESS_GAIN : LARGE_GAIN,
+  }
+
+  for (const rule of causeRules) {
+    const picked = yield* rule.pick(evidence)
+    if (!picked) continue
+    // Only their removal confirms the faults.
+    if (picked === 'faults' && !areFaultsTested) continue
+    const main = picked === 'faults' ? undefined : picked
+    const named = nameCause(evidence, main?.changes ?? [])
+    return { faults, keys, ...named, rule: rule.name, main, isComplete: search.isComplete }
+  }
+  return { ...noCause, faults, isComplete: search.isComplete }
+}
+
+/** Returns whether a result is a problem, or else a wait that is worth explaining. */
 function needsCause({ scenario, base, measure, isTime }: CauseSubject, { timers }: Candidates): boolean {
   const reading = base.readings[measure]
   if (reading?.severity !== 'ordinary') return isBad(reading)
-  return (
-    isTime && (reading.value >= NOISE_MS || timers.length > 0 || labOf(scenario).measures[measure].isExact === true)
-  )
+  if (!isTime) return false
+  const countsMilliseconds = labOf(scenario).measures[measure].isExact === true
+  return reading.value >= NOISE_MS || timers.length > 0 || countsMilliseconds
 }
 
-function causeFrom(
-  { subject: { scenario }, faults, failure, isFilledByBackoffs }: Evidence,
-  picked: readonly Factor[],
-): Pick<CauseFinding, 'cause' | 'factors' | 'limit'> {
+/** Returns the cause for the inputs that a rule has picked. If it has picked none, the faults are the cause. */
+function nameCause(evidence: Evidence, picked: readonly Factor[]): Pick<CauseFinding, 'cause' | 'factors' | 'limit'> {
+  const { subject, faults, failure, isFilledByBackoffs } = evidence
+  const { scenario } = subject
   const kind = picked.at(0)?.kind ?? 'fault'
-  const ofFaults = kind === 'fault' ? faults.map((index) => faultId(scenario, index)) : []
-  const limit =
-    failure && picked.every(({ input }) => input !== failure.deadline)
-      ? factorOf(scenario, failure.deadline)
-      : undefined
-  const waited = isFilledByBackoffs ? undefined : failure?.waited
-  const second = limit?.id ?? (waited && keyInForce(scenario, waited))
-  const inputs = [...new Set([...picked.map(({ id }) => id), ...ofFaults, ...(second ? [second] : [])])]
-  return { cause: { kind, inputs }, factors: kind === 'fault' ? [] : picked, limit }
+  const inputIds = new Set(picked.map(({ id }) => id))
+  if (kind === 'fault') {
+    for (const faultIndex of faults) inputIds.add(toFaultInputId(scenario, faultIndex))
+  }
+
+  // A failure is a wait against a limit, and its cause names both.
+  let limit: Factor | undefined
+  if (failure) {
+    const isLimitPicked = picked.some(({ input }) => input === failure.deadline)
+    if (!isLimitPicked) {
+      limit = toFactor(scenario, failure.deadline)
+      inputIds.add(limit.id)
+    } else if (failure.waited && !isFilledByBackoffs) {
+      inputIds.add(keyInForce(scenario, failure.waited))
+    }
+  }
+  return { cause: { kind, inputs: [...inputIds] }, factors: kind === 'fault' ? [] : picked, limit }
 }

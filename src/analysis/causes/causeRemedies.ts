@@ -1,4 +1,5 @@
-// The remedies to try for a variant: those of its lab, and a change of each setting that the tests name as a cause.
+// Lists the remedies to try for a variant: those of its lab, and a change of each setting that the tests name as a cause.
+// A remedy has options, which are sets of values such as `{ 'request.timeout.ms': 10000 }`. All scenarios here have one variant.
 //
 // A lab lists the changes that operators usually make, with values that are known to be safe. It cannot foresee every
 // cause. For example, a client whose known brokers are all replaced waits 300 s, because of
@@ -17,91 +18,148 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { VariantAnswer } from '../results/analysis.ts'
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
-import type { Present, Remedy } from '../results/remedy.ts'
+import type { Present, Remedy, RemedyValues } from '../results/remedy.ts'
 import { limitKeys } from '../trials/nearMiss.ts'
 import { defaultValues, idInForce, keyInForce } from './changes.ts'
 
-/** A long timeout is tried at the first of these that is at most half of it. Shorter ones need the care of a lab. */
-const SHORTER_MS = [30_000, 10_000]
+/** The tested cause of one measure. */
+type TestedCause = {
+  readonly measure: string
+  /** The setting that is the cause, or else the limit at which the wait fails. */
+  readonly input: Input | undefined
+  /** The keys of all inputs that take part in the cause. */
+  readonly keys: readonly string[]
+}
 
-/** `explanations` are the tested causes by measure, the main one first. */
+/** A long timeout is tried at the first of these that is at most half of it. Shorter ones need the care of a lab. */
+const SHORTER_TIMEOUTS_MS = [30_000, 10_000]
+
+/** Returns the remedies in the order to try. `explanations` are the tested causes by measure, the main one first. */
 export function remediesFor(
   model: LabModel,
   scenario: Scenario,
   explanations: VariantAnswer['explanations'],
 ): Remedy[] {
-  const inputs = variableInputsOf(scenario)
-  const now = presentIn(scenario)
-  // A cause has the key in force, and a remedy the id of the input.
-  const inputNamed = (key: string): Input | undefined => inputs.find((input) => keyInForce(scenario, input) === key)
-  const causes = Object.entries(explanations).map(([measure, { cause, limit }]) => ({
-    measure,
-    input: cause.kind === 'setting' ? inputNamed(cause.inputs[0]) : inputNamed(limit?.key ?? ''),
-    all: cause.inputs,
-  }))
-  const listed = model.remedies(scenario, now).flatMap((remedy): Remedy[] => {
-    const [id] = Object.keys(remedy.options[0] ?? {})
-    if (id === undefined || (remedy.onlyIfCause && !causes.some(({ all }) => all.includes(idInForce(scenario, id)))))
-      return []
-    return [id === causes[0]?.input?.id ? { ...remedy, isLastResort: false } : remedy]
-  })
-  const isListed = (id: string, value: number): boolean =>
-    listed.some(
-      ({ options: [first] }) => Object.keys(first)[0] === id && Number(first[id]) > now(id) === value > now(id),
-    )
-  const derived = [...groupBy(causes, ({ input }) => input)].flatMap(([input, own]): Remedy[] => {
-    if (!input?.bounds || !settingKeys.includes(input.id)) return []
-    const options = valuesToTry(scenario, input)
-      .filter((value) => !isListed(input.id, value))
-      .map((value) => ({ [input.id]: value }))
-    return [{ options, avoids: Object.keys(explanations), reduces: own.map(({ measure }) => measure) }]
-  })
-  return [...listed.filter(({ mayFail }) => mayFail), ...derived, ...listed.filter(({ mayFail }) => !mayFail)]
+  const causes = listTestedCauses(scenario, explanations)
+  const labRemedies = listLabRemedies(model, scenario, causes)
+  const causeRemedies = listRemediesForCauses(scenario, causes, labRemedies)
+  // A remedy that may fail a write is one against lost records, so it comes first.
+  const againstLoss = labRemedies.filter((remedy) => remedy.mayFail)
+  const otherLabRemedies = labRemedies.filter((remedy) => !remedy.mayFail)
+  return [...againstLoss, ...causeRemedies, ...otherLabRemedies]
 }
 
+/** Returns a function that gives the present value of an input as a number, or NaN if the variant lacks it. */
 export function presentIn(scenario: Scenario): Present {
   const inputs = variableInputsOf(scenario)
   return (id) => Number(inputs.find((input) => input.id === id)?.get(scenario, 0))
 }
 
-/** For a search: the remedies of the lab, and each of the user's own numbers at its default. */
-export function allRemediesOf(model: LabModel, scenario: Scenario): Remedy[] {
-  const now = presentIn(scenario)
-  const listed = model.remedies(scenario, now)
+function listTestedCauses(scenario: Scenario, explanations: VariantAnswer['explanations']): TestedCause[] {
   const inputs = variableInputsOf(scenario)
-  const own = scenario.variants[0].config[componentOf(scenario.world.workload)] ?? {}
-  const defaults = Object.keys(own).flatMap((stored): Remedy[] => {
-    const isLibrdkafka = librdkafkaClientOf(scenario, ownerOf(scenario, stored)) !== undefined
-    const input = isLibrdkafka ? inputs.find((each) => keyInForce(scenario, each) === stored) : undefined
-    const key = input?.id ?? stored
-    const value = Number(input ? defaultValues(scenario, input)[0] : defaultOf(scenario, key))
-    const isListed = listed.some(({ range = [] }) =>
-      range.some((values) => Object.keys(values)[0] === key && values[key] === value),
-    )
-    if (Number.isNaN(value) || isListed || declaredSetting(key).weakens) return []
-    return [
-      {
-        options: [{ [key]: value }],
-        reduces: Object.keys(labOf(scenario).measures),
-        isLastResort: true,
-        noteFor: () => `This is ${isLibrdkafka ? 'librdkafka' : 'Kafka'}’s default.`,
-      },
-    ]
+  return Object.entries(explanations).map(([measure, { cause, limit }]) => {
+    // A cause has the key of the variant's release or client, which can differ from the id of the input.
+    const key = cause.kind === 'setting' ? cause.inputs[0] : limit?.key
+    const input = inputs.find((candidate) => keyInForce(scenario, candidate) === key)
+    return { measure, input, keys: cause.inputs }
   })
-  return [...listed, ...defaults]
 }
 
-const defaultOf = ({ variants, world }: Scenario, key: string): Value | undefined =>
-  settingOf(variants[0], key, componentOf(world.workload))?.default
+function listLabRemedies(model: LabModel, scenario: Scenario, causes: readonly TestedCause[]): Remedy[] {
+  const remedies: Remedy[] = []
+  for (const remedy of model.remedies(scenario, presentIn(scenario))) {
+    if (remedy.options.length === 0) continue
+    const inputId = findMainInputId(remedy.options[0])
+    if (inputId === undefined) continue
+    if (remedy.onlyIfCause && !causes.some(({ keys }) => keys.includes(idInForce(scenario, inputId)))) continue
+    const changesMainCause = inputId === causes[0]?.input?.id
+    remedies.push(changesMainCause ? { ...remedy, isLastResort: false } : remedy)
+  }
+  return remedies
+}
 
-function valuesToTry(scenario: Scenario, input: Input): number[] {
-  const isLibrdkafka = librdkafkaClientOf(scenario, ownerOf(scenario, input.id)) !== undefined
+/** The first value of an option is the point of the change. */
+const findMainInputId = (option: RemedyValues): string | undefined => Object.keys(option).at(0)
+
+/** Returns a remedy for each numeric setting that is a cause, without the directions that the lab's remedies cover. */
+function listRemediesForCauses(
+  scenario: Scenario,
+  causes: readonly TestedCause[],
+  labRemedies: readonly Remedy[],
+): Remedy[] {
+  const readPresentValue = presentIn(scenario)
+  function isCoveredByLab(inputId: string, value: number): boolean {
+    const isRaise = (newValue: number): boolean => newValue > readPresentValue(inputId)
+    const labOptions = labRemedies
+      .map(({ options }) => options[0])
+      .filter((option) => findMainInputId(option) === inputId)
+    return labOptions.some((option) => isRaise(Number(option[inputId])) === isRaise(value))
+  }
+
+  const remedies: Remedy[] = []
+  for (const [input, causesOfInput] of groupBy(causes, (cause) => cause.input)) {
+    if (!input?.bounds || !settingKeys.includes(input.id)) continue
+    const values = listValuesToTry(scenario, input).filter((value) => !isCoveredByLab(input.id, value))
+    remedies.push({
+      options: values.map((value) => ({ [input.id]: value })),
+      avoids: causes.map(({ measure }) => measure),
+      reduces: causesOfInput.map(({ measure }) => measure),
+    })
+  }
+  return remedies
+}
+
+/** Returns the default of a setting and a clearly shorter value, as far as they are safe and differ from the present one. */
+function listValuesToTry(scenario: Scenario, input: Input): number[] {
+  const isLibrdkafka = isOfLibrdkafka(scenario, input.id)
   const key = isLibrdkafka ? input.id : keyInForce(scenario, input)
-  const now = Number(input.get(scenario, 0))
-  const byDefault = Number(isLibrdkafka ? defaultValues(scenario, input)[0] : defaultOf(scenario, key))
+  const presentValue = Number(input.get(scenario, 0))
+  const defaultValue = isLibrdkafka ? defaultValues(scenario, input)[0] : findKafkaDefault(scenario, key)
+  const values = new Set([Number(defaultValue)])
+
   const canBeShorter = input.bounds?.unit === 'ms' && !limitKeys.includes(successorKeys[key] ?? realKeyOf(key))
-  const shorter = SHORTER_MS.filter((ms) => canBeShorter && 2 * ms <= now).slice(0, 1)
-  const isSafe = (value: number): boolean =>
-    value > 0 && value !== now && !declaredSetting(key).weakens?.(String(now), String(value))
-  return [...new Set([byDefault, ...shorter])].filter(isSafe)
+  const shorterMs = SHORTER_TIMEOUTS_MS.find((ms) => 2 * ms <= presentValue)
+  if (canBeShorter && shorterMs) values.add(shorterMs)
+
+  const weakensGuarantee = (value: number): boolean =>
+    declaredSetting(key).weakens?.(String(presentValue), String(value)) ?? false
+  return [...values].filter((value) => value > 0 && value !== presentValue && !weakensGuarantee(value))
+}
+
+/** Returns the remedies for a search of values: those of the lab, and the default for each number that the user has set. */
+export function allRemediesOf(model: LabModel, scenario: Scenario): Remedy[] {
+  const labRemedies = model.remedies(scenario, presentIn(scenario))
+  const labOptions = labRemedies.flatMap(({ range = [] }) => range)
+  const usersConfig = scenario.variants[0].config[componentOf(scenario.world.workload)] ?? {}
+  const remedies = [...labRemedies]
+  for (const storedKey of Object.keys(usersConfig)) {
+    const { inputId, value } = findDefault(scenario, storedKey)
+    const isListed = labOptions.some((option) => findMainInputId(option) === inputId && option[inputId] === value)
+    if (Number.isNaN(value) || isListed || declaredSetting(inputId).weakens) continue
+    const note = isOfLibrdkafka(scenario, storedKey) ? 'This is librdkafka’s default.' : 'This is Kafka’s default.'
+    remedies.push({
+      options: [{ [inputId]: value }],
+      reduces: Object.keys(labOf(scenario).measures),
+      isLastResort: true,
+      noteFor: () => note,
+    })
+  }
+  return remedies
+}
+
+/** Returns the input for a key of the user's configuration, and its default. That is NaN if it is no number. */
+function findDefault(scenario: Scenario, storedKey: string): { inputId: string; value: number } {
+  if (isOfLibrdkafka(scenario, storedKey)) {
+    const input = variableInputsOf(scenario).find((candidate) => keyInForce(scenario, candidate) === storedKey)
+    if (input) return { inputId: input.id, value: Number(defaultValues(scenario, input)[0]) }
+  }
+  return { inputId: storedKey, value: Number(findKafkaDefault(scenario, storedKey)) }
+}
+
+function findKafkaDefault({ variants, world }: Scenario, key: string): Value | undefined {
+  return settingOf(variants[0], key, componentOf(world.workload))?.default
+}
+
+function isOfLibrdkafka(scenario: Scenario, key: string): boolean {
+  return librdkafkaClientOf(scenario, ownerOf(scenario, key)) !== undefined
 }

@@ -1,25 +1,35 @@
-// The rules that choose a cause. The first one whose trials agree decides. README.md explains them and their order.
+// The rules that choose the cause of a result. They go from strong evidence to weak, and the first one that picks something decides.
+//
+// Each rule takes inputs that the trace proposes, and runs trials with other values. An effect is such a change with its
+// gain, which is the fraction by which the result improves. For example, the rule "a timer ends the wait" halves the timer.
+// If a wait of 10 s then takes 5 s, the gain is 0.5, and the timer is the cause. `search.firstReal` also checks that a gain
+// is no accident, and `search.firstActing` accepts any difference. README.md has a table of the rules.
 
+import type { Reading } from '../../base/core/measure.ts'
 import { isTimeoutKey } from '../../base/core/timers.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { isBad, rankOf } from '../results/measures.ts'
 import { correctionOf } from '../trials/faults.ts'
 import type { Candidates } from './candidates.ts'
 import {
-  changesTo,
+  type Change,
   defaultValues,
+  isConfigurable,
   isDuration,
-  isLimit,
-  scaledFaults,
-  scaledValues,
+  listChanges,
+  listScaledValues,
+  scaleFaults,
   weakensGuarantee,
 } from './changes.ts'
 import { MAX_SEPARATE_FAULTS } from './neededFaults.ts'
 import { type Effect, FULL_GAIN, LARGE_GAIN, type Search, SMALL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
 
+/** The inputs that the trace proposes, and what a rule needs to test them. */
 export type Evidence = Candidates & {
+  /** The result to explain. */
   readonly subject: CauseSubject
   readonly search: Search
   /** The indexes of the faults without which the result is different. */
@@ -27,7 +37,7 @@ export type Evidence = Candidates & {
   /** The result is a time that does not end in an error. */
   readonly isWait: boolean
   /** The gain from which an input explains the result. */
-  readonly enough: number
+  readonly requiredGain: number
 }
 
 /** The change whose input is the cause, or the needed faults as they are. Undefined if the rule does not apply. */
@@ -47,156 +57,235 @@ export const causeRules = [
   { name: 'the network or the workload decides', pick: conditionDecides },
   { name: 'a longer timer lengthens the wait', pick: longerTimerLengthensWait },
   { name: 'only the fault causes it', pick: onlyFault },
-] as const satisfies readonly { name: string; pick(found: Evidence): Experiment<Picked> }[]
+] as const satisfies readonly { name: string; pick(evidence: Evidence): Experiment<Picked> }[]
 
 export type CauseRuleName = (typeof causeRules)[number]['name']
 
-const NEAR = [0.5, 2]
-const FAR = [4, 0.1, 10]
+/** The present value of an input is first multiplied by the near numbers, and then by the far ones. */
+const NEAR_MULTIPLIERS = [0.5, 2]
+const FAR_MULTIPLIERS = [4, 0.1, 10]
 /** A much larger or smaller value says little about the present one, so it needs this gain. */
 const FAR_GAIN = 0.75
-
-// biome-ignore lint/correctness/useYield: the removal of the faults was its trial.
-function* wrongConfiguration({ subject: { scenario }, faults, search }: Evidence): Experiment<Picked> {
-  return search.isComplete && correctionOf(scenario, faults) ? 'faults' : undefined
-}
-
 /** A race is the cause if it takes most of the wait. The timeouts in it only set the length of each round. */
 const RACE_GAIN = 0.5
 
+const isTimeSetting = (input: Input): boolean => isConfigurable(input) && isDuration(input)
+const readResult = ({ base, measure }: CauseSubject): Reading | undefined => base.readings[measure]
+
+/** Picks the faults if they have a known correction, as a wrong address in `advertised.listeners` does. */
+// biome-ignore lint/correctness/useYield: the removal of the faults was its trial.
+function* wrongConfiguration({ subject, faults, search }: Evidence): Experiment<Picked> {
+  if (!search.isComplete) return undefined
+  return correctionOf(subject.scenario, faults) ? 'faults' : undefined
+}
+
+/** Tries the value with which the other timer wins the race. */
 function* timersRace({ race, search }: Evidence): Experiment<Picked> {
-  const effects = race ? yield* search.set([race.input], () => [race.value]) : []
+  if (!race) return undefined
+  const effects = yield* search.tryValues([race.input], () => [race.value])
   return effects.find(({ gain }) => gain > RACE_GAIN)
 }
 
 /** A client can back off until long after a fault. Half of the backoff may gain little, so Kafka's default is tried. */
-function* backoffProlongsWait({ longBackoffs, subject: { scenario }, search }: Evidence): Experiment<Picked> {
-  const effects = yield* search.set(longBackoffs, (input) =>
-    defaultValues(scenario, input).filter((usual) => Number(usual) < Number(input.get(scenario, 0))),
-  )
+function* backoffProlongsWait({ longBackoffs, subject, search }: Evidence): Experiment<Picked> {
+  const { scenario } = subject
+  const effects = yield* search.tryValues(longBackoffs, (input) => {
+    const presentMs = Number(input.get(scenario, 0))
+    return defaultValues(scenario, input).filter((defaultMs) => Number(defaultMs) < presentMs)
+  })
   return yield* search.firstReal(effects, LARGE_GAIN)
 }
 
-/** What the wait was for comes first. A timer in it that changes nothing only fills the time until the fault is over. */
-function* waitExceedsLimit(found: Evidence): Experiment<Picked> {
-  const { failure, search, faults, subject, enough } = found
+/** For a wait that fails at a limit, what the wait was for comes first. The limit is only the cause if it is unusually short. */
+function* waitExceedsLimit(evidence: Evidence): Experiment<Picked> {
+  const { failure, lowered, search, faults, subject, requiredGain } = evidence
   if (!failure) return undefined
-  const { deadline, waited, isDeadlineShort, isBacklog } = failure
   const { scenario } = subject
+
   // A timeout that ends each attempt too early takes little of the wait. The backoffs between the attempts fill it.
-  const restored = yield* search.set(
-    found.lowered.filter((input) => input !== deadline),
-    (input) => defaultValues(scenario, input),
-  )
-  const tooShort = yield* search.firstReal(restored, FULL_GAIN)
+  const loweredTimeouts = lowered.filter((input) => input !== failure.deadline)
+  const effectsOfDefaults = yield* search.tryValues(loweredTimeouts, (input) => defaultValues(scenario, input))
+  const tooShort = yield* search.firstReal(effectsOfDefaults, FULL_GAIN)
   if (tooShort) return tooShort
-  if (isDeadlineShort) return yield* search.firstActing(yield* search.scale([deadline], [2]))
-  const effects = yield* search.set(waited ? [waited] : [], (input) => [
-    ...defaultValues(scenario, input),
-    ...scaledValues(scenario, input, isBacklog ? [0.5, 4] : [0.5, 0.2]),
-  ])
-  const confirmed = (yield* search.firstReal(effects, enough)) ?? (yield* suspectChangesResult(found))
-  // The faults are blamed only after the timer of the wait has had its trials.
-  if (confirmed || (waited && effects.length === 0 && !search.isComplete)) return confirmed
-  return faults.length > 0 ? 'faults' : ((yield* conditionDecides(found)) ?? (yield* search.firstActing(effects)))
-}
 
-function* waitEndsWithFault(found: Evidence): Experiment<Picked> {
-  if (!found.isWait || !found.largestPart.endsWithFault || found.faults.length === 0) return undefined
-  return (yield* followsFaultLength(found)) ?? 'faults'
-}
-
-/** The trace and the trial agree, so the gain is no accident. Half of the largest part's timer must save a quarter of that part. */
-function* timerEndsWait({ subject, isWait, timers, largestPart, search }: Evidence): Experiment<Picked> {
-  for (const timer of isWait ? timers.filter(({ bounds }) => bounds) : []) {
-    const [halved] = yield* search.scale([timer], [0.5])
-    const least = LARGE_GAIN * (timer === largestPart.timer ? largestPart.fraction : 1)
-    if (halved && halved.gain >= least && !weakensGuarantee(subject.scenario, halved.changes[0])) return halved
+  if (failure.isDeadlineShort) {
+    const effectsOfDoubling = yield* search.tryScaled([failure.deadline], [2])
+    return yield* search.firstActing(effectsOfDoubling)
   }
-  return undefined
-}
 
-function* suspectChangesResult(found: Evidence): Experiment<Picked> {
-  const { subject, search, suspects, timers, isWait, enough } = found
-  const { scenario, base, measure } = subject
-  // A wait that never ends shows no gain until a change ends it, so it gets only the largest changes.
-  const neverEnds = subject.isTime && base.readings[measure]?.isEndless === true
-  // With acks=0, no write waits for anything. That does not explain a wait that a timer ends.
-  const isEndedByTimer = timers.some(isDuration) && !base.readings[measure]?.atLeast
-  const isFair = ({ changes }: Effect): boolean => !(isEndedByTimer && weakensGuarantee(scenario, changes[0]))
-  for (const suspect of suspects.filter((input) => input !== found.failure?.deadline)) {
-    const near = neverEnds && isDuration(suspect) ? [] : yield* search.scale([suspect], NEAR)
-    if (helpsByAccident(found, suspect, near)) continue
-    const clear = yield* search.firstReal(near.filter(isFair), enough)
-    if (clear) return clear
-    if (!isBad(base.readings[measure])) continue
-    const far = yield* search.set([suspect], (input) => [
-      ...defaultValues(scenario, input),
-      ...scaledValues(scenario, input, neverEnds ? [0.1, 10] : isWait ? [4] : FAR),
-    ])
-    // A tenth of a timeout can cut a wait by 90%, and 10 times as much can make a repeating problem rare. It is still there.
-    const isProportional = !subject.isTime && !(subject.repeats && isLimit(suspect))
-    const most = yield* search.firstReal(
-      far.filter((effect) => isFair(effect) && (isProportional || removesProblem(subject, effect))),
-      FAR_GAIN,
-    )
-    if (most) return most
-  }
-  return undefined
-}
-
-/** A time that helps in both directions only shifts the timing. A timeout that does not expire ends no wait. */
-function helpsByAccident(found: Evidence, suspect: Input, [halved, doubled]: readonly Effect[]): boolean {
-  const { subject, isWait, acting } = found
-  // A wait that fails gets shorter with half of its limit, and may succeed with twice as much.
-  if (!isDuration(suspect) || !doubled || (subject.isTime && !isWait)) return false
-  const isUnreached = isWait && isLimit(suspect) && !acting.includes(suspect) && doubled.gain === 0
-  return isUnreached || [halved, doubled].every(({ gain }) => gain >= LARGE_GAIN && gain < FULL_GAIN)
-}
-
-const removesProblem = ({ base, measure }: CauseSubject, { after }: Effect): boolean =>
-  rankOf(after.readings[measure]) < rankOf(base.readings[measure])
-
-function* timeoutsActTogether({ subject, search, suspects }: Evidence): Experiment<Picked> {
-  const { scenario, base, measure } = subject
-  const both = suspects.filter((input) => isLimit(input) && isDuration(input)).slice(0, 2)
-  const longer = [2, 4].map((factor) =>
-    both.flatMap((input) => changesTo(scenario, input, scaledValues(scenario, input, [factor]))),
+  const waitedInputs = failure.waited ? [failure.waited] : []
+  const multipliers = failure.isBacklog ? [0.5, 4] : [0.5, 0.2]
+  const effectsOnWait = yield* search.tryValues(waitedInputs, (input) =>
+    listDefaultAndScaled(subject, input, multipliers),
   )
-  const pairs = isBad(base.readings[measure]) ? longer.filter((changes) => changes.length === 2) : []
-  return yield* search.firstReal(yield* search.try(pairs), FULL_GAIN)
+  const shorterWait = yield* search.firstReal(effectsOnWait, requiredGain)
+  if (shorterWait) return shorterWait
+  const suspect = yield* suspectChangesResult(evidence)
+  if (suspect) return suspect
+
+  // A timer that changes nothing only fills the time until the fault is over. That is known only after it has had its trials.
+  const isTimerUntested = failure.waited && effectsOnWait.length === 0 && !search.isComplete
+  if (isTimerUntested) return undefined
+  if (faults.length > 0) return 'faults'
+  const condition = yield* conditionDecides(evidence)
+  if (condition) return condition
+  return yield* search.firstActing(effectsOnWait)
 }
 
-/** No value avoids the failure or the event, but this timeout sets it off, and another value moves it. */
+function listDefaultAndScaled({ scenario }: CauseSubject, input: Input, multipliers: readonly number[]): Value[] {
+  return [...defaultValues(scenario, input), ...listScaledValues(scenario, input, multipliers)]
+}
+
+function* waitEndsWithFault(evidence: Evidence): Experiment<Picked> {
+  const { isWait, largestPart, faults } = evidence
+  if (!isWait || !largestPart.endsWithFault || faults.length === 0) return undefined
+  const shorterFault = yield* followsFaultLength(evidence)
+  return shorterFault ?? 'faults'
+}
+
+/** Halves each timer that ends a large part of the wait. The trace and the trial then agree, so a gain is no accident. */
+function* timerEndsWait({ subject, isWait, timers, largestPart, search }: Evidence): Experiment<Picked> {
+  if (!isWait) return undefined
+  const numericTimers = timers.filter(({ bounds }) => bounds)
+  for (const timer of numericTimers) {
+    const [halved] = yield* search.tryScaled([timer], [0.5])
+    if (!halved) continue
+    // The timer of the largest part only needs to save a quarter of that part.
+    const minGain = timer === largestPart.timer ? LARGE_GAIN * largestPart.fraction : LARGE_GAIN
+    if (halved.gain >= minGain && !weakensGuarantee(subject.scenario, halved.changes[0])) return halved
+  }
+  return undefined
+}
+
+/** Tries each input that the lab suspects with near values, and for a problem also with far ones. */
+function* suspectChangesResult(evidence: Evidence): Experiment<Picked> {
+  const { subject, search, failure, requiredGain } = evidence
+  const suspects = evidence.suspects.filter((input) => input !== failure?.deadline)
+  for (const suspect of suspects) {
+    const needsFarValues = neverEnds(subject) && isDuration(suspect)
+    if (!needsFarValues) {
+      const effects = yield* search.tryScaled([suspect], NEAR_MULTIPLIERS)
+      if (helpsByAccident(evidence, suspect, effects)) continue
+      const fairEffects = effects.filter((effect) => isFair(evidence, effect))
+      const nearEffect = yield* search.firstReal(fairEffects, requiredGain)
+      if (nearEffect) return nearEffect
+    }
+    if (!isBad(readResult(subject))) continue
+    const farEffect = yield* tryFarValues(evidence, suspect)
+    if (farEffect) return farEffect
+  }
+  return undefined
+}
+
+/** A wait that never ends shows no gain until a change ends it, so it gets only the largest changes. */
+function neverEnds(subject: CauseSubject): boolean {
+  return subject.isTime && readResult(subject)?.isEndless === true
+}
+
+function* tryFarValues(evidence: Evidence, suspect: Input): Experiment<Effect | undefined> {
+  const { subject, search, isWait } = evidence
+  let multipliers = FAR_MULTIPLIERS
+  if (neverEnds(subject)) multipliers = [0.1, 10]
+  else if (isWait) multipliers = [4]
+  const effects = yield* search.tryValues([suspect], (input) => listDefaultAndScaled(subject, input, multipliers))
+
+  // A tenth of a timeout can cut a wait by 90%, and 10 times as much can make a repeating problem rare. It is still there.
+  const mustRemoveProblem = subject.isTime || (subject.repeats && isConfigurable(suspect))
+  let convincing = effects.filter((effect) => isFair(evidence, effect))
+  if (mustRemoveProblem) convincing = convincing.filter((effect) => lowersSeverity(subject, effect))
+  return yield* search.firstReal(convincing, FAR_GAIN)
+}
+
+/** With acks=0, no write waits for anything. A change that gives up a guarantee does not explain a wait that a timer ends. */
+function isFair({ subject, timers }: Evidence, { changes }: Effect): boolean {
+  const isEndedByTimer = timers.some(isDuration) && !readResult(subject)?.atLeast
+  return !isEndedByTimer || !weakensGuarantee(subject.scenario, changes[0])
+}
+
+/** Returns whether the effects of half and of twice a time show that it is not the cause, whatever they gain. */
+function helpsByAccident(
+  { subject, isWait, acting }: Evidence,
+  suspect: Input,
+  [halved, doubled]: readonly Effect[],
+): boolean {
+  if (!isDuration(suspect) || !doubled) return false
+  // A wait that fails gets shorter with half of its limit, and may succeed with twice as much. Both gains are real.
+  const isFailedWait = subject.isTime && !isWait
+  if (isFailedWait) return false
+
+  // A timeout that does not expire ends no wait.
+  const doesNotExpire = isWait && isConfigurable(suspect) && !acting.includes(suspect) && doubled.gain === 0
+  if (doesNotExpire) return true
+  // A time that helps in both directions only shifts the timing.
+  return [halved, doubled].every(({ gain }) => gain >= LARGE_GAIN && gain < FULL_GAIN)
+}
+
+function lowersSeverity(subject: CauseSubject, { after }: Effect): boolean {
+  return rankOf(after.readings[subject.measure]) < rankOf(readResult(subject))
+}
+
+/** Makes the first two timeouts among the suspects longer together. */
+function* timeoutsActTogether({ subject, search, suspects }: Evidence): Experiment<Picked> {
+  const { scenario } = subject
+  if (!isBad(readResult(subject))) return undefined
+  const timeouts = suspects.filter(isTimeSetting).slice(0, 2)
+  const pairs: Change[][] = []
+  for (const multiplier of [2, 4]) {
+    const changes = timeouts.flatMap((input) =>
+      listChanges(scenario, input, listScaledValues(scenario, input, [multiplier])),
+    )
+    if (changes.length === 2) pairs.push(changes)
+  }
+  const effects = yield* search.tryChanges(pairs)
+  return yield* search.firstReal(effects, FULL_GAIN)
+}
+
+/** No value avoids the failure or the counted event, but this timeout sets it off, and another value moves it. */
 function* timeoutExpires({ subject, isWait, acting, search, declaredTimers }: Evidence): Experiment<Picked> {
-  const limits = isWait
-    ? []
-    : acting.filter(
-        (input) => isLimit(input) && (subject.isTime || isTimeoutKey(declaredTimers, input.id) || input.timeoutOf),
-      )
-  return yield* search.firstActing(yield* search.scale(limits.slice(0, 1), NEAR))
+  if (isWait) return undefined
+  // Any setting can end a wait that fails, but only a timeout sets off a counted event.
+  const canSetOff = (input: Input): boolean =>
+    subject.isTime || isTimeoutKey(declaredTimers, input.id) || Boolean(input.timeoutOf)
+  const timeout = acting.find((input) => isConfigurable(input) && canSetOff(input))
+  if (!timeout) return undefined
+  const effects = yield* search.tryScaled([timeout], NEAR_MULTIPLIERS)
+  return yield* search.firstActing(effects)
 }
 
-/** A much shorter fault avoids almost any wait, so a longer one must also lengthen it. */
-function* followsFaultLength({ subject, faults, search, isWait, enough }: Evidence): Experiment<Picked> {
-  const { scenario, base, measure } = subject
-  const ending = faults.filter((index) => scenario.world.faults[index].until !== undefined)
-  const each = ending.length <= MAX_SEPARATE_FAULTS ? ending.map((index) => [index]) : []
-  const groups = [...each, ...(ending.length > 1 ? [ending] : [])]
-  const scale = (some: readonly number[][], factor: number): Experiment<Effect[]> =>
-    search.try(some.map((group) => [scaledFaults(scenario, group, factor)]))
-  const halved = (yield* scale(groups, 0.5)).find(({ gain }) => gain >= enough)
+/** Shortens each needed fault that has an end, and then all of them together. */
+function* followsFaultLength({ subject, faults, search, isWait, requiredGain }: Evidence): Experiment<Picked> {
+  const { scenario } = subject
+  const endingFaults = faults.filter((index) => scenario.world.faults[index].until !== undefined)
+  const faultGroups = endingFaults.length <= MAX_SEPARATE_FAULTS ? endingFaults.map((index) => [index]) : []
+  if (endingFaults.length > 1) faultGroups.push(endingFaults)
+
+  function* shortenFaults(multiplier: number): Experiment<Effect | undefined> {
+    const effects = yield* search.tryChanges(faultGroups.map((group) => [scaleFaults(scenario, group, multiplier)]))
+    return effects.find(({ gain }) => gain >= requiredGain)
+  }
+  const halved = yield* shortenFaults(0.5)
   if (halved) return halved
-  const shorter = (yield* scale(groups, 0.2)).find(({ gain }) => gain >= enough)
-  if (!shorter || !isWait || base.readings[measure]?.atLeast) return shorter
-  const [longer] = yield* scale([ending], 2)
-  return longer && longer.gain <= -SMALL_GAIN ? shorter : undefined
+  const muchShorter = yield* shortenFaults(0.2)
+  if (!muchShorter) return undefined
+
+  // A much shorter fault avoids almost any wait, so a longer one must also lengthen it.
+  if (!isCompletedWait(subject, isWait)) return muchShorter
+  const [doubled] = yield* search.tryChanges([[scaleFaults(scenario, endingFaults, 2)]])
+  return doubled && doubled.gain <= -SMALL_GAIN ? muchShorter : undefined
 }
 
-function* conditionDecides({ subject, conditions, search, enough }: Evidence): Experiment<Picked> {
+/** Returns whether the result is a wait that succeeds before the run ends. Only such a wait can be seen to get longer. */
+function isCompletedWait(subject: CauseSubject, isWait: boolean): boolean {
+  return isWait && !readResult(subject)?.atLeast
+}
+
+/** Tries other values for the latency, the response time or the workload. */
+function* conditionDecides({ subject, conditions, search, requiredGain }: Evidence): Experiment<Picked> {
+  // A count that grows with the run needs a larger gain, and so a larger change.
+  const multipliers = subject.repeats ? FAR_MULTIPLIERS : NEAR_MULTIPLIERS
   for (const condition of conditions) {
-    // A count that grows with the run needs a larger gain, and so a larger change.
-    const effect = yield* search.firstReal(yield* search.scale([condition], subject.repeats ? FAR : NEAR), enough)
+    const effects = yield* search.tryScaled([condition], multipliers)
+    const effect = yield* search.firstReal(effects, requiredGain)
     if (effect) return effect
   }
   return undefined
@@ -204,9 +293,9 @@ function* conditionDecides({ subject, conditions, search, enough }: Evidence): E
 
 /** With half of a timeout, the next one may take over. Twice as much still shows that it ends the wait. */
 function* longerTimerLengthensWait({ subject, search, timers, acting, isWait }: Evidence): Experiment<Picked> {
-  if (!isWait || subject.base.readings[subject.measure]?.atLeast) return undefined
+  if (!isCompletedWait(subject, isWait)) return undefined
   for (const timer of new Set([...timers, ...acting].filter(isDuration))) {
-    const [doubled] = yield* search.scale([timer], [2])
+    const [doubled] = yield* search.tryScaled([timer], [2])
     if (doubled && doubled.gain <= -LARGE_GAIN) return doubled
   }
   return undefined

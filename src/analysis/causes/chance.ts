@@ -1,4 +1,8 @@
 // Says how much a result depends on the seed and on the start of the faults.
+//
+// A variant is repeated with other seeds and fault times. Each of these runs is a sample, and the first sample is the run on
+// the screen. The sentences here give the range of the headline's measure, and shares such as "a failure in 12 of 50 runs".
+// If chance hardly matters, they say that instead: "50 random seeds give the same result for the …".
 
 import type { Reading } from '../../base/core/measure.ts'
 import { lowerFirst } from '../../base/core/text/grammar.ts'
@@ -15,139 +19,190 @@ import { badRunsOf, describeShare, type Sample, spreadOf, spreadsOf, worstOf } f
 import { sometimesOf } from './sometimes.ts'
 import type { CauseSubject } from './subject.ts'
 
-type Sampled = { readonly subject: CauseSubject; readonly samples: readonly Sample[] }
+type SampledVariant = { readonly subject: CauseSubject; readonly samples: readonly Sample[] }
 
-/** The seed decides a result if the largest value is this many times the smallest. */
-const DECIDING_RATIO = 2
-/** A bad run is typical if this fraction of the runs is like it. */
-const TYPICAL = 0.8
+/** A variant whose result depends on chance. `range` is the text for the values of the headline's measure. */
+type VaryingVariant = SampledVariant & { readonly range: string; readonly worst: Sample }
 
-/** The range of the headline's measure, and the worst run. Undefined if chance hardly matters. */
-function variationOf(
-  run: Run,
-  samples: readonly Sample[],
-  main: string,
-  isStated: (share: string) => boolean,
-): { range: string; worst: Sample } | undefined {
-  const spread = spreadsOf(samples)[main]
-  const bad = badOutcomeOf(run, samples)
-  if (!spread || !(spread.isWide || bad)) return undefined
-  const { measures } = labOf(run.scenario)
-  const range = formatRange(measures[main], spread)
-  return {
-    range: bad && !isStated(bad.share) ? `${range} (${bad.text})` : range,
-    worst: worstOf(samples, measures, main),
-  }
-}
+/** A problem of one variant that only some runs have. It gets a note of its own, which states its share. */
+type NotedProblem = Sometimes & ComparedVariant
 
-/** `text` is `a failure in 12 of 50 runs`, and `runs` are those 12. `id` is that of the measure. */
+/** The worst kind of outcome among the samples. */
 type BadOutcome = {
+  /** The id of the measure that shows it. */
   readonly id: string
+  /** All samples of which its words are true. */
   readonly runs: readonly Sample[]
+  /** For example, `12 of 50 runs`. */
   readonly share: string
+  /** For example, `a failure in 12 of 50 runs`. */
   readonly text: string
 }
 
-/** The worst kind of outcome. Its share counts each run of which its words are true. Undefined if all runs have it. */
-export function badOutcomeOf(run: Run, samples: readonly Sample[]): BadOutcome | undefined {
-  const bad = badRunsOf(samples, measureOf(run))
-  if (!bad) return undefined
-  const { id } = bad
-  const { unit, column } = labOf(run.scenario).measures[id]
-  function outcome(what: string, occursIn: (reading: Reading) => boolean | undefined): BadOutcome | undefined {
-    const runs = samples.filter(({ readings: { [id]: reading } }) => reading && occursIn(reading))
-    const share = describeShare(runs, samples)
-    return runs.length < samples.length ? { id, runs, share, text: `${what} in ${share}` } : undefined
+/** The seed decides a result if the largest value is more than this many times the smallest. */
+const DECIDING_RATIO = 2
+/** A bad run is typical if this fraction of the runs is like it. */
+const TYPICAL_FRACTION = 0.8
+
+/**
+ * Returns what other seeds show about the compared variants. `sampledVariants` are those of them that were tested, and `gap`
+ * is the difference between them, if they have one.
+ */
+export function chanceOf(
+  run: Run,
+  comparedVariants: readonly ComparedVariant[],
+  sampledVariants: readonly SampledVariant[],
+  gap: VariantGap | undefined,
+  notedProblem: NotedProblem | undefined,
+): NonNullable<Analysis['tested']> {
+  const measureId = measureOf(run)
+  const measure = labOf(run.scenario).measures[measureId]
+  const varyingVariants = sampledVariants
+    .map((variant) => findVariation(run, variant, notedProblem))
+    .filter((variant) => variant !== undefined)
+  const isGapUnsteady = gap !== undefined && gap.holds !== 'always'
+  const chanceDecides = isGapUnsteady || varyingVariants.some(({ samples }) => decidesResult(samples, measureId, gap))
+
+  if (varyingVariants.length === 0) {
+    // The seeds may agree on this measure, and still decide the difference in another.
+    const chance = chanceDecides ? '' : describeAgreement(run, sampledVariants)
+    return { chance, chanceDecides, worst: undefined }
   }
-  if (unit === 'count') return outcome(lowerFirst(column), ({ value }) => value > 0)
-  const first = bad.runs[0].readings[id]
-  if (first?.fails) return outcome('a failure', ({ fails }) => fails)
-  if (first?.atLeast) return outcome('unfinished', ({ atLeast }) => atLeast)
-  const { min = 0 } = spreadOf(bad.runs, id) ?? {}
-  return outcome('a long wait', ({ value }) => value >= min)
+
+  const addsJitter = varyingVariants.some(({ samples }) => samples.some((sample) => sample.addsJitter))
+  const subject = `${measure.column}, over ${describeSamples(sampledVariants)}${addsJitter ? ' with jitter on' : ''}`
+  const [{ worst }] = varyingVariants.toSorted((a, b) =>
+    readingGain(measure, b.worst.readings[measureId], a.worst.readings[measureId]),
+  )
+  const isWorstShown = worst.index === 0
+  return {
+    chance: describeRanges(subject, varyingVariants, comparedVariants),
+    chanceDecides,
+    worst: isWorstShown ? undefined : worst,
+  }
 }
 
-/** `a failure in 12 of 50 runs`, if the run that is shown could mislead. */
+/** Returns the range of the headline's measure in a variant, and its worst run. Returns undefined if chance hardly matters. */
+function findVariation(
+  run: Run,
+  variant: SampledVariant,
+  notedProblem: NotedProblem | undefined,
+): VaryingVariant | undefined {
+  const { subject, samples } = variant
+  const measureId = measureOf(run)
+  const spread = spreadsOf(samples)[measureId]
+  if (!spread) return undefined
+  const badOutcome = badOutcomeOf(run, samples)
+  if (!spread.isWide && !badOutcome) return undefined
+
+  const { measures } = labOf(run.scenario)
+  let range = formatRange(measures[measureId], spread)
+  if (badOutcome) {
+    const isShareNoted = subject.index === notedProblem?.index || badOutcome.share === notedProblem?.share
+    if (!isShareNoted) range += ` (${badOutcome.text})`
+  }
+  return { subject, samples, range, worst: worstOf(samples, measures, measureId) }
+}
+
+/** Returns whether chance decides how a variant ends. Without a gap to another variant, a wide range is enough. */
+function decidesResult(samples: readonly Sample[], measureId: string, gap: VariantGap | undefined): boolean {
+  if (badRunsOf(samples, measureId)) return true
+  if (gap) return false
+  const spread = spreadOf(samples, measureId)
+  return spread !== undefined && spread.max > DECIDING_RATIO * spread.min
+}
+
+/** Returns `50 random seeds` or `50 seeds and fault times`. */
+function describeSamples(variants: readonly SampledVariant[]): string {
+  const runCount = countRuns(variants)
+  return variesFaultTimes(variants) ? `${runCount} seeds and fault times` : `${runCount} random seeds`
+}
+
+function countRuns(variants: readonly SampledVariant[]): number {
+  return Math.min(...variants.map(({ samples }) => samples.length))
+}
+
+function variesFaultTimes(variants: readonly SampledVariant[]): boolean {
+  return variants.some(({ samples }) => samples.some(({ delay }) => delay > 0))
+}
+
+/** Returns the sentence that says that all samples agree, or an empty string if there is only one run. */
+function describeAgreement(run: Run, variants: readonly SampledVariant[]): string {
+  if (variants.length === 0 || countRuns(variants) <= 1) return ''
+  const measureId = measureOf(run)
+  const areIdentical = variants.every(({ samples }) => {
+    const shownValue = samples[0].readings[measureId]?.value
+    return samples.every(({ readings }) => readings[measureId]?.value === shownValue)
+  })
+  const verb = variesFaultTimes(variants) ? 'agree' : 'give the same result'
+  const tolerance = areIdentical ? '' : ' within 10%'
+  const label = lowerFirst(labOf(run.scenario).measures[measureId].label)
+  return `${describeSamples(variants)} ${verb}${tolerance} for the ${label}.`
+}
+
+/** Completes `subject`, which names the measure and the samples, with the range of each variant. */
+function describeRanges(
+  subject: string,
+  varying: readonly VaryingVariant[],
+  compared: readonly ComparedVariant[],
+): string {
+  const [first, second] = varying
+  if (first.range === second?.range) return `${subject}: ${first.range} in both variants.`
+  if (compared.length <= 1) return `${subject}: ${first.range}.`
+  const sentences = varying.map((variant) => {
+    const name = compared.find(({ index }) => index === variant.subject.index)?.name ?? ''
+    return `${labelOf({ name })}${variant.range}.`
+  })
+  return `${subject}. ${sentences.join(' ')}`
+}
+
+/** Returns the worst kind of outcome among the samples, or undefined if all of them end alike. */
+export function badOutcomeOf(run: Run, samples: readonly Sample[]): BadOutcome | undefined {
+  const worstRuns = badRunsOf(samples, measureOf(run))
+  if (!worstRuns) return undefined
+  const { id } = worstRuns
+
+  function countOutcome(words: string, occursIn: (reading: Reading) => boolean | undefined): BadOutcome | undefined {
+    const runs = samples.filter(({ readings }) => {
+      const reading = readings[id]
+      return reading && occursIn(reading)
+    })
+    if (runs.length === samples.length) return undefined
+    const share = describeShare(runs, samples)
+    return { id, runs, share, text: `${words} in ${share}` }
+  }
+
+  const { unit, column } = labOf(run.scenario).measures[id]
+  if (unit === 'count') return countOutcome(lowerFirst(column), ({ value }) => value > 0)
+  const example = worstRuns.runs[0].readings[id]
+  if (example?.fails) return countOutcome('a failure', ({ fails }) => fails)
+  if (example?.atLeast) return countOutcome('unfinished', ({ atLeast }) => atLeast)
+  const shortestBadWaitMs = spreadOf(worstRuns.runs, id)?.min ?? 0
+  return countOutcome('a long wait', ({ value }) => value >= shortestBadWaitMs)
+}
+
+/** Returns words such as `a failure in 12 of 50 runs` if the run on the screen could mislead, and otherwise undefined. */
 export function badShareOf(run: Run, samples: readonly Sample[]): string | undefined {
-  const { runs = [], id = measureOf(run), text } = badOutcomeOf(run, samples) ?? {}
-  const isCount = labOf(run.scenario).measures[id].unit === 'count'
-  const isTypical = runs.length >= TYPICAL * samples.length
-  // Other runs can have a wait that is only a little longer, and already counts as long.
-  const matters = runs.includes(samples[0]) ? !isTypical : isCount || sometimesOf(run, samples) !== undefined
-  return matters ? text : undefined
+  const badOutcome = badOutcomeOf(run, samples)
+  if (!badOutcome) return undefined
+  const { id, runs, text } = badOutcome
+  const isShownRunBad = runs.includes(samples[0])
+  if (isShownRunBad) {
+    const isTypical = runs.length >= TYPICAL_FRACTION * samples.length
+    return isTypical ? undefined : text
+  }
+  if (labOf(run.scenario).measures[id].unit === 'count') return text
+  // Other runs can have a wait that is only a little longer, and already counts as long. That needs no warning.
+  return sometimesOf(run, samples) ? text : undefined
 }
 
-/** A sentence, unless the same variant does better in nearly all runs. */
-export function describeChanceIn({
-  holds,
-  tally: { wins, runs, hasOdds },
-  differences,
-}: VariantGap): string | undefined {
+/** Returns a sentence about the part of chance in a gap between two variants. Undefined if the same one nearly always does better. */
+export function describeChanceIn({ holds, tally, differences }: VariantGap): string | undefined {
   if (differences.at(0)?.id === 'seed')
     return 'Chance decides the difference, because the variants have different seeds.'
   if (holds === 'always') return undefined
   if (holds === 'chance') return 'Chance decides the difference.'
-  return hasOdds
-    ? `The variants differ in ${wins[0] + wins[1]} of ${runs} runs.`
-    : 'The variants differ only in some runs.'
-}
-
-/** `variants` are the compared ones, and `sides` those of them that were tested. `odds` has its own note, so its share is left out. */
-export function chanceOf(
-  run: Run,
-  variants: readonly ComparedVariant[],
-  sides: readonly Sampled[],
-  gap: VariantGap | undefined,
-  odds: (Sometimes & ComparedVariant) | undefined,
-): NonNullable<Analysis['tested']> {
-  const { scenario } = run
-  const { measures } = labOf(scenario)
-  const main = measureOf(run)
-  const runs = Math.min(...sides.map(({ samples }) => samples.length))
-  const varying = sides.flatMap((side) => {
-    const variation = variationOf(
-      run,
-      side.samples,
-      main,
-      (share) => side.subject.index === odds?.index || share === odds?.share,
-    )
-    return variation ? { subject: side.subject, samples: side.samples, ...variation } : []
-  })
-  const chanceDecides =
-    (gap !== undefined && gap.holds !== 'always') ||
-    varying.some(({ samples }) => {
-      const { min = 0, max = 0 } = spreadOf(samples, main) ?? {}
-      return badRunsOf(samples, main) !== undefined || (!gap && max > DECIDING_RATIO * min)
-    })
-  const isMoved = sides.some(({ samples }) => samples.some(({ delay }) => delay > 0))
-  const varied = `${runs} ${isMoved ? 'seeds and fault times' : 'random seeds'}`
-  if (varying.length === 0) {
-    const isSame = sides.every(({ samples }) =>
-      samples.every(({ readings }) => readings[main]?.value === samples[0].readings[main]?.value),
-    )
-    // The seeds may agree on this measure, and still decide the difference in another.
-    const chance =
-      sides.length > 0 && runs > 1 && !chanceDecides
-        ? `${varied} ${isMoved ? 'agree' : 'give the same result'}${isSame ? '' : ' within 10%'} for the ${lowerFirst(measures[main].label)}.`
-        : ''
-    return { chance, chanceDecides, worst: undefined }
-  }
-  const jitter = varying.some(({ samples }) => samples.some(({ addsJitter }) => addsJitter)) ? ' with jitter on' : ''
-  const isShared = varying.length > 1 && varying[0].range === varying[1].range
-  const listed = varying.map(({ range, subject }) => {
-    const name = variants.find(({ index }) => index === subject.index)?.name ?? ''
-    return ` ${labelOf({ name })}${range}.`
-  })
-  const ranges =
-    variants.length > 1 && !isShared
-      ? `.${listed.join('')}`
-      : `: ${varying[0].range}${isShared ? ' in both variants' : ''}.`
-  const [{ worst }] = varying.toSorted((a, b) =>
-    readingGain(measures[main], b.worst.readings[main], a.worst.readings[main]),
-  )
-  return {
-    chance: `${measures[main].column}, over ${varied}${jitter}${ranges}`,
-    chanceDecides,
-    worst: worst.index === 0 ? undefined : worst,
-  }
+  if (!tally.hasOdds) return 'The variants differ only in some runs.'
+  const differingRuns = tally.wins[0] + tally.wins[1]
+  return `The variants differ in ${differingRuns} of ${tally.runs} runs.`
 }

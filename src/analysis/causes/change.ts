@@ -1,4 +1,8 @@
-// Turns the values of a remedy into a change of a scenario, and that into the words of an advice.
+// Turns the values of a remedy into a change of a scenario, and that change into the words of an advice.
+//
+// A remedy is what a lab suggests against a problem, and one of its options is a set of values such as
+// `{ 'request.timeout.ms': 10000 }`. Not each option fits each scenario: the release can lack the setting, the user can
+// want to keep it, or Kafka can refuse to start with the new value. All scenarios in this file have one variant.
 
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
@@ -28,76 +32,106 @@ import { costOf } from './effects.ts'
 import { statedCostsOf } from './statedCosts.ts'
 import { canBeWritten, valuesForTarget } from './targets.ts'
 
+/** A change that can be run: the changed scenario, each setting with its old and new value, and how to apply it elsewhere. */
 export type TriedChange = { readonly scenario: Scenario } & Pick<Advice, 'settings' | 'apply'>
 
-export const isRaised = ({ from, to }: ValueChange): boolean => Number(to) > Number(from)
+type MeasuredChange = TriedChange & { readonly costs: readonly MeasuredCost[] }
+type ChangeDescription = Pick<Advice, 'settings' | 'applied' | 'apply' | 'label' | 'costs'>
 
-/** Undefined if it changes nothing, if the user keeps a setting that it needs, if its owner rejects it, or if the lab has a new warning about it. */
+/** Matches a label that starts with a key, such as `acks=all`. */
+const STARTS_WITH_KEY = /^\S+=/
+
+/** Returns the change that sets these values, or undefined if it does not fit the scenario. `inputs` are those that can vary. */
 export function optionOf(
   scenario: Scenario,
   model: LabModel,
   inputs: readonly Input[],
   values: RemedyValues,
 ): TriedChange | undefined {
-  const isOlder = 'kafka' in values && compareVersions(String(values.kafka), scenario.variants[0].kafka) <= 0
-  if (isOlder) return undefined
-  // The other values of an upgrade are for the new release, which can have more settings and other defaults.
-  const target = 'kafka' in values ? releaseInput.set(scenario, [0], values.kafka) : scenario
-  const targetInputs = target === scenario ? inputs : variableInputsOf(target)
-  const now = (key: string): number => Number(targetInputs.find(({ id }) => id === key)?.get(target, 0))
-  const all = Object.entries(valuesForTarget(target, now, values)).map(([key, to]) => {
-    const input = targetInputs.find(({ id }) => id === key)
-    const from = input?.get(input === releaseInput ? scenario : target, 0)
-    return input && from !== undefined && { input, id: keyInForce(target, input), from, to }
-  })
-  const settings = all.flatMap((each) => (each && String(each.from) !== String(each.to) ? each : []))
-  const isInvalid = settings.some(({ input, to }) => 'problem' in parseInput(input, target, 0, String(to), ''))
-  if (settings.some(({ id, input }) => isKept(scenario, id) || scenario.keep?.includes(input.id))) return undefined
-  if (!all[0] || settings.length === 0 || isInvalid) return undefined
+  const settings = listValidSettings(scenario, inputs, values)
+  if (settings.length === 0) return undefined
+  const changesKeptSetting = settings.some(({ id, input }) => isKept(scenario, id) || scenario.keep?.includes(input.id))
+  if (changesKeptSetting) return undefined
+
   const apply = (before: Scenario, variant: number): Scenario => withSteps(before, variant, settings)
   const changed = apply(scenario, 0)
-  if (!canBeWritten(changed, settings)) return undefined
-  const warnings = (of: Scenario): number =>
-    model.settingMarks?.(of, 0).filter(({ isUnused, needsBound }) => !isUnused && !needsBound).length ?? 0
-  const starts = !rejectedClientOf(changed, 0) || rejectedClientOf(scenario, 0) !== undefined
-  const isAccepted = starts && configRejectionsOf(changed).length === 0 && warnings(changed) <= warnings(scenario)
-  return isAccepted ? { scenario: changed, settings, apply } : undefined
+  if (!canBeWritten(changed, settings) || !isAccepted(model, scenario, changed)) return undefined
+  return { scenario: changed, settings, apply }
 }
 
-function labelOfStep(changed: Scenario, step: ValueChange): string {
-  if (addsRacks(step)) return RACKS_CHANGE
-  if (!librdkafkaClientOf(changed, ownerOf(changed, step.id))) return describeValue(step.input, step.to, [step.to])
-  return Object.entries(settingsOf(changed, [step]))
-    .flat()
-    .join('=')
+/** Returns the settings whose value changes. The list is empty if the values cannot be set. */
+function listValidSettings(scenario: Scenario, inputs: readonly Input[], values: RemedyValues): ValueChange[] {
+  const isUpgrade = 'kafka' in values
+  if (isUpgrade && compareVersions(String(values.kafka), scenario.variants[0].kafka) <= 0) return []
+  // The other values of an upgrade are for the new release, which can have more settings and other defaults.
+  const target = isUpgrade ? releaseInput.set(scenario, [0], values.kafka) : scenario
+  const targetInputs = target === scenario ? inputs : variableInputsOf(target)
+  const findInput = (id: string): Input | undefined => targetInputs.find((input) => input.id === id)
+  const readPresentValue = (id: string): number => Number(findInput(id)?.get(target, 0))
+
+  const settings: ValueChange[] = []
+  const entries = Object.entries(valuesForTarget(target, readPresentValue, values))
+  for (const [index, [inputId, to]] of entries.entries()) {
+    const input = findInput(inputId)
+    const from = input?.get(input === releaseInput ? scenario : target, 0)
+    if (!input || from === undefined) {
+      // The first value is the point of the change. The others are left out if the release lacks them.
+      if (index === 0) return []
+      continue
+    }
+    if (String(from) === String(to)) continue
+    if ('problem' in parseInput(input, target, 0, String(to), '')) return []
+    settings.push({ input, id: keyInForce(target, input), from, to })
+  }
+  return settings
 }
 
-/** The parts of an advice that say what to set, and what that costs. */
-export function changeOf({
-  scenario,
-  settings,
-  apply,
-  costs,
-}: TriedChange & { readonly costs: readonly MeasuredCost[] }): Pick<
-  Advice,
-  'settings' | 'applied' | 'apply' | 'label' | 'costs'
-> {
-  const label = formatList(settings.map((step) => labelOfStep(scenario, step)))
+/** Returns whether Kafka starts with a change, and the lab has no more warnings about the settings than before. */
+function isAccepted(model: LabModel, before: Scenario, changed: Scenario): boolean {
+  const breaksClient = rejectedClientOf(changed, 0) && rejectedClientOf(before, 0) === undefined
+  if (breaksClient || configRejectionsOf(changed).length > 0) return false
+  return countWarnings(model, changed) <= countWarnings(model, before)
+}
+
+function countWarnings(model: LabModel, scenario: Scenario): number {
+  const marks = model.settingMarks?.(scenario, 0) ?? []
+  return marks.filter(({ isUnused, needsBound }) => !isUnused && !needsBound).length
+}
+
+export const isRaised = ({ from, to }: ValueChange): boolean => Number(to) > Number(from)
+
+/** Returns the parts of an advice that say what to set, and what that costs. */
+export function changeOf({ scenario, settings, apply, costs }: MeasuredChange): ChangeDescription {
+  const label = formatList(settings.map((setting) => describeSetting(scenario, setting)))
+  const measuredCosts = costs.map(costOf)
+  // No run measures these costs. They are fixed sentences about a setting.
+  const statedCosts = statedCostsOf(scenario, settings).map((text) => ({ text, measures: [] }))
   return {
     settings,
     applied: appliedOf(scenario, settings),
     apply,
-    label: /^\S+=/.test(label) ? label : capitalize(label),
-    costs: [...costs.map(costOf), ...statedCostsOf(scenario, settings).map((text) => ({ text, measures: [] }))],
+    label: STARTS_WITH_KEY.test(label) ? label : capitalize(label),
+    costs: [...measuredCosts, ...statedCosts],
   }
 }
 
-/** What `firstFix` needs to know about a remedy. */
-export const goalOf = ({ mayFail, exposes }: Remedy): FixGoal<TriedChange> => ({
-  ...(mayFail && { mayFail }),
-  exposedBy: ({ settings: [step] }) => exposes?.(Number(step.to)),
-})
+/** Returns the words for a new value. For librdkafka, they have the form `key=value`, with its own key. */
+function describeSetting(changed: Scenario, setting: ValueChange): string {
+  if (addsRacks(setting)) return RACKS_CHANGE
+  const isForLibrdkafka = librdkafkaClientOf(changed, ownerOf(changed, setting.id))
+  if (!isForLibrdkafka) return describeValue(setting.input, setting.to, [setting.to])
+  const keyAndValue = Object.entries(settingsOf(changed, [setting])).flat()
+  return keyAndValue.join('=')
+}
 
-/** What the user of a change must know besides its costs. */
-export const noteOf = ({ givesUp, noteFor }: Remedy, changed: Scenario): string | undefined =>
-  givesUp ? `This gives up a guarantee. ${givesUp}` : noteFor?.(changed)
+/** Returns what the search for a fix must know about a remedy: whether it may fail writes, and which fault it makes worse. */
+export function goalOf({ mayFail, exposes }: Remedy): FixGoal<TriedChange> {
+  const goal: FixGoal<TriedChange> = { exposedBy: ({ settings }) => exposes?.(Number(settings[0].to)) }
+  return mayFail ? { mayFail, ...goal } : goal
+}
+
+/** Returns what the user of a change must know besides its costs, if there is anything. */
+export function noteOf({ givesUp, noteFor }: Remedy, changed: Scenario): string | undefined {
+  if (givesUp) return `This gives up a guarantee. ${givesUp}`
+  return noteFor?.(changed)
+}

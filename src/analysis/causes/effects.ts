@@ -16,10 +16,14 @@ export function describeMove(scenario: Scenario, { id, was, is }: Pick<Move, 'id
   const results = { scenario, readings: [{ [id]: was }, { [id]: is }] }
   const values = [was, is].map((reading, side) => {
     const { value, fails, isEndless } = reading
-    if (unit === 'count') return isFlag ? (value > 0 ? 'yes' : 'no') : formatNumber(value)
+    if (unit === 'count' && isFlag) return value > 0 ? 'yes' : 'no'
+    if (unit === 'count') return formatNumber(value)
     if (isEndless) return 'never ends'
-    const ending = fails ? `${failureWords(reading)} after ` : side === 1 && was.fails ? 'succeeds after ' : ''
-    return value === 0 && !fails ? '0' : `${ending}${amountOf(results, id, side)}`
+    if (fails) return `${failureWords(reading)} after ${amountOf(results, id, side)}`
+    if (value === 0) return '0'
+    const noLongerFails = side === 1 && was.fails
+    const amount = amountOf(results, id, side)
+    return noLongerFails ? `succeeds after ${amount}` : amount
   })
   return `${column}: ${values.join(' → ')}`
 }

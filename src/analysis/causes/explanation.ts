@@ -1,6 +1,7 @@
 // Puts a tested cause into words. It decides nothing itself.
 //
-// The first sentence is the lab's statement about the cause. Without one, it describes the faults or names the input.
+// A lab makes statements about a run. Each is a clause, with the inputs that act in it, which are called its suspects. The
+// first sentence is the statement about the cause. Without one, it describes the faults or names the input.
 // Anything more is a fixed sentence of its own, so no clause has to fit to another. For example: "Consumer 1 processes a
 // batch for 20 s. The result depends on max.poll.records=500. A longer run shows this."
 
@@ -11,6 +12,7 @@ import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { faultKindOf, faultSubject } from '../../base/scenario/faultFields.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
@@ -28,82 +30,121 @@ import type { CauseSubject } from './subject.ts'
 
 type Sentences = readonly RichText[]
 
+/** The labels of these inputs are no nouns for their value. */
+const NOUN_BY_INPUT: { readonly [id: string]: string | undefined } = {
+  recordEvery: 'time between records',
+  rate: 'record rate',
+  restartWaitsFor: 'readiness check of the rolling restart',
+}
+const MAX_NAMED_HOSTS = 3
+
+/** Returns the explanation of a result. `finding` has the inputs, the faults or the behavior of a release that trials confirm. */
 export function explanationOf(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
   const { scenario, trace, measure, base } = subject
-  const { cause, main, faults, behavior, factors, limit } = finding
-  const changes = behavior ? [] : factors
+  const { cause, faults, behavior, limit } = finding
   const statements = model.statements(trace, scenario, measure)
-  if (cause.kind === 'none' && !behavior) return withoutCause(subject, finding, statements)
+  if (cause.kind === 'none' && !behavior) return explainWithoutCause(subject, finding, statements)
 
-  const isUnbounded = base.readings[measure]?.atLeast && statements.some(({ about }) => about?.includes('unbounded'))
-  const decidingInputs = changes.map((change) => decidingInputOf(scenario, change))
-  if (behavior) decidingInputs.unshift({ text: nameBehavior(scenario, behavior) })
-  else if (cause.kind === 'fault')
-    decidingInputs.push({ text: isUnbounded ? 'no timeout in this release' : nameFaults(scenario, faults) })
+  const isStillWaiting = base.readings[measure]?.atLeast === true
+  const lacksTimeout = isStillWaiting && statements.some(({ about }) => about?.includes('unbounded'))
+  const decidingInputs = listDecidingInputs(scenario, finding, lacksTimeout)
+  const statement = findStatement(scenario, statements, listTopics(finding))
+  const namesInput = !behavior && finding.factors.length > 0
+  const describesFaults = !statement && !namesInput && faults.length > 0
 
-  const {
-    text: own,
-    namesFault,
-    suspects,
-  } = statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(changes)) ?? {}
-  const isOfFaults = !own && changes.length === 0 && faults.length > 0
-  const isNamed = (key: string): boolean => toPlainText(own ?? []).includes(withoutPrefix(key))
-  const withOwnName = (decider: DecidingInput): DecidingInput =>
-    decider.key && librdkafkaClientOf(scenario, ownerOf(scenario, decider.key))
-      ? { ...decider, key: realKeyOf(decider.key) }
-      : decider
-  const written = decidingInputs.map(withOwnName)
-  const unnamed = written.filter(({ key }) => key && !isNamed(key))
-  const deadline = limit && decidingInputOf(scenario, limit)
-  const bound = deadline && withOwnName(deadline)
-  // The timeout argument of a call has no key. A statement about it has it as its first suspect.
-  const statesLimit = limit && (isNamed(bound?.key ?? limit.id) || (!bound?.key && suspects?.[0] === limit.id))
-  const limits = bound && !statesLimit ? [asSentence(['the limit is ', ...nameOf(bound)])] : []
-  const decided = asSentence(['this is decided by ', ...listOf(written)])
-  const depends = unnamed.length > 0 ? [asSentence(['the result depends on ', ...listOf(unnamed)])] : []
-  let causeSentences: Sentences = [decided]
-  if (own) causeSentences = [asSentence(own), ...depends]
-  else if (isOfFaults) causeSentences = describeFaultsAsCause(scenario, faults, main !== undefined)
-  const sentence = joinSentences(subject, [...causeSentences, ...limits])
-  const fault = isOfFaults || namesFault || faults.length === 0 ? undefined : faultSentence(scenario, faults)
+  const causeSentences = describesFaults
+    ? describeFaultsAsCause(scenario, finding)
+    : describeInputsAsCause(scenario, decidingInputs, statement)
+  const limitSentences = limit ? describeLimit(scenario, limit, statement) : []
+  const needsFaultSentence = faults.length > 0 && !describesFaults && !statement?.namesFault
   return {
     cause,
     decidingInputs,
-    limit: deadline,
-    fault,
-    sentence,
-    describedFaults: isOfFaults ? faults : [],
-    conclusion: isUnbounded || !finding.rule ? undefined : conclusionOf(scenario, faults),
+    limit: limit && toDecidingInput(scenario, limit),
+    fault: needsFaultSentence ? writeFaultSentence(scenario, faults) : undefined,
+    sentence: joinSentences(subject, [...causeSentences, ...limitSentences]),
+    describedFaults: describesFaults ? faults : [],
+    conclusion: finding.rule && !lacksTimeout ? writeConclusion(scenario, faults) : undefined,
   }
 }
 
-const listOf = (decidingInputs: readonly DecidingInput[]): RichText => joinWithAnd(decidingInputs.map(nameOf))
+function listDecidingInputs(scenario: Scenario, finding: CauseFinding, lacksTimeout: boolean): DecidingInput[] {
+  if (finding.behavior) return [{ text: nameBehavior(scenario, finding.behavior) }]
+  const decidingInputs = finding.factors.map((factor) => toDecidingInput(scenario, factor))
+  if (finding.cause.kind === 'fault') {
+    const text = lacksTimeout ? 'no timeout in this release' : nameFaults(scenario, finding.faults)
+    decidingInputs.push({ text })
+  }
+  return decidingInputs
+}
 
-/** Without a change of an input, the faults are the cause. */
-const topicsOf = (changes: readonly Factor[]): string[] =>
-  changes.length > 0 ? changes.map(({ id }) => (id.startsWith('fault.') ? 'faults' : id)) : ['faults']
+/** Returns what a statement must be about to explain a finding: a switch, the ids of inputs, or `faults`. */
+function listTopics({ behavior, factors }: CauseFinding): string[] {
+  if (behavior) return [behavior]
+  if (factors.length === 0) return ['faults']
+  return factors.map(({ id }) => (id.startsWith('fault.') ? 'faults' : id))
+}
 
-/** The first that is about all these topics, or else about the first of them. */
-function statementAbout(
+/** Returns the first statement that is about all these topics, or else about the first of them. */
+function findStatement(
   scenario: Scenario,
   statements: readonly Statement[],
   topics: readonly string[],
 ): Statement | undefined {
-  const covers = ({ suspects, about = [] }: Statement, topic: string): boolean =>
-    [...suspects.map((each) => idInForce(scenario, each)), ...about].includes(topic)
-  return (
-    statements.find((each) => topics.every((topic) => covers(each, topic))) ??
-    statements.find((each) => covers(each, topics[0]))
-  )
+  function isAbout({ suspects, about = [] }: Statement, topic: string): boolean {
+    const suspectKeys = suspects.map((id) => idInForce(scenario, id))
+    return [...suspectKeys, ...about].includes(topic)
+  }
+  const aboutAllTopics = statements.find((statement) => topics.every((topic) => isAbout(statement, topic)))
+  return aboutAllTopics ?? statements.find((statement) => isAbout(statement, topics[0]))
 }
 
-const faultSentence = (scenario: Scenario, faults: readonly number[]): string =>
-  `${capitalize(describeFaults(scenario, faults))}.`
+/** Returns the lab's statement and the settings that it leaves out. Without a statement, it only names the inputs. */
+function describeInputsAsCause(
+  scenario: Scenario,
+  decidingInputs: readonly DecidingInput[],
+  statement: Statement | undefined,
+): Sentences {
+  const inputs = decidingInputs.map((input) => withKeyOfClient(scenario, input))
+  if (!statement) return [asSentence(['this is decided by ', ...joinWithAnd(inputs.map(nameOf))])]
 
-function describeFaultsAsCause(scenario: Scenario, faults: readonly number[], followsLength: boolean): Sentences {
-  const whatFails = [faultSentence(scenario, faults)]
-  if (!followsLength) return [whatFails]
-  return [whatFails, [`The result depends on the length of the fault${faults.length > 1 ? 's' : ''}.`]]
+  const sentences = [asSentence(statement.text)]
+  const unmentioned = inputs.filter(({ key }) => key && !mentionsKey(statement, key))
+  if (unmentioned.length > 0)
+    sentences.push(asSentence(['the result depends on ', ...joinWithAnd(unmentioned.map(nameOf))]))
+  return sentences
+}
+
+/** Returns the sentence that names the limit at which a wait fails, unless the statement already does. */
+function describeLimit(scenario: Scenario, limit: Factor, statement: Statement | undefined): Sentences {
+  const input = withKeyOfClient(scenario, toDecidingInput(scenario, limit))
+  if (statement) {
+    // The timeout argument of a call has no key. A statement about it has it as its first suspect.
+    const isAboutArgument = !input.key && statement.suspects[0] === limit.id
+    if (isAboutArgument || mentionsKey(statement, input.key ?? limit.id)) return []
+  }
+  return [asSentence(['the limit is ', ...nameOf(input)])]
+}
+
+function mentionsKey({ text }: Statement, key: string): boolean {
+  return toPlainText(text).includes(withoutPrefix(key))
+}
+
+/** Returns a setting of librdkafka with the key that its user writes. Other inputs stay as they are. */
+function withKeyOfClient(scenario: Scenario, input: DecidingInput): DecidingInput {
+  if (!input.key || !librdkafkaClientOf(scenario, ownerOf(scenario, input.key))) return input
+  return { ...input, key: realKeyOf(input.key) }
+}
+
+function describeFaultsAsCause(scenario: Scenario, { faults, main: shorterFault }: CauseFinding): Sentences {
+  const whatFails = [writeFaultSentence(scenario, faults)]
+  if (!shorterFault) return [whatFails]
+  if (faults.length > 1) return [whatFails, ['The result depends on the length of the faults.']]
+  return [whatFails, ['The result depends on the length of the fault.']]
+}
+
+function writeFaultSentence(scenario: Scenario, faults: readonly number[]): string {
+  return `${capitalize(describeFaults(scenario, faults))}.`
 }
 
 /** Returns the sentences as one text, which says so if they are about a longer run than the one that is shown. */
@@ -112,99 +153,123 @@ function joinSentences({ isLonger }: CauseSubject, sentences: Sentences): RichTe
   return isLonger ? [...text, ' A longer run shows this.'] : text
 }
 
-/** For a result that is no problem, or a problem that no tested change explains. */
-function withoutCause(
+/** Returns what the trials without the faults have shown. `neededFaults` are those without which the result was different. */
+function writeConclusion(scenario: Scenario, neededFaults: readonly number[]): string | undefined {
+  if (neededFaults.length > 0) return correctionOf(scenario, neededFaults)
+  return faultsOf(scenario).length > 0 ? 'It is about the same without a fault.' : undefined
+}
+
+/** Returns the explanation of a result that is no problem, or of a problem that no tested change explains. */
+function explainWithoutCause(
   subject: CauseSubject,
-  { cause, isComplete }: CauseFinding,
+  finding: CauseFinding,
   statements: readonly Statement[],
 ): Explanation {
   const { scenario, base, measure } = subject
   const reading = base.readings[measure]
-  const explained = (sentences: Sentences, faults: readonly number[] = []): Explanation => ({
-    cause,
+  const toExplanation = (sentences: Sentences, faults: readonly number[]): Explanation => ({
+    cause: finding.cause,
     decidingInputs: [],
-    fault: faults.length > 0 ? faultSentence(scenario, faults) : undefined,
+    fault: faults.length > 0 ? writeFaultSentence(scenario, faults) : undefined,
     sentence: joinSentences(subject, sentences),
     describedFaults: [],
     conclusion: undefined,
   })
-  // A lab with a schedule has no faults that could be the cause.
-  if (isBad(reading) && !labOf(scenario).steps)
-    return explained([['No tested change explains this.'], ...(isComplete ? [] : [['Not all changes were tested.']])])
-  // A count that is above 0 is no problem by itself, but it still gets its reason.
-  const occurs = reading && reading.value > 0 && reading.severity !== 'none'
-  const plain = statements.find(({ suspects, about = [] }) => suspects.length + about.length === 0)
-  // A statement about a switch says what a release does, and only a comparison shows that this matters here.
-  const switches: readonly string[] = switchesOf(scenario, scenario.variants[0].kafka)
-  const own = plain ?? statements.find(({ suspects, about }) => occurs && (about || !switches.includes(suspects[0])))
-  const faults = occurs && statements.at(0)?.about?.includes('faults') ? faultsOf(scenario) : []
-  return {
-    ...explained([asSentence(own?.text ?? describeResult(subject))], faults),
-    isRestatement: !own && !reading?.value,
+
+  // A lab with a schedule of steps has no faults that could be the cause.
+  if (isBad(reading) && !labOf(scenario).steps) {
+    const sentences = [['No tested change explains this.']]
+    if (!finding.isComplete) sentences.push(['Not all changes were tested.'])
+    return toExplanation(sentences, [])
   }
+
+  // A count that is above 0 is no problem by itself, but it still gets its reason.
+  const occurs = reading !== undefined && reading.value > 0 && reading.severity !== 'none'
+  let statement = statements.find(namesNoCause)
+  if (occurs) statement ??= statements.find((candidate) => !isOnlyAboutSwitch(scenario, candidate))
+  const mentionsFaults = occurs && statements.at(0)?.about?.includes('faults')
+  const sentence = asSentence(statement?.text ?? describeResult(subject))
+  const explanation = toExplanation([sentence], mentionsFaults ? faultsOf(scenario) : [])
+  return { ...explanation, isRestatement: !statement && !reading?.value }
 }
 
-function describeResult({ base: { readings }, measure, scenario }: CauseSubject): RichText {
-  const reading = readings[measure]
+function namesNoCause({ suspects, about = [] }: Statement): boolean {
+  return suspects.length === 0 && about.length === 0
+}
+
+/** A statement about a switch says what a release does, and only a comparison shows that this matters here. */
+function isOnlyAboutSwitch(scenario: Scenario, { suspects, about }: Statement): boolean {
+  const switches: readonly string[] = switchesOf(scenario, scenario.variants[0].kafka)
+  return !about && switches.includes(suspects[0])
+}
+
+function describeResult({ base, measure, scenario }: CauseSubject): RichText {
+  const reading = base.readings[measure]
   if (!reading) return ['this measure does not apply']
   if (reading.value > 0 && reading.severity === 'none') return ['this value is in the normal range']
-  const amount = amountOf({ scenario, readings: [readings] }, measure, 0)
+  const amount = amountOf({ scenario, readings: [base.readings] }, measure, 0)
   return [stateReading(scenario, reading, amount)]
 }
 
-function decidingInputOf(scenario: Scenario, { id, input, kind }: Factor): DecidingInput {
+/** Returns a setting with its key and value. Another input only gets a text, such as `the record rate (100/s)`. */
+function toDecidingInput(scenario: Scenario, factor: Factor): DecidingInput {
+  const { id, input, kind } = factor
   const value = input?.get(scenario, 0) ?? ''
-  const label = input?.timeoutOf ? `timeout of ${input.timeoutOf}` : lowerFirst(input?.label ?? id)
-  // These labels are no nouns for the value.
-  const names: { readonly [id: string]: string } = {
-    nodes: `number of ${label}`,
-    recordEvery: 'time between records',
-    rate: 'record rate',
-    restartWaitsFor: 'readiness check of the rolling restart',
-  }
-  const isTime = input?.bounds?.unit === 'ms'
-  const text = isTime ? formatSetTime(scenario, Number(value)) : `${value}${input?.bounds?.unit === '/s' ? '/s' : ''}`
-  if (!input?.keyIn) return { text: `the ${names[id] ?? label} (${text})` }
+  const unit = input?.bounds?.unit
+  const isTime = unit === 'ms'
+  let valueText = String(value)
+  if (isTime) valueText = formatSetTime(scenario, Number(value))
+  else if (unit === '/s') valueText = `${value}/s`
+
+  if (!input?.keyIn) return { text: `the ${nameInput(factor)} (${valueText})` }
   return {
     key: id,
     value: input.writtenIn?.(scenario, 0, value) ?? value,
-    text: isTime ? text : '',
+    text: isTime ? valueText : '',
     isTime,
     isKernel: kind === 'input' && id !== DNS_TTL_KEY,
   }
 }
 
+function nameInput({ id, input }: Factor): string {
+  const label = input?.timeoutOf ? `timeout of ${input.timeoutOf}` : lowerFirst(input?.label ?? id)
+  if (id === 'nodes') return `number of ${label}`
+  return NOUN_BY_INPUT[id] ?? label
+}
+
+/** Returns the fixes that the variant's release lacks for a switch, or else the label of the switch. */
 function nameBehavior(scenario: Scenario, name: SwitchName): string {
   const references = fixesBetween(name, scenario.variants[0].kafka, latestReleaseOf(scenario))
-  return references.length > 0
-    ? `this release lacks ${formatList(references)}`
-    : `the behavior "${switchNamed(name).label}"`
+  if (references.length > 0) return `this release lacks ${formatList(references)}`
+  return `the behavior "${switchNamed(name).label}"`
 }
 
-const MAX_NAMED_HOSTS = 3
-
-/** `the pause of broker 2 (75 s)`, `the rolling restart`, `the stop of n1 and n2`, `the crash of broker 1, with 2 more faults`. */
+/** Returns `the pause of broker 2 (75 s)`, `the stop of n1 and n2`, or `the crash of broker 1, with 2 more faults`. */
 function nameFaults(scenario: Scenario, indexes: readonly number[]): string {
+  const faults = indexes.map((index) => scenario.world.faults[index])
+  const { name, namedCount } = nameFirstFaults(scenario, faults)
+  if (namedCount < faults.length) return `${name}, with ${formatCount(faults.length - namedCount, 'more fault')}`
+  const [{ at, until }] = faults
+  if (faults.length > 1 || until === undefined) return name
+  return `${name} (${formatSetTime(scenario, until - at)})`
+}
+
+/** Returns a name for the first fault, which also covers a few more of its kind if they differ by their host. */
+function nameFirstFaults(scenario: Scenario, faults: readonly Fault[]): { name: string; namedCount: number } {
   const { world, lab } = scenario
-  const faults = indexes.map((index) => world.faults[index])
   const [first] = faults
   const { noun, wording } = faultKindOf(scenario, first.kind)
+  if (!noun) return { name: nameFault(first, world.nodes, lab), namedCount: 1 }
   const hasHost = !wording?.target || wording.numberedBy !== undefined
-  const named = noun && hasHost ? faults.filter(({ kind }) => kind === first.kind).slice(0, MAX_NAMED_HOSTS) : [first]
-  const hosts = formatList([...new Set(named.map((fault) => faultSubject(fault, world.nodes, lab)))])
-  const name = noun ? `the ${noun}${hasHost ? ` of ${hosts}` : ''}` : nameFault(first, world.nodes, lab)
-  if (named.length < faults.length) return `${name}, with ${formatCount(faults.length - named.length, 'more fault')}`
-  return faults.length > 1 || first.until === undefined
-    ? name
-    : `${name} (${formatSetTime(scenario, first.until - first.at)})`
+  if (!hasHost) return { name: `the ${noun}`, namedCount: 1 }
+
+  const namedFaults = faults.filter(({ kind }) => kind === first.kind).slice(0, MAX_NAMED_HOSTS)
+  const hosts = new Set(namedFaults.map((fault) => faultSubject(fault, world.nodes, lab)))
+  return { name: `the ${noun} of ${formatList([...hosts])}`, namedCount: namedFaults.length }
 }
 
-/** Without loss, in the unit of the lab's results. */
-const formatSetTime = (scenario: Scenario, ms: number): string =>
-  ms < 1000 || (isExactIn(scenario) && ms < 10_000) ? `${formatDecimal(ms)} ms` : `${ms / 1000} s`
-
-/** `faults` are those without which a trial had another result. */
-function conclusionOf(scenario: Scenario, faults: readonly number[]): string | undefined {
-  if (faults.length > 0) return correctionOf(scenario, faults)
-  return faultsOf(scenario).length > 0 ? 'It is about the same without a fault.' : undefined
+/** Formats a time that the user has set, without rounding. A lab whose results count milliseconds keeps them up to 10 s. */
+function formatSetTime(scenario: Scenario, ms: number): string {
+  const usesMilliseconds = ms < 1000 || (isExactIn(scenario) && ms < 10_000)
+  return usesMilliseconds ? `${formatDecimal(ms)} ms` : `${ms / 1000} s`
 }

@@ -65,8 +65,8 @@ export function judgeGap(sides: readonly Side[], id: string): Omit<VariantGap, '
   const [against, inFavor] = [tally.wins[worse], tally.wins[1 - worse]]
 
   const isSteady = inFavor === 0 || inFavor >= MOST_SEEDS * tally.runs
-  const holds = isSteady ? 'always' : against === 0 ? 'sometimes' : 'chance'
-  return { measure: id, worse, tally, holds }
+  if (isSteady) return { measure: id, worse, tally, holds: 'always' }
+  return { measure: id, worse, tally, holds: against === 0 ? 'sometimes' : 'chance' }
 }
 
 /** The differences that close the gap in a measure. Those with an id of `proposed` are tried first. */
@@ -148,11 +148,11 @@ const KIND_DISTANCE = 3
 function distanceOf(a: Reading | undefined, b: Reading | undefined, scale: number): number {
   if (!a || !b) return Number(a !== b)
   const isOtherKind = differenceOf(a, b) === 2 || (!endAlike(a, b) && (scale === 0 || a.value === b.value))
-  return isOtherKind
-    ? KIND_DISTANCE + Math.min(1, Math.abs(a.value - b.value) / (scale || 1))
-    : (a.atLeast && b.atLeast) || scale === 0
-      ? 0
-      : Math.min(1, Math.abs(a.value - b.value) / scale)
+  const difference = Math.abs(a.value - b.value)
+  if (isOtherKind) return KIND_DISTANCE + Math.min(1, difference / (scale || 1))
+  const areBothUnfinished = a.atLeast && b.atLeast
+  if (areBothUnfinished || scale === 0) return 0
+  return Math.min(1, difference / scale)
 }
 
 /** Both scenarios have 1 variant. Settings come first, including those whose default differs. */

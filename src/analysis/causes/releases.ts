@@ -1,4 +1,7 @@
-// Names what a newer release changes about a result.
+// Names what a newer release of Kafka changes about a result.
+//
+// If two releases are compared, the row of the newer one gets a short note, such as "since KIP-601". If a single release has a
+// problem, `fixedBehaviorOf` tests whether one behavior of the latest release removes it. A switch is such a behavior.
 
 import { code, countWords, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { clientRoles, usesLibrdkafka } from '../../base/kafka/clients.ts'
@@ -10,6 +13,7 @@ import { componentOf, labOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName, Variant } from '../../base/scenario/scenario.ts'
 import { releaseSwitchValue, setSwitch, switchesOf, switchValue } from '../../base/scenario/switches.ts'
 import { librdkafkaClientOf, ownerOf } from '../results/applied.ts'
+import type { LabModel } from '../results/labModel.ts'
 import { isBad } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
@@ -19,66 +23,92 @@ import type { GapDifference } from './gap.ts'
 import { FULL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
 
-export const hasSameClients = (a: Variant, b: Variant): boolean =>
-  clientRoles.every((role) => usesLibrdkafka(a, role) === usesLibrdkafka(b, role))
-
 /** A longer statement does not fit into a row. */
-const MAX_WORDS = 10
+const MAX_STATEMENT_WORDS = 10
+const MAX_NOTED_DIFFERENCES = 2
 
 /**
- * A short phrase for a variant's row, or nothing. `differences` explain its gap to the variant `other`, and `keys` are
- * its deciding settings.
+ * Returns short phrases for the row of the subject's variant, if it has a newer release than `otherVariant`. `differences`
+ * explain the gap between their results, and `decidingKeys` are the settings that decide the subject's result.
  */
 export function releaseNoteOf(
   { scenario, model }: Run,
-  { index: variant, ...subject }: CauseSubject,
-  other: number,
+  subject: CauseSubject,
+  otherVariant: number,
   differences: readonly GapDifference[],
-  keys: readonly string[],
+  decidingKeys: readonly string[],
 ): RichText[] {
-  const [older, newer] = [other, variant].map((each) => scenario.variants[each].kafka)
-  // A draft has no place in the order.
-  if (!(compareVersions(older, newer) < 0)) return []
-  if (!hasSameClients(scenario.variants[other], scenario.variants[variant])) return []
-  const isNew = (key: string): boolean =>
-    !librdkafkaClientOf({ ...scenario, variants: [scenario.variants[variant]] }, ownerOf(scenario, key)) &&
-    (settingValue(scenario, other, key)?.key !== key ||
-      differences.some(({ id, isDefault }) => id === key && isDefault))
-  const own = keys.filter(isNew).flatMap((key) => fixesBetween(key, older, newer).slice(0, 1))
-  if (own.length > 0) return [[`since ${own[0]}`]]
-  return differences
-    .filter(({ isDefault }) => isDefault)
-    .slice(0, 2)
-    .map(({ id, kind, label, values = [] }) => {
-      const references = fixesBetween(id, older, newer).join(', ')
-      if (kind !== 'switch')
-        return ['new default ', code(`${id}=${values[Number(variant > other)]}`), references && ` (${references})`]
-      const said = model
-        .statements(subject.trace, subject.scenario, subject.measure)
-        .find(({ suspects, about }) => suspects.includes(id) && !about?.includes('faults'))?.text
-      if (said && countWords(said) <= MAX_WORDS)
-        return [...said, references && !toPlainText(said).includes(references) ? ` (${references})` : '']
-      return [references ? `changed by ${references}` : `changed: "${label}"`]
-    })
+  const newer = scenario.variants[subject.index]
+  const older = scenario.variants[otherVariant]
+  // This is also false for a draft, which has no place in the order.
+  const isUpgrade = compareVersions(older.kafka, newer.kafka) < 0
+  if (!isUpgrade || !hasSameClients(older, newer)) return []
+  const listFixes = (id: string): readonly string[] => fixesBetween(id, older.kafka, newer.kafka)
+  // The other differences are the user's own values.
+  const releaseDifferences = differences.filter(({ isDefault }) => isDefault)
+
+  // The best note names the fix that has added a deciding setting, or has changed its default.
+  for (const key of decidingKeys) {
+    if (librdkafkaClientOf({ ...scenario, variants: [newer] }, ownerOf(scenario, key))) continue
+    const isNewSetting = settingValue(scenario, otherVariant, key)?.key !== key
+    const hasNewDefault = releaseDifferences.some(({ id }) => id === key)
+    if (!isNewSetting && !hasNewDefault) continue
+    const fixes = listFixes(key)
+    if (fixes.length > 0) return [[`since ${fixes[0]}`]]
+  }
+
+  // A difference has the values of both variants, in the order of the scenario.
+  const valueIndex = subject.index > otherVariant ? 1 : 0
+  return releaseDifferences.slice(0, MAX_NOTED_DIFFERENCES).map((difference) => {
+    const references = listFixes(difference.id).join(', ')
+    if (difference.kind === 'switch') return describeNewBehavior(model, subject, difference, references)
+    const setting = code(`${difference.id}=${difference.values?.[valueIndex]}`)
+    return ['new default ', setting, references ? ` (${references})` : '']
+  })
 }
 
-export const latestReleaseOf = ({ world }: Scenario): string =>
-  releasesWith(componentOf(world.workload)).findLast(({ id }) => /^\d/.test(id))?.id ?? ''
+/** Returns the lab's statement about a switch if it is short, or else names the fixes in `references`, or else the switch. */
+function describeNewBehavior(
+  model: LabModel,
+  subject: CauseSubject,
+  { id, label }: GapDifference,
+  references: string,
+): RichText {
+  const statements = model.statements(subject.trace, subject.scenario, subject.measure)
+  const statement = statements.find(({ suspects, about }) => suspects.includes(id) && !about?.includes('faults'))
+  if (statement && countWords(statement.text) <= MAX_STATEMENT_WORDS) {
+    const lacksReferences = references !== '' && !toPlainText(statement.text).includes(references)
+    return [...statement.text, lacksReferences ? ` (${references})` : '']
+  }
+  return [references ? `changed by ${references}` : `changed: "${label}"`]
+}
 
-/** A behavior that the lab names first for a problem, if the problem is gone with that of the latest release. */
+/** Returns whether two variants use the same client, Java or librdkafka, in each role. */
+export function hasSameClients(a: Variant, b: Variant): boolean {
+  return clientRoles.every((role) => usesLibrdkafka(a, role) === usesLibrdkafka(b, role))
+}
+
+/** Returns the id of the latest release that can run a scenario. Only ids that start with a digit count, such as `4.4`. */
+export function latestReleaseOf({ world }: Scenario): string {
+  const releases = releasesWith(componentOf(world.workload))
+  return releases.findLast(({ id }) => /^\d/.test(id))?.id ?? ''
+}
+
+/** Returns a switch that the lab's first statement about a problem names, if the problem is gone with its latest value. */
 export function* fixedBehaviorOf(
   { scenario, trace, measure, base }: CauseSubject,
   tester: Tester,
 ): Experiment<SwitchName | undefined> {
   if (!isBad(base.readings[measure])) return undefined
-  const named = tester.model.statements(trace, scenario, measure).at(0)?.suspects ?? []
+  const suspects = tester.model.statements(trace, scenario, measure).at(0)?.suspects ?? []
   const [variant] = scenario.variants
-  for (const name of switchesOf(scenario, variant.kafka).filter((each) => named.includes(each))) {
-    const latest = releaseSwitchValue(latestReleaseOf(scenario), name)
-    if (latest === switchValue(variant, name)) continue
-    const [after] = yield* tester.measure([{ scenario: setSwitch(scenario, 0, name, latest) }])
-    if (after && !isBad(after.readings[measure]) && gainOf(labOf(scenario).measures, measure, base, after) >= FULL_GAIN)
-      return name
+  const suspectedSwitches = switchesOf(scenario, variant.kafka).filter((name) => suspects.includes(name))
+  for (const name of suspectedSwitches) {
+    const latestValue = releaseSwitchValue(latestReleaseOf(scenario), name)
+    if (latestValue === switchValue(variant, name)) continue
+    const [after] = yield* tester.measure([{ scenario: setSwitch(scenario, 0, name, latestValue) }])
+    if (!after || isBad(after.readings[measure])) continue
+    if (gainOf(labOf(scenario).measures, measure, base, after) >= FULL_GAIN) return name
   }
   return undefined
 }

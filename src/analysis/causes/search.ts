@@ -1,6 +1,10 @@
-// Runs changes of a variant, and tells a real effect from an accident. README.md defines the words.
+// Runs a variant again with changed inputs, and tells a real effect from an accident.
+//
+// The subject is the result to explain, such as a wait of 10 s. If half of a timeout shortens it to 5 s, that change has a
+// gain of 0.5. But a gain does not prove that the timeout is the cause. The change can be harmful, it can get the work done
+// just before the fault starts, or it can be lucky with this seed. `firstReal` runs further trials to rule those out.
 
-import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { NO_EVENT, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Experiment, Measurement } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
@@ -9,7 +13,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isBad } from '../results/measures.ts'
 import { faultsOf, withFaultsLater, withoutFaults } from '../trials/faults.ts'
 import type { Tester, TrialRequest } from '../trials/tester.ts'
-import { type Change, changesTo, isDuration, removesFault, scaledValues } from './changes.ts'
+import { type Change, isDuration, listChanges, listScaledValues, removesFault } from './changes.ts'
 import { gainOf } from './gain.ts'
 import { type Sample, variationIn } from './samples.ts'
 import type { CauseSubject } from './subject.ts'
@@ -22,7 +26,7 @@ export type Effect = {
   readonly gain: number
 }
 
-/** Further cases of a scenario, in which its result is as serious. There are none if chance does not matter. */
+/** Further seeds and fault times of a scenario, in which its result is as serious. There are none if chance does not matter. */
 export type OtherCases = { readonly scenario: Scenario; readonly samples: readonly Sample[] }
 
 /** Fractions by which a change improves a result. */
@@ -41,107 +45,146 @@ export class Search {
   constructor(
     private readonly subject: CauseSubject,
     private readonly tester: Tester,
-    private readonly others: OtherCases,
+    private readonly otherCases: OtherCases,
   ) {}
 
-  /** The effects of multiplying each input by each factor. An input that is no number gets each of its choices. */
-  scale(inputs: readonly Input[], factors: readonly number[]): Experiment<Effect[]> {
-    return this.set(inputs, (input) => scaledValues(this.subject.scenario, input, factors))
+  /** Returns the effects of multiplying each input by each multiplier. An input that is no number gets each of its choices. */
+  tryScaled(inputs: readonly Input[], multipliers: readonly number[]): Experiment<Effect[]> {
+    return this.tryValues(inputs, (input) => listScaledValues(this.subject.scenario, input, multipliers))
   }
 
-  /** Values that the variant cannot have are left out. */
-  set(inputs: readonly Input[], valuesOf: (input: Input) => readonly Value[]): Experiment<Effect[]> {
+  /** Returns the effects of setting each input to each of its values. Values that the variant cannot have are left out. */
+  tryValues(inputs: readonly Input[], listValues: (input: Input) => readonly Value[]): Experiment<Effect[]> {
     const { scenario } = this.subject
-    const changes = inputs.flatMap((input) => changesTo(scenario, input, valuesOf(input)))
-    return this.try(changes.filter((change) => !removesFault(scenario, change)).map((change) => [change]))
+    const changes = inputs.flatMap((input) => listChanges(scenario, input, listValues(input)))
+    const fairChanges = changes.filter((change) => !removesFault(scenario, change))
+    return this.tryChanges(fairChanges.map((change) => [change]))
   }
 
-  /** One trial for each list of changes. The tester knows those that were made before. */
-  *try(all: readonly (readonly Change[])[]): Experiment<Effect[]> {
-    const results = yield* this.measure(all.map((changes) => ({ scenario: changed(this.subject.scenario, changes) })))
-    return results.flatMap((after, n) =>
-      after ? { changes: all[n], after, gain: this.gain(this.subject.base, after) } : [],
-    )
+  /** Runs one trial for each list of changes. A trial that exceeds the budget or a limit gives no effect. */
+  *tryChanges(changeLists: readonly (readonly Change[])[]): Experiment<Effect[]> {
+    const { scenario, base } = this.subject
+    const results = yield* this.measure(changeLists.map((changes) => ({ scenario: withChanges(scenario, changes) })))
+    const effects: Effect[] = []
+    for (const [index, after] of results.entries()) {
+      if (after) effects.push({ changes: changeLists[index], after, gain: this.computeGain(base, after) })
+    }
+    return effects
   }
 
-  /** The first of the effects that has this gain, and not by accident. */
-  *firstReal(effects: readonly Effect[], least: number): Experiment<Effect | undefined> {
-    for (const effect of effects.filter(({ gain }) => gain >= least)) {
-      const isAccident = (yield* this.isHarmful(effect)) || (yield* this.escapesFault(effect))
-      if (!isAccident && !(yield* this.isLuck(effect, least))) return effect
+  /** Returns the first of the effects that has at least this gain, and not by accident. */
+  *firstReal(effects: readonly Effect[], minGain: number): Experiment<Effect | undefined> {
+    for (const effect of effects.filter(({ gain }) => gain >= minGain)) {
+      if (yield* this.isHarmful(effect)) continue
+      if (yield* this.escapesFault(effect)) continue
+      if (yield* this.isLuck(effect, minGain)) continue
+      return effect
     }
     return undefined
   }
 
-  /** The first of the effects that changes the result or the time of its event, for better or worse. */
+  /** Returns the first of the effects that changes the result, for better or worse, or else the time of its event. */
   *firstActing(effects: readonly Effect[]): Experiment<Effect | undefined> {
-    const { scenario, measure, base, trace } = this.subject
-    const changing = effects.find(({ gain }) => gain !== 0)
-    if (changing) return changing
+    const changingResult = effects.find(({ gain }) => gain !== 0)
+    if (changingResult) return changingResult
     for (const effect of effects) {
-      const [after] = yield* this.measure([{ scenario: changed(scenario, effect.changes), withTrace: true }])
-      const [was, is] = [base, after].map((each) => each?.readings[measure]?.row ?? -1)
-      if (after?.trace && was >= 0 && is >= 0 && timeOfRow(trace, was) !== timeOfRow(after.trace, is)) return effect
+      if (yield* this.movesEvent(effect)) return effect
     }
     return undefined
+  }
+
+  /** Returns whether the event that shows the result occurs at another time with a change. */
+  private *movesEvent({ changes }: Effect): Experiment<boolean> {
+    const { scenario, measure, base, trace } = this.subject
+    const [after] = yield* this.measure([{ scenario: withChanges(scenario, changes), withTrace: true }])
+    if (!after?.trace) return false
+    const eventBefore = base.readings[measure]?.row ?? NO_EVENT
+    const eventAfter = after.readings[measure]?.row ?? NO_EVENT
+    if (eventBefore === NO_EVENT || eventAfter === NO_EVENT) return false
+    return timeOfRow(trace, eventBefore) !== timeOfRow(after.trace, eventAfter)
   }
 
   /**
-   * Whether a shorter timeout only looks like an improvement: it expires even without a fault, or the wait is then over
-   * before the fault starts.
+   * Returns whether a lower setting only looks like an improvement. Either it causes a problem even without a fault, or the
+   * wait is then over before the fault starts.
    */
   private *isHarmful({ changes, after }: Effect): Experiment<boolean> {
     const { scenario, measure, isTime } = this.subject
     const [{ kind, input, value }] = changes
     const faults = faultsOf(scenario)
-    if (faults.length === 0 || kind !== 'setting' || !(Number(value) < Number(input?.get(scenario, 0)))) return false
-    const healthy = yield* this.measure(
-      [scenario, changed(scenario, changes)].map((each) => ({ scenario: withoutFaults(each, faults) })),
-    )
-    const [hadProblem, hasProblem] = healthy.map((result) => Object.values(result?.readings ?? {}).some(isBad))
-    const wait = after.readings[measure]?.value ?? 0
-    const isEarly = isTime && wait > 0 && wait < firstFaultAt(scenario)
-    return (hasProblem && !hadProblem) || (isEarly && wait === healthy[1]?.readings[measure]?.value)
+    const lowersSetting = kind === 'setting' && Number(value) < Number(input?.get(scenario, 0))
+    if (faults.length === 0 || !lowersSetting) return false
+
+    const [healthyBefore, healthyAfter] = yield* this.measure([
+      { scenario: withoutFaults(scenario, faults) },
+      { scenario: withoutFaults(withChanges(scenario, changes), faults) },
+    ])
+    if (hasProblem(healthyAfter) && !hasProblem(healthyBefore)) return true
+
+    const waitMs = after.readings[measure]?.value ?? 0
+    const endsBeforeFault = isTime && waitMs > 0 && waitMs < findFirstFaultTime(scenario)
+    return endsBeforeFault && waitMs === healthyAfter?.readings[measure]?.value
   }
 
-  /** Whether a shorter time only gets the work done before the faults. Then the result is back if they start earlier too. */
+  /** Returns whether a shorter time only gets the work done before the faults. Then the result is back if they start earlier too. */
   private *escapesFault({ changes, gain }: Effect): Experiment<boolean> {
     const { scenario, measure, base } = this.subject
-    const [{ kind, input, value }, second] = changes
     const faults = faultsOf(scenario)
-    if (faults.length === 0 || second || gain < FULL_GAIN || !input || !isDuration(input)) return false
-    const saved = (Number(input.get(scenario, 0)) - Number(value)) * (kind === 'setting' ? 1 : DELAYS_PER_REQUEST)
-    if (!(saved > 0 && saved < firstFaultAt(scenario))) return false
-    const [earlier] = yield* this.measure([{ scenario: withFaultsLater(changed(scenario, changes), faults, -saved) }])
-    return earlier !== undefined && earlier.readings[measure]?.value === base.readings[measure]?.value
+    if (faults.length === 0 || changes.length > 1 || gain < FULL_GAIN) return false
+    const [{ kind, input, value }] = changes
+    if (!input || !isDuration(input)) return false
+
+    const shorterByMs = Number(input.get(scenario, 0)) - Number(value)
+    const savedMs = kind === 'setting' ? shorterByMs : shorterByMs * DELAYS_PER_REQUEST
+    const canMoveFaults = savedMs > 0 && savedMs < findFirstFaultTime(scenario)
+    if (!canMoveFaults) return false
+
+    const withEarlierFaults = withFaultsLater(withChanges(scenario, changes), faults, -savedMs)
+    const [result] = yield* this.measure([{ scenario: withEarlierFaults }])
+    return result !== undefined && result.readings[measure]?.value === base.readings[measure]?.value
   }
 
-  /** A change also shifts the random timing. Luck helps as often as it harms, so its mean gain in other cases is small. */
-  private *isLuck({ changes }: Effect, least: number): Experiment<boolean> {
-    const { scenario, samples } = this.others
-    const inOthers = (each: Scenario): TrialRequest[] => samples.map((sample) => variationIn(sample, each))
-    const before = yield* this.measure(inOthers(scenario))
-    const gains = (yield* this.measure(inOthers(changed(scenario, changes)))).flatMap((after, n) => {
-      const was = before[n]
-      return was && after ? this.gain(was, after) : []
-    })
-    return gains.length > 0 && gains.reduce((sum, gain) => sum + gain, 0) / gains.length < least / 2
+  /** Returns whether a change only shifts the random timing. Luck helps as often as it harms, so its mean gain with other seeds is small. */
+  private *isLuck({ changes }: Effect, minGain: number): Experiment<boolean> {
+    const { scenario, samples } = this.otherCases
+    const changed = withChanges(scenario, changes)
+    const resultsBefore = yield* this.measure(samples.map((sample) => variationIn(sample, scenario)))
+    const resultsAfter = yield* this.measure(samples.map((sample) => variationIn(sample, changed)))
+
+    let totalGain = 0
+    let caseCount = 0
+    for (const [index, after] of resultsAfter.entries()) {
+      const before = resultsBefore[index]
+      if (!before || !after) continue
+      totalGain += this.computeGain(before, after)
+      caseCount++
+    }
+    return caseCount > 0 && totalGain / caseCount < minGain / 2
   }
 
+  /** Runs trials, and notes if the budget does not allow one. The tester remembers those that were made before. */
   private *measure(requests: readonly TrialRequest[]): Experiment<(Measurement | undefined)[]> {
     const results = yield* this.tester.measure(requests)
     if (results.includes(undefined) && !this.tester.allows(1)) this.isComplete = false
     return results
   }
 
-  private gain(before: Measurement, after: Measurement): number {
+  private computeGain(before: Measurement, after: Measurement): number {
     const { scenario, measure } = this.subject
     return gainOf(labOf(scenario).measures, measure, before, after)
   }
 }
 
-const changed = (scenario: Scenario, changes: readonly Change[]): Scenario =>
-  changes.reduce((before, { apply }) => apply(before), scenario)
+function withChanges(scenario: Scenario, changes: readonly Change[]): Scenario {
+  let changed = scenario
+  for (const { apply } of changes) changed = apply(changed)
+  return changed
+}
 
-const firstFaultAt = (scenario: Scenario): number =>
-  Math.min(...faultsOf(scenario).map((index) => scenario.world.faults[index].at))
+function hasProblem(result: Measurement | undefined): boolean {
+  return result !== undefined && Object.values(result.readings).some(isBad)
+}
+
+function findFirstFaultTime(scenario: Scenario): number {
+  return Math.min(...faultsOf(scenario).map((index) => scenario.world.faults[index].at))
+}

@@ -1,4 +1,8 @@
 // Finds a problem that depends on the seed or on the time of the fault, so that a lucky run does not give the answer.
+//
+// A variant is repeated with other seeds and fault times. Each of these runs is a sample, and the first sample is the run on
+// the screen. That run can mislead in two ways. It can be lucky: it loses nothing, but 12 of 50 runs lose records. Or it can
+// be unlucky: it fails, but most runs succeed.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -9,84 +13,145 @@ import { isBad, isProblem, measureOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { describeShare, hasOdds, type Sample } from './samples.ts'
 
-/** A problem is rare if at most this fraction of the runs has it. */
-const RARE = 0.1
+/** A problem that only some samples have. */
+type PartialProblem = {
+  /** The id of its measure. */
+  readonly id: string
+  readonly runsWith: readonly Sample[]
+  /** If the shown run has the problem: the runs to compare it with. Otherwise it is empty. */
+  readonly runsWithout: readonly Sample[]
+}
 
-/** The first sample is the run that is shown. Undefined if it is as bad as any other, and most are like it. */
+/** A problem is rare if at most this fraction of the runs has it. */
+const RARE_FRACTION = 0.1
+
+/** Returns the problem that only some samples have. Returns undefined if the shown run is as bad as any other, and most are like it. */
 export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | undefined {
-  const { measures } = labOf(run.scenario)
-  const [{ readings: own }] = samples
-  const hasProblem = Object.values(own).some(isBad)
-  const main = measureOf(run)
-  const hasFailure = Object.values(own).some(isFailure)
-  // An error says best what goes wrong.
-  const failing = Object.keys(measures).filter((id) => samples.some(({ readings }) => readings[id]?.fails))
-  const ids = [...new Set([...failing, main, ...Object.keys(measures)])].filter(
-    (id) => !hasFailure || measures[id].unit === 'count',
-  )
-  const lacked = ids.flatMap((id) => {
-    const runs = samples.filter(({ readings }) => isOtherProblem(measures[id], readings[id], own[id]))
-    const failures = runs.filter(
-      ({ readings }) => isFailure(readings[id]) || (measures[id].unit === 'count' && measures[id].harm),
-    )
-    // Next to a problem of the shown run, only a failure, harm or the headline's own measure is worth a sentence.
-    const found = failures.length > 0 || (hasProblem && id !== main) ? failures : runs
-    return found.length > 0 ? { id, runs: found, isFailure: failures.length > 0 } : []
+  const hiddenProblem = findHiddenProblem(run, samples)
+  const problem = hiddenProblem ?? findBadLuck(run, samples)
+  if (!problem) return undefined
+  const { id, runsWith, runsWithout } = problem
+  const isCount = labOf(run.scenario).measures[id].unit === 'count'
+
+  const sortedRuns = sortByValue(runsWith, id)
+  const typicalRun = findMiddle(sortedRuns)
+  const worstRun = sortedRuns.at(-1)
+  // A typical loss of 2 records would hide that other runs lose 12,000. The example is then the worst run.
+  const isSkewed = isCount && isFarLarger(worstRun?.readings[id], typicalRun?.readings[id])
+  const example = isSkewed ? worstRun : typicalRun
+  const reading = example?.readings[id]
+  if (!example || !reading) return undefined
+
+  // "Holds 2 elections" is also true of a run in which they are no problem, so the share includes such runs.
+  const isCountAbsentFromShownRun = isCount && !samples[0].readings[id]?.value
+  const countedRuns = samples.filter((sample) => {
+    if (runsWith.includes(sample)) return true
+    return isCountAbsentFromShownRun && countsSameThing(sample.readings[id], reading)
   })
-  const [worst] = lacked.sort((a, b) => Number(b.isFailure) - Number(a.isFailure) || b.runs.length - a.runs.length)
-  const { id, runs, others = [] }: Found = worst ?? badLuckOf(run, samples) ?? { id: main, runs: [] }
-  const byValue = (a: Sample, b: Sample): number => (a.readings[id]?.value ?? 0) - (b.readings[id]?.value ?? 0)
-  const sorted = runs.toSorted(byValue)
-  const [typical, most] = [sorted.at(sorted.length >> 1), sorted.at(-1)]
-  // A typical loss of 2 records would hide that other runs lose 12,000.
-  const isSkewed =
-    measures[id].unit === 'count' &&
-    Number(most?.readings[id]?.value) > thresholds.otherCause.factor * Number(typical?.readings[id]?.value)
-  const example = isSkewed ? most : typical
-  const found = example?.readings[id]
-  if (!example || !found) return undefined
-  const reading = isSkewed ? { ...found, isUpperBound: true } : found
-  // "Holds 2 elections" is also true of a run in which they are no problem.
-  const isAlike = ({ readings: { [id]: other } }: Sample): boolean =>
-    measures[id].unit === 'count' && !own[id]?.value && Boolean(other?.value) && other?.noun === found.noun
-  const counted = samples.filter((each) => runs.includes(each) || isAlike(each))
   return {
-    ...{ id, reading, example, count: counted.length, runs: samples.length },
-    share: describeShare(counted, samples),
-    isShown: !worst,
-    isRare: hasOdds(counted, samples) && counted.length <= RARE * samples.length,
-    usual: others.toSorted(byValue).at(others.length >> 1),
+    id,
+    reading: isSkewed ? { ...reading, isUpperBound: true } : reading,
+    example,
+    count: countedRuns.length,
+    runs: samples.length,
+    share: describeShare(countedRuns, samples),
+    isShown: !hiddenProblem,
+    isRare: hasOdds(countedRuns, samples) && isRare(countedRuns, samples),
+    usual: findMiddle(sortByValue(runsWithout, id)),
   }
 }
 
-/** The id of a measure, the runs in which it is a problem, and those in which it is none. */
-type Found = { readonly id: string; readonly runs: readonly Sample[]; readonly others?: readonly Sample[] }
-
-/** A failure of the shown run where most runs have none, or another problem of it that is rare. */
-function badLuckOf(run: Run, samples: readonly Sample[]): Found | undefined {
+/** Returns the worst problem that other runs have and the shown one lacks. A failure comes first, and then the most frequent one. */
+function findHiddenProblem(run: Run, samples: readonly Sample[]): PartialProblem | undefined {
   const { measures } = labOf(run.scenario)
-  const [{ readings: own }] = samples
-  const main = measureOf(run)
-  const failure = [main, ...Object.keys(measures)].find((id) => isFailure(own[id]))
-  const succeeding = samples.filter(({ readings }) =>
-    Object.values(readings).every((each) => each?.severity !== 'failure'),
-  )
-  if (failure && 2 * succeeding.length > samples.length)
-    return { id: failure, runs: samples.filter(({ readings }) => isFailure(readings[failure])), others: succeeding }
-  const runs = samples.filter(({ readings }) => isProblem(measures[main], readings[main]))
-  // If the scenario lists its calls, other cases only move the fault away from them.
-  const isScripted = run.model.verification?.(withOnlyVariant(run.scenario, 0)).callsEndAt !== undefined
-  return !isScripted && isBad(own[main]) && runs.length <= RARE * samples.length
-    ? { id: main, runs, others: samples.filter((each) => !runs.includes(each)) }
-    : undefined
+  const shownReadings = samples[0].readings
+  const hasShownProblem = Object.values(shownReadings).some(isBad)
+  const mainId = measureOf(run)
+
+  const failures: PartialProblem[] = []
+  const otherProblems: PartialProblem[] = []
+  for (const id of listMeasuresToCheck(run, samples)) {
+    const measure = measures[id]
+    const runs = samples.filter(({ readings }) => isOtherProblem(measure, readings[id], shownReadings[id]))
+    const countsHarm = measure.unit === 'count' && measure.harm
+    const failingRuns = countsHarm ? runs : runs.filter(({ readings }) => isFailure(readings[id]))
+    // Next to a problem of the shown run, only a failure, harm or the headline's own measure is worth a sentence.
+    const isWorthSentence = !hasShownProblem || id === mainId
+    if (failingRuns.length > 0) failures.push({ id, runsWith: failingRuns, runsWithout: [] })
+    else if (runs.length > 0 && isWorthSentence) otherProblems.push({ id, runsWith: runs, runsWithout: [] })
+  }
+  const problems = failures.length > 0 ? failures : otherProblems
+  return problems.toSorted((a, b) => b.runsWith.length - a.runsWith.length).at(0)
 }
 
-/** Whether another run has a problem that the shown one lacks. More of the same problem is only a range. */
+/** Returns the ids of the measures in the order of preference. If the shown run has a failure itself, only counts are left. */
+function listMeasuresToCheck(run: Run, samples: readonly Sample[]): string[] {
+  const { measures } = labOf(run.scenario)
+  const allIds = Object.keys(measures)
+  // An error says best what goes wrong.
+  const failingIds = allIds.filter((id) => samples.some(({ readings }) => readings[id]?.fails))
+  const ids = [...new Set([...failingIds, measureOf(run), ...allIds])]
+  const hasShownFailure = Object.values(samples[0].readings).some(isFailure)
+  return hasShownFailure ? ids.filter((id) => measures[id].unit === 'count') : ids
+}
+
+/** Returns whether another run has a problem that the shown one lacks. More of the same problem is only a range. */
 function isOtherProblem(measure: Measure, reading: Reading | undefined, shown: Reading | undefined): boolean {
-  if (!reading || measure.better === 'more' || shown?.isCutOff || shown?.atLeast) return false
+  if (!reading || measure.better === 'more') return false
+  const isShownUnfinished = shown?.isCutOff || shown?.atLeast
+  if (isShownUnfinished) return false
   if (isFailure(reading)) return !isFailure(shown)
-  const [was, is] = [{ value: shown?.value ?? 0 }, { value: reading.value }]
-  if (measure.unit === 'count') return isBad(reading) && was.value === 0
-  const threshold = isBad(reading) && !isBad(shown) ? thresholds.otherCase : thresholds.otherCause
-  return compareReadings(measure, was, is, threshold) === 'worse'
+
+  const shownValue = shown?.value ?? 0
+  if (measure.unit === 'count') return isBad(reading) && shownValue === 0
+  // Unless it becomes a problem, a wait must be so much longer that it has another cause.
+  const becomesProblem = isBad(reading) && !isBad(shown)
+  const threshold = becomesProblem ? thresholds.otherCase : thresholds.otherCause
+  return compareReadings(measure, { value: shownValue }, { value: reading.value }, threshold) === 'worse'
+}
+
+/** Returns a failure of the shown run if most runs have none, or else its problem in the headline's measure if that is rare. */
+function findBadLuck(run: Run, samples: readonly Sample[]): PartialProblem | undefined {
+  const { measures } = labOf(run.scenario)
+  const shownReadings = samples[0].readings
+  const mainId = measureOf(run)
+
+  const failureId = [mainId, ...Object.keys(measures)].find((id) => isFailure(shownReadings[id]))
+  const succeedingRuns = samples.filter(({ readings }) =>
+    Object.values(readings).every((reading) => reading?.severity !== 'failure'),
+  )
+  if (failureId && succeedingRuns.length > samples.length / 2) {
+    const failingRuns = samples.filter(({ readings }) => isFailure(readings[failureId]))
+    return { id: failureId, runsWith: failingRuns, runsWithout: succeedingRuns }
+  }
+
+  // If the scenario lists its calls, other samples only move the fault away from them.
+  const isScripted = run.model.verification?.(withOnlyVariant(run.scenario, 0)).callsEndAt !== undefined
+  if (isScripted || !isBad(shownReadings[mainId])) return undefined
+  const runsWith = samples.filter(({ readings }) => isProblem(measures[mainId], readings[mainId]))
+  if (!isRare(runsWith, samples)) return undefined
+  return { id: mainId, runsWith, runsWithout: samples.filter((sample) => !runsWith.includes(sample)) }
+}
+
+function isRare(runs: readonly Sample[], samples: readonly Sample[]): boolean {
+  return runs.length <= RARE_FRACTION * samples.length
+}
+
+function sortByValue(runs: readonly Sample[], id: string): Sample[] {
+  return runs.toSorted((a, b) => (a.readings[id]?.value ?? 0) - (b.readings[id]?.value ?? 0))
+}
+
+function findMiddle(runs: readonly Sample[]): Sample | undefined {
+  return runs.at(Math.floor(runs.length / 2))
+}
+
+function isFarLarger(reading: Reading | undefined, other: Reading | undefined): boolean {
+  if (!reading || !other) return false
+  return reading.value > thresholds.otherCause.factor * other.value
+}
+
+/** Returns whether a count is above 0, and has the same noun as the example, such as `election`. */
+function countsSameThing(reading: Reading | undefined, example: Reading): boolean {
+  if (!reading?.value) return false
+  return reading.noun === example.noun
 }

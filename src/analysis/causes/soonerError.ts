@@ -1,4 +1,4 @@
-// Advice for a wait that cannot succeed: the application should at least get its error sooner.
+// Finds advice for a wait that cannot succeed: the application should at least get its error sooner.
 //
 // For example, the only broker is gone. Kafka 0.8.2 reports that after 927 s, or never if the broker is frozen. Kafka 0.9
 // cannot deliver the record either, but says so after 30 s.
@@ -8,45 +8,58 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Remedy } from '../results/remedy.ts'
 import type { Baseline, Move } from '../trials/compare.ts'
-import { type Fixed, firstFix } from '../trials/fix.ts'
+import { type Fixed, type FixGoal, firstFix } from '../trials/fix.ts'
 import type { TriedChange } from './change.ts'
 
+/** A change with its costs. `move` has the wait without the change (`was`) and with it (`is`). */
+type SoonerError = Fixed<TriedChange> & { readonly move: Move }
+
 /** The error must come at least this many times sooner. */
-const LEAST_FACTOR = 2
+const MIN_SPEEDUP = 2
 
 /**
- * Returns the first option with which a hopeless wait fails much sooner, and that change of the wait. If the
- * headline's measure, `main`, is a wait, the other waits do not count.
+ * Returns the first option of a remedy with which a hopeless wait fails much sooner. `baseline` has the runs without a
+ * change, and the first of them is the one on the screen. `mainMeasure` is the id of the headline's measure.
  */
-export function* failingSooner(
-  own: Baseline,
-  { endsSooner = [] }: Remedy,
-  optionsOf: () => TriedChange[],
-  main: string,
-): Experiment<(Fixed<TriedChange> & { readonly move: Move }) | undefined> {
-  const [shown] = own.runs
-  if (!shown) return undefined
-  const { measures } = labOf(own.cases.scenario)
-  const waits = endsSooner.filter((id) => measures[id]?.unit === 'ms')
-  const asked = measures[main]?.unit === 'ms' ? waits.filter((id) => id === main) : waits
-  const endlessId = asked.find((id) => shown.readings[id]?.atLeast && !shown.isCutShort)
-  const id = endlessId ?? asked.find((each) => shown.readings[each]?.fails)
-  if (id === undefined) return undefined
-  const soonerIn = (moves: readonly Move[] = []): Move | undefined =>
-    moves.find((move) => move.id === id && failsSooner(move.was, move.is))
-  const fixed = yield* firstFix(own, optionsOf(), {
-    // A record that would wait forever now fails, which is the purpose of the change.
-    ...(endlessId && { mayFail: true }),
+export function* findSoonerError(
+  baseline: Baseline,
+  remedy: Remedy,
+  listOptions: () => TriedChange[],
+  mainMeasure: string,
+): Experiment<SoonerError | undefined> {
+  const [shownRun] = baseline.runs
+  if (!shownRun) return undefined
+  const waitIds = listRelevantWaits(baseline, remedy, mainMeasure)
+  // A run that was cut short for its number of events does not show that a wait never ends.
+  const endlessId = shownRun.isCutShort ? undefined : waitIds.find((id) => shownRun.readings[id]?.atLeast)
+  const failingId = waitIds.find((id) => shownRun.readings[id]?.fails)
+  const waitId = endlessId ?? failingId
+  if (waitId === undefined) return undefined
+
+  const goal: FixGoal<TriedChange> = {
     *screens(option): Experiment<boolean> {
-      const [{ measured }] = yield [own.cases.trialOf(shown.where, option.scenario)]
-      return failsSooner(shown.readings[id], measured?.readings[id])
+      const [{ measured }] = yield [baseline.cases.trialOf(shownRun.where, option.scenario)]
+      return failsSooner(shownRun.readings[waitId], measured?.readings[waitId])
     },
-  })
-  const move = soonerIn(fixed?.moves)
-  return fixed && move && { ...fixed, move }
+  }
+  // A fix must usually cause no new failure. But here a record that would wait forever is meant to fail.
+  const fix = yield* firstFix(baseline, listOptions(), endlessId ? { ...goal, mayFail: true } : goal)
+  if (!fix) return undefined
+  const move = fix.moves.find(({ id, was, is }) => id === waitId && failsSooner(was, is))
+  return move && { ...fix, move }
 }
 
-function failsSooner(was: Reading | undefined, is: Reading | undefined): boolean {
-  if (!was || !is?.fails || is.atLeast) return false
-  return LEAST_FACTOR * is.value <= was.value
+/** Returns the ids of the waits that a remedy ends sooner. If the headline's measure is a wait, the other waits do not count. */
+function listRelevantWaits(baseline: Baseline, { endsSooner = [] }: Remedy, mainMeasure: string): string[] {
+  const { measures } = labOf(baseline.cases.scenario)
+  const isWait = (id: string): boolean => measures[id]?.unit === 'ms'
+  if (isWait(mainMeasure)) return endsSooner.filter((id) => id === mainMeasure)
+  return endsSooner.filter(isWait)
+}
+
+function failsSooner(before: Reading | undefined, after: Reading | undefined): boolean {
+  if (!before || !after) return false
+  const endsInError = after.fails && !after.atLeast
+  if (!endsInError) return false
+  return MIN_SPEEDUP * after.value <= before.value
 }

@@ -1,8 +1,12 @@
-// The result of a variant that an analysis explains.
+// Prepares a result of a variant for the search of its cause. A subject is one measure, with the run that trials are compared with.
+//
+// That is not always the run on the screen. For example, the user's run can end after 30 s while a record still waits. The
+// subject then comes from a longer run, which shows whether the record fails. A large system is also run again, in the
+// reduced form that its trials have. A run has settled if a longer one would change no measure.
 
-import type { Measure } from '../../base/core/measure.ts'
+import type { Reading } from '../../base/core/measure.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
-import type { Experiment, Measurement, TrialResult } from '../../base/runs/trial.ts'
+import type { Experiment, Measurement } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
@@ -18,16 +22,20 @@ import { holds } from '../trials/requirement.ts'
 import { type Length, trialOf } from '../trials/tester.ts'
 
 export type CauseSubject = {
+  /** The index of the variant in the user's scenario. */
   readonly index: number
   /** The variant alone. */
   readonly scenario: Scenario
   /** The id of the measure to explain. */
   readonly measure: string
+  /** The measure is a time, and not a count. */
   readonly isTime: boolean
+  /** The readings and the trace without any change. */
   readonly base: Measurement
   readonly trace: Trace
+  /** How long its trials run. */
   readonly length: Length
-  /** The events of its run. */
+  /** The number of events in its run. */
   readonly cost: number
   /** The shown run ends too early, so this is the result of a longer one. */
   readonly isLonger: boolean
@@ -35,139 +43,172 @@ export type CauseSubject = {
   readonly repeats: boolean
 }
 
-/** By the id of each measure that gets a cause. Undefined if the run reaches a limit before its outcome is known. */
-export function* subjectsOf(run: Run, index: number): Experiment<Map<string, CauseSubject> | undefined> {
-  if (isStopped(run, index)) return undefined
-  const alone = variantAlone(run.scenario, index)
-  // A fault after the end of the run has no part in the problems that the run shows.
-  const hasProblem = Object.values(run.readings[index]).some(isBad)
-  const later = faultsOf(alone).filter((fault) => hasProblem && alone.world.faults[fault].at > run.until)
-  const scenario = variantAlone(withoutFaults(alone, later), 0)
-  const length = later.length > 0 ? { until: shownLengthOf(run, index), extend: true } : lengthOf(run, index)
-
-  const shown = {
-    readings: run.readings[index],
-    until: run.until,
-    isSettled: 'settledAt' in run.progress[index],
-    isCutShort: false,
-  }
-  const isExtended = length.until > run.until || (length.extend && !shown.isSettled)
-  // Trials are reduced where that is possible, so they are compared with a reduced run.
-  const isShownExact = !run.traces[index].reduction && run.model.reductionOf?.(scenario) !== undefined
-  const withTrace = isExtended || isShownExact || length.until < run.until
-  const asShown = { events: run.events[index], measured: shown }
-  const [rerun = asShown]: readonly TrialResult[] = withTrace
-    ? yield [trialOf(run.model, { scenario, withTrace }, length, MAX_RUN_EVENTS)]
-    : []
-  const { events, measured: base = shown }: TrialResult = rerun.measured ? rerun : asShown
-  const [worst] = measuresBySeverity({ scenario, readings: [base.readings] })
-  const subjectFor = (id: string): CauseSubject => {
-    // A pending record ends in another measure, and a single record's count says less than its time.
-    const isElsewhere =
-      rankOf(base.readings[id]) <= 0 &&
-      (isProblem(labOf(scenario).measures[id], shown.readings[id]) || isBad(base.readings[worst]))
-    const measure = isElsewhere ? worst : id
-    const isTime = labOf(scenario).measures[measure].unit === 'ms'
-    const laterCount = isExtended ? Infinity : (run.longer?.readings[index][measure]?.value ?? Infinity)
-    const subject = {
-      ...{ index, scenario, measure, isTime, base, length },
-      trace: base.trace ?? run.traces[index],
-      cost: events,
-      repeats:
-        !base.isSettled &&
-        base.readings[measure]?.rows !== undefined &&
-        laterCount > (base.readings[measure]?.value ?? 0),
-      isLonger: isExtended && base.isSettled && differenceOf(base.readings[measure], shown.readings[measure]) > 0,
-    }
-    // Later failures can have another cause than those in the table.
-    const now = shown.readings[measure]
-    const failsMore = !isTime && subject.isLonger && now?.severity === 'failure'
-    return failsMore
-      ? {
-          ...subject,
-          base: shown,
-          trace: run.traces[index],
-          length: { until: run.until, extend: false },
-          isLonger: false,
-        }
-      : subject
-  }
-  return new Map(explainedIn(run, index).map((id) => [id, subjectFor(id)]))
+/** What all subjects of a variant have in common. */
+type BaseRun = Pick<CauseSubject, 'index' | 'scenario' | 'base' | 'length' | 'cost'> & {
+  /** The readings of the run on the screen. */
+  readonly shown: Measurement
+  /** `base` can be from a longer run than that. */
+  readonly isExtended: boolean
 }
 
-/** A measure in another case of the same variant. Undefined if that run reaches a limit. */
-export function* subjectInCase(
-  model: LabModel,
-  shown: CauseSubject,
-  tested: ShownCase,
-  measure: string,
-): Experiment<CauseSubject | undefined> {
-  const scenario = inCase(shown.scenario, tested)
-  const length = { until: shown.length.until + tested.delay, extend: true }
-  const [{ events, measured: base }] = yield [trialOf(model, { scenario, withTrace: true }, length, MAX_RUN_EVENTS)]
-  if (!base?.trace || rankOf(base.readings[measure]) <= 0) return undefined
-  return subjectOfTrial({ index: shown.index, scenario, measure, base, length, trace: base.trace, cost: events })
-}
-
-type Tried = Pick<CauseSubject, 'index' | 'scenario' | 'measure' | 'base' | 'trace' | 'length' | 'cost'>
-
-/** A trial has no shown run that it could be longer than. */
-export const subjectOfTrial = (tried: Tried): CauseSubject => ({
-  ...tried,
-  isTime: labOf(tried.scenario).measures[tried.measure].unit === 'ms',
-  isLonger: false,
-  repeats: false,
-})
-
-/** From this many events on, trials leave out the time after a run has settled. */
-const LARGE_RUN = 60_000
-
-/** The length in ms of a trial that shows what the run shows. */
-export function shownLengthOf({ until, progress, events }: Run, index: number): number {
-  const own = progress[index]
-  return 'settledAt' in own && events[index] > LARGE_RUN ? Math.min(until, Math.ceil(1.1 * own.settledAt)) : until
-}
-
+/** From this many events on, trials leave out the time after a run has settled. They last 10% longer than it takes to settle. */
+const LARGE_RUN_EVENTS = 60_000
+const SETTLING_MARGIN = 1.1
 /** A longer run that never settles is used if it has at most this many events. */
-const SMALL_LONGER_RUN = 10_000
-
-/** Runs that never settle are compared over the same time, unless a change may need longer to end a wait. */
-function lengthOf(run: Run, index: number): Length {
-  const { until, progress, longer, scenario, readings } = run
-  if ('settledAt' in progress[index]) return { until: shownLengthOf(run, index), extend: true }
-  if (longer && 'settledAt' in longer.progress[index]) return { until: longer.until, extend: true }
-  const isDuringFault = worldOf(scenario, index).faults.some(({ on, at, until: last = at }) => on && last > until)
-  if (longer && isDuringFault) return { until: longer.until, extend: false }
-  const isWaiting = readings[index][measureOf(run)]?.atLeast === true
-  return { until, extend: isWaiting && longer !== undefined && longer.events[index] <= SMALL_LONGER_RUN }
-}
-
+const SMALL_LONGER_RUN_EVENTS = 10_000
 /** Next to a wait that is this many times as long, a wait is noise. */
 const MINOR_WAIT_FACTOR = 20
 /** A shorter wait is noise by itself, because a single retry backoff takes this long. */
 const MINOR_WAIT_MS = 100
 
-export function isMinorWait({ scenario, base: { readings }, measure, isTime }: CauseSubject): boolean {
-  const { value = 0, fails } = readings[measure] ?? {}
-  const isLonger = ([id, { unit }]: [string, Measure]): boolean =>
-    unit === 'ms' && (readings[id]?.value ?? 0) >= MINOR_WAIT_FACTOR * value
-  return isTime && !fails && (value < MINOR_WAIT_MS || Object.entries(labOf(scenario).measures).some(isLonger))
+/** Returns a subject for the id of each measure that gets a cause. Undefined if the run reaches a limit before its outcome is known. */
+export function* subjectsOf(run: Run, index: number): Experiment<Map<string, CauseSubject> | undefined> {
+  if (isStopped(run, index)) return undefined
+  const baseRun = yield* prepareBaseRun(run, index)
+  return new Map(explainedIn(run, index).map((id) => [id, buildSubject(run, baseRun, id)]))
+}
+
+function* prepareBaseRun(run: Run, index: number): Experiment<BaseRun> {
+  const alone = variantAlone(run.scenario, index)
+  // A fault after the end of the run has no part in the problems that the run shows.
+  const hasProblem = Object.values(run.readings[index]).some(isBad)
+  const laterFaults = hasProblem ? faultsOf(alone).filter((fault) => alone.world.faults[fault].at > run.until) : []
+  const scenario = variantAlone(withoutFaults(alone, laterFaults), 0)
+  const length = laterFaults.length > 0 ? { until: shownLengthOf(run, index), extend: true } : chooseLength(run, index)
+
+  const isSettled = 'settledAt' in run.progress[index]
+  const shown: Measurement = { readings: run.readings[index], until: run.until, isSettled, isCutShort: false }
+  const isExtended = length.until > run.until || (length.extend && !isSettled)
+  const asShown: BaseRun = { index, scenario, length, shown, isExtended, base: shown, cost: run.events[index] }
+
+  // Trials are reduced where that is possible, so they are compared with a reduced run.
+  const areOnlyTrialsReduced = !run.traces[index].reduction && run.model.reductionOf?.(scenario) !== undefined
+  const isShortened = length.until < run.until
+  if (!isExtended && !isShortened && !areOnlyTrialsReduced) return asShown
+
+  const [rerun] = yield [trialOf(run.model, { scenario, withTrace: true }, length, MAX_RUN_EVENTS)]
+  return rerun?.measured ? { ...asShown, base: rerun.measured, cost: rerun.events } : asShown
+}
+
+function buildSubject(run: Run, baseRun: BaseRun, shownMeasure: string): CauseSubject {
+  const { index, scenario, base, length, cost, shown, isExtended } = baseRun
+  const measure = chooseMeasure(baseRun, shownMeasure)
+  const isTime = isTimeMeasure(scenario, measure)
+  const shownReading = shown.readings[measure]
+  const isLonger = isExtended && base.isSettled && differenceOf(base.readings[measure], shownReading) > 0
+  const repeats = keepsGrowing(run, baseRun, measure)
+  const trace = base.trace ?? run.traces[index]
+  const subject: CauseSubject = { index, scenario, measure, isTime, base, length, trace, cost, repeats, isLonger }
+
+  // Later failures can have another cause than those in the table, so a count of failures stays with the shown run.
+  const failsMoreLater = !isTime && isLonger && shownReading?.severity === 'failure'
+  if (!failsMoreLater) return subject
+  const shownLength = { until: run.until, extend: false }
+  return { ...subject, base: shown, trace: run.traces[index], length: shownLength, isLonger: false }
 }
 
 /**
- * Whether 2 measures of a run are about the same wait. send() and the client can wait for the same metadata, and the
- * slowest record can be one of those that are counted as failed.
+ * Returns the id of the measure to explain. That is the most serious one if the given one shows nothing in the base run.
+ * A pending record ends in another measure, and a single record's count says less than its time.
  */
-export function isSameWait(a: CauseSubject, b: CauseSubject): boolean {
-  const [x, y] = [a, b].map(({ base, measure }) => base.readings[measure])
-  if (!x || !y || a.trace !== b.trace) return false
-  if (a.isTime === b.isTime) return a.isTime && x.value === y.value && Boolean(x.fails) === Boolean(y.fails)
-  const [time, count] = a.isTime ? [x, y] : [y, x]
-  return time.fails === true && (count.rows ?? [count.row]).includes(time.row)
+function chooseMeasure({ scenario, base, shown }: BaseRun, id: string): string {
+  if (occurs(base.readings[id])) return id
+  const [worstId] = measuresBySeverity({ scenario, readings: [base.readings] })
+  const isProblemInShownRun = isProblem(labOf(scenario).measures[id], shown.readings[id])
+  return isProblemInShownRun || isBad(base.readings[worstId]) ? worstId : id
 }
 
-export const missesRequirement = (scenario: Scenario, { base, measure }: CauseSubject): boolean =>
-  (scenario.requirements ?? []).some((text) => {
+/** Returns whether a measure counts events, and nothing shows that they stop. */
+function keepsGrowing(run: Run, { index, base, isExtended }: BaseRun, measure: string): boolean {
+  const reading = base.readings[measure]
+  if (base.isSettled || reading?.rows === undefined) return false
+  const laterCount = run.longer?.readings[index][measure]?.value
+  return isExtended || laterCount === undefined || laterCount > reading.value
+}
+
+const occurs = (reading: Reading | undefined): boolean => rankOf(reading) > 0
+const isTimeMeasure = (scenario: Scenario, id: string): boolean => labOf(scenario).measures[id].unit === 'ms'
+
+/** Returns the subject for a measure with another seed and fault time. Undefined if that run lacks the result, or reaches a limit. */
+export function* subjectInCase(
+  model: LabModel,
+  shownSubject: CauseSubject,
+  otherCase: ShownCase,
+  measure: string,
+): Experiment<CauseSubject | undefined> {
+  const scenario = inCase(shownSubject.scenario, otherCase)
+  const length = { until: shownSubject.length.until + otherCase.delay, extend: true }
+  const [{ events, measured: base }] = yield [trialOf(model, { scenario, withTrace: true }, length, MAX_RUN_EVENTS)]
+  if (!base?.trace || !occurs(base.readings[measure])) return undefined
+  return subjectOfTrial({ index: shownSubject.index, scenario, measure, base, length, trace: base.trace, cost: events })
+}
+
+/** Returns the subject for the result of a trial. That has no shown run which it could be longer than. */
+export function subjectOfTrial(trial: Omit<CauseSubject, 'isTime' | 'isLonger' | 'repeats'>): CauseSubject {
+  return { ...trial, isTime: isTimeMeasure(trial.scenario, trial.measure), isLonger: false, repeats: false }
+}
+
+/** Returns the length in ms of a trial that shows what the run shows. */
+export function shownLengthOf(run: Run, index: number): number {
+  const progress = run.progress[index]
+  const isLarge = run.events[index] > LARGE_RUN_EVENTS
+  if (!isLarge || !('settledAt' in progress)) return run.until
+  return Math.min(run.until, Math.ceil(SETTLING_MARGIN * progress.settledAt))
+}
+
+/** Returns the length of a variant's trials. `run.longer` is the longer run that was made if the shown one did not settle. */
+function chooseLength(run: Run, index: number): Length {
+  const { until, progress, longer, scenario, readings } = run
+  if ('settledAt' in progress[index]) return { until: shownLengthOf(run, index), extend: true }
+  if (!longer) return { until, extend: false }
+  if ('settledAt' in longer.progress[index]) return { until: longer.until, extend: true }
+
+  const activeFaults = worldOf(scenario, index).faults.filter((fault) => fault.on)
+  const endsBeforeFaultsAreOver = activeFaults.some((fault) => (fault.until ?? fault.at) > until)
+  if (endsBeforeFaultsAreOver) return { until: longer.until, extend: false }
+
+  // Runs that never settle are compared over the same time, unless a change may need longer to end a wait.
+  const isStillWaiting = readings[index][measureOf(run)]?.atLeast === true
+  return { until, extend: isStillWaiting && longer.events[index] <= SMALL_LONGER_RUN_EVENTS }
+}
+
+/** Returns whether a subject is a wait that succeeds, and is too short to matter. */
+export function isMinorWait({ scenario, base, measure, isTime }: CauseSubject): boolean {
+  const { readings } = base
+  if (!isTime || readings[measure]?.fails) return false
+  const waitMs = readings[measure]?.value ?? 0
+  if (waitMs < MINOR_WAIT_MS) return true
+  const waitIds = Object.keys(labOf(scenario).measures).filter((id) => isTimeMeasure(scenario, id))
+  return waitIds.some((id) => (readings[id]?.value ?? 0) >= MINOR_WAIT_FACTOR * waitMs)
+}
+
+/**
+ * Returns whether two measures of a run are about the same wait. send() and the client can wait for the same metadata, and
+ * the slowest record can be one of those that are counted as failed.
+ */
+export function isSameWait(a: CauseSubject, b: CauseSubject): boolean {
+  const readingA = a.base.readings[a.measure]
+  const readingB = b.base.readings[b.measure]
+  if (!readingA || !readingB || a.trace !== b.trace) return false
+  if (a.isTime && b.isTime)
+    return readingA.value === readingB.value && Boolean(readingA.fails) === Boolean(readingB.fails)
+  if (a.isTime) return isCountedFailure(readingA, readingB)
+  if (b.isTime) return isCountedFailure(readingB, readingA)
+  return false
+}
+
+function isCountedFailure(wait: Reading, count: Reading): boolean {
+  const countedEvents = count.rows ?? [count.row]
+  return wait.fails === true && countedEvents.includes(wait.row)
+}
+
+/** Returns whether a subject misses a requirement that the scenario has for its measure. */
+export function missesRequirement(scenario: Scenario, { base, measure }: CauseSubject): boolean {
+  for (const text of scenario.requirements ?? []) {
     const parsed = parseRequirement(text, scenario, '')
-    return 'value' in parsed && parsed.value.id === measure && !holds(parsed.value, base.readings[measure])
-  })
+    if (!('value' in parsed)) continue
+    const requirement = parsed.value
+    if (requirement.id === measure && !holds(requirement, base.readings[measure])) return true
+  }
+  return false
+}

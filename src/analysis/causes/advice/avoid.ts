@@ -1,0 +1,107 @@
+// Finds the first value of a remedy with which a problem is gone completely.
+//
+// For example, records fail during a pause of 20 s, and the remedy is a longer delivery timeout. Each value is first
+// screened in one run with a margin, that is, with a pause of 25 s. A value that passes must then work for many seeds and
+// fault times, which are called cases.
+
+import type { Measure, Reading } from '../../../base/core/measure.ts'
+import type { Experiment, Measurement } from '../../../base/runs/trial.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { endingOf } from '../../results/compare.ts'
+import { isProblem } from '../../results/measures.ts'
+import { MARGIN, type Remedy } from '../../results/remedy.ts'
+import type { Case } from '../../trials/cases.ts'
+import { passes } from '../../trials/check.ts'
+import type { Baseline } from '../../trials/compare.ts'
+import { faultsOf } from '../../trials/faults.ts'
+import { firstFix } from '../../trials/fix.ts'
+import { absenceOf, holds } from '../../trials/requirement.ts'
+import { goalOf, isRaised, type TriedChange } from '../change.ts'
+import { COMPARED_CASES, type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
+import { describeVerification, withMargin } from './margin.ts'
+
+/** The id of a measure, and a case in which it shows a problem. */
+type FoundProblem = { readonly id: string; readonly where: Case }
+
+const CONFIRMING_CASES = 2 * COMPARED_CASES
+
+/** Returns the first option with which a problem is gone: with the margin, and in all cases that `verify` runs. */
+export function* findAvoidingOption(
+  baseline: Baseline,
+  remedy: Remedy,
+  listOptions: () => TriedChange[],
+): Experiment<ConfirmedChange | undefined> {
+  const { model, scenario } = baseline.cases
+  const problem = findProblemToAvoid(baseline, remedy)
+  if (!problem) return undefined
+  const { id: problemId, where } = problem
+  const absence = absenceOf(scenario, problemId)
+
+  function* screens(option: TriedChange): Experiment<boolean> {
+    const [{ measured }] = yield [baseline.cases.trialOf(where, withMargin(option.scenario))]
+    const readings = measured?.readings ?? {}
+    // A record that is still pending has not failed yet, so the absence of the problem is not enough.
+    const endsWell = remedy.mayFail || !Object.values(readings).some(failsOrStaysOpen)
+    return endsWell && holds(absence, readings[problemId])
+  }
+
+  function* confirms(option: TriedChange): Experiment<boolean> {
+    for (const harder of listHarderScenarios(option)) {
+      const passesWithMargin = yield* passes(model, harder, [absence], CONFIRMING_CASES)
+      if (!passesWithMargin) return false
+    }
+    return yield* passes(model, option.scenario, [absence], baseline.isLarge ? CONFIRMING_CASES : 'full')
+  }
+
+  const options = listOptions()
+  if (options.length > 2 && !remedy.mayFail) {
+    // If the largest change does not help, the others are not tried.
+    const doesLargestHelp = yield* screens(options[options.length - 1])
+    if (!doesLargestHelp) return undefined
+  }
+  const fix = yield* firstFix(baseline, options, { ...goalOf(remedy), screens, confirms })
+  const move = fix?.moves.find(({ id }) => id === problemId)
+  if (!fix || !move) return undefined
+  return { ...fix, remedy, move, verified: describeVerification(scenario) }
+}
+
+/** Returns the first of the problems that a remedy is for, among those that the unchanged variant has in any case. */
+function findProblemToAvoid({ cases, runs }: Baseline, remedy: Remedy): FoundProblem | undefined {
+  const { measures } = labOf(cases.scenario)
+  const ids = (remedy.avoids ?? []).filter((id) => id in measures)
+  for (const id of ids) {
+    for (const run of runs) {
+      const occurs = showsProblem(measures[id], run.readings[id], remedy)
+      if (occurs && !isHarmlessAndOver(cases.scenario, id, run)) return { id, where: run.where }
+    }
+  }
+  return undefined
+}
+
+function showsProblem(measure: Measure, reading: Reading | undefined, remedy: Remedy): boolean {
+  if (measure.unit === 'ms') return failsOrStaysOpen(reading)
+  if (isProblem(measure, reading)) return true
+  // Some remedies are also for a count that is no problem in itself, such as the rebalances of a deployment.
+  return remedy.avoidsOrdinary === true && isRepeated(reading)
+}
+
+/** Returns whether a measure counts only a few harmless expiries, in a run that has a fault and settles after it. */
+function isHarmlessAndOver(scenario: Scenario, id: string, { readings, isSettled }: Measurement): boolean {
+  if (!labOf(scenario).measures[id].isHarmless) return false
+  const hasFault = faultsOf(scenario).length > 0
+  return hasFault && isSettled && !isRepeated(readings[id])
+}
+
+const failsOrStaysOpen = (reading: Reading | undefined): boolean => endingOf(reading) > 0
+const isRepeated = (reading: Reading | undefined): boolean => (reading?.value ?? 0) >= REPEATED_COUNT
+
+/** Returns the scenarios in which an option must also work. */
+function listHarderScenarios({ scenario, settings }: TriedChange): Scenario[] {
+  const harderScenarios = [withMargin(scenario)]
+  // A wait need not follow the length of a fault, so a longer timeout must also work if it is shorter by the margin.
+  const [setting] = settings
+  const isLongerTimeout = setting.input.bounds?.unit === 'ms' && isRaised(setting)
+  if (isLongerTimeout) harderScenarios.push(setting.input.set(scenario, [0], Math.round(Number(setting.to) / MARGIN)))
+  return harderScenarios
+}

@@ -1,0 +1,85 @@
+// Goes through a list of remedies, and keeps the first option of each that runs confirm.
+//
+// A remedy is a change that a lab suggests, such as a shorter request timeout. Its options are the values to try, the
+// smallest change first. If a request timeout of 10 s is already confirmed, another remedy does not offer 5 s as well.
+
+import type { Experiment } from '../../../base/runs/trial.ts'
+import { releaseInput, variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import { ownerOf, type ValueChange } from '../../results/applied.ts'
+import type { Remedy } from '../../results/remedy.ts'
+import type { Baseline, Move } from '../../trials/compare.ts'
+import type { Fixed } from '../../trials/fix.ts'
+import { isRaised, optionOf, type TriedChange } from '../change.ts'
+
+/** An option that runs confirm, with the measures that it moves and its costs. */
+export type ConfirmedChange = Fixed<TriedChange> & {
+  readonly remedy: Remedy
+  /** What it does to the measure that it was tried for. */
+  readonly move: Move
+  /** If it avoids the problem in all tested cases: a sentence about that test. */
+  readonly verified?: string
+}
+
+/** Finds the first option of a remedy that helps in a certain way. Listing the options takes time, so it is done on demand. */
+export type RemedySearch = (
+  baseline: Baseline,
+  remedy: Remedy,
+  listOptions: () => TriedChange[],
+) => Experiment<ConfirmedChange | undefined>
+
+/** A change is compared with the unchanged variant for this many seeds and fault times. */
+export const COMPARED_CASES = 12
+/** A fault can leave a few of a problem that a remedy is meant to avoid. From this many on, removing the rest is a gain. */
+export const REPEATED_COUNT = 5
+const MAX_ENTRIES = 3
+
+/** Returns `earlierChanges`, followed by the changes that the searches find. Each search goes through all remedies in turn. */
+export function* confirmRemedies(
+  baseline: Baseline,
+  remedies: readonly Remedy[],
+  searches: readonly RemedySearch[],
+  earlierChanges: readonly ConfirmedChange[],
+): Experiment<ConfirmedChange[]> {
+  const { scenario, model } = baseline.cases
+  const inputs = variableInputsOf(scenario)
+  const changes = [...earlierChanges]
+
+  function listNewOptions(remedy: Remedy): TriedChange[] {
+    // An earlier change that only reduces a problem leaves room for another value that avoids it.
+    const finalChanges = changes.filter((change) => !earlierChanges.includes(change) || removesProblem(change))
+    const takenSettings = finalChanges.flatMap((change) => change.settings)
+    return remedy.options
+      .map((values) => optionOf(scenario, model, inputs, values))
+      .filter((option) => option !== undefined)
+      .filter((option) => !takenSettings.some((taken) => isSameAdvice(taken, option.settings[0])))
+  }
+
+  const lastResorts = remedies.filter((remedy) => remedy.isLastResort)
+  const otherRemedies = remedies.filter((remedy) => !remedy.isLastResort)
+  for (const search of searches) {
+    for (const remedy of [...otherRemedies, ...lastResorts]) {
+      // A remedy that may fail a write is one against lost records. Other changes cannot be judged while records are lost.
+      if (changes.some((change) => change.remedy.mayFail)) return changes
+      const hasEnough = remedy.isLastResort ? changes.length > 0 : changes.length >= MAX_ENTRIES
+      if (hasEnough) continue
+      const change = yield* search(baseline, remedy, () => listNewOptions(remedy))
+      if (change) changes.push(change)
+    }
+  }
+  return changes
+}
+
+/** Returns whether a change affects the whole host, or gives up a guarantee. */
+export function isDrastic({ scenario, settings, remedy }: ConfirmedChange): boolean {
+  return remedy.givesUp !== undefined || settings.some(({ id }) => ownerOf(scenario, id) === 'host')
+}
+
+function removesProblem({ verified, remedy }: ConfirmedChange): boolean {
+  return verified !== undefined || remedy.isDesign === true
+}
+
+/** Returns whether both change the same setting in the same direction, or both are upgrades. */
+function isSameAdvice(a: ValueChange, b: ValueChange): boolean {
+  if (a.id !== b.id) return false
+  return a.id === releaseInput.id || isRaised(a) === isRaised(b)
+}
