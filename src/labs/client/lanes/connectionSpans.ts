@@ -1,12 +1,23 @@
-// Draws the states of one connection as contiguous spans. A finished span links to the event that ended it, and an
-// unfinished one to the event that started it. Times are in ms.
+// Draws the states of one connection as a row of spans, which are bars without gaps between them. Times are in ms.
+//
+// For example, a broker is offline. Its connection gets a span "connecting" for 10 s, then "backoff" for 50 ms, and then
+// "connecting" again. The color of a span is its tone: `setting` if a timeout of Kafka ends the wait, and `kernel` if
+// TCP does. A finished span links to the event that ended it, and an unfinished one to the event that started it.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { type Labels, MemoizedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import { detailed, type Label, type LabelSource, toLabel, withDetails } from '../../../base/core/lanes/label.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { fieldOf, hasKind, hasRule, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  hasKind,
+  hasRule,
+  NO_EVENT,
+  type Trace,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { SYN } from '../../../simulation/client/trace/events.ts'
@@ -15,28 +26,28 @@ import { type ConnectionAttempt, isSetupTimeoutFirst } from '../../shared/client
 import type { ConnectionSnapshot } from '../../shared/client/results/connectionHistory.ts'
 import type { Phase } from './connectionPhases.ts'
 
-type SpanStyle = readonly [tone: Tone, label: LabelSource]
+type SpanStyle = { readonly tone: Tone; readonly label: LabelSource }
 
-const stateLabels: { readonly [state in Word]?: string } = {
+const STATE_LABELS: { readonly [state in Word]?: string } = {
   CONNECTING: 'connecting',
   CHECKING_API_VERSIONS: 'checks API versions',
   DISCONNECTED: 'disconnected',
   AUTHENTICATION_FAILED: 'authentication failed',
 }
 
-const stateLabel = (state: Word): string => (isReadyState(state) ? 'connected' : (stateLabels[state] ?? state))
-
 const DROPPED_LABEL = detailed('dropped', 'the client is not notified')
 const NO_TIMEOUT_IN_KAFKA = detailed('connecting', 'no timeout in Kafka')
 
+/** The caller first fills in `silences` and `drops`, then calls `finish`, and then reads `spans`. */
 export class ConnectionSpans {
   readonly spans: TrackColumns
   /** The times in which a request gets no response, in order. */
   readonly silences: Phase[] = []
-  /** When a load balancer drops the connection, and the row of that fault. */
-  readonly drops = new Map<ConnectionSnapshot, { readonly at: number; readonly row: number }>()
+  /** The states in which a load balancer drops the connection, each with the time of the drop and the event of its fault. */
+  readonly drops = new Map<ConnectionSnapshot, { readonly at: number; readonly row: EventIndex }>()
+  /** The indexes in `spans` of the times in which the connection is ready. */
   private readonly healthySpans: number[] = []
-  private readonly backoffPhrase = new MemoizedLabel((ms) => detailed('backoff', formatDuration(ms)))
+  private readonly backoffLabels = new MemoizedLabel((ms) => detailed('backoff', formatDuration(ms)))
 
   constructor(
     private readonly trace: Trace,
@@ -47,113 +58,170 @@ export class ConnectionSpans {
     this.spans = new TrackColumns('span', labels, undefined, { idle: 'disconnected', attempt: 'connecting' })
   }
 
+  /** Whether the client has used this connection for longer than an instant. ABSENT means that the client has no state for it. */
   get isTried(): boolean {
     return this.states.some(({ name, at, next }) => name !== 'ABSENT' && at !== next?.at)
   }
 
-  stateAfter(row: number): ConnectionSnapshot {
-    return this.states[countUpTo(this.states, row, (each) => each.row) - 1]
+  /** Returns the state that the connection has right after an event. */
+  stateAfter(event: EventIndex): ConnectionSnapshot {
+    const startedCount = countUpTo(this.states, event, (state) => state.row)
+    return this.states[startedCount - 1]
   }
 
+  /** Adds the spans of all states. */
   finish(): void {
     for (const state of this.states) {
-      const to = state.next?.at ?? this.trace.until
-      if (state.name === 'ABSENT' || to === state.at) continue
-      if (state.stage === 'closed' && Number.isFinite(state.until)) this.addBackoff(state, to)
-      else this.addState(state, to)
+      const endAt = state.next?.at ?? this.trace.until
+      if (state.name === 'ABSENT' || endAt === state.at) continue
+      const hasBackoff = state.stage === 'closed' && Number.isFinite(state.until)
+      if (hasBackoff) this.addClosedState(state, endAt)
+      else this.addState(state, endAt)
     }
-    this.cutOutSilences()
+    this.markSilences()
   }
 
-  private addState(state: ConnectionSnapshot, to: number): void {
-    const { trace, spans } = this
-    const { at, row, attempt, lossRow, next } = state
+  /** Adds the span of a state. If a load balancer drops the connection, the rest of the state is a second span. */
+  private addState(state: ConnectionSnapshot, endAt: number): void {
+    const endEvent = findEndEvent(this.trace, state)
     const drop = this.drops.get(state)
-    const endRow = next && (lossRow >= 0 ? lossRow : synsNeeded(trace, state) > 1 ? attempt?.synRow : next.row)
-    const [tone, plain] = styleOf(trace, state)
-    const address = this.showsAddress && attempt && ` to address ${fieldOf(trace, attempt.row, 'address') + 1}`
-    const label = address ? withAddress(toLabel(plain), address) : plain
-    if (drop?.at !== at) {
-      const span = spans.push(at, drop?.at ?? to, tone, label, drop ? row : (endRow ?? row))
-      if (tone === 'healthy') this.healthySpans.push(span)
+    if (!drop) {
+      this.addStyledSpan(state, endAt, endEvent ?? state.row)
+      return
     }
-    if (drop && drop.at < to) spans.push(drop.at, to, 'failed', DROPPED_LABEL, endRow ?? drop.row)
+    if (drop.at !== state.at) this.addStyledSpan(state, drop.at, state.row)
+    if (drop.at < endAt) this.spans.push(drop.at, endAt, 'failed', DROPPED_LABEL, endEvent ?? drop.row)
   }
 
-  /** The time after a connection loss is hatched during the backoff, and plain after it. */
-  private addBackoff({ name, at, row, until, next }: ConnectionSnapshot, to: number): void {
-    if (until > at) {
-      const [end, backoff] = [Math.min(until, to), this.backoffPhrase.of(until - at)]
-      if (name === 'DISCONNECTED') this.spans.push(at, end, 'backoff', backoff, row)
-      else this.spans.push(at, end, 'failed', detailed(stateLabel(name), backoff.name, ...backoff.details), row)
+  private addStyledSpan(state: ConnectionSnapshot, endAt: number, linkedEvent: EventIndex): void {
+    let { tone, label } = chooseStyle(this.trace, state)
+    if (this.showsAddress && state.attempt) {
+      const addressNumber = fieldOf(this.trace, state.attempt.row, 'address') + 1
+      label = withAddress(toLabel(label), addressNumber)
     }
-    if (until < to) this.spans.push(Math.max(at, until), to, 'plain', stateLabel(name), next?.row ?? row)
+    const span = this.spans.push(state.at, endAt, tone, label, linkedEvent)
+    if (tone === 'healthy') this.healthySpans.push(span)
   }
 
-  /** A connection does not count as working while it waits for an overdue response. */
-  private cutOutSilences(): void {
+  /** Adds the time after a connection loss. It is hatched during the backoff, and plain after it. */
+  private addClosedState(state: ConnectionSnapshot, endAt: number): void {
+    const { name, at: startAt, row: startEvent, until: backoffEndAt, next } = state
+    if (backoffEndAt > startAt) {
+      const spanEndAt = Math.min(backoffEndAt, endAt)
+      const backoffLabel = this.backoffLabels.of(backoffEndAt - startAt)
+      if (name === 'DISCONNECTED') {
+        this.spans.push(startAt, spanEndAt, 'backoff', backoffLabel, startEvent)
+      } else {
+        const failureLabel = detailed(nameState(name), backoffLabel.name, ...backoffLabel.details)
+        this.spans.push(startAt, spanEndAt, 'failed', failureLabel, startEvent)
+      }
+    }
+    if (backoffEndAt < endAt)
+      this.spans.push(Math.max(startAt, backoffEndAt), endAt, 'plain', nameState(name), next?.row ?? startEvent)
+  }
+
+  /**
+   * Splits the healthy spans where a response is overdue, because the connection does not count as working then. A span
+   * from 0 s to 10 s with a silence from 2 s to 5 s becomes three: healthy, "no response", and healthy again.
+   */
+  private markSilences(): void {
     const { spans, silences } = this
-    let next = 0
-    for (let span of this.healthySpans) {
-      const [end, label, row] = [spans.endOf(span), spans.labelOf(span), spans.rowOf(span)]
-      while (silences[next]?.from < end) {
-        const { from, to } = silences[next++]
-        if (to <= spans.startOf(span)) continue
-        if (from > spans.startOf(span)) {
-          spans.setEnd(span, from)
-          span = spans.push(from, end, 'healthy', label, row)
+    let silenceIndex = 0
+    for (const healthySpan of this.healthySpans) {
+      const endAt = spans.endOf(healthySpan)
+      const label = spans.labelOf(healthySpan)
+      const linkedEvent = spans.rowOf(healthySpan)
+      // The last piece so far. It always reaches to `endAt`.
+      let piece = healthySpan
+      while (silenceIndex < silences.length && silences[silenceIndex].from < endAt) {
+        const silence = silences[silenceIndex++]
+        if (silence.to <= spans.startOf(piece)) continue
+        if (silence.from > spans.startOf(piece)) {
+          spans.setEnd(piece, silence.from)
+          piece = spans.push(silence.from, endAt, 'healthy', label, linkedEvent)
         }
-        spans.setToneAndLabel(span, 'pending', withDetails(label, 'no response'))
-        if (to >= end) break
-        spans.setEnd(span, to)
-        span = spans.push(to, end, 'healthy', label, row)
+        spans.setToneAndLabel(piece, 'pending', withDetails(label, 'no response'))
+        if (silence.to >= endAt) break
+        spans.setEnd(piece, silence.to)
+        piece = spans.push(silence.to, endAt, 'healthy', label, linkedEvent)
       }
     }
   }
 }
 
-/** Returns the label of a state with its address, if the state has one: `connecting to address 2`. */
-function withAddress(label: Label, address: string): Label {
+function nameState(state: Word): string {
+  if (isReadyState(state)) return 'connected'
+  return STATE_LABELS[state] ?? state
+}
+
+/** Returns the label with the address in its name, if the state has one: `connecting to address 2`. */
+function withAddress(label: Label, addressNumber: number): Label {
   const hasAddress = label.name === 'connecting' || label.name === 'connected'
-  return hasAddress ? { ...label, name: label.name + address } : label
+  return hasAddress ? { ...label, name: `${label.name} to address ${addressNumber}` } : label
 }
 
-/** The number of SYNs until a CONNECTING state succeeds. 0 for any other state. */
-function synsNeeded(trace: Trace, { name, attempt, next }: ConnectionSnapshot): number {
+/** Returns the event that ends a state, or undefined if the state lasts to the end of the run. */
+function findEndEvent(trace: Trace, state: ConnectionSnapshot): EventIndex | undefined {
+  if (!state.next) return undefined
+  if (state.lossRow !== NO_EVENT) return state.lossRow
+  // After lost SYNs, the one that gets through explains the wait.
+  if (countSynsUntilSuccess(trace, state) > 1) return state.attempt?.synRow
+  return state.next.row
+}
+
+/** Returns the number of SYNs that a successful CONNECTING state has needed. It is 0 for any other state. */
+function countSynsUntilSuccess(trace: Trace, { name, attempt, next }: ConnectionSnapshot): number {
   const succeeds = name === 'CONNECTING' && attempt && next && next.stage !== 'closed'
-  return succeeds && hasKind(trace, attempt.synRow, SYN) ? fieldOf(trace, attempt.synRow, 'nth') + 1 : 0
+  if (!succeeds || !hasKind(trace, attempt.synRow, SYN)) return 0
+  return fieldOf(trace, attempt.synRow, 'nth') + 1
 }
 
-function styleOf(trace: Trace, state: ConnectionSnapshot): SpanStyle {
-  const { name, stage, attempt, lossRow, next } = state
-  if (name === 'CONNECTING' && attempt) return connectingStyle(trace, state, attempt)
-  if (stage === 'ready') return ['healthy', 'connected']
-  if (isReadyState(name)) return ['plain', detailed('connected', 'handshake stalls')]
-  const label = attempt?.stalled && stage === 'opening' ? 'TLS or SASL handshake stalls' : stateLabel(name)
-  if (lossRow >= 0 && attempt?.end === 'request timeout')
-    return ['setting', detailed(label, termsOf(trace).requestTimeout)]
-  return [next?.name === 'DISCONNECTED' ? 'failed' : 'plain', label]
+function chooseStyle(trace: Trace, state: ConnectionSnapshot): SpanStyle {
+  const { name, stage, attempt, lossRow: lossEvent, next } = state
+  if (name === 'CONNECTING' && attempt) return chooseConnectingStyle(trace, state, attempt)
+  if (stage === 'ready') return { tone: 'healthy', label: 'connected' }
+  // An old client calls itself CONNECTED even if its handshake stalls.
+  if (isReadyState(name)) return { tone: 'plain', label: detailed('connected', 'handshake stalls') }
+
+  const isStalled = attempt?.stalled && stage === 'opening'
+  const label = isStalled ? 'TLS or SASL handshake stalls' : nameState(name)
+  const endsWithRequestTimeout = lossEvent !== NO_EVENT && attempt?.end === 'request timeout'
+  if (endsWithRequestTimeout) return { tone: 'setting', label: detailed(label, termsOf(trace).requestTimeout) }
+  return { tone: next?.name === 'DISCONNECTED' ? 'failed' : 'plain', label }
 }
 
-function connectingStyle(trace: Trace, state: ConnectionSnapshot, attempt: ConnectionAttempt): SpanStyle {
-  const { lossRow, next } = state
-  const end = lossRow >= 0 ? attempt.end : 'open'
-  const [hasTimeout, isSetupShorter] = [attempt.setupTimeout < Infinity, isSetupTimeoutFirst(attempt)]
-  const kernel = (why: string): SpanStyle => ['kernel', hasTimeout ? detailed('connecting', why) : NO_TIMEOUT_IN_KAFKA]
-  if (end === 'refused') return ['failed', detailed('connecting', 'refused')]
-  // The kernel's neighbor table decides how long ARP takes to fail. An ICMP error arrives after one round trip.
-  if (end === 'unreachable')
-    return [
-      hasRule(trace, lossRow, ARP_FAILED) ? 'kernel' : 'failed',
-      detailed('connecting', wordAt(trace, lossRow, 'error')),
-    ]
-  if (end === 'kernel') return kernel(isSetupShorter ? 'the setup timeout is not checked' : 'the kernel is first')
-  if (end === 'setup timeout' || end === 'request timeout' || (!next && isSetupShorter))
-    return ['setting', 'connecting']
-  if (!next)
-    return attempt.kernelGivesUpAfter < Infinity
-      ? kernel('kernel decides')
-      : ['plain', detailed('connecting', 'no timeout')]
-  const syns = synsNeeded(trace, state)
-  return syns > 1 ? ['kernel', detailed('connecting', `${syns} SYNs`)] : ['plain', 'connecting']
+/** Returns the style of a CONNECTING state, which shows what ends that state. */
+function chooseConnectingStyle(trace: Trace, state: ConnectionSnapshot, attempt: ConnectionAttempt): SpanStyle {
+  const lossEvent = state.lossRow
+  // An attempt can also fail in a later state. That end is not shown here.
+  const end = lossEvent === NO_EVENT ? 'open' : attempt.end
+  if (end === 'refused') return { tone: 'failed', label: detailed('connecting', 'refused') }
+  if (end === 'unreachable') {
+    // The kernel's neighbor table decides how long ARP takes to fail. An ICMP error arrives after one round trip.
+    const tone = hasRule(trace, lossEvent, ARP_FAILED) ? 'kernel' : 'failed'
+    return { tone, label: detailed('connecting', wordAt(trace, lossEvent, 'error')) }
+  }
+  if (end === 'kernel') {
+    const reason = isSetupTimeoutFirst(attempt) ? 'the setup timeout is not checked' : 'the kernel is first'
+    return chooseKernelStyle(attempt, reason)
+  }
+  if (end === 'setup timeout' || end === 'request timeout') return { tone: 'setting', label: 'connecting' }
+  if (!state.next) return chooseUnfinishedStyle(attempt)
+
+  const synCount = countSynsUntilSuccess(trace, state)
+  if (synCount > 1) return { tone: 'kernel', label: detailed('connecting', `${synCount} SYNs`) }
+  return { tone: 'plain', label: 'connecting' }
+}
+
+/** Returns the style of an attempt that still waits at the end of the run. It shows what would end the attempt. */
+function chooseUnfinishedStyle(attempt: ConnectionAttempt): SpanStyle {
+  if (isSetupTimeoutFirst(attempt)) return { tone: 'setting', label: 'connecting' }
+  if (attempt.kernelGivesUpAfter < Infinity) return chooseKernelStyle(attempt, 'kernel decides')
+  return { tone: 'plain', label: detailed('connecting', 'no timeout') }
+}
+
+/** `reason` says why the kernel ends the attempt although the client has a setup timeout. */
+function chooseKernelStyle(attempt: ConnectionAttempt, reason: string): SpanStyle {
+  const hasSetupTimeout = attempt.setupTimeout < Infinity
+  return { tone: 'kernel', label: hasSetupTimeout ? detailed('connecting', reason) : NO_TIMEOUT_IN_KAFKA }
 }

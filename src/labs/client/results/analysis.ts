@@ -1,7 +1,11 @@
-// What the reason needs to know about a variant's run, up to its result.
+// Collects the facts that the explanations of the Connections lab need about one run.
+//
+// Each run has a goal. A new client wants metadata, and a producer with metadata wants a connection to its leader. For
+// example, a client's first attempt times out after 10 s, and its second one reaches another broker. Its goal is
+// `metadata`, it has 2 attempts, and the parts of its wait are the setup timeout and then the successful attempt.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, kindOf, NO_EVENT, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { METADATA } from '../../../simulation/client/trace/events.ts'
 import { setupTimeoutRule } from '../../shared/client/explain/sysctlValue.ts'
@@ -9,6 +13,8 @@ import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/clien
 import { type ConnectionPart, connectionPartsOf } from '../../shared/client/results/waits.ts'
 import {
   connectionResult,
+  countEventsThrough,
+  findLeaderName,
   type ProducerIdOutcome,
   producerIdOutcomeOf,
   type SendOutcome,
@@ -18,54 +24,67 @@ import { type ConnectionGoal, goalOf, retryOf } from './goal.ts'
 
 export type ConnectionAnalysis = {
   readonly goal: ConnectionGoal
-  /** When it reaches its goal, if it does. */
+  /** When the client reaches its goal, if it does. */
   readonly at: number | undefined
   readonly send: SendOutcome | undefined
   readonly producerId: ProducerIdOutcome | undefined
   /** The attempts to reach the goal. With a leader, only those to the leader since its connection was lost. */
   readonly attempts: readonly ConnectionAttempt[]
+  /** The wait for the goal, divided by what the client waits for. */
   readonly parts: readonly ConnectionPart[]
-  /** If the first attempt to the leader fails: the parts from then until it is connected. */
+  /** If the first attempt to the leader fails: the parts from then until the client is connected. */
   readonly retryParts: readonly ConnectionPart[]
   /** The broker that got every attempt without success, although the cluster has others. */
   readonly onlyTarget: string | undefined
-  /** The row at which the client first returned to its bootstrap servers, or -1. */
-  readonly rebootstrapRow: number
+  /** The event at which the client first returns to its bootstrap servers, or `NO_EVENT`. */
+  readonly rebootstrapRow: EventIndex
 }
 
-export const analyzeRun = memoize(measure)
-
-function measure(trace: Trace, scenario: Scenario, variant: number): ConnectionAnalysis {
-  const { headline: at, row } = connectionResult(trace, scenario)
-  const rows = row < 0 ? trace.rows : row + 1
-  const { workload, nodes } = scenario.world
-  const leader = workload.kind === 'leader' ? (nodes[workload.node]?.name ?? '') : undefined
-  const { goal, attempts, lost } = goalOf(trace, connectionAttemptsIn(trace, rows), leader)
-  const isRepeated = attempts.length > 1 && attempts.every(({ host }) => host === attempts[0].host)
-  const hasChoice = goal === 'metadata' && scenario.world.nodes.length > 1
-  const retry = leader === undefined ? undefined : retryOf(trace, leader)
+/** Returns the facts about a variant's run, up to the event at which the client reaches its goal. */
+export const analyzeRun = memoize((trace: Trace, scenario: Scenario, variant: number): ConnectionAnalysis => {
+  const { headline: goalAt, row: goalEvent } = connectionResult(trace, scenario)
+  const eventCount = countEventsThrough(trace, goalEvent)
+  const leaderName = findLeaderName(scenario)
+  const { goal, attempts, lost: lostConnection } = goalOf(trace, connectionAttemptsIn(trace, eventCount), leaderName)
+  const neverGetsMetadata = goal === 'metadata' && goalEvent === NO_EVENT
+  const hasSeveralBrokers = scenario.world.nodes.length > 1
   return {
     goal,
-    at,
+    at: goalAt,
     send: sendOutcomeOf(trace),
-    producerId: producerIdOutcomeOf(trace, at),
+    producerId: producerIdOutcomeOf(trace, goalAt),
     attempts,
-    parts: connectionPartsOf(trace, rows, setupTimeoutRule(scenario, variant), lost),
-    retryParts: retry
-      ? connectionPartsOf(
-          trace,
-          retry.row < 0 ? trace.rows : retry.row + 1,
-          setupTimeoutRule(scenario, variant),
-          retry.failed,
-        )
-      : [],
-    onlyTarget: row < 0 && hasChoice && isRepeated ? attempts[0].name : undefined,
-    rebootstrapRow: goal === 'metadata' ? firstRebootstrapRow(trace, rows) : -1,
+    parts: connectionPartsOf(trace, eventCount, setupTimeoutRule(scenario, variant), lostConnection),
+    retryParts: leaderName === undefined ? [] : findRetryParts(trace, scenario, variant, leaderName),
+    onlyTarget: neverGetsMetadata && hasSeveralBrokers ? findOnlyTarget(attempts) : undefined,
+    rebootstrapRow: goal === 'metadata' ? firstRebootstrapRow(trace, eventCount) : NO_EVENT,
   }
+})
+
+function findRetryParts(
+  trace: Trace,
+  scenario: Scenario,
+  variant: number,
+  leaderName: string,
+): readonly ConnectionPart[] {
+  const retry = retryOf(trace, leaderName)
+  if (!retry) return []
+  const { failed: failedAttempt, row: connectedEvent } = retry
+  const eventCount = countEventsThrough(trace, connectedEvent)
+  return connectionPartsOf(trace, eventCount, setupTimeoutRule(scenario, variant), failedAttempt)
 }
 
-export function firstRebootstrapRow(trace: Trace, rows: number): number {
-  for (let row = 0; row < rows; row++)
-    if (kindOf(trace, row) === METADATA && wordAt(trace, row, 'what') === 'rebootstrap') return row
-  return -1
+/** Returns the name of the broker, if there are several attempts and all go to the same one. */
+function findOnlyTarget(attempts: readonly ConnectionAttempt[]): string | undefined {
+  if (attempts.length < 2) return undefined
+  const [first] = attempts
+  return attempts.every(({ host }) => host === first.host) ? first.name : undefined
+}
+
+/** Returns the event at which the client first returns to its bootstrap servers, among the first `eventCount` events. */
+export function firstRebootstrapRow(trace: Trace, eventCount: number): EventIndex {
+  for (let event = 0; event < eventCount; event++) {
+    if (kindOf(trace, event) === METADATA && wordAt(trace, event, 'what') === 'rebootstrap') return event
+  }
+  return NO_EVENT
 }

@@ -1,53 +1,76 @@
-// When a client reaches its goal, gets its producer ID, and returns from send().
+// Finds the three moments that matter in the Connections lab: when the client reaches its goal, when a new producer gets
+// its ID, and when send() stops blocking. The goal is the first metadata, or a connection to the leader if the scenario
+// names one. For example, metadata arrives at 10.1 s after one setup timeout, and send() continues at the same time.
 
 import type { VariantResult } from '../../../analysis/results/result.ts'
-import { fieldOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, NO_EVENT, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import * as kind from '../../../simulation/client/trace/events.ts'
+import { BLOCKED, UNBLOCKED } from '../../../simulation/client/trace/events.ts'
 import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from '../../shared/client/results/headlineEvent.ts'
 import { producerIdRowsOf } from '../../shared/client/results/producerId.ts'
 
+/** Returns the result of a run. Its `headline` is the time at which the client reaches its goal, and `row` is that event. */
 export function connectionResult(trace: Trace, scenario: Scenario): VariantResult {
-  const { workload, nodes } = scenario.world
-  const row =
-    workload.kind === 'leader' ? leaderHeadlineRow(trace, nodes[workload.node]?.name ?? '') : firstMetadataRow(trace)
-  return { headline: row < 0 ? undefined : timeOfRow(trace, row), row, facts: [] }
+  const goalEvent = findGoalEvent(trace, findLeaderName(scenario))
+  const goalAt = goalEvent === NO_EVENT ? undefined : timeOfRow(trace, goalEvent)
+  return { headline: goalAt, row: goalEvent, facts: [] }
 }
 
-/** A producer ID is late from this delay on. */
-const NOTABLE_DELAY_MS = 1000
+/** Returns the name of the broker that the producer must connect to, or undefined if it waits for metadata. */
+export function findLeaderName({ world: { workload, nodes } }: Scenario): string | undefined {
+  if (workload.kind !== 'leader') return undefined
+  return nodes[workload.node]?.name ?? ''
+}
 
-/**
- * When a new producer got its ID, in ms. If it never did, `at` is undefined and `row` is its last step. `isLate`: it
- * has metadata, but the ID is missing or came clearly later.
- */
-export type ProducerIdOutcome = { readonly at: number | undefined; readonly row: number; readonly isLate: boolean }
+/** Returns the event at which the client reaches its goal, or `NO_EVENT`. With a leader, a failed first attempt counts too. */
+export function findGoalEvent(trace: Trace, leaderName: string | undefined): EventIndex {
+  return leaderName === undefined ? firstMetadataRow(trace) : leaderHeadlineRow(trace, leaderName)
+}
 
-/** Undefined if the producer does not request an ID. */
+/** Returns the number of events up to and including `lastEvent`. For `NO_EVENT`, that is the whole trace. */
+export function countEventsThrough(trace: Trace, lastEvent: EventIndex): number {
+  return lastEvent === NO_EVENT ? trace.rows : lastEvent + 1
+}
+
+/** A producer ID is late if it arrives this long after the metadata. */
+const LATE_ID_MS = 1000
+
+export type ProducerIdOutcome = {
+  /** When the producer gets its ID. Undefined if it never does. */
+  readonly at: number | undefined
+  /** The event at which it gets the ID, or else its last step toward that. */
+  readonly row: EventIndex
+  /** The producer has metadata, but the ID is missing or comes clearly later. */
+  readonly isLate: boolean
+}
+
+/** Returns when a new producer gets its ID, or undefined if it does not request one. */
 export function producerIdOutcomeOf(trace: Trace, metadataAt: number | undefined): ProducerIdOutcome | undefined {
-  const { steps, received } = producerIdRowsOf(trace)
-  if (steps.length === 0) return undefined
-  const at = received < 0 ? undefined : timeOfRow(trace, received)
-  const isLate = metadataAt !== undefined && (at === undefined || at - metadataAt >= NOTABLE_DELAY_MS)
-  return { at, row: received < 0 ? steps[steps.length - 1] : received, isLate }
+  const { steps: stepEvents, received: receivedEvent } = producerIdRowsOf(trace)
+  if (stepEvents.length === 0) return undefined
+  const hasMetadata = metadataAt !== undefined
+  if (receivedEvent === NO_EVENT) return { at: undefined, row: stepEvents[stepEvents.length - 1], isLate: hasMetadata }
+
+  const receivedAt = timeOfRow(trace, receivedEvent)
+  return { at: receivedAt, row: receivedEvent, isLate: hasMetadata && receivedAt - metadataAt >= LATE_ID_MS }
 }
 
-/** How the wait of send() for metadata ended. `row` is its end, or its start if it is still blocked. */
 export type SendOutcome = {
   readonly state: 'continued' | 'failed' | 'blocked'
+  /** How long send() has waited, in ms. */
   readonly waited: number
-  readonly row: number
+  /** The event that ends the wait, or the one that starts it if send() is still blocked. */
+  readonly row: EventIndex
 }
 
-/** Undefined if no call blocked. */
+/** Returns how the wait of send() for metadata ends, or undefined if no call blocks. */
 export function sendOutcomeOf(trace: Trace): SendOutcome | undefined {
-  const start = firstRowOfKind(trace, kind.BLOCKED)
-  if (start < 0) return undefined
-  const row = firstRowOfKind(trace, kind.UNBLOCKED)
-  if (row < 0) return { state: 'blocked', waited: trace.until - timeOfRow(trace, start), row: start }
-  return {
-    state: wordAt(trace, row, 'outcome') === 'metadata' ? 'continued' : 'failed',
-    waited: fieldOf(trace, row, 'waited'),
-    row,
-  }
+  const startEvent = firstRowOfKind(trace, BLOCKED)
+  if (startEvent === NO_EVENT) return undefined
+  const endEvent = firstRowOfKind(trace, UNBLOCKED)
+  if (endEvent === NO_EVENT)
+    return { state: 'blocked', waited: trace.until - timeOfRow(trace, startEvent), row: startEvent }
+
+  const getsMetadata = wordAt(trace, endEvent, 'outcome') === 'metadata'
+  return { state: getsMetadata ? 'continued' : 'failed', waited: fieldOf(trace, endEvent, 'waited'), row: endEvent }
 }

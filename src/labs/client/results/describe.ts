@@ -1,4 +1,6 @@
-// Describes the scenario for exports.
+// Describes a client's scenario in words, so that an exported result can be understood without the page. For example:
+// "The cluster has 3 brokers with a one-way latency of 1 ms. […] The producer needs a connection to its leader, broker 1.
+// Jitter is off."
 
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
@@ -9,52 +11,86 @@ import { usedPartitionsOf } from '../../shared/client/compile/producer.ts'
 import { firstBrokersOf } from '../../shared/client/scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../../shared/client/scenario/types.ts'
 
-export function describe({ world, variants }: Scenario): readonly string[] {
-  const { nodes, kernel, latency, service, jitter } = world
-  const takes = service > 0 ? ` Each response takes ${formatMillis(service)}.` : ''
-  const waiter = variants.some((each) => usesLibrdkafka(each, 'producer')) ? 'the first record' : 'send()'
-  const brokers = formatCount(nodes.length, 'broker')
-  const first = firstBrokersOf(world).map((index) => nodes[index].name)
-  const choices = first.length > 1 ? 'choices are' : 'choice is'
-  const choice = first.length === 0 ? '' : ` The client’s first ${choices} ${formatList(first)}.`
-  return [
-    `The cluster has ${brokers} with a one-way latency of ${formatMillis(latency)}.${takes} Kernel: ${describeKernel(kernel)}.`,
-    `${describeWorkload(world, waiter)}.${choice} Jitter is ${jitter ? 'on' : 'off'}.`,
-  ]
+/** Returns two paragraphs: one about the cluster, and one about the client. */
+export function describe(scenario: Scenario): readonly string[] {
+  return [describeCluster(scenario.world), describeClient(scenario)]
 }
 
-function describeWorkload({ nodes, workload }: World, waiter: string): string {
-  const named = 'node' in workload ? (nodes[workload.node]?.name ?? '') : ''
-  const known = formatList(nodes.filter(({ membership }) => membership !== 'joined').map(({ name }) => name))
-  const hasKnown = ` that already knows ${known || 'no broker'}`
+function describeCluster({ nodes, kernel, latency, service }: World): string {
+  const brokers = formatCount(nodes.length, 'broker')
+  const sentences = [`The cluster has ${brokers} with a one-way latency of ${formatMillis(latency)}.`]
+  if (service > 0) sentences.push(`Each response takes ${formatMillis(service)}.`)
+  sentences.push(`Kernel: ${describeKernel(kernel)}.`)
+  return sentences.join(' ')
+}
+
+function describeClient(scenario: Scenario): string {
+  const { world } = scenario
+  const sentences = [describeWorkload(scenario)]
+  const firstChoices = firstBrokersOf(world).map((index) => world.nodes[index].name)
+  if (firstChoices.length === 1) sentences.push(`The client’s first choice is ${formatList(firstChoices)}.`)
+  if (firstChoices.length > 1) sentences.push(`The client’s first choices are ${formatList(firstChoices)}.`)
+  sentences.push(world.jitter ? 'Jitter is on.' : 'Jitter is off.')
+  return sentences.join(' ')
+}
+
+function describeWorkload({ world, variants }: Scenario): string {
+  const { nodes, workload } = world
+  // In librdkafka, the call never blocks, and the record waits instead.
+  const hasLibrdkafka = variants.some((variant) => usesLibrdkafka(variant, 'producer'))
+  const whoWaits = hasLibrdkafka ? 'the first record' : 'send()'
   switch (workload.kind) {
     case 'leader':
-      return `The producer needs a connection to its leader, ${named}`
+      return `The producer needs a connection to its leader, ${nodes[workload.node]?.name ?? ''}.`
     case 'busy':
-      return `The client is already connecting to ${named}, and ${waiter} waits for metadata`
+      return `The client is already connecting to ${nodes[workload.node]?.name ?? ''}, and ${whoWaits} waits for metadata.`
     case 'refresh':
-      return `The client already knows ${known || 'no broker'}, and ${waiter} waits for metadata`
+      return `The client already knows ${listKnownBrokers(world)}, and ${whoWaits} waits for metadata.`
     case 'produce':
-      return describeProduceWorkload(workload)
-    case 'consumer':
-      return `A consumer${workload.known ? hasKnown : ''} calls ${formatList([...new Set(workload.calls?.map(({ what }) => `${what}()`) ?? ['partitionsFor()'])])}`
+      return describeProducer(workload)
+    case 'consumer': {
+      const methods = workload.calls?.map(({ what }) => `${what}()`) ?? ['partitionsFor()']
+      const methodList = formatList([...new Set(methods)])
+      if (workload.known) return `A consumer that already knows ${listKnownBrokers(world)} calls ${methodList}.`
+      return `A consumer calls ${methodList}.`
+    }
     case 'admin':
-      return `An admin client${workload.known ? hasKnown : ''} calls listTopics()`
+      if (workload.known) return `An admin client that already knows ${listKnownBrokers(world)} calls listTopics().`
+      return 'An admin client calls listTopics().'
     default:
-      return `${'newProducer' in workload ? `The producer is new, and ${waiter}` : waiter.replace(/^t/, 'T')} waits for metadata`
+      if ('newProducer' in workload) return `The producer is new, and ${whoWaits} waits for metadata.`
+      return hasLibrdkafka ? 'The first record waits for metadata.' : 'send() waits for metadata.'
   }
 }
 
-/** `A producer sends 24 records to 2 partitions of a topic with known metadata. It also calls flush()` */
-function describeProduceWorkload(workload: ProduceWorkload): string {
-  const { partitions, topicKnown, newProducer, oneThread, calls } = workload
-  const used = usedPartitionsOf(workload).length
-  const where = `${used > 0 && used < partitions ? `${used} of the ` : ''}${formatCount(partitions, 'partition')}`
-  const records = calls.reduce((sum, call) => sum + (call.what === 'send' ? (call.count ?? 1) : 0), 0)
-  const others = (['partitionsFor', 'flush', 'close'] as const).filter((what) =>
-    calls.some((call) => call.what === what),
-  )
-  const called = others.length > 0 ? `. It also calls ${formatList(others.map((what) => `${what}()`))}` : ''
-  const topic = topicKnown ? 'with known metadata' : 'whose metadata it must fetch first'
-  return `A ${newProducer ? 'new ' : ''}producer sends ${formatCount(records, 'record')} to ${where} of a topic ${topic}${called}${oneThread ? '. One thread makes all calls' : ''}`
+/** Returns the names of the brokers in the client's old metadata, which lacks those that have joined since. */
+function listKnownBrokers({ nodes }: World): string {
+  const knownBrokers = nodes.filter(({ membership }) => membership !== 'joined')
+  return formatList(knownBrokers.map(({ name }) => name)) || 'no broker'
+}
+
+/** Returns `A producer sends 24 records to 2 partitions of a topic with known metadata. It also calls flush().` */
+function describeProducer(workload: ProduceWorkload): string {
+  const { topicKnown, newProducer, oneThread, calls } = workload
+  let recordCount = 0
+  for (const call of calls) if (call.what === 'send') recordCount += call.count ?? 1
+
+  const producer = newProducer ? 'A new producer' : 'A producer'
+  const records = formatCount(recordCount, 'record')
+  const topic = topicKnown ? 'a topic with known metadata' : 'a topic whose metadata it must fetch first'
+  const sentences = [`${producer} sends ${records} to ${describeUsedPartitions(workload)} of ${topic}.`]
+
+  const otherMethods = ['partitionsFor', 'flush', 'close'].filter((method) => calls.some(({ what }) => what === method))
+  if (otherMethods.length > 0)
+    sentences.push(`It also calls ${formatList(otherMethods.map((method) => `${method}()`))}.`)
+  if (oneThread) sentences.push('One thread makes all calls.')
+  return sentences.join(' ')
+}
+
+/** Returns `3 partitions`, or `2 of the 3 partitions` if only some of them get records. */
+function describeUsedPartitions(workload: ProduceWorkload): string {
+  const allPartitions = formatCount(workload.partitions, 'partition')
+  const usedCount = usedPartitionsOf(workload).length
+  const usesOnlySome = usedCount > 0 && usedCount < workload.partitions
+  return usesOnlySome ? `${usedCount} of the ${allPartitions}` : allPartitions
 }

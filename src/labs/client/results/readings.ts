@@ -1,189 +1,272 @@
-// Reads the measures of a run in the Connections lab, and whether its outcome is known.
+// Reads the measures of a run in the Connections lab, and decides whether the run is long enough to know its outcome.
+//
+// A client has a goal: its first metadata, or a connection to its leader. For example, its first attempt times out after
+// 10 s, and the second one gets metadata. Then `metadata` and `blocked` are about 10 s, and `attempts` is 1.
+//
+// Besides its value, a reading has a `severity`, which decides what the headline starts with, and a `wording`, which is
+// the id of its sentences. Its `row` is the event that shows it, and `atLeast` means that the run ends during the wait.
 
-import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
-import { ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { countReading, type Progress, type Reading, type Readings, type Severity } from '../../../base/core/measure.ts'
+import { type EventIndex, NO_EVENT, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { attemptSchedule } from '../../../base/kafka/kernel/synSchedule.ts'
 import { limits } from '../../../base/scenario/limits.ts'
-import type { ClientWorld, Host } from '../../../simulation/client/input/world.ts'
-import { connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
-import { firstMetadataRow, leaderHeadlineRow } from '../../shared/client/results/headlineEvent.ts'
+import type { ClientWorld, Host, HostCondition } from '../../../simulation/client/input/world.ts'
+import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
 import { finiteTimeout, longestTimerOf } from '../../shared/client/results/longestTimer.ts'
 import type { connectionMeasures } from '../measures.ts'
 import type { ConnectionWordingId } from '../wordings.ts'
-import { producerIdOutcomeOf, sendOutcomeOf } from './connections.ts'
-import { goalOf, retryOf } from './goal.ts'
+import {
+  countEventsThrough,
+  findGoalEvent,
+  producerIdOutcomeOf,
+  type SendOutcome,
+  sendOutcomeOf,
+} from './connections.ts'
+import { type ConnectionGoal, goalOf, retryOf } from './goal.ts'
 
 type ConnectionReading = Reading<ConnectionWordingId>
+type ConnectionReadings = Readings<typeof connectionMeasures, ConnectionWordingId>
 
-const NOT_CONNECTED = 'the client has no connection to its leader'
+/** What happens until the client reaches its goal. */
+type GoalWait = {
+  /** `detect`: the first attempt to the leader fails, and the wait ends when the client notices that. */
+  readonly goal: ConnectionGoal
+  readonly goalEvent: EventIndex
+  /** Undefined if the client does not reach its goal within the run. */
+  readonly goalAt: number | undefined
+  readonly failedAttempts: readonly ConnectionAttempt[]
+  readonly send: SendOutcome | undefined
+}
 
-/** By the client's goal. */
-const leaderWordings: { readonly [goal: string]: { readonly [when in 'reached' | 'missed']: ConnectionWordingId } } = {
+/** Returns the readings of a run. `leader` is the broker that the caller needs. Without it, the caller waits for metadata. */
+export function readingsOf(trace: Trace, leader: Host | undefined): ConnectionReadings {
+  const wait = readGoalWait(trace, leader)
+  const connected = leader && readTimeUntilConnected(trace, leader, wait.goalEvent)
+  // If the client connects later, then the detection of the first failure is only the start of its wait.
+  const isPartial = connected !== undefined && wait.goal === 'detect'
+  // produce() of librdkafka never blocks. Its record waits for the metadata instead.
+  const queuesRecord = usesLibrdkafka(trace, 'producer')
+  return {
+    metadata: leader ? undefined : readMetadataWait(trace, wait),
+    leader: leader && readLeaderWait(trace, wait, isPartial),
+    blocked: queuesRecord ? undefined : readBlockedSend(wait),
+    producerId: readProducerIdWait(trace, wait),
+    attempts: countFailedAttempts(wait, isPartial),
+    attempt: readLongestFailedAttempt(trace, wait),
+    connected,
+    queued: queuesRecord ? readQueuedRecord(wait) : undefined,
+  }
+}
+
+function readGoalWait(trace: Trace, leader: Host | undefined): GoalWait {
+  const goalEvent = findGoalEvent(trace, leader?.name)
+  const attempts = connectionAttemptsIn(trace, countEventsThrough(trace, goalEvent))
+  return {
+    goal: goalOf(trace, attempts, leader?.name).goal,
+    goalEvent,
+    goalAt: goalEvent === NO_EVENT ? undefined : timeOfRow(trace, goalEvent),
+    failedAttempts: attempts.filter(({ end, readyAt }) => end !== 'open' && readyAt === undefined),
+    send: sendOutcomeOf(trace),
+  }
+}
+
+/** Returns the fields that the measures `metadata` and `leader` have in common. */
+function measureGoalWait(trace: Trace, wait: GoalWait): Omit<ConnectionReading, 'wording'> {
+  const { goal, goalEvent, goalAt, send } = wait
+  const fails = goalAt === undefined || send?.state === 'failed'
+  return {
+    value: goalAt ?? trace.until,
+    atLeast: goalAt === undefined,
+    row: goalEvent,
+    severity: fails ? 'failure' : rateSuccess(wait),
+    outcome: goal,
+  }
+}
+
+/** Returns the severity of a wait that ends well. It is a problem if attempts have failed on the way. */
+function rateSuccess({ failedAttempts }: GoalWait): Severity {
+  return failedAttempts.length > 0 ? 'problem' : 'ordinary'
+}
+
+function readMetadataWait(trace: Trace, wait: GoalWait): ConnectionReading {
+  return { wording: 'waits for metadata', endlessWording: 'never gets metadata', ...measureGoalWait(trace, wait) }
+}
+
+const LEADER_WORDINGS: { readonly [goal: string]: Record<'reached' | 'missed', ConnectionWordingId> } = {
   connect: { reached: 'stays connected', missed: 'not connected' },
   detect: { reached: 'detects', missed: 'not connected' },
   reconnect: { reached: 'reconnects', missed: 'not reconnected' },
 }
 
-const sendWordings = { continued: 'send succeeds', failed: 'future fails', blocked: 'send blocks' } as const
-
-/** `host` is the broker that the caller needs. Without it, the caller waits for metadata. */
-export function readingsOf(
-  trace: Trace,
-  host: Host | undefined,
-): Readings<typeof connectionMeasures, ConnectionWordingId> {
-  const leader = host?.name
-  const row = leader === undefined ? firstMetadataRow(trace) : leaderHeadlineRow(trace, leader)
-  const at = row < 0 ? undefined : timeOfRow(trace, row)
-  const all = connectionAttemptsIn(trace, row < 0 ? trace.rows : row + 1)
-  const failed = all.filter(({ end, readyAt }) => end !== 'open' && readyAt === undefined)
-  const send = sendOutcomeOf(trace)
-  const id = producerIdOutcomeOf(trace, at)
-  const timeOf = (owner: string): number =>
-    failed.reduce((sum, each) => sum + (ruleOf(trace, each.endRow).owner === owner ? each.endAt - each.at : 0), 0)
-  const decider = timeOf('kernel') > timeOf('setting') ? 'kernel' : timeOf('setting') > 0 ? 'setting' : undefined
-  const longest = failed.toSorted((a, b) => b.endAt - b.at - (a.endAt - a.at)).at(0)
-  const { goal } = goalOf(trace, all, leader)
-  const wait: Omit<ConnectionReading, 'wording'> = {
-    value: at ?? trace.until,
-    atLeast: at === undefined,
-    row,
-    severity: at === undefined || send?.state === 'failed' ? 'failure' : failed.length > 0 ? 'problem' : 'ordinary',
-    outcome: goal,
+function readLeaderWait(trace: Trace, wait: GoalWait, isPartial: boolean): ConnectionReading {
+  const { reached, missed } = LEADER_WORDINGS[wait.goal]
+  const reading: ConnectionReading = {
+    wording: wait.goalAt === undefined ? missed : reached,
+    endlessWording: wait.goal === 'reconnect' ? 'never reconnects' : 'never connects',
+    ...measureGoalWait(trace, wait),
   }
-  const connected = host && connectedReading(trace, host, row)
-  const queuesRecord = usesLibrdkafka(trace, 'producer')
-  const isPartial = connected !== undefined && goal === 'detect'
+  return isPartial ? { ...reading, isPartial, severity: 'ordinary', wording: 'detects first failure' } : reading
+}
+
+const SEND_WORDINGS = { continued: 'send succeeds', failed: 'future fails', blocked: 'send blocks' } as const
+
+function readBlockedSend(wait: GoalWait): ConnectionReading | undefined {
+  if (!wait.send) return undefined
+  const { state, waited: waitedMs, row: event } = wait.send
+  const fails = state === 'failed'
   return {
-    metadata:
-      leader === undefined
-        ? { wording: 'waits for metadata', endlessWording: 'never gets metadata', ...wait }
-        : undefined,
-    leader:
-      leader === undefined
-        ? undefined
-        : {
-            wording: leaderWordings[goal][at === undefined ? 'missed' : 'reached'],
-            endlessWording: goal === 'reconnect' ? 'never reconnects' : 'never connects',
-            ...wait,
-            ...(isPartial && { isPartial, severity: 'ordinary', wording: 'detects first failure' }),
-          },
-    blocked: queuesRecord
-      ? undefined
-      : send && {
-          value: send.waited,
-          atLeast: send.state === 'blocked',
-          fails: send.state === 'failed',
-          ...(send.state === 'failed' && { isInFuture: true }),
-          row: send.row,
-          severity: send.state === 'continued' ? (failed.length > 0 ? 'problem' : 'ordinary') : 'failure',
-          wording: sendWordings[send.state],
-          endlessWording: 'call never returns',
-          name: 'send()',
-        },
-    producerId: id && {
-      value: id.at ?? trace.until,
-      atLeast: id.at === undefined,
-      row: id.row,
-      severity: id.at === undefined ? 'failure' : id.isLate ? 'problem' : 'ordinary',
-      wording: id.at === undefined ? 'waits for producer ID' : 'gets producer ID',
-      endlessWording: 'never gets producer ID',
-    },
-    attempts: {
-      ...countReading(
-        failed.map(({ endRow }) => endRow),
-        // The wait says what they mean for the caller.
-        'ordinary',
-        'client count',
-        'failed attempt',
-      ),
-      ...(isPartial && { isPartial, wording: 'first attempts' }),
-    },
-    attempt: longest
-      ? {
-          value: longest.endAt - longest.at,
-          row: longest.endRow,
-          severity: 'ordinary',
-          wording: 'attempt lasts',
-          tone: decider ?? 'plain',
-        }
-      : row < 0
-        ? undefined
-        : noFailedAttempt,
-    connected,
-    queued: queuesRecord ? queuedRecordReading(send) : undefined,
+    value: waitedMs,
+    atLeast: state === 'blocked',
+    fails,
+    // send() itself returns normally, and its future has the error.
+    ...(fails && { isInFuture: true }),
+    row: event,
+    severity: state === 'continued' ? rateSuccess(wait) : 'failure',
+    wording: SEND_WORDINGS[state],
+    endlessWording: 'call never returns',
+    name: 'send()',
   }
 }
 
-/** produce() never blocks, and its record waits for the metadata instead. Only a record that fails adds to that wait. */
-const queuedRecordReading = (record: ReturnType<typeof sendOutcomeOf>): ConnectionReading | undefined =>
-  record?.state === 'failed'
-    ? {
-        value: record.waited,
-        fails: true,
-        row: record.row,
-        severity: 'failure',
-        wording: 'queued record fails',
-      }
-    : undefined
+/** Returns the time until librdkafka fails its record. The wait of any other record is just the wait for metadata. */
+function readQueuedRecord({ send }: GoalWait): ConnectionReading | undefined {
+  if (send?.state !== 'failed') return undefined
+  return { value: send.waited, fails: true, row: send.row, severity: 'failure', wording: 'queued record fails' }
+}
+
+function readProducerIdWait(trace: Trace, { goalAt }: GoalWait): ConnectionReading | undefined {
+  const outcome = producerIdOutcomeOf(trace, goalAt)
+  if (!outcome) return undefined
+  const isMissing = outcome.at === undefined
+  const severityWithId = outcome.isLate ? 'problem' : 'ordinary'
+  return {
+    value: outcome.at ?? trace.until,
+    atLeast: isMissing,
+    row: outcome.row,
+    severity: isMissing ? 'failure' : severityWithId,
+    wording: isMissing ? 'waits for producer ID' : 'gets producer ID',
+    endlessWording: 'never gets producer ID',
+  }
+}
+
+function countFailedAttempts({ failedAttempts }: GoalWait, isPartial: boolean): ConnectionReading {
+  const failureEvents = failedAttempts.map(({ endRow }) => endRow)
+  // They are `ordinary`, because the wait already says what they mean for the caller.
+  const reading = countReading(failureEvents, 'ordinary', 'client count', 'failed attempt')
+  return isPartial ? { ...reading, isPartial, wording: 'first attempts' } : reading
+}
+
+const NO_FAILED_ATTEMPT: ConnectionReading = { value: 0, row: NO_EVENT, severity: 'none', wording: 'no failed attempt' }
+
+const attemptLengthMs = ({ at, endAt }: ConnectionAttempt): number => endAt - at
+
+function readLongestFailedAttempt(trace: Trace, { failedAttempts, goalAt }: GoalWait): ConnectionReading | undefined {
+  // Until the client has reached its goal, an attempt can still fail.
+  if (failedAttempts.length === 0) return goalAt === undefined ? undefined : NO_FAILED_ATTEMPT
+  const [longest] = failedAttempts.toSorted((a, b) => attemptLengthMs(b) - attemptLengthMs(a))
+  return {
+    value: attemptLengthMs(longest),
+    row: longest.endRow,
+    severity: 'ordinary',
+    wording: 'attempt lasts',
+    tone: chooseAttemptColor(trace, failedAttempts),
+  }
+}
+
+/** Returns the color of the kernel or that of Kafka's settings, whichever decides more of the time in failed attempts. */
+function chooseAttemptColor(
+  trace: Trace,
+  failedAttempts: readonly ConnectionAttempt[],
+): 'kernel' | 'setting' | 'plain' {
+  let kernelMs = 0
+  let settingMs = 0
+  for (const attempt of failedAttempts) {
+    const endedBy = ruleOf(trace, attempt.endRow).owner
+    if (endedBy === 'kernel') kernelMs += attemptLengthMs(attempt)
+    if (endedBy === 'setting') settingMs += attemptLengthMs(attempt)
+  }
+  if (kernelMs > settingMs) return 'kernel'
+  return settingMs > 0 ? 'setting' : 'plain'
+}
 
 /**
- * The measure `leader` ends at `leaderRow`, which can be the first failed attempt. This one goes on until an attempt
- * succeeds. It does not apply to a leader that stays down, where only the detection can be measured.
+ * Returns the time until an attempt to the leader succeeds. The measure `leader` can end earlier, at the first failed
+ * attempt. This one does not apply to a leader that stays down, where only the detection can be measured.
  */
-function connectedReading(trace: Trace, host: Host, leaderRow: number): ConnectionReading | undefined {
-  const retry = retryOf(trace, host.name)
-  const row = retry?.row ?? leaderRow
-  if (row < 0 && !worksAfterFaults(host)) return undefined
+function readTimeUntilConnected(trace: Trace, leader: Host, goalEvent: EventIndex): ConnectionReading | undefined {
+  const retry = retryOf(trace, leader.name)
+  const connectedEvent = retry?.row ?? goalEvent
+  const stillWaits = connectedEvent === NO_EVENT
+  if (stillWaits && !worksAfterFaults(leader)) return undefined
+  const severityOfRetry = stillWaits ? 'failure' : 'problem'
   return {
-    value: row < 0 ? trace.until : timeOfRow(trace, row),
-    atLeast: row < 0,
-    row,
+    value: stillWaits ? trace.until : timeOfRow(trace, connectedEvent),
+    atLeast: stillWaits,
+    row: connectedEvent,
     // Without a retry, `leader` has the same wait and its severity.
-    severity: !retry ? 'ordinary' : row < 0 ? 'failure' : 'problem',
-    wording: row < 0 ? 'not connected' : 'connects',
+    severity: retry ? severityOfRetry : 'ordinary',
+    wording: stillWaits ? 'not connected' : 'connects',
     endlessWording: 'never connects',
   }
 }
 
-const worksAfterFaults = ({ conditions, advertised = conditions }: Host): boolean =>
-  advertised.some((ofAddress) => {
-    const { reaches, returns, unreachable, listener, channel, answers, pausedUntil } = ofAddress[ofAddress.length - 1]
-    const responds = channel === 'ready' && answers !== 'none' && pausedUntil <= limits.untilMs
-    return reaches && returns && !unreachable && listener === 'accepts' && responds
-  })
+/** Returns whether one of the addresses that the broker advertises is healthy in the end. */
+function worksAfterFaults(broker: Host): boolean {
+  const conditionsByAddress = broker.advertised ?? broker.conditions
+  return conditionsByAddress.some((conditions) => isHealthy(conditions[conditions.length - 1]))
+}
 
-/** About the time in ms in which a default kernel gives up an attempt. */
-const KERNEL_ATTEMPT_MS = 135_000
+function isHealthy({ reaches, returns, unreachable, listener, channel, answers, pausedUntil }: HostCondition): boolean {
+  const hasNetworkPath = reaches && returns && !unreachable
+  const responds = channel === 'ready' && answers !== 'none' && pausedUntil <= limits.untilMs
+  return hasNetworkPath && listener === 'accepts' && responds
+}
 
-/** How long to follow a client that keeps trying: until the kernel could have given up on each address, and 1 more. */
+// Whether the run is long enough.
+
+const NOT_CONNECTED = 'the client has no connection to its leader'
+
+/** A run is tried for a little longer than max.block.ms, so that it includes the failure of send(). */
+const MAX_BLOCK_MARGIN_FACTOR = 1.1
+
+/**
+ * Returns when the run has settled, or else what is still going on and how long a run is worth trying. The client has
+ * settled when it has reached its goal, and send() has returned.
+ */
+export function progressOf(trace: Trace, world: ClientWorld, readings: Readings, faultsEndAt: number): Progress {
+  const maxBlockMs = finiteTimeout(world.caller.maxBlock)
+  const longestUsefulWaitMs = Math.max(connectionTimeOf(world), MAX_BLOCK_MARGIN_FACTOR * maxBlockMs)
+  const tryUntil = trace.ended === 'thrown' ? 0 : faultsEndAt + longestUsefulWaitMs
+  const longestTimer = longestTimerOf(world)
+  const ongoing = describeOngoingWait(readings)
+  if (ongoing) return { ongoing, tryUntil, longestTimer }
+
+  const { metadata, leader, blocked, queued, producerId, connected } = readings
+  const waitsMs = [metadata, leader, blocked, queued, producerId].map((reading) => reading?.value ?? 0)
+  const settledAt = Math.max(...waitsMs)
+  if (!connected || !leader?.isPartial) return { settledAt }
+  // A run of automatic length ends after the first failed attempt, and only a longer one shows the retries.
+  if (connected.atLeast) return { autoEndsAt: settledAt, ongoing: NOT_CONNECTED, tryUntil, longestTimer }
+  return { autoEndsAt: settledAt, settledAt: Math.max(settledAt, connected.value) }
+}
+
+function describeOngoingWait({ metadata, leader, blocked, producerId }: Readings): string | undefined {
+  if (metadata?.atLeast) return 'the client has no metadata'
+  if (leader?.atLeast) return NOT_CONNECTED
+  if (blocked?.atLeast) return 'send() is blocked'
+  if (producerId?.atLeast) return 'the producer has no ID'
+  return undefined
+}
+
+/** About the time in which a default kernel gives up an attempt. */
+const DEFAULT_KERNEL_ATTEMPT_MS = 135_000
+
+/** Returns how many ms to follow a client that keeps trying: until the kernel could have given up on each address, and once more. */
 export function connectionTimeOf({ hosts, config, kernel }: ClientWorld): number {
-  const attempt = Math.max(KERNEL_ATTEMPT_MS, finiteTimeout(attemptSchedule(kernel).givesUpAfter))
+  const attemptMs = Math.max(DEFAULT_KERNEL_ATTEMPT_MS, finiteTimeout(attemptSchedule(kernel).givesUpAfter))
   const addresses = hosts.flatMap(({ conditions }) => conditions)
   // Without a setup timeout, only the idle timeout ends a stalled handshake.
-  const stalling = addresses.filter((conditions) => conditions.some(({ channel }) => channel === 'stalls'))
-  return attempt * (1 + addresses.length) + stalling.length * finiteTimeout(config.maxIdle)
+  const stallingAddresses = addresses.filter((conditions) => conditions.some(({ channel }) => channel === 'stalls'))
+  return attemptMs * (1 + addresses.length) + stallingAddresses.length * finiteTimeout(config.maxIdle)
 }
-
-/** The client has settled when it has reached its goal, and send() has returned. */
-export function progressOf(trace: Trace, world: ClientWorld, readings: Readings, faultsEndAt: number): Progress {
-  const { metadata, leader, blocked, queued, producerId, connected } = readings
-  const ongoing =
-    (metadata?.atLeast && 'the client has no metadata') ||
-    (leader?.atLeast && NOT_CONNECTED) ||
-    (blocked?.atLeast && 'send() is blocked') ||
-    (producerId?.atLeast && 'the producer has no ID') ||
-    undefined
-  const patience = Math.max(connectionTimeOf(world), 1.1 * finiteTimeout(world.caller.maxBlock))
-  const tryUntil = trace.ended === 'thrown' ? 0 : faultsEndAt + patience
-  const longestTimer = longestTimerOf(world)
-  if (ongoing) return { ongoing, tryUntil, longestTimer }
-  const settledAt = Math.max(...[metadata, leader, blocked, queued, producerId].map((reading) => reading?.value ?? 0))
-  if (!connected || !leader?.isPartial) return { settledAt }
-  return connected.atLeast
-    ? { autoEndsAt: settledAt, ongoing: NOT_CONNECTED, tryUntil, longestTimer }
-    : { autoEndsAt: settledAt, settledAt: Math.max(settledAt, connected.value) }
-}
-
-/** The longest failed attempt of a client that has reached its goal without any. Before that, one can still fail. */
-const noFailedAttempt: ConnectionReading = { value: 0, row: -1, severity: 'none', wording: 'no failed attempt' }

@@ -173,7 +173,8 @@ export function aboutEndedAttempts(trace: Trace, scenario: Scenario): Statement[
   return [...byKey].flatMap(([key, [{ name, end, tcpUp }]]) => {
     if (key === undefined) return []
     const value = settingCode(scenario, 0, key)
-    const what = end === 'request timeout' ? 'a request' : tcpUp ? 'the connection' : 'a connection attempt'
+    const connection = tcpUp ? 'the connection' : 'a connection attempt'
+    const what = end === 'request timeout' ? 'a request' : connection
     const limit = end === 'kernel' ? [' in the kernel (', value, ')'] : [' after ', value]
     return { suspects: withMaximumKey(key), text: [`${what} to ${name} times out`, ...limit] }
   })

@@ -1,56 +1,72 @@
-// Converts scenarios between the client lab and the requests lab.
+// Keeps the user's brokers, faults and variants when they switch between the two labs about a client: Connections (whose
+// id is `client`) and Requests. Only the workload, which is what the application does, is replaced by its closest match.
+// For example, "connect to the leader, broker 2" becomes "send one record to partition 1", which broker 2 leads.
 
 import type { Component } from '../../../base/kafka/settings/types.ts'
 import { setView, setWorld } from '../../../base/scenario/edit/edit.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario, Workload, World } from '../../../base/scenario/scenario.ts'
-import { isRequestWorkload } from '../../shared/client/scenario/types.ts'
+import { isRequestWorkload, type ProduceCall } from '../../shared/client/scenario/types.ts'
 
-const clientLabNames: readonly string[] = ['client', 'requests']
+const CLIENT_LABS: readonly string[] = ['client', 'requests']
 
-/**
- * Converts a scenario to the other lab. Brokers, faults and variants are kept, and the workload is replaced. A client
- * lab scenario becomes one record to each broker, or one record to its leader. Scenarios of other labs are
- * returned unchanged.
- */
+/** Returns the scenario in the other of the two labs. It is returned unchanged if either lab is not one of them. */
 export function convertToLab(scenario: Scenario, lab: string): Scenario {
-  if (scenario.lab === lab || !clientLabNames.includes(lab) || !clientLabNames.includes(scenario.lab)) return scenario
-  // Each lab has its own measures and presets.
-  const { measure: _, preset: __, ...shared } = scenario
-  const { world } = scenario
-  const workload = lab === 'requests' ? toRequestWorkload(world) : toConnectionWorkload(world)
-  return setView(setWorld({ ...shared, lab }, { workload }), undefined)
+  const isBetweenClientLabs = CLIENT_LABS.includes(lab) && CLIENT_LABS.includes(scenario.lab)
+  if (scenario.lab === lab || !isBetweenClientLabs) return scenario
+  // Each lab has its own measures and presets, so those two fields are dropped.
+  const { measure: _measure, preset: _preset, ...keptFields } = scenario
+  const workload = lab === 'requests' ? toRequestWorkload(scenario.world) : toConnectionWorkload(scenario.world)
+  return replaceWorkload({ ...keptFields, lab }, workload)
 }
 
-/** Changes the client type in the requests lab. The call or the records are reset to their defaults. */
+/** Returns the scenario of the Requests lab with another kind of client. The calls are reset to their defaults. */
 export function setClient(scenario: Scenario, client: Extract<Component, 'producer' | 'consumer' | 'admin'>): Scenario {
-  if (componentOf(scenario.world.workload) === client) return scenario
   const { world } = scenario
-  const known = 'known' in world.workload && world.workload.known
-  const workload: Workload =
-    client === 'producer' ? toRequestWorkload({ ...world, workload: { kind: 'send' } }) : { kind: client, known }
+  if (componentOf(world.workload) === client) return scenario
+  if (client === 'producer')
+    return replaceWorkload(scenario, toRequestWorkload({ ...world, workload: { kind: 'send' } }))
+  return replaceWorkload(scenario, { kind: client, known: knowsBrokers(world.workload) })
+}
+
+/** Returns the scenario with this workload, and without its stored view. */
+function replaceWorkload(scenario: Scenario, workload: Workload): Scenario {
   return setView(setWorld(scenario, { workload }), undefined)
 }
 
-function toRequestWorkload({ nodes, workload }: World): Workload {
-  if (isRequestWorkload(workload)) return workload
-  const partitions = Math.min(nodes.length, limits.partitions)
-  const topicKnown = workload.kind === 'leader'
-  const to = workload.kind === 'leader' ? { partition: workload.node % partitions } : { count: partitions }
-  return {
-    kind: 'produce',
-    partitions,
-    topicKnown,
-    ...(workload.kind === 'send' && workload.newProducer && { newProducer: true }),
-    calls: [{ at: 0, what: 'send', ...(partitions > 1 && to) }],
-  }
+/** Returns whether the workload is a consumer or an admin client that starts with metadata. */
+function knowsBrokers(workload: Workload): boolean {
+  return 'known' in workload && workload.known
 }
 
+/** Returns a producer that sends one record to the leader that the old workload names, or else one to each broker. */
+function toRequestWorkload({ nodes, workload }: World): Workload {
+  if (isRequestWorkload(workload)) return workload
+  // Leaders are assigned round-robin, so each broker leads one partition.
+  const partitions = Math.min(nodes.length, limits.partitions)
+  const producer = { kind: 'produce', partitions, topicKnown: workload.kind === 'leader' } as const
+  const calls = [chooseSendCall(workload, partitions)]
+  if (workload.kind === 'send' && workload.newProducer) return { ...producer, newProducer: true, calls }
+  return { ...producer, calls }
+}
+
+function chooseSendCall(workload: Workload, partitionCount: number): ProduceCall {
+  if (partitionCount <= 1) return { at: 0, what: 'send' }
+  if (workload.kind === 'leader') return { at: 0, what: 'send', partition: workload.node % partitionCount }
+  return { at: 0, what: 'send', count: partitionCount }
+}
+
+/**
+ * Returns a producer that waits for metadata from its bootstrap servers (`send`) or from the brokers that it knows
+ * (`refresh`), or that connects to the leader of the first record (`leader`).
+ */
 function toConnectionWorkload({ nodes, workload }: World): Workload {
   if (!isRequestWorkload(workload)) return workload
-  if (workload.kind !== 'produce') return { kind: 'known' in workload && workload.known ? 'refresh' : 'send' }
+  if (workload.kind !== 'produce') return { kind: knowsBrokers(workload) ? 'refresh' : 'send' }
   if (workload.newProducer) return { kind: 'send', newProducer: true }
-  const first = workload.calls.find((call) => call.what === 'send')
-  return workload.topicKnown ? { kind: 'leader', node: (first?.partition ?? 0) % nodes.length } : { kind: 'send' }
+  if (!workload.topicKnown) return { kind: 'send' }
+  const firstSend = workload.calls.find((call) => call.what === 'send')
+  const partition = firstSend?.partition ?? 0
+  return { kind: 'leader', node: partition % nodes.length }
 }

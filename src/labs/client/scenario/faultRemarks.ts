@@ -1,5 +1,9 @@
-// Remarks on faults that have no effect or are overridden by another fault. They are not errors: the faults are kept
-// and run.
+// Tells the user when a fault does nothing, or when another fault changes what it does. For example, a fault may start
+// after the end of the run. Or a broker freezes from 5 s to 10 s, while all its packets are dropped anyway, so that the
+// client cannot notice. These remarks are not errors: the faults are kept and run.
+//
+// Faults on one broker have an order of precedence, in which a packet meets them: the network path, then the listener,
+// and then the broker's process. A fault is masked if an earlier one in that order keeps the client from seeing it.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -17,63 +21,90 @@ import type { ClientFaultKind } from '../../../simulation/network/faultKinds.ts'
 import { drops, faultPrecedence, refuses, takesPrecedence } from '../../shared/client/compile/hostConditions.ts'
 import { brokerFaults } from '../../shared/client/faults.ts'
 
-/** A fault with its index, end, precedence and the variants in which it is enabled. */
 type IndexedFault = Fault & {
+  /** Its position in the scenario's list. */
   readonly index: number
+  /** The time at which it ends. It is Infinity if it never does. */
   readonly end: number
+  /** Its place in the order of precedence, lowest first. It is Infinity if the fault has no such place. */
   readonly weight: number
+  /** The indexes of the variants in which it is enabled. */
   readonly variants: readonly number[]
 }
+
+/** Topics, groups and leadership do not depend on the network path, so no other fault masks these. */
+const LEADERSHIP_KINDS: readonly string[] = ['take over', 'no leader', 'no topic', 'no coordinator']
+/** These have no effect in the Connections lab. */
+const REQUESTS_LAB_KINDS: readonly string[] = [...LEADERSHIP_KINDS, 'answer error']
+/** These only affect packets that have reached an open port. */
+const BEHIND_LISTENER_KINDS: readonly string[] = [
+  'backlog full',
+  'stall',
+  'tls mismatch',
+  'mute',
+  'pause',
+  'answer error',
+]
+/** Two faults of one of these kinds do not add up. */
+const NON_ADDING_KINDS: readonly string[] = ['unreachable', 'refuse', 'stop', ...BEHIND_LISTENER_KINDS]
+/** During these, the broker does not answer a SYN with a SYN-ACK. */
+const NO_SYN_ACK_KINDS: readonly string[] = ['unreachable', 'refuse', 'stop', 'backlog full']
 
 /** The maximum number of overlaps reported per fault. */
 const MAX_OVERLAP_REMARKS = 3
 
-/** The remarks on all faults of a scenario. */
+/** Returns the remarks on all faults of a scenario. */
 export function clientFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
-  const faults = indexedFaults(scenario)
+  const faults = indexFaults(scenario)
   return faults.flatMap((fault) => {
-    const alone = inapplicableRemark(fault, scenario)
-    const remarks = alone ? [alone] : interactionRemarks(fault, faults.filter(sharesTargetWith(fault)))
-    return remarks.map((each) => ({ fault: fault.index, ...each }))
+    const remarks = listRemarks(fault, faults, scenario)
+    return remarks.map((remark) => ({ fault: fault.index, ...remark }))
   })
 }
 
-function indexedFaults({ lab, world, variants }: Scenario): readonly IndexedFault[] {
-  const switches = variants.map((variant) => new Map(variant.world?.faults))
+function indexFaults({ lab, world, variants }: Scenario): readonly IndexedFault[] {
+  // A variant can turn each fault on or off, by its index.
+  const overridesByVariant = variants.map((variant) => new Map(variant.world?.faults))
   return world.faults.map((fault, index) => ({
     ...fault,
     index,
     end: faultHasDuration({ lab }, fault.kind) ? (fault.until ?? Number.POSITIVE_INFINITY) : fault.at,
     weight: faultPrecedence(fault),
-    variants: switches.flatMap((own, variant) => ((own.get(index) ?? fault.on) ? [variant] : [])),
+    variants: [...variants.keys()].filter((variant) => overridesByVariant[variant].get(index) ?? fault.on),
   }))
 }
 
-/** Matches other faults that affect the same address and are enabled in a common variant. */
-const sharesTargetWith =
-  (fault: IndexedFault) =>
-  (other: IndexedFault): boolean =>
-    other.index !== fault.index &&
-    other.node === fault.node &&
-    (other.address === undefined || fault.address === undefined || other.address === fault.address) &&
-    other.variants.some((variant) => fault.variants.includes(variant))
+function listRemarks(fault: IndexedFault, allFaults: readonly IndexedFault[], scenario: Scenario): RemarkText[] {
+  const impossibility = findWhyImpossible(fault, scenario)
+  if (impossibility) return [impossibility]
 
-/** Explains why a fault cannot occur, regardless of other faults. Undefined if it can. */
-function inapplicableRemark(fault: IndexedFault, { world, lab, ...scenario }: Scenario): RemarkText | undefined {
-  const { node, address, at, kind, partition } = fault
-  const { nodes, workload } = world
+  const others = allFaults.filter((other) => other.index !== fault.index && haveSameTarget(fault, other))
+  const masking = findCompleteMasking(fault, others)
+  if (masking) return [masking]
+
+  const texts = describeOverlaps(fault, others)
+  const sameStart = describeSameStart(fault, others)
+  if (sameStart) texts.unshift(sameStart)
+  return texts.map((text) => ({ text }))
+}
+
+/** Returns why a fault cannot occur, whatever the other faults are. It is undefined if the fault can occur. */
+function findWhyImpossible({ node, address, at, kind, partition }: Fault, scenario: Scenario): RemarkText | undefined {
+  const { nodes, workload } = scenario.world
   const broker = nodes[node]
   if (!broker) return noTarget(`broker ${node + 1}`, formatCount(nodes.length, 'broker'))
   if (address !== undefined && address > broker.addresses)
     return noTarget(`address ${address}`, `${formatCount(broker.addresses, 'address', 'addresses')} for ${broker.name}`)
-  if (kind === 'no coordinator' && !(workload.kind === 'consumer' && workload.calls))
+
+  const needsCoordinator = workload.kind === 'consumer' && workload.calls !== undefined
+  if (kind === 'no coordinator' && !needsCoordinator)
     return noEffect('only a consumer with a list of calls needs a coordinator', 'Use such a workload.')
   if (kind === 'wrong address' && workload.kind === 'send')
     return noEffect(
       'this run ends with the first metadata, before the client uses the address',
       'Use the Requests lab.',
     )
-  if (producerOnlyFaults.includes(kind) && lab === 'client')
+  if (REQUESTS_LAB_KINDS.includes(kind) && scenario.lab === 'client')
     return noEffect('it affects only records, and this scenario sends none', 'Use the Requests lab.')
   if (partition !== undefined && workload.kind === 'produce' && partition >= workload.partitions)
     return noTarget(`partition ${partition}`, `${formatCount(workload.partitions, 'partition')}, numbered from 0`)
@@ -81,119 +112,133 @@ function inapplicableRemark(fault: IndexedFault, { world, lab, ...scenario }: Sc
   return lateFaultRemark(at, endOf(scenario))
 }
 
-/** Topics, groups and leadership do not depend on the network path, so no other fault masks these. */
-const leadershipFaults: readonly string[] = ['take over', 'no leader', 'no topic', 'no coordinator']
-const producerOnlyFaults: readonly string[] = [...leadershipFaults, 'answer error']
-
-const formatFault = ({ index, kind }: IndexedFault): string =>
-  `fault ${index + 1} (${brokerFaults[kind as ClientFaultKind].label})`
-
-/** Describes how a fault interacts with the others on the same address. */
-function interactionRemarks(fault: IndexedFault, others: readonly IndexedFault[]): readonly RemarkText[] {
-  for (const other of others.filter((each) => covers(each, fault))) {
-    const why = maskingReason(fault, other)
-    if (why) return [noEffect(`it is covered by ${formatFault(other)}, which ${why}`, 'Move or remove one of them.')]
-  }
-  return [...sameStartRemarks(fault, others), ...overlapRemarks(fault, others)].map((text) => ({ text }))
+/** Returns whether two faults affect the same address of a broker in some variant. A fault without an address affects all. */
+function haveSameTarget(a: IndexedFault, b: IndexedFault): boolean {
+  const shareAddress = a.address === undefined || b.address === undefined || a.address === b.address
+  return a.node === b.node && shareAddress && a.variants.some((variant) => b.variants.includes(variant))
 }
 
-function sameStartRemarks(fault: IndexedFault, others: readonly IndexedFault[]): string[] {
-  if (leadershipFaults.includes(fault.kind)) return []
-  const first = others.findLast(
-    ({ at, index, kind }) => at === fault.at && index < fault.index && !leadershipFaults.includes(kind),
-  )
-  return first ? [`This fault starts in the same millisecond as ${formatFault(first)}, which is applied first.`] : []
+function nameFault({ index, kind }: IndexedFault): string {
+  return `fault ${index + 1} (${brokerFaults[kind as ClientFaultKind].label})`
 }
 
-/** Whether `a` is active wherever and whenever `b` is. */
-const covers = (a: IndexedFault, b: IndexedFault): boolean =>
-  a.at <= b.at &&
-  b.end <= a.end &&
-  (a.address === undefined || a.address === b.address) &&
-  b.variants.every((variant) => a.variants.includes(variant))
-
-/** Describes how a fault blocks the path or the listener. Undefined if it blocks neither. */
+/** Returns how a fault blocks the path or the listener, or undefined if it blocks neither. */
 function describeBlocking(fault: Fault): string | undefined {
-  const [out, back] = linkDirections.map((way) => drops(fault, way))
-  if (out && back) return 'blocks both directions'
-  if (out || fault.kind === 'unreachable') return 'blocks packets to the broker'
-  if (back) return 'blocks packets from the broker'
+  const dropsToBroker = drops(fault, 'to broker')
+  const dropsFromBroker = drops(fault, 'from broker')
+  if (dropsToBroker && dropsFromBroker) return 'blocks both directions'
+  if (dropsToBroker || fault.kind === 'unreachable') return 'blocks packets to the broker'
+  if (dropsFromBroker) return 'blocks packets from the broker'
   if (refuses(fault)) return 'closes the port'
-  return fault.kind === 'backlog full' ? 'blocks new connections' : undefined
+  if (fault.kind === 'backlog full') return 'blocks new connections'
+  return undefined
 }
 
-const behindListener: readonly string[] = ['backlog full', 'stall', 'tls mismatch', 'mute', 'pause', 'answer error']
-const oncePerCondition: readonly string[] = ['unreachable', 'refuse', 'stop', ...behindListener]
+// Faults that are masked for their whole time.
 
-/** Explains why `cover` masks the fault completely. Undefined if the fault may still have an effect. */
-function maskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {
-  if (fault.kind === 'lose message') return lostAnyway(fault, cover) ? describeBlocking(cover) : undefined
-  if (leadershipFaults.includes(fault.kind) || leadershipFaults.includes(cover.kind)) return undefined
+/** Returns the remark for a fault that another one masks from start to end, or undefined if none does. */
+function findCompleteMasking(fault: IndexedFault, others: readonly IndexedFault[]): RemarkText | undefined {
+  for (const other of others) {
+    if (!covers(other, fault)) continue
+    const reason = findMaskingReason(fault, other)
+    if (reason) return noEffect(`it is covered by ${nameFault(other)}, which ${reason}`, 'Move or remove one of them.')
+  }
+  return undefined
+}
+
+/** Returns whether `cover` is active wherever and whenever `fault` is. */
+function covers(cover: IndexedFault, fault: IndexedFault): boolean {
+  const coversTime = cover.at <= fault.at && fault.end <= cover.end
+  const coversAddress = cover.address === undefined || cover.address === fault.address
+  return coversTime && coversAddress && fault.variants.every((variant) => cover.variants.includes(variant))
+}
+
+/** Returns what `cover` does that masks the fault, such as `closes the port`. It is undefined if the fault may still have an effect. */
+function findMaskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {
+  if (fault.kind === 'lose message') return isMessageLostAnyway(fault, cover) ? describeBlocking(cover) : undefined
+  if (LEADERSHIP_KINDS.includes(fault.kind) || LEADERSHIP_KINDS.includes(cover.kind)) return undefined
   if (fault.kind === 'answer error' && cover.kind === 'mute') return 'prevents responses to PRODUCE'
   if (!takesPrecedence(cover, fault)) return undefined
-  if (fault.kind === cover.kind && oncePerCondition.includes(fault.kind)) return sameKindMaskingReason(fault, cover)
-  const pathOnly = !refuses(fault) && fault.kind !== 'forget connections'
-  const covered = linkDirections.every((way) => drops(cover, way))
-  if (covered) return pathOnly ? describeBlocking(cover) : undefined
-  const sameWay = fault.kind === 'cut link' && linkDirections.every((way) => drops(cover, way) === drops(fault, way))
-  if (sameWay) return describeBlocking(cover)
-  const before = drops(cover, 'to broker') || cover.kind === 'unreachable' || refuses(cover)
-  return before && behindListener.includes(fault.kind) ? describeBlocking(cover) : undefined
+  if (fault.kind === cover.kind && NON_ADDING_KINDS.includes(fault.kind)) return findSameKindReason(fault, cover)
+  return blocksAllAffectedPackets(cover, fault) ? describeBlocking(cover) : undefined
 }
 
-/**
- * Explains why a fault of the same kind masks this one. A `mute` fault limited to some requests does not mask a
- * different `mute` fault.
- */
-function sameKindMaskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {
-  if (fault.by === cover.by && fault.error === cover.error && fault.answers === cover.answers) return 'does the same'
+/** Returns whether every message that a `lose message` fault is about is dropped or never sent while `cover` is active. */
+function isMessageLostAnyway({ message = 'request' }: Fault, cover: Fault): boolean {
+  if (message === 'SYN' || message === 'request') return drops(cover, 'to broker')
+  if (message === 'answer') return drops(cover, 'from broker')
+  return drops(cover, 'to broker') || drops(cover, 'from broker') || NO_SYN_ACK_KINDS.includes(cover.kind)
+}
+
+/** Returns why a fault of the same kind masks this one. A `mute` fault for only some requests does not mask a different one. */
+function findSameKindReason(fault: Fault, cover: Fault): string | undefined {
+  const hasSameOptions = fault.by === cover.by && fault.error === cover.error && fault.answers === cover.answers
+  if (hasSameOptions) return 'does the same'
   if (fault.kind !== 'mute') return 'takes precedence'
   return cover.answers === undefined ? 'prevents all responses' : undefined
 }
 
-/** Whether every message of this kind is dropped or never sent while `cover` is active. */
-function lostAnyway({ message = 'request' }: Fault, cover: Fault): boolean {
-  const [out, back] = linkDirections.map((way) => drops(cover, way))
-  if (message === 'SYN' || message === 'request') return out === true
-  if (message === 'answer') return back === true
-  return out === true || back === true || ['unreachable', 'refuse', 'stop', 'backlog full'].includes(cover.kind)
+/** Returns whether `cover` stops all packets on which `fault` could have an effect. */
+function blocksAllAffectedPackets(cover: Fault, fault: Fault): boolean {
+  if (linkDirections.every((way) => drops(cover, way))) {
+    // A fault that ends the broker's connections still has an effect after the packets flow again.
+    const endsConnections = refuses(fault) || fault.kind === 'forget connections'
+    return !endsConnections
+  }
+  const isSameCut = fault.kind === 'cut link' && linkDirections.every((way) => drops(cover, way) === drops(fault, way))
+  if (isSameCut) return true
+  const blocksWayToListener = drops(cover, 'to broker') || cover.kind === 'unreachable' || refuses(cover)
+  return blocksWayToListener && BEHIND_LISTENER_KINDS.includes(fault.kind)
 }
 
-/** For each overlap with a fault of higher precedence, reports whether that fault overrides this one or both apply. */
-function overlapRemarks(fault: IndexedFault, others: readonly IndexedFault[]): string[] {
+// Faults that share only a part of their time, or that both have an effect.
+
+/** Returns a sentence if a fault that is listed earlier starts at the same time. */
+function describeSameStart(fault: IndexedFault, others: readonly IndexedFault[]): string | undefined {
+  if (LEADERSHIP_KINDS.includes(fault.kind)) return undefined
+  const previous = others.findLast(
+    ({ at, index, kind }) => at === fault.at && index < fault.index && !LEADERSHIP_KINDS.includes(kind),
+  )
+  if (!previous) return undefined
+  return `This fault starts in the same millisecond as ${nameFault(previous)}, which is applied first.`
+}
+
+/** Returns a text for each overlap with a fault of higher precedence. It says whether that fault masks this one, or both apply. */
+function describeOverlaps(fault: IndexedFault, others: readonly IndexedFault[]): string[] {
+  if (!Number.isFinite(fault.weight)) return []
   return others
-    .filter((other) => takesPrecedence(other, fault) && Number.isFinite(fault.weight))
+    .filter((other) => takesPrecedence(other, fault))
     .filter((other) => Math.max(other.at, fault.at) < Math.min(other.end, fault.end))
     .sort((a, b) => (takesPrecedence(a, b) ? -1 : 1))
     .slice(0, MAX_OVERLAP_REMARKS)
-    .map((other) => `${formatOverlapInterval(fault, other)}, ${describeOverlap(fault, other)}`)
+    .map((other) => `${formatOverlapTime(fault, other)}, ${describeOverlap(fault, other)}`)
 }
 
-function formatOverlapInterval(a: IndexedFault, b: IndexedFault): string {
-  const from = formatPreciseDuration(Math.max(a.at, b.at))
-  const to = Math.min(a.end, b.end)
-  return Number.isFinite(to) ? `From ${from} to ${formatPreciseDuration(to)}` : `From ${from} on`
+function formatOverlapTime(a: IndexedFault, b: IndexedFault): string {
+  const start = formatPreciseDuration(Math.max(a.at, b.at))
+  const endAt = Math.min(a.end, b.end)
+  return Number.isFinite(endAt) ? `From ${start} to ${formatPreciseDuration(endAt)}` : `From ${start} on`
 }
 
 function describeOverlap(fault: IndexedFault, other: IndexedFault): string {
-  const effect = describeBlocking(other)
-  if (effect && isMaskedBy(fault, other)) {
-    const tie =
-      other.weight !== fault.weight
-        ? ''
-        : other.at < fault.at
-          ? ' because it starts earlier'
-          : ' because it is listed first'
-    return `${formatFault(other)} takes precedence${tie}. It ${effect}.`
+  const otherName = nameFault(other)
+  const blocking = describeBlocking(other)
+  if (blocking && isMaskedWhileActive(fault, other)) {
+    if (other.weight !== fault.weight) return `${otherName} takes precedence. It ${blocking}.`
+    if (other.at < fault.at) return `${otherName} takes precedence because it starts earlier. It ${blocking}.`
+    return `${otherName} takes precedence because it is listed first. It ${blocking}.`
   }
-  return fault.kind === 'slow link' && other.kind === 'slow link'
-    ? `${formatFault(other)} also applies. Delays in the same direction add up.`
-    : `${formatFault(other)} also applies.`
+  if (fault.kind === 'slow link' && other.kind === 'slow link')
+    return `${otherName} also applies. Delays in the same direction add up.`
+  return `${otherName} also applies.`
 }
 
-/** Whether `other`, while it is active, hides the fault from the client. */
-function isMaskedBy(fault: IndexedFault, other: IndexedFault): boolean {
-  if (linkDirections.some((way) => drops(fault, way) && !drops(other, way))) return false
-  if (fault.kind === 'slow link') return linkDirections.some((way) => drops(other, way))
-  return other.kind !== 'backlog full' || fault.kind === 'backlog full'
+/** Returns whether `blocker`, while it is active, hides the fault from the client. */
+function isMaskedWhileActive(fault: Fault, blocker: Fault): boolean {
+  const dropsMoreThanBlocker = linkDirections.some((way) => drops(fault, way) && !drops(blocker, way))
+  if (dropsMoreThanBlocker) return false
+  if (fault.kind === 'slow link') return linkDirections.some((way) => drops(blocker, way))
+  // A full backlog spares open connections, so other faults still affect those.
+  if (blocker.kind === 'backlog full') return fault.kind === 'backlog full'
+  return true
 }
