@@ -1,11 +1,25 @@
-// Explains a record that fails, still waits or is late, in two sentences: what holds it up, and how that ends.
+// Explains a record that fails, still waits or is late. The first sentence names the obstacle that holds it up, and the
+// second says how that ends. For example: "The partition has no leader, so the producer has nowhere to send the record.
+// The record is delayed, but is delivered in the end."
+//
+// The four exported entries belong to the lab's table of explanations. Each returns undefined if it does not fit the
+// run. Among the facts that they get, `mainInterval` is what the record waits for most of the time, such as metadata or
+// memory. `setback` is the problem with a connection that takes most of the wait, such as refused attempts.
 
 import type { WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
 import type { Range } from '../../../../base/core/range.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
-import { rowsOfKind, subjectAt, subjectOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  NO_EVENT,
+  rowsOfKind,
+  subjectAt,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { RECEIVE } from '../../../../simulation/client/trace/events.ts'
 import * as producerRule from '../../../../simulation/client/trace/producerRules.ts'
@@ -20,98 +34,55 @@ import { faultBehind, faultPeriodsOf } from '../../explanations/setbacks.ts'
 import { describeRecordEnd } from '../results/recordEnds.ts'
 import type { RecordFacts } from './facts.ts'
 
-type Explanation = WrittenExplanation | undefined
-
-export const describeErrorResponse = (error: string): string => `The broker rejects the record with ${error}.`
+/** The scenario of a drawn run has only one variant. */
+const ONLY_VARIANT = 0
 
 export const MISSING_TOPIC = 'The topic does not exist, so the brokers have no metadata for it.'
 
 const BACKLOG = 'Records arrive faster than the broker answers, so they queue up.'
 
-/** Returns one sentence about what holds the record up for most of its wait. Undefined if nothing does. */
-function describeObstacle(facts: RecordFacts): string | undefined {
-  const { trace, mainInterval, errors, sendRows, setback, wait } = facts
-  const error = errors.at(-1)
-  const isRejected = error !== undefined && (!setback || errors.length === sendRows.length)
-  if (mainInterval?.what === 'memory') return undefined
-  if (lacksTopic(trace, wait)) return MISSING_TOPIC
-  if (mainInterval?.rule === rules[producerRule.HELD_WITHOUT_LEADER] && !setback)
-    return 'The partition has no leader, so the producer has nowhere to send the record.'
-  if (isRejected) return describeErrorResponse(error)
-  if (failsBeforeConnection(facts)) return 'The broker fails before the connection is open, so no request is sent.'
-  if (setback) return describeSetback(trace, setback)
-  if (mainInterval && asPart(mainInterval).isBacklog) return BACKLOG
-  return undefined
-}
+export const describeErrorResponse = (error: string): string => `The broker rejects the record with ${error}.`
 
-/** Whether brokers answer during a wait, and the topic is missing for most of it. */
-function lacksTopic(trace: Trace, wait: Range): boolean {
-  const middle = (wait.from + wait.to) / 2
-  const isMissing = faultPeriodsOf(trace).some(
-    ({ kind, from, to }) => kind === 'no topic' && from <= wait.from && middle < to,
-  )
-  const isAnswer = (row: number): boolean =>
-    wordAt(trace, row, 'api') === 'METADATA' && wait.from <= timeOfRow(trace, row) && timeOfRow(trace, row) <= wait.to
-  return isMissing && rowsOfKind(trace, RECEIVE).some(isAnswer)
-}
-
-/** Whether a fault strikes while the producer still opens its first connection to the leader. */
-function failsBeforeConnection({ trace, setback, sendRows, mainInterval, wait }: RecordFacts): boolean {
-  if (!setback || sendRows.length > 0 || mainInterval?.what !== 'connection') return false
-  const fault = faultBehind(trace, setback, 'black hole', 'cut link')
-  if (!fault || fault.from <= wait.from) return false
-  const connection = subjectOf(trace, setback.attempt.row)
-  return !connectionAttemptsIn(trace, trace.rows).some(
-    ({ row, readyAt }) => readyAt !== undefined && subjectOf(trace, row) === connection,
-  )
-}
-
-/** Returns the sentence about what ends the record or would end it, with the timers that it names. */
-function endingOf(facts: RecordFacts): WrittenExplanation {
-  const { trace, scenario, record, measure } = facts
-  const { text, suspects } = describeRecordEnd(scenario, trace, 0, record)
-  const timers = clientTimers(scenario, 0)
-  const endRow = recordIndexOf(trace).ended[record]
-  const limit = endRow < 0 ? undefined : failingLimitOf(trace, timers, endRow)
-  const named = timers.filter(({ input }) => input !== undefined && suspects.includes(input))
-  return {
-    text: toPlainText(text),
-    timers: named.map(({ id }) => id),
-    endedBy: measure === 'slowest' ? endingInputOf(facts, limit) : undefined,
-  }
-}
-
-export function recordDoesNotSucceed(facts: RecordFacts): Explanation {
+/** Explains a record that has failed, or that still waits at the end of the run. */
+export function recordDoesNotSucceed(facts: RecordFacts): WrittenExplanation | undefined {
   if (!['failed', 'rejected', 'pending', 'blocked'].includes(facts.status)) return undefined
   const obstacle = describeObstacle(facts)
-  const ending = endingOf(facts)
+  const ending = explainEnding(facts)
   return obstacle ? { ...ending, text: `${obstacle} ${ending.text}` } : ending
 }
 
-export function producerFindsNewAddress({ trace, status, setback, sendRows, wait }: RecordFacts): Explanation {
-  const fault = setback && faultBehind(trace, setback, 'new address')
-  if (status !== 'ok' || !fault || fault.to > wait.to) return undefined
-  if (subjectAt(trace, sendRows.at(-1) ?? 0).host !== fault.host) return undefined
+/** Explains a record that is delivered after its broker has come back with another IP address. */
+export function producerFindsNewAddress(facts: RecordFacts): WrittenExplanation | undefined {
+  const { trace, status, setback, sendRows: sendEvents, wait } = facts
+  if (status !== 'ok' || !setback) return undefined
+  const fault = faultBehind(trace, setback, 'new address')
+  if (!fault || fault.to > wait.to) return undefined
+  const lastReceiver = subjectAt(trace, sendEvents.at(-1) ?? 0)
+  if (lastReceiver.host !== fault.host) return undefined
   return {
     text: `The broker is back with a new IP address at ${formatDuration(fault.to)}. The producer looks up its name again, and connects to the new address.`,
   }
 }
 
-export function producerReconnects({ trace, status, setback, mainInterval, wait }: RecordFacts): Explanation {
+/** Explains a record that is delivered after its broker has refused connections for a while. */
+export function producerReconnects(facts: RecordFacts): WrittenExplanation | undefined {
+  const { trace, status, setback, wait } = facts
   if (status !== 'ok' || setback?.problem !== 'refused') return undefined
   const fault = faultBehind(trace, setback, 'stop', 'refuse')
   if (!fault || fault.to > wait.to) return undefined
+
   const reconnects = `The producer reconnects until the broker is back at ${formatDuration(fault.to)}.`
-  if (mainInterval?.what !== 'metadata' || mainInterval.rule.setting !== 'max.block.ms')
-    return { text: `${reconnects} The record waits in the producer until then.`, timers: ['delivery'] }
-  return {
-    text: `${reconnects} Until then, send() waits for metadata, so max.block.ms limits the wait and the delivery timeout has not started.`,
-    timers: ['max-block', 'delivery'],
-  }
+  if (blocksForMetadata(facts))
+    return {
+      text: `${reconnects} Until then, send() waits for metadata, so max.block.ms limits the wait and the delivery timeout has not started.`,
+      timers: ['max-block', 'delivery'],
+    }
+  return { text: `${reconnects} The record waits in the producer until then.`, timers: ['delivery'] }
 }
 
-export function recordSucceedsLate(facts: RecordFacts): Explanation {
-  const { trace, status, sendRows, mainInterval } = facts
+/** Explains a record that is delivered although any other obstacle has held it up. */
+export function recordSucceedsLate(facts: RecordFacts): WrittenExplanation | undefined {
+  const { trace, status, measure, readings, mainInterval } = facts
   if (status !== 'ok') return undefined
   if (mainInterval?.what === 'memory')
     return {
@@ -120,17 +91,89 @@ export function recordSucceedsLate(facts: RecordFacts): Explanation {
     }
   const obstacle = describeObstacle(facts)
   if (!obstacle) return undefined
-  if (obstacle === BACKLOG && !facts.readings.failed?.value)
+  if (obstacle === BACKLOG && !readings.failed?.value)
     return { text: 'Records wait behind earlier ones, but the broker answers fast enough that none of them expires.' }
-  const { batch, knownAgain } = recordIndexOf(trace)
-  if (facts.measure === 'duplicated' && sendRows.length > 1 && knownAgain[batch[facts.record]] < 0)
+
+  const attemptCount = facts.sendRows.length
+  if (measure === 'duplicated' && attemptCount > 1 && !isRecognizedAsDuplicate(facts))
     return { text: `${obstacle} The producer retries, but the broker writes only one of the attempts.` }
-  if (mainInterval?.what === 'metadata' && mainInterval.rule.setting === 'max.block.ms')
+  if (blocksForMetadata(facts))
     return {
       text: `${obstacle} send() blocks until the metadata arrives, which is within max.block.ms.`,
       timers: ['max-block'],
     }
-  if (sendRows.length > 1)
-    return { text: `${obstacle} The producer sends the record again, and attempt ${sendRows.length} succeeds.` }
+  if (attemptCount > 1)
+    return { text: `${obstacle} The producer sends the record again, and attempt ${attemptCount} succeeds.` }
   return { text: `${obstacle} The record is delayed, but is delivered in the end.` }
+}
+
+/** Returns whether the record spends most of its wait inside send(), which waits for metadata. */
+function blocksForMetadata({ mainInterval }: RecordFacts): boolean {
+  return mainInterval?.what === 'metadata' && mainInterval.rule.setting === 'max.block.ms'
+}
+
+/** Returns whether a broker has ignored a retry of the record's batch, because it had that batch already. */
+function isRecognizedAsDuplicate({ trace, record }: RecordFacts): boolean {
+  const { batch: batchByRecord, knownAgain: recognitionByBatch } = recordIndexOf(trace)
+  return recognitionByBatch[batchByRecord[record]] !== NO_EVENT
+}
+
+/** Returns one sentence about what holds the record up for most of its wait, or undefined if nothing does. */
+function describeObstacle(facts: RecordFacts): string | undefined {
+  const { trace, mainInterval, errors, sendRows: sendEvents, setback, wait } = facts
+  // The sentence about the ending already says that the buffer is full.
+  if (mainInterval?.what === 'memory') return undefined
+  if (lacksTopic(trace, wait)) return MISSING_TOPIC
+
+  const waitsForLeader = mainInterval?.rule === rules[producerRule.HELD_WITHOUT_LEADER]
+  if (waitsForLeader && !setback) return 'The partition has no leader, so the producer has nowhere to send the record.'
+
+  const lastError = errors.at(-1)
+  const isEveryAttemptRejected = errors.length === sendEvents.length
+  if (lastError !== undefined && (!setback || isEveryAttemptRejected)) return describeErrorResponse(lastError)
+
+  if (failsBeforeConnection(facts)) return 'The broker fails before the connection is open, so no request is sent.'
+  if (setback) return describeSetback(trace, setback)
+  if (mainInterval && asPart(mainInterval).isBacklog) return BACKLOG
+  return undefined
+}
+
+/** Returns whether the topic is missing for most of a wait, and brokers answer metadata requests during that wait. */
+function lacksTopic(trace: Trace, wait: Range): boolean {
+  const middleAt = (wait.from + wait.to) / 2
+  const isMissing = faultPeriodsOf(trace).some(
+    ({ kind, from, to }) => kind === 'no topic' && from <= wait.from && middleAt < to,
+  )
+  if (!isMissing) return false
+  return rowsOfKind(trace, RECEIVE).some((response) => {
+    const receivedAt = timeOfRow(trace, response)
+    return wordAt(trace, response, 'api') === 'METADATA' && wait.from <= receivedAt && receivedAt <= wait.to
+  })
+}
+
+/** Returns whether a fault strikes while the producer still opens its first connection to the leader. */
+function failsBeforeConnection({ trace, setback, sendRows: sendEvents, mainInterval, wait }: RecordFacts): boolean {
+  if (!setback || sendEvents.length > 0 || mainInterval?.what !== 'connection') return false
+  const fault = faultBehind(trace, setback, 'black hole', 'cut link')
+  if (!fault || fault.from <= wait.from) return false
+  const connection = subjectOf(trace, setback.attempt.row)
+  const isEverReady = connectionAttemptsIn(trace, trace.rows).some(
+    (attempt) => attempt.readyAt !== undefined && subjectOf(trace, attempt.row) === connection,
+  )
+  return !isEverReady
+}
+
+/** Returns the sentence about what ends the record or would end it, with the timers that it names. */
+function explainEnding(facts: RecordFacts): WrittenExplanation {
+  const { trace, scenario, record, measure } = facts
+  const { text, suspects: namedSettings } = describeRecordEnd(scenario, trace, ONLY_VARIANT, record)
+  const allTimers = clientTimers(scenario, ONLY_VARIANT)
+  const namedTimers = allTimers.filter(({ input }) => input !== undefined && namedSettings.includes(input))
+  const endEvent = recordIndexOf(trace).ended[record]
+  const expiredLimit = endEvent === NO_EVENT ? undefined : failingLimitOf(trace, allTimers, endEvent)
+  return {
+    text: toPlainText(text),
+    timers: namedTimers.map(({ id }) => id),
+    endedBy: measure === 'slowest' ? endingInputOf(facts, expiredLimit) : undefined,
+  }
 }

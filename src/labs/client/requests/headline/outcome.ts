@@ -1,8 +1,11 @@
-// Reduces a run to the facts that the reason is about.
+// Sums up what the application sees in a run, and chooses the one record that the explanation is about. For example, a
+// producer sends 10 records, of which 3 fail and 1 is duplicated. The status of the run is then `failed`, and the
+// explanation follows the slowest of those 3 records.
 
+import { arrayOf } from '../../../../base/core/arrays.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
-import { type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { NO_EVENT, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
 import { endOf, type Scenario } from '../../../../base/scenario/scenario.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
@@ -11,77 +14,93 @@ import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { apiCallIn, type CallRows } from '../results/callIntervals.ts'
 import { recordsByOutcome } from '../results/recordEnds.ts'
 import { longestCallOf } from './readings.ts'
-import { type DeliveryStatus, durationOf, slowestRecordOf, statuses, statusOf } from './records.ts'
+import { type DeliveryStatus, durationOf, NO_RECORD, slowestRecordOf, statuses, statusOf } from './records.ts'
 
 export type CallerOutcome = {
-  /** The most important status of any record, or that of the call. `stopped`: the run ended too early to tell. */
+  /**
+   * The most important status of any record, or the status of the call. It is `stopped` if the run ended too early to
+   * tell, and `empty` if the application sends no record.
+   */
   readonly status: DeliveryStatus | 'stopped' | 'empty'
-  /** By record. */
+  /** The status of each record, by its number. */
   readonly records: readonly DeliveryStatus[]
-  /** The slowest record that has `status`, or -1. */
+  /** The slowest record that has `status`, or `NO_RECORD`. */
   readonly record: number
-  /** Set for a consumer or an admin client. */
+  /** The call of a consumer or an admin client. */
   readonly apiCall?: CallRows
   /** The producer's calls other than send(). */
   readonly calls: readonly BlockingCall[]
 }
 
+/** Returns what the application sees in a run. */
 export const outcomeOf = memoize((trace: Trace, scenario: Scenario): CallerOutcome => {
-  const call = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
-  const found = call ? callOutcome(trace, call) : producerOutcome(trace)
-  return trace.ended !== 'until' && !isComplete(scenario, found) ? { ...found, status: 'stopped' } : found
+  const apiCall = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
+  const outcome = apiCall ? readCallOutcome(trace, apiCall) : readProducerOutcome(trace)
+  // A run ends early if it reaches a limit of the simulator, or if the simulated client throws.
+  const endsEarly = trace.ended !== 'until'
+  if (endsEarly && !isComplete(scenario, outcome)) return { ...outcome, status: 'stopped' }
+  return outcome
 })
 
-/** Whether the application has made all its calls, and all have ended. */
-function isComplete(
-  { world: { workload }, ...scenario }: Scenario,
-  { status, records, calls }: CallerOutcome,
-): boolean {
+function readCallOutcome(trace: Trace, apiCall: CallRows): CallerOutcome {
+  return { status: readCallStatus(trace, apiCall), records: [], record: NO_RECORD, apiCall, calls: [] }
+}
+
+function readCallStatus(trace: Trace, { end: endEvent }: CallRows): DeliveryStatus {
+  if (endEvent === NO_EVENT) return 'pending'
+  return wordAt(trace, endEvent, 'outcome') === 'response' ? 'ok' : 'failed'
+}
+
+function readProducerOutcome(trace: Trace): CallerOutcome {
+  const records = arrayOf(recordIndexOf(trace).count, (record) => statusOf(trace, record))
+  // `statuses` has the most important one first.
+  const status = statuses.find((candidate) => records.includes(candidate)) ?? 'empty'
+  let slowestRecord = NO_RECORD
+  for (let record = 0; record < records.length; record++) {
+    if (records[record] !== status) continue
+    const isSlowest = slowestRecord === NO_RECORD || durationOf(trace, record) > durationOf(trace, slowestRecord)
+    if (isSlowest) slowestRecord = record
+  }
+  return { status, records, record: slowestRecord, calls: blockingCallsOf(trace) }
+}
+
+/** Returns whether the application has made all its calls, and all of them have ended. */
+function isComplete(scenario: Scenario, { status, records, calls }: CallerOutcome): boolean {
   if (status === 'empty' || status === 'pending') return false
+  const { workload } = scenario.world
   if (workload.kind !== 'produce') return true
-  const planned = workload.calls.reduce(
-    (sum, call) => sum + recordsWithin(call, workload.partitions, endOf(scenario)),
-    0,
-  )
-  const isWaiting =
-    records.some((each) => ['pending', 'blocked', 'unwritten'].includes(each)) || calls.some(({ end }) => end < 0)
-  return !isWaiting && records.length >= Math.min(planned, limits.records)
+
+  // With acks=0, an unwritten record may still be on its way to the broker.
+  const hasOpenRecord = records.some((recordStatus) => ['pending', 'blocked', 'unwritten'].includes(recordStatus))
+  const hasOpenCall = calls.some((call) => call.end === NO_EVENT)
+  if (hasOpenRecord || hasOpenCall) return false
+
+  let plannedRecordCount = 0
+  for (const call of workload.calls) plannedRecordCount += recordsWithin(call, workload.partitions, endOf(scenario))
+  return records.length >= Math.min(plannedRecordCount, limits.records)
 }
 
-function callOutcome(trace: Trace, call: CallRows): CallerOutcome {
-  const status = call.end < 0 ? 'pending' : wordAt(trace, call.end, 'outcome') === 'response' ? 'ok' : 'failed'
-  return { status, records: [], record: -1, apiCall: call, calls: [] }
-}
-
-function producerOutcome(trace: Trace): CallerOutcome {
-  const records = Array.from({ length: recordIndexOf(trace).count }, (_, record) => statusOf(trace, record))
-  const status = statuses.find((each) => records.includes(each)) ?? 'empty'
-  const record = records.reduce(
-    (slowest, each, i) =>
-      each === status && (slowest < 0 || durationOf(trace, i) > durationOf(trace, slowest)) ? i : slowest,
-    -1,
-  )
-  return { status, records, record, calls: blockingCallsOf(trace) }
-}
-
-/** Returns the record that a measure is about, or else the one with the worst outcome. It is -1 if there is none. */
+/** Returns the record that a measure is about, or else the one with the worst outcome. It is `NO_RECORD` if there is none. */
 export function explainedRecordOf(trace: Trace, scenario: Scenario, measure: string): number {
   const outcome = outcomeOf(trace, scenario)
-  const counted = countedRecordOf(trace, outcome, measure)
-  const chosen = counted < 0 || measure === outcome.status ? outcome.record : counted
-  return measure === 'failed' ? withCommonestError(trace, chosen) : chosen
+  const measuredRecord = findMeasuredRecord(trace, outcome, measure)
+  const usesWorstRecord = measuredRecord === NO_RECORD || measure === outcome.status
+  const record = usesWorstRecord ? outcome.record : measuredRecord
+  return measure === 'failed' ? preferCommonestError(trace, record) : record
 }
 
-function countedRecordOf(trace: Trace, { records }: CallerOutcome, measure: string): number {
+function findMeasuredRecord(trace: Trace, { records }: CallerOutcome, measure: string): number {
   if (measure === 'slowest') return slowestRecordOf(trace)
-  if (measure === 'blocked') return longestCallOf(trace)?.record ?? -1
+  if (measure === 'blocked') return longestCallOf(trace)?.record ?? NO_RECORD
+  // A measure that counts records is named after their status, such as `duplicated`. The first such record is taken.
   return records.indexOf(measure as DeliveryStatus)
 }
 
 /** Returns `record`, unless more records fail with another error. Then it returns the first of those. */
-function withCommonestError(trace: Trace, record: number): number {
-  const byError = groupBy(recordsByOutcome(trace).failed, (each) => recordOutcomeOf(trace, each))
-  const [commonest] = [...byError.values()].sort((a, b) => b.length - a.length)
-  const alike = byError.get(recordOutcomeOf(trace, record))
-  return alike && alike.length < commonest.length ? commonest[0] : record
+function preferCommonestError(trace: Trace, record: number): number {
+  const recordsByError = groupBy(recordsByOutcome(trace).failed, (failed) => recordOutcomeOf(trace, failed))
+  const withSameError = recordsByError.get(recordOutcomeOf(trace, record))
+  if (!withSameError) return record
+  const [withCommonestError] = [...recordsByError.values()].sort((a, b) => b.length - a.length)
+  return withSameError.length < withCommonestError.length ? withCommonestError[0] : record
 }

@@ -1,166 +1,91 @@
-// Reads the measures of a run in the Requests lab, and whether its outcome is known.
+// Reads the measures of a run in the Requests lab, and decides whether the run is long enough to know its outcome.
+// For example, flush() still blocks when a run of 60 s ends. The reading `blocked` is then "at least 60 s", and the run
+// has not settled, so a longer one is tried.
+//
+// Besides its value, a reading has a `severity`, which decides what the headline starts with, and a `wording`, which is
+// the id of its sentences. Its `row` is the event that shows it. recordReadings.ts has the readings about records.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
-import {
-  countReading,
-  type Progress,
-  type Reading,
-  type Readings,
-  type Severity,
-} from '../../../../base/core/measure.ts'
+import type { Progress, Readings } from '../../../../base/core/measure.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import { hasKind, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, hasKind, NO_EVENT, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kernel/dataSchedule.ts'
-import { errorPhrase, termsOf } from '../../../../base/kafka/vocabulary.ts'
+import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { ClientWorld } from '../../../../simulation/client/input/world.ts'
-import { KNOWN_AGAIN, THREW } from '../../../../simulation/client/trace/producerEvents.ts'
+import { THREW } from '../../../../simulation/client/trace/producerEvents.ts'
 import { attemptsBefore } from '../../../shared/client/explain/requests/callSentences.ts'
 import { apiCallsIn } from '../../../shared/client/results/headlineEvent.ts'
 import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/longestTimer.ts'
-import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
-import type { requestMeasures } from '../../measures.ts'
+import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
 import { connectionTimeOf } from '../../results/readings.ts'
 import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
-import { apiCallIn } from '../results/callIntervals.ts'
-import { type RequestWordingId, SLOWEST_RECORD, THE_RECORD } from '../wordings.ts'
-import { type DeliveryStatus, durationOf, slowestRecordOf, statusOf } from './records.ts'
+import { apiCallIn, type CallRows } from '../results/callIntervals.ts'
+import { type RequestReading, type RequestReadings, readRecords } from './recordReadings.ts'
 
-type RequestReading = Reading<RequestWordingId>
-type RequestReadings = Readings<typeof requestMeasures, RequestWordingId>
+/** A call that starts at the event `row`, and ends `ms` later at the event `end`. A send() also has its `record`. */
+type TimedCall = Omit<BlockingCall, 'at' | 'isForced'> & { readonly record?: number }
 
-export const readingsOf = (trace: Trace, { producer }: ClientWorld): RequestReadings =>
-  producer ? recordReadings(trace, producer.config.linger + NOTABLE_BLOCK_MS) : callReadings(trace)
+/** A shorter wait is not worth mentioning, because the first send() always waits a few round trips for metadata. */
+const NOTABLE_WAIT_MS = 1000
 
-/** What happens to a record, and how serious that is. */
-const endings: { readonly [status in DeliveryStatus]: Pick<RequestReading, 'wording' | 'severity'> } = {
-  rejected: { wording: 'record gets no memory', severity: 'failure' },
-  failed: { wording: 'record fails', severity: 'failure' },
-  blocked: { wording: 'record blocked', severity: 'failure' },
-  pending: { wording: 'record pending', severity: 'failure' },
-  unwritten: { wording: 'record unwritten', severity: 'failure' },
-  duplicated: { wording: 'record duplicated', severity: 'problem' },
-  ok: { wording: 'record delivered', severity: 'ordinary' },
-}
-
-/** Whether only one record matters: it is the only one, or a single earlier one has just opened the connection for it. */
-function isAboutOneRecord(trace: Trace, notable: number): boolean {
-  const { count, called, ended } = recordIndexOf(trace)
-  if (count !== 2) return count === 1
-  const isFirstDone = statusOf(trace, 0) === 'ok' && durationOf(trace, 0) < notable && ended[0] < called[1]
-  return isFirstDone && slowestRecordOf(trace) === 1
-}
-
-/** A record is delayed if it takes `notable` ms or more. */
-function recordReadings(trace: Trace, notable: number): RequestReadings {
-  const { count, called, ended, written, batch } = recordIndexOf(trace)
-  const records = arrayOf(count, (record) => ({
-    status: statusOf(trace, record),
-    ms: durationOf(trace, record),
-    row: ended[record] < 0 ? called[record] : ended[record],
-  }))
-  const slowest = records[slowestRecordOf(trace)]
-  const hasOneRecord = isAboutOneRecord(trace, notable)
-  // The end of a run cuts off the last records of any stream.
-  const isStuck = records.some(({ ms }, record) => ended[record] < 0 && ms >= notable)
-  const counted = (which: readonly DeliveryStatus[], severity: Severity, wording: RequestWordingId): RequestReading => {
-    // A duplicate exists once the broker has written it, which is before the producer gets the response.
-    const rows = records.flatMap(({ status, row }, record) =>
-      which.includes(status) ? (status === 'duplicated' ? written[batch[record]] : row) : [],
-    )
-    if (count !== 1) return countReading(rows, severity, wording, 'record')
-    // The clause of the slowest record says more about a single record, so that one must be the more serious measure.
-    return { ...countReading(rows, 'none', wording, 'record'), hasNoFigure: rows.length === 0 }
-  }
-  const exceptions = new Set(
-    records.flatMap(({ status }, record) =>
-      status === 'failed' || status === 'rejected' ? (recordOutcomeOf(trace, record) ?? []) : [],
-    ),
-  )
-  const [exception] = exceptions.size === 1 ? exceptions : []
-  const isWritten = records.some(({ status }, record) => status === 'failed' && written[batch[record]] >= 0)
-  const failed = counted(
-    ['failed', 'rejected'],
-    'failure',
-    isWritten ? 'records reported as failed' : 'records not sent',
-  )
-  if (count === 0)
-    return {
-      failed: { ...failed, wording: 'no records sent' },
-      // Without records, even a brief call is the result.
-      blocked: blockedReading(trace, 0),
-    }
-  const { wording, severity } = endings[slowest.status === 'duplicated' && count > 1 ? 'ok' : slowest.status]
+/** Returns the readings of a run, by the id of their measure. */
+export function readingsOf(trace: Trace, { producer }: ClientWorld): RequestReadings {
+  if (!producer) return readConsumerOrAdminCall(trace)
   return {
-    failed:
-      exception && count === 1
-        ? {
-            ...failed,
-            severity: 'problem',
-            wording: 'record gets error',
-            name: errorPhrase(exception),
-            detail: exception,
-            outcome: exception,
-          }
-        : { ...failed, outcome: exception, detail: exception },
-    unwritten: counted(['unwritten'], 'failure', 'records unwritten'),
-    pending: counted(['pending', 'blocked'], isStuck ? 'failure' : 'ordinary', 'records pending'),
-    duplicated: {
-      ...counted(['duplicated'], 'problem', 'records duplicated'),
-      prevented: { rows: rowsOfKind(trace, KNOWN_AGAIN), label: 'retry arrives and is ignored' },
-    },
-    slowest: {
-      value: slowest.ms,
-      atLeast: slowest.status === 'pending' || slowest.status === 'blocked',
-      fails: ['rejected', 'failed', 'unwritten'].includes(slowest.status),
-      row: slowest.row,
-      severity: severity === 'ordinary' && slowest.ms >= notable ? 'problem' : severity,
-      outcome: count === 1 ? slowest.status : undefined,
-      wording,
-      endlessWording: 'record waits forever',
-      name: hasOneRecord ? THE_RECORD : SLOWEST_RECORD,
-      // The lane keeps its name over edits, so only the number of records decides it.
-      column: count <= 2 ? 'Record' : undefined,
-    },
-    blocked: blockedReading(trace, NOTABLE_BLOCK_MS),
+    ...readRecords(trace, producer.config.linger + NOTABLE_WAIT_MS),
+    blocked: readLongestProducerCall(trace),
   }
 }
 
-/** The first send() always waits a few round trips for metadata. */
-const NOTABLE_BLOCK_MS = 1000
-
-/** The longest call. send() blocks until its record is in a batch, or has failed. */
-export function longestCallOf(
-  trace: Trace,
-): (Omit<BlockingCall, 'at' | 'isForced'> & { readonly record?: number }) | undefined {
-  const { count, called, appended, ended } = recordIndexOf(trace)
-  const sends = arrayOf(count, (record) => {
-    const end = appended[record] >= 0 ? appended[record] : ended[record]
-    const ms = (end < 0 ? trace.until : timeOfRow(trace, end)) - timeOfRow(trace, called[record])
-    const outcome: BlockingCall['outcome'] =
-      end < 0 ? 'blocks' : appended[record] >= 0 ? 'returns' : hasKind(trace, end, THREW) ? 'throws' : 'future fails'
-    return { name: termsOf(trace).send, record, row: called[record], end, ms, outcome }
-  })
-  const rank = ({ outcome }: { readonly outcome: string }): number => Number(outcome !== 'returns')
-  return [...blockingCallsOf(trace), ...sends].sort((a, b) => b.ms - a.ms || rank(b) - rank(a))[0]
+function readLongestProducerCall(trace: Trace): RequestReading | undefined {
+  const call = longestCallOf(trace)
+  if (!call) return undefined
+  const reading = toBlockedReading(call)
+  // Without records, even a brief call is the result.
+  const hasRecords = recordIndexOf(trace).count > 0
+  const isBrief = call.outcome === 'returns' && call.ms < NOTABLE_WAIT_MS
+  return hasRecords && isBrief ? { ...reading, severity: 'none' } : reading
 }
 
-/** A call that returns in less than `notable` ms does not count as blocked. */
-function blockedReading(trace: Trace, notable: number): RequestReading | undefined {
-  const longest = longestCallOf(trace)
-  if (!longest) return undefined
-  const isBrief = longest.outcome === 'returns' && longest.ms < notable
-  return { ...callReading(longest), ...(isBrief && { severity: 'none' }) }
+/** Returns the producer's longest call. Of calls that take equally long, one that fails or still blocks is preferred. */
+export function longestCallOf(trace: Trace): TimedCall | undefined {
+  const sends = arrayOf(recordIndexOf(trace).count, (record) => readSendCall(trace, record))
+  const calls: TimedCall[] = [...blockingCallsOf(trace), ...sends]
+  let longest: TimedCall | undefined
+  for (const call of calls) {
+    const winsTie = call.ms === longest?.ms && longest.outcome === 'returns' && call.outcome !== 'returns'
+    if (!longest || call.ms > longest.ms || winsTie) longest = call
+  }
+  return longest
 }
 
-function callReading({
-  name,
-  row,
-  end,
-  ms,
-  outcome,
-}: Pick<BlockingCall, 'name' | 'row' | 'end' | 'ms' | 'outcome'>): RequestReading {
-  const common = { value: ms, row: end < 0 ? row : end, name, endlessWording: 'call never returns' } as const
+/** Returns the send() of a record. It blocks until the record is in a batch, or has failed. */
+function readSendCall(trace: Trace, record: number): TimedCall {
+  const { called, appended, ended } = recordIndexOf(trace)
+  const isInBatch = appended[record] !== NO_EVENT
+  const startEvent = called[record]
+  const endEvent = isInBatch ? appended[record] : ended[record]
+  const endAt = endEvent === NO_EVENT ? trace.until : timeOfRow(trace, endEvent)
+  return {
+    name: termsOf(trace).send,
+    record,
+    row: startEvent,
+    end: endEvent,
+    ms: endAt - timeOfRow(trace, startEvent),
+    outcome: isInBatch ? 'returns' : readUnsuccessfulSend(trace, endEvent),
+  }
+}
+
+function readUnsuccessfulSend(trace: Trace, endEvent: EventIndex): TimedCall['outcome'] {
+  if (endEvent === NO_EVENT) return 'blocks'
+  return hasKind(trace, endEvent, THREW) ? 'throws' : 'future fails'
+}
+
+/** Returns the reading of the measure `blocked` for a call. */
+function toBlockedReading({ name, row: startEvent, end: endEvent, ms, outcome }: TimedCall): RequestReading {
+  const lastEvent = endEvent === NO_EVENT ? startEvent : endEvent
+  const common = { value: ms, row: lastEvent, name, endlessWording: 'call never returns' } as const
   if (outcome === 'blocks') return { ...common, atLeast: true, severity: 'failure', wording: 'call blocks' }
   const failure = { ...common, fails: true, severity: 'failure' } as const
   if (outcome === 'future fails') return { ...failure, isInFuture: true, wording: 'future fails' }
@@ -169,95 +94,120 @@ function callReading({
   return { ...common, severity: 'ordinary', wording: 'call returns' }
 }
 
-function callReadings(trace: Trace): RequestReadings {
+function readConsumerOrAdminCall(trace: Trace): RequestReadings {
   const call = apiCallIn(trace)
-  if (!call) return { blocked: callReading({ name: 'the consumer', row: 0, end: 0, ms: 0, outcome: 'returns' }) }
-  const { name, row, end, from, to } = call
-  const outcome = end < 0 ? 'blocks' : wordAt(trace, end, 'outcome') === 'response' ? 'returns' : 'throws'
-  const isEmpty = end >= 0 && wordAt(trace, end, 'outcome') === 'empty result'
-  const missing = name === 'poll()' ? 'records' : 'partitions'
-  const attempts = attemptsBefore(trace, end < 0 ? trace.rows : end)
+  if (!call) return { blocked: toBlockedReading({ name: 'the consumer', row: 0, end: 0, ms: 0, outcome: 'returns' }) }
   return {
-    blocked: {
-      ...callReading({ name, row, end, ms: to - from, outcome }),
-      ...(to === from && outcome !== 'throws' && { severity: 'ordinary' }),
-      ...(isEmpty && { outcome: 'empty result', wording: 'call returns nothing', detail: missing }),
-    },
+    blocked: readApiCallWait(trace, call),
     attempts: {
-      value: attempts,
-      row,
+      value: attemptsBefore(trace, call.end === NO_EVENT ? trace.rows : call.end),
+      row: call.row,
       severity: 'ordinary',
       tone: 'plain',
       wording: 'call makes attempts',
-      name,
+      name: call.name,
       noun: 'attempt',
     },
   }
 }
 
-/** About the time in ms in which a default kernel gives up retransmitting data (tcp_retries2). */
-const KERNEL_DATA_MS = 1_000_000
+function readApiCallWait(trace: Trace, { name, row, end, from, to }: CallRows): RequestReading {
+  const result = end === NO_EVENT ? undefined : wordAt(trace, end, 'outcome')
+  let outcome: TimedCall['outcome'] = 'throws'
+  if (end === NO_EVENT) outcome = 'blocks'
+  else if (result === 'response') outcome = 'returns'
 
-/** When the application's work ends, in ms, or else what is still going on. */
-export function workOf(
-  trace: Trace,
-  world: ClientWorld,
-  { pending, blocked }: Readings,
-): { endsAt: number; isBlocked: boolean; ongoing: string | undefined } {
-  const { producer, apiCall } = world
-  const planned = apiCall?.consumer?.calls ?? []
-  const made = apiCall ? apiCallsIn(trace) : []
-  const calledAt = producer?.lastCallAt ?? planned.reduce((last, { at }) => Math.max(last, at), 0)
-  const ends = [
-    ...recordIndexOf(trace).ended,
-    ...recordIndexOf(trace).written,
-    ...blockingCallsOf(trace).map(({ end }) => end),
-    blocked?.row ?? -1,
-    made.at(-1)?.end ?? -1,
-    made.at(-1)?.row ?? -1,
-  ]
-  const endedAt = timeOfRow(
-    trace,
-    ends.reduce((last, row) => Math.max(last, row), 0),
-  )
-  const isBlocked = blocked?.atLeast || [...made, ...blockingCallsOf(trace)].some(({ end }) => end < 0)
-  const ongoing =
-    (pending?.value && `${formatCount(pending.value, 'record is', 'records are')} pending`) ||
-    (isBlocked && 'the caller is blocked') ||
-    (calledAt > trace.until && 'the application has more calls to make') ||
-    undefined
-  return { endsAt: Math.max(endedAt, calledAt), isBlocked, ongoing }
+  const reading = toBlockedReading({ name, row, end, ms: to - from, outcome })
+  if (result === 'empty result') {
+    const missing = name === 'poll()' ? 'records' : 'partitions'
+    return { ...reading, outcome: 'empty result', wording: 'call returns nothing', detail: missing }
+  }
+  const takesNoTime = to === from && outcome !== 'throws'
+  return takesNoTime ? { ...reading, severity: 'ordinary' } : reading
 }
 
-/** The client has settled when the application has made all its calls, and all calls and records have ended. */
+// Whether the run is long enough.
+
+type ApplicationWork = {
+  /** The time of the last call, or of the last end of a call or a record. */
+  readonly endsAt: number
+  readonly isBlocked: boolean
+  /** What is still going on at the end of the run, as a clause: `2 records are pending`. */
+  readonly ongoing: string | undefined
+}
+
+/** Returns when the application's work ends, or else what is still going on. */
+export function workOf(trace: Trace, world: ClientWorld, { pending, blocked }: Readings): ApplicationWork {
+  const apiCalls = world.apiCall ? apiCallsIn(trace) : []
+  const producerCalls = blockingCallsOf(trace)
+  const { ended: recordEndEvents, written: writeEvents } = recordIndexOf(trace)
+  const workEvents = [
+    ...recordEndEvents,
+    ...writeEvents,
+    ...producerCalls.map(({ end }) => end),
+    blocked?.row ?? NO_EVENT,
+    apiCalls.at(-1)?.end ?? NO_EVENT,
+    apiCalls.at(-1)?.row ?? NO_EVENT,
+  ]
+  const lastWorkEvent = workEvents.reduce((last, event) => Math.max(last, event), 0)
+  const lastCallAt = findLastPlannedCallAt(world)
+  const isBlocked = blocked?.atLeast || [...apiCalls, ...producerCalls].some(({ end }) => end === NO_EVENT)
+
+  let ongoing: string | undefined
+  if (pending?.value) ongoing = `${formatCount(pending.value, 'record is', 'records are')} pending`
+  else if (isBlocked) ongoing = 'the caller is blocked'
+  else if (lastCallAt > trace.until) ongoing = 'the application has more calls to make'
+  return { endsAt: Math.max(timeOfRow(trace, lastWorkEvent), lastCallAt), isBlocked, ongoing }
+}
+
+function findLastPlannedCallAt({ producer, apiCall }: ClientWorld): number {
+  const consumerCalls = apiCall?.consumer?.calls ?? []
+  return producer?.lastCallAt ?? consumerCalls.reduce((lastAt, { at }) => Math.max(lastAt, at), 0)
+}
+
+/**
+ * Returns when the run has settled, or else how long a run is worth trying. The client has settled when the application
+ * has made all its calls, and all calls and records have ended.
+ */
 export function progressOf(trace: Trace, world: ClientWorld, readings: RequestReadings, faultsEndAt: number): Progress {
-  const { producer, apiCall } = world
-  const { pending, slowest: record } = readings
-  const planned = apiCall?.consumer?.calls ?? []
-  const { endsAt, isBlocked, ongoing } = workOf(trace, world, readings)
+  const { endsAt: workEndsAt, isBlocked, ongoing } = workOf(trace, world, readings)
   // A broker can still write a request that has timed out, and with acks=0 a record succeeds before it arrives.
-  const conditions = world.hosts.flatMap((host) => host.conditions.flat())
-  const service = Math.max(...conditions.map((condition) => condition.service))
-  const slowest = Math.max(...conditions.map(({ latencyOut }) => latencyOut)) + service
-  const readAt = lastQueuedReadAt(trace, service)
-  const settledAt = Math.max(endsAt, faultsEndAt, readAt) + slowest
-  if (!ongoing && (settledAt <= trace.until || trace.ended !== 'until')) return { settledAt }
-  const timeouts = producer
-    ? finiteTimeout(producer.config.deliveryTimeout) + finiteTimeout(producer.config.maxBlock)
-    : planned.reduce((most, { budget }) => Math.max(most, finiteTimeout(budget)), finiteTimeout(apiCall?.budget))
-  // Only a kernel with more retries needs longer. Its last retransmission also depends on the latency.
-  const kernelTime = finiteTimeout(dataSchedule(world.kernel.data, retransmissionTimeout(0)).givesUpAfter)
-  const span = Math.max(
-    connectionTimeOf(world),
-    KERNEL_DATA_MS,
-    kernelTime > KERNEL_DATA_MS ? 1.1 * kernelTime : 0,
-    2 * timeouts,
-  )
-  const isRoutine = pending?.severity === 'ordinary' && !record?.atLeast && !isBlocked
+  const hostConditions = world.hosts.flatMap((host) => host.conditions.flat())
+  const longestServiceMs = Math.max(...hostConditions.map(({ service }) => service))
+  const longestRequestMs = Math.max(...hostConditions.map(({ latencyOut }) => latencyOut)) + longestServiceMs
+  const lastReadAt = lastQueuedReadAt(trace, longestServiceMs)
+  const settledAt = Math.max(workEndsAt, faultsEndAt, lastReadAt) + longestRequestMs
+  const endsEarly = trace.ended !== 'until'
+  if (!ongoing && (settledAt <= trace.until || endsEarly)) return { settledAt }
+
+  // In a steady stream, the last few records are pending at any end of the run.
+  const isRoutine = readings.pending?.severity === 'ordinary' && !readings.slowest?.atLeast && !isBlocked
   return {
     ongoing,
     isRoutine,
-    tryUntil: trace.ended === 'thrown' ? 0 : settledAt + span,
+    tryUntil: trace.ended === 'thrown' ? 0 : settledAt + findLongestUsefulWaitMs(world),
     longestTimer: longestTimerOf(world),
   }
+}
+
+/** About the time in which a default kernel gives up retransmitting data (tcp_retries2). */
+const DEFAULT_KERNEL_RETRIES_MS = 1_000_000
+
+/** The kernel's last retransmission also depends on the latency, so its time gets a margin. */
+const KERNEL_MARGIN_FACTOR = 1.1
+
+/** Returns how long to follow work that still goes on: until the kernel's and the client's timeouts have had their time. */
+function findLongestUsefulWaitMs(world: ClientWorld): number {
+  const kernelMs = finiteTimeout(dataSchedule(world.kernel.data, retransmissionTimeout(0)).givesUpAfter)
+  // Only a kernel with more retries than the default needs longer.
+  const retriesMs = kernelMs > DEFAULT_KERNEL_RETRIES_MS ? KERNEL_MARGIN_FACTOR * kernelMs : DEFAULT_KERNEL_RETRIES_MS
+  return Math.max(connectionTimeOf(world), retriesMs, 2 * findClientTimeoutMs(world))
+}
+
+/** Returns the longest time that the client's timeouts allow for one record or call. */
+function findClientTimeoutMs({ producer, apiCall }: ClientWorld): number {
+  if (producer) return finiteTimeout(producer.config.deliveryTimeout) + finiteTimeout(producer.config.maxBlock)
+  let longestMs = finiteTimeout(apiCall?.budget)
+  for (const call of apiCall?.consumer?.calls ?? []) longestMs = Math.max(longestMs, finiteTimeout(call.budget))
+  return longestMs
 }

@@ -214,17 +214,20 @@ function describeFailedRequest(key: string, setting: TextPiece, isCollateral: bo
 function aboutWaits(run: Explained, measure: string): Statement[] {
   const waits = waitsOf(run.trace, clientTimers(run.scenario, 0))
   const wait = waits.find((each) => each.measure === measure) ?? waits.at(0)
+  const record = wait?.isOfCount ? 'first failed record' : 'record'
+  const whoWaits = wait?.measure === 'blocked' ? 'call' : record
   return sharesOf(wait?.parts ?? []).flatMap((share) => {
     if (share.rule === rules[HELD_BY_EARLIER_BATCH])
       return {
         suspects: ['enable.idempotence'],
         text: describeSingleRetry(run.scenario),
       }
-    const waits = `the ${wait?.measure === 'blocked' ? 'call' : wait?.isOfCount ? 'first failed record' : 'record'} waits ${formatResultDuration(share.total)} ${share.isBacklog ? 'behind' : 'for'} ${share.label}`
-    if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return { suspects: ['service'], text: [waits] }
+    const preposition = share.isBacklog ? 'behind' : 'for'
+    const clause = `the ${whoWaits} waits ${formatResultDuration(share.total)} ${preposition} ${share.label}`
+    if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return { suspects: ['service'], text: [clause] }
     const key = share.rule.setting
     if (!key) return []
-    return { suspects: withMaximumKey(key), text: [`${waits} (`, valueIn(run, key), ')'] }
+    return { suspects: withMaximumKey(key), text: [`${clause} (`, valueIn(run, key), ')'] }
   })
 }
 

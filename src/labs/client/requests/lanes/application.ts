@@ -154,16 +154,20 @@ function pushCalls(track: TrackColumns, calls: CallGroup, promptWithin: number, 
   const blocksUntil = what === 'send' ? Math.min(appendedAt, to) : to
   const hasRecord = what === 'send' && appendedAt <= to
   const name = `${what === 'send' ? send : `${what}()`}${count > 1 ? ` ×${formatNumber(count)}` : ''}`
-  const timesOut = !hasRecord && outcome !== undefined && outcome !== 'ok'
+  const fails = outcome !== undefined && outcome !== 'ok'
+  const timesOut = fails && !hasRecord
   if (blocksUntil > from)
     track.push(from, blocksUntil, timesOut ? 'setting' : 'pending', `${name} blocks`, hasRecord ? row : lastRow)
   else if (!hasRecord) track.push(from, from, 'plain', name, lastRow)
   if (!hasRecord) return
   const records = count > 1 ? `${formatNumber(count)} records` : 'record'
   const isPrompt = outcome === 'ok' && to - blocksUntil < promptWithin
-  const byOutcome = isPrompt ? 'healthy' : outcome === undefined || outcome === 'ok' ? 'plain' : 'failed'
-  const tone = isPrompt || track.mark === 'density' ? byOutcome : 'pending'
-  track.push(blocksUntil, to, tone, `${records} ${isPrompt ? 'sent' : 'pending'}`, lastRow)
+  if (isPrompt) {
+    track.push(blocksUntil, to, 'healthy', `${records} sent`, lastRow)
+    return
+  }
+  const toneInStack = fails ? 'failed' : 'plain'
+  track.push(blocksUntil, to, track.mark === 'density' ? toneInStack : 'pending', `${records} pending`, lastRow)
 }
 
 /** Assigns each call to the first free track. Calls that do not fit share one extra track at the end. */

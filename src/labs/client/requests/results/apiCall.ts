@@ -1,97 +1,133 @@
-// The result of a consumer or admin client call: when it returned or threw, what ended it, and how many attempts it
-// made.
+// Describes the call of a consumer or an admin client: when it returns or throws, how many attempts it makes, and what
+// ends it. For example: "listTopics() throws a TimeoutException after 60 s. The client makes 2 attempts. Each ends with
+// a disconnect."
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import type { VariantResult } from '../../../../analysis/results/result.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { code, linkedNumber, type TextPiece } from '../../../../base/core/text/richText.ts'
-import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  hasRule,
+  kindOf,
+  NO_EVENT,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import * as callKind from '../../../../simulation/client/trace/callEvents.ts'
+import { ATTEMPT, ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
 import { API_RETURNS, NOT_ASSIGNED } from '../../../../simulation/client/trace/callRules.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../shared/client/explain/requests/callSentences.ts'
 import { settingCode } from '../../../shared/client/explain/settingValue.ts'
 import { callEndRow, callStartRow } from '../../../shared/client/results/headlineEvent.ts'
 import { joinSentences } from './phrases.ts'
 
+/** Returns the result of the call. Its `headline` is the time at which the call ends, and `row` is that event. */
 export function apiCallResult(trace: Trace): VariantResult {
-  const row = callEndRow(trace)
-  const facts =
-    callStartRow(trace) < 0
-      ? [['The consumer makes no blocking call']]
-      : [describeCallEnd(trace), describeAttempts(trace, row < 0 ? trace.rows : row)]
-  return { headline: row < 0 ? undefined : timeOfRow(trace, row), row, facts }
+  const endEvent = callEndRow(trace)
+  const endAt = endEvent === NO_EVENT ? undefined : timeOfRow(trace, endEvent)
+  if (callStartRow(trace) === NO_EVENT)
+    return { headline: endAt, row: endEvent, facts: [['The consumer makes no blocking call']] }
+  const facts = [describeCallEnd(trace, endEvent), describeAttempts(trace, endEvent)]
+  return { headline: endAt, row: endEvent, facts }
 }
 
-/** `listTopics() throws a TimeoutException after 60 s`. Empty if the call still blocks. */
-function describeCallEnd(trace: Trace): TextPiece[] {
-  const row = callEndRow(trace)
-  if (row < 0) return []
-  const waited = linkedNumber(formatDuration(fieldOf(trace, row, 'waited')), row)
-  return [code(wordAt(trace, row, 'what')), ` ${describeCallOutcome(trace, row)} after `, waited]
+/** Returns `listTopics() throws a TimeoutException after 60 s`, or nothing if the call still blocks. */
+function describeCallEnd(trace: Trace, endEvent: EventIndex): TextPiece[] {
+  if (endEvent === NO_EVENT) return []
+  const method = code(wordAt(trace, endEvent, 'what'))
+  const duration = linkedNumber(formatDuration(fieldOf(trace, endEvent, 'waited')), endEvent)
+  return [method, ` ${describeCallOutcome(trace, endEvent)} after `, duration]
 }
 
-/** Whether a timeout or the retry limit ended the call. */
-const isLimited = (trace: Trace, end: number): boolean =>
-  ![API_RETURNS, NOT_ASSIGNED].some((why) => hasRule(trace, end, why))
-
-/** `The client makes 3 attempts. 2 attempts end with a disconnect. 1 attempt is never sent`. */
-function describeAttempts(trace: Trace, end: number): TextPiece[] {
-  const attempts = attemptsBefore(trace, end)
-  let unsent = 0
-  let lost = 0
-  let internal = 0
-  const errors = new Set<string>()
-  for (let row = callStartRow(trace); row < end; row++) {
-    if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 'what') === 'metadata') internal++
-    if (kindOf(trace, row) !== callKind.ATTEMPTED || wordAt(trace, row, 'what') === 'metadata') continue
-    const outcome = wordAt(trace, row, 'outcome')
-    if (outcome === 'unsent') unsent++
-    else if (/^[A-Z_]+$/.test(outcome)) errors.add(outcome)
-    else if (outcome !== 'response' && outcome !== 'metadata') lost++
-  }
-  if (attempts === 0 && internal > 0)
+/** Returns `The client makes 3 attempts. 2 attempts end with a disconnect. 1 attempt is never sent`. */
+function describeAttempts(trace: Trace, endEvent: EventIndex): TextPiece[] {
+  const beforeEvent = endEvent === NO_EVENT ? trace.rows : endEvent
+  const attemptCount = attemptsBefore(trace, beforeEvent)
+  const { disconnectedCount, unsentCount, metadataCount, errors } = tallyAttempts(trace, beforeEvent)
+  if (attemptCount === 0 && metadataCount > 0)
     return joinSentences([
-      [`the client makes ${formatCount(internal, 'attempt')} to fetch metadata`],
+      [`the client makes ${formatCount(metadataCount, 'attempt')} to fetch metadata`],
       ['the request of the call is never sent'],
     ])
-  const subjectOf = (count: number, one: string, many: string): string =>
-    count === attempts
-      ? `${count === 1 ? 'it' : 'each'} ${one}`
-      : formatCount(count, `attempt ${one}`, `attempts ${many}`)
-  return joinSentences([
-    [`the client makes ${formatCount(attempts, 'attempt')}`],
-    lost > 0 ? [`${subjectOf(lost, 'ends', 'end')} with a disconnect`] : [],
-    unsent > 0 ? [`${subjectOf(unsent, 'is', 'are')} never sent`] : [],
-    errors.size > 0 ? [`brokers respond with ${[...errors].join(' and ')}`] : [],
-    internal > 0 ? [`the client also makes ${formatCount(internal, 'attempt')} to fetch metadata`] : [],
-  ])
+
+  const clauses = [`the client makes ${formatCount(attemptCount, 'attempt')}`]
+  if (disconnectedCount > 0) clauses.push(describeDisconnected(disconnectedCount, attemptCount))
+  if (unsentCount > 0) clauses.push(describeUnsent(unsentCount, attemptCount))
+  if (errors.size > 0) clauses.push(`brokers respond with ${[...errors].join(' and ')}`)
+  if (metadataCount > 0)
+    clauses.push(`the client also makes ${formatCount(metadataCount, 'attempt')} to fetch metadata`)
+  return joinSentences(clauses.map((clause) => [clause]))
 }
 
-/** What ends a call that gets no response, or would end it in a longer run. */
+function describeDisconnected(count: number, attemptCount: number): string {
+  if (count !== attemptCount) return `${formatCount(count, 'attempt ends', 'attempts end')} with a disconnect`
+  return count === 1 ? 'it ends with a disconnect' : 'each ends with a disconnect'
+}
+
+function describeUnsent(count: number, attemptCount: number): string {
+  if (count !== attemptCount) return `${formatCount(count, 'attempt is', 'attempts are')} never sent`
+  return count === 1 ? 'it is never sent' : 'each is never sent'
+}
+
+type AttemptTally = {
+  disconnectedCount: number
+  unsentCount: number
+  /** The client's own attempts to fetch metadata. They do not count as attempts of the call. */
+  metadataCount: number
+  /** The errors with which brokers respond. */
+  readonly errors: Set<string>
+}
+
+/** Matches an error of Kafka's protocol, such as `NOT_COORDINATOR`. All other outcomes are in lowercase. */
+const KAFKA_ERROR = /^[A-Z_]+$/
+
+/** Counts how the attempts of the call have ended. ATTEMPT is the start of an attempt, and ATTEMPTED is its end. */
+function tallyAttempts(trace: Trace, beforeEvent: EventIndex): AttemptTally {
+  const tally: AttemptTally = { disconnectedCount: 0, unsentCount: 0, metadataCount: 0, errors: new Set() }
+  for (let event = callStartRow(trace); event < beforeEvent; event++) {
+    const kind = kindOf(trace, event)
+    if (kind !== ATTEMPT && kind !== ATTEMPTED) continue
+    const isForMetadata = wordAt(trace, event, 'what') === 'metadata'
+    if (kind === ATTEMPT && isForMetadata) tally.metadataCount++
+    if (kind === ATTEMPT || isForMetadata) continue
+
+    const outcome = wordAt(trace, event, 'outcome')
+    if (outcome === 'unsent') tally.unsentCount++
+    else if (KAFKA_ERROR.test(outcome)) tally.errors.add(outcome)
+    else if (outcome !== 'response' && outcome !== 'metadata') tally.disconnectedCount++
+  }
+  return tally
+}
+
+/** Returns a sentence about what ends the call, or would end it in a longer run. Its `suspects` are the inputs that it names. */
 export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): Statement {
-  const end = callEndRow(trace)
-  const start = callStartRow(trace)
-  if (end >= 0 && !isLimited(trace, end))
-    return {
-      suspects: [],
-      text: [
-        hasRule(trace, end, NOT_ASSIGNED)
-          ? 'The consumer has no partition until poll() has joined the group.'
-          : 'The broker responds immediately.',
-      ],
-    }
-  // Before KIP-266, poll() can outlast its timeout.
-  const deadline = fieldOf(trace, start, 'deadline')
-  if (end < 0 && (!Number.isFinite(deadline) || (wordAt(trace, start, 'what') === 'poll()' && deadline < trace.until)))
-    return { suspects: [], text: ['No timeout ends the call.'] }
-  const { setting } = ruleOf(trace, end < 0 ? start : end)
+  const startEvent = callStartRow(trace)
+  const endEvent = callEndRow(trace)
+  if (hasRule(trace, endEvent, NOT_ASSIGNED))
+    return { suspects: [], text: ['The consumer has no partition until poll() has joined the group.'] }
+  if (hasRule(trace, endEvent, API_RETURNS)) return { suspects: [], text: ['The broker responds immediately.'] }
+  const stillBlocks = endEvent === NO_EVENT
+  if (stillBlocks && hasNoTimeout(trace, startEvent)) return { suspects: [], text: ['No timeout ends the call.'] }
+
+  const { setting } = ruleOf(trace, stillBlocks ? startEvent : endEvent)
   const limit = setting === undefined ? 'its timeout argument' : settingCode(scenario, variant, setting)
   const suspects = [setting ?? 'call.timeout']
-  if (end < 0)
+  if (stillBlocks)
     return { suspects, text: ['The call still blocks when the simulation ends, and would give up after ', limit, '.'] }
   if (setting === 'retries')
     return { suspects, text: ['The call fails when the client has no retry left (', limit, ').'] }
   return { suspects, text: ['The call gives up when ', limit, ' expires.'] }
+}
+
+/** Returns whether no timeout would end a call that still blocks at the end of the run. */
+function hasNoTimeout(trace: Trace, startEvent: EventIndex): boolean {
+  const deadline = fieldOf(trace, startEvent, 'deadline')
+  if (!Number.isFinite(deadline)) return true
+  // Before KIP-266, poll() can outlast its timeout.
+  return wordAt(trace, startEvent, 'what') === 'poll()' && deadline < trace.until
 }

@@ -46,8 +46,9 @@ function sortRecords(trace: Trace): RecordsByOutcome {
   const ends: RecordsByOutcome = { count, ok: [], failed: [], open: [] }
   for (let record = 0; record < count; record++) {
     const outcome = recordOutcomeOf(trace, record)
-    const into = outcome === undefined ? ends.open : outcome === 'ok' ? ends.ok : ends.failed
-    into.push(record)
+    if (outcome === undefined) ends.open.push(record)
+    else if (outcome === 'ok') ends.ok.push(record)
+    else ends.failed.push(record)
   }
   return ends
 }

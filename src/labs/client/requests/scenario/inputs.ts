@@ -1,4 +1,6 @@
-// The inputs of a producer's topic and calls, and of a consumer's or admin client's call.
+// Lists the values of the application that the user can change in the Requests lab: those of the topic, and those of each
+// call. Such an input has an id, a label, and functions that read and set its value in a scenario. For example, the input
+// `call.2.at` is the time of the second call, and its label is "flush() at" if that call is the only flush().
 
 import { capitalize, ordinalWord } from '../../../../base/core/text/grammar.ts'
 import type { RecordField } from '../../../../base/scenario/fields/records.ts'
@@ -10,39 +12,63 @@ import type { ConsumerCall, ProduceCall } from '../../../shared/client/scenario/
 import { requestWorkload } from '../../../shared/client/scenario/workloads.ts'
 import { consumerCallsOf, produceOf, updateCall, updateConsumerCall } from './editCalls.ts'
 
-const callsOf = (scenario: Scenario): readonly (ProduceCall | ConsumerCall)[] =>
-  produceOf(scenario)?.calls ?? consumerCallsOf(scenario)
+type Call = ProduceCall | ConsumerCall
 
-/** `call.1.at`, `call.1.count` and so on. Their labels do not name the call. */
-export function callInputs(scenario: Scenario, index: number): Input[] {
-  const call = callsOf(scenario)[index]
-  const declared: RecordField<object> = produceOf(scenario) ? produceCall : consumerCall
-  return objectInputs(declared.fieldsOf(call), scenario, {
-    path: `world.workload.calls.${index}`,
-    prefix: `call.${index + 1}.`,
-    get: (of) => callsOf(of)[index],
-    update: (of, change) => (produceOf(of) ? updateCall : updateConsumerCall)(of, index, change),
-  }).map((input) => (input.id.endsWith('.timeout') ? { timeoutOf: `${call.what}()`, ...input } : input))
-}
-
-/** `close()`, `second poll()`. If each send() has 1 record, it is `second record`. */
-function nameOfCall(calls: readonly (ProduceCall | ConsumerCall)[], index: number): string {
-  const alike = [...calls.keys()].filter((each) => calls[each].what === calls[index].what)
-  const isRecord = alike.every((each) => calls[each].what === 'send' && (calls[each].count ?? 1) === 1)
-  const name = isRecord ? 'record' : `${calls[index].what}()`
-  return alike.length > 1 ? `${ordinalWord(alike.indexOf(index) + 1)} ${name}` : name
-}
-
+/** Returns all inputs of the workload. The label of a call's input says which call it belongs to. */
 export function requestInputs(scenario: Scenario): readonly Input[] {
-  const produce = produceOf(scenario)
-  const labelOf = ({ id, label, timeoutOf }: Input, index: number): string => {
-    if (produce?.calls.length === 1) return label
-    const name = nameOfCall(callsOf(scenario), index)
-    if (id.endsWith('.at')) return `${capitalize(name)} at`
-    return `${label} of ${(produce && timeoutOf) ?? name.replace('record', 'send()')}`
+  const inputs = workloadInputs(requestWorkload, scenario)
+  for (const callIndex of listCalls(scenario).keys()) {
+    for (const input of callInputs(scenario, callIndex))
+      inputs.push({ ...input, label: labelWithCall(input, scenario, callIndex) })
   }
-  const ofCalls = callsOf(scenario).flatMap((_, index) =>
-    callInputs(scenario, index).map((input) => ({ ...input, label: labelOf(input, index) })),
-  )
-  return [...workloadInputs(requestWorkload, scenario), ...ofCalls]
+  return inputs
+}
+
+/** Returns the inputs of one call: `call.1.at`, `call.1.count` and so on. Their labels do not name the call. */
+export function callInputs(scenario: Scenario, callIndex: number): Input[] {
+  const call = listCalls(scenario)[callIndex]
+  const declaration: RecordField<object> = produceOf(scenario) ? produceCall : consumerCall
+  const inputs = objectInputs(declaration.fieldsOf(call), scenario, {
+    path: `world.workload.calls.${callIndex}`,
+    prefix: `call.${callIndex + 1}.`,
+    get: (current) => listCalls(current)[callIndex],
+    update(current, change) {
+      if (produceOf(current)) return updateCall(current, callIndex, change)
+      return updateConsumerCall(current, callIndex, change)
+    },
+  })
+  // A timeout argument says which method it limits.
+  return inputs.map((input) => (input.id.endsWith('.timeout') ? { timeoutOf: `${call.what}()`, ...input } : input))
+}
+
+function listCalls(scenario: Scenario): readonly Call[] {
+  return produceOf(scenario)?.calls ?? consumerCallsOf(scenario)
+}
+
+/** Returns a label that names the call, such as `Second record at` or `Timeout of first poll()`. */
+function labelWithCall({ id, label, timeoutOf: limitedMethod }: Input, scenario: Scenario, callIndex: number): string {
+  const calls = listCalls(scenario)
+  const isProducer = produceOf(scenario) !== undefined
+  if (isProducer && calls.length === 1) return label
+
+  const method = `${calls[callIndex].what}()`
+  if (id.endsWith('.at')) {
+    const noun = isOneRecordPerSend(calls, callIndex) ? 'record' : method
+    return `${capitalize(withOrdinal(noun, calls, callIndex))} at`
+  }
+  if (isProducer && limitedMethod !== undefined) return `${label} of ${limitedMethod}`
+  return `${label} of ${withOrdinal(method, calls, callIndex)}`
+}
+
+/** Returns whether this call is a send(), and each send() has a single record. */
+function isOneRecordPerSend(calls: readonly Call[], callIndex: number): boolean {
+  if (calls[callIndex].what !== 'send') return false
+  return calls.every((call) => call.what !== 'send' || (call.count ?? 1) === 1)
+}
+
+/** Returns `second poll()` for the noun `poll()`, or only the noun if no other call has the same method. */
+function withOrdinal(noun: string, calls: readonly Call[], callIndex: number): string {
+  const indexesOfMethod = [...calls.keys()].filter((index) => calls[index].what === calls[callIndex].what)
+  if (indexesOfMethod.length === 1) return noun
+  return `${ordinalWord(indexesOfMethod.indexOf(callIndex) + 1)} ${noun}`
 }
