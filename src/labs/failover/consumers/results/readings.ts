@@ -7,6 +7,7 @@ import {
   causeOf,
   fieldOf,
   hasKind,
+  NO_EVENT,
   restFieldsOf,
   rowsOfKind,
   subjectAt,
@@ -146,13 +147,16 @@ function gapReading(
   healthyWording: FailoverWordingId,
   words: Pick<Reading<FailoverWordingId>, 'wording' | 'endlessWording' | 'scope'>,
 ): Reading<FailoverWordingId> {
-  const [value, row] = gap ? [lengthOf(gap), gap.row] : [0, -1]
+  const value = gap ? lengthOf(gap) : 0
+  const row = gap?.row ?? NO_EVENT
   if (value <= usual) return { value, row, severity: 'none', wording: healthyWording }
+  const stillWaits = row === NO_EVENT
+  const severityIfNotable = stillWaits ? 'failure' : 'problem'
   return {
     value,
     row,
-    atLeast: row < 0,
-    severity: value < usual + NOTABLE_MS ? 'ordinary' : row < 0 ? 'failure' : 'problem',
+    atLeast: stillWaits,
+    severity: value < usual + NOTABLE_MS ? 'ordinary' : severityIfNotable,
     ...words,
   }
 }
@@ -189,13 +193,11 @@ export function groupProgressOf(run: ReadRun, brokerFaultsEndAt: number): Progre
     tryUntil,
     longestTimer = 0,
   } = 'tryUntil' in ofCluster ? ofCluster : { ongoing: undefined, tryUntil: 0 }
-  const own = gaps.some(({ row }) => row < 0)
-    ? 'a partition is not read'
-    : isChanging
-      ? 'the group is still changing'
-      : undefined
+  let ongoingInGroup: string | undefined
+  if (gaps.some(({ row }) => row === NO_EVENT)) ongoingInGroup = 'a partition is not read'
+  else if (isChanging) ongoingInGroup = 'the group is still changing'
   return {
-    ongoing: ongoing ?? own,
+    ongoing: ongoing ?? ongoingInGroup,
     tryUntil: Math.max(tryUntil, faultsEndAt + timers + usualGapOf(input) + 5 * TAIL_MS),
     longestTimer: Math.max(longestTimer, longestTimerOf(clients[0]), finiteTimeout(config.maxPollInterval)),
   }
