@@ -42,7 +42,7 @@ export const heartbeatCheck: Check = {
   async examine(config, run) {
     if (modeIn(config) !== 'KRaft') return undefined
     const timers = inForce(config)
-    const relation = coversTwo(timers) ? 'at most half of' : coversOne(timers) ? 'more than half of' : 'not less than'
+    const relation = compareIntervalWithSession(timers)
     const { result, statement = '' } = (await tryFencing(config, run)) ?? {}
     return {
       severity: severityOf(config),
@@ -58,6 +58,12 @@ export const heartbeatCheck: Check = {
       ...evidenceOf(result, NOT_SIMULATED, () => 'No broker is fenced.'),
     }
   },
+}
+
+/** Returns the words between the two settings: the interval is `at most half of` the session. */
+function compareIntervalWithSession(timers: Configuration): string {
+  if (coversTwo(timers)) return 'at most half of'
+  return coversOne(timers) ? 'more than half of' : 'not less than'
 }
 
 function severityOf(config: Configuration): FindingSeverity {

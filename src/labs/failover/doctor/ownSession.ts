@@ -63,10 +63,11 @@ export async function examineOwnSession(given: Configuration, run: CheckRunner):
   const fenced = result.before.expired.value
   const timeout = formatDuration(compile(result.scenario, 0).heartbeatTimeout.length)
   const effect = fenced > 1 ? `${formatCount(fenced, 'healthy broker')} are` : `${fenced || 'no'} healthy broker is`
+  // The broker may have a later patch, and controllers that are not in the file may have the same value.
   const isCertain = config.kafka === given.kafka && otherReader(config, keys.session) !== undefined
+  const severityIfFenced = isCertain ? 'risky' : 'notable'
   return {
-    // The broker may have a later patch, and controllers that are not in the file may have the same value.
-    severity: fenced === 0 ? 'fine' : isCertain ? 'risky' : 'notable',
+    severity: fenced === 0 ? 'fine' : severityIfFenced,
     problem: 'A healthy broker is fenced when the active controller fails',
     keys: [keys.session],
     sentence: [

@@ -46,7 +46,8 @@ export const replicaLagCheck: Check = {
     const producer = producerOf(config)
     const severityOf = ({ outage, failed }: AllReadings, each: Configuration): FindingSeverity => {
       if (numberIn(each, LAG) <= USUAL_LAG) return 'fine'
-      return failed.value > 0 ? 'risky' : outage.value < numberIn(producer, REQUEST) ? 'fine' : 'notable'
+      if (failed.value > 0) return 'risky'
+      return outage.value < numberIn(producer, REQUEST) ? 'fine' : 'notable'
     }
     const settings: CheckedCluster['settings'] = ({ given }) => ({ ...producer.given, [LAG]: given[LAG] })
     const fix = [changeTo(LAG, USUAL_LAG)]
@@ -62,8 +63,9 @@ export const replicaLagCheck: Check = {
     const effect = result
       ? `for ${formatOutage(result.before)}.${describeFailed(result.before, config)}`
       : 'until it leaves the ISR.'
+    const severityWithoutRun = lag > USUAL_LAG ? 'notable' : 'fine'
     return {
-      severity: result ? severityOf(result.before, config) : lag > USUAL_LAG ? 'notable' : 'fine',
+      severity: result ? severityOf(result.before, config) : severityWithoutRun,
       keys: [LAG],
       sentence: [
         'With ',

@@ -1,8 +1,15 @@
-// Checks how long writes stop when the leader of a partition is killed. Times are in ms.
+// Checks the session timeout in a server's configuration file, by killing a partition's leader in a simulated cluster.
+//
+// A killed broker stays the leader until its session ends. For example, with broker.session.timeout.ms=60000, writes stop
+// for about a minute. The check reports that, and proposes the default of 9000 if a second run shows that it helps. It
+// also reports a timer that is set on the wrong role, such as a session on a server that is only a broker.
+//
+// `config.given` has the settings of the file, and `inForce(config)` the timers that really count. Times are in ms.
 
 import type {
   AllReadings,
   Check,
+  CheckResult,
   CheckRunner,
   Configuration,
   FindingSeverity,
@@ -43,47 +50,11 @@ import {
 import { describeOtherRole, inForce, modeIn, otherReader, reads, timerKeys, timersInForce } from './timers.ts'
 
 /** The default of request.timeout.ms. With default sessions, writes resume well within it. */
-const NOTABLE_ABOVE = 30_000
+const NOTABLE_OUTAGE_MS = 30_000
 /** Time for the election and the producer's backoffs. */
-const RECOVERY = 15_000
-
-/** A sentence to append if the server may have both roles. The time of the election follows from the file's timeouts. */
-async function describeActiveController(config: Configuration, setup: Setup, run: CheckRunner): Promise<string> {
-  if (modeIn(config) !== 'KRaft' || !mayHaveRole(config, 'broker') || !mayHaveRole(config, 'controller')) return ''
-  if (hasOneVoter(config)) return ' If it is also the only controller, they stop until it is back.'
-  if (!canReplaceController(config)) return ' If it is also one of the two controllers, they stop until it is back.'
-  // Each controller of the run is a broker too.
-  if (brokersInRun(config) < USUAL_NODES) return ''
-  const world = { ...setup.world, workload: { ...setup.world.workload, combinedNodes: true } }
-  const election = numberIn(config, keys.quorumFetch) + 2 * numberIn(config, keys.quorumElection)
-  const until = Math.min(Number(setup.until) + election, LONGEST_RUN)
-  const ofQuorum = Object.entries(config.given).filter(
-    ([key]) => key === keys.quorumFetch || key === keys.quorumElection,
-  )
-  const settings: Setup['settings'] = (each) => ({ ...setup.settings?.(each), ...Object.fromEntries(ofQuorum) })
-  const result = await runTrial(config, run, { ...setup, world, until, settings, candidates: [] })
-  return ` If it is also the active controller, the session starts again after an election${result ? `, and they stop for ${formatOutage(result.before)}` : ''}.`
-}
-
-/** The worst moment is right after a heartbeat. The run also has time for a session of `usual` ms. */
-function leaderKilled(cluster: CheckedCluster, timers: ClusterConfig & Phases, usual = 0): Setup {
-  const at = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
-  const lasts = at + Math.max(timers.sessionTimeout + timers.sessionCheckInterval, usual) + RECOVERY
-  return clusterSetup(cluster, 'The leader is killed', lasts, faultsOfRow('broker-crashes', at))
-}
-
-/** The time without a leader, with the timers of `broker`, in the release `kafka`. Undefined if there is no such run. */
-export async function measureFailover(
-  broker: Configuration,
-  kafka: string,
-  run: CheckRunner,
-): Promise<number | undefined> {
-  const settings = Object.fromEntries(timerKeys(broker).map((key) => [key, String(numberIn(inForce(broker), key))]))
-  const cluster: CheckedCluster = { config: { ...broker, kafka }, settings: () => settings }
-  const timers = whyNoRun(broker) ? undefined : timersIn(cluster)
-  const result = timers && (await runTrial(cluster.config, run, { ...leaderKilled(cluster, timers), candidates: [] }))
-  return result?.before.leaderless.value
-}
+const RECOVERY_MS = 15_000
+/** A proposed session covers at least this many heartbeat intervals. */
+const HEARTBEATS_PER_SESSION = 3
 
 export const sessionCheck: Check = {
   id: 'broker-session',
@@ -92,106 +63,218 @@ export const sessionCheck: Check = {
   rule: 'A killed broker keeps its leaders until its session ends. With KRaft, the controller’s broker.session.timeout.ms sets the session. From 3.3.2 to 3.9.1 and in 4.0.0, half of the broker’s own value is the timeout of a heartbeat. ZooKeeper limits zookeeper.session.timeout.ms to between 2 and 20 ticks. In the run, the leader is killed right after a heartbeat.',
   source: 'BrokerHeartbeatManager.hasValidSession; ZooKeeperServer.processConnectRequest',
   components: ['broker'],
-  async examine(config, run) {
-    const given = timerKeys(config).filter((each) => each in config.given)
-    if (given.length === 0) return undefined
-    const key = sessionKeyOf({ mode: modeIn(config) })
-    const ignored = given.find((each) => !reads(config, each))
-    const isMisleading = ignored !== undefined && numberIn(config, ignored) !== numberIn(inForce(config), ignored)
-    const about = [...new Set([ignored ?? key, ...given])]
-    const isOwn = ignored === keys.session && releaseWithOwnSession(config) !== undefined
-    const own =
-      isOwn && canReplaceController(config) && !whyNoRun(config) ? await examineOwnSession(config, run) : undefined
-    if (own && own.severity !== 'fine') return own
-    const ofIgnored =
-      own?.sentence ?? (isOwn ? describeOwnSession(config) : ignored ? describeIgnored(config, ignored) : [])
-    const withoutEffect = isOwn
-      ? 'A broker’s own value does not set its session'
-      : `${ignored} has no effect on this server`
-    const noFix = `Set ${ignored} on the ${ignored === keys.session ? 'controllers' : 'brokers'}.`
-
-    const producer = producerOf(config)
-    const cluster: CheckedCluster = { config, settings: (each) => ({ ...producer.given, ...timersInForce(each) }) }
-    const timers = timersIn(cluster)
-    const noRun = whyNoRun(config)
-    if (noRun || !timers)
-      return isMisleading
-        ? {
-            severity: 'notable',
-            problem: withoutEffect,
-            keys: about,
-            sentence: ofIgnored,
-            noRun: noRun ?? NOT_SIMULATED,
-            noFix,
-          }
-        : undefined
-
-    const { sessionTimeout } = timers
-    const usual = numberIn({ ...config, given: {} }, key)
-    const isLimited = sessionTimeout !== numberIn(inForce(config), key)
-    const severityOf = ({ outage, failed }: AllReadings, each: Configuration): FindingSeverity => {
-      if (!reads(each, key)) return 'fine'
-      if (failed.value > 0) return numberIn(each, key) > usual ? 'risky' : 'notable'
-      return outage.value > NOTABLE_ABOVE || (isLimited && each === config) ? 'notable' : 'fine'
-    }
-    const result = await runTrial(config, run, {
-      ...leaderKilled(cluster, timers, usual),
-      isGood: (writes, each) => severityOf(writes, each) === 'fine',
-      candidates: isLimited || sessionTimeout > usual ? usualTimers(config, key, usual) : [],
-    })
-    if (!result) return undefined
-    const severity = severityOf(result.before, config)
-    return {
-      severity: severity === 'fine' && isMisleading ? 'notable' : severity,
-      problem:
-        severity === 'fine'
-          ? withoutEffect
-          : isLimited
-            ? 'ZooKeeper does not grant this session timeout'
-            : result.before.failed.value > 0
-              ? 'Records fail before a killed leader is replaced'
-              : undefined,
-      keys: about,
-      sentence: [
-        ...ofIgnored,
-        ignored ? ' With ' : 'With ',
-        settingIn(inForce(config), key),
-        `, a killed leader stops writes for ${formatOutage(result.before)}.`,
-        await describeActiveController(config, leaderKilled(cluster, timers), run),
-        describeFailed(result.before, config),
-        describeNoSpareReplica(config),
-        isLimited
-          ? ` ZooKeeper limits the session to between 2 and 20 ticks. With an assumed tickTime=${defaultFailover.tickTime}, it lasts ${formatDuration(sessionTimeout)}.`
-          : '',
-        ...describeOtherRole(config),
-      ],
-      ...evidenceOf(result, NOT_SIMULATED, (after) => `Writes stop for ${formatOutage(after)}.`),
-      ...(isMisleading && !result.fix && { noFix }),
-    }
-  },
+  examine: examineSession,
 }
 
-const describeIgnored = (config: Configuration, key: string): RichText => [
-  settingIn(config, key),
-  key === keys.session
-    ? ' has no effect on fencing here, because this server has only the broker role. Only the controller’s value counts.'
-    : ' has no effect on fencing here, because this server has only the controller role. Only the broker’s value counts.',
-]
+/** What the finding says about the timers that the file sets, apart from the run. */
+type GivenTimers = {
+  /** The settings that the finding is about, the main one first. */
+  readonly keys: readonly string[]
+  /** A timer that the file sets, although this server's role does not read it. */
+  readonly ignoredKey: string | undefined
+  /** The ignored value differs from the one in force, so the user probably expects something else. */
+  readonly isMisleading: boolean
+  /** The ignored timer is the session, and this release uses a broker's own value as the limit of a heartbeat. */
+  readonly limitsHeartbeat: boolean
+}
 
+async function examineSession(config: Configuration, run: CheckRunner): Promise<CheckResult | undefined> {
+  const given = readGivenTimers(config)
+  if (!given) return undefined
+  const noRunReason = whyNoRun(config)
+
+  const needsHeartbeatRun = given.limitsHeartbeat && canReplaceController(config) && !noRunReason
+  const heartbeatResult = needsHeartbeatRun ? await examineOwnSession(config, run) : undefined
+  if (heartbeatResult && heartbeatResult.severity !== 'fine') return heartbeatResult
+  const opening = heartbeatResult?.sentence ?? describeIgnoredTimer(config, given)
+
+  const producer = producerOf(config)
+  const cluster: CheckedCluster = { config, settings: (tried) => ({ ...producer.given, ...timersInForce(tried) }) }
+  const timers = timersIn(cluster)
+  if (timers && !noRunReason) return examineKilledLeader(cluster, timers, given, opening, run)
+
+  // Without a run, only a misleading value is worth a finding.
+  if (!given.isMisleading) return undefined
+  return {
+    severity: 'notable',
+    problem: nameIgnoredTimerProblem(given),
+    keys: given.keys,
+    sentence: opening,
+    noRun: noRunReason ?? NOT_SIMULATED,
+    noFix: describeWhereToSet(given),
+  }
+}
+
+/** Returns undefined if the file sets none of the timers. */
+function readGivenTimers(config: Configuration): GivenTimers | undefined {
+  const givenKeys = timerKeys(config).filter((key) => key in config.given)
+  if (givenKeys.length === 0) return undefined
+  const ignoredKey = givenKeys.find((key) => !reads(config, key))
+  const mainKey = ignoredKey ?? sessionKeyOf({ mode: modeIn(config) })
+  return {
+    keys: [...new Set([mainKey, ...givenKeys])],
+    ignoredKey,
+    isMisleading: ignoredKey !== undefined && numberIn(config, ignoredKey) !== numberIn(inForce(config), ignoredKey),
+    limitsHeartbeat: ignoredKey === keys.session && releaseWithOwnSession(config) !== undefined,
+  }
+}
+
+/** Returns why a failover is not simulated for this configuration, or undefined if it can be. */
 export function whyNoRun(config: Configuration): string | undefined {
   if (hasOneBroker(config)) return 'A single broker has no failover.'
+  if (modeIn(config) !== 'KRaft') return undefined
   const timers = inForce(config)
-  return modeIn(config) === 'KRaft' && numberIn(timers, keys.heartbeat) >= numberIn(timers, keys.session)
-    ? 'With these timers, even healthy brokers can be fenced.'
-    : undefined
+  const expiresBetweenHeartbeats = numberIn(timers, keys.heartbeat) >= numberIn(timers, keys.session)
+  return expiresBetweenHeartbeats ? 'With these timers, even healthy brokers can be fenced.' : undefined
 }
 
-/** The session must still cover 3 heartbeats. The values are explicit, because releases before 2.5 have other defaults. */
-function usualTimers(config: Configuration, key: string, usual: number): SettingChange[][] {
+/** Kills the leader with the file's timers, and then with the proposed ones. `opening` starts the text of the finding. */
+async function examineKilledLeader(
+  cluster: CheckedCluster,
+  timers: ClusterConfig & Phases,
+  given: GivenTimers,
+  opening: RichText,
+  run: CheckRunner,
+): Promise<CheckResult | undefined> {
+  const { config } = cluster
+  const sessionKey = sessionKeyOf({ mode: modeIn(config) })
+  const defaultSessionMs = numberIn({ ...config, given: {} }, sessionKey)
+  const isLimitedByZooKeeper = timers.sessionTimeout !== numberIn(inForce(config), sessionKey)
+
+  /** `tried` is the file's configuration, or a copy with a proposed change. */
+  function rateRun({ outage, failed }: AllReadings, tried: Configuration): FindingSeverity {
+    if (!reads(tried, sessionKey)) return 'fine'
+    if (failed.value > 0) return numberIn(tried, sessionKey) > defaultSessionMs ? 'risky' : 'notable'
+    if (outage.value > NOTABLE_OUTAGE_MS) return 'notable'
+    return isLimitedByZooKeeper && tried === config ? 'notable' : 'fine'
+  }
+
+  const needsProposal = isLimitedByZooKeeper || timers.sessionTimeout > defaultSessionMs
+  const trial = await runTrial(config, run, {
+    ...planKilledLeader(cluster, timers, defaultSessionMs),
+    isGood: (readings, tried) => rateRun(readings, tried) === 'fine',
+    candidates: needsProposal ? proposeTimers(config, sessionKey, defaultSessionMs) : [],
+  })
+  if (!trial) return undefined
+
+  const severity = rateRun(trial.before, config)
+  let problem: string | undefined
+  if (severity === 'fine') problem = nameIgnoredTimerProblem(given)
+  else if (isLimitedByZooKeeper) problem = 'ZooKeeper does not grant this session timeout'
+  else if (trial.before.failed.value > 0) problem = 'Records fail before a killed leader is replaced'
+
+  const result: CheckResult = {
+    severity: severity === 'fine' && given.isMisleading ? 'notable' : severity,
+    problem,
+    keys: given.keys,
+    sentence: [
+      ...opening,
+      given.ignoredKey ? ' With ' : 'With ',
+      settingIn(inForce(config), sessionKey),
+      `, a killed leader stops writes for ${formatOutage(trial.before)}.`,
+      await describeKilledController(config, planKilledLeader(cluster, timers), run),
+      describeFailed(trial.before, config),
+      describeNoSpareReplica(config),
+      isLimitedByZooKeeper ? describeZooKeeperLimit(timers.sessionTimeout) : '',
+      ...describeOtherRole(config),
+    ],
+    ...evidenceOf(trial, NOT_SIMULATED, (after) => `Writes stop for ${formatOutage(after)}.`),
+  }
+  return given.isMisleading && !trial.fix ? { ...result, noFix: describeWhereToSet(given) } : result
+}
+
+/** Returns a run that kills the leader at the worst moment, right after a heartbeat. It also has time for a session of `otherSessionMs`. */
+function planKilledLeader(cluster: CheckedCluster, timers: ClusterConfig & Phases, otherSessionMs = 0): Setup {
+  const killAt = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
+  const detectionMs = Math.max(timers.sessionTimeout + timers.sessionCheckInterval, otherSessionMs)
+  const runEndAt = killAt + detectionMs + RECOVERY_MS
+  return clusterSetup(cluster, 'The leader is killed', runEndAt, faultsOfRow('broker-crashes', killAt))
+}
+
+/** Returns the fixes to try, each as a list of changes. They set explicit values, because releases before 2.5 have other defaults. */
+function proposeTimers(config: Configuration, sessionKey: string, defaultSessionMs: number): SettingChange[][] {
+  const defaultSession = changeTo(sessionKey, defaultSessionMs)
+  if (sessionKey !== keys.session) return [[defaultSession]]
+
   // A controller's own interval has no effect, but its brokers may have the same.
-  const intervals = [config, otherReader(config, keys.heartbeat) ?? inForce(config)]
-  const needed = key === keys.session ? 3 * Math.max(...intervals.map((each) => numberIn(each, keys.heartbeat))) : 0
-  if (needed <= usual) return [[changeTo(key, usual)]]
-  const both = [changeTo(key, usual), changeTo(keys.heartbeat, usual / 3)]
-  return [[changeTo(key, needed)], ...(reads(config, keys.heartbeat) ? [both] : [])]
+  const broker = otherReader(config, keys.heartbeat) ?? inForce(config)
+  const heartbeatMs = Math.max(numberIn(config, keys.heartbeat), numberIn(broker, keys.heartbeat))
+  const neededSessionMs = HEARTBEATS_PER_SESSION * heartbeatMs
+  if (neededSessionMs <= defaultSessionMs) return [[defaultSession]]
+
+  const fixes = [[changeTo(sessionKey, neededSessionMs)]]
+  if (reads(config, keys.heartbeat))
+    fixes.push([defaultSession, changeTo(keys.heartbeat, defaultSessionMs / HEARTBEATS_PER_SESSION)])
+  return fixes
+}
+
+/** Returns the time without a leader, with the timers of `broker` in the release `kafka`. It is undefined if there is no such run. */
+export async function measureFailover(
+  broker: Configuration,
+  kafka: string,
+  run: CheckRunner,
+): Promise<number | undefined> {
+  if (whyNoRun(broker)) return undefined
+  const settings = Object.fromEntries(timerKeys(broker).map((key) => [key, String(numberIn(inForce(broker), key))]))
+  const cluster: CheckedCluster = { config: { ...broker, kafka }, settings: () => settings }
+  const timers = timersIn(cluster)
+  if (!timers) return undefined
+  const trial = await runTrial(cluster.config, run, { ...planKilledLeader(cluster, timers), candidates: [] })
+  return trial?.before.leaderless.value
+}
+
+// The sentences of the finding. Those that are appended start with a space.
+
+function describeIgnoredTimer(config: Configuration, { ignoredKey, limitsHeartbeat }: GivenTimers): RichText {
+  if (limitsHeartbeat) return describeOwnSession(config)
+  if (!ignoredKey) return []
+  return [
+    settingIn(config, ignoredKey),
+    ignoredKey === keys.session
+      ? ' has no effect on fencing here, because this server has only the broker role. Only the controller’s value counts.'
+      : ' has no effect on fencing here, because this server has only the controller role. Only the broker’s value counts.',
+  ]
+}
+
+function nameIgnoredTimerProblem({ ignoredKey, limitsHeartbeat }: GivenTimers): string {
+  if (limitsHeartbeat) return 'A broker’s own value does not set its session'
+  return `${ignoredKey} has no effect on this server`
+}
+
+function describeWhereToSet({ ignoredKey }: GivenTimers): string {
+  return ignoredKey === keys.session ? `Set ${ignoredKey} on the controllers.` : `Set ${ignoredKey} on the brokers.`
+}
+
+function describeZooKeeperLimit(sessionMs: number): string {
+  return ` ZooKeeper limits the session to between 2 and 20 ticks. With an assumed tickTime=${defaultFailover.tickTime}, it lasts ${formatDuration(sessionMs)}.`
+}
+
+/** Returns how long writes stop if the killed broker is also a controller. It is empty unless the server may have both roles. */
+async function describeKilledController(config: Configuration, setup: Setup, run: CheckRunner): Promise<string> {
+  const mayHaveBothRoles =
+    modeIn(config) === 'KRaft' && mayHaveRole(config, 'broker') && mayHaveRole(config, 'controller')
+  if (!mayHaveBothRoles) return ''
+  if (hasOneVoter(config)) return ' If it is also the only controller, they stop until it is back.'
+  if (!canReplaceController(config)) return ' If it is also one of the two controllers, they stop until it is back.'
+  // Each controller of the run is a broker too.
+  if (brokersInRun(config) < USUAL_NODES) return ''
+
+  const trial = await runTrial(config, run, { ...withCombinedNodes(setup, config), candidates: [] })
+  if (!trial) return ' If it is also the active controller, the session starts again after an election.'
+  return ` If it is also the active controller, the session starts again after an election, and they stop for ${formatOutage(trial.before)}.`
+}
+
+/** Returns the same run with brokers that are also controllers. It has the file's timeouts for an election, and time for one. */
+function withCombinedNodes(setup: Setup, config: Configuration): Setup {
+  const electionMs = numberIn(config, keys.quorumFetch) + 2 * numberIn(config, keys.quorumElection)
+  const quorumEntries = Object.entries(config.given).filter(
+    ([key]) => key === keys.quorumFetch || key === keys.quorumElection,
+  )
+  const workload = { ...setup.world.workload, combinedNodes: true }
+  return {
+    ...setup,
+    world: { ...setup.world, workload },
+    until: Math.min(Number(setup.until) + electionMs, LONGEST_RUN),
+    settings: (tried) => ({ ...setup.settings?.(tried), ...Object.fromEntries(quorumEntries) }),
+  }
 }

@@ -1,5 +1,10 @@
-// Which session timeout and heartbeat interval are in force for a server. With separate roles, the controller has the
-// one and the broker the other.
+// Finds the session timeout and the heartbeat interval that are in force for a server in the user's file.
+//
+// With KRaft, only the controller reads broker.session.timeout.ms, and only the broker reads broker.heartbeat.interval.ms.
+// For example, a server with process.roles=broker sets its session to 30 s. That value does not count. The session is that
+// of a controller in the same file, or else the default of 9 s.
+//
+// A configuration is one server. `given` has the settings that the file sets for it, and `others` the rest of the file.
 
 import type { Configuration } from '../../../analysis/doctor/check.ts'
 import { mayHaveRole, showsKRaft, usesZooKeeper } from '../../../analysis/doctor/cluster.ts'
@@ -13,46 +18,63 @@ import { compareVersions } from '../../../base/kafka/versions.ts'
 import type { Mode } from '../../../simulation/cluster/input/behavior.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 
-export function modeIn(config: GivenConfig): Mode {
-  if (!definitionOf('broker', config.kafka, keys.session)) return 'ZooKeeper'
-  const showsZooKeeper = usesZooKeeper(config) || (keys.zookeeperSession in config.given && !showsKRaft(config))
-  return showsZooKeeper && compareVersions(config.kafka, '4.0') < 0 ? 'ZooKeeper' : 'KRaft'
+/** Returns the configuration with only the timers that are in force as its settings. */
+export function inForce(config: Configuration): Configuration {
+  return { ...config, given: timersInForce(config) }
 }
 
-const roleThatReads = (key: string) => (key === keys.session ? 'controller' : 'broker')
+/** Returns the values that count. A timer is left out, and so has its default, if the file does not set it for the role that reads it. */
+export function timersInForce(config: Configuration): Settings {
+  const timers: { [key: string]: Settings[string] } = {}
+  for (const key of timerKeys(config)) {
+    const reader = reads(config, key) ? config : otherReader(config, key)
+    const value = reader?.given[key]
+    if (value !== undefined) timers[key] = value
+  }
+  return timers
+}
 
-/** Whether the server's own value of a setting counts. */
-export const reads = (config: GivenConfig, key: string): boolean => mayHaveRole(config, roleThatReads(key))
+/** Returns the keys of the settings that decide when the session of a broker ends. */
+export function timerKeys(config: GivenConfig): readonly string[] {
+  return modeIn(config) === 'KRaft' ? [keys.session, keys.heartbeat] : [keys.zookeeperSession]
+}
 
-/** The server of the same file whose value counts instead. Of several, the one that leaves the least margin. */
+/** Returns whether the server uses KRaft or ZooKeeper. If its release has both and the file shows neither, it is KRaft. */
+export function modeIn(config: GivenConfig): Mode {
+  const releaseHasKRaft = definitionOf('broker', config.kafka, keys.session) !== undefined
+  if (!releaseHasKRaft) return 'ZooKeeper'
+  const setsOnlyZooKeeperSession = keys.zookeeperSession in config.given && !showsKRaft(config)
+  if (!usesZooKeeper(config) && !setsOnlyZooKeeperSession) return 'KRaft'
+  // Kafka 4.0 has removed ZooKeeper.
+  return compareVersions(config.kafka, '4.0') < 0 ? 'ZooKeeper' : 'KRaft'
+}
+
+/** Returns whether the server's own value of a timer counts. */
+export function reads(config: GivenConfig, key: string): boolean {
+  return mayHaveRole(config, findReadingRole(key))
+}
+
+function findReadingRole(key: string): 'controller' | 'broker' {
+  return key === keys.session ? 'controller' : 'broker'
+}
+
+/** Returns the other server of the same file whose value of a timer counts, or undefined if there is none. */
 export function otherReader(config: Configuration, key: string): GivenConfig | undefined {
   const readers = config.others
     .filter((other) => other.component === 'broker' && other.given['process.roles'] && reads(other, key))
+    // Values that Kafka would reject are corrected first.
     .map((other) => repair({ ...config, ...other }).config)
     .toSorted((a, b) => numberIn(a, key) - numberIn(b, key))
-  return readers.at(key === keys.session ? 0 : -1)
+  // Of several, take the one that leaves the least margin: the shortest session, or the longest heartbeat interval.
+  return key === keys.session ? readers.at(0) : readers.at(-1)
 }
 
-export const timerKeys = (config: GivenConfig): readonly string[] =>
-  modeIn(config) === 'KRaft' ? [keys.session, keys.heartbeat] : [keys.zookeeperSession]
-
-/** The values that count. A setting of a role that is not in the file has its default. */
-export function timersInForce(config: Configuration): Settings {
-  const entries = timerKeys(config).flatMap((key) => {
-    const value = (reads(config, key) ? config : otherReader(config, key))?.given[key]
-    return value === undefined ? [] : [[key, value]]
-  })
-  return Object.fromEntries(entries)
-}
-
-export const inForce = (config: Configuration): Configuration => ({ ...config, given: timersInForce(config) })
-
-/** A sentence to append for the value that comes from the other role. Empty if the server has both. */
+/** Returns a sentence to append, about the value that comes from the other role. It is empty if the server has both roles. */
 export function describeOtherRole(config: Configuration): RichText {
-  const key = timerKeys(config).find((each) => !reads(config, each))
-  if (!key) return []
-  const [role, setting] = [roleThatReads(key), settingIn(inForce(config), key)]
-  return otherReader(config, key)
-    ? [` A ${role} in this file has `, setting, '.']
-    : [` This assumes that the ${role}s have the default, `, setting, '.']
+  const keyOfOtherRole = timerKeys(config).find((key) => !reads(config, key))
+  if (!keyOfOtherRole) return []
+  const role = findReadingRole(keyOfOtherRole)
+  const setting = settingIn(inForce(config), keyOfOtherRole)
+  if (otherReader(config, keyOfOtherRole)) return [` A ${role} in this file has `, setting, '.']
+  return [` This assumes that the ${role}s have the default, `, setting, '.']
 }
