@@ -1,11 +1,15 @@
-// Says what a scenario has that no recording of a real cluster has.
+// Tells the user where a scenario goes beyond what we have checked. The simulation is tested against recordings of real
+// clusters, but those cover only some releases, loads and faults. For example, a scenario with 6 partitions and acks=0 gets
+// a note that no recording of a real failover covers "several partitions" and "acks=0".
 
 import { COVERAGE, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { releaseTable } from '../../../base/kafka/releaseTable.ts'
 import { lastPatchOf, minorOf } from '../../../base/kafka/versions.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import type { Mode } from '../../../simulation/cluster/input/behavior.ts'
+import type { FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'
@@ -15,40 +19,67 @@ import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
 const MAX_RECORDED_DELAY_MS = 10
 const RECORDED_INTERVALS_MS = [200, 500]
 
-function unrecorded(scenario: Scenario, variant: number): string[] {
-  const { kafka } = scenario.variants[variant]
-  const { workload, behavior, producer, controllers } = compile(scenario, variant)
-  const { faults, latency, service, nodes } = worldOf(scenario, variant)
-  const kinds = faults.flatMap(({ on, node, kind }) => (on && node < nodes.length ? kind : []))
-  const recordedMode = releaseTable.find(({ id }) => id === minorOf(lastPatchOf(kafka)))?.failover
-  const facts = [
-    recordedMode !== behavior.mode && `${releaseName(kafka)}${recordedMode ? ` with ${behavior.mode}` : ''}`,
-    workload.partitions > 1 && 'several partitions',
-    workload.replicas > 3 && 'more than 3 replicas',
-    !RECORDED_INTERVALS_MS.includes(workload.recordEvery) && 'this record rate',
-    workload.recordSize > 0 && 'a full buffer',
-    !producer.config.acknowledged && 'acks=0',
-    Math.max(latency, service) > MAX_RECORDED_DELAY_MS && 'a slow network or broker',
-    kinds.some(isConsumerFault) && 'the fault of a consumer',
-    workload.consumers > 0 && workload.timePerRecord > 0 && 'slow processing',
-    workload.consumers > 0 && behavior.mode === 'ZooKeeper' && 'consumers with ZooKeeper',
-    kinds.includes('isolate') && 'an isolated broker',
-    kinds.includes('rolling restart') && 'a whole rolling restart',
-    kinds.some((kind) => isZoneFault({ kind })) && 'the failure of a zone',
-    controllers?.outages.some(({ index }) => isControllerFault(faults[index])) === true &&
-      'the failure of a separate controller',
-    kinds.some(
-      (kind) =>
-        !isClusterFault(kind) && !isZoneFault({ kind }) && !isControllerFault({ kind }) && !isConsumerFault(kind),
-    ) && 'a fault that only the producer sees',
+/** Returns one note, or none if the recordings cover the variant. */
+export function coverageNotes(scenario: Scenario, variant: number): LabNote[] {
+  const input = compile(scenario, variant)
+  const world = worldOf(scenario, variant)
+  const items = [
+    ...listUnrecordedRelease(scenario.variants[variant].kafka, input.behavior.mode),
+    ...listUnrecordedLoad(input, world),
+    ...listUnrecordedConsumers(input, world),
+    ...listUnrecordedFaults(input, world),
   ]
-  return facts.filter((fact) => fact !== false)
+  if (items.length === 0) return []
+  return [{ id: COVERAGE, level: 'method', text: ['No recording of a real failover covers'], items }]
 }
 
-/** One note, or none if the recordings cover the variant. */
-export function coverageNotes(scenario: Scenario, variant: number): LabNote[] {
-  const items = unrecorded(scenario, variant)
-  return items.length > 0
-    ? [{ id: COVERAGE, level: 'method', text: ['No recording of a real failover covers'], items }]
-    : []
+/** A minor release is recorded with either KRaft or ZooKeeper, or not at all. */
+function listUnrecordedRelease(release: string, mode: Mode): string[] {
+  const minorRelease = minorOf(lastPatchOf(release))
+  const recordedMode = releaseTable.find(({ id }) => id === minorRelease)?.failover
+  if (recordedMode === mode) return []
+  return recordedMode ? [`${releaseName(release)} with ${mode}`] : [releaseName(release)]
+}
+
+function listUnrecordedLoad({ workload, producer }: FailoverInput, { latency, service }: World): string[] {
+  const items: string[] = []
+  if (workload.partitions > 1) items.push('several partitions')
+  if (workload.replicas > 3) items.push('more than 3 replicas')
+  if (!RECORDED_INTERVALS_MS.includes(workload.recordEvery)) items.push('this record rate')
+  // Only records with a size can fill the producer's buffer.
+  if (workload.recordSize > 0) items.push('a full buffer')
+  if (!producer.config.acknowledged) items.push('acks=0')
+  if (Math.max(latency, service) > MAX_RECORDED_DELAY_MS) items.push('a slow network or broker')
+  return items
+}
+
+function listUnrecordedConsumers({ workload, behavior }: FailoverInput, world: World): string[] {
+  const items: string[] = []
+  const hasConsumers = workload.consumers > 0
+  if (listFaultKinds(world).some(isConsumerFault)) items.push('the fault of a consumer')
+  if (hasConsumers && workload.timePerRecord > 0) items.push('slow processing')
+  if (hasConsumers && behavior.mode === 'ZooKeeper') items.push('consumers with ZooKeeper')
+  return items
+}
+
+function listUnrecordedFaults({ controllers }: FailoverInput, world: World): string[] {
+  const items: string[] = []
+  const faultKinds = listFaultKinds(world)
+  if (faultKinds.includes('isolate')) items.push('an isolated broker')
+  if (faultKinds.includes('rolling restart')) items.push('a whole rolling restart')
+  if (faultKinds.some((kind) => isZoneFault({ kind }))) items.push('the failure of a zone')
+  // A controller can also fail as part of a zone. `index` is the fault that causes its outage.
+  const hasControllerFault = controllers?.outages.some(({ index }) => isControllerFault(world.faults[index]))
+  if (hasControllerFault) items.push('the failure of a separate controller')
+  if (faultKinds.some(affectsOnlyProducer)) items.push('a fault that only the producer sees')
+  return items
+}
+
+/** Returns the kinds of the faults that happen: they are enabled, and their broker exists. */
+function listFaultKinds({ faults, nodes }: World): string[] {
+  return faults.filter(({ on, node }) => on && node < nodes.length).map(({ kind }) => kind)
+}
+
+function affectsOnlyProducer(kind: string): boolean {
+  return !isClusterFault(kind) && !isZoneFault({ kind }) && !isControllerFault({ kind }) && !isConsumerFault(kind)
 }

@@ -1,3 +1,11 @@
+// Lists the reasons why a run of a failover cannot decide a requirement on its own. Each is a doubt. For example, the
+// requirement is that no record fails, and none does. But the user's file has a setting that can change this result and
+// is not simulated, which is called an open setting. The requirement is then "not tested", and does not pass.
+//
+// Other doubts come from a risk that a run can hide, and from consumers that never catch up. The effect `no pass` means that
+// the requirement cannot pass. If a doubt has a `key`, the user can remove it by listing that key in `assume`.
+// The rules of the open settings are in base/scenario/openRules.ts.
+
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { MARGIN } from '../../../analysis/results/remedy.ts'
 import type { Doubt, Requirement } from '../../../analysis/results/requirementTypes.ts'
@@ -18,8 +26,27 @@ import { failoverOf } from '../scenario/types.ts'
 import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
 import { hiddenRisksOf } from './hiddenRisks.ts'
 
-// What a run of a failover cannot decide: the effect of an open setting, a hidden risk, and a lag that never shrinks.
-// The rules of the open settings are in base/scenario/openRules.ts.
+/** A requirement is tested in a scenario with only one variant. */
+const ONLY_VARIANT = 0
+
+const MS_PER_SECOND = 1000
+
+/** Returns the doubts about one requirement, given the readings of a run. */
+export const doubtsAbout: Required<LabModel>['doubtsAbout'] = (scenario, requirement, readings) => {
+  const doubts: Doubt[] = []
+  const offsetsProblem =
+    describeMissingOffsets(scenario, ONLY_VARIANT) ?? describeRefusedCommits(scenario, ONLY_VARIANT)
+  if (offsetsProblem) doubts.push({ effect: 'no pass', text: offsetsProblem })
+
+  const assumedKeys = scenario.assume ?? []
+  for (const doubt of listAssumableDoubts(scenario, requirement, readings)) {
+    const isAssumed = doubt.key && assumedKeys.includes(doubt.key)
+    if (!isAssumed) doubts.push(doubt)
+  }
+
+  if (neverCatchesUp(readings)) doubts.push({ effect: 'no pass', text: describeEndlessLag(readings) })
+  return doubts
+}
 
 const READ_MEASURES = [
   'readGap',
@@ -32,112 +59,132 @@ const READ_MEASURES = [
   'skipped',
 ]
 
-/** Whether the consumers can change a measure. */
-export const isAboutReads = (id: string): boolean => READ_MEASURES.includes(id)
+/** Returns whether the consumers can change a measure. */
+export const isAboutReads = (measureId: string): boolean => READ_MEASURES.includes(measureId)
 
-export const doubtsAbout: Required<LabModel>['doubtsAbout'] = (scenario, requirement, readings) => {
-  const { assume = [] } = scenario
-  const run = factsOf(scenario, requirement, readings)
-  const ofSettings = openOf(scenario).flatMap((open) => doubtAbout(open, run) ?? [])
-  const { age, outage, readGap } = readings
-  const staysBehind = age?.isEndless || (age?.atLeast && !outage?.atLeast && !readGap?.atLeast)
-  const advice = readings.failedCommits?.value
-    ? 'Their commits fail, so check the offsets topic and the poll interval.'
-    : 'Add consumers, or make them faster.'
-  const text = `The consumers never catch up, so their lag grows without end. ${advice}`
-  const aboutOffsets = describeMissingOffsets(scenario, 0) ?? describeRefusedCommits(scenario, 0)
-  return [
-    ...(aboutOffsets ? [{ effect: 'no pass', text: aboutOffsets } as const] : []),
-    ...[
-      ...ofSettings,
-      ...hiddenRisksOf(run, readings, requirement),
-      ...(mayLoseZooKeeper(scenario) ? [needsThirdSite] : []),
-    ].filter(({ key }) => !key || !assume.includes(key)),
-    ...(staysBehind ? [{ effect: 'no pass', text } as const] : []),
-  ]
+/** Returns whether the consumers fall behind without end, although neither writes nor reads have stopped. */
+function neverCatchesUp({ age, outage, readGap }: Readings): boolean {
+  if (age?.isEndless) return true
+  // `atLeast` means that a wait still goes on at the end of the run.
+  return age?.atLeast === true && !outage?.atLeast && !readGap?.atLeast
 }
 
-const needsThirdSite: Doubt = {
+function describeEndlessLag({ failedCommits }: Readings): string {
+  const advice = failedCommits?.value
+    ? 'Their commits fail, so check the offsets topic and the poll interval.'
+    : 'Add consumers, or make them faster.'
+  return `The consumers never catch up, so their lag grows without end. ${advice}`
+}
+
+/** Returns the doubts that can have a `key`. */
+function listAssumableDoubts(scenario: Scenario, requirement: Requirement, readings: Readings): Doubt[] {
+  const facts = collectRunFacts(scenario, requirement, readings)
+  const doubts: Doubt[] = []
+  for (const openSetting of openOf(scenario)) {
+    const doubt = findDoubtAboutSetting(openSetting, facts)
+    if (doubt) doubts.push(doubt)
+  }
+  doubts.push(...hiddenRisksOf(facts, readings, requirement))
+  if (mayLoseZooKeeper(scenario)) doubts.push(NEEDS_THIRD_SITE)
+  return doubts
+}
+
+const NEEDS_THIRD_SITE: Doubt = {
   effect: 'no pass',
   key: ZOOKEEPER_SERVERS,
   text: `With 2 zones, one has the majority of ZooKeeper’s servers. If that zone fails, no leader moves. That is not simulated. If a third site keeps the majority, assume ${ZOOKEEPER_SERVERS}.`,
 }
 
-const mayLoseZooKeeper = (scenario: Scenario): boolean =>
-  failoverOf(scenario).zones === 2 && modeOf(scenario.variants[0]) === 'ZooKeeper' && occursIn(scenario, 'zone fails')
+function mayLoseZooKeeper(scenario: Scenario): boolean {
+  const usesZooKeeper = modeOf(scenario.variants[ONLY_VARIANT]) === 'ZooKeeper'
+  return usesZooKeeper && failoverOf(scenario).zones === 2 && occursIn(scenario, 'zone fails')
+}
 
-function doubtAbout(open: Open, run: RunFacts): Doubt | undefined {
-  const { on, when } = effectOfOpen(open)
-  const matters = on !== 'nothing' && (on !== 'reads' || isAboutReads(run.measure)) && occursIn(run.scenario, when)
-  const verdict = matters && verdictOfOpen(open, run)
+/** Returns the doubt that an open setting raises, or undefined if it cannot change this measure under these faults. */
+function findDoubtAboutSetting(openSetting: Open, facts: RunFacts): Doubt | undefined {
+  const { on: affected, when: occasion } = effectOfOpen(openSetting)
+  if (affected === 'nothing') return undefined
+  if (affected === 'reads' && !isAboutReads(facts.measure)) return undefined
+  if (!occursIn(facts.scenario, occasion)) return undefined
+
+  const verdict = verdictOfOpen(openSetting, facts)
   if (!verdict) return undefined
   const { effect, text, isCertain } = verdict
-  return isCertain
-    ? { effect, text }
-    : { effect, key: open.key, text: `${text} To accept the result of the simulation, assume ${open.key}.` }
+  if (isCertain) return { effect, text }
+  const { key } = openSetting
+  return { effect, key, text: `${text} To accept the result of the simulation, assume ${key}.` }
 }
 
-function factsOf(scenario: Scenario, requirement: Requirement, readings: Readings): RunFacts {
-  const workload = failoverOf(scenario)
-  const outage = readings.outage?.value ?? 0
-  const reading = readings[requirement.id]
-  return {
-    scenario,
-    measure: requirement.id,
-    outage,
-    waitingRecords: (outage * recordRateOf(workload)) / workload.producers / 1000,
-    fillsBuffer: readings.blocked?.severity !== 'none',
-    isKRaft: modeOf(scenario.variants[0]) === 'KRaft',
-    bytesPerMs: (recordRateOf(workload) * (workload.recordSize || USUAL_RECORD_BYTES)) / workload.partitions / 1000,
-    usage: () => usageOf(scenario),
-    setting: (key) => Number(settingValue(scenario, 0, key)?.value),
-    mayWait: (on, ms) =>
-      (on === 'reads' ? [readings.age, readings.readGap] : [readings.outage]).some(
-        (wait) => wait && (wait.atLeast || MARGIN * wait.value > ms),
-      ),
-    hasRoomFor: (ms) =>
-      requirement.measure.unit !== 'ms' || holds(requirement, reading && { ...reading, value: reading.value + ms }),
-  }
-}
-
-/** A request must hold a batch, and what arrives while the one before it is replicated. */
-function usageOf(scenario: Scenario): Usage {
-  const workload = failoverOf(scenario)
-  const { producers, consumers, recordSize } = workload
-  const { nodes, latency, service } = scenario.world
-  const records = Math.ceil((recordRateOf(workload) * Math.max(1, 4 * latency + service)) / 1000)
-  const batchSize = Number(settingValue(scenario, 0, 'batch.size')?.value)
-  return {
-    // A consumer has a further connection to its coordinator, and a broker to its controller.
-    connections: producers + 2 * (consumers + nodes.length),
-    consumers,
-    records,
-    bytes: Math.max(batchSize, records * (recordSize || USUAL_RECORD_BYTES)),
-  }
-}
-
+/** Returns whether an enabled fault of the scenario brings about the occasion on which a setting matters. */
 function occursIn(scenario: Scenario, occasion: Occasion): boolean {
-  const has = (test: (kind: string) => boolean): boolean =>
-    scenario.world.faults.some(({ on, kind }) => on && test(kind))
+  const faultKinds = scenario.world.faults.filter(({ on }) => on).map(({ kind }) => kind)
   switch (occasion) {
     case 'any':
       return true
     case 'broker fails':
-      return has((kind) => !isConsumerFault(kind))
+      return faultKinds.some((kind) => !isConsumerFault(kind))
     case 'broker shuts down':
-      return has((kind) => ['rolling restart', 'restart', 'shut down'].includes(kind))
+      return faultKinds.some((kind) => ['rolling restart', 'restart', 'shut down'].includes(kind))
     case 'controller fails':
-      return has(
-        (kind) =>
-          isControllerFault({ kind }) ||
-          isZoneFault({ kind }) ||
-          (failoverOf(scenario).combinedNodes && isClusterFault(kind)),
-      )
+      return faultKinds.some((kind) => canHitController(kind, scenario))
     case 'zone fails':
-      return has((kind) => isZoneFault({ kind }))
+      return faultKinds.some((kind) => isZoneFault({ kind }))
     case 'consumer closes':
-      return has((kind) => kind === 'close' || kind === 'restart consumers')
+      return faultKinds.includes('close') || faultKinds.includes('restart consumers')
     case 'consumer hangs':
-      return has((kind) => kind === 'slow batch')
+      return faultKinds.includes('slow batch')
+  }
+}
+
+function canHitController(kind: string, scenario: Scenario): boolean {
+  if (isControllerFault({ kind }) || isZoneFault({ kind })) return true
+  // On combined nodes, a controller fails together with its broker.
+  return failoverOf(scenario).combinedNodes && isClusterFault(kind)
+}
+
+/** Returns what the rules of open settings and hidden risks need to know about a run. */
+function collectRunFacts(scenario: Scenario, requirement: Requirement, readings: Readings): RunFacts {
+  const workload = failoverOf(scenario)
+  const recordsPerSecond = recordRateOf(workload)
+  // A size of 0 means that the user has not entered one.
+  const recordBytes = workload.recordSize || USUAL_RECORD_BYTES
+  const outageMs = readings.outage?.value ?? 0
+  return {
+    scenario,
+    measure: requirement.id,
+    outage: outageMs,
+    waitingRecords: (outageMs * recordsPerSecond) / workload.producers / MS_PER_SECOND,
+    fillsBuffer: readings.blocked?.severity !== 'none',
+    isKRaft: modeOf(scenario.variants[ONLY_VARIANT]) === 'KRaft',
+    bytesPerMs: (recordsPerSecond * recordBytes) / workload.partitions / MS_PER_SECOND,
+    usage: () => estimateUsage(scenario),
+    setting: (key) => Number(settingValue(scenario, ONLY_VARIANT, key)?.value),
+    mayWait(work, limitMs) {
+      const waits = work === 'reads' ? [readings.age, readings.readGap] : [readings.outage]
+      return waits.some((wait) => wait && (wait.atLeast || MARGIN * wait.value > limitMs))
+    },
+    hasRoomFor(extraMs) {
+      if (requirement.measure.unit !== 'ms') return true
+      const reading = readings[requirement.id]
+      return holds(requirement, reading && { ...reading, value: reading.value + extraMs })
+    },
+  }
+}
+
+/** Returns how much of a broker's limits the system needs: its connections, its consumers and the size of a request. */
+function estimateUsage(scenario: Scenario): Usage {
+  const workload = failoverOf(scenario)
+  const { producers, consumers, recordSize } = workload
+  const { nodes, latency, service } = scenario.world
+  // A request must hold a batch, and what arrives while the one before it is replicated. That takes two round trips.
+  const requestMs = Math.max(1, 4 * latency + service)
+  const recordsPerRequest = Math.ceil((recordRateOf(workload) * requestMs) / MS_PER_SECOND)
+  const batchBytes = Number(settingValue(scenario, ONLY_VARIANT, 'batch.size')?.value)
+  return {
+    // A consumer has a further connection to its coordinator, and a broker to its controller.
+    connections: producers + 2 * (consumers + nodes.length),
+    consumers,
+    records: recordsPerRequest,
+    bytes: Math.max(batchBytes, recordsPerRequest * (recordSize || USUAL_RECORD_BYTES)),
   }
 }

@@ -1,13 +1,17 @@
-// The risks of a single failure that a run can hide, although each setting is simulated. Times are in ms.
+// Finds the risks of a single failure that a run can hide, although each setting is simulated. Times are in ms.
 //
 // For example, a leader with acks=1 loses the records that it got just before its crash. Without keys, the producer fills
 // one partition at a time, so 50 runs in a row can lose nothing. A risk that needs a second failure is only a caveat
 // (review/risks.ts).
+//
+// Each risk gives a doubt about one requirement, whose measure is `facts.measure`. With the effect `no pass`, the
+// requirement counts as not tested, and with `fails`, it fails whatever the run shows. A reduced run simulates only a sample
+// of a large system's records and consumers.
 
 import { MARGIN } from '../../../analysis/results/remedy.ts'
 import type { Doubt, Requirement } from '../../../analysis/results/requirementTypes.ts'
 import { holds } from '../../../analysis/trials/requirement.ts'
-import type { Readings } from '../../../base/core/measure.ts'
+import type { Reading, Readings } from '../../../base/core/measure.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { keyFor } from '../../../base/kafka/vocabulary.ts'
@@ -25,181 +29,240 @@ import { losesBroker, trialInputOf } from '../scenario/trialInput.ts'
 import { failoverOf, hasConsumers } from '../scenario/types.ts'
 import { saturatesLink } from './readings.ts'
 
-type Risk = (run: RunFacts, readings: Readings, requirement: Requirement) => Doubt | false
+const MS_PER_SECOND = 1000
 
-/** The followers of a busy leader are often this far behind. */
-export const FOLLOWER_LAG_MS = 200
-/** The longest metadata delay and spread that the sliders offer, together. */
-const STALE_METADATA_MS = 4000
-
-const noPass = (text: string, key?: string): Doubt => ({ effect: 'no pass', text, ...(key && { key }) })
-const untilChanged = (text: string, key: string): Doubt => ({ ...noPass(text, key), asksForChange: true })
-
-/** The id of the note on a run that says the same as `unfetchedRecords`. */
-export const UNFETCHED_NOTE = 'unfetched records'
-
-const unfetchedRecords: Risk = ({ scenario, measure }, { lost, expired }, requirement) => {
-  if (measure !== 'lost' || !lost) return false
-  const { config, faults, assignments } = trialInputOf(scenario)
-  const abrupt = expired?.value ? ['kill', 'black hole', 'pause', 'isolate'] : ['kill']
-  const leads = (broker: number): boolean => assignments.some((each) => each[0] === broker && each.length > 1)
-  if (config.waitsForIsr || !faults.some(({ kind, broker }) => abrupt.includes(kind) && leads(broker))) return false
-  const allows = (records: number): boolean => holds(requirement, { ...lost, value: Math.max(lost.value, records) })
-  const text = 'Without acks=all, a leader that fails loses the records that no follower has fetched yet.'
-  if (!allows(1))
-    return {
-      effect: 'fails',
-      cause: 'acks',
-      note: UNFETCHED_NOTE,
-      text: `${text} That depends on timing, so a run can have none.`,
-    }
-  const workload = failoverOf(scenario)
-  const most = Math.ceil((recordRateOf(workload) * FOLLOWER_LAG_MS) / 1000)
-  return (
-    !workload.keys &&
-    !allows(most) && {
-      ...noPass(`${text} Without keys, that can be ${formatCount(most, 'record')}. Set acks=all, or allow that many.`),
-      note: UNFETCHED_NOTE,
-    }
-  )
+/** Returns a doubt for each risk that applies to this requirement. */
+export function hiddenRisksOf(facts: RunFacts, readings: Readings, requirement: Requirement): Doubt[] {
+  const doubts = [
+    checkSkippedRecord(facts, readings, requirement),
+    checkLongBacklog(facts, readings),
+    checkUnfetchedRecords(facts, readings, requirement),
+    checkMissingRecordSize(facts),
+    checkFewRetries(facts),
+    checkExitAtStart(facts),
+    checkSaturatedLink(facts, readings),
+    checkOverlappingRestarts(facts, readings),
+  ]
+  return doubts.filter((doubt) => doubt !== undefined)
 }
 
-/** A buffer fills while writes stop, or at any time if the batches of a partition fill faster than they can be sent. */
-const missingSize: Risk = ({ scenario, measure, outage, waitingRecords, setting, hasRoomFor }) => {
-  const workload = failoverOf(scenario)
-  if (workload.recordSize > 0 || !['failed', 'blocked', 'age'].includes(measure)) return false
-  // send() blocks for no longer than writes stop. librdkafka does not block, and fails the record at once.
-  const mayBlockTooLong =
-    measure === 'failed'
-      ? usesLibrdkafka(scenario.variants[0], 'producer') || MARGIN * outage > setting('max.block.ms')
-      : measure === 'blocked' && !hasRoomFor(outage)
-  // The input has bytes in each client, but librdkafka's own setting has kilobytes.
-  const bufferBytes = Number(inputOf(scenario, 'buffer.memory')?.get(scenario, 0))
-  const fillsInOutage = waitingRecords * USUAL_RECORD_BYTES > bufferBytes
-  const { latency, service } = scenario.world
-  const recordsPerMs = recordRateOf(workload) / workload.producers / workload.partitions / 1000
-  const fillsBatchIn = (ms: number): boolean =>
-    recordsPerMs * ms > Math.max(1, setting('batch.size') / USUAL_RECORD_BYTES)
-  // No request takes longer than 2 round trips, so most scenarios need not be compiled.
-  const isOverloaded =
-    fillsBatchIn(4 * latency + service) && fillsBatchIn(requestTimeOf(trialInputOf(scenario), 2 * latency, service))
-  return (
-    ((fillsInOutage && mayBlockTooLong) || isOverloaded) &&
-    noPass(
-      'The records have no size, and records of 1 kB would fill the producer’s buffer. Enter their size as recordSize.',
-    )
-  )
+// Risks for the consumers.
+
+/** A librdkafka consumer that crashes can skip the record that it is processing. */
+function checkSkippedRecord({ scenario }: RunFacts, readings: Readings, requirement: Requirement): Doubt | undefined {
+  const [doubt] = skipDoubtsAbout(requirement, readings)
+  if (!doubt) return undefined
+  const hasCrash = scenario.world.faults.some(({ on, kind }) => on && (kind === 'crash' || kind === 'stop zone'))
+  return hasCrash && commitsUnfinishedIn(scenario) ? doubt : undefined
 }
 
-/**
- * Sender.canRetry. Since Kafka 3.7, each backoff is twice as long as the one before, up to retry.backoff.max.ms.
- * A partition with one replica never gets a new leader.
- */
-const fewRetries: Risk = ({ scenario, measure, setting }) => {
-  if (measure !== 'failed' || setting('acks') === 0) return false
-  const [retries, backoff] = [setting('retries'), Math.max(setting('retry.backoff.ms'), 1)]
-  const longest = setting('retry.backoff.max.ms') || backoff
-  let lasts = 0
-  for (let n = 0, next = backoff; n < retries && lasts < STALE_METADATA_MS; n++, next *= 2)
-    lasts += Math.min(next, longest)
-  return (
-    lasts < STALE_METADATA_MS &&
-    losesBroker(scenario) &&
-    failoverOf(scenario).replicas > 1 &&
-    untilChanged(
-      `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors. Remove that setting, so that only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies, or assume retries.`,
-      'retries',
-    )
-  )
-}
-
-const exitAtStart: Risk = ({ scenario, isKRaft, setting }) =>
-  isKRaft &&
-  setting(keys.registration) <= setting(keys.session) &&
-  trialInputOf(scenario).faults.some(({ kind, until }) =>
-    kind === 'kill' || kind === 'shut down' ? until < Infinity : kind === 'restart' || kind === 'rolling restart',
-  ) &&
-  untilChanged(
-    `A restarted broker can exit before its old session ends. Set ${keys.registration} above ${keys.session}. If a supervisor restarts the broker, assume ${keys.registration}.`,
-    keys.registration,
-  )
-
-const saturatedLink: Risk = ({ scenario, measure, hasRoomFor }, readings) =>
-  readings.failed?.isRough === true &&
-  measure !== 'leaderless' &&
-  !hasRoomFor(readings[measure]?.value ?? 0) &&
-  saturatesLink(trialInputOf(scenario)) &&
-  noPass('A connection is saturated, so the waits of a reduced run can be off by a factor of 2. Use an exact run.')
-
-/** If reads stop until the next consumer closes, each consumer that a reduced run leaves out can add its turn to the wait. */
-const overlappingRestarts: Risk = ({ scenario, measure, hasRoomFor }, { readGap }) => {
-  const fault = scenario.world.faults.find(({ on, kind }) => on && kind === 'restart consumers')
-  if (!fault || !readGap || !['readGap', 'unread', 'age'].includes(measure)) return false
-  const turn = (fault.downtime ?? DEFAULT_DOWNTIME) + (fault.gap ?? DEFAULT_GAP)
-  const simulated = trialInputOf(scenario).scale.consumers.length
-  const omitted = failoverOf(scenario).consumers - simulated
-  return (
-    omitted > 0 &&
-    readGap.value > turn * (simulated - 1) &&
-    !hasRoomFor(omitted * turn) &&
-    noPass(`The rebalances overlap, and only ${simulated} of the consumers restart in a reduced run. Use an exact run.`)
-  )
+/** Returns whether the auto-commit of the consumers includes the record in progress. */
+export function commitsUnfinishedIn(scenario: Scenario): boolean {
+  if (!hasConsumers(scenario)) return false
+  const { config } = compileMembers(groupSpecOf(scenario.variants[0]), 1)
+  return config.commitsUnfinished === true
 }
 
 /** The default of max.partition.fetch.bytes. */
 const PARTITION_FETCH_BYTES = 1_048_576
 
-/** Whether max.poll.records records take longer than the poll interval. librdkafka polls 1 record at a time. */
-export const hasLongBatches = ({ scenario, setting }: Pick<RunFacts, 'scenario' | 'setting'>): boolean =>
-  hasConsumers(scenario) &&
-  !usesLibrdkafka(scenario.variants[0], 'consumers') &&
-  setting('max.poll.records') * failoverOf(scenario).timePerRecord >= setting('max.poll.interval.ms')
-
 /**
  * A poll returns the records of all Fetch responses that have arrived (FetchCollector.collectFetch). So a backlog of 12 s
  * on 3 brokers can come as batches of 4 s and 8 s in each run, and as 1 batch in the real system.
  */
-const longBacklog: Risk = (run, { unread, outage }) => {
-  const { scenario, measure, setting } = run
-  const matters = ['readGap', 'unread', 'age', 'processedTwice', 'rebalances', 'failedCommits'].includes(measure)
-  if (!matters || !hasLongBatches(run)) return false
+function checkLongBacklog(facts: RunFacts, { unread, outage }: Readings): Doubt | undefined {
+  const { scenario, measure, setting } = facts
+  const isAffected = ['readGap', 'unread', 'age', 'processedTwice', 'rebalances', 'failedCommits'].includes(measure)
+  if (!isAffected || !hasLongBatches(facts)) return undefined
+
   const workload = failoverOf(scenario)
   const { partitions, consumers, recordSize, timePerRecord } = workload
-  const stop = Math.max(...[unread, outage].map((wait) => (wait && !wait.atLeast ? wait.value : 0)))
-  const perPartition = Math.min(
-    (stop * recordRateOf(workload)) / partitions / 1000,
-    Math.ceil((setting('max.partition.fetch.bytes') || PARTITION_FETCH_BYTES) / recordSize),
-  )
-  const interval = setting('max.poll.interval.ms')
-  return (
-    perPartition * Math.ceil(partitions / consumers) * timePerRecord > interval && {
-      effect: 'fails',
-      cause: 'max.poll.records',
-      text: `One poll can return a backlog that takes longer than max.poll.interval.ms=${interval}. The consumer then leaves the group before it commits, and that can repeat. It depends on timing, so a run can miss it.`,
-    }
-  )
+  const stopMs = Math.max(readFinishedWaitMs(unread), readFinishedWaitMs(outage))
+  const backlogPerPartition = (stopMs * recordRateOf(workload)) / partitions / MS_PER_SECOND
+  const fetchLimitPerPartition = Math.ceil((setting('max.partition.fetch.bytes') || PARTITION_FETCH_BYTES) / recordSize)
+  const recordsPerPoll = Math.min(backlogPerPartition, fetchLimitPerPartition) * Math.ceil(partitions / consumers)
+  const pollIntervalMs = setting('max.poll.interval.ms')
+  const takesTooLong = recordsPerPoll * timePerRecord > pollIntervalMs
+  if (!takesTooLong) return undefined
+  return {
+    effect: 'fails',
+    cause: 'max.poll.records',
+    text: `One poll can return a backlog that takes longer than max.poll.interval.ms=${pollIntervalMs}. The consumer then leaves the group before it commits, and that can repeat. It depends on timing, so a run can miss it.`,
+  }
 }
 
-/** Whether the auto-commit of the consumers includes the record in progress. */
-export const commitsUnfinishedIn = (scenario: Scenario): boolean =>
-  hasConsumers(scenario) && compileMembers(groupSpecOf(scenario.variants[0]), 1).config.commitsUnfinished === true
+/** Returns the length of a wait, or 0 if it does not end within the run. */
+const readFinishedWaitMs = (wait: Reading | undefined): number => (wait && !wait.atLeast ? wait.value : 0)
 
-const maySkipRecords = (scenario: Scenario): boolean =>
-  scenario.world.faults.some(({ on, kind }) => on && (kind === 'crash' || kind === 'stop zone')) &&
-  commitsUnfinishedIn(scenario)
+/** Returns whether max.poll.records records take longer than the poll interval. librdkafka polls 1 record at a time. */
+export function hasLongBatches({ scenario, setting }: Pick<RunFacts, 'scenario' | 'setting'>): boolean {
+  if (!hasConsumers(scenario) || usesLibrdkafka(scenario.variants[0], 'consumers')) return false
+  const fullBatchMs = setting('max.poll.records') * failoverOf(scenario).timePerRecord
+  return fullBatchMs >= setting('max.poll.interval.ms')
+}
 
-const skippedRecord: Risk = ({ scenario }, readings, requirement) =>
-  skipDoubtsAbout(requirement, readings).find(() => maySkipRecords(scenario)) ?? false
+/** If reads stop until the next consumer closes, each consumer that a reduced run leaves out can add its turn to the wait. */
+function checkOverlappingRestarts(
+  { scenario, measure, hasRoomFor }: RunFacts,
+  { readGap }: Readings,
+): Doubt | undefined {
+  const restart = scenario.world.faults.find(({ on, kind }) => on && kind === 'restart consumers')
+  if (!restart || !readGap || !['readGap', 'unread', 'age'].includes(measure)) return undefined
+  const simulatedCount = trialInputOf(scenario).scale.consumers.length
+  const omittedCount = failoverOf(scenario).consumers - simulatedCount
+  if (omittedCount <= 0) return undefined
 
-const risks = [
-  skippedRecord,
-  longBacklog,
-  unfetchedRecords,
-  missingSize,
-  fewRetries,
-  exitAtStart,
-  saturatedLink,
-  overlappingRestarts,
-]
+  const turnMs = (restart.downtime ?? DEFAULT_DOWNTIME) + (restart.gap ?? DEFAULT_GAP)
+  const stopsForAllTurns = readGap.value > turnMs * (simulatedCount - 1)
+  if (!stopsForAllTurns || hasRoomFor(omittedCount * turnMs)) return undefined
+  return {
+    effect: 'no pass',
+    text: `The rebalances overlap, and only ${simulatedCount} of the consumers restart in a reduced run. Use an exact run.`,
+  }
+}
 
-export const hiddenRisksOf = (...run: Parameters<Risk>): Doubt[] => risks.flatMap((risk) => risk(...run) || [])
+// Risks for the producer and the brokers.
+
+/** The followers of a busy leader are often this far behind. */
+export const FOLLOWER_LAG_MS = 200
+
+/** The id of the note on a run that says the same as `checkUnfetchedRecords`. */
+export const UNFETCHED_NOTE = 'unfetched records'
+
+const UNFETCHED_RISK = 'Without acks=all, a leader that fails loses the records that no follower has fetched yet.'
+
+function checkUnfetchedRecords(facts: RunFacts, readings: Readings, requirement: Requirement): Doubt | undefined {
+  const { scenario, measure } = facts
+  const { lost } = readings
+  if (measure !== 'lost' || !lost) return undefined
+  if (trialInputOf(scenario).config.waitsForIsr || !losesLeaderAbruptly(scenario, readings)) return undefined
+
+  const allowsLoss = (count: number): boolean => holds(requirement, { ...lost, value: Math.max(lost.value, count) })
+  if (!allowsLoss(1))
+    return {
+      effect: 'fails',
+      cause: 'acks',
+      note: UNFETCHED_NOTE,
+      text: `${UNFETCHED_RISK} That depends on timing, so a run can have none.`,
+    }
+
+  // Without keys, all recent records can be in the partition of the failed leader.
+  const workload = failoverOf(scenario)
+  const recentRecordCount = Math.ceil((recordRateOf(workload) * FOLLOWER_LAG_MS) / MS_PER_SECOND)
+  if (workload.keys || allowsLoss(recentRecordCount)) return undefined
+  return {
+    effect: 'no pass',
+    text: `${UNFETCHED_RISK} Without keys, that can be ${formatCount(recentRecordCount, 'record')}. Set acks=all, or allow that many.`,
+    note: UNFETCHED_NOTE,
+  }
+}
+
+/** Returns whether a leader that has followers is replaced without a controlled shutdown. */
+function losesLeaderAbruptly(scenario: Scenario, { expired: expiredSessions }: Readings): boolean {
+  const { faults, assignments } = trialInputOf(scenario)
+  // A broker that only hangs is not replaced unless its session expires.
+  const abruptKinds = expiredSessions?.value ? ['kill', 'black hole', 'pause', 'isolate'] : ['kill']
+  const leadersWithFollowers = assignments.filter((replicas) => replicas.length > 1).map(([leader]) => leader)
+  return faults.some(({ kind, broker }) => abruptKinds.includes(kind) && leadersWithFollowers.includes(broker))
+}
+
+/** Records without a size never fill the buffer. Real ones can, either while writes stop or because the producer is overloaded. */
+function checkMissingRecordSize(facts: RunFacts): Doubt | undefined {
+  const hasSize = failoverOf(facts.scenario).recordSize > 0
+  if (hasSize || !['failed', 'blocked', 'age'].includes(facts.measure)) return undefined
+  const isAtRisk = (fillsBufferInOutage(facts) && mayBlockTooLong(facts)) || isOverloaded(facts)
+  if (!isAtRisk) return undefined
+  return {
+    effect: 'no pass',
+    text: 'The records have no size, and records of 1 kB would fill the producer’s buffer. Enter their size as recordSize.',
+  }
+}
+
+function fillsBufferInOutage({ scenario, waitingRecords }: RunFacts): boolean {
+  // The input has bytes in each client, but librdkafka's own setting has kilobytes.
+  const bufferBytes = Number(inputOf(scenario, 'buffer.memory')?.get(scenario, 0))
+  return waitingRecords * USUAL_RECORD_BYTES > bufferBytes
+}
+
+/** Returns whether a full buffer could break the requirement. send() blocks for no longer than writes stop. */
+function mayBlockTooLong({ scenario, measure, outage: outageMs, setting, hasRoomFor }: RunFacts): boolean {
+  if (measure === 'blocked') return !hasRoomFor(outageMs)
+  if (measure !== 'failed') return false
+  // librdkafka does not block, and fails the record at once.
+  return usesLibrdkafka(scenario.variants[0], 'producer') || MARGIN * outageMs > setting('max.block.ms')
+}
+
+/** Returns whether the batches of a partition would fill faster than the producer can send them. */
+function isOverloaded({ scenario, setting }: RunFacts): boolean {
+  const workload = failoverOf(scenario)
+  const { latency, service } = scenario.world
+  const recordsPerMs = recordRateOf(workload) / workload.producers / workload.partitions / MS_PER_SECOND
+  const recordsPerBatch = Math.max(1, setting('batch.size') / USUAL_RECORD_BYTES)
+  const fillsBatchIn = (ms: number): boolean => recordsPerMs * ms > recordsPerBatch
+  const roundTripMs = 2 * latency
+  // No request takes longer than 2 round trips, so most scenarios need not be compiled.
+  if (!fillsBatchIn(2 * roundTripMs + service)) return false
+  return fillsBatchIn(requestTimeOf(trialInputOf(scenario), roundTripMs, service))
+}
+
+/** The longest metadata delay and spread that the sliders offer, together. */
+const STALE_METADATA_MS = 4000
+
+/** A record can use up its retries while metadata still names the old leader (Sender.canRetry). */
+function checkFewRetries(facts: RunFacts): Doubt | undefined {
+  const { scenario, measure, setting } = facts
+  if (measure !== 'failed' || setting('acks') === 0) return undefined
+  if (!canRunOutOfRetries(facts) || !losesBroker(scenario)) return undefined
+  // A partition with one replica never gets a new leader.
+  if (failoverOf(scenario).replicas <= 1) return undefined
+
+  const retries = setting('retries')
+  return {
+    effect: 'no pass',
+    text: `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors. Remove that setting, so that only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies, or assume retries.`,
+    key: 'retries',
+    asksForChange: true,
+  }
+}
+
+/** Returns whether the backoffs of all retries together are shorter than metadata can be stale. */
+function canRunOutOfRetries({ setting }: RunFacts): boolean {
+  const retries = setting('retries')
+  let backoffMs = Math.max(setting('retry.backoff.ms'), 1)
+  // Since Kafka 3.7, each backoff is twice as long as the one before, up to this limit. Before that, it is constant.
+  const maxBackoffMs = setting('retry.backoff.max.ms') || backoffMs
+  let totalMs = 0
+  for (let retry = 0; retry < retries && totalMs < STALE_METADATA_MS; retry++) {
+    totalMs += Math.min(backoffMs, maxBackoffMs)
+    backoffMs *= 2
+  }
+  return totalMs < STALE_METADATA_MS
+}
+
+/** A restarted broker cannot register while its old session lasts, and it exits if registering takes too long. */
+function checkExitAtStart({ scenario, isKRaft, setting }: RunFacts): Doubt | undefined {
+  const mayGiveUp = isKRaft && setting(keys.registration) <= setting(keys.session)
+  if (!mayGiveUp) return undefined
+  const restartsBroker = trialInputOf(scenario).faults.some(({ kind, until }) => {
+    if (kind === 'kill' || kind === 'shut down') return until < Infinity
+    return kind === 'restart' || kind === 'rolling restart'
+  })
+  if (!restartsBroker) return undefined
+  return {
+    effect: 'no pass',
+    text: `A restarted broker can exit before its old session ends. Set ${keys.registration} above ${keys.session}. If a supervisor restarts the broker, assume ${keys.registration}.`,
+    key: keys.registration,
+    asksForChange: true,
+  }
+}
+
+/** On a saturated connection, a real wait can be twice as long as that of a reduced run. */
+function checkSaturatedLink({ scenario, measure, hasRoomFor }: RunFacts, readings: Readings): Doubt | undefined {
+  if (!readings.failed?.isRough || measure === 'leaderless') return undefined
+  const allowsTwiceTheWait = hasRoomFor(readings[measure]?.value ?? 0)
+  if (allowsTwiceTheWait || !saturatesLink(trialInputOf(scenario))) return undefined
+  return {
+    effect: 'no pass',
+    text: 'A connection is saturated, so the waits of a reduced run can be off by a factor of 2. Use an exact run.',
+  }
+}
