@@ -1,9 +1,12 @@
-// The cluster of a failover: the producer, the controller, the brokers and the consumers. cards/ has each of them.
+// Puts together the picture of the cluster in a failover. Each node has a card, which is a box that shows its state. Links
+// join the cards, and messages move along the links. For example, 3 brokers without consumers give 5 cards: the producer,
+// the controller and each broker. In a large cluster, several brokers share a card. The folder `cards` builds each card.
 
 import { isReply } from '../../analysis/results/sequence.ts'
-import { hasKind } from '../../base/core/trace/trace.ts'
+import { hasKind, type Subject } from '../../base/core/trace/trace.ts'
 import type { ClusterBuilder, ClusterLink, ClusterMessage } from '../../drawing/cluster/cluster.ts'
 import { WAIT_EXPIRED } from '../../simulation/cluster/trace/consumerEvents.ts'
+import type { BrokerGroup } from './cards/brokerGroups.ts'
 import { brokerNode } from './cards/brokers.ts'
 import { ConsumersView } from './cards/consumers.ts'
 import { CONTROLLER, controllerNode } from './cards/controller.ts'
@@ -15,47 +18,71 @@ import { readRunOf } from './consumers/results/variantRun.ts'
 import { runOf } from './results/variantRun.ts'
 import { hasConsumers } from './scenario/types.ts'
 
+/** Returns the nodes, links and messages of a variant's run, and its activities: the writes, and any reads. */
 export const clusterOf: ClusterBuilder = (source) => {
   const { scenario, variant, trace } = source
-  const withGroup = hasConsumers(scenario) ? readRunOf(trace, scenario, variant) : undefined
-  const servers = new Servers(source, withGroup ?? runOf(trace, scenario, variant))
-  const stored = new StoredRecords(servers.run)
-  const producer = new ProducerView(servers, stored)
-  const members = withGroup && new Members(servers, withGroup)
-  const consumers = members ? [new ConsumersView(servers, members, stored, producer)] : []
+  const runWithConsumers = hasConsumers(scenario) ? readRunOf(trace, scenario, variant) : undefined
+  const servers = new Servers(source, runWithConsumers ?? runOf(trace, scenario, variant))
+  const storedRecords = new StoredRecords(servers.run)
+  const producer = new ProducerView(servers, storedRecords)
+  const members = runWithConsumers && new Members(servers, runWithConsumers)
+  // All consumers share one card.
+  const consumers = members && new ConsumersView(servers, members, storedRecords, producer)
+
+  const nodes = [producer.node(), controllerNode(servers)]
+  for (const group of servers.groups) nodes.push(brokerNode(servers, members, group))
+  if (consumers) nodes.push(consumers.node())
+
+  const consumerLinks = consumers?.links() ?? []
   return {
-    nodes: [
-      producer.node(),
-      controllerNode(servers),
-      ...servers.groups.map((group) => brokerNode(servers, members, group)),
-      ...consumers.map((each) => each.node()),
-    ],
-    links: [
-      ...[producer, ...consumers].flatMap((each) => each.links()),
-      // These only carry messages. The controller's card has the state of each session.
-      ...servers.groups.map(({ name }): ClusterLink => ({ ends: [CONTROLLER, name], stateAt: () => undefined })),
-    ],
-    messages: messagesOf(servers, consumers[0]?.name),
-    activities: [producer.writes, ...consumers.map(({ reads }) => reads)],
+    nodes,
+    links: [...producer.links(), ...consumerLinks, ...servers.groups.map(linkToController)],
+    messages: listMessages(servers, consumers?.name ?? ''),
+    activities: consumers ? [producer.writes, consumers.reads] : [producer.writes],
   }
 }
 
-/** The messages of the producer and the controller, and a consumer's requests that time out. A shared card has no routine ones. */
-function messagesOf({ source, run, groups }: Servers, consumers = ''): ClusterMessage[] {
-  const latency = Math.max(run.input.latency, 1)
-  const cards = run.trace.subjects.map(({ kind, host = -1 }) => {
-    if (kind === 'broker') return groups.find(({ brokers }) => brokers.includes(host))
-    return kind === 'client' || kind === 'controller'
-      ? { name: kind === 'client' ? PRODUCER : CONTROLLER, brokers: [] }
-      : undefined
-  })
-  return source.messages.flatMap((message) => {
-    const [from, to] = [cards[message.from], cards[message.to]]
-    if (to && hasKind(run.trace, message.row, WAIT_EXPIRED))
-      return { ...message, from: consumers, to: to.name, sentAt: message.at, endsAt: message.at + latency }
-    if (!from || !to || (from.brokers.length > 0 && to.brokers.length > 0)) return []
-    if (message.isRoutine && from.brokers.length + to.brokers.length > 1) return []
-    const sentAt = isReply(message) ? message.at - latency : message.at
-    return { ...message, from: from.name, to: to.name, sentAt, endsAt: Math.max(message.endsAt ?? 0, sentAt + latency) }
-  })
+/** This link only carries messages, and has no state. The controller's card has the state of each session. */
+function linkToController({ name }: BrokerGroup): ClusterLink {
+  return { ends: [CONTROLLER, name], stateAt: () => undefined }
+}
+
+/** The card at one end of a message. `brokerCount` is 0 for the producer and the controller. */
+type MessageEnd = { readonly cardName: string; readonly brokerCount: number }
+
+/** Returns the messages that the producer and the controller exchange with brokers, and the consumers' requests that time out. */
+function listMessages({ source, run, groups }: Servers, consumersCardName: string): ClusterMessage[] {
+  // A message needs at least 1 ms to be seen.
+  const latencyMs = Math.max(run.input.latency, 1)
+  // A message names its sender and its receiver by their indexes among the subjects of the trace.
+  const endBySubject = run.trace.subjects.map((subject) => findMessageEnd(subject, groups))
+  const messages: ClusterMessage[] = []
+  for (const message of source.messages) {
+    const sender = endBySubject[message.from]
+    const receiver = endBySubject[message.to]
+    if (!receiver) continue
+    if (hasKind(run.trace, message.row, WAIT_EXPIRED)) {
+      const endsAt = message.at + latencyMs
+      messages.push({ ...message, from: consumersCardName, to: receiver.cardName, sentAt: message.at, endsAt })
+      continue
+    }
+    if (!sender) continue
+    const isBetweenBrokers = sender.brokerCount > 0 && receiver.brokerCount > 0
+    const hasSharedCard = sender.brokerCount > 1 || receiver.brokerCount > 1
+    if (isBetweenBrokers || (hasSharedCard && message.isRoutine)) continue
+
+    // The time of a reply is that of its arrival.
+    const sentAt = isReply(message) ? message.at - latencyMs : message.at
+    const endsAt = Math.max(message.endsAt ?? 0, sentAt + latencyMs)
+    messages.push({ ...message, from: sender.cardName, to: receiver.cardName, sentAt, endsAt })
+  }
+  return messages
+}
+
+function findMessageEnd({ kind, host }: Subject, groups: readonly BrokerGroup[]): MessageEnd | undefined {
+  if (kind === 'client') return { cardName: PRODUCER, brokerCount: 0 }
+  if (kind === 'controller') return { cardName: CONTROLLER, brokerCount: 0 }
+  if (kind !== 'broker' || host === undefined) return undefined
+  const group = groups.find(({ brokers }) => brokers.includes(host))
+  return group && { cardName: group.name, brokerCount: group.brokers.length }
 }

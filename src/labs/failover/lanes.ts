@@ -205,6 +205,7 @@ function recordsLane(run: FailoverRun): Lane {
     const isLost = lostRows.has(record.ended)
     if (!isLost && !hasFailed && copy < 0) continue
     const otherResult = hasFailed ? 'failed' : 'duplicated'
+    const otherEvent = hasFailed ? record.ended : copy
     const what = isLost ? 'lost' : otherResult
     const error = what === 'failed' ? wordAt(trace, record.ended, 'outcome') : ''
     const [at, last] = [timeOfRow(trace, record.sent), series.at(-1)]
@@ -222,7 +223,7 @@ function recordsLane(run: FailoverRun): Lane {
         count: record.count,
         what,
         error,
-        row: what === 'lost' ? lossRow : hasFailed ? record.ended : copy,
+        row: isLost ? lossRow : otherEvent,
       })
   }
   return lane(run, about, ({ spans, dots }) => {

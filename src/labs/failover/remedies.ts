@@ -1,4 +1,9 @@
-// What an operator can set for a failover.
+// Lists the changes that an operator can make against a failover's problems. Each is a remedy. For example, a shorter
+// broker session can reduce the time for which writes stop. This file only proposes, and runs decide what is offered.
+//
+// A remedy has `options`, which are the usual values, and a `range`, which a search for a requirement goes through instead.
+// `avoids` names the measures whose problem it can remove, and `reduces` those that it can make smaller. `exposes` is a
+// fault that it makes worse. `now(key)` is the present value of a setting, or NaN if the variant lacks it. Times are in ms.
 
 import {
   adjustable,
@@ -10,7 +15,6 @@ import {
   type Remedy,
   type RemedyValues,
 } from '../../analysis/results/remedy.ts'
-import { faultsOf } from '../../analysis/trials/faults.ts'
 import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -19,159 +23,191 @@ import { keys, sessionKeyOf } from '../../simulation/cluster/input/settingKeys.t
 import { IN_FLIGHT } from '../shared/client/commonRemedies.ts'
 import { clientRemedies } from '../shared/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
+import { listDesignRemedies } from './designRemedies.ts'
 import { backoffAfterMetadata } from './results/reconnectRace.ts'
-import { doRacksMatter, failingZoneWithoutRacks } from './scenario/sharedZone.ts'
-import { failoverOf, hasConsumers } from './scenario/types.ts'
-import { tooShortQuorumTimeoutOf } from './scenario/unstableQuorum.ts'
-import { brokerFaultsOf, controllersOf } from './scenario/zones.ts'
+import { brokerFaultsOf } from './scenario/zones.ts'
 
-/** In ms, for the key of KRaft or of ZooKeeper. With its heartbeat, such a session outlasts a pause of 3 s. */
+/** Returns the shortest safe session for the key of KRaft or of ZooKeeper. With its heartbeat, it outlasts a pause of 3 s. */
 export const leastSessionOf = (key: string): number => (key === keys.session ? 5000 : 8000)
+
+/** The shortest safe replica.lag.time.max.ms. */
 export const LEAST_LAG_MS = 5000
 
-const WITH_RACKS = { placement: 'kafka' }
-
-/** `otherRequestKeys` are the request timeouts of clients other than the producer. */
+/** Returns the remedies for a scenario. `otherRequestKeys` are the request timeouts of clients other than the producer. */
 export function remedies(scenario: Scenario, now: Present, otherRequestKeys: readonly string[] = []): Remedy[] {
-  const { variants } = scenario
-  const session = sessionKeyOf({ mode: modeOf(variants[0]) })
-  const [usual, least] = session === keys.session ? [9000, 6000] : [18_000, 10_000]
-  const short = now(session) > 1.5 * usual ? usual : least
-  const has = (fault: string): boolean => brokerFaultsOf(scenario).some(({ on, kind }) => on && kind === fault)
-  const [replicas, minIsr] = [now('replicas'), now(keys.minIsr)]
-  const durable = { acks: 'all', [keys.unclean]: 'false', ...atLeast(now, keys.minIsr, replicas > 2 ? 2 : 1) }
-  // With acks=all, more writes get an error, so the producer has to retry them without duplicates.
-  const retried = { retries: INT_MAX, 'enable.idempotence': 'true' }
-  // With idempotence, librdkafka lowers a limit that is not set, and Java's default is low enough.
-  const inFlight = variants[0].config.cluster?.[IN_FLIGHT] === undefined ? {} : atMost(now, IN_FLIGHT, 5)
-  // A leader that is replaced during a pause loses the records that it acknowledged on its own.
-  const guarantee = now('acks') >= 0 ? durable : {}
-  const [avoids, reduces] = [['failed'], ['outage']]
-  const [sooner, later] = adjustable(now, session, {
-    safe: [leastSessionOf(session), Math.max(20_000, now(session))],
-    steps: [5000, 6000, 8000, usual, 10_000, 15_000, 20_000, 30_000].sort((a, b) => a - b),
-    needs: (ms) =>
-      ms < now(session) ? { ...atMost(now, keys.heartbeat, ms < least ? 1000 : 2000), ...guarantee } : {},
-    lower: {
-      usual: only(short),
-      reduces,
-      exposes: (ms) => lasting('if the leader pauses for', 'pause', ms, 'expired'),
-    },
-    higher: { usual: !has('kill') && [3 * now(keys.heartbeat) || 0, 20_000], avoids: ['expired'] },
-  })
-  // A client that waits for a broker that hangs sees the new leader only after its request timeout.
-  const requests = ['request.timeout.ms', ...otherRequestKeys].map((key) =>
-    atMost(now, key, short < 10_000 ? 10_000 : 15_000),
-  )
-  const hangs = ['pause', 'black hole', 'isolate'].some(has)
-  const together = sooner.options.flatMap((each) => (hangs ? Object.assign({}, each, ...requests) : []))
-  // More requests time out then, and idempotence keeps their retries from becoming duplicates.
-  const idempotent = together.map((each) => ({ ...each, 'enable.idempotence': 'true' }))
-  const fewerCopies = minIsr > 2 ? [...new Set([Math.max(2, Math.min(minIsr, replicas) - 1), 2])] : []
+  const session = chooseSessionLengths(scenario, now)
+  const [shorterSession, longerSession] = adjustSession(scenario, now, session)
   return [
-    {
-      options: [...(now('retries') < INT_MAX || now('acks') >= 0 ? [{ ...durable, ...retried }] : []), durable],
-      range: [...(now('acks') >= 0 ? [{ ...durable, ...retried, ...inFlight }] : []), durable],
-      avoids: ['lost'],
-      mayFail: true,
-      exposes: () => lasting('if a follower pauses for', 'pause', 5000, 'outage', 1),
-    },
-    { ...largerQuorumOf(scenario), avoids, reduces, isDesign: true },
-    { ...racksOf(scenario, now), avoids, reduces: [...reduces, 'readGap'], isDesign: true },
-    ...designsOf(scenario, minIsr).map((design) => ({ ...design, avoids, reduces, isDesign: true as const })),
-    {
-      // Only the Java producer can reconnect before it asks for metadata.
-      options: usesLibrdkafka(variants[0], 'producer')
-        ? []
-        : [atLeast(now, 'reconnect.backoff.ms', backoffAfterMetadata(now('retry.backoff.ms')))],
-      range: [],
-      avoids,
-      reduces,
-      onlyIfCause: true,
-    },
-    later,
-    sooner,
-    ...adjustable(now, keys.lagTime, {
-      safe: [LEAST_LAG_MS, Infinity],
-      lower: { usual: has('cut replication') && only(10_000), avoids, reduces },
-    }),
-    {
-      options: switchValue(variants[0], 'shrinkReleasesWrites') ? [] : [{ kafka: '3.1' }],
-      fixes: 'shrinkReleasesWrites',
-      isDesign: true,
-      ...(has('cut replication') && { reduces }),
-      noteFor: () => 'From this release on, removing a lagging follower releases waiting writes (KAFKA-13091).',
-    },
+    makeWritesDurable(scenario, now),
+    ...listDesignRemedies(scenario, now),
+    lengthenReconnectBackoff(scenario, now),
+    longerSession,
+    shorterSession,
+    ...shortenLagTime(scenario, now),
+    upgradeForLaggingFollower(scenario),
     ...clientRemedies(scenario, now),
-    { ...sooner, options: [...idempotent, ...together], range: [] },
     {
-      // A minimum that the brokers set is also that of the offsets topic.
-      options: fewerCopies.map((count) => ({ [keys.minIsr]: count, ...atMost(now, keys.offsetsMinIsr, count) })),
-      avoids,
-      reduces,
-      givesUp: `An acknowledged record can then have fewer than ${minIsr} copies${replicas > now('zones') && now('zones') > 1 ? ', and all can be in 1 zone' : ''}.`,
+      ...shorterSession,
+      options: addShorterRequestTimeouts(shorterSession.options, scenario, now, session, otherRequestKeys),
+      range: [],
     },
+    lowerMinIsr(now),
   ]
 }
 
-/** Returns the smallest quorum that survives the faults of the controllers, if this one can lose its majority. */
-function largerQuorumOf(scenario: Scenario): Pick<Remedy, 'options' | 'range' | 'noteFor'> {
-  const { controllers } = failoverOf(scenario)
-  const failed = countFailedControllers(scenario)
-  const needed = 2 * failed + 1
-  // The usual designs have the quorum that survives one failure.
-  const isTooSmall = failed > 1 && controllers < needed && modeOf(scenario.variants[0]) === 'KRaft'
+function hasFault(scenario: Scenario, faultKind: string): boolean {
+  return brokerFaultsOf(scenario).some(({ on, kind }) => on && kind === faultKind)
+}
+
+/** Returns whether acks is 0 or 1, so that a write can succeed before any follower has it. */
+const skipsFollowers = (now: Present): boolean => now('acks') >= 0
+
+/** Returns the settings with which a new leader has all acknowledged records. */
+function listDurableSettings(now: Present): RemedyValues {
+  const minIsr = now('replicas') > 2 ? 2 : 1
+  return { acks: 'all', [keys.unclean]: 'false', ...atLeast(now, keys.minIsr, minIsr) }
+}
+
+/** Idempotence allows no more requests in flight. */
+const MAX_IDEMPOTENT_IN_FLIGHT = 5
+
+function makeWritesDurable({ variants }: Scenario, now: Present): Remedy {
+  const durable = listDurableSettings(now)
+  // With acks=all, more writes get an error, so the producer has to retry them without duplicates.
+  const durableWithRetries = { ...durable, retries: INT_MAX, 'enable.idempotence': 'true' }
+  // With idempotence, librdkafka lowers a limit that is not set, and Java's default is low enough.
+  const setsInFlight = variants[0].config.cluster?.[IN_FLIGHT] !== undefined
+  const inFlightLimit = setsInFlight ? atMost(now, IN_FLIGHT, MAX_IDEMPOTENT_IN_FLIGHT) : {}
+  const needsRetries = now('retries') < INT_MAX || skipsFollowers(now)
   return {
-    options: isTooSmall ? [{ controllers: needed }] : [],
+    options: needsRetries ? [durableWithRetries, durable] : [durable],
+    range: skipsFollowers(now) ? [{ ...durableWithRetries, ...inFlightLimit }, durable] : [durable],
+    avoids: ['lost'],
+    mayFail: true,
+    exposes: () => lasting('if a follower pauses for', 'pause', 5000, 'outage', 1),
+  }
+}
+
+/** Only the Java producer can reconnect to the old leader before it asks for metadata. A longer backoff prevents that. */
+function lengthenReconnectBackoff({ variants }: Scenario, now: Present): Remedy {
+  const longerBackoff = atLeast(now, 'reconnect.backoff.ms', backoffAfterMetadata(now('retry.backoff.ms')))
+  return {
+    options: usesLibrdkafka(variants[0], 'producer') ? [] : [longerBackoff],
     range: [],
-    noteFor: () =>
-      `No leader can move until a majority of the controllers is back, so bring them back first. A quorum of ${needed} keeps its majority when ${failed} controllers fail.`,
+    avoids: ['failed'],
+    reduces: ['outage'],
+    onlyIfCause: true,
   }
 }
 
-/** Returns how many different controllers the faults hit, also together with their brokers. */
-function countFailedControllers(scenario: Scenario): number {
-  const { faults, nodes } = scenario.world
-  const { outages = [], combined = 0 } = controllersOf(failoverOf(scenario), faults, nodes.length) ?? {}
-  const ofCombinedNodes = brokerFaultsOf(scenario).filter(({ on, node }) => on && node < combined)
-  return new Set([...outages.map(({ controller }) => controller), ...ofCombinedNodes.map(({ node }) => node)]).size
+type SessionLengths = {
+  /** The key of KRaft or of ZooKeeper. */
+  readonly key: string
+  readonly defaultMs: number
+  /** The usual value for a session that is shorter than the default. */
+  readonly shortMs: number
+  /** The one of those two that is offered as a shorter session. */
+  readonly proposedMs: number
 }
 
-/** Returns the change that spreads the replicas across the zones, if the brokers have no racks. */
-function racksOf(scenario: Scenario, now: Present): Pick<Remedy, 'options' | 'movesReplicas'> {
-  const { placement, zones } = failoverOf(scenario)
-  const options = placement === 'kafka without racks' && zones > 1 ? [WITH_RACKS] : []
-  const zone = failingZoneWithoutRacks(scenario, 0)
-  if (!zone) return { options }
-  const lacksReplicas = (replicas: number, minIsr: number): boolean =>
-    doRacksMatter(scenario, replicas) && replicas - zone.brokers.length < minIsr
-  const isNeeded =
-    lacksReplicas(now('replicas'), now(keys.minIsr)) ||
-    (hasConsumers(scenario) && lacksReplicas(now(keys.offsetsReplicas), now(keys.offsetsMinIsr)))
-  return isNeeded ? { options, movesReplicas: true } : { options }
+function chooseSessionLengths({ variants }: Scenario, now: Present): SessionLengths {
+  const key = sessionKeyOf({ mode: modeOf(variants[0]) })
+  const isKRaft = key === keys.session
+  const defaultMs = isKRaft ? 9000 : 18_000
+  const shortMs = isKRaft ? 6000 : 10_000
+  const isFarAboveDefault = now(key) > 1.5 * defaultMs
+  return { key, defaultMs, shortMs, proposedMs: isFarAboveDefault ? defaultMs : shortMs }
 }
 
-/** Without a requirement, only the designs are offered that need no further broker. */
-function designsOf(scenario: Scenario, minIsr: number): Pick<Remedy, 'options' | 'range'>[] {
-  const { zones, replicas, placement, restartWaitsFor, controllers } = failoverOf(scenario)
-  const brokers = scenario.world.nodes.length
-  // With 2 more replicas than writes need, a broker can fail while another is down.
-  const spare = faultsOf(scenario).length > 1 ? minIsr + 2 : 0
-  const usual = [
-    restartWaitsFor === 'port' && { restartWaitsFor: 'ISR' },
-    controllers < 3 && !tooShortQuorumTimeoutOf(scenario, 0) && { controllers: 3 },
-    zones === 2 && brokers > 2 && { zones: 3 },
-    replicas < 3 && brokers > 2 && { replicas: 3 },
-    replicas >= 3 && spare > replicas && spare <= brokers && { replicas: spare },
-  ].flatMap((values): RemedyValues[] => (values ? [values] : []))
-  // Each zone has a third of the brokers and 1 replica, and writes need 2 of those.
-  const balanced = {
-    nodes: 3 * Math.ceil(brokers / 3),
-    ...(placement === 'kafka without racks' && zones > 1 && WITH_RACKS),
-    ...Object.assign({}, ...usual),
-    replicas: 3,
-    ...(zones > 1 && { zones: 3 }),
-    [keys.minIsr]: 2,
+/** The longest session that is offered without a requirement. */
+const LONG_SESSION_MS = 20_000
+
+/** Returns two remedies. A shorter session detects a failure sooner, and a longer one outlasts a pause. */
+function adjustSession(scenario: Scenario, now: Present, session: SessionLengths): Remedy[] {
+  const { key, defaultMs, shortMs, proposedMs } = session
+  // A leader that is replaced during a pause loses the records that it acknowledged on its own.
+  const durability = skipsFollowers(now) ? listDurableSettings(now) : {}
+  // ZooKeeper has no setting for the heartbeat, so that is NaN there.
+  const threeHeartbeatsMs = 3 * now(keys.heartbeat) || 0
+  return adjustable(now, key, {
+    safe: [leastSessionOf(key), Math.max(LONG_SESSION_MS, now(key))],
+    steps: [5000, 6000, 8000, defaultMs, 10_000, 15_000, 20_000, 30_000].sort((a, b) => a - b),
+    needs(sessionMs) {
+      const heartbeatMs = sessionMs < shortMs ? 1000 : 2000
+      return sessionMs < now(key) ? { ...atMost(now, keys.heartbeat, heartbeatMs), ...durability } : {}
+    },
+    lower: {
+      usual: only(proposedMs),
+      reduces: ['outage'],
+      exposes: (sessionMs) => lasting('if the leader pauses for', 'pause', sessionMs, 'expired'),
+    },
+    higher: {
+      // A longer session would only delay the replacement of a killed broker.
+      usual: hasFault(scenario, 'kill') ? false : [threeHeartbeatsMs, LONG_SESSION_MS],
+      avoids: ['expired'],
+    },
+  })
+}
+
+/**
+ * A client that waits for a broker that hangs sees the new leader only after its request timeout. So this returns the
+ * options of a shorter session together with shorter request timeouts. There are none if no broker hangs.
+ */
+function addShorterRequestTimeouts(
+  sessionOptions: readonly RemedyValues[],
+  scenario: Scenario,
+  now: Present,
+  { proposedMs: sessionMs }: SessionLengths,
+  otherRequestKeys: readonly string[],
+): RemedyValues[] {
+  const brokerHangs = ['pause', 'black hole', 'isolate'].some((kind) => hasFault(scenario, kind))
+  if (!brokerHangs) return []
+  const requestTimeoutMs = sessionMs < 10_000 ? 10_000 : 15_000
+  const requestTimeouts: RemedyValues = {}
+  for (const key of ['request.timeout.ms', ...otherRequestKeys])
+    Object.assign(requestTimeouts, atMost(now, key, requestTimeoutMs))
+
+  const options = sessionOptions.map((option) => ({ ...option, ...requestTimeouts }))
+  // More requests time out then, and idempotence keeps their retries from becoming duplicates.
+  const idempotentOptions = options.map((option) => ({ ...option, 'enable.idempotence': 'true' }))
+  return [...idempotentOptions, ...options]
+}
+
+/** With a shorter lag time, the leader removes a stalled follower from the ISR sooner. */
+function shortenLagTime(scenario: Scenario, now: Present): Remedy[] {
+  const usual = hasFault(scenario, 'cut replication') ? only(10_000) : false
+  return adjustable(now, keys.lagTime, {
+    safe: [LEAST_LAG_MS, Infinity],
+    lower: { usual, avoids: ['failed'], reduces: ['outage'] },
+  })
+}
+
+function upgradeForLaggingFollower(scenario: Scenario): Remedy {
+  const hasFix = switchValue(scenario.variants[0], 'shrinkReleasesWrites')
+  const upgrade: Remedy = {
+    options: hasFix ? [] : [{ kafka: '3.1' }],
+    fixes: 'shrinkReleasesWrites',
+    isDesign: true,
+    noteFor: () => 'From this release on, removing a lagging follower releases waiting writes (KAFKA-13091).',
   }
-  return [...usual.map((values) => ({ options: [values] })), { options: [], range: [balanced] }]
+  return hasFault(scenario, 'cut replication') ? { ...upgrade, reduces: ['outage'] } : upgrade
+}
+
+/** A lower min.insync.replicas lets writes go on with fewer replicas. It is never lowered below 2. */
+function lowerMinIsr(now: Present): Remedy {
+  const minIsr = now(keys.minIsr)
+  const replicas = now('replicas')
+  const zones = now('zones')
+  const oneLess = Math.max(2, Math.min(minIsr, replicas) - 1)
+  const lowerValues = minIsr > 2 ? [...new Set([oneLess, 2])] : []
+  const hasSeveralReplicasInZone = zones > 1 && replicas > zones
+  return {
+    // A minimum that the brokers set is also that of the offsets topic.
+    options: lowerValues.map((count) => ({ [keys.minIsr]: count, ...atMost(now, keys.offsetsMinIsr, count) })),
+    avoids: ['failed'],
+    reduces: ['outage'],
+    givesUp: hasSeveralReplicasInZone
+      ? `An acknowledged record can then have fewer than ${minIsr} copies, and all can be in 1 zone.`
+      : `An acknowledged record can then have fewer than ${minIsr} copies.`,
+  }
 }

@@ -122,8 +122,9 @@ function isrLimitWords(servers: Servers, replicas: readonly Replica[], at: numbe
 function roleOf(servers: Servers, { broker, partition }: Replica, at: number): Role {
   const { leader, isr } = servers.partitions[partition].at(at)
   if (leader === broker) {
-    const [has, needs] = isrSizesOf(servers, partition, at)
-    return !servers.works(broker, at) ? 'failedLeader' : has < needs ? 'blocked' : 'leader'
+    if (!servers.works(broker, at)) return 'failedLeader'
+    const [isrSize, minIsr] = isrSizesOf(servers, partition, at)
+    return isrSize < minIsr ? 'blocked' : 'leader'
   }
   if (servers.brokers[broker].at(at).leads.includes(partition)) return 'replaced'
   if (!isr.includes(broker)) return 'out'

@@ -150,10 +150,12 @@ export class ConsumersView {
       return sectionOf(servers, contact, { verb: 'Reads', records: 'unread', idle }, at)
     }
     const status = this.stalls.statusAt(at)
+    const haveAllFailed = !faults.includes(undefined)
+    const commonFault = new Set(faults).size > 1 ? 'failed' : faults[0]
     return {
       status,
       summary: status ? undefined : 'reading',
-      fault: faults.includes(undefined) ? undefined : new Set(faults).size > 1 ? 'failed' : faults[0],
+      fault: haveAllFailed ? commonFault : undefined,
       sections: [
         { rows: [this.groupRow(at), timerRowOf(this.workTimerAt(at))] },
         ...this.contactsAt(at).map(sectionFor),

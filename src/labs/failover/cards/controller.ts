@@ -1,4 +1,9 @@
-// The card of the controller, with the session of each broker. It stands for all KRaft controllers, or for ZooKeeper too.
+// Builds the controller's card, which is its box in the picture of the cluster. It stands for all KRaft controllers, or
+// for the controller together with ZooKeeper. The card has one row for the session of each broker. For example, after
+// broker 1 is killed, the row "Broker 1 session" runs out, and then it reads "fenced at 14 s".
+//
+// `Servers` has the state of the brokers and controllers at each time `at`, in ms. A text that is a list has several ways
+// to say the same, the longest first, and the picture takes the first that fits.
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -12,96 +17,112 @@ import type { Servers } from './servers.ts'
 export const CONTROLLER = 'controller'
 
 export function controllerNode(servers: Servers): ClusterNode {
-  const isKRaft = servers.run.input.behavior.mode === 'KRaft'
-  const activeAt = (at: number): Card => ({
-    status: isKRaft ? statusOf(servers, at) : undefined,
-    sections: [{ rows: servers.groups.map((group) => sessionRow(servers, group, at)) }],
-  })
   return {
     name: CONTROLLER,
-    note: isKRaft ? undefined : 'and ZooKeeper',
+    note: usesKRaft(servers) ? undefined : 'and ZooKeeper',
     place: 'top',
-    cardAt: (at) => (servers.quorum.at(at).active === NO_LEADER ? inactiveCard(servers, at) : activeAt(at)),
+    cardAt: (at) => (hasActiveController(servers, at) ? buildActiveCard(servers, at) : buildInactiveCard(servers, at)),
     rowAt: (at) => servers.quorum.at(at).row,
     site: { subjects: [CONTROLLER] },
   }
 }
 
-/** The next of these brokers' sessions to expire. That of a fenced broker matters only if it keeps a new process out. */
-export function sessionAt(
-  { source, sessions, names, quorum }: Servers,
-  brokers: readonly number[],
-  at: number,
-): RunningTimer | undefined {
-  if (quorum.at(at).active === NO_LEADER) return undefined
-  const peers = brokers.flatMap((broker) => {
-    const { state, isRefused } = sessions[broker].at(at)
-    return state !== 'fenced' || isRefused ? names[broker] : []
-  })
-  return source.runningAt(at, { ids: ['broker-session'], peers })[0]
+/** Returns the session of one of these brokers that expires next, or undefined if none runs. */
+export function sessionAt(servers: Servers, brokers: readonly number[], at: number): RunningTimer | undefined {
+  if (!hasActiveController(servers, at)) return undefined
+  const brokerNames: string[] = []
+  for (const broker of brokers) {
+    const { state, isRefused } = servers.sessions[broker].at(at)
+    // The session of a fenced broker matters only if it keeps a new process from registering.
+    if (state !== 'fenced' || isRefused) brokerNames.push(servers.names[broker])
+  }
+  return servers.source.runningAt(at, { ids: ['broker-session'], peers: brokerNames })[0]
 }
 
-/** The timer after which the other controllers start an election. */
-export const quorumTimerAt = ({ source, quorum }: Servers, at: number): RunningTimer | undefined =>
-  quorum.at(at).hasMajority
-    ? source.runningAt(at, { ids: ['quorum-fetch'] }).find(({ deadline }) => at < deadline)
-    : undefined
+/** Returns the timer after which the other controllers start an election. Without a majority, it does not matter. */
+export function quorumTimerAt({ source, quorum }: Servers, at: number): RunningTimer | undefined {
+  if (!quorum.at(at).hasMajority) return undefined
+  return source.runningAt(at, { ids: ['quorum-fetch'] }).find(({ deadline }) => at < deadline)
+}
 
-function sessionRow(servers: Servers, { name, brokers }: BrokerGroup, at: number): TimerRow {
+const usesKRaft = (servers: Servers): boolean => servers.run.input.behavior.mode === 'KRaft'
+
+const hasActiveController = (servers: Servers, at: number): boolean => servers.quorum.at(at).active !== NO_LEADER
+
+function buildActiveCard(servers: Servers, at: number): Card {
+  return {
+    status: usesKRaft(servers) ? describeActiveController(servers, at) : undefined,
+    sections: [{ rows: servers.groups.map((group) => buildSessionRow(servers, group, at)) }],
+  }
+}
+
+/** Returns the row for one broker, or for a group of brokers that share a card in a large cluster. */
+function buildSessionRow(servers: Servers, { name, brokers }: BrokerGroup, at: number): TimerRow {
   const running = sessionAt(servers, brokers, at)
-  const { length } = brokers
-  const who = length > 1 ? `${length} brokers` : capitalize(name)
-  if (running)
-    return {
-      kind: 'timer',
-      running,
-      label:
-        length > 1
-          ? [`Next of ${length} sessions`, who, `${length} more`]
-          : [`${who} session`, who, `B${brokers[0] + 1}`],
-    }
-  const ended = servers.run.input.behavior.mode === 'KRaft' ? 'fenced' : 'ended'
-  const since = Math.max(...brokers.map((broker) => servers.sessions[broker].at(at).since))
-  return { kind: 'timer', running, label: who, instead: [`${ended} at ${formatResultDuration(since)}`, ended] }
+  const brokerCount = brokers.length
+  const owner = brokerCount > 1 ? `${brokerCount} brokers` : capitalize(name)
+  if (!running) {
+    const ending = usesKRaft(servers) ? 'fenced' : 'ended'
+    const endedAt = Math.max(...brokers.map((broker) => servers.sessions[broker].at(at).since))
+    return { kind: 'timer', running, label: owner, instead: [`${ending} at ${formatResultDuration(endedAt)}`, ending] }
+  }
+  if (brokerCount > 1)
+    return { kind: 'timer', running, label: [`Next of ${brokerCount} sessions`, owner, `${brokerCount} more`] }
+  return { kind: 'timer', running, label: [`${owner} session`, owner, `B${brokers[0] + 1}`] }
 }
 
-/** No session runs, so the timer of the quorum takes the first place. */
-function inactiveCard(servers: Servers, at: number): Card {
+/** Returns a status such as `active on broker 2, 1 of 3 failed`, with its shorter forms. */
+function describeActiveController(servers: Servers, at: number): Words {
+  const status = describeLocation(servers, servers.quorum.at(at).active)
+  const failedCount = countFailedControllers(servers, at)
+  if (failedCount === 0) return [status, 'active']
+  return [`${status}, ${failedCount} of ${servers.run.input.workload.controllers} failed`, status, 'active']
+}
+
+function describeLocation(servers: Servers, activeController: number): string {
+  const { workload, brokers } = servers.run.input
+  // The controllers that are also brokers come first, so they have the same indexes as those brokers.
+  const isAlsoBroker = activeController < combinedCountOf(workload, brokers.length)
+  if (isAlsoBroker) return `active on ${servers.names[activeController]}`
+  if (workload.zones > 1) return `active in zone ${zoneOf(activeController, workload.zones)}`
+  return 'active'
+}
+
+function countFailedControllers(servers: Servers, at: number): number {
+  const { workload, brokers } = servers.run.input
+  const failedControllers = new Set(listOutagesAt(servers, at).map(({ controller }) => controller))
+  // A controller that is also a broker fails together with that broker.
+  for (const broker of brokers.slice(0, combinedCountOf(workload, brokers.length))) {
+    if (servers.outageOf(broker, at) || servers.hasFault(broker, 'isolate', at)) failedControllers.add(broker)
+  }
+  return failedControllers.size
+}
+
+type ControllerOutage = { readonly controller: number; readonly endsProcess: boolean }
+
+function listOutagesAt(servers: Servers, at: number): ControllerOutage[] {
+  const outages = servers.run.input.controllers?.outages ?? []
+  return outages.filter((outage) => outage.at <= at && at < outage.until)
+}
+
+/** No session runs, so the first row shows the timer of the quorum. The other rows stay empty, so that the card keeps its size. */
+function buildInactiveCard(servers: Servers, at: number): Card {
   const { hasMajority } = servers.quorum.at(at)
-  const first: TimerRow = {
+  const quorumRow: TimerRow = {
     kind: 'timer',
     running: quorumTimerAt(servers, at),
     instead: hasMajority ? ['An election runs', 'Election'] : ['No leader can move', 'No election'],
   }
-  const outages = servers.run.input.controllers?.outages.filter((each) => each.at <= at && at < each.until) ?? []
-  const isKilled = outages.length > 0 && outages.every(({ endsProcess }) => endsProcess)
-  const failure = isKilled ? ['the active one is killed', 'killed'] : ['the active one has failed', 'failed']
+  const emptyRows = servers.groups.slice(1).map((): TimerRow => ({ kind: 'timer', running: undefined }))
   return {
-    fault: hasMajority ? failure : ['no majority', 'no quorum'],
-    sections: [{ rows: servers.groups.map((_, n) => (n === 0 ? first : { kind: 'timer', running: undefined })) }],
+    fault: hasMajority ? describeFailure(servers, at) : ['no majority', 'no quorum'],
+    sections: [{ rows: [quorumRow, ...emptyRows] }],
     facts: ['No session expires without an active controller'],
   }
 }
 
-function statusOf(servers: Servers, at: number): Words {
-  const { workload, brokers, controllers } = servers.run.input
-  const { active } = servers.quorum.at(at)
-  const combined = combinedCountOf(workload, brokers.length)
-  const failed = new Set([
-    ...brokers
-      .slice(0, combined)
-      .filter((broker) => servers.outageOf(broker, at) || servers.hasFault(broker, 'isolate', at)),
-    ...(controllers?.outages ?? []).flatMap((each) => (each.at <= at && at < each.until ? each.controller : [])),
-  ])
-  const where =
-    active < combined
-      ? ` on ${servers.names[active]}`
-      : workload.zones > 1
-        ? ` in zone ${zoneOf(active, workload.zones)}`
-        : ''
-  return [
-    ...(failed.size > 0 ? [`active${where}, ${failed.size} of ${workload.controllers} failed`] : []),
-    `active${where}`,
-    'active',
-  ]
+function describeFailure(servers: Servers, at: number): Words {
+  const outages = listOutagesAt(servers, at)
+  const isKilled = outages.length > 0 && outages.every(({ endsProcess }) => endsProcess)
+  return isKilled ? ['the active one is killed', 'killed'] : ['the active one has failed', 'failed']
 }
