@@ -6,7 +6,8 @@
 
 import { type CauseId, causes } from './causes.ts'
 import { isSameWriter, type Occurrence } from './log/log.ts'
-import { type CauseRunner, type Known, type ReproductionAttempt, reproduce } from './reproduce.ts'
+import { type CauseRunner, type ReproductionAttempt, reproduce } from './reproduce.ts'
+import type { LoggedConfig } from './runSettings.ts'
 
 /** All lines with one known message. `timers` has the keys of the settings whose timer can have expired. */
 type TimedMessage = Occurrence & { readonly timers: readonly string[] }
@@ -52,7 +53,7 @@ function canStandFor(target: TimedMessage, match: TimedMessage, id: CauseId): bo
 }
 
 /** Returns the settings for a run. A value in a message wins over a logged setting, and a later match over an earlier one. */
-function mergeSettings(matches: readonly TimedMessage[]): Known['config'] {
+function mergeSettings(matches: readonly TimedMessage[]): LoggedConfig['config'] {
   const config: { [key: string]: string | number } = {}
   for (const { settings } of matches) Object.assign(config, settings)
   for (const { values } of matches) {

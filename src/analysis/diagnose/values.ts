@@ -1,40 +1,60 @@
-// What the number in a message says about a setting. Times are in ms.
+// Estimates a timeout setting from the number in a log message.
+//
+// Some messages state the timeout itself. Others state the time that had elapsed when the client noticed the expiry, which
+// is a little more. "120001 ms has passed" means a timeout between 119001 and 120001 ms, and most likely one of 120000 ms.
+// The result is such a range. Its likely value is the one that the runs take.
 
 import { roundDown } from '../trials/round.ts'
 import type { ValueRange } from './types.ts'
 
-export const exactly = (value: number, note?: string): ValueRange => ({
-  min: value,
-  max: value,
-  likely: value,
-  ...(note && { note }),
-})
-
 /** A client usually notices an expired timer within this time. */
-const USUAL_DELAY = 1000
+export const USUAL_DELAY_MS = 1000
 
-/** People choose round numbers. Undefined if the time is not just above one. */
-function roundTimeBelow(ms: number): number | undefined {
-  const steps = ms < 2000 ? [1000, 500, 100] : ms < 20_000 ? [1000, 500] : ms < 150_000 ? [5000] : [30_000, 50_000]
-  const step = steps.find((each) => each <= ms && ms % each < Math.min(ms / 10, USUAL_DELAY))
-  return step && ms - (ms % step)
+/** Returns the range for a value that the message states itself. */
+export function exactly(value: number, note?: string): ValueRange {
+  const range = { min: value, max: value, likely: value }
+  return note ? { ...range, note } : range
 }
 
-/** The timeout behind an elapsed time. `usual` is its default. */
-export function elapsed(ms: number, usual: number): ValueRange {
-  const likely = ms >= usual && ms < usual + USUAL_DELAY ? usual : roundTimeBelow(ms)
-  if (likely === undefined)
-    return noticedLate(
-      ms,
-      usual,
-      'The message has the elapsed time, which is not just above a usual value. So the client has probably noticed the expiry late.',
-    )
-  const note =
-    'The message has the elapsed time, which is usually less than 1 s above the timeout, but more after a pause.'
-  return { min: Math.min(Math.max(ms - USUAL_DELAY, 0), likely), max: ms, likely, note }
+/** Returns the range of the timeout behind an elapsed time. `defaultMs` is the default of the setting. */
+export function elapsed(elapsedMs: number, defaultMs: number): ValueRange {
+  const isJustAboveDefault = elapsedMs >= defaultMs && elapsedMs < defaultMs + USUAL_DELAY_MS
+  const likelyMs = isJustAboveDefault ? defaultMs : findRoundTimeJustBelow(elapsedMs)
+  if (likelyMs === undefined) {
+    const note =
+      'The message has the elapsed time, which is not just above a usual value. So the client has probably noticed the expiry late.'
+    return noticedLate(elapsedMs, defaultMs, note)
+  }
+  const lowestUsualMs = Math.max(elapsedMs - USUAL_DELAY_MS, 0)
+  return {
+    min: Math.min(lowestUsualMs, likelyMs),
+    max: elapsedMs,
+    likely: likelyMs,
+    note: 'The message has the elapsed time, which is usually less than 1 s above the timeout, but more after a pause.',
+  }
 }
 
-/** The timeout behind an elapsed time that can be any amount above it. The runs take the default, or else a round value. */
-export function noticedLate(ms: number, usual: number, note: string): ValueRange {
-  return { min: 0, max: ms, likely: ms >= usual ? usual : (roundTimeBelow(ms) ?? roundDown(ms)), note }
+/** Returns the range of the timeout if the elapsed time can be any amount above it. The default is likely, if it fits. */
+export function noticedLate(elapsedMs: number, defaultMs: number, note: string): ValueRange {
+  if (elapsedMs >= defaultMs) return { min: 0, max: elapsedMs, likely: defaultMs, note }
+  const likelyMs = findRoundTimeJustBelow(elapsedMs) ?? roundDown(elapsedMs)
+  return { min: 0, max: elapsedMs, likely: likelyMs, note }
+}
+
+/** Returns 15000 for 15020, because people choose round numbers. Returns undefined if the time is not just above one. */
+function findRoundTimeJustBelow(ms: number): number | undefined {
+  const maxExcessMs = Math.min(ms / 10, USUAL_DELAY_MS)
+  for (const stepMs of listRoundSteps(ms)) {
+    const excessMs = ms % stepMs
+    if (stepMs <= ms && excessMs < maxExcessMs) return ms - excessMs
+  }
+  return undefined
+}
+
+/** Returns the steps whose multiples count as round near this time. */
+function listRoundSteps(ms: number): number[] {
+  if (ms < 2000) return [1000, 500, 100]
+  if (ms < 20_000) return [1000, 500]
+  if (ms < 150_000) return [5000]
+  return [30_000, 50_000]
 }

@@ -1,85 +1,95 @@
 // Puts together the parts of a line that a terminal, a mail or a tool has wrapped.
 //
 // The text does not say where it is wrapped. A line without a time continues the one before it, unless it starts as
-// entries and stack frames do. A wrap can be within a word or in place of a space, so the parts have 2 readings. A part
-// that is as wide as the widest line so far was most likely cut within a word: at 20 columns, "\trequest.timeout.ms ="
-// and " 3000" are 1 setting, but a short "acks = 1" and "retries = 0" are 2. A text is wrapped in one way, so after a
-// few wraps the reading is known.
+// the entries of a log and stack frames do.
+//
+// A wrap can be within a word or in place of a space, so the parts have two readings: "time" and "out" can be "timeout"
+// or "time out". A part is called full if it is as wide as the widest line so far. It reaches the right margin, and was
+// most likely cut within a word: at 20 columns, "\trequest.timeout.ms =" and " 3000" are one setting, but a short
+// "acks = 1" and "retries = 0" are two. A text is wrapped in one way, so after a few wraps the reading is known.
 
 import type { Line } from './lines.ts'
 
-const START =
-  /^(?:\s*(?:at [\w.$/]+ ?[(<]|Caused by: |File "|$)|(?:\[[^\]]{1,120}\] )?\[?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)|%\d\||(?:% )?(?:Message d|D)elivery failed|\[[Ss]arama|[\w.$]+(?:Exception|Error|Exceeded): )/
-/** An exception can follow within the line. */
+/** The ways in which a line of its own starts, if it has no time. */
+const LINE_STARTS = [
+  // A line of a stack trace, or an empty line.
+  /\s*(?:at [\w.$/]+ ?[(<]|Caused by: |File "|$)/,
+  // `[main] WARN`
+  /(?:\[[^\]]{1,120}\] )?\[?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)/,
+  // librdkafka's `%3|` and `% Delivery failed`.
+  /%\d\||(?:% )?(?:Message d|D)elivery failed/,
+  /\[[Ss]arama/,
+  // `java.net.ConnectException: `
+  /[\w.$]+(?:Exception|Error|Exceeded): /,
+]
+const LINE_START = new RegExp(`^(?:${LINE_STARTS.map(({ source }) => source).join('|')})`)
+/** Matches an end such as "due to". An exception can follow it within the same line. */
 const OPEN_SENTENCE = /(?:^| )(?:to|is|with) ?$/
-/** librdkafka ends a line about a connection with its state. */
-const COMPLETE = /ms in state [A-Z_]+(?:, \d+ identical error\(s\) suppressed)?\)$/
+/** Matches `…ms in state UP)`, with which librdkafka ends a line about a connection. */
+const LIBRDKAFKA_LINE_END = /ms in state [A-Z_]+(?:, \d+ identical error\(s\) suppressed)?\)$/
 /** kafka-python ends the line of a new connection with these words. */
-const CONNECTED = '>: Connection complete.'
-const INDENTED = /^(?:\t| {2,})(?:at |[a-z][\w.]* ?(?:=|$))/
-/** A line has at most this many parts, or more if they are narrow. */
-const MAX = { parts: 16, narrowParts: 80, characters: 1200 }
-/** After this many wraps at the same width, each line of that width is taken to be wrapped. */
+const PYTHON_LINE_END = '>: Connection complete.'
+/** Matches `\tat Orders.send(…)` or `\tacks = 1`. */
+const INDENTED_FRAME_OR_SETTING = /^(?:\t| {2,})(?:at |[a-z][\w.]* ?(?:=|$))/
+const STARTS_WITH_ONE_SPACE = /^ \S/
+/** Matches indentation, and the `>` of a quotation in a mail. */
+const LEADING_MARGIN = /^[\s>]+/
+
+/** A line has at most 16 parts. Narrow parts can be more: up to 80, as long as they stay within 1200 characters. */
+const MAX_PARTS = 16
+const MAX_NARROW_PARTS = 80
+const MAX_CHARACTERS = 1200
+/** Two lines that start with this many equal characters are both lines of their own. */
+const SAME_START_LENGTH = 12
+/** After this many wraps of one kind, the text has shown how it is wrapped. */
 const SURE_WRAPS = 2
 /** A tab at the start of a line takes this many more columns than characters. */
-const TAB = 7
+const EXTRA_COLUMNS_OF_TAB = 7
 
-/** `isFull`: it reaches the right margin. */
+/** `isFull` is true if the part reaches the right margin. */
 export type LinePart = Line & { readonly isFull: boolean }
 
-const columnsOf = ({ text, width }: Line): number => width + (text[0] === '\t' ? TAB : 0)
-
+/** Collects the parts of one line at a time, and learns from them how the text is wrapped. */
 export class WrappedLine {
   private parts: Line[] = []
-  /** Some tools count characters, and others columns. */
-  private widest = { characters: 0, columns: 0, wraps: 0 }
-  /** The wraps so far that have kept a space, and those before the margin without one, which have replaced it. */
-  private readonly seen = { kept: 0, replaced: 0 }
+  /** The widest line so far, in both units, because some tools count characters, and others columns. */
+  private widestCharacters = 0
+  private widestColumns = 0
+  /** The wraps so far at that width. */
+  private wrapsAtMargin = 0
+  /** The wraps so far that have kept a space. */
+  private keptSpaces = 0
+  /** The wraps before the margin that have no space, and so have replaced it. */
+  private replacedSpaces = 0
 
-  /** Whether a line is the next part. If not, `take` must come before `add`. */
+  /** Returns whether a line is the next part. If it is not, `take` must come before `add`. */
   isContinuedBy(line: Line): boolean {
-    const { parts, widest } = this
-    const { text, time, source, place, width } = line
-    if (width > widest.characters) [widest.characters, widest.wraps] = [width, 0]
-    widest.columns = Math.max(widest.columns, columnsOf(line))
-    if (parts.length === 0 || time !== undefined || place === 'within') return false
-    const [first] = parts
-    const hasRoom = parts.length < Math.max(MAX.parts, Math.min(MAX.narrowParts, MAX.characters / first.width))
-    if (!hasRoom || INDENTED.test(text) || text.startsWith(first.text.slice(0, 12))) return false
-    if (source !== '' && first.source !== '' && source !== first.source) return false
-    const last = parts[parts.length - 1]
-    if (first.text[0] === '%' && COMPLETE.test(last.text.slice(-80))) return false
-    if (last.text.endsWith(CONNECTED)) return false
-    const followsFull = this.isFull(last)
-    if (followsFull && widest.wraps >= SURE_WRAPS) return true
-    if (place !== 'plain' || (source !== '' && first.source === '')) return false
-    if (START.test(text) && !OPEN_SENTENCE.test(last.text.slice(-8))) return false
-    if (followsFull) widest.wraps++
+    this.widenMargin(line)
+    if (!this.canTakePart(line)) return false
+
+    const firstPart = this.parts[0]
+    const lastPart = this.parts[this.parts.length - 1]
+    const followsFullPart = this.isFull(lastPart)
+    // Once the margin is known, each line that reaches it is taken to be wrapped, however the next one starts.
+    if (followsFullPart && this.wrapsAtMargin >= SURE_WRAPS) return true
+    if (looksLikeNewLine(line, firstPart, lastPart)) return false
+    if (followsFullPart) this.wrapsAtMargin++
     return true
   }
 
   add(line: Line): void {
-    const { parts } = this
-    const last = parts.at(-1)
-    if (last?.text.endsWith(' ') || (last && this.isFull(last) && /^ \S/.test(line.text))) this.seen.kept++
-    else if (last?.text && !this.isFull(last) && !INDENTED.test(parts[0].text)) this.seen.replaced++
-    // The middle of a line can look like the name of a container.
-    parts.push(
-      last && parts[0].source === '' && line.source !== '' ? { ...line, text: `${line.source} ${line.text}` } : line,
-    )
+    const lastPart = this.parts.at(-1)
+    if (!lastPart) {
+      this.parts.push(line)
+      return
+    }
+    this.countWrap(lastPart, line)
+    // The middle of a line can look like the name of a container. It was taken off as the source, so it is put back.
+    const hasFalseSource = this.parts[0].source === '' && line.source !== ''
+    this.parts.push(hasFalseSource ? { ...line, text: `${line.source} ${line.text}` } : line)
   }
 
-  /** The texts of the parts in each reading, the more likely one first. `isSure`: the text has shown how it is wrapped. */
-  readingsOf(parts: readonly LinePart[]): { readonly readings: string[][]; readonly isSure: boolean } {
-    const cut = parts.map(({ text }) => text)
-    if (parts.length === 1) return { readings: [cut], isSure: true }
-    const { kept, replaced } = this.seen
-    const spaced = cut.map((text) => `${text.replace(/^[\s>]+/, '').trimEnd()} `)
-    const readings = kept > replaced || replaced === 0 ? [cut, spaced] : [spaced, cut]
-    return { readings, isSure: Math.abs(kept - replaced) >= SURE_WRAPS }
-  }
-
-  /** The parts so far. The next line starts anew. */
+  /** Returns the parts so far. The next line starts anew. */
   take(): LinePart[] {
     const { parts } = this
     this.parts = []
@@ -87,25 +97,108 @@ export class WrappedLine {
     return parts.map((line) => ({ isFull: this.isFull(line), ...line }))
   }
 
+  /** Returns the texts of the parts in each reading, the more likely one first, and whether that order is sure. */
+  readingsOf(parts: readonly LinePart[]): { readonly readings: string[][]; readonly isSure: boolean } {
+    const asWritten = parts.map(({ text }) => text)
+    if (parts.length === 1) return { readings: [asWritten], isSure: true }
+    const withSpaces = asWritten.map((text) => `${text.replace(LEADING_MARGIN, '').trimEnd()} `)
+    const { keptSpaces, replacedSpaces } = this
+    const wrapsReplaceSpaces = replacedSpaces > 0 && replacedSpaces >= keptSpaces
+    return {
+      readings: wrapsReplaceSpaces ? [withSpaces, asWritten] : [asWritten, withSpaces],
+      isSure: Math.abs(keptSpaces - replacedSpaces) >= SURE_WRAPS,
+    }
+  }
+
+  private widenMargin(line: Line): void {
+    if (line.width > this.widestCharacters) {
+      this.widestCharacters = line.width
+      this.wrapsAtMargin = 0
+    }
+    this.widestColumns = Math.max(this.widestColumns, countColumns(line))
+  }
+
+  /** Returns false if a line is certainly not the next part, wherever the margin is. */
+  private canTakePart({ text, time, source, place }: Line): boolean {
+    const { parts } = this
+    if (parts.length === 0 || time !== undefined || place === 'within') return false
+    const firstPart = parts[0]
+    const narrowPartsThatFit = Math.min(MAX_NARROW_PARTS, MAX_CHARACTERS / firstPart.width)
+    if (parts.length >= Math.max(MAX_PARTS, narrowPartsThatFit)) return false
+    if (INDENTED_FRAME_OR_SETTING.test(text)) return false
+    if (text.startsWith(firstPart.text.slice(0, SAME_START_LENGTH))) return false
+    const isOfOtherContainer = source !== '' && firstPart.source !== '' && source !== firstPart.source
+    return !isOfOtherContainer && !hasKnownEnd(firstPart, parts[parts.length - 1])
+  }
+
+  /** Counts whether the wrap between two parts has kept a space or replaced one, if it shows that. */
+  private countWrap(lastPart: Line, nextPart: Line): void {
+    const isAtMargin = this.isFull(lastPart)
+    const keepsSpace = lastPart.text.endsWith(' ') || (isAtMargin && STARTS_WITH_ONE_SPACE.test(nextPart.text))
+    if (keepsSpace) {
+      this.keptSpaces++
+      return
+    }
+    const replacesSpace = lastPart.text !== '' && !isAtMargin && !INDENTED_FRAME_OR_SETTING.test(this.parts[0].text)
+    if (replacesSpace) this.replacedSpaces++
+  }
+
   private isFull(line: Line): boolean {
-    return line.width === this.widest.characters || columnsOf(line) === this.widest.columns
+    return line.width === this.widestCharacters || countColumns(line) === this.widestColumns
   }
 }
 
+const countColumns = ({ text, width }: Line): number => (text[0] === '\t' ? width + EXTRA_COLUMNS_OF_TAB : width)
+
+/** Returns whether the parts so far end as a whole line of librdkafka or kafka-python does. */
+function hasKnownEnd(firstPart: Line, lastPart: Line): boolean {
+  const isOfLibrdkafka = firstPart.text[0] === '%'
+  if (isOfLibrdkafka && LIBRDKAFKA_LINE_END.test(lastPart.text.slice(-80))) return true
+  return lastPart.text.endsWith(PYTHON_LINE_END)
+}
+
+function looksLikeNewLine({ text, source, place }: Line, firstPart: Line, lastPart: Line): boolean {
+  const startsRecord = place !== 'plain'
+  const startsWithContainer = source !== '' && firstPart.source === ''
+  if (startsRecord || startsWithContainer) return true
+  return LINE_START.test(text) && !OPEN_SENTENCE.test(lastPart.text.slice(-8))
+}
+
+/** Matches the end of `acks = 1` or of `bootstrap.servers = [a:9092, b:9092]`. */
 const ENDS_IN_VALUE = / = (?:[^\s[]+|\[.*\])$/
+/** Matches the end of `client.id = ` or of `ProducerConfig values:`. */
+const ENDS_WITHOUT_VALUE = /[=:] ?$/
+/** Matches `retries =`. */
 const STARTS_SETTING = /^[a-z][\w.]* =/
 
-/** The lines for a list of settings, in which no message shows the right reading. */
+/** Joins the parts into the lines of a list of settings. Such a list has no known message that could show the right reading. */
 export function settingLinesOf(parts: readonly LinePart[]): string[] {
   const lines = [parts[0].text]
-  for (let n = 1; n < parts.length; n++) {
-    const [before, { text }, { isFull }] = [lines[lines.length - 1], parts[n], parts[n - 1]]
-    const isNext = ENDS_IN_VALUE.test(before.slice(-MAX.characters))
-      ? !isFull || text.includes(' ')
-      : STARTS_SETTING.test(text) && /[=:] ?$/.test(before.slice(-2))
-    const isAtSpace = !before.endsWith(' ') && text[0] !== ' ' && (!isFull || before.endsWith('=') || text[0] === '=')
-    if (isNext) lines.push(text)
-    else lines[lines.length - 1] += isAtSpace ? ` ${text}` : text
+  for (let index = 1; index < parts.length; index++) {
+    const lineSoFar = lines[lines.length - 1]
+    const { text } = parts[index]
+    const followsFullPart = parts[index - 1].isFull
+    if (startsNextSetting(lineSoFar, text, followsFullPart)) {
+      lines.push(text)
+      continue
+    }
+    const separator = hasLostSpace(lineSoFar, text, followsFullPart) ? ' ' : ''
+    lines[lines.length - 1] = lineSoFar + separator + text
   }
   return lines
+}
+
+function startsNextSetting(lineSoFar: string, text: string, followsFullPart: boolean): boolean {
+  if (ENDS_IN_VALUE.test(lineSoFar.slice(-MAX_CHARACTERS))) {
+    const isRestOfValue = followsFullPart && !text.includes(' ')
+    return !isRestOfValue
+  }
+  return STARTS_SETTING.test(text) && ENDS_WITHOUT_VALUE.test(lineSoFar.slice(-2))
+}
+
+/** Returns whether the wrap before `text` has replaced a space. */
+function hasLostSpace(lineSoFar: string, text: string, followsFullPart: boolean): boolean {
+  if (lineSoFar.endsWith(' ') || text[0] === ' ') return false
+  const isNextToEqualsSign = lineSoFar.endsWith('=') || text[0] === '='
+  return !followsFullPart || isNextToEqualsSign
 }

@@ -1,4 +1,4 @@
-// Which nodes a client has reached, and at which it fails afterwards.
+// Reads from a log which nodes a client has reached, and at which of them it fails afterwards.
 //
 // "Connection to node 1 could not be established" fits a wrong advertised address and a stopped broker alike. If an
 // earlier line has a Fetch in flight to node 1, the address was right. That holds only for the same client, node and
@@ -9,17 +9,18 @@ import type { Hit } from '../log/hits.ts'
 import type { Found } from '../log/keywords.ts'
 import { widened } from '../log/times.ts'
 import { type ConnectFailure, logEventOf } from '../logEvents.ts'
-import { type NodeLine, nodeLineOf } from './nodeLines.ts'
+import { type NodeLine, parseNodeLine } from './nodeLines.ts'
 
-/** A node at which a connection attempt has failed. The numbers other than `node` are lines. */
+/** A node at which a connection attempt has failed. */
 export type FailingNode = Pick<NodeLine, 'node' | 'listener'> & {
   readonly failure: ConnectFailure
+  /** The line of the first failure after a working connection, or else of the first failure. */
   readonly failed: number
-  /** A working connection before `failed`. */
+  /** The line of a working connection before that. */
   readonly reached: number | undefined
-  /** A working connection after the last failure. */
+  /** The line of a working connection after the last failure. */
   readonly reachedAgain: number | undefined
-  /** An attempt that got an IP address, and a later lookup that failed. */
+  /** The lines of an attempt that got an IP address, and of a later lookup that failed. */
   readonly lostName: readonly [resolved: number, unresolved: number] | undefined
 }
 
@@ -29,135 +30,196 @@ export type NodeHistory = {
   readonly hasReachedAny: boolean
 }
 
-/** `lineAt` gives the number of the line that has a character of `text`. */
+/** Lines that were joined because they look like one wrapped line. */
 type JoinedLine = {
   readonly text: string
+  /** The known phrases in `text`, and the known messages that they belong to. */
   readonly keywords: readonly Found[]
   readonly hits: readonly Hit[]
+  /** Returns the number of the line that has a character of `text`. */
   lineAt(index: number): number
 }
 
-type Point = { readonly line: number; readonly time: string | undefined; readonly event: NodeLine['event'] }
-type Span = { first: Point; last: Point }
+/** What one line reports about a connection. */
+type Sighting = { readonly line: number; readonly time: string | undefined; readonly event: NodeLine['event'] }
+type FirstAndLast = { first: Sighting; last: Sighting }
+
+/** All that the log says about one client's connections to one node. */
 type Connection = Pick<NodeLine, 'clientId' | 'listener'> & {
   node: NodeLine['node']
   address: NodeLine['address']
-  readonly spans: { [event in NodeLine['event']]?: Span }
+  readonly sightings: { [event in NodeLine['event']]?: FirstAndLast }
   /** The first failure after the earliest working connection. */
-  lost?: Point
+  failureAfterSuccess?: Sighting
 }
 
 /** Further connections are ignored, which bounds the time for a line. */
 const MAX_CONNECTIONS = 64
 /** A node and its address are within this many characters of a line. */
-const SEARCHED = 600
+const SEARCHED_LENGTH = 600
 /** If the timestamp starts within this many characters, only the text after it is searched. */
-const START_OF_LINE = 16
-const FAILURES = ['refused', 'timed out', 'unresolved'] as const
-
-function isBefore(a: Point, b: Point): boolean {
-  if (!a.time || !b.time || a.time === b.time) return a.line < b.line
-  return widened({ first: a.time, last: a.time }, b.time).last === b.time
-}
-
-const inOrder = (points: readonly Point[]): Point[] => points.toSorted((a, b) => (isBefore(a, b) ? -1 : 1))
-const agree = <T>(a: T | undefined, b: T | undefined): boolean => a === undefined || b === undefined || a === b
-
-const isSame = (known: Connection, { node, address, clientId, listener }: NodeLine): boolean =>
-  ((node !== undefined && known.node === node) || (address !== undefined && known.address === address)) &&
-  known.listener === listener &&
-  agree(known.node, node) &&
-  agree(known.address, address) &&
-  agree(known.clientId, clientId)
+const MAX_TIMESTAMP_INDEX = 16
+const FAILURE_KINDS = ['refused', 'timed out', 'unresolved'] as const
 
 export class NodeHistoryReader {
   private readonly connections: Connection[] = []
-  /** By the text after the time. */
-  private readonly recent = new Map<string, NodeLine>()
-  /** The latest coordinator of each client ID. */
+  /** A client that retries logs the same words again and again, so recent lines are cached by their text after the time. */
+  private readonly parsedLines = new Map<string, NodeLine>()
+  /** The line that names the latest coordinator of each client ID. */
   private readonly coordinators = new Map<string | undefined, NodeLine>()
 
-  /** Lines without timestamps may have been joined wrongly, so this splits them again at each known phrase. */
+  /** Takes each line in turn. Lines without timestamps may have been joined wrongly, so each with a known phrase is split off again. */
   readLine({ text, keywords, hits, lineAt }: JoinedLine, time: string | undefined): void {
     let start = 0
-    for (const [n, { index }] of keywords.entries()) {
-      const [line, next] = [lineAt(index), keywords[n + 1]]
-      if (next && lineAt(next.index) === line) continue
-      let end = next?.index ?? text.length
-      while (next && lineAt(end - 1) === lineAt(next.index)) end--
-      const hit = hits.find((each) => each.index >= start && each.index < end)
-      this.read(text.slice(start, end), hit && logEventOf(hit.message).connectFailure, line, time)
+    for (const [position, keyword] of keywords.entries()) {
+      const line = lineAt(keyword.index)
+      const nextKeyword = keywords[position + 1]
+      const isLastOfItsLine = !nextKeyword || lineAt(nextKeyword.index) !== line
+      if (!isLastOfItsLine) continue
+
+      const end = nextKeyword ? findStartOfLine(nextKeyword.index, lineAt) : text.length
+      const firstHit = hits.find((hit) => hit.index >= start && hit.index < end)
+      const failure = firstHit && logEventOf(firstHit.message).connectFailure
+      this.readSingleLine(text.slice(start, end), failure, line, time)
       start = end
     }
   }
 
-  private read(text: string, failure: ConnectFailure | undefined, line: number, time: string | undefined): void {
-    const timeAt = time ? text.indexOf(time) : -1
-    const start = time && timeAt >= 0 && timeAt < START_OF_LINE ? timeAt + time.length : 0
-    const found = this.cachedLineOf(text.slice(start, start + SEARCHED), failure)
-    if (!found) return
-    if (found.event === 'discovered') {
-      if (this.coordinators.size < MAX_CONNECTIONS) this.coordinators.set(found.clientId, found)
-    } else if (found.event === 'joined') {
-      const coordinator = this.coordinators.get(found.clientId)
-      if (coordinator) this.add(coordinator, { line, time, event: 'reached' })
-    } else this.add(found, { line, time, event: found.event })
-  }
-
   end(): NodeHistory {
     return {
-      failing: this.connections.flatMap((each) => failingNodeOf(each) ?? []),
-      hasReachedAny: this.connections.some(({ spans, listener }) => spans.reached && listener === 'client'),
+      failing: this.connections.map(toFailingNode).filter((node) => node !== undefined),
+      hasReachedAny: this.connections.some(({ sightings, listener }) => sightings.reached && listener === 'client'),
     }
   }
 
-  /** A client that retries logs the same words again and again. */
-  private cachedLineOf(text: string, failure: ConnectFailure | undefined): NodeLine | undefined {
-    const known = this.recent.get(text)
-    if (known) return known
-    const found = nodeLineOf(text, failure)
-    if (this.recent.size >= MAX_CONNECTIONS) this.recent.clear()
-    if (found) this.recent.set(text, found)
-    return found
+  private readSingleLine(
+    text: string,
+    failure: ConnectFailure | undefined,
+    line: number,
+    time: string | undefined,
+  ): void {
+    const start = findEndOfLeadingTime(text, time)
+    const nodeLine = this.parseWithCache(text.slice(start, start + SEARCHED_LENGTH), failure)
+    if (!nodeLine) return
+    const { event, clientId } = nodeLine
+    if (event === 'discovered') {
+      if (this.coordinators.size < MAX_CONNECTIONS) this.coordinators.set(clientId, nodeLine)
+      return
+    }
+    if (event === 'joined') {
+      // "Successfully joined group" names no node, but shows that the latest coordinator has responded.
+      const coordinator = this.coordinators.get(clientId)
+      if (coordinator) this.addSighting(coordinator, { line, time, event: 'reached' })
+      return
+    }
+    this.addSighting(nodeLine, { line, time, event })
   }
 
-  private add(found: NodeLine, point: Point): void {
-    const { node, address, clientId, listener } = found
-    let connection = this.connections.find((known) => isSame(known, found))
-    if (!connection) {
-      if ((node ?? address) === undefined || this.connections.length >= MAX_CONNECTIONS) return
-      connection = { node, address, clientId, listener, spans: {} }
-      this.connections.push(connection)
-    }
-    connection.node ??= node
-    connection.address ??= address
-    const { spans } = connection
-    const span = spans[point.event]
-    if (!span) spans[point.event] = { first: point, last: point }
-    else if (isBefore(span.last, point)) span.last = point
-    else if (isBefore(point, span.first)) span.first = point
-    if (!connection.lost && point.event !== 'reached' && spans.reached && isBefore(spans.reached.first, point))
-      connection.lost = point
+  private parseWithCache(text: string, failure: ConnectFailure | undefined): NodeLine | undefined {
+    const cached = this.parsedLines.get(text)
+    if (cached) return cached
+    const nodeLine = parseNodeLine(text, failure)
+    if (this.parsedLines.size >= MAX_CONNECTIONS) this.parsedLines.clear()
+    if (nodeLine) this.parsedLines.set(text, nodeLine)
+    return nodeLine
+  }
+
+  private addSighting(nodeLine: NodeLine, sighting: Sighting): void {
+    const connection =
+      this.connections.find((known) => isSameConnection(known, nodeLine)) ?? this.addConnection(nodeLine)
+    if (!connection) return
+    connection.node ??= nodeLine.node
+    connection.address ??= nodeLine.address
+
+    const { sightings } = connection
+    const ofSameEvent = sightings[sighting.event]
+    if (!ofSameEvent) sightings[sighting.event] = { first: sighting, last: sighting }
+    else if (isBefore(ofSameEvent.last, sighting)) ofSameEvent.last = sighting
+    else if (isBefore(sighting, ofSameEvent.first)) ofSameEvent.first = sighting
+
+    if (sighting.event === 'reached' || connection.failureAfterSuccess) return
+    if (sightings.reached && isBefore(sightings.reached.first, sighting)) connection.failureAfterSuccess = sighting
+  }
+
+  private addConnection({ node, address, clientId, listener }: NodeLine): Connection | undefined {
+    if (node === undefined && address === undefined) return undefined
+    if (this.connections.length >= MAX_CONNECTIONS) return undefined
+    const connection: Connection = { node, address, clientId, listener, sightings: {} }
+    this.connections.push(connection)
+    return connection
   }
 }
 
-function failingNodeOf({ node, listener, spans, lost }: Connection): FailingNode | undefined {
-  const { reached, refused, unresolved } = spans
-  const failures = inOrder(FAILURES.flatMap((kind) => (spans[kind] ? [spans[kind].first, spans[kind].last] : [])))
-  const after = lost ?? failures.find((each) => reached && isBefore(reached.first, each))
+/** Returns the index in the joined text at which the line with the character `index` starts. */
+function findStartOfLine(index: number, lineAt: JoinedLine['lineAt']): number {
+  const line = lineAt(index)
+  let start = index
+  while (lineAt(start - 1) === line) start--
+  return start
+}
+
+/** Returns the index after the timestamp, or 0 if the line does not start with one. */
+function findEndOfLeadingTime(text: string, time: string | undefined): number {
+  if (!time) return 0
+  const index = text.indexOf(time)
+  return index >= 0 && index < MAX_TIMESTAMP_INDEX ? index + time.length : 0
+}
+
+function isSameConnection(connection: Connection, { node, address, clientId, listener }: NodeLine): boolean {
+  const hasSameNode = node !== undefined && connection.node === node
+  const hasSameAddress = address !== undefined && connection.address === address
+  if (!hasSameNode && !hasSameAddress) return false
+  return (
+    connection.listener === listener &&
+    isEqualOrUnknown(connection.node, node) &&
+    isEqualOrUnknown(connection.address, address) &&
+    isEqualOrUnknown(connection.clientId, clientId)
+  )
+}
+
+const isEqualOrUnknown = <T>(a: T | undefined, b: T | undefined): boolean =>
+  a === undefined || b === undefined || a === b
+
+/** Returns whether `a` happened before `b`. If their times do not tell, the order of their lines decides. */
+function isBefore(a: Sighting, b: Sighting): boolean {
+  if (!a.time || !b.time || a.time === b.time) return a.line < b.line
+  const laterTime = widened({ first: a.time, last: a.time }, b.time).last
+  return laterTime === b.time
+}
+
+/** Returns undefined if the connection has never failed. */
+function toFailingNode({ node, listener, sightings, failureAfterSuccess }: Connection): FailingNode | undefined {
+  const failures = listFailuresInOrder(sightings)
+  if (failures.length === 0) return undefined
+  const { reached, refused, unresolved } = sightings
+  // If the newest line is first, a failure is read before the success that it follows.
+  const loss = failureAfterSuccess ?? failures.find((failure) => reached && isBefore(reached.first, failure))
   // An address without a node ID can be that of a bootstrap server.
-  if (failures.length === 0 || (node === undefined && !after)) return undefined
-  const { line, event } = after ?? failures[0]
+  if (node === undefined && !loss) return undefined
+
+  const mainFailure = loss ?? failures[0]
+  const hasRecovered = reached !== undefined && failures.every((failure) => isBefore(failure, reached.last))
+  const hasLostName = refused !== undefined && unresolved !== undefined && isBefore(refused.first, unresolved.first)
   return {
     node,
     listener,
-    failure: event as ConnectFailure,
-    failed: line,
-    reached: after && reached && (isBefore(reached.last, after) ? reached.last : reached.first).line,
-    reachedAgain: reached && failures.every((each) => isBefore(each, reached.last)) ? reached.last.line : undefined,
-    lostName:
-      refused && unresolved && isBefore(refused.first, unresolved.first)
-        ? [refused.first.line, unresolved.first.line]
-        : undefined,
+    failure: mainFailure.event as ConnectFailure,
+    failed: mainFailure.line,
+    reached: loss && reached && findSuccessBefore(loss, reached).line,
+    reachedAgain: hasRecovered ? reached.last.line : undefined,
+    lostName: hasLostName ? [refused.first.line, unresolved.first.line] : undefined,
   }
 }
+
+/** Returns the first and the last failure of each kind, the earliest first. */
+function listFailuresInOrder(sightings: Connection['sightings']): Sighting[] {
+  const failures: Sighting[] = []
+  for (const kind of FAILURE_KINDS) {
+    const ofKind = sightings[kind]
+    if (ofKind) failures.push(ofKind.first, ofKind.last)
+  }
+  return failures.sort((a, b) => (isBefore(a, b) ? -1 : 1))
+}
+
+const findSuccessBefore = (failure: Sighting, successes: FirstAndLast): Sighting =>
+  isBefore(successes.last, failure) ? successes.last : successes.first

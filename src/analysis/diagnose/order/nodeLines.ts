@@ -1,10 +1,14 @@
-// What a line says about a connection to one node, in the words of each client.
+// Reads what a line of a log says about a connection to one node, in the words of each client. For example,
+//
+//   [Producer clientId=orders] Connection to node 1 (kafka-1/10.0.0.7:9092) could not be established.
+//
+// says that the client `orders` has failed to connect to node 1 at `kafka-1:9092`.
 
 import { brokerIdOf } from '../java/nodeIds.ts'
 import type { ConnectFailure } from '../logEvents.ts'
 
 export type NodeLine = {
-  /** `discovered` names a coordinator, and `joined` shows that the latest one has responded. */
+  /** `reached` shows a working connection. `discovered` names a coordinator, and `joined` shows that the latest one has responded. */
   readonly event: 'reached' | 'discovered' | 'joined' | ConnectFailure
   /** The broker's ID, also for the separate connection to a coordinator. */
   readonly node: number | undefined
@@ -15,14 +19,19 @@ export type NodeLine = {
   readonly listener: 'client' | 'broker' | 'controller'
 }
 
-/** The lines that show a connection, and are neither a known message nor in `causeLines` for another reason. */
+/**
+ * Phrases that show a working connection, separated by `|`. Only lines with a keyword are read, so causeLines.ts lists
+ * these as keywords. The other lines that show a connection already have one.
+ */
 export const CONNECTED_KEYWORDS =
   'Completed connection to node|Recorded API versions for node|Connection complete.|Connected to broker at|connection opened to broker|Response Fetch(key|Response Produce(key|Response Heartbeat(key'
 
-// A proxy without a broker accepts a connection too, so an ApiVersions request without a response does not count.
-const REACHED = new RegExp(
+/** Matches the lines that a client logs only if it has reached a broker. */
+const WORKING_CONNECTION = new RegExp(
   [
+    // The periods and parentheses in the keywords are escaped.
     CONNECTED_KEYWORDS.replace(/[.(]/g, '\\$&'),
+    // A proxy without a broker accepts a connection too, so an ApiVersions request without a response does not count.
     /in-flight (?!API_VERSIONS|SASL)[A-Z_]+ request|Cancelled \w+ request with|Disconnected from node \+?\d/.source,
     /\(sessionId=\d|Node \d+ sent an? |is throttled for|Resetting offset for partition/.source,
     /ms in state UP|(?:Produce|Fetch|Heartbeat|OffsetCommit)Request in flight|<connected>/.source,
@@ -30,33 +39,78 @@ const REACHED = new RegExp(
   ].join('|'),
 )
 
-/** A client tries the next address of the name after such a failure. */
-const OF_IPV6 = /ipv6#|IPv6 \(|(?<![\w:])::1\b/
-const BOOTSTRAP = /\/bootstrap: |node_id=bootstrap|seed[_ ](?:\d|broker)|\(unregistered\)|(?:[Nn]ode|id:|broker) -\d/
-const NODE =
-  /(?:\b[Nn]ode |\(id: |node_id=(?:coordinator-)?|with id |as #|\bbroker(?:[/=]|"?: ?"?))(\+?\d+)(?![\w.:-]\w)|(?::\d+|GroupCoordinator)\/(\d+): /
-const ADDRESS =
-  /\(([\w.-]+)\/[^\s/]+(:\d+)\)|(?:host=|broker at |to broker |to node |coordinator |Optional\[|"broker": ?"|addr[=:] ?"?|\]: )([\w.-]+)(:\d{2,5})\b/
+/** Matches `ipv6#`, `IPv6 (` or `::1`. */
+const IPV6_ADDRESS = /ipv6#|IPv6 \(|(?<![\w:])::1\b/
+/** Matches the names of a bootstrap server, such as `kafka:9092/bootstrap: `, `seed_0` or `node -1`. */
+const BOOTSTRAP_SERVER =
+  /\/bootstrap: |node_id=bootstrap|seed[_ ](?:\d|broker)|\(unregistered\)|(?:[Nn]ode|id:|broker) -\d/
+
+/** Captures the ID in `node 1`, `(id: 1`, `node_id=1` or `broker/1`. */
+const NODE_ID =
+  /(?:\b[Nn]ode |\(id: |node_id=(?:coordinator-)?|with id |as #|\bbroker(?:[/=]|"?: ?"?))(\+?\d+)(?![\w.:-]\w)/
+/** Captures the ID in `kafka-1:9092/1: ` or `GroupCoordinator/1: `. */
+const LIBRDKAFKA_NODE_ID = /(?::\d+|GroupCoordinator)\/(\d+): /
+const ANY_NODE_ID = new RegExp(`${NODE_ID.source}|${LIBRDKAFKA_NODE_ID.source}`)
+
+/** Captures `kafka-1` and `:9092` in `(kafka-1/10.0.0.7:9092)`. */
+const JAVA_ADDRESS = /\(([\w.-]+)\/[^\s/]+(:\d+)\)/
+/** Captures the same in `host=kafka-1:9092` or `broker at kafka-1:9092`. */
+const LABELED_ADDRESS =
+  /(?:host=|broker at |to broker |to node |coordinator |Optional\[|"broker": ?"|addr[=:] ?"?|\]: )([\w.-]+)(:\d{2,5})\b/
+const ANY_ADDRESS = new RegExp(`${JAVA_ADDRESS.source}|${LABELED_ADDRESS.source}`)
+
+/** Captures the ID in Java's `clientId=orders` or in librdkafka's `|rdkafka#producer-1|`. */
 const CLIENT_ID = /clientId=([^\],]*)|\|([^|\s]+#(?:producer|consumer)-\d+)\|/
-const SERVER = /\[(?:(RaftManager|\w+ToControllerChannelManager)|ReplicaFetcher|Controller|TransactionCoordinator)\b/
+/** Matches the prefix of a server's own client, such as `[ReplicaFetcher`. It captures those that connect to a controller. */
+const SERVER_PREFIX =
+  /\[(?:(RaftManager|\w+ToControllerChannelManager)|ReplicaFetcher|Controller|TransactionCoordinator)\b/
 
-function eventIn(text: string, failure: ConnectFailure | undefined): NodeLine['event'] | undefined {
-  if (failure) return OF_IPV6.test(text) ? undefined : failure
-  if (REACHED.test(text)) return 'reached'
-  if (text.includes('Discovered group coordinator')) return 'discovered'
-  return text.includes('Successfully joined group') ? 'joined' : undefined
-}
-
-/** `failure` is that of the line's first known message. A line about a bootstrap connection gives undefined. */
-export function nodeLineOf(text: string, failure: ConnectFailure | undefined): NodeLine | undefined {
-  const event = eventIn(text, failure)
-  if (!event || BOOTSTRAP.test(text)) return undefined
-  const [id, address, client, server] = [NODE.exec(text), ADDRESS.exec(text), CLIENT_ID.exec(text), SERVER.exec(text)]
+/**
+ * Returns what a line says about a connection. `failure` is what the line's first known message reports, if anything.
+ * A line about a bootstrap connection gives undefined.
+ */
+export function parseNodeLine(text: string, failure: ConnectFailure | undefined): NodeLine | undefined {
+  const event = readEvent(text, failure)
+  if (!event || BOOTSTRAP_SERVER.test(text)) return undefined
   return {
     event,
-    node: id ? brokerIdOf(id[1] ?? id[2]) : undefined,
-    address: address ? (address[1] ?? address[3]) + (address[2] ?? address[4]) : undefined,
-    clientId: client?.[1] ?? client?.[2],
-    listener: !server ? 'client' : server[1] ? 'controller' : 'broker',
+    node: readBrokerId(text),
+    address: readAddress(text),
+    clientId: readClientId(text),
+    listener: readListener(text),
   }
+}
+
+function readEvent(text: string, failure: ConnectFailure | undefined): NodeLine['event'] | undefined {
+  // After a failure at an IPv6 address, a client tries the next address of the name.
+  if (failure) return IPV6_ADDRESS.test(text) ? undefined : failure
+  if (WORKING_CONNECTION.test(text)) return 'reached'
+  if (text.includes('Discovered group coordinator')) return 'discovered'
+  if (text.includes('Successfully joined group')) return 'joined'
+  return undefined
+}
+
+function readBrokerId(text: string): number | undefined {
+  const match = ANY_NODE_ID.exec(text)
+  return match ? brokerIdOf(match[1] ?? match[2]) : undefined
+}
+
+function readAddress(text: string): string | undefined {
+  const match = ANY_ADDRESS.exec(text)
+  if (!match) return undefined
+  const host = match[1] ?? match[3]
+  const colonAndPort = match[2] ?? match[4]
+  return host + colonAndPort
+}
+
+function readClientId(text: string): string | undefined {
+  const match = CLIENT_ID.exec(text)
+  return match?.[1] ?? match?.[2]
+}
+
+function readListener(text: string): NodeLine['listener'] {
+  const match = SERVER_PREFIX.exec(text)
+  if (!match) return 'client'
+  const connectsToController = match[1] !== undefined
+  return connectsToController ? 'controller' : 'broker'
 }

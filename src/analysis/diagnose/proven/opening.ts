@@ -1,10 +1,13 @@
-// The sentence that opens a diagnosis. It says only what 1 line of the text proves.
+// Writes the sentence that opens the diagnosis of a log, and the note below it. The sentence says only what one line proves.
 //
 // "09:16:12 Expiring 14 record(s) for t-3:120001 ms has passed since batch creation" proves that 14 records failed at the
 // delivery timeout, that the first had waited 120 s, and so that it was created at 09:14:12. It does not prove that the
 // timeout is 120 s, because a paused client notices an expiry late. So the sentence has a timer's value only if the line
 // states it, or if the client has logged it. Counts are never added up, because a client logs the error of a batch once
 // for each of its records.
+//
+// An occurrence is a known message with all of its lines. Its event has the words for the sentence: `what` is such as
+// "A batch expired", `textBeforeTimer` such as "A batch failed at", and `timer` such as "the delivery timeout".
 
 import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -13,7 +16,9 @@ import { describeCount, lowered } from '../describe.ts'
 import type { Log, Occurrence } from '../log/log.ts'
 import { logEventOf } from '../logEvents.ts'
 import type { LogTimeline } from '../timeline/timeline.ts'
-import { figuresOf, type LineFigures, loggedLimitOf, USUAL_DELAY } from './figures.ts'
+import type { MessageFacts } from '../types.ts'
+import { USUAL_DELAY_MS } from '../values.ts'
+import { chooseFigures, findLoggedLimitMs, type LineFigures } from './figures.ts'
 import type { ProvenEvent } from './sentences.ts'
 
 export type Opening = {
@@ -23,6 +28,7 @@ export type Opening = {
   readonly provenNote?: string
 }
 
+/** A message that the opening can be about. */
 type Candidate = {
   readonly occurrence: Occurrence
   /** Undefined if its event proves nothing, or if the clients that can have written it mean different events. */
@@ -30,115 +36,161 @@ type Candidate = {
   readonly figures: LineFigures
 }
 
-const readingsOf = ({ message, alternatives }: Occurrence) => [message, ...alternatives]
+/** Returns the opening for the most important message of a log. The log must have at least one. */
+export function openingOf(log: Log, timeline: LogTimeline | undefined): Opening {
+  const candidates = log.occurrences.map((occurrence) => toCandidate(occurrence, log, timeline))
+  const [main] = candidates.toSorted((a, b) => rateImportance(b) - rateImportance(a))
+  const [firstPiece, ...otherPieces] = describeCandidate(main)
+  const needsCondition = log.mayBeOtherSoftware && typeof firstPiece === 'string'
+  return {
+    proven: [needsCondition ? `If this is about Kafka, ${lowered(firstPiece)}` : firstPiece, ...otherPieces],
+    provenNote: writeNote(main, candidates),
+  }
+}
 
-function candidateOf(occurrence: Occurrence, log: Log, timeline: LogTimeline | undefined): Candidate {
-  const [event, ...others] = readingsOf(occurrence).map((message) => {
-    const found = logEventOf(message).proves
-    return message.isTimerOptional && !found?.isUntimed ? undefined : found
-  })
-  if (!event || others.some((other) => other?.what !== event.what)) return { occurrence, event: undefined, figures: {} }
-  const isShared = others.every((other) => other === event)
+/** Returns the message as each client that can have written it means it. */
+const listMeanings = ({ message, alternatives }: Occurrence): MessageFacts[] => [message, ...alternatives]
+
+function toCandidate(occurrence: Occurrence, log: Log, timeline: LogTimeline | undefined): Candidate {
+  const [event, ...otherEvents] = listMeanings(occurrence).map(findProvenEvent)
+  const isProven = event !== undefined && otherEvents.every((other) => other?.what === event.what)
+  if (!isProven) return { occurrence, event: undefined, figures: {} }
+  // Events with the same words can still have different timers, so then none is named.
+  const isSameEventForAll = otherEvents.every((other) => other === event)
   return {
     occurrence,
-    event: isShared ? event : { ...event, textBeforeTimer: undefined },
-    figures: event.isUntimed ? {} : figuresOf(occurrence, log, timeline),
+    event: isSameEventForAll ? event : { ...event, textBeforeTimer: undefined },
+    figures: event.isUntimed ? {} : chooseFigures(occurrence, log, timeline),
   }
 }
 
-const isExpiry = ({ event }: Candidate): boolean => event !== undefined && !event.isUntimed
-
-/** An error that reached the application goes before one that the client retries, and a duration before none. */
-function weightOf(candidate: Candidate): number {
-  const { occurrence, figures } = candidate
-  if (occurrence.message.isMinor) return 0
-  const hasDuration = (figures.elapsed ?? figures.limit) !== undefined
-  return 1 + (isExpiry(candidate) ? 8 : 0) + (occurrence.isError ? 4 : 0) + (hasDuration ? 2 : 0)
+/** Returns what a message proves. It does not prove an expiry if it is also logged without one. */
+function findProvenEvent(message: MessageFacts): ProvenEvent | undefined {
+  const event = logEventOf(message).proves
+  if (message.isTimerOptional && !event?.isUntimed) return undefined
+  return event
 }
 
-/** The timer's name, if no other timer fits. It is the name of a setting only if the log identifies the client. */
-function timerOf({ occurrence, event }: Candidate): TextPiece | undefined {
-  const readings = readingsOf(occurrence)
-  if (!event?.textBeforeTimer || readings.some(({ settings }) => settings.length !== 1)) return undefined
+/** Returns a higher number for a better opening. Each of the three criteria outweighs all later ones together. */
+function rateImportance({ occurrence, event, figures }: Candidate): number {
+  if (occurrence.message.isMinor) return 0
+  const provesExpiry = event !== undefined && !event.isUntimed
+  const hasReachedApplication = occurrence.isError
+  const hasDuration = figures.elapsed !== undefined || figures.limit !== undefined
+  let importance = 1
+  if (provesExpiry) importance += 8
+  if (hasReachedApplication) importance += 4
+  if (hasDuration) importance += 2
+  return importance
+}
+
+/** Returns what happened, and then how long the client had waited: "… at the delivery timeout. It had waited 120 s, since 09:14:12". */
+function describeCandidate({ occurrence, event, figures }: Candidate): RichText {
+  if (!event) return [describeByTitle(occurrence)]
+  const { elapsed: elapsedMs, start } = figures
+  const timer = nameTimer(occurrence, event)
+  const limitMs = figures.limit ?? (timer ? findLoggedLimitMs(occurrence, elapsedMs) : undefined)
+  // An elapsed time just above the limit adds nothing.
+  const statesElapsed = elapsedMs !== undefined && (limitMs === undefined || elapsedMs >= limitMs + USUAL_DELAY_MS)
+  const records = timer && event.textAfterRecords ? figures.records : undefined
+
+  const whatHappened = timer
+    ? describeExpiry(describeSubject(occurrence, event, records), timer, limitMs)
+    : describeWithoutTimer(event, statesElapsed ? undefined : limitMs)
+
+  const isAboutSeveralRecords = records !== undefined && records !== 1 && occurrence.count === 1
+  const hadWaited = isAboutSeveralRecords ? 'The first had waited' : (event.textBeforeStart ?? 'It had waited')
+  if (!statesElapsed) return start ? [...whatHappened, `. ${hadWaited} since ${start.text}`] : whatHappened
+
+  const elapsedText = formatResultDuration(elapsedMs)
+  const hasBoldLimit = timer && limitMs !== undefined
+  const sentences = [...whatHappened, `. ${hadWaited} `, hasBoldLimit ? elapsedText : strong(elapsedText)]
+  if (start) sentences.push(`, since ${start.text}`)
+  return sentences
+}
+
+/** Returns the sentence for a message that proves nothing. It has the title of each meaning. */
+function describeByTitle(occurrence: Occurrence): string {
+  const titles = [...new Set(listMeanings(occurrence).map(({ title }) => title))]
+  if (titles.length > 2) return 'The text has an error whose meaning depends on the client'
+  return `The text reports: ${titles.join(', or: ')}`
+}
+
+/** Returns the timer's name, if no other timer fits. It is the name of a setting only if the log identifies the client. */
+function nameTimer(occurrence: Occurrence, event: ProvenEvent): TextPiece | undefined {
+  const meanings = listMeanings(occurrence)
+  if (!event.textBeforeTimer || meanings.some(({ settings }) => settings.length !== 1)) return undefined
   // An admin request ends sooner if its call does (KafkaAdminClient, sendEligibleCalls).
   if (occurrence.role === 'admin') return undefined
-  const [key, other] = new Set(readings.map(({ settings }) => settings[0]))
-  return event.timer ?? (occurrence.isWriterShown && other === undefined ? code(key) : undefined)
+  if (event.timer !== undefined) return event.timer
+  const [key] = occurrence.message.settings
+  const isSameKeyForAll = meanings.every(({ settings }) => settings[0] === key)
+  return occurrence.isWriterShown && isSameKeyForAll ? code(key) : undefined
 }
 
-/** The titles of a message, as each client that can have written it means it. */
-function describeReport(occurrence: Occurrence): string {
-  const titles = [...new Set(readingsOf(occurrence).map(({ title }) => title))]
-  return titles.length > 2
-    ? 'The text has an error whose meaning depends on the client'
-    : `The text reports: ${titles.join(', or: ')}`
+/** Returns the words before the timer's name, such as "14 records failed at". */
+function describeSubject(occurrence: Occurrence, event: ProvenEvent, records: number | undefined): string {
+  if (records === undefined) return event.textBeforeTimer ?? ''
+  const subject = `${formatCount(records, 'record')} ${event.textAfterRecords}`
+  // With further lines, the number is that of one batch only.
+  return occurrence.count === 1 ? subject : `A batch of ${subject}`
 }
 
-function sentenceOf(candidate: Candidate): RichText {
-  const { occurrence, event, figures } = candidate
-  if (!event) return [describeReport(occurrence)]
-  const { elapsed, records, start } = figures
-  const timer = timerOf(candidate)
-  const limit = figures.limit ?? (timer ? loggedLimitOf(occurrence, elapsed) : undefined)
-  const saysElapsed = elapsed !== undefined && (limit === undefined || elapsed >= limit + USUAL_DELAY)
-  // With further lines, the number is that of 1 batch only.
-  const counted = timer && records !== undefined && event.textAfterRecords && formatCount(records, 'record')
-  const isOnlyBatch = occurrence.count === 1
-  const subject = counted
-    ? `${isOnlyBatch ? '' : 'A batch of '}${counted} ${event.textAfterRecords}`
-    : event.textBeforeTimer
-  const value = limit === undefined ? undefined : strong(formatPreciseDuration(limit))
-  const first: RichText = timer
-    ? [`${subject} `, timer, ...(value ? [' of ', value] : [])]
-    : value && !saysElapsed
-      ? [`${event.textBeforeLimit ?? `${event.what} after`} `, value]
-      : [event.what]
-  const waited =
-    counted && isOnlyBatch && records !== 1 ? 'The first had waited' : (event.textBeforeStart ?? 'It had waited')
-  if (!saysElapsed) return start ? [...first, `. ${waited} since ${start.text}`] : first
-  const duration = formatResultDuration(elapsed)
-  return [...first, `. ${waited} `, timer && value ? duration : strong(duration), start ? `, since ${start.text}` : '']
+/** Returns words such as "A batch failed at the delivery timeout of 120 s". */
+function describeExpiry(subject: string, timer: TextPiece, limitMs: number | undefined): RichText {
+  if (limitMs === undefined) return [`${subject} `, timer]
+  return [`${subject} `, timer, ' of ', strong(formatPreciseDuration(limitMs))]
 }
 
-/** Where to look: at the start of the earliest wait in the text, or else at the message's own lines. */
-function describePlace({ occurrence, figures: { start, isSinceSend } }: Candidate, all: readonly Candidate[]): string {
-  const { count, line, first } = occurrence
-  if (!start && count > 1) return `The message is ${lowered(describeCount(occurrence))}.`
-  if (!start) return `The message is in line ${line}${first ? `, at ${first}` : ''}.`
-  const [earlier] = all
-    .flatMap(({ figures: { line, start: other } }) =>
-      other && other.at < start.at - USUAL_DELAY ? { line, ...other } : [],
-    )
-    .sort((a, b) => a.at - b.at)
-  return earlier
-    ? `The wait in line ${earlier.line} began earlier, at ${earlier.text}. Look at what happened at these times.`
-    : isSinceSend
-      ? 'The request was sent then, and its records can have waited before. Look at the time up to then too.'
-      : 'Look at what happened at about that time.'
+/** Returns words such as "A commit timed out after 60 s". */
+function describeWithoutTimer(event: ProvenEvent, limitMs: number | undefined): RichText {
+  if (limitMs === undefined) return [event.what]
+  const textBeforeLimit = event.textBeforeLimit ?? `${event.what} after`
+  return [`${textBeforeLimit} `, strong(formatPreciseDuration(limitMs))]
 }
 
-function noteOf(main: Candidate, all: readonly Candidate[]): string {
+function writeNote(main: Candidate, candidates: readonly Candidate[]): string {
   const { occurrence, event, figures } = main
+  const sentences = [describeWhereToLook(main, candidates)]
+  if (event?.effect) sentences.push(event.effect)
+
   const { isTimerOptional, settings } = occurrence.message
-  const others = new Set(all.map((each) => each.occurrence.message.title)).size - 1
-  return [
-    describePlace(main, all),
-    event?.effect,
-    isTimerOptional && settings.length > 0 && 'It does not show whether a timer expired.',
-    others > 0 && !figures.start && `The text has ${formatCount(others, 'other kind')} of message.`,
-  ]
-    .filter(Boolean)
-    .join(' ')
+  if (isTimerOptional && settings.length > 0) sentences.push('It does not show whether a timer expired.')
+
+  const titles = new Set(candidates.map((candidate) => candidate.occurrence.message.title))
+  const otherTitles = titles.size - 1
+  if (otherTitles > 0 && !figures.start) {
+    sentences.push(`The text has ${formatCount(otherTitles, 'other kind')} of message.`)
+  }
+  return sentences.join(' ')
 }
 
-/** The log has at least 1 message. */
-export function openingOf(log: Log, timeline: LogTimeline | undefined): Opening {
-  const all = log.occurrences.map((occurrence) => candidateOf(occurrence, log, timeline))
-  const [main] = all.toSorted((a, b) => weightOf(b) - weightOf(a))
-  const [start, ...rest] = sentenceOf(main).filter(Boolean)
-  const isConditional = log.mayBeOtherSoftware && typeof start === 'string'
-  return {
-    proven: [isConditional ? `If this is about Kafka, ${lowered(start)}` : start, ...rest],
-    provenNote: noteOf(main, all),
+/** Points the user to the start of the earliest wait in the text, or else to the message's own lines. */
+function describeWhereToLook({ occurrence, figures }: Candidate, candidates: readonly Candidate[]): string {
+  if (!figures.start) return describeLines(occurrence)
+  const earlierWait = findEarliestWaitBefore(figures.start.at - USUAL_DELAY_MS, candidates)
+  if (earlierWait?.start) {
+    return `The wait in line ${earlierWait.line} began earlier, at ${earlierWait.start.text}. Look at what happened at these times.`
   }
+  if (figures.isSinceSend) {
+    return 'The request was sent then, and its records can have waited before. Look at the time up to then too.'
+  }
+  return 'Look at what happened at about that time.'
+}
+
+function describeLines(occurrence: Occurrence): string {
+  const { count, line, first: time } = occurrence
+  if (count > 1) return `The message is ${lowered(describeCount(occurrence))}.`
+  return time ? `The message is in line ${line}, at ${time}.` : `The message is in line ${line}.`
+}
+
+function findEarliestWaitBefore(beforeAt: number, candidates: readonly Candidate[]): LineFigures | undefined {
+  let earliest: LineFigures | undefined
+  let earliestAt = beforeAt
+  for (const { figures } of candidates) {
+    if (!figures.start || figures.start.at >= earliestAt) continue
+    earliest = figures
+    earliestAt = figures.start.at
+  }
+  return earliest
 }
