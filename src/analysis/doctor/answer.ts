@@ -1,61 +1,91 @@
-// The headline of a section in the page, and the line below it. A verdict with a condition, such as
-// "If these reach Kafka", keeps the headline of the command.
+// Writes the page's answer about one section of a configuration file, such as its producer. The answer is a headline, and
+// a line that says what was checked:
+//
+//   Kafka 4.4 accepts this producer, but it has problems in 2 situations
+//   5 settings were checked, also in a few simulated failures. Of the others, 1 is unknown.
+//
+// The headline is a shorter form of the one that the command prints, with its main words in color. A verdict that has a
+// condition, such as "If these reach Kafka", keeps the command's headline.
 
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { Headline } from '../results/result.ts'
-import { otherVersionCaveatOf } from './contextLines.ts'
+import type { FindingSeverity } from './check.ts'
+import { describeSimulatedVersion } from './contextLines.ts'
 import { countFindings, givenConfigOf, isUnqualified, subjectOf } from './headline.ts'
 import { isForLibrdkafka, releaseOfSection } from './input/types.ts'
-import { failsInReview, type Report, type SectionReport } from './report.ts'
+import { failsInReview, type Report, type SectionReport, type SettingLine } from './report.ts'
 
-/** `Kafka 4.4 accepts this producer, but it has problems in 2 situations` */
-export function answerOf({ section, verdict, findings, upgrade, headline }: SectionReport, report: Report): Headline {
-  const asInCommand = { sentence: [headline] }
-  if (!isUnqualified(section, report) || verdict.later) return asInCommand
+const CHECKED_STATUSES = ['accepted', 'adjusted', 'rejected'] as const
+const OTHER_STATUSES = ['unknown', 'ignored', 'not checked'] as const
+
+/** Returns the headline of a section in the page. */
+export function answerOf(sectionReport: SectionReport, report: Report): Headline {
+  const { section, verdict, findings, upgrade } = sectionReport
+  const commandHeadline = { sentence: [sectionReport.headline] }
+  // `later` is an error that Kafka only reports when a timer starts.
+  if (!isUnqualified(section, report) || verdict.later) return commandHeadline
+
   const kafka = releaseOfSection(section, report).value
-  const [release, subject] = [`Kafka ${kafka} `, ` this ${subjectOf(givenConfigOf(section, kafka))}`]
-  const isBroken = findings.some(({ severity }) => severity === 'broken')
-  if (verdict.verdict === 'rejected')
-    return isBroken ? { sentence: [release, { text: 'rejects', tone: 'bad' }, subject] } : asInCommand
+  const subject = subjectOf(givenConfigOf(section, kafka))
+  if (verdict.verdict === 'rejected') {
+    const isCertain = findings.some(isBroken)
+    if (!isCertain) return commandHeadline
+    return { sentence: [`Kafka ${kafka} `, { text: 'rejects', tone: 'bad' }, ` this ${subject}`] }
+  }
+
   const isIncomplete = !report.complete || report.failures.length > 0
-  if (isIncomplete || isBroken || upgrade.some(({ severity }) => severity === 'broken')) return asInCommand
-  const accepts = `${release}accepts${subject}`
-  const risky = findings.filter(({ severity }) => severity === 'risky')
-  const shownByRuns = findings.filter(({ severity, scenario }) => severity !== 'fine' && scenario)
-  if (risky.length > 0 && risky.every(({ scenario }) => scenario))
-    return {
-      sentence: [
-        `${accepts}, but it has problems in `,
-        { text: formatCount(shownByRuns.length, 'situation'), tone: 'bad' },
-      ],
-    }
-  if (risky.length === 0 && failsInReview(section, report))
-    return { sentence: [`${accepts}, but `, { text: 'records fail or are lost', tone: 'bad' }, ' in its review'] }
-  const counts = countFindings(findings)
-  return counts
-    ? { sentence: [`${accepts}, with `, { text: counts, tone: risky.length > 0 ? 'bad' : 'setting' }] }
-    : asInCommand
+  if (isIncomplete || findings.some(isBroken) || upgrade.some(isBroken)) return commandHeadline
+  return describeProblems(`Kafka ${kafka} accepts this ${subject}`, sectionReport, report) ?? commandHeadline
 }
 
-/** `5 settings were checked, also in a few simulated failures. Of the others, 1 is unknown.` */
+const isBroken = ({ severity }: { readonly severity: FindingSeverity }): boolean => severity === 'broken'
+
+/** Continues "Kafka 4.4 accepts this producer" with the problems of the section. Returns undefined if it has none. */
+function describeProblems(accepts: string, { section, findings }: SectionReport, report: Report): Headline | undefined {
+  const riskyFindings = findings.filter(({ severity }) => severity === 'risky')
+  const hasRisk = riskyFindings.length > 0
+  if (hasRisk && riskyFindings.every(({ scenario }) => scenario)) {
+    const simulatedProblems = findings.filter(({ severity, scenario }) => severity !== 'fine' && scenario)
+    const situations = formatCount(simulatedProblems.length, 'situation')
+    return { sentence: [`${accepts}, but it has problems in `, { text: situations, tone: 'bad' }] }
+  }
+  if (!hasRisk && failsInReview(section, report)) {
+    return { sentence: [`${accepts}, but `, { text: 'records fail or are lost', tone: 'bad' }, ' in its review'] }
+  }
+  const counts = countFindings(findings)
+  if (!counts) return undefined
+  return { sentence: [`${accepts}, with `, { text: counts, tone: hasRisk ? 'bad' : 'setting' }] }
+}
+
+/** Returns the line below the headline. */
 export function describeChecked({ section, settings, verdict, findings }: SectionReport, report: Report): string {
-  const countOf = (...statuses: readonly string[]): number =>
-    settings.filter(({ status, line }) => line && statuses.includes(status)).length
-  const checked = countOf('accepted', 'adjusted', 'rejected')
-  const runs = findings.some(({ scenario }) => scenario) ? ', also in a few simulated failures' : ''
-  const others = ['unknown', 'ignored', 'not checked'].flatMap((status) =>
-    countOf(status) > 0 ? `${formatCount(countOf(status), 'is', 'are')} ${status}` : [],
-  )
-  const isLibrdkafka = isForLibrdkafka(report.context, section)
-  return [
-    checked > 0
-      ? `${formatCount(checked, 'setting was', 'settings were')} checked${runs}.`
-      : `The text gives no value for a checked setting${runs && ', so the runs have the defaults'}.`,
-    others.length > 0 && `Of the others, ${formatList(others)}.`,
-    section.copies.length > 0 && `The text has ${section.copies.length + 1} configurations with the same result.`,
-    runs && isLibrdkafka && otherVersionCaveatOf(report),
-    runs && verdict.verdict === 'rejected' && 'The runs assume that the errors are fixed.',
-  ]
-    .filter(Boolean)
-    .join(' ')
+  const hasRuns = findings.some(({ scenario }) => scenario)
+  const sentences = [describeCheckedCount(countInFile(settings, CHECKED_STATUSES), hasRuns)]
+
+  const otherCounts: string[] = []
+  for (const status of OTHER_STATUSES) {
+    const count = countInFile(settings, [status])
+    if (count > 0) otherCounts.push(`${formatCount(count, 'is', 'are')} ${status}`)
+  }
+  if (otherCounts.length > 0) sentences.push(`Of the others, ${formatList(otherCounts)}.`)
+
+  if (section.copies.length > 0) {
+    sentences.push(`The text has ${section.copies.length + 1} configurations with the same result.`)
+  }
+  const versionCaveat = isForLibrdkafka(report.context, section) ? describeSimulatedVersion(report) : undefined
+  if (hasRuns && versionCaveat) sentences.push(versionCaveat)
+  if (hasRuns && verdict.verdict === 'rejected') sentences.push('The runs assume that the errors are fixed.')
+  return sentences.join(' ')
+}
+
+/** Counts the settings that have a line in the file, and one of these statuses. */
+function countInFile(settings: readonly SettingLine[], statuses: readonly SettingLine['status'][]): number {
+  return settings.filter(({ status, line }) => line && statuses.includes(status)).length
+}
+
+function describeCheckedCount(count: number, hasRuns: boolean): string {
+  if (count === 0 && hasRuns) return 'The text gives no value for a checked setting, so the runs have the defaults.'
+  if (count === 0) return 'The text gives no value for a checked setting.'
+  const settingsWere = formatCount(count, 'setting was', 'settings were')
+  return hasRuns ? `${settingsWere} checked, also in a few simulated failures.` : `${settingsWere} checked.`
 }

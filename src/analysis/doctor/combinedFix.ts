@@ -1,9 +1,15 @@
-// Joins the fixes of a report into one diff. It applies them to the file, and checks the changed file again.
+// Joins the fixes of a report about a configuration file into one diff.
+//
+// Each check has verified only its own fix, but fixes can disturb each other. For example, one can raise request.timeout.ms
+// so far that delivery.timeout.ms no longer covers it. So this file applies all fixes to the text, and checks the changed
+// text again. If something has become worse, it adds the fixes one at a time, and leaves out those that do harm.
+//
+// A section has the settings of one client or broker in the file. A finding is broken, risky, notable or fine.
 
 import { isEqual } from '../../base/core/isEqual.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { Verdict } from '../../base/kafka/verdicts/types.ts'
-import { type CheckTexts, isAtLeast, type SettingChange } from './check.ts'
+import { type CheckTexts, type FindingSeverity, isAtLeast, type SettingChange } from './check.ts'
 import { bySeverity } from './findings.ts'
 import { countFindings } from './headline.ts'
 import { describeChanges, type Edit, editsOf } from './input/diff.ts'
@@ -11,7 +17,7 @@ import type { Rewritten } from './input/rewrite.ts'
 import type { ConfigInput, Section } from './input/types.ts'
 import { rejectionTexts } from './rejectionTexts.ts'
 import { withoutRepeats } from './repeats.ts'
-import type { Report, ReportedFinding } from './report.ts'
+import type { Report, ReportedFinding, SectionReport } from './report.ts'
 
 export type Recheck = {
   /** Applies edits to the text of the file. */
@@ -19,139 +25,28 @@ export type Recheck = {
   check(input: ConfigInput): Promise<Report>
 }
 
-type Offer = {
-  readonly section: Section
+/** A change without a value removes its key. */
+type SectionChanges = { readonly section: Section; readonly changes: readonly SettingChange[] }
+
+/** The fix that one finding offers. */
+type Offer = SectionChanges & {
   readonly finding: ReportedFinding
-  readonly changes: readonly SettingChange[]
+  readonly severity: FindingSeverity
+  /** It corrects a value that Kafka rejects. */
+  readonly repairsRejection: boolean
 }
 
-/** Why fixes cannot be applied together. `title` is that of the finding that gets worse. */
+/** Why fixes cannot be applied together: the file's syntax cannot express them, or the finding with this title gets worse. */
 type Objection = { readonly kind: 'syntax' } | { readonly kind: 'worse'; readonly title: string }
 
-type Attempt = { readonly diff: string; readonly after: Report } | Objection
+/** Fixes that work together, with the report about the changed file. */
+type AppliedFixes = { readonly kind: 'applied'; readonly diff: string; readonly reportAfter: Report }
 
-const problemsOf = (report: Report): (ReportedFinding & { readonly component: string })[] =>
-  report.sections.flatMap(({ section: { component }, findings }) =>
-    findings.filter(({ severity }) => severity !== 'fine').map((finding) => ({ ...finding, component })),
-  )
-
-/** A new or more severe finding. A notable one is a fair price for a fix, unless the number of findings grows. */
-function worseFinding(before: Report, after: Report): ReportedFinding | undefined {
-  const [old, now] = [problemsOf(before), problemsOf(after)]
-  return now.find(
-    ({ id, component, severity }) =>
-      (severity !== 'notable' || now.length > old.length) &&
-      !old.some((each) => each.id === id && each.component === component && isAtLeast(each.severity, severity)),
-  )
-}
-
-/** Whether the changed file has a section with the settings of `section`, its changes, and nothing else that is new. */
-function isWritten({ sections }: ConfigInput, section: Section, offers: readonly Offer[]): boolean {
-  const changes = offers.flatMap((offer) => (offer.section === section ? offer.changes : []))
-  // A shared line also changes the other sections that use it.
-  const isTouched = (key: string): boolean => offers.some((offer) => offer.changes.some((change) => change.key === key))
-  return sections.some(({ component, entries }) => {
-    const values = new Map(entries.map(({ key, value }) => [key, value]))
-    return (
-      component === section.component &&
-      changes.every(({ key, value }) => values.get(key) === value) &&
-      section.entries.every(({ key, value }) => isTouched(key) || values.get(key) === value)
-    )
-  })
-}
-
-/** The other checks assume that a rejection is fixed, so their value for the same setting replaces that of its fix. */
-const withoutReplaced = (offers: readonly Offer[]): Offer[] =>
-  offers.map((offer, index) => {
-    const later = offers.slice(index + 1).flatMap(({ section, changes }) => (section === offer.section ? changes : []))
-    return { ...offer, changes: offer.changes.filter(({ key }) => later.every((change) => change.key !== key)) }
-  })
-
-/** The reader takes the last value of a repeated key, but Spring Boot, Compose and Go refuse the file. */
-const countSyntaxProblems = ({ notes }: Pick<ConfigInput, 'notes'>): number =>
-  notes.filter(({ unread, topic }) => unread || topic === 'set again').length
-
-/** A rejection that the fixes cause. It can lack a finding, in a guessed section or if its check is left out. */
-function newRejection(before: Report, after: Report): CheckTexts | undefined {
-  const [old, now] = [before, after].map(({ sections }) => sections.flatMap(({ verdict }) => verdict.rejections))
-  const caused = now.find(({ involved }) => !old.some((each) => each.involved[0] === involved[0]))
-  return caused && rejectionTexts(caused)
-}
-
-async function attempt(report: Report, all: readonly Offer[], { rewrite, check }: Recheck): Promise<Attempt> {
-  const offers = withoutReplaced(all)
-  const { diff, input } = await rewrite(offers.flatMap(({ section, changes }) => editsOf(section, changes)))
-  // A section disappears if its only setting is removed.
-  const isEmptied = (section: Section): boolean =>
-    offers.every((offer) => offer.section !== section || offer.changes.every(({ value }) => value === undefined)) &&
-    section.entries.every(
-      ({ key, hidden }) =>
-        hidden || offers.some(({ changes }) => changes.some((each) => each.key === key && each.value === undefined)),
-    )
-  const isReadable = report.sections.every(({ section }) => isWritten(input, section, offers) || isEmptied(section))
-  if (diff === '' || !isReadable || countSyntaxProblems(input) > countSyntaxProblems(report)) return { kind: 'syntax' }
-  const after = await check(input)
-  const worse = worseFinding(report, after) ?? newRejection(report, after)
-  return worse ? { kind: 'worse', title: worse.title } : { diff, after }
-}
-
-/** A rejection that rests on a guess is only risky, so the severity does not always tell. */
-const isRejection = ({ id, keys, severity }: ReportedFinding, { rejections }: Verdict): boolean =>
-  severity === 'broken' || rejections.some((each) => rejectionTexts(each).id === id && each.involved[0] === keys[0])
-
-/** A profile needs no new line of its own for a fix that the configuration without a profile needs too. */
-function isInherited(offer: Offer, base: Offer): boolean {
-  const ofProfile = ({ section }: Offer): string[] =>
-    section.entries.flatMap(({ key, written }) => (written.startsWith('%') ? key : []))
-  const own = ofProfile(offer)
-  return (
-    own.length > 0 &&
-    ofProfile(base).length === 0 &&
-    isEqual(offer.changes, base.changes) &&
-    offer.changes.every(({ key }) => !own.includes(key))
-  )
-}
-
-/** The most severe first. Of 2 fixes that give a setting different values, only the first counts, unless it repairs a rejection. */
-function offersIn(report: Report): Offer[] {
-  const all = report.sections.flatMap(({ section, findings, verdict }) =>
-    findings.flatMap((finding) => {
-      const { fix, severity } = finding
-      if (!fix || fix.action || fix.changes.length === 0) return []
-      return { section, finding, severity, changes: fix.changes, isRepair: isRejection(finding, verdict) }
-    }),
-  )
-  const conflicts = (a: (typeof all)[number], b: Offer): boolean =>
-    a.section === b.section &&
-    !a.isRepair &&
-    a.changes.some(({ key, value }) => b.changes.some((each) => each.key === key && each.value !== value))
-  const kept: typeof all = []
-  for (const offer of bySeverity(all))
-    if (!kept.some((each) => conflicts(each, offer) || isInherited(offer, each))) kept.push(offer)
-  return kept
-}
-
-function withObjection(finding: ReportedFinding, section: Section, objection: Objection | undefined): ReportedFinding {
-  if (!objection) return finding
-  const { fix, diff, withFix, ...rest } = finding
-  if (objection.kind === 'syntax') return { ...finding, diff: describeChanges(section, fix?.changes ?? []) }
-  return {
-    ...rest,
-    noFix: `No fix is offered, because the one that helps makes another check worse: ${objection.title}.`,
-  }
-}
-
-function describeResult(after: Report, leftOut: number): string {
-  const remaining = countFindings(problemsOf(withoutRepeats(after)))
-  const clean = 'No finding remains, but only its known values and a few faults were checked'
-  const failing = after.review?.failing.length
-  return [
-    `The changed file was checked again. ${remaining ? `Nothing is worse, and it has ${remaining}` : failing ? 'It has no findings' : clean}.`,
-    ...(failing ? [`Its review still has at least ${formatCount(failing, 'row that fails', 'rows that fail')}.`] : []),
-    ...(leftOut > 0
-      ? [`The diff leaves out ${formatCount(leftOut, 'fix', 'fixes')} that must be made separately.`]
-      : []),
-  ].join(' ')
+type Selection = {
+  readonly accepted: readonly Offer[]
+  /** Undefined if no fix was accepted. */
+  readonly applied: AppliedFixes | undefined
+  readonly objections: ReadonlyMap<ReportedFinding, Objection>
 }
 
 /**
@@ -159,34 +54,209 @@ function describeResult(after: Report, leftOut: number): string {
  * cannot be written is described instead.
  */
 export async function withCombinedFix(report: Report, recheck: Recheck): Promise<Report> {
-  const offers = offersIn(report)
+  const offers = collectOffers(report)
   if (offers.length === 0) return report
-  const objections = new Map<ReportedFinding, Objection>()
-  let accepted = offers
-  let result = await attempt(report, offers, recheck)
-  if ('kind' in result) {
-    accepted = []
-    for (const offer of offers) {
-      const next = await attempt(report, [...accepted, offer], recheck)
-      if ('kind' in next) objections.set(offer.finding, next)
-      else [accepted, result] = [[...accepted, offer], next]
+  const { accepted, applied, objections } = await selectFixes(report, offers, recheck)
+  const sections = report.sections.map((sectionReport) => withObjections(sectionReport, objections))
+  if (!applied) return { ...report, sections }
+  const says = describeRecheck(applied.reportAfter, countSeparateFixes(sections, accepted))
+  return { ...report, sections, fix: { diff: applied.diff, says } }
+}
+
+/** Returns the fixes that only change settings, the most severe first. Of two that contradict each other, the first counts. */
+function collectOffers(report: Report): Offer[] {
+  const offers: Offer[] = []
+  for (const { section, findings, verdict } of report.sections) {
+    for (const finding of findings) {
+      const { fix, severity } = finding
+      // An action is a step outside the file, such as an upgrade.
+      if (!fix || fix.action || fix.changes.length === 0) continue
+      offers.push({ section, finding, severity, changes: fix.changes, repairsRejection: isRejection(finding, verdict) })
     }
   }
-  const sections = report.sections.map((section) => ({
-    ...section,
-    findings: section.findings.map((finding) => withObjection(finding, section.section, objections.get(finding))),
-  }))
-  if ('kind' in result) return { ...report, sections }
-  const offered = sections.flatMap(({ section, findings }) =>
-    findings.filter(
-      (finding) =>
-        finding.fix &&
-        !accepted.some((base) => isInherited({ section, finding, changes: finding.fix?.changes ?? [] }, base)),
-    ),
-  ).length
-  return {
-    ...report,
-    sections,
-    fix: { diff: result.diff, says: describeResult(result.after, offered - accepted.length) },
+
+  const keptOffers: Offer[] = []
+  for (const offer of bySeverity(offers)) {
+    const isExcluded = keptOffers.some((earlier) => overrules(earlier, offer) || isInheritedFrom(offer, earlier))
+    if (!isExcluded) keptOffers.push(offer)
   }
+  return keptOffers
+}
+
+function isRejection({ id, keys, severity }: ReportedFinding, { rejections }: Verdict): boolean {
+  if (severity === 'broken') return true
+  // A rejection that rests on a guess is only risky, so the severity does not always tell.
+  return rejections.some((rejection) => rejectionTexts(rejection).id === id && rejection.involved[0] === keys[0])
+}
+
+/** Returns whether `later` is left out because it gives a setting another value. The repair of a rejection overrules nothing. */
+function overrules(earlier: Offer, later: Offer): boolean {
+  if (earlier.section !== later.section || earlier.repairsRejection) return false
+  return earlier.changes.some(({ key, value }) =>
+    later.changes.some((change) => change.key === key && change.value !== value),
+  )
+}
+
+/** Returns whether `fix` is for a profile of Quarkus, which needs no new line because it inherits the same fix from `base`. */
+function isInheritedFrom(fix: SectionChanges, base: SectionChanges): boolean {
+  const profileKeys = listProfileKeys(fix.section)
+  if (profileKeys.length === 0 || listProfileKeys(base.section).length > 0) return false
+  return isEqual(fix.changes, base.changes) && fix.changes.every(({ key }) => !profileKeys.includes(key))
+}
+
+/** Returns the keys that are written with the prefix of a profile, such as `%prod.`. */
+function listProfileKeys({ entries }: Section): string[] {
+  return entries.filter(({ written }) => written.startsWith('%')).map(({ key }) => key)
+}
+
+/** Tries all fixes at once. If that fails, it adds one at a time, and keeps those that work with the earlier ones. */
+async function selectFixes(report: Report, offers: readonly Offer[], recheck: Recheck): Promise<Selection> {
+  const objections = new Map<ReportedFinding, Objection>()
+  const allAtOnce = await tryFixes(report, offers, recheck)
+  if (allAtOnce.kind === 'applied') return { accepted: offers, applied: allAtOnce, objections }
+
+  const accepted: Offer[] = []
+  let applied: AppliedFixes | undefined
+  for (const offer of offers) {
+    const outcome = await tryFixes(report, [...accepted, offer], recheck)
+    if (outcome.kind === 'applied') {
+      accepted.push(offer)
+      applied = outcome
+    } else {
+      objections.set(offer.finding, outcome)
+    }
+  }
+  return { accepted, applied, objections }
+}
+
+/** Applies fixes to the text, and checks the changed text. */
+async function tryFixes(
+  report: Report,
+  offers: readonly Offer[],
+  { rewrite, check }: Recheck,
+): Promise<AppliedFixes | Objection> {
+  const fixes = withoutReplacedChanges(offers)
+  const { diff, input: changedFile } = await rewrite(fixes.flatMap(({ section, changes }) => editsOf(section, changes)))
+  const readsAsIntended = report.sections.every(
+    ({ section }) => hasFixedSection(changedFile, section, fixes) || isEmptied(section, fixes),
+  )
+  const hasNewSyntaxProblem = countSyntaxProblems(changedFile) > countSyntaxProblems(report)
+  if (diff === '' || !readsAsIntended || hasNewSyntaxProblem) return { kind: 'syntax' }
+
+  const reportAfter = await check(changedFile)
+  const worse = findWorseFinding(report, reportAfter) ?? findNewRejection(report, reportAfter)
+  return worse ? { kind: 'worse', title: worse.title } : { kind: 'applied', diff, reportAfter }
+}
+
+/** Keeps the last change of each setting. The other checks assume that a rejection is fixed, so their value replaces that of its repair. */
+function withoutReplacedChanges(fixes: readonly SectionChanges[]): SectionChanges[] {
+  return fixes.map(({ section, changes }, index) => {
+    const laterKeys = listChangesIn(section, fixes.slice(index + 1)).map(({ key }) => key)
+    return { section, changes: changes.filter(({ key }) => !laterKeys.includes(key)) }
+  })
+}
+
+const listChangesIn = (section: Section, fixes: readonly SectionChanges[]): SettingChange[] =>
+  fixes.filter((fix) => fix.section === section).flatMap((fix) => fix.changes)
+
+/** Returns whether the changed file has a section with the changes for `section`, and with its other settings as before. */
+function hasFixedSection(changedFile: ConfigInput, section: Section, fixes: readonly SectionChanges[]): boolean {
+  // A shared line also changes the other sections that use it, so a key that any fix changes may differ.
+  const changedKeys = fixes.flatMap((fix) => fix.changes).map(({ key }) => key)
+  const untouchedEntries = section.entries.filter(({ key }) => !changedKeys.includes(key))
+  const expected = [...listChangesIn(section, fixes), ...untouchedEntries]
+  return changedFile.sections.some(({ component, entries }) => {
+    if (component !== section.component) return false
+    const values = new Map(entries.map(({ key, value }) => [key, value]))
+    return expected.every(({ key, value }) => values.get(key) === value)
+  })
+}
+
+/** Returns whether the fixes remove all settings of a section, apart from those with a hidden value. It then disappears. */
+function isEmptied(section: Section, fixes: readonly SectionChanges[]): boolean {
+  if (!listChangesIn(section, fixes).every(isRemoval)) return false
+  const removals = fixes.flatMap((fix) => fix.changes).filter(isRemoval)
+  return section.entries.every(({ key, hidden }) => hidden || removals.some((removal) => removal.key === key))
+}
+
+const isRemoval = ({ value }: SettingChange): boolean => value === undefined
+
+/** Counts unread parts and repeated keys. Our reader takes the last value of such a key, but Spring Boot, Compose and Go refuse the file. */
+const countSyntaxProblems = ({ notes }: Pick<ConfigInput, 'notes'>): number =>
+  notes.filter(({ unread, topic }) => unread || topic === 'set again').length
+
+/** Returns a finding that is new or more severe. A notable one is a fair price for a fix, unless the number of findings grows. */
+function findWorseFinding(before: Report, after: Report): ReportedFinding | undefined {
+  const problemsBefore = listProblems(before)
+  const problemsAfter = listProblems(after)
+  const hasMoreProblems = problemsAfter.length > problemsBefore.length
+  return problemsAfter.find(({ id, component, severity }) => {
+    if (severity === 'notable' && !hasMoreProblems) return false
+    const wasAsSevere = problemsBefore.some(
+      (old) => old.id === id && old.component === component && isAtLeast(old.severity, severity),
+    )
+    return !wasAsSevere
+  })
+}
+
+/** Returns the findings of all sections that are not fine. */
+function listProblems(report: Report): (ReportedFinding & { readonly component: string })[] {
+  return report.sections.flatMap(({ section, findings }) => {
+    const problems = findings.filter(({ severity }) => severity !== 'fine')
+    return problems.map((finding) => ({ ...finding, component: section.component }))
+  })
+}
+
+/** Returns a rejection that the fixes cause. It can lack a finding, in a guessed section or if its check is left out. */
+function findNewRejection(before: Report, after: Report): CheckTexts | undefined {
+  const rejectedKeysBefore = listRejections(before).map(({ involved }) => involved[0])
+  const newRejection = listRejections(after).find(({ involved }) => !rejectedKeysBefore.includes(involved[0]))
+  return newRejection && rejectionTexts(newRejection)
+}
+
+const listRejections = ({ sections }: Report): Verdict['rejections'] =>
+  sections.flatMap(({ verdict }) => verdict.rejections)
+
+function withObjections(sectionReport: SectionReport, objections: Selection['objections']): SectionReport {
+  const findings = sectionReport.findings.map((finding): ReportedFinding => {
+    const objection = objections.get(finding)
+    if (!objection) return finding
+    const { fix, diff, withFix, ...withoutFix } = finding
+    if (objection.kind === 'syntax') {
+      return { ...finding, diff: describeChanges(sectionReport.section, fix?.changes ?? []) }
+    }
+    const noFix = `No fix is offered, because the one that helps makes another check worse: ${objection.title}.`
+    return { ...withoutFix, noFix }
+  })
+  return { ...sectionReport, findings }
+}
+
+/** Counts the fixes that the report still offers, but that the diff does not have. */
+function countSeparateFixes(sections: readonly SectionReport[], accepted: readonly Offer[]): number {
+  let offeredCount = 0
+  for (const { section, findings } of sections) {
+    for (const { fix } of findings) {
+      if (!fix) continue
+      const isInherited = accepted.some((base) => isInheritedFrom({ section, changes: fix.changes }, base))
+      if (!isInherited) offeredCount++
+    }
+  }
+  return offeredCount - accepted.length
+}
+
+function describeRecheck(reportAfter: Report, separateFixes: number): string {
+  const remainingFindings = countFindings(listProblems(withoutRepeats(reportAfter)))
+  const failingRows = reportAfter.review?.failing.length ?? 0
+  const sentences = ['The changed file was checked again.']
+  if (remainingFindings) sentences.push(`Nothing is worse, and it has ${remainingFindings}.`)
+  else if (failingRows > 0) sentences.push('It has no findings.')
+  else sentences.push('No finding remains, but only its known values and a few faults were checked.')
+
+  if (failingRows > 0) {
+    sentences.push(`Its review still has at least ${formatCount(failingRows, 'row that fails', 'rows that fail')}.`)
+  }
+  if (separateFixes > 0) {
+    sentences.push(`The diff leaves out ${formatCount(separateFixes, 'fix', 'fixes')} that must be made separately.`)
+  }
+  return sentences.join(' ')
 }

@@ -1,4 +1,11 @@
-// Says who reads a file, with the evidence.
+// Tells the user how a configuration file was understood: its syntax, library, framework, component, release and number of
+// brokers. All findings rest on these, so each line has its evidence:
+//
+//   Library: librdkafka 2.3. Line 2 imports confluent_kafka.
+//   Brokers: 1 (a guess). The server is a broker and the only voter.
+//
+// A section has the settings of one client or broker in the file. A fact is a value with its evidence and its basis, which
+// says whether it is the user's choice, shown by the file, a default or a guess.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { newestLibrdkafka } from '../../base/kafka/librdkafka/versions.ts'
@@ -18,11 +25,6 @@ type ContextLine = {
   readonly caveat?: string | undefined
 }
 
-/** The runs follow one version of librdkafka, whichever version validates the file. */
-export const otherVersionCaveatOf = ({ librdkafka, approximated = librdkafka }: Report): string | undefined =>
-  approximated === newestLibrdkafka ? undefined : `Any runs follow librdkafka ${newestLibrdkafka}.`
-
-const ONE_COPY = 'Each record has 1 copy, which is offline while the broker is down.'
 const UNKNOWN_BROKERS: ContextLine = {
   label: 'Brokers',
   value: 'unknown',
@@ -30,48 +32,66 @@ const UNKNOWN_BROKERS: ContextLine = {
   evidence: 'Their number allows more checks of replication.',
 }
 
-/** A framework is listed only if there is one. */
-export function contextLinesOf(report: Report, section: Section): ContextLine[] {
-  const { context, librdkafka, approximated } = report
-  const { component, framework, brokers, convention } = section.context
-  const line = (label: string, value: string, { basis, evidence }: Fact<unknown>, short = value): ContextLine => ({
-    label,
-    value: basis === 'guess' ? `${value} (a guess)` : value,
-    evidence,
-    short,
-    isGuess: basis === 'guess',
-  })
+/** Returns the lines that apply to a section. */
+export function listContextLines(report: Report, section: Section): ContextLine[] {
+  const { syntax } = report.context
+  const { component, framework, brokers } = section.context
   const isClient = section.component !== 'broker' && section.component !== 'topic'
-  const keepsPolling = framework.value === 'quarkus' && section.component === 'consumer'
-  const kafka = releaseOfSection(section, report)
-  const release = `Kafka ${kafka.value}`
-  return [
-    line('Syntax', syntaxNames[context.syntax.value], context.syntax),
-    isClient &&
-      (librdkafka
-        ? {
-            ...line('Library', `librdkafka ${approximated ?? librdkafka}`, context.library),
-            caveat: otherVersionCaveatOf(report),
-          }
-        : line('Library', libraryNames.java, context.library, 'Java client')),
-    framework.value !== 'none' && {
-      ...line('Framework', frameworkNames[framework.value], framework),
-      caveat: keepsPolling ? 'The processing time is not checked.' : undefined,
-    },
-    line('Component', componentNames[component.value], component),
-    {
-      label: 'Reaches Kafka',
-      value: isGuessed(section) ? 'not known' : 'yes',
-      evidence: convention.evidence,
-      isGuess: isGuessed(section),
-    },
-    !(librdkafka && isClient) &&
-      line('Release', release, kafka, kafka.basis === 'default' ? `${release} (assumed)` : release),
-    brokers
-      ? {
-          ...line('Brokers', String(brokers.value), brokers, formatCount(brokers.value, 'broker')),
-          caveat: brokers.value === 1 ? ONE_COPY : undefined,
-        }
-      : section.component === 'broker' && UNKNOWN_BROKERS,
-  ].flatMap((each) => each || [])
+
+  const lines = [describeFact('Syntax', syntaxNames[syntax.value], syntax)]
+  if (isClient) lines.push(describeLibrary(report))
+  if (framework.value !== 'none') lines.push(describeFramework(section))
+  lines.push(describeFact('Component', componentNames[component.value], component))
+  lines.push(describeWayToKafka(section))
+  const isLibrdkafkaClient = isClient && report.librdkafka
+  if (!isLibrdkafkaClient) lines.push(describeRelease(releaseOfSection(section, report)))
+  if (brokers) lines.push(describeBrokers(brokers))
+  else if (section.component === 'broker') lines.push(UNKNOWN_BROKERS)
+  return lines
+}
+
+function describeFact(label: string, text: string, { basis, evidence }: Fact<unknown>, short = text): ContextLine {
+  const isGuess = basis === 'guess'
+  return { label, value: isGuess ? `${text} (a guess)` : text, evidence, short, isGuess }
+}
+
+function describeLibrary(report: Report): ContextLine {
+  const { library } = report.context
+  if (!report.librdkafka) return describeFact('Library', libraryNames.java, library, 'Java client')
+  const line = describeFact('Library', `librdkafka ${findUsersLibrdkafka(report)}`, library)
+  return { ...line, caveat: describeSimulatedVersion(report) }
+}
+
+/** Returns the user's version of librdkafka. It is `approximated` if the rules of another version stand in for it. */
+const findUsersLibrdkafka = (report: Report): string | undefined => report.approximated ?? report.librdkafka
+
+/** Returns a caveat unless the user has the newest librdkafka. The runs follow that, whichever version validates the file. */
+export function describeSimulatedVersion(report: Report): string | undefined {
+  if (findUsersLibrdkafka(report) === newestLibrdkafka) return undefined
+  return `Any runs follow librdkafka ${newestLibrdkafka}.`
+}
+
+function describeFramework({ context: { framework }, component }: Section): ContextLine {
+  const line = describeFact('Framework', frameworkNames[framework.value], framework)
+  const pollsWhileProcessing = framework.value === 'quarkus' && component === 'consumer'
+  return { ...line, caveat: pollsWhileProcessing ? 'The processing time is not checked.' : undefined }
+}
+
+/** Says whether the keys are known to reach Kafka. In a guessed section, they only look like Kafka's. */
+function describeWayToKafka(section: Section): ContextLine {
+  const isGuess = isGuessed(section)
+  const { evidence } = section.context.convention
+  return { label: 'Reaches Kafka', value: isGuess ? 'not known' : 'yes', evidence, isGuess }
+}
+
+function describeRelease(release: Fact<string>): ContextLine {
+  const text = `Kafka ${release.value}`
+  const short = release.basis === 'default' ? `${text} (assumed)` : text
+  return describeFact('Release', text, release, short)
+}
+
+function describeBrokers(brokers: Fact<number>): ContextLine {
+  const line = describeFact('Brokers', String(brokers.value), brokers, formatCount(brokers.value, 'broker'))
+  const caveat = brokers.value === 1 ? 'Each record has 1 copy, which is offline while the broker is down.' : undefined
+  return { ...line, caveat }
 }

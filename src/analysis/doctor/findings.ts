@@ -1,4 +1,8 @@
-// Runs the checks on a configuration, and ranks their findings.
+// Runs the checks on the settings of one client or broker, and ranks their findings.
+//
+// Each lab has a doctor, which provides its checks. A check asks one question, such as whether the delivery timeout leaves
+// time for a retry, and may run scenarios to answer it. Its result is broken, risky, notable or fine. A finding is that
+// result together with the texts of its check.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import {
@@ -28,79 +32,107 @@ export type RunContext = {
   fail(title: string, error: unknown): undefined
 }
 
-/** The most severe first, otherwise in the same order. */
-export const bySeverity = <Item extends { readonly severity: FindingSeverity }>(items: readonly Item[]): Item[] =>
-  severities.flatMap((severity) => items.filter((item) => item.severity === severity))
+const IDEMPOTENCE_CHECK_ID = 'M5'
 
-export const baselinesOf = (config: Configuration, { doctors }: RunContext): readonly Setup[] =>
-  doctors.flatMap((doctor) => doctor.baseline(config) ?? [])
-
-export const smokeTestsOf = (config: Configuration, { doctors }: RunContext): readonly SmokeTest[] =>
-  doctors.flatMap((doctor) => doctor.smokeTests(config))
-
-/** A risk that comes with the defaults of Kafka or of a framework is not a mistake of the file. */
-function severityOf({ severity, keys }: CheckResult, config: Configuration): FindingSeverity {
-  const defaults = withChanges(
-    config,
-    Object.keys(config.given).map((key) => ({ key })),
-  )
-  const isDefault = (key: string): boolean =>
-    !isSetByFile(config, key) || valueInForce(config, key) === valueInForce(defaults, key)
-  return severity === 'risky' && keys.every(isDefault) ? 'notable' : severity
+/** Returns the findings of all checks that apply. Kafka must accept the configuration. */
+export async function runChecks(
+  config: Configuration,
+  { doctors, run, fail }: RunContext,
+): Promise<readonly Finding[]> {
+  const checks = [unitCheck, ...doctors.flatMap((doctor) => doctor.checks)]
+  const findingsById = new Map<string, Finding>()
+  for (const check of checks) {
+    if (!appliesTo(check, config)) continue
+    const result = await check.examine(config, run).catch((error) => fail(check.title, error))
+    if (!result) continue
+    if (check.yieldsToOthers && isCoveredByOtherFix(result, [...findingsById.values()])) continue
+    // Several labs can have the same check. The first that shows it in a run counts.
+    const isAlreadyShownInRun = findingsById.get(check.id)?.scenario !== undefined
+    if (!isAlreadyShownInRun) findingsById.set(check.id, toFinding(check, withTradeOffs(result), config))
+  }
+  return [...findingsById.values()]
 }
 
-/** `With 1 broker, every write with acks=all fails` */
-const withBrokers = (problem: string, brokers: number | undefined): string =>
-  brokers === undefined
-    ? problem
-    : `With ${formatCount(brokers, 'broker')}, ${problem[0].toLowerCase()}${problem.slice(1)}`
+function appliesTo(check: Check, config: Configuration): boolean {
+  if (config.librdkafka && check.javaOnly) return false
+  return check.components.includes(config.component)
+}
 
-function findingOf(check: Check, outcome: CheckResult, config: Configuration): Finding {
-  const { id, title, rule, source, judgesDefaults } = check
-  const sources = outcome.severity === 'fine' ? [] : describeSources(config, outcome.keys)
+/** Returns whether the fix of a finding that is no less severe already changes the result's main setting. */
+function isCoveredByOtherFix(result: CheckResult, findings: readonly Finding[]): boolean {
+  const [mainKey] = result.keys
+  return findings.some(
+    ({ severity, fix }) => isAtLeast(severity, result.severity) && fix?.changes.some(({ key }) => key === mainKey),
+  )
+}
+
+function toFinding(check: Check, result: CheckResult, config: Configuration): Finding {
+  const { id, title, rule, source } = check
+  // These are sentences such as "Quarkus sets acks=1 by default."
+  const aboutFramework = result.severity === 'fine' ? [] : describeSources(config, result.keys)
   return {
     id,
     title,
     rule,
     source,
-    ...withoutHarm(outcome, config),
-    problem: withBrokers(outcome.problem ?? check.problem, outcome.brokers),
-    severity: judgesDefaults ? outcome.severity : severityOf(outcome, config),
-    sentence: [...outcome.sentence, ...sources],
+    ...withoutHarm(result, config),
+    problem: withBrokerCount(result.problem ?? check.problem, result.brokers),
+    severity: chooseSeverity(check, result, config),
+    sentence: [...result.sentence, ...aboutFramework],
   }
 }
 
-/** The findings of all checks that apply. Kafka must accept the configuration. */
-export async function runChecks(
-  config: Configuration,
-  { doctors, run, fail }: RunContext,
-): Promise<readonly Finding[]> {
-  const findings = new Map<string, Finding>()
-  for (const check of [unitCheck, ...doctors.flatMap(({ checks }) => checks)]) {
-    if (!check.components.includes(config.component) || (config.librdkafka && check.javaOnly)) continue
-    const { id, title } = check
-    const outcome = await check.examine(config, run).catch((error) => fail(title, error))
-    const changed = [...findings.values()]
-      .filter(({ severity }) => isAtLeast(severity, outcome?.severity ?? 'fine'))
-      .flatMap(({ fix }) => fix?.changes ?? [])
-    if (check.yieldsToOthers && changed.some(({ key }) => key === outcome?.keys[0])) continue
-    // Several labs can have the same check. The first that shows it in a run counts.
-    if (outcome && !findings.get(id)?.scenario) findings.set(id, findingOf(check, withTradeOffs(outcome), config))
-  }
-  return [...findings.values()]
+/** Returns a title such as "With 1 broker, every write with acks=all fails", if the problem holds only for that number. */
+function withBrokerCount(problem: string, brokers: number | undefined): string {
+  if (brokers === undefined) return problem
+  return `With ${formatCount(brokers, 'broker')}, ${problem[0].toLowerCase()}${problem.slice(1)}`
 }
 
-/** Whether a finding adds nothing to an earlier one: it has the same lab and fix, or says that the same check is fine. */
-function repeats({ id, severity, fix, scenario }: Finding, earlier: Finding): boolean {
-  if (severity === 'fine') return id.split('-')[0] === earlier.id && earlier.severity === 'broken'
+/** Turns a risk into a notable finding if it comes with the defaults of Kafka or of a framework. It is then no mistake of the file. */
+function chooseSeverity(check: Check, { severity, keys }: CheckResult, config: Configuration): FindingSeverity {
+  if (severity !== 'risky' || check.judgesDefaults) return severity
+  // A change without a value removes its key.
+  const removalOfAll = Object.keys(config.given).map((key) => ({ key }))
+  const defaults = withChanges(config, removalOfAll)
+  const hasDefaultValue = (key: string): boolean =>
+    !isSetByFile(config, key) || valueInForce(config, key) === valueInForce(defaults, key)
+  return keys.every(hasDefaultValue) ? 'notable' : 'risky'
+}
+
+/** Returns the findings with the most severe first, and without those that add nothing to an earlier one. */
+export function rankFindings(findings: readonly Finding[]): readonly Finding[] {
+  const sorted = bySeverity(findings)
+  return sorted.filter((finding, index) => {
+    const earlierFindings = sorted.slice(0, index)
+    return !earlierFindings.some((earlier) => addsNothing(finding, earlier))
+  })
+}
+
+/** Returns whether a finding has the same lab and fix as an earlier one, or calls a check fine that is broken. */
+function addsNothing({ id, severity, fix, scenario }: Finding, earlier: Finding): boolean {
+  if (severity === 'fine') {
+    // An id such as `M6-setup` names a part of the check `M6`.
+    const [mainCheckId] = id.split('-')
+    return earlier.id === mainCheckId && earlier.severity === 'broken'
+  }
   // A wrong unit and disabled idempotence are news even if the fix is not.
-  if (severity === 'broken' || id === unitCheck.id || id === 'M5' || scenario?.lab !== earlier.scenario?.lab)
-    return false
-  return fix !== undefined && JSON.stringify(fix) === JSON.stringify(earlier.fix)
+  const isAlwaysListed = severity === 'broken' || id === unitCheck.id || id === IDEMPOTENCE_CHECK_ID
+  if (isAlwaysListed || !fix) return false
+  const hasSameLab = scenario?.lab === earlier.scenario?.lab
+  return hasSameLab && JSON.stringify(fix) === JSON.stringify(earlier.fix)
 }
 
-/** The most severe first, without repetitions. */
-export const rankFindings = (findings: readonly Finding[]): readonly Finding[] =>
-  bySeverity(findings).filter(
-    (finding, index, all) => !all.slice(0, index).some((earlier) => repeats(finding, earlier)),
-  )
+/** Returns the items with the most severe first, and otherwise in the same order. */
+export function bySeverity<Item extends { readonly severity: FindingSeverity }>(items: readonly Item[]): Item[] {
+  return severities.flatMap((severity) => items.filter((item) => item.severity === severity))
+}
+
+/** Returns the fault that hurts this component most, from each lab that is about it. */
+export function baselinesOf(config: Configuration, { doctors }: RunContext): readonly Setup[] {
+  return doctors.map((doctor) => doctor.baseline(config)).filter((setup) => setup !== undefined)
+}
+
+/** Returns the runs that every usable configuration of this component passes. */
+export function smokeTestsOf(config: Configuration, { doctors }: RunContext): readonly SmokeTest[] {
+  return doctors.flatMap((doctor) => doctor.smokeTests(config))
+}

@@ -1,42 +1,61 @@
-// What a fix may do in a guessed section. Its application or chart may need each key, and may not read a new one.
+// Limits what a fix may do to settings that only look like Kafka's, which the check calls a guessed section.
+//
+// A file can have `app.lingerMs: 500`, which an application or a Helm chart reads and then passes on to Kafka. The
+// application may fail without that key, and would ignore a new one. So a fix may only change the values of existing keys.
+// A change without a value is one that removes its key.
 
 import { definitionOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { Configuration, SettingChange } from './check.ts'
 import { frameworkDefaultOf, isSetByFile } from './frameworkDefaults.ts'
 import { keyInFile, librdkafkaDefaultOf } from './librdkafka/configuration.ts'
 
-const HAS_UNIT = /^\s*(\d[\d.]* ?[a-z]|PT?\d)/i
+/** Matches `30s`, `1.5 min` or `PT30S`. */
+const VALUE_WITH_UNIT = /^\s*(\d[\d.]* ?[a-z]|PT?\d)/i
+const SINGLE_DIGIT = /^\d$/
 
-/** An application may read `acks: 1` as a number, so the change has -1, which means the same as `all`. */
-export const asNumber = (change: SettingChange, given: string | undefined): SettingChange =>
-  change.key.endsWith('acks') && change.value === 'all' && /^\d$/.test(given ?? '')
-    ? { ...change, value: '-1' }
-    : change
+/** Returns the changes in a form that the application can read: a key that it may need gets its default, and is not removed. */
+export function keepingKeys(config: Configuration, changes: readonly SettingChange[]): SettingChange[] {
+  return changes.map((change) => keepKey(config, change))
+}
 
-/** Sets a key of a guessed section to its default, instead of removing it. Applications often read Spring's properties themselves too. */
-export const keepingKeys = (config: Configuration, changes: readonly SettingChange[]): SettingChange[] =>
-  changes.map((change) => {
-    const { key } = change
-    const mayBeNeeded = (config.isGuessed || config.framework?.startsWith('spring')) && isSetByFile(config, key)
-    if (!mayBeNeeded) return change
-    const value =
-      change.value ??
-      frameworkDefaultOf(config, key)?.value ??
-      (config.librdkafka
-        ? librdkafkaDefaultOf(config, key)
-        : definitionOf(config.component, config.kafka, key)?.default)
-    if (!value) return change
-    return config.isGuessed ? asNumber({ key, value }, config.given[key]) : { key, value }
-  })
+function keepKey(config: Configuration, change: SettingChange): SettingChange {
+  const { key } = change
+  // Applications often read Spring's properties themselves too.
+  const mayBeReadByApplication = config.isGuessed || config.framework?.startsWith('spring')
+  if (!mayBeReadByApplication || !isSetByFile(config, key)) return change
+  const value = change.value ?? findDefault(config, key)
+  if (!value) return change
+  return config.isGuessed ? asNumber({ key, value }, config.given[key]) : { key, value }
+}
 
-/** Why the changes cannot be made in this file, as a sentence. */
-export function guessedKeyHarm(config: Configuration, changes: readonly SettingChange[]): string | undefined {
+/** Returns the value that a setting has if the file lacks it. */
+function findDefault(config: Configuration, key: string): string | undefined {
+  const frameworkDefault = frameworkDefaultOf(config, key)
+  if (frameworkDefault) return frameworkDefault.value
+  if (config.librdkafka) return librdkafkaDefaultOf(config, key)
+  return definitionOf(config.component, config.kafka, key)?.default
+}
+
+/** Writes acks=all as acks=-1, which means the same, if the file has a number there. The application may read it as a number. */
+export function asNumber(change: SettingChange, valueInFile: string | undefined): SettingChange {
+  const setsAcksToAll = change.key.endsWith('acks') && change.value === 'all'
+  if (!setsAcksToAll || !SINGLE_DIGIT.test(valueInFile ?? '')) return change
+  return { ...change, value: '-1' }
+}
+
+/** Returns a sentence that says why the changes cannot be made in a guessed section. Returns undefined if they can. */
+export function findHarmInGuessedSection(config: Configuration, changes: readonly SettingChange[]): string | undefined {
   if (!config.isGuessed) return undefined
-  const removed = changes.find(({ value }) => value === undefined)
-  if (removed) return `The application or the chart may need its key for ${removed.key}, so no fix removes it.`
-  const added = changes.find(({ key }) => !isSetByFile(config, key))
-  if (added)
-    return `The setting to change is ${keyInFile(config, added.key)}. The file does not show where the application or the chart reads it.`
-  const converted = changes.find(({ key }) => HAS_UNIT.test(config.given[key]))
-  return converted && `The application or the chart may convert the unit of ${converted.key}, so no fix changes it.`
+
+  const removal = changes.find(({ value }) => value === undefined)
+  if (removal) return `The application or the chart may need its key for ${removal.key}, so no fix removes it.`
+
+  const addition = changes.find(({ key }) => !isSetByFile(config, key))
+  if (addition) {
+    return `The setting to change is ${keyInFile(config, addition.key)}. The file does not show where the application or the chart reads it.`
+  }
+
+  const withUnit = changes.find(({ key }) => VALUE_WITH_UNIT.test(config.given[key]))
+  if (withUnit) return `The application or the chart may convert the unit of ${withUnit.key}, so no fix changes it.`
+  return undefined
 }

@@ -1,97 +1,145 @@
-// Decides whether a fix can do harm. Every fix of a check passes this test.
+// Decides whether a fix for a configuration file can do harm. Every fix of a check has to pass this test.
+//
+// A check sees only its own run. For example, acks=1 ends the wait for a stalled follower, but it can lose records. So a
+// fix is not offered if it touches security or an identity, works against the file's framework, makes writes less durable,
+// or needs more brokers than the cluster is known to have. Each `find…Harm` function returns its reason as a sentence for
+// the user, or undefined if it sees no harm. A change without a value is one that removes its key.
 
 import { numberIn, valueIn, verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration, SettingChange } from './check.ts'
 import { certainBrokers, factorKeys, givenFactor, MIN_ISR, minIsrOf, OFFSETS_FACTOR, shownBrokers } from './cluster.ts'
 import { sourceOf } from './frameworkDefaults.ts'
-import { guessedKeyHarm } from './guessedKeys.ts'
+import { findHarmInGuessedSection } from './guessedKeys.ts'
 import { frameworkNames } from './input/context.ts'
 import { isAboutOneValue } from './rejectionTexts.ts'
 import { valueInForce } from './valuesInForce.ts'
 
-const SECURITY = /(^|[._])(security|ssl|sasl|auth)[._]|jaas|passw|credential|secret|authoriz|principal|super\.users/i
-const IDENTITY = /(^|[._])(id|roles|rack|port|servers|voters)$|listener|host\.name|broker\.list|zookeeper\.connect$/i
+/** Matches keys such as `ssl.keystore.location` and `sasl.jaas.config`. */
+const SECURITY_KEY =
+  /(^|[._])(security|ssl|sasl|auth)[._]|jaas|passw|credential|secret|authoriz|principal|super\.users/i
+/** Matches keys such as `group.id`, `bootstrap.servers` and `advertised.listeners`. */
+const IDENTITY_KEY =
+  /(^|[._])(id|roles|rack|port|servers|voters)$|listener|host\.name|broker\.list|zookeeper\.connect$/i
 
-/** Whether the setting is about security, an identity or an address. Only the author may change it. */
-export const isProtected = (key: string): boolean => SECURITY.test(key) || IDENTITY.test(key)
-
-/** What at least some versions of Strimzi drop (KafkaClusterSpec.FORBIDDEN_PREFIXES), besides protected settings. */
-const STRIMZI_DROPS =
+/**
+ * Matches the keys that at least some versions of Strimzi drop (KafkaClusterSpec.FORBIDDEN_PREFIXES), besides protected ones.
+ * It drops `broker.session.timeout.ms`, for example, but passes on the quorum's election and fetch timers.
+ */
+const DROPPED_BY_STRIMZI =
   /^(broker\.|log\.dir|controller\.(?!quorum\.(election\.(backoff\.max|timeout)|fetch\.timeout)\.ms$))/
 
-/** StreamsConfig.checkIfUnexpectedUserSpecifiedConsumerConfig and getMainConsumerConfigs. */
-const STREAMS_CONTROLS = /^(enable\.auto\.commit|partition\.assignment\.strategy|allow\.auto\.create\.topics)$/
-
-function frameworkHarm(config: Configuration, { key, value }: SettingChange): string | undefined {
-  const { framework = 'none', component } = config
-  const source = sourceOf(config, key)
-  if (source && value === undefined) return `${source} sets ${key}, so it cannot be removed.`
-  if (framework === 'spring-cloud-stream' && key === 'retries' && value === undefined)
-    return 'Older binders of Spring Cloud Stream set retries=0 unless the file sets it.'
-  if (value === undefined) return undefined
-  const name = frameworkNames[framework]
-  if (framework === 'strimzi' && component === 'broker' && STRIMZI_DROPS.test(key) && !(key in config.given))
-    return `The fix needs ${key}, which ${name} may not pass on to Kafka.`
-  // Worker.baseProducerConfigs and baseConsumerConfigs choose their values so that no record is lost or reordered.
-  const isConnect = framework === 'connect' || framework === 'mirror-maker'
-  const isControlled = isConnect
-    ? source !== undefined || (key === 'enable.auto.commit' && value !== 'false')
-    : framework === 'streams' && STREAMS_CONTROLS.test(key)
-  return isControlled ? `${name} relies on its own value of ${key}.` : undefined
-}
+/** See StreamsConfig.checkIfUnexpectedUserSpecifiedConsumerConfig and getMainConsumerConfigs. */
+const CONTROLLED_BY_STREAMS = ['enable.auto.commit', 'partition.assignment.strategy', 'allow.auto.create.topics']
 
 /** The values of each setting, from the least to the most durable. */
-const durability = {
+const VALUES_BY_DURABILITY = {
   acks: ['0', '1', 'all'],
   'request.required.acks': ['0', '1', '-1'],
   'enable.idempotence': ['false', 'true'],
   'unclean.leader.election.enable': ['true', 'false'],
 }
 
-function durabilityHarm(
-  config: Configuration,
-  changes: readonly SettingChange[],
-  fixed: Configuration,
-): string | undefined {
-  // The author has chosen acks=1 with acks="1", although Kafka cannot read it.
-  const invalid = verdictOf(config).rejections.flatMap((each) => (isAboutOneValue(each) ? each.involved : []))
-  if (changes.every(({ key, value }) => value !== undefined && invalid.includes(key))) return undefined
-  for (const [key, values] of Object.entries(durability)) {
-    const [before, after] = [config, fixed].map((each) => values.indexOf(valueInForce(each, key) ?? ''))
-    if (after >= 0 && after < before) return `The change leads to ${key}=${values[after]}, which is less safe.`
-  }
-  return undefined
-}
+/** With fewer brokers, a fix does not raise a replication factor above 1. */
+const MIN_BROKERS_FOR_REPLICATION = 3
 
-function clusterHarm(config: Configuration, fixed: Configuration): string | undefined {
-  if (config.component !== 'broker' && config.component !== 'topic') return undefined
-  // The repair of a rejected line keeps the author's number, unless that is known to be too high.
-  const isRepair = verdictOf(config).verdict === 'rejected'
-  const unknown = isRepair ? Number.POSITIVE_INFINITY : 1
-  const brokers = certainBrokers(config) ?? Math.max(shownBrokers(config), unknown)
-  const exceeds = (read: (each: Configuration) => number, limit: number): boolean =>
-    read(fixed) > Math.max(1, limit) && !(read(fixed) <= read(config))
-  const factor = factorKeys.find((key) => exceeds((each) => numberIn(each, key), brokers < 3 ? 1 : brokers))
-  if (factor) return `The cluster may have too few brokers for ${factor}=${valueIn(fixed, factor)}.`
-  // The offsets topic inherits the broker's min.insync.replicas.
-  const offsets = config.component === 'broker' ? numberIn(fixed, OFFSETS_FACTOR) || brokers : brokers
-  const replicas = Math.min(brokers, givenFactor(fixed) ?? unknown, offsets)
-  return exceeds(minIsrOf, replicas - 1)
-    ? `${MIN_ISR}=${minIsrOf(fixed)} needs ${minIsrOf(fixed) + 1} replicas of each topic, or writes can stop while 1 broker is down.`
-    : undefined
-}
-
-/** Why the changes that turn `config` into `fixed` must not be offered, as a sentence. Undefined if they may. */
+/** Returns why the changes that turn `config` into `fixed` must not be offered. Returns undefined if they may. */
 export function harmOf(
   config: Configuration,
   changes: readonly SettingChange[],
   fixed: Configuration,
 ): string | undefined {
   if (changes.some(({ key }) => isProtected(key))) return 'A fix never changes a security setting, an ID or an address.'
+  for (const change of changes) {
+    const frameworkHarm = findFrameworkHarm(config, change)
+    if (frameworkHarm) return frameworkHarm
+  }
   return (
-    changes.map((change) => frameworkHarm(config, change)).find(Boolean) ??
-    durabilityHarm(config, changes, fixed) ??
-    clusterHarm(config, fixed) ??
-    guessedKeyHarm(config, changes)
+    findDurabilityHarm(config, changes, fixed) ??
+    findReplicationHarm(config, fixed) ??
+    findHarmInGuessedSection(config, changes)
   )
+}
+
+/** Returns whether a setting is about security, an identity or an address. Only the author may change it. */
+export const isProtected = (key: string): boolean => SECURITY_KEY.test(key) || IDENTITY_KEY.test(key)
+
+function findFrameworkHarm(config: Configuration, { key, value }: SettingChange): string | undefined {
+  if (value === undefined) return findRemovalHarm(config, key)
+  const { framework = 'none', component } = config
+  const name = frameworkNames[framework]
+  const isForStrimziBroker = framework === 'strimzi' && component === 'broker'
+  const isNewKey = !(key in config.given)
+  if (isForStrimziBroker && isNewKey && DROPPED_BY_STRIMZI.test(key)) {
+    return `The fix needs ${key}, which ${name} may not pass on to Kafka.`
+  }
+  return overridesFramework(config, key, value) ? `${name} relies on its own value of ${key}.` : undefined
+}
+
+function findRemovalHarm(config: Configuration, key: string): string | undefined {
+  const frameworkThatSetsIt = sourceOf(config, key)
+  if (frameworkThatSetsIt) return `${frameworkThatSetsIt} sets ${key}, so it cannot be removed.`
+  if (config.framework === 'spring-cloud-stream' && key === 'retries') {
+    return 'Older binders of Spring Cloud Stream set retries=0 unless the file sets it.'
+  }
+  return undefined
+}
+
+/** Returns whether a new value replaces one that Kafka Streams or Kafka Connect depends on. */
+function overridesFramework(config: Configuration, key: string, value: string): boolean {
+  const { framework } = config
+  if (framework === 'streams') return CONTROLLED_BY_STREAMS.includes(key)
+  if (framework !== 'connect' && framework !== 'mirror-maker') return false
+  // Worker.baseProducerConfigs and baseConsumerConfigs choose their values so that no record is lost or reordered.
+  const isSetByWorker = sourceOf(config, key) !== undefined
+  return isSetByWorker || (key === 'enable.auto.commit' && value !== 'false')
+}
+
+function findDurabilityHarm(
+  config: Configuration,
+  changes: readonly SettingChange[],
+  fixed: Configuration,
+): string | undefined {
+  // It is no harm to correct acks="1" to acks=1. The author has chosen that value, although Kafka cannot read it.
+  const invalidKeys = verdictOf(config)
+    .rejections.filter((rejection) => isAboutOneValue(rejection))
+    .flatMap(({ involved }) => involved)
+  const onlyCorrectsValues = changes.every(({ key, value }) => value !== undefined && invalidKeys.includes(key))
+  if (onlyCorrectsValues) return undefined
+
+  for (const [key, values] of Object.entries(VALUES_BY_DURABILITY)) {
+    const rankBefore = values.indexOf(valueInForce(config, key) ?? '')
+    const rankAfter = values.indexOf(valueInForce(fixed, key) ?? '')
+    const isLessDurable = rankAfter >= 0 && rankAfter < rankBefore
+    if (isLessDurable) return `The change leads to ${key}=${values[rankAfter]}, which is less safe.`
+  }
+  return undefined
+}
+
+/** Objects to a replication factor or a min.insync.replicas for which the cluster may be too small. */
+function findReplicationHarm(config: Configuration, fixed: Configuration): string | undefined {
+  if (config.component !== 'broker' && config.component !== 'topic') return undefined
+  // The repair of a rejected line keeps the author's number, unless that is known to be too high.
+  const isRepair = verdictOf(config).verdict === 'rejected'
+  const countIfUnknown = isRepair ? Number.POSITIVE_INFINITY : 1
+  const brokers = certainBrokers(config) ?? Math.max(shownBrokers(config), countIfUnknown)
+
+  const maxFactor = brokers < MIN_BROKERS_FOR_REPLICATION ? 1 : brokers
+  const tooHighKey = factorKeys.find((key) => isRaisedAbove(maxFactor, numberIn(config, key), numberIn(fixed, key)))
+  if (tooHighKey) return `The cluster may have too few brokers for ${tooHighKey}=${valueIn(fixed, tooHighKey)}.`
+
+  let fewestReplicas = Math.min(brokers, givenFactor(fixed) ?? countIfUnknown)
+  if (config.component === 'broker') {
+    // The offsets topic inherits the broker's min.insync.replicas.
+    const offsetsReplicas = numberIn(fixed, OFFSETS_FACTOR)
+    if (offsetsReplicas) fewestReplicas = Math.min(fewestReplicas, offsetsReplicas)
+  }
+  const maxMinIsr = Math.max(1, fewestReplicas - 1)
+  const minIsr = minIsrOf(fixed)
+  if (!isRaisedAbove(maxMinIsr, minIsrOf(config), minIsr)) return undefined
+  return `${MIN_ISR}=${minIsr} needs ${minIsr + 1} replicas of each topic, or writes can stop while 1 broker is down.`
+}
+
+/** Returns whether a fix raises a number above a limit. `before` is NaN if the file had no valid number. */
+function isRaisedAbove(limit: number, before: number, after: number): boolean {
+  return after > limit && (Number.isNaN(before) || after > before)
 }

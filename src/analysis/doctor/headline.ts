@@ -1,4 +1,9 @@
-// The first sentence of a section's report.
+// Writes the headline about one section of a configuration file. A section has the settings of one client or broker.
+//
+//   Kafka 4.4 accepts this producer configuration, with 1 risky and 2 notable findings
+//
+// The headline names the worst result, and says what limits it. It never gives an all-clear, because the check simulates
+// only a few faults. A finding is broken, risky, notable or fine. The verdict is that of Kafka's own validation.
 
 import { formatCount, formatList, withArticle } from '../../base/core/text/grammar.ts'
 import { wrappers } from '../../base/kafka/librdkafka/wrappers.ts'
@@ -8,11 +13,17 @@ import { type FrameworkId, frameworkNames } from './input/context.ts'
 import { canBeOverridden, isForLibrdkafka, isGuessed, type Section } from './input/types.ts'
 import { hasSkipped } from './noteGroups.ts'
 import { usesReauthentication } from './reauthentication.ts'
-import { failsInReview, type Report, type SectionReport } from './report.ts'
+import { failsInReview, type Report, type ReportedFinding, type SectionReport } from './report.ts'
 import { isOfStreams } from './streamsRules.ts'
 import { usesTransactions } from './transactions.ts'
 
-/** For use in a sentence. */
+/** `upgrade` has what changes in the release that the user wants to upgrade to. */
+type SectionResults = Pick<SectionReport, 'section' | 'verdict' | 'findings' | 'upgrade'>
+/** What the report says about the file as a whole. It is `complete` once the runs have ended. */
+type FileResults = Omit<Report, 'sections'>
+type WithSeverity = { readonly severity: FindingSeverity }
+
+/** The names of the components within a sentence. */
 export const componentNames: { readonly [component in ConfigComponent]: string } = {
   producer: 'producer',
   consumer: 'consumer',
@@ -23,124 +34,181 @@ export const componentNames: { readonly [component in ConfigComponent]: string }
   'old-consumer': 'Scala consumer',
 }
 
-/** `a producer`, `an admin client`. */
-export const componentWithArticle = (component: ConfigComponent): string => withArticle(componentNames[component])
+/** These frameworks have their own validation, poll loop or releases. */
+const APPROXIMATED_FRAMEWORKS: readonly FrameworkId[] = ['streams', 'quarkus', 'strimzi', 'connect', 'mirror-maker']
 
-/** The section's values, and the defaults of its framework. */
-export const givenConfigOf = ({ component, defaults, entries }: Section, kafka: string): GivenConfig => ({
-  component,
-  kafka,
-  given: Object.fromEntries([...defaults, ...entries].map(({ key, value }) => [key, value])),
-})
-
-/** The name of the component, or `controller` for a node with only that role. */
-export const subjectOf = ({ given, component }: GivenConfig): string =>
-  given['process.roles']?.trim() === 'controller' ? 'controller' : componentNames[component]
-
-/** `1 risky and 2 notable findings`. Undefined if all are fine. */
-export function countFindings(findings: readonly { readonly severity: FindingSeverity }[]): string | undefined {
-  const counts = ['broken', 'risky', 'notable']
-    .map((word) => ({ word, count: findings.filter(({ severity }) => severity === word).length }))
-    .filter(({ count }) => count > 0)
-  if (counts.length === 0) return undefined
-  const list = formatList(counts.map(({ word, count }) => `${count} ${word}`))
-  return `${list} ${counts.at(-1)?.count === 1 ? 'finding' : 'findings'}`
-}
-
-/** These have their own validation, poll loop or releases. */
-const APPROXIMATED: readonly FrameworkId[] = ['streams', 'quarkus', 'strimzi', 'connect', 'mirror-maker']
-
-const isBroken = ({ severity }: { readonly severity: FindingSeverity }): boolean => severity === 'broken'
-
-const isFine = ({ severity }: { readonly severity: FindingSeverity }): boolean => severity === 'fine'
-
-/** For a guessed section, which has no finding about a key that the file lacks. */
-const describeRejection = ({ rejections: [first] }: Judged['verdict']): string =>
-  first ? `, because of ${formatList(first.involved)}` : ''
-
-type Judged = Pick<SectionReport, 'section' | 'verdict' | 'findings' | 'upgrade'>
+const isBroken = ({ severity }: WithSeverity): boolean => severity === 'broken'
 
 /**
- * Without a period. It counts the findings only if the report is complete. `allFindings` includes those that the user
- * leaves out, because they still show whether a rejection is certain.
+ * Returns the headline, without a final period. `allFindings` also has those that the user leaves out of the report,
+ * because they still show whether a rejection is certain.
  */
 export function headlineOf(
   config: GivenConfig,
-  judged: Judged,
-  allFindings: Judged['findings'],
-  frame: Omit<Report, 'sections'>,
+  results: SectionResults,
+  allFindings: readonly ReportedFinding[],
+  file: FileResults,
 ): string {
-  const framework = judged.section.context.framework.value
-  const verdict = describeVerdict(config, judged, allFindings, frame) + describeUnsimulated(judged.section)
-  if (frame.approximated) return `${verdict}. That version is approximated with the rules of ${frame.librdkafka}`
-  const isOpen = APPROXIMATED.includes(framework) && !allFindings.some(isBroken)
-  return isOpen ? `${verdict}. ${frameworkNames[framework]} is only approximated` : verdict
+  const sentences = [describeOutcome(config, results, allFindings, file)]
+  const unsimulated = listUnsimulatedFeatures(results.section)
+  if (unsimulated.length > 0) sentences.push(`There is no simulation of ${unsimulated.join(' or ')}`)
+
+  const framework = results.section.context.framework.value
+  if (file.approximated) {
+    sentences.push(`That version is approximated with the rules of ${file.librdkafka}`)
+  } else if (APPROXIMATED_FRAMEWORKS.includes(framework) && !allFindings.some(isBroken)) {
+    sentences.push(`${frameworkNames[framework]} is only approximated`)
+  }
+  return sentences.join('. ')
 }
 
-/** Whether Kafka's own rules apply to known values, so that a verdict needs no condition or limit. */
-export const isUnqualified = (section: Section, { context, notes }: Omit<Report, 'sections'>): boolean =>
-  !isGuessed(section) &&
-  !section.hasComputed &&
-  !section.entries.some(canBeOverridden) &&
-  !isForLibrdkafka(context, section) &&
-  !APPROXIMATED.includes(section.context.framework.value) &&
-  describeUnsimulated(section) === '' &&
-  !notes.some(({ unread }) => unread)
-
-function describeUnsimulated(section: Section): string {
-  const subjects = [usesTransactions(section) && 'transactions', usesReauthentication(section) && 're-authentication']
-  return subjects.some(Boolean) ? `. There is no simulation of ${subjects.filter(Boolean).join(' or ')}` : ''
-}
-
-/** Empty if one of the findings holds for any number of brokers. */
-function describeBrokers(findings: Judged['findings']): string {
-  const [{ brokers }] = findings
-  return brokers && findings.every((each) => each.brokers) ? ` with ${formatCount(brokers, 'broker')}` : ''
-}
-
-/** Empty if the file shows all final values. */
-function describeJudgedValues({ entries, hasComputed }: Section): string {
-  if (hasComputed) return 'the known values of '
-  return entries.some(canBeOverridden) ? 'the written values of ' : ''
-}
-
-function describeVerdict(
+function describeOutcome(
   config: GivenConfig,
-  judged: Judged,
-  allFindings: Judged['findings'],
-  frame: Omit<Report, 'sections'>,
+  results: SectionResults,
+  allFindings: readonly ReportedFinding[],
+  file: FileResults,
 ): string {
-  const reader = frame.librdkafka ? `librdkafka ${frame.approximated ?? frame.librdkafka}` : `Kafka ${config.kafka}`
-  const name = subjectOf(config)
-  const { verdict, findings, upgrade } = judged
+  const subject = subjectOf(config)
+  if (hasUnreadPart(file)) return describePartlyReadFile(subject, results, file)
+
+  // `approximated` is the user's version of librdkafka, if the rules of another one stand in for it.
+  const software = file.librdkafka ? `librdkafka ${file.approximated ?? file.librdkafka}` : `Kafka ${config.kafka}`
+  const rejection = describeRejection(software, config, results, allFindings)
+  if (rejection) return rejection
+
+  const accepts = describeAcceptance(software, subject, results.section)
+  return describeProblems(accepts, results, file) ?? describeLimitsOfCheck(accepts, config, results, file)
+}
+
+const hasUnreadPart = ({ notes }: FileResults): boolean => notes.some(({ unread }) => unread)
+
+function describePartlyReadFile(subject: string, { findings }: SectionResults, file: FileResults): string {
   const counts = countFindings(findings)
-  if (frame.notes.some(({ unread }) => unread))
-    return `Only a part of the file was read${counts && frame.complete ? `. Its ${name} settings have ${counts}` : `, so this ${name} configuration cannot be judged`}`
+  if (counts && file.complete) return `Only a part of the file was read. Its ${subject} settings have ${counts}`
+  return `Only a part of the file was read, so this ${subject} configuration cannot be judged`
+}
+
+/** Says who rejects the settings. Returns undefined if nobody does. */
+function describeRejection(
+  software: string,
+  config: GivenConfig,
+  { section, verdict }: SectionResults,
+  allFindings: readonly ReportedFinding[],
+): string | undefined {
+  const subject = subjectOf(config)
+  // A rejection that rests on a guess is not broken, but only risky.
   const rejects = allFindings.some(isBroken) ? 'rejects' : 'may reject'
-  const { wrapper } = judged.section
-  if (wrapper && verdict.rejections.some(({ shape }) => shape === 'wrapper'))
-    return `${wrappers[wrapper].name} ${rejects} this ${name} configuration`
-  if (verdict.verdict === 'rejected' || allFindings.some(({ id }) => id === 'login-refresh'))
-    return `${reader} ${rejects} this ${name} configuration${allFindings.every(isFine) ? describeRejection(verdict) : ''}`
+  // A wrapper is a library around librdkafka that changes its settings.
+  if (section.wrapper && verdict.rejections.some(({ shape }) => shape === 'wrapper')) {
+    return `${wrappers[section.wrapper].name} ${rejects} this ${subject} configuration`
+  }
+  if (verdict.verdict === 'rejected' || allFindings.some(({ id }) => id === 'login-refresh')) {
+    const sentence = `${software} ${rejects} this ${subject} configuration`
+    // If the keys only look like Kafka's, there is no finding about a key that the file lacks. So the headline names it.
+    const isExplainedByFinding = allFindings.some(({ severity }) => severity !== 'fine')
+    const [firstRejection] = verdict.rejections
+    if (isExplainedByFinding || !firstRejection) return sentence
+    return `${sentence}, because of ${formatList(firstRejection.involved)}`
+  }
   if (allFindings.some(isOfStreams)) return `Kafka Streams ${config.kafka} ${rejects} this configuration`
-  const accepts = `${reader} accepts ${describeJudgedValues(judged.section)}this ${name} configuration`
+  return undefined
+}
+
+/** Returns words such as "Kafka 4.4 accepts this producer configuration". They say so if the file does not show all final values. */
+function describeAcceptance(software: string, subject: string, { entries, hasComputed }: Section): string {
+  if (hasComputed) return `${software} accepts the known values of this ${subject} configuration`
+  if (entries.some(canBeOverridden)) return `${software} accepts the written values of this ${subject} configuration`
+  return `${software} accepts this ${subject} configuration`
+}
+
+/** Continues `accepts` with the worst problem. Returns undefined if the complete check has found none. */
+function describeProblems(accepts: string, results: SectionResults, file: FileResults): string | undefined {
+  const { section, verdict, findings, upgrade } = results
   if (verdict.later) return `${accepts}, but fails later`
-  if (findings.some(isBroken)) return `${accepts}, but it does not work${describeBrokers(findings.filter(isBroken))}`
-  if (upgrade.some(isBroken)) return `${accepts}, but it does not work in Kafka ${frame.to}`
-  if (!frame.complete) return `${accepts}, but it is not yet checked in failures`
-  const counted = counts ? `${accepts}, with ${counts}` : accepts
-  if (findings.some(({ severity }) => severity === 'risky')) return counted
-  if (failsInReview(judged.section, frame)) return `${counted}, but records fail or are lost in its review`
-  if (counts) return counted
-  if (judged.section.hasComputed && judged.section.entries.every(({ hidden }) => hidden))
-    return `This ${name} configuration cannot be judged, because the file does not show its final values`
-  if (hasSkipped(frame)) return `${accepts}, but the file has settings that are not checked`
-  // Without runs, most checks do not apply.
+  const brokenFindings = findings.filter(isBroken)
+  if (brokenFindings.length > 0) return describeBroken(accepts, brokenFindings)
+  if (upgrade.some(isBroken)) return `${accepts}, but it does not work in Kafka ${file.to}`
+  if (!file.complete) return `${accepts}, but it is not yet checked in failures`
+
+  const counts = countFindings(findings)
+  const withCounts = counts ? `${accepts}, with ${counts}` : undefined
+  const hasRisk = findings.some(({ severity }) => severity === 'risky')
+  if (hasRisk || !failsInReview(section, file)) return withCounts
+  return `${withCounts ?? accepts}, but records fail or are lost in its review`
+}
+
+/** Says that the settings do not work. It names the number of brokers, unless one of the findings holds for any number. */
+function describeBroken(accepts: string, brokenFindings: readonly ReportedFinding[]): string {
+  const { brokers } = brokenFindings[0]
+  if (!brokers || brokenFindings.some((finding) => !finding.brokers)) return `${accepts}, but it does not work`
+  return `${accepts}, but it does not work with ${formatCount(brokers, 'broker')}`
+}
+
+/** Returns the headline of a section without problems, which says how little that proves. */
+function describeLimitsOfCheck(
+  accepts: string,
+  config: GivenConfig,
+  { section, findings }: SectionResults,
+  file: FileResults,
+): string {
+  const showsNoValue = section.hasComputed && section.entries.every(({ hidden }) => hidden)
+  if (showsNoValue) {
+    return `This ${subjectOf(config)} configuration cannot be judged, because the file does not show its final values`
+  }
+  if (hasSkipped(file)) return `${accepts}, but the file has settings that are not checked`
+  // The Scala clients have no runs, and without runs, most checks do not apply.
   if (config.component.startsWith('old-')) return `${accepts}, but what it does in a failure is not checked`
   // The findings about unknown values were left out (certainty.ts).
-  if (isGuessed(judged.section) || judged.section.unresolved?.length)
+  if (isGuessed(section) || section.unresolved?.length) {
     return `${accepts}. Only the values in the file were checked, and the other settings are not known`
-  if (frame.librdkafka && findings.every(({ scenario }) => !scenario)) return `${accepts}. Only its values were checked`
-  // Only a whole review shows that its rows hold, so a check gives no all-clear.
+  }
+  const hasRuns = findings.some(({ scenario }) => scenario)
+  if (file.librdkafka && !hasRuns) return `${accepts}. Only its values were checked`
+  // Only a whole review can show that the settings hold in all of its failures.
   return `${accepts}. Only its values and a few faults were checked`
+}
+
+function listUnsimulatedFeatures(section: Section): string[] {
+  const features: string[] = []
+  if (usesTransactions(section)) features.push('transactions')
+  if (usesReauthentication(section)) features.push('re-authentication')
+  return features
+}
+
+/** Returns whether Kafka's own rules apply to known values, so that a verdict needs no condition or limit. */
+export function isUnqualified(section: Section, file: FileResults): boolean {
+  const hasUnknownValues = section.hasComputed || section.entries.some(canBeOverridden) || hasUnreadPart(file)
+  if (isGuessed(section) || hasUnknownValues) return false
+  const hasOtherRules =
+    isForLibrdkafka(file.context, section) || APPROXIMATED_FRAMEWORKS.includes(section.context.framework.value)
+  return !hasOtherRules && listUnsimulatedFeatures(section).length === 0
+}
+
+/** Returns words such as "1 risky and 2 notable findings". Returns undefined if all findings are fine. */
+export function countFindings(findings: readonly WithSeverity[]): string | undefined {
+  const parts: string[] = []
+  let lastCount = 0
+  for (const severity of ['broken', 'risky', 'notable']) {
+    const count = findings.filter((finding) => finding.severity === severity).length
+    if (count === 0) continue
+    parts.push(`${count} ${severity}`)
+    lastCount = count
+  }
+  if (parts.length === 0) return undefined
+  return `${formatList(parts)} ${lastCount === 1 ? 'finding' : 'findings'}`
+}
+
+/** Returns the name of the component, or `controller` for a server with only that role. */
+export function subjectOf({ given, component }: GivenConfig): string {
+  const isOnlyController = given['process.roles']?.trim() === 'controller'
+  return isOnlyController ? 'controller' : componentNames[component]
+}
+
+/** Returns words such as "a producer" or "an admin client". */
+export const componentWithArticle = (component: ConfigComponent): string => withArticle(componentNames[component])
+
+/** Returns what Kafka gets from a section: the defaults of its framework, overridden by the values in the file. */
+export function givenConfigOf({ component, defaults, entries }: Section, kafka: string): GivenConfig {
+  const given = Object.fromEntries([...defaults, ...entries].map(({ key, value }) => [key, value]))
+  return { component, kafka, given }
 }

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest'
 import { fullReport } from '../../../src/analysis/doctor/buildReport.ts'
 import { examples } from '../../../src/analysis/doctor/examples.ts'
 import {
+  findInputId,
   findingLanesOf,
   findingQuestionOf,
-  idIn,
   partsOf,
   shownScenarioOf,
 } from '../../../src/analysis/doctor/findingPicture.ts'
@@ -87,7 +87,7 @@ function expectPicture(finding: ReportedFinding, section: SectionReport, report:
   if (file) expect(missingIn(file, `${sentence} ${before}`), message).toEqual([])
   if (fixed) expect(missingIn(fixed, after), message).toEqual([])
 
-  const idOf = (key: string) => (finding.scenario ? idIn(finding.scenario.variants[0], key) : key)
+  const idOf = (key: string) => (finding.scenario ? findInputId(finding.scenario.variants[0], key) : key)
   const changes = (finding.fix?.changes ?? []).map((change) => ({ ...change, key: idOf(change.key) }))
   if (file && fixed && !finding.fix?.action) {
     const differing = Object.keys({ ...file.values, ...fixed.values }).filter(

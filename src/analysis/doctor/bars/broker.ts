@@ -1,76 +1,89 @@
-// The bars of brokers and controllers.
+// Shows the timeouts of a broker or a controller as nested bars. A bar is one length of time, and contains the bars that
+// it limits. For example, a session of 9 s contains a heartbeat interval of 2 s. If the inner bar does not fit, it has a
+// conflict. A group has the bars of one mechanism, and a sentence about its worst case.
+//
+// Each builder returns a list, because a bar is left out if its time is NaN: the release lacks the setting, or its value is invalid.
 
 import type { Configuration } from '../check.ts'
 import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../cluster.ts'
-import type { BarGroup } from '../report.ts'
-import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
+import type { Bar, BarGroup } from '../report.ts'
+import { derivedBar, formatLimit, group, hasSetting, isReleaseBefore, settingBar, usedNumber } from './parts.ts'
 
-const FETCH = 'controller.quorum.fetch.timeout.ms'
+const QUORUM_FETCH = 'controller.quorum.fetch.timeout.ms'
 const QUORUM_REQUEST = 'controller.quorum.request.timeout.ms'
 const ELECTION = 'controller.quorum.election.timeout.ms'
-const SESSION = 'broker.session.timeout.ms'
+const KRAFT_SESSION = 'broker.session.timeout.ms'
 const HEARTBEAT = 'broker.heartbeat.interval.ms'
-const ZOOKEEPER = 'zookeeper.session.timeout.ms'
-const LAG = 'replica.lag.time.max.ms'
+const ZOOKEEPER_SESSION = 'zookeeper.session.timeout.ms'
+const REPLICA_LAG = 'replica.lag.time.max.ms'
 const REPLICA_WAIT = 'replica.fetch.wait.max.ms'
 
-/** How long the leader holds a Fetch without new records, in ms (KafkaRaftClient.MAX_FETCH_WAIT_MS). */
-const FETCH_WAIT = 500
+/** How long the leader of the quorum holds a Fetch without new records (KafkaRaftClient.MAX_FETCH_WAIT_MS). */
+const QUORUM_FETCH_WAIT_MS = 500
 
-function quorumGroup(config: Configuration): readonly BarGroup[] {
-  const [fetch, request, election] = [FETCH, QUORUM_REQUEST, ELECTION].map((key) => usedNumber(config, key))
-  const { latency } = config.assumed
-  const roundTrip = `2 × ${formatLimit(latency)} assumed latency`
-  const idleFetch = FETCH_WAIT + 2 * latency
-  const inside = [
-    ...derivedBar(`Fetch: ${FETCH_WAIT} ms wait + ${roundTrip}`, idleFetch, {
-      conflict: idleFetch >= Math.min(fetch, request) && 'The response arrives after the timeout',
-    }),
-    ...settingBar(config, 'Request', QUORUM_REQUEST, { conflict: request > fetch && 'No time to retry a lost Fetch' }),
-  ]
-  const vote = derivedBar(`Vote: ${roundTrip}`, 2 * latency, {
-    conflict: 2 * latency >= election && 'Votes can arrive after the timeout',
-  })
-  return group('Controller quorum', 'Detecting a failed leader takes', fetch, [
-    ...settingBar(config, 'Fetch timeout', FETCH, { inside }),
-    ...settingBar(config, 'Election', ELECTION, { inside: vote }),
-  ])
-}
-
-function sessionGroup(config: Configuration, key: string): readonly BarGroup[] {
-  const session = usedNumber(config, key)
-  const conflict = 2 * usedNumber(config, HEARTBEAT) > session && 'More than half of the session'
-  const inside = key === SESSION ? settingBar(config, 'Heartbeat', HEARTBEAT, { conflict }) : []
-  return group(
-    'Broker session',
-    'A crashed broker keeps its session for',
-    session,
-    settingBar(config, 'Session', key, { inside }),
-  )
-}
-
-function replicationGroup(config: Configuration): readonly BarGroup[] {
-  const [lag, wait, socket] = [LAG, REPLICA_WAIT, 'replica.socket.timeout.ms'].map((key) => usedNumber(config, key))
-  const conflict = wait > lag ? 'Longer than the allowed lag' : wait > socket && 'Longer than replica.socket.timeout.ms'
-  const inside = settingBar(config, 'Wait for records', REPLICA_WAIT, { conflict })
-  // The leader checks the ISR twice per lag time, and before 0.10.2 once (ReplicaManager.startup).
-  const checkInterval = isBefore(config, '0.10.2') ? lag : lag / 2
-  return group(
-    'Replication',
-    'A stalled follower stays in the ISR for',
-    lag + checkInterval,
-    settingBar(config, 'Lag', LAG, { inside }),
-  )
-}
-
+/** Returns the groups for the roles that the server may have. */
 export function brokerGroups(config: Configuration): readonly BarGroup[] {
-  const isKRaft = hasSetting(config, FETCH) && !(usesZooKeeper(config) && hasSetting(config, ZOOKEEPER))
-  // The only voter is always the leader, so it neither fetches nor waits for votes.
-  const hasOtherVoters = isKRaft && mayHaveRole(config, 'controller') && !hasOneVoter(config)
-  return [
-    ...(hasOtherVoters ? quorumGroup(config) : []),
-    // Only the controller's session timeout counts.
-    ...(!isKRaft || mayHaveRole(config, 'controller') ? sessionGroup(config, isKRaft ? SESSION : ZOOKEEPER) : []),
-    ...(mayHaveRole(config, 'broker') ? replicationGroup(config) : []),
-  ]
+  const runsWithZooKeeper = usesZooKeeper(config) && hasSetting(config, ZOOKEEPER_SESSION)
+  const isKRaft = hasSetting(config, QUORUM_FETCH) && !runsWithZooKeeper
+  const groups: BarGroup[] = []
+  if (!isKRaft) {
+    groups.push(...buildSessionGroup(config, ZOOKEEPER_SESSION, []))
+  } else if (mayHaveRole(config, 'controller')) {
+    // The only voter is always the leader, so it neither fetches nor waits for votes.
+    if (!hasOneVoter(config)) groups.push(...buildQuorumGroup(config))
+    // Only the controller's session timeout counts, so a server that is just a broker has no such group.
+    groups.push(...buildSessionGroup(config, KRAFT_SESSION, buildHeartbeatBar(config)))
+  }
+  if (mayHaveRole(config, 'broker')) groups.push(...buildReplicationGroup(config))
+  return groups
+}
+
+function buildQuorumGroup(config: Configuration): readonly BarGroup[] {
+  const fetchTimeoutMs = usedNumber(config, QUORUM_FETCH)
+  const requestTimeoutMs = usedNumber(config, QUORUM_REQUEST)
+  const roundTripMs = 2 * config.assumed.latency
+  const roundTripText = `2 × ${formatLimit(config.assumed.latency)} assumed latency`
+
+  const idleFetchMs = QUORUM_FETCH_WAIT_MS + roundTripMs
+  const isResponseLate = idleFetchMs >= Math.min(fetchTimeoutMs, requestTimeoutMs)
+  const idleFetchBar = derivedBar(`Fetch: ${QUORUM_FETCH_WAIT_MS} ms wait + ${roundTripText}`, idleFetchMs, {
+    conflict: isResponseLate ? 'The response arrives after the timeout' : undefined,
+  })
+  const requestBar = settingBar(config, 'Request', QUORUM_REQUEST, {
+    conflict: requestTimeoutMs > fetchTimeoutMs ? 'No time to retry a lost Fetch' : undefined,
+  })
+  const voteBar = derivedBar(`Vote: ${roundTripText}`, roundTripMs, {
+    conflict: roundTripMs >= usedNumber(config, ELECTION) ? 'Votes can arrive after the timeout' : undefined,
+  })
+
+  const fetchBar = settingBar(config, 'Fetch timeout', QUORUM_FETCH, { inside: [...idleFetchBar, ...requestBar] })
+  const electionBar = settingBar(config, 'Election', ELECTION, { inside: voteBar })
+  return group('Controller quorum', 'Detecting a failed leader takes', fetchTimeoutMs, [...fetchBar, ...electionBar])
+}
+
+function buildSessionGroup(config: Configuration, sessionKey: string, inside: readonly Bar[]): readonly BarGroup[] {
+  const sessionBar = settingBar(config, 'Session', sessionKey, { inside })
+  return group('Broker session', 'A crashed broker keeps its session for', usedNumber(config, sessionKey), sessionBar)
+}
+
+function buildHeartbeatBar(config: Configuration): readonly Bar[] {
+  const isTooRare = 2 * usedNumber(config, HEARTBEAT) > usedNumber(config, KRAFT_SESSION)
+  const conflict = isTooRare ? 'More than half of the session' : undefined
+  return settingBar(config, 'Heartbeat', HEARTBEAT, { conflict })
+}
+
+function buildReplicationGroup(config: Configuration): readonly BarGroup[] {
+  const waitBar = settingBar(config, 'Wait for records', REPLICA_WAIT, { conflict: findReplicaWaitConflict(config) })
+  const lagBar = settingBar(config, 'Lag', REPLICA_LAG, { inside: waitBar })
+  const lagMs = usedNumber(config, REPLICA_LAG)
+  // The leader checks the ISR twice per lag time, and before 0.10.2 once (ReplicaManager.startup).
+  const checkIntervalMs = isReleaseBefore(config, '0.10.2') ? lagMs : lagMs / 2
+  return group('Replication', 'A stalled follower stays in the ISR for', lagMs + checkIntervalMs, lagBar)
+}
+
+function findReplicaWaitConflict(config: Configuration): string | undefined {
+  const waitMs = usedNumber(config, REPLICA_WAIT)
+  if (waitMs > usedNumber(config, REPLICA_LAG)) return 'Longer than the allowed lag'
+  if (waitMs > usedNumber(config, 'replica.socket.timeout.ms')) return 'Longer than replica.socket.timeout.ms'
+  return undefined
 }

@@ -1,4 +1,9 @@
-// The bars of producers, consumers and admin clients.
+// Shows the timeouts of a producer, a consumer or an admin client as nested bars. A bar is one length of time, and contains
+// the bars that it limits. For example, a delivery timeout of 120 s contains a request timeout of 30 s. If the inner bar
+// does not fit, it has a conflict. A group has the bars of one call or timer, and a sentence about its worst case.
+//
+// Each builder returns a list, because a bar is left out if its time is NaN: the release lacks the setting, or its value
+// is invalid. `hasSetting` asks whether the release has a setting, and not whether the file sets it.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { type BatchExpiry, longestWaitsOfBatch } from '../../../base/kafka/batchExpiry.ts'
@@ -7,164 +12,207 @@ import { valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
 import { brokerFor, failoverTime, hasSecondServer } from '../cluster.ts'
 import type { Bar, BarGroup } from '../report.ts'
-import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
+import { derivedBar, formatLimit, group, hasSetting, isReleaseBefore, settingBar, usedNumber } from './parts.ts'
 
 const REQUEST = 'request.timeout.ms'
 const DELIVERY = 'delivery.timeout.ms'
 const API = 'default.api.timeout.ms'
 const SETUP = 'socket.connection.setup.timeout.ms'
 const POLL = 'max.poll.interval.ms'
+const FETCH_WAIT = 'fetch.max.wait.ms'
 
-/** When Linux 6.5 and later stop sending SYNs by default, in ms. */
-const KERNEL_TIMEOUT = 131_000
+/** When Linux 6.5 and later stop sending SYNs by default. */
+const KERNEL_TIMEOUT_MS = 131_000
 /** As a count, Integer.MAX_VALUE means no limit. */
 const UNLIMITED = INT_MAX
 /** Jitter adds up to 20% (ClusterConnectionStates). */
-const MAX_JITTER = 1.2
-
-/** The first connection attempt within a call of `limit` ms. */
-function connectBar(config: Configuration, limit: number): readonly Bar[] {
-  // Until KAFKA-4024, clients since 0.9 connect to other servers in the meantime.
-  const triesOthers = !isBefore(config, '0.9') && isBefore(config, '0.10.2')
-  const couldMoveOn = !triesOthers && hasSecondServer(config)
-  const conflictAt = (ms: number) => couldMoveOn && ms > limit && '1 unreachable server can fail the call'
-  if (!hasSetting(config, SETUP))
-    return derivedBar('Connect (only Linux limits it)', KERNEL_TIMEOUT, { conflict: conflictAt(KERNEL_TIMEOUT) })
-  const constant = verdictOf(config).constant.setup
-  const ms = Number(constant ?? usedNumber(config, SETUP))
-  return settingBar(config, 'Connect', SETUP, { ms, conflict: conflictAt(constant ? ms : ms * MAX_JITTER) })
-}
-
-/** The sum of the backoffs before `retries` retries, without jitter. They double up to their maximum (KIP-580). */
-function totalBackoff(config: Configuration, retries: number): number {
-  let next = usedNumber(config, 'retry.backoff.ms')
-  const max = hasSetting(config, 'retry.backoff.max.ms') ? usedNumber(config, 'retry.backoff.max.ms') : next
-  let total = 0
-  let left = retries
-  for (; left > 0 && next > 0 && next < max; left--, next *= 2) total += next
-  return total + left * Math.min(next, max)
-}
-
-/** Only if the retries can run out before `limit` ms. */
-function retriesBar(config: Configuration, limit: number): readonly Bar[] {
-  const retries = usedNumber(config, 'retries')
-  if (retries === UNLIMITED) return []
-  const ms = totalBackoff(config, retries)
-  const conflict = hasSetting(config, DELIVERY) && ms < failoverTime(config) && 'Retries can run out during a failover'
-  return ms > 0 && ms < limit
-    ? derivedBar(`Backoff of ${formatCount(retries, 'retry', 'retries')}`, ms, { conflict })
-    : []
-}
-
-function batchExpiryOf(config: Configuration): BatchExpiry {
-  if (hasSetting(config, DELIVERY)) return 'delivery timeout'
-  if (!hasSetting(config, REQUEST)) return 'none'
-  return isBefore(config, '0.10.0') ? 'from last attempt' : 'from last append'
-}
-
-function deliveryGroup(config: Configuration): readonly BarGroup[] {
-  const [delivery, request, linger, retries] = [DELIVERY, REQUEST, 'linger.ms', 'retries'].map((key) =>
-    usedNumber(config, key),
-  )
-  const waits = Object.entries(longestWaitsOfBatch(batchExpiryOf(config), retries))
-  const total =
-    waits.length > 0 ? waits.reduce((sum, [key, times]) => sum + times * usedNumber(config, key), 0) : Infinity
-  const isBounded = hasSetting(config, DELIVERY)
-  const excess = linger + request - delivery
-  const conflict = excess > 0 && `Linger + request is ${formatLimit(excess)} longer than delivery`
-  const inside = [
-    ...settingBar(config, 'Linger', 'linger.ms', { conflict: linger > request && conflict }),
-    ...settingBar(config, 'Request', REQUEST, { conflict: linger <= request && conflict }),
-    ...retriesBar(config, total),
-  ]
-  return isBounded
-    ? group('Delivery', 'After send(), a record takes', total, settingBar(config, 'Delivery', DELIVERY, { inside }))
-    : group('Delivery', 'After send(), a single record takes', total, derivedBar('All attempts', total, { inside }))
-}
+const MAX_JITTER_FACTOR = 1.2
 
 export function producerGroups(config: Configuration): readonly BarGroup[] {
+  return [...buildSendGroup(config), ...buildDeliveryGroup(config)]
+}
+
+export function consumerGroups(config: Configuration): readonly BarGroup[] {
+  const groups = [...buildSessionGroup(config), ...buildPollGroup(config), ...buildCallGroup(config, 'partitionsFor()')]
+  const setsTimeOfFetch = FETCH_WAIT in config.given || REQUEST in config.given
+  if (setsTimeOfFetch) groups.push(...buildFetchGroup(config, REQUEST, FETCH_WAIT))
+  return groups
+}
+
+export function adminGroups(config: Configuration): readonly BarGroup[] {
+  return buildCallGroup(config, 'listTopics()')
+}
+
+/** Returns the group of the old Scala producer. */
+export function oldProducerGroups(config: Configuration): readonly BarGroup[] {
+  return group('send()', 'Each request takes', usedNumber(config, REQUEST), settingBar(config, 'Request', REQUEST))
+}
+
+/** Returns the group of the old Scala consumer. */
+export function oldConsumerGroups(config: Configuration): readonly BarGroup[] {
+  return buildFetchGroup(config, 'socket.timeout.ms', 'fetch.wait.max.ms')
+}
+
+function buildSendGroup(config: Configuration): readonly BarGroup[] {
   const key = hasSetting(config, 'max.block.ms') ? 'max.block.ms' : 'metadata.fetch.timeout.ms'
-  const block = usedNumber(config, key)
-  const bars = settingBar(config, 'Block', key, { inside: connectBar(config, block) })
-  return [...group('send()', 'It blocks for', block, bars), ...deliveryGroup(config)]
+  const blockMs = usedNumber(config, key)
+  const blockBar = settingBar(config, 'Block', key, { inside: buildConnectBar(config, blockMs) })
+  return group('send()', 'It blocks for', blockMs, blockBar)
 }
 
-/** Before KIP-266 and KIP-533, the request timeout bounds the whole call. */
-function callGroup(config: Configuration, call: string): readonly BarGroup[] {
-  const key = hasSetting(config, API) ? API : REQUEST
-  const limit = usedNumber(config, key)
-  // A consumer may have a longer request timeout: its call just ends first.
-  const conflict = config.component === 'admin' && usedNumber(config, REQUEST) > limit && 'Longer than the whole call'
+function buildDeliveryGroup(config: Configuration): readonly BarGroup[] {
+  const lingerMs = usedNumber(config, 'linger.ms')
+  const requestMs = usedNumber(config, REQUEST)
+  const excessMs = lingerMs + requestMs - usedNumber(config, DELIVERY)
+  const conflict = excessMs > 0 ? `Linger + request is ${formatLimit(excessMs)} longer than delivery` : undefined
+  // The longer of the two gets the conflict.
+  const isLingerLonger = lingerMs > requestMs
+  const totalMs = findLongestDeliveryMs(config)
   const inside = [
-    ...connectBar(config, limit),
-    ...(key === API ? settingBar(config, 'Request', REQUEST, { conflict }) : []),
-    ...retriesBar(config, limit),
+    ...settingBar(config, 'Linger', 'linger.ms', { conflict: isLingerLonger ? conflict : undefined }),
+    ...settingBar(config, 'Request', REQUEST, { conflict: isLingerLonger ? undefined : conflict }),
+    ...buildRetriesBar(config, totalMs),
   ]
-  return group('Calls', `A call such as ${call} takes`, limit, settingBar(config, 'Call', key, { inside }))
+
+  if (hasSetting(config, DELIVERY)) {
+    const deliveryBar = settingBar(config, 'Delivery', DELIVERY, { inside })
+    return group('Delivery', 'After send(), a record takes', totalMs, deliveryBar)
+  }
+  const attemptsBar = derivedBar('All attempts', totalMs, { inside })
+  return group('Delivery', 'After send(), a single record takes', totalMs, attemptsBar)
 }
 
-export const adminGroups = (config: Configuration): readonly BarGroup[] => callGroup(config, 'listTopics()')
+/** Returns how long a batch can take with all its retries, or Infinity if nothing limits that. */
+function findLongestDeliveryMs(config: Configuration): number {
+  const waits = Object.entries(longestWaitsOfBatch(findBatchExpiry(config), usedNumber(config, 'retries')))
+  if (waits.length === 0) return Infinity
+  let totalMs = 0
+  for (const [key, times] of waits) totalMs += times * usedNumber(config, key)
+  return totalMs
+}
 
-function processingBar(config: Configuration, limit: number): readonly Bar[] {
+function findBatchExpiry(config: Configuration): BatchExpiry {
+  if (hasSetting(config, DELIVERY)) return 'delivery timeout'
+  if (!hasSetting(config, REQUEST)) return 'none'
+  return isReleaseBefore(config, '0.10.0') ? 'from last attempt' : 'from last append'
+}
+
+/** Returns the group of a blocking call such as `listTopics()`. */
+function buildCallGroup(config: Configuration, exampleCall: string): readonly BarGroup[] {
+  // Before KIP-266 and KIP-533, the request timeout bounds the whole call.
+  const key = hasSetting(config, API) ? API : REQUEST
+  const limitMs = usedNumber(config, key)
+  const inside = [...buildConnectBar(config, limitMs)]
+  if (key === API) {
+    // A consumer may have a longer request timeout: its call just ends first.
+    const isRequestTooLong = config.component === 'admin' && usedNumber(config, REQUEST) > limitMs
+    const conflict = isRequestTooLong ? 'Longer than the whole call' : undefined
+    inside.push(...settingBar(config, 'Request', REQUEST, { conflict }))
+  }
+  inside.push(...buildRetriesBar(config, limitMs))
+  return group('Calls', `A call such as ${exampleCall} takes`, limitMs, settingBar(config, 'Call', key, { inside }))
+}
+
+/** Returns the bar of the first connection attempt within a call. */
+function buildConnectBar(config: Configuration, callLimitMs: number): readonly Bar[] {
+  if (!hasSetting(config, SETUP)) {
+    const conflict = findConnectConflict(config, KERNEL_TIMEOUT_MS, callLimitMs)
+    return derivedBar('Connect (only Linux limits it)', KERNEL_TIMEOUT_MS, { conflict })
+  }
+  // A setup timeout that does not grow has no jitter either.
+  const constantValue = verdictOf(config).constant.setup
+  const ms = Number(constantValue ?? usedNumber(config, SETUP))
+  const longestAttemptMs = constantValue ? ms : ms * MAX_JITTER_FACTOR
+  const conflict = findConnectConflict(config, longestAttemptMs, callLimitMs)
+  return settingBar(config, 'Connect', SETUP, { ms, conflict })
+}
+
+function findConnectConflict(config: Configuration, attemptMs: number, callLimitMs: number): string | undefined {
+  // Until KAFKA-4024, clients since 0.9 connect to other servers in the meantime.
+  const triesOthersMeanwhile = !isReleaseBefore(config, '0.9') && isReleaseBefore(config, '0.10.2')
+  if (triesOthersMeanwhile || !hasSecondServer(config)) return undefined
+  return attemptMs > callLimitMs ? '1 unreachable server can fail the call' : undefined
+}
+
+/** Returns the bar of all backoffs, but only if the retries can run out before the limit. */
+function buildRetriesBar(config: Configuration, limitMs: number): readonly Bar[] {
+  const retries = usedNumber(config, 'retries')
+  if (retries === UNLIMITED) return []
+  const backoffMs = sumBackoffsMs(config, retries)
+  const canRunOut = backoffMs > 0 && backoffMs < limitMs
+  if (!canRunOut) return []
+  const endsBeforeFailover = hasSetting(config, DELIVERY) && backoffMs < failoverTime(config)
+  const conflict = endsBeforeFailover ? 'Retries can run out during a failover' : undefined
+  return derivedBar(`Backoff of ${formatCount(retries, 'retry', 'retries')}`, backoffMs, { conflict })
+}
+
+/** Returns the sum of the backoffs before all retries, without jitter. They double up to their maximum (KIP-580). */
+function sumBackoffsMs(config: Configuration, retries: number): number {
+  let backoffMs = usedNumber(config, 'retry.backoff.ms')
+  const maxMs = hasSetting(config, 'retry.backoff.max.ms') ? usedNumber(config, 'retry.backoff.max.ms') : backoffMs
+  let totalMs = 0
+  let retriesLeft = retries
+  while (retriesLeft > 0 && backoffMs > 0 && backoffMs < maxMs) {
+    totalMs += backoffMs
+    backoffMs *= 2
+    retriesLeft--
+  }
+  return totalMs + retriesLeft * Math.min(backoffMs, maxMs)
+}
+
+function buildSessionGroup(config: Configuration): readonly BarGroup[] {
+  // With the consumer protocol of KIP-848, the broker's settings apply.
+  const protocol = hasSetting(config, 'group.protocol') ? valueIn(config, 'group.protocol') : undefined
+  const isSetByBroker = /consumer/i.test(protocol ?? '')
+  const owner = isSetByBroker ? brokerFor(config) : config
+  const sessionKey = isSetByBroker ? 'group.consumer.session.timeout.ms' : 'session.timeout.ms'
+  const heartbeatKey = isSetByBroker ? 'group.consumer.heartbeat.interval.ms' : 'heartbeat.interval.ms'
+
+  const sessionMs = usedNumber(owner, sessionKey)
+  const conflict = findHeartbeatConflict(usedNumber(owner, heartbeatKey), sessionMs)
+  const inside = [...settingBar(owner, 'Heartbeat', heartbeatKey, { conflict })]
+  // Before KIP-62, only poll() sends heartbeats.
+  if (!hasSetting(config, POLL)) inside.push(...buildProcessingBar(config, sessionMs))
+
+  const title = isSetByBroker ? 'Session (set by the broker)' : 'Session'
+  return group(title, 'Detecting a crash takes', sessionMs, settingBar(owner, 'Session', sessionKey, { inside }))
+}
+
+function findHeartbeatConflict(heartbeatMs: number, sessionMs: number): string | undefined {
+  if (heartbeatMs >= sessionMs) return 'Not shorter than the session'
+  if (3 * heartbeatMs > sessionMs) return 'More than a third of the session'
+  return undefined
+}
+
+function buildPollGroup(config: Configuration): readonly BarGroup[] {
+  if (!hasSetting(config, POLL)) return []
+  const intervalMs = usedNumber(config, POLL)
+  const inside: Bar[] = []
+  // Some frameworks go on polling while the application processes records.
+  if (!config.keepsPolling) {
+    inside.push(...buildProcessingBar(config, intervalMs))
+    if (usedNumber(config, API) > intervalMs) {
+      inside.push(...settingBar(config, 'Call', API, { conflict: '1 blocked call makes the next poll() late' }))
+    }
+  }
+  return group('poll()', 'Processing may take', intervalMs, settingBar(config, 'Interval', POLL, { inside }))
+}
+
+/** Returns the bar of the time that the application needs for the records of one poll(). */
+function buildProcessingBar(config: Configuration, limitMs: number): readonly Bar[] {
   const records = usedNumber(config, 'max.poll.records')
   if (records === UNLIMITED) return []
-  const { timePerRecord } = config.assumed
-  const ms = records * timePerRecord
-  return derivedBar(`${formatCount(records, 'record')} at an assumed ${formatLimit(timePerRecord)}`, ms, {
-    conflict: ms > limit && 'The next poll() comes too late',
-  })
+  const msPerRecord = config.assumed.timePerRecord
+  const processingMs = records * msPerRecord
+  const conflict = processingMs > limitMs ? 'The next poll() comes too late' : undefined
+  const label = `${formatCount(records, 'record')} at an assumed ${formatLimit(msPerRecord)}`
+  return derivedBar(label, processingMs, { conflict })
 }
 
-function sessionGroup(config: Configuration): readonly BarGroup[] {
-  // With KIP-848, the broker's settings apply.
-  const isOnBroker = hasSetting(config, 'group.protocol') && /consumer/i.test(valueIn(config, 'group.protocol') ?? '')
-  const owner = isOnBroker ? brokerFor(config) : config
-  const keys = ['session.timeout.ms', 'heartbeat.interval.ms'].map((key) =>
-    isOnBroker ? `group.consumer.${key}` : key,
-  )
-  const [session, heartbeat] = keys.map((key) => usedNumber(owner, key))
-  const conflict =
-    heartbeat >= session
-      ? 'Not shorter than the session'
-      : 3 * heartbeat > session && 'More than a third of the session'
-  const inside = [
-    ...settingBar(owner, 'Heartbeat', keys[1], { conflict }),
-    // Before KIP-62, only poll() sends heartbeats.
-    ...(hasSetting(config, POLL) ? [] : processingBar(config, session)),
-  ]
-  const bars = settingBar(owner, 'Session', keys[0], { inside })
-  return group(isOnBroker ? 'Session (set by the broker)' : 'Session', 'Detecting a crash takes', session, bars)
+/** Returns the group of a Fetch. `timeoutKey` limits it, and the broker holds it for `waitKey` if there are no records. */
+function buildFetchGroup(config: Configuration, timeoutKey: string, waitKey: string): readonly BarGroup[] {
+  const timeoutMs = usedNumber(config, timeoutKey)
+  const conflict = usedNumber(config, waitKey) >= timeoutMs ? 'A Fetch without new records times out' : undefined
+  const waitBar = settingBar(config, 'Wait for records', waitKey, { conflict })
+  return group('Fetch', 'A request takes', timeoutMs, settingBar(config, 'Request', timeoutKey, { inside: waitBar }))
 }
-
-function pollGroup(config: Configuration): readonly BarGroup[] {
-  if (!hasSetting(config, POLL)) return []
-  const poll = usedNumber(config, POLL)
-  const call = settingBar(config, 'Call', API, { conflict: '1 blocked call makes the next poll() late' })
-  const inside = config.keepsPolling
-    ? []
-    : [...processingBar(config, poll), ...(usedNumber(config, API) > poll ? call : [])]
-  return group('poll()', 'Processing may take', poll, settingBar(config, 'Interval', POLL, { inside }))
-}
-
-/** A request of `timeoutKey`, which the broker holds for `waitKey` if it has no records. */
-function fetchGroup(config: Configuration, timeoutKey: string, waitKey: string): readonly BarGroup[] {
-  const timeout = usedNumber(config, timeoutKey)
-  const conflict = usedNumber(config, waitKey) >= timeout && 'A Fetch without new records times out'
-  const inside = settingBar(config, 'Wait for records', waitKey, { conflict })
-  return group('Fetch', 'A request takes', timeout, settingBar(config, 'Request', timeoutKey, { inside }))
-}
-
-export const consumerGroups = (config: Configuration): readonly BarGroup[] => [
-  ...sessionGroup(config),
-  ...pollGroup(config),
-  ...callGroup(config, 'partitionsFor()'),
-  ...('fetch.max.wait.ms' in config.given || REQUEST in config.given
-    ? fetchGroup(config, REQUEST, 'fetch.max.wait.ms')
-    : []),
-]
-
-export const oldProducerGroups = (config: Configuration): readonly BarGroup[] =>
-  group('send()', 'Each request takes', usedNumber(config, REQUEST), settingBar(config, 'Request', REQUEST))
-
-export const oldConsumerGroups = (config: Configuration): readonly BarGroup[] =>
-  fetchGroup(config, 'socket.timeout.ms', 'fetch.wait.max.ms')

@@ -1,234 +1,103 @@
-// A report as a document, in text and in Markdown.
+// Writes the report about configuration files as a document, in plain text or in Markdown. Both are made from the same
+// blocks, such as headings, paragraphs and lists.
+//
+// A file has a section for each client or broker in it, and the results of each section come first. What holds for the whole
+// file follows: the diff of all fixes, the review, notes on single lines, and a line such as
+// "Read as: Java properties, Java client, producer, Kafka 4.4 (assumed)."
 
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
-import { code, joinWithAnd, type RichText, strong } from '../../../base/core/text/richText.ts'
-import { type Block, heading, type ListItem, paragraph, plainTable } from '../../export/document/blocks.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { type Block, heading, type ListItem, paragraph } from '../../export/document/blocks.ts'
 import { blocksToMarkdown, inlineTargets } from '../../export/document/markdown.ts'
 import { blocksToText } from '../../export/document/text.ts'
-import { formatLimit } from '../bars/parts.ts'
-import { ABOUT_GUESSES } from '../certainty.ts'
-import { CORRECTED, type FindingSeverity, type Fix, isAtLeast } from '../check.ts'
-import { contextLinesOf } from '../contextLines.ts'
-import { writtenChangeOf } from '../input/diff.ts'
-import { isGuessed } from '../input/types.ts'
-import { nameOf } from '../names.ts'
+import { listContextLines } from '../contextLines.ts'
 import { groupNotes, MAX_FIRST_NOTES } from '../noteGroups.ts'
-import {
-  type Bar,
-  hasSeveralFixes,
-  type Report,
-  type ReportedFinding,
-  type SectionReport,
-  type SettingLine,
-} from '../report.ts'
-import { describeUnchecked } from '../settingLines.ts'
+import { hasSeveralFixes, type Report } from '../report.ts'
+import { closingParagraph, diffBlock, optionalList, plainItem, titledList } from './commonBlocks.ts'
 import { type CheckedFile, type FormatOptions, linksTo, urlsAt } from './format.ts'
+import { writeSectionDetails } from './sectionDetails.ts'
+import { writeSectionResults } from './sectionResults.ts'
 
-const verification: { readonly [by in Fix['verifiedBy']]: string } = {
-  run: 'Fix, verified by a run:',
-  verdict: 'Fix, verified against the validation rules:',
+export function toText(files: readonly CheckedFile[], { isVerbose, pageUrl }: FormatOptions): string {
+  return blocksToText(writeFiles(files, isVerbose), urlsAt(pageUrl))
 }
 
-const closing = (text: string): Block => ({ kind: 'paragraph', text: [text], isClosing: true })
-const diffBlock = (diff: string): Block => ({ kind: 'code', syntax: 'diff', lines: diff.split('\n') })
-const plainItem = (text: string): ListItem => ({ text: [text] })
-const labelOf = (severity: FindingSeverity, line?: number): string =>
-  `${capitalize(severity)}${line ? `, line ${line}` : ''}:`
-
-function titledList(title: string, items: readonly ListItem[]): Block[] {
-  return items.length === 0 ? [] : [heading(2, title), { kind: 'list', items }]
+export function toMarkdown(files: readonly CheckedFile[], { isVerbose, pageUrl }: FormatOptions): string {
+  return blocksToMarkdown(writeFiles(files, isVerbose), inlineTargets(urlsAt(pageUrl)))
 }
 
-function findingBlocks(finding: ReportedFinding, isVerbose: boolean): Block[] {
-  const { id, severity, line, title, sentence, fix, diff, withFix, scenario, noRun, noFix, rule, source } = finding
-  const blocks: Block[] = [heading(2, `${labelOf(severity, line)} ${title} [${nameOf(id)}]`), paragraph(...sentence)]
-  if (fix && diff) blocks.push(paragraph(verification[fix.verifiedBy]), diffBlock(diff))
-  if (withFix) blocks.push(paragraph(...withFix))
-  if (noFix) blocks.push(paragraph(noFix))
-  const items = isVerbose ? [`Rule: ${rule}`, `Source: ${source}`].map(plainItem) : []
-  const isFixAlone = fix && scenario?.variants[0].name === CORRECTED
-  if (scenario)
-    items.push({ text: [`${isFixAlone ? 'Run with the fix' : 'Run'}: ${scenario.title}.`], links: linksTo(scenario) })
-  else if (noRun && isVerbose) items.push(plainItem(noRun))
-  return items.length > 0 ? [...blocks, { kind: 'list', items }] : blocks
-}
-
-function barItems({ label, key, ms, origin, conflict, inside }: Bar, depth: number): ListItem[] {
-  const text = [
-    `${label}: ${ms === undefined ? 'no limit' : formatLimit(ms)}`,
-    ...(key ? [' (', code(key), origin === 'file' ? ')' : `, ${origin})`] : []),
-    ...(conflict ? ['. ', strong('Conflict:'), ` ${conflict}`] : []),
-  ]
-  return [{ text, depth }, ...inside.flatMap((bar) => barItems(bar, depth + 1))]
-}
-
-function settingsTable(settings: readonly SettingLine[]): Block[] {
-  if (settings.length === 0) return []
-  const rows = settings.map(({ line = '', key, given = '', used = '', from = '', status, says }) => [
-    String(line),
-    ...[key, given, used].map(code),
-    from,
-    `${capitalize(status)}${says ? `. ${says}` : ''}`,
-  ])
-  const header = ['Line', 'Setting', 'Given', 'Used', 'From', 'Status']
-  return [heading(2, 'What Kafka uses'), plainTable([header, ...rows].map((row) => row.map((cell) => [cell])))]
-}
-
-/** The fix with its result and its trade-offs. Without it, "All fixes" would have a change that nothing explains. */
-function shortFix({ fix, withFix }: ReportedFinding, section: SectionReport['section']): RichText {
-  if (!fix || fix.changes.length === 0) return []
-  const removed = fix.changes.flatMap(({ key, value }) => (value === undefined ? [[code(key)]] : []))
-  const written = fix.changes.map((change) => writtenChangeOf(section, change))
-  const set = written.flatMap(({ key, value }) => (value === undefined ? [] : [[code(`${key}=${value}`)]]))
-  const removal = removed.length > 0 ? ['remove ', ...joinWithAnd(removed), set.length > 0 ? ', and set ' : ''] : []
-  return [
-    ' Fix: ',
-    ...removal,
-    ...joinWithAnd(set),
-    '.',
-    fix.action ? ` ${fix.action}` : '',
-    ...(withFix ? [' ', ...withFix] : []),
-  ]
-}
-
-/** The findings and the upgrade. Without `isVerbose`, a notable finding takes 1 line. */
-function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose: boolean): Block[] {
-  const { section, headline, verdict, findings, upgrade } = report
-  const changes = upgrade
-    .filter(({ severity }) => isVerbose || severity !== 'fine')
-    .map(({ severity, line, sentence, scenario }) => ({
-      text: severity === 'fine' ? sentence : [strong(labelOf(severity, line)), ' ', ...sentence],
-      links: linksTo(scenario),
-    }))
-  const noChange =
-    upgrade.length > 0
-      ? `${capitalize(formatCount(upgrade.length, 'change needs', 'changes need'))} no action.`
-      : 'Nothing that is checked changes for this configuration.'
-  const inFull = findings.filter(({ severity }) => isAtLeast(severity, isVerbose ? 'notable' : 'risky'))
-  const inShort = findings
-    .filter((finding) => finding.severity === 'notable' && !inFull.includes(finding))
-    .map((finding) => ({
-      text: [
-        strong(labelOf(finding.severity, finding.line)),
-        ' ',
-        ...finding.sentence,
-        ...shortFix(finding, section),
-        ` [${nameOf(finding.id)}]`,
-      ],
-    }))
-  const assumesFix =
-    verdict.rejections.length > 0 &&
-    findings.some(({ severity, scenario }) => scenario && severity !== 'broken' && (isVerbose || severity !== 'fine'))
-  const isOneOfSeveral = sections.some((other) => other !== report && other.section.component === section.component)
-  const ownLine = section.entries.find(({ line }) =>
-    sections.every((other) => other === report || other.section.entries.every((entry) => entry.line !== line)),
-  )?.line
-  const where = isOneOfSeveral && ownLine ? `, line ${ownLine}` : ''
-  const unchecked = !isVerbose && describeUnchecked(report)
-  const copies = section.copies.length > 0 ? ` (${section.copies.length + 1} with the same result)` : ''
-  return [
-    heading(1, `${sections.length > 1 ? `${section.title}${where}: ` : ''}${headline}${copies}`),
-    ...(section === sections.find((each) => isGuessed(each.section))?.section
-      ? [paragraph(`${ABOUT_GUESSES} add --component ${section.component}.`)]
-      : []),
-    ...(assumesFix ? [paragraph('The runs and the other checks assume that the rejected settings are fixed.')] : []),
-    ...inFull.flatMap((finding) => findingBlocks(finding, isVerbose)),
-    ...(inFull.length > 0
-      ? titledList('Also', inShort)
-      : inShort.length > 0
-        ? [{ kind: 'list', items: inShort } as const]
-        : []),
-    ...(unchecked ? [inFull.length > 0 ? closing(unchecked) : paragraph(unchecked)] : []),
-    ...(to ? titledList(`Upgrade to Kafka ${to}`, changes.length > 0 ? changes : [plainItem(noChange)]) : []),
-  ]
-}
-
-function detailBlocks({ verdict, findings, bars, settings }: SectionReport): Block[] {
-  const errors = verdict.rejections.map(({ exception, involved: [key], says, saysOfValue }, index) => {
-    const subject = key && saysOfValue === undefined ? ` for ${key}` : ''
-    return `${index === 0 ? 'First error' : 'Also'}: ${exception.join(', caused by ')}${subject}. ${says}`
+/** Returns the blocks of all files. With several files, each title starts with the path of its file. */
+function writeFiles(files: readonly CheckedFile[], isVerbose: boolean): Block[] {
+  if (files.length === 1) return writeFile(files[0].report, isVerbose)
+  return files.flatMap(({ path, report }) => {
+    const blocks = report.sections.length > 0 ? writeFile(report, isVerbose) : writeUncheckedFile(report)
+    return blocks.map((block) => withPathInTitle(block, path))
   })
-  const timeouts = bars.flatMap((group) => [
-    { text: [strong(`${group.title}:`), ` ${group.worstCase}`] },
-    ...group.bars.flatMap((bar) => barItems(bar, 1)),
-  ])
-  const fine = findings.flatMap(({ severity, title, sentence }) =>
-    severity === 'fine' ? { text: [strong(`${title}:`), ' ', ...sentence] } : [],
-  )
-  return [
-    ...titledList(
-      'What Kafka reports',
-      [...errors, ...verdict.warns.map(({ says }) => `Warning: ${says}`)].map(plainItem),
-    ),
-    ...settingsTable(settings),
-    ...titledList('Timeouts at a glance', timeouts),
-    ...titledList('Checked and fine', fine),
-  ]
 }
 
-/** It would only repeat the diff of a single finding that is shown in full. */
-function fixBlocks(report: Report, isVerbose: boolean): Block[] {
-  const { fix, sections } = report
+function writeUncheckedFile({ failures }: Report): Block[] {
+  return [heading(1, 'Not checked'), { kind: 'list', items: failures.map(plainItem) }]
+}
+
+function withPathInTitle(block: Block, path: string): Block {
+  if (block.kind !== 'heading' || block.level !== 1) return block
+  return { ...block, text: [`${path}: `, ...block.text] }
+}
+
+function writeFile(report: Report, isVerbose: boolean): Block[] {
+  const { sections, review, caveats = [], failures } = report
+  const blocks: Block[] = []
+  for (const section of sections) {
+    blocks.push(...writeSectionResults(section, report, isVerbose))
+    if (isVerbose) blocks.push(...writeSectionDetails(section))
+  }
+  blocks.push(...writeAllFixes(report, isVerbose))
+  if (review) blocks.push(...titledList('Review', [{ text: [review.says], links: linksTo(review.system) }]))
+  blocks.push(...titledList('Unknown release', caveats.map(plainItem)))
+  blocks.push(...titledList('Notes on the file', listNotes(report, isVerbose)))
+  blocks.push(...titledList('Not checked', failures.map(plainItem)))
+  blocks.push(...writeHowFileWasRead(report, isVerbose))
+  return blocks
+}
+
+/** Returns the diff of all fixes, and what the check of the changed file has found. */
+function writeAllFixes(report: Report, isVerbose: boolean): Block[] {
+  const { fix } = report
   if (!fix) return []
-  const first = sections.flatMap(({ findings }) => findings).find((finding) => finding.fix)
-  const repeats = sections.length === 1 && !hasSeveralFixes(report) && (isVerbose || first?.severity !== 'notable')
-  return repeats ? [paragraph(fix.says)] : [heading(2, 'All fixes'), diffBlock(fix.diff), paragraph(fix.says)]
+  if (isDiffAlreadyShown(report, isVerbose)) return [paragraph(fix.says)]
+  return [heading(2, 'All fixes'), diffBlock(fix.diff), paragraph(fix.says)]
 }
 
-/** Who reads the file, in one line. Only a guess has its evidence, unless `isVerbose`. What sections share is said once. */
-function contextBlocks(report: Report, isVerbose: boolean): Block[] {
-  const all = report.sections.flatMap(({ section }) => contextLinesOf(report, section))
-  if (all.length === 0) return []
-  const lines = [...groupBy(all, ({ label }) => label).values()].flat()
-  const values = new Set(lines.flatMap(({ short }) => short ?? []))
-  const caveats = new Set(lines.flatMap(({ caveat }) => caveat ?? []))
-  const explained = lines
-    .filter(({ isGuess }) => isVerbose || isGuess)
-    .map(({ label, value, evidence }) => `${label}: ${value}. ${evidence}`)
-  const items = [...new Set(explained)].map(plainItem)
-  const summary = closing([`Read as: ${[...values].join(', ')}.`, ...caveats].join(' '))
-  return items.length > 0 ? [summary, { kind: 'list', items }] : [summary]
+/** Returns whether the diff of all fixes would only repeat that of a single finding. */
+function isDiffAlreadyShown(report: Report, isVerbose: boolean): boolean {
+  if (report.sections.length !== 1 || hasSeveralFixes(report)) return false
+  // A notable finding has its diff only in a verbose report.
+  const findingWithFix = report.sections[0].findings.find(({ fix }) => fix)
+  return isVerbose || findingWithFix?.severity !== 'notable'
 }
 
-function fileBlocks(report: Report, isVerbose: boolean): Block[] {
+function listNotes(report: Report, isVerbose: boolean): ListItem[] {
   const notes = groupNotes(report.notes, isVerbose).map(({ line, says }) => plainItem(`Line ${line}: ${says}`))
-  const shown = isVerbose ? notes : notes.slice(0, MAX_FIRST_NOTES)
-  const more = notes.length - shown.length
-  return [
-    ...report.sections.flatMap((section) => [
-      ...resultBlocks(section, report, isVerbose),
-      ...(isVerbose ? detailBlocks(section) : []),
-    ]),
-    ...fixBlocks(report, isVerbose),
-    ...titledList(
-      'Review',
-      report.review ? [{ text: [report.review.says], links: linksTo(report.review.system) }] : [],
-    ),
-    ...titledList('Unknown release', (report.caveats ?? []).map(plainItem)),
-    ...titledList(
-      'Notes on the file',
-      more > 0 ? [...shown, plainItem(`${formatCount(more, 'more note')} with --verbose.`)] : shown,
-    ),
-    ...titledList('Not checked', report.failures.map(plainItem)),
-    ...contextBlocks(report, isVerbose),
-  ]
+  if (isVerbose || notes.length <= MAX_FIRST_NOTES) return notes
+  const hiddenCount = notes.length - MAX_FIRST_NOTES
+  return [...notes.slice(0, MAX_FIRST_NOTES), plainItem(`${formatCount(hiddenCount, 'more note')} with --verbose.`)]
 }
 
-/** With several files, each title starts with the name of its file. */
-const outlineOf = (files: readonly CheckedFile[], { isVerbose }: FormatOptions): readonly Block[] =>
-  files.flatMap(({ path, report }) => {
-    const blocks = fileBlocks(report, isVerbose)
-    if (files.length === 1) return blocks
-    const unchecked: Block[] = [heading(1, 'Not checked'), { kind: 'list', items: report.failures.map(plainItem) }]
-    const titled = report.sections.length > 0 ? blocks : unchecked
-    return titled.map((block) =>
-      block.kind === 'heading' && block.level === 1 ? { ...block, text: [`${path}: `, ...block.text] } : block,
-    )
-  })
+/** Returns the line "Read as: …", and below it the evidence for each guess, or for everything in a verbose report. */
+function writeHowFileWasRead(report: Report, isVerbose: boolean): Block[] {
+  const linesOfAllSections = report.sections.flatMap(({ section }) => listContextLines(report, section))
+  if (linesOfAllSections.length === 0) return []
+  const linesByLabel = groupBy(linesOfAllSections, ({ label }) => label)
 
-export const toText = (files: readonly CheckedFile[], options: FormatOptions): string =>
-  blocksToText(outlineOf(files, options), urlsAt(options.pageUrl))
-
-export const toMarkdown = (files: readonly CheckedFile[], options: FormatOptions): string =>
-  blocksToMarkdown(outlineOf(files, options), inlineTargets(urlsAt(options.pageUrl)))
+  // These are sets, so that what the sections share is said once.
+  const shortValues = new Set<string>()
+  const caveats = new Set<string>()
+  const explanations = new Set<string>()
+  for (const { label, value, evidence, short, caveat, isGuess } of [...linesByLabel.values()].flat()) {
+    if (short !== undefined) shortValues.add(short)
+    if (caveat !== undefined) caveats.add(caveat)
+    if (isVerbose || isGuess) explanations.add(`${label}: ${value}. ${evidence}`)
+  }
+  const summary = [`Read as: ${[...shortValues].join(', ')}.`, ...caveats].join(' ')
+  return [closingParagraph(summary), ...optionalList([...explanations].map(plainItem))]
+}

@@ -1,48 +1,80 @@
-// Finds the number of brokers that each configuration of a file works with.
+// Finds the number of brokers that each client, topic or broker in a user's file works with. The checks of replication need it.
+//
+// A deployment can state it, as a Kafka resource of Strimzi does with `replicas: 3`. A plain server.properties does not,
+// but a server that is a broker and the only voter is probably alone.
+//
+// A pair is one key with its value, and a group has the pairs of one component. A pair's `deployment` is what the container,
+// resource or chart around it tells. The result is a fact: a number with its evidence, and a basis that says if it is a guess.
 
 import type { PairGroup } from './components.ts'
 import { chosen, type Fact, guessed } from './context.ts'
 import type { Pair, Source } from './pair.ts'
 
-function loneServer({ pairs }: PairGroup): Fact<number> | undefined {
-  const given = (name: string): string => pairs.findLast(({ key }) => key === name)?.value ?? ''
-  const isCombined = ['broker', 'controller'].every((role) => given('process.roles').includes(role))
-  if (!isCombined || !/^[^,]+$/.test(given('controller.quorum.voters'))) return undefined
-  return guessed(1, 'The server is a broker and the only voter.')
-}
+type BrokerCount = Fact<number> | undefined
 
-/** A client or a topic gets the number only if all brokers of the file agree on it. */
+/** Returns a function that gives the number of brokers for one of the file's groups, or undefined if that is not known. */
 export function brokerCounts(
   { options }: Source,
   pairs: readonly Pair[],
   groups: readonly PairGroup[],
-): (group: PairGroup) => Fact<number> | undefined {
-  const { brokers, name = '' } = options
-  if (brokers !== undefined) return () => chosen(brokers)
-  const servers = groups.filter(({ component }) => component === 'broker')
-  const counts = [
-    ...pairs.filter(({ deployment }) => typeof deployment?.runs === 'object'),
-    ...servers.map(({ origin }) => origin),
-  ].flatMap(({ deployment }) => deployment?.brokers ?? [])
-  const hasOthers = pairs.some(({ deployment }) => deployment?.runs) || servers.length !== 1
-  const common =
-    counts.length > 0
-      ? counts.slice(0, 1).find((first) => counts.every(({ value }) => value === first.value))
-      : hasOthers
-        ? undefined
-        : loneServer(servers[0])
-  return ({ component, origin }) => {
-    // A chart that provisions topics deploys their brokers.
-    const isOfChart = component === 'topic' && /provisioning,topics/.test(origin.scope)
-    const count = ((component === 'broker' || isOfChart) && origin.deployment?.brokers) || common
-    const isLoose =
-      component === 'broker' &&
-      !origin.deployment?.runs &&
-      pairs.some(({ deployment }) => typeof deployment?.runs === 'object' && deployment.runs.value === 'broker')
-    if (count && isLoose)
+): (group: PairGroup) => BrokerCount {
+  const { brokers: chosenCount, name: fileName = '' } = options
+  if (chosenCount !== undefined) return () => chosen(chosenCount)
+
+  const countOfFile = findCountOfFile(pairs, groups)
+  return (group) => {
+    const count = findOwnCount(group) ?? countOfFile
+    if (!count) return undefined
+    if (isApartFromDeployedBrokers(group, pairs)) {
       return { ...count, basis: 'guess', evidence: 'The file does not show that its servers use these settings.' }
-    return count && /override/i.test(name)
-      ? { ...count, basis: 'guess', evidence: 'The file overrides another one.' }
-      : count
+    }
+    // This is a file such as docker-compose.override.yml.
+    if (/override/i.test(fileName)) return { ...count, basis: 'guess', evidence: 'The file overrides another one.' }
+    return count
   }
+}
+
+/** Returns the number that the group's own deployment states, if that deployment has the brokers. */
+function findOwnCount({ component, origin }: PairGroup): BrokerCount {
+  // A chart that provisions topics deploys their brokers.
+  const isTopicOfChart = component === 'topic' && origin.scope.includes('provisioning,topics')
+  if (component !== 'broker' && !isTopicOfChart) return undefined
+  return origin.deployment?.brokers
+}
+
+/** Returns the number for the file as a whole. It has one only if all deployments in it agree. */
+function findCountOfFile(pairs: readonly Pair[], groups: readonly PairGroup[]): BrokerCount {
+  const servers = groups.filter(({ component }) => component === 'broker')
+  const pairsOfDeployedComponents = pairs.filter((pair) => findDeployedComponent(pair) !== undefined)
+  const statedCounts = [...pairsOfDeployedComponents, ...servers.map(({ origin }) => origin)]
+    .map(({ deployment }) => deployment?.brokers)
+    .filter((count) => count !== undefined)
+  if (statedCounts.length > 0) {
+    const [firstCount] = statedCounts
+    return statedCounts.every(({ value }) => value === firstCount.value) ? firstCount : undefined
+  }
+
+  const deploysAnything = pairs.some(({ deployment }) => deployment?.runs)
+  if (deploysAnything || servers.length !== 1) return undefined
+  return isBrokerAndOnlyVoter(servers[0]) ? guessed(1, 'The server is a broker and the only voter.') : undefined
+}
+
+/** Returns the component that a pair's deployment starts or creates, such as `broker`. An application is no component. */
+function findDeployedComponent({ deployment }: Pair): string | undefined {
+  const runs = deployment?.runs
+  return runs === 'application' ? undefined : runs?.value
+}
+
+function isBrokerAndOnlyVoter({ pairs }: PairGroup): boolean {
+  const findValue = (key: string): string => pairs.findLast((pair) => pair.key === key)?.value ?? ''
+  const roles = findValue('process.roles')
+  const voters = findValue('controller.quorum.voters')
+  const hasOneVoter = voters !== '' && !voters.includes(',')
+  return roles.includes('broker') && roles.includes('controller') && hasOneVoter
+}
+
+/** Returns whether the file deploys brokers, but has this group's broker settings somewhere else. */
+function isApartFromDeployedBrokers({ component, origin }: PairGroup, pairs: readonly Pair[]): boolean {
+  if (component !== 'broker' || origin.deployment?.runs) return false
+  return pairs.some((pair) => findDeployedComponent(pair) === 'broker')
 }

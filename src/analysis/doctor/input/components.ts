@@ -1,4 +1,10 @@
-// Decides which component each setting of a file belongs to.
+// Decides which component each setting of a user's file belongs to: a producer, a consumer, an admin client, a topic or a broker.
+//
+// Some files name it, as `spring.kafka.producer.acks` does. Otherwise the keys have to show it: a file with `acks` and
+// `linger.ms` is a producer's. One file can also be for several components. If it has `group.id` and `max.poll.records` too,
+// it gives a group for a producer and one for a consumer, and both get a common key such as `bootstrap.servers`.
+//
+// A pair is one key with its value and its line. A fact is a value with the evidence for it, which the user sees.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
@@ -10,16 +16,16 @@ import type { StreamsSettings } from './types.ts'
 
 type Evidence = Omit<Fact<unknown>, 'value'>
 
-/** The settings of one component, with duplicates. */
+/** The settings of one component, with duplicates. It later becomes a section of the report. */
 export type PairGroup = {
   readonly component: ConfigComponent
   readonly pairs: readonly Pair[]
   /** Why it is this component. */
   readonly identified: Evidence
-  /** Gives the line, the format and the deployment, also if there are no settings. */
+  /** The pair that gives the group its line, its format and its deployment, also if it has no settings. */
   readonly origin: Pair
   readonly framework?: Fact<FrameworkId> | undefined
-  /** It gets a section without a checked setting: `certainly`, or only if it is `alone` in the file. */
+  /** Whether it gets a section even without a checked setting: `certainly`, or only if it is `alone` in the file. */
   readonly exists?: 'certainly' | 'alone'
   /** The framework uses transactions. */
   readonly exactlyOnce?: boolean
@@ -30,131 +36,190 @@ export type PairGroup = {
   readonly unit?: string | undefined
 }
 
-/** In the order of preference. */
+/** If the keys fit several components equally well, the first of these lists wins. */
 const CLIENTS = ['producer', 'admin', 'consumer'] as const
-const CURRENT = [...CLIENTS, 'topic', 'broker'] as const
-const SCALA = ['old-producer', 'old-consumer'] as const
-/** One key of another component is a mistake, not a second configuration. */
-const MIN_OWN_KEYS = 2
+const CURRENT_COMPONENTS = [...CLIENTS, 'topic', 'broker'] as const
+const SCALA_CLIENTS = ['old-producer', 'old-consumer'] as const
 
-const keysIn = (pairs: readonly Pair[]): string[] => [...new Set(pairs.map(({ key }) => key))]
+/** A single key of another component is a mistake, not a second configuration. */
+const MIN_EXCLUSIVE_KEYS = 2
 
-const BY_KEYS: Evidence = { basis: 'file', evidence: 'The keys show it.' }
+const SHOWN_BY_KEYS: Evidence = { basis: 'file', evidence: 'The keys show it.' }
 
-function scalaClientOf(keys: readonly string[]): ConfigComponent | undefined {
-  if (keys.includes('bootstrap.servers')) return undefined
-  if (keys.includes('metadata.broker.list') || keys.includes('producer.type')) return 'old-producer'
-  if (keys.includes('zookeeper.connect') && keys.some((key) => /^(group\.id|auto\.offset\.reset)$/.test(key)))
-    return 'old-consumer'
-  const own = keys.filter((key) => !CURRENT.some((each) => hasKey(each, key)))
-  return own.length >= MIN_OWN_KEYS ? SCALA.find((each) => keys.every((key) => hasKey(each, key))) : undefined
-}
-
-/** The component that has the most of the keys. Among equals, a name in the file or the file's `name` decides. */
-export function guessComponent(
-  pairs: readonly Pair[],
-  name = '',
-  among: readonly ConfigComponent[] = CURRENT,
-): Fact<ConfigComponent> {
-  const keys = keysIn(pairs).flatMap((key) => intendedKey(key) ?? [])
-  const scala = scalaClientOf(keys)
-  if (scala) return { value: scala, ...BY_KEYS }
-  // The keys of a chart say little about a map next to them that goes to Kafka.
-  const own = new Set(pairs.flatMap(({ key, isRenamed }) => (isRenamed ? key : [])))
-  const passed = keys.filter((key) => !own.has(key))
-  const isNextToMap = passed.length > 0 && pairs.some(({ hint }) => hint === 'broker')
-  const scores = among.map((each) => (isNextToMap ? passed : keys).filter((key) => hasKey(each, key)).length)
-  const best = among.filter((_, index) => scores[index] === Math.max(...scores))
-  if (best.length === 1) return { value: best[0], ...BY_KEYS }
-  const hinted = pairs.findLast(({ hint }) => hint && best.includes(hint))
-  if (hinted?.hint) return shown(hinted.hint, `The name around line ${hinted.line} shows it.`)
-  const named = componentIn(name)
-  if (named && best.includes(named)) return shown(named, 'The name of the file shows it.')
-  // Most variables with this prefix are for a broker's image.
-  const isBroker = best.includes('broker') && pairs.some(({ written }) => written.startsWith('KAFKA_'))
-  return guessed(isBroker ? 'broker' : best[0], 'The keys fit several components.')
-}
-
-const groupOf = (component: ConfigComponent, pairs: readonly Pair[], identified = BY_KEYS): PairGroup => ({
-  component,
-  pairs,
-  identified,
-  origin: pairs[0],
-})
-
-/** The keys that only one component has. The admin client has hardly any, and is left out. */
-function ownersOf(pairs: readonly Pair[]): Map<string, ConfigComponent> {
-  return new Map(
-    keysIn(pairs).flatMap((key) => {
-      const owners = CURRENT.filter((each) => each !== 'admin' && hasKey(each, key))
-      return owners.length === 1 ? [[key, owners[0]] as const] : []
-    }),
-  )
-}
-
-/** Gives each pair to all components that have its key, or else to the first. */
-function share(pairs: readonly Pair[], components: readonly ConfigComponent[]): PairGroup[] {
-  const takers = new Map(
-    keysIn(pairs).map((key) => {
-      const intended = intendedKey(key) ?? key
-      const knowing = components.filter((each) => hasKey(each, intended))
-      return [key, knowing.length > 0 ? knowing : components.slice(0, 1)]
-    }),
-  )
-  return components.flatMap((component) => {
-    const own = pairs.filter((pair) =>
-      pair.component && pair.component !== 'clients'
-        ? pair.component === component
-        : takers.get(pair.key)?.includes(component),
-    )
-    const named = own.find((pair) => pair.component === component)
-    const identified = named && { ...BY_KEYS, evidence: `Line ${named.line} is in the part for this component.` }
-    return own.length > 0 ? groupOf(component, own, identified) : []
-  })
-}
-
-/** Cuts joined files apart, at a repeated key or a gap. Undefined if the components' keys are mixed. */
-function cut(pairs: readonly Pair[], components: readonly ConfigComponent[]): PairGroup[] | undefined {
-  const owners = ownersOf(pairs)
-  const ownerAt = pairs.map(({ key }) => owners.get(key))
-  const starts = [0]
-  for (let i = 1; i < components.length; i++) {
-    const from = ownerAt.lastIndexOf(components[i - 1]) + 1
-    const to = ownerAt.indexOf(components[i])
-    if (from > to) return undefined
-    const seen = new Set<string>()
-    let start = starts[i - 1]
-    const startsFile = (at: number) => seen.has(pairs[at].key) || pairs[at].line > pairs[at - 1].line + 1
-    while (start < from || (start < to && !startsFile(start))) seen.add(pairs[start++].key)
-    starts.push(start)
-  }
-  return components.map((component, i) => groupOf(component, pairs.slice(starts[i], starts[i + 1])))
-}
-
-/** For pairs whose component the file does not name. */
+/** Groups pairs whose component the file does not name. If they are for several components, it adds a note that says so. */
 export function groupUnnamed(pairs: readonly Pair[], { options, note }: Source): PairGroup[] {
   const guess = guessComponent(pairs, options.name)
-  const owners = [...ownersOf(pairs).values()]
-  // Each file of a client has its own address.
-  const needed = pairs.filter(({ key }) => key === 'bootstrap.servers').length > 1 ? 1 : MIN_OWN_KEYS
-  const components = [...new Set(owners)].filter((each) => owners.filter((o) => o === each).length >= needed)
-  if (components.length < 2 || guess.value.startsWith('old-')) return [groupOf(guess.value, pairs, guess)]
-  const areFiles = keysIn(pairs).length < pairs.length || components.includes('broker')
-  const groups = (areFiles && cut(pairs, components)) || share(pairs, components)
+  const components = findComponentsWithExclusiveKeys(pairs)
+  const isScalaClient = guess.value.startsWith('old-')
+  if (components.length < 2 || isScalaClient) return [createGroup(guess.value, pairs, guess)]
+
+  // The user may have pasted several files, one after the other.
+  const hasRepeatedKey = listKeys(pairs).length < pairs.length
+  const mayBeJoinedFiles = hasRepeatedKey || components.includes('broker')
+  const separateFiles = mayBeJoinedFiles ? cutIntoFiles(pairs, components) : undefined
+  const groups = separateFiles ?? distributePairs(pairs, components)
+
   const says = `These settings are for ${formatList(components.map(componentWithArticle))}. Each that has a checked setting gets its own report.`
   note(groups[1].pairs[0].line, says)
   return groups
 }
 
-/** For pairs that name their component. The settings of all clients also give a group for `wanted`. */
-export function groupNamed(pairs: readonly Pair[], wanted: ConfigComponent | undefined): PairGroup[] {
-  const components = new Set(
-    pairs.flatMap(({ component }) => (!component || component === 'clients' ? [] : [component])),
-  )
-  const common = pairs.filter(({ component }) => component === 'clients')
-  const needed = common.length > 0 ? [...ownersOf(common).values(), wanted] : []
-  for (const client of CLIENTS) if (needed.includes(client)) components.add(client)
-  if (components.size > 0) return share(pairs, [...components])
+/** Groups pairs that name their component. If some are for all clients, the client that the user has chosen gets a group too. */
+export function groupNamed(pairs: readonly Pair[], chosenComponent: ConfigComponent | undefined): PairGroup[] {
+  const components = new Set(pairs.map(findNamedComponent).filter((component) => component !== undefined))
+  const pairsForAllClients = pairs.filter(({ component }) => component === 'clients')
+  if (pairsForAllClients.length > 0) {
+    const owners = [...findOwnersOfKeys(pairsForAllClients).values()]
+    for (const client of CLIENTS) {
+      if (owners.includes(client) || client === chosenComponent) components.add(client)
+    }
+  }
+  if (components.size > 0) return distributePairs(pairs, [...components])
   const guess = guessComponent(pairs, '', CLIENTS)
-  return [groupOf(guess.value, pairs, guess)]
+  return [createGroup(guess.value, pairs, guess)]
+}
+
+/** Returns the candidate that has the most of the keys. Among equals, a name in the file or the name of the file decides. */
+export function guessComponent(
+  pairs: readonly Pair[],
+  fileName = '',
+  candidates: readonly ConfigComponent[] = CURRENT_COMPONENTS,
+): Fact<ConfigComponent> {
+  // A typo counts as the setting that it means.
+  const keys = listKeys(pairs)
+    .map((key) => intendedKey(key))
+    .filter((key) => key !== undefined)
+  const scalaClient = findScalaClient(keys)
+  if (scalaClient) return { value: scalaClient, ...SHOWN_BY_KEYS }
+
+  const tellingKeys = withoutKeysOfChart(keys, pairs)
+  const keyCounts = candidates.map((component) => tellingKeys.filter((key) => hasKey(component, key)).length)
+  const highestCount = Math.max(...keyCounts)
+  const bestFits = candidates.filter((_, index) => keyCounts[index] === highestCount)
+  if (bestFits.length === 1) return { value: bestFits[0], ...SHOWN_BY_KEYS }
+  return breakTie(bestFits, pairs, fileName)
+}
+
+function findScalaClient(keys: readonly string[]): ConfigComponent | undefined {
+  if (keys.includes('bootstrap.servers')) return undefined
+  if (keys.includes('metadata.broker.list') || keys.includes('producer.type')) return 'old-producer'
+  const hasConsumerKey = keys.includes('group.id') || keys.includes('auto.offset.reset')
+  if (keys.includes('zookeeper.connect') && hasConsumerKey) return 'old-consumer'
+
+  const obsoleteKeys = keys.filter((key) => !CURRENT_COMPONENTS.some((component) => hasKey(component, key)))
+  if (obsoleteKeys.length < MIN_EXCLUSIVE_KEYS) return undefined
+  return SCALA_CLIENTS.find((client) => keys.every((key) => hasKey(client, key)))
+}
+
+/** Leaves out a Helm chart's own names, such as `minInsyncReplicas`. They say little about a map next to them that goes to a broker. */
+function withoutKeysOfChart(keys: readonly string[], pairs: readonly Pair[]): readonly string[] {
+  const keysOfChart = new Set(pairs.filter(({ isRenamed }) => isRenamed).map(({ key }) => key))
+  const otherKeys = keys.filter((key) => !keysOfChart.has(key))
+  const hasMapForBroker = otherKeys.length > 0 && pairs.some(({ hint }) => hint === 'broker')
+  return hasMapForBroker ? otherKeys : keys
+}
+
+function breakTie(
+  components: readonly ConfigComponent[],
+  pairs: readonly Pair[],
+  fileName: string,
+): Fact<ConfigComponent> {
+  // A hint comes from a name around a pair, such as that of a map called `producerConfig`.
+  const hintedPair = pairs.findLast(({ hint }) => hint && components.includes(hint))
+  if (hintedPair?.hint) return shown(hintedPair.hint, `The name around line ${hintedPair.line} shows it.`)
+
+  const inFileName = componentIn(fileName)
+  if (inFileName && components.includes(inFileName)) return shown(inFileName, 'The name of the file shows it.')
+
+  // Most variables with this prefix are for a broker's image.
+  const isBroker = components.includes('broker') && pairs.some(({ written }) => written.startsWith('KAFKA_'))
+  return guessed(isBroker ? 'broker' : components[0], 'The keys fit several components.')
+}
+
+/** Returns the components for which the pairs have enough keys that no other component has, in the order of the file. */
+function findComponentsWithExclusiveKeys(pairs: readonly Pair[]): ConfigComponent[] {
+  // Each file of a client has its own address. With several addresses, one key is enough to show another client.
+  const hasSeveralAddresses = pairs.filter(({ key }) => key === 'bootstrap.servers').length > 1
+  const minKeys = hasSeveralAddresses ? 1 : MIN_EXCLUSIVE_KEYS
+  const owners = [...findOwnersOfKeys(pairs).values()]
+  const countKeys = (component: ConfigComponent): number => owners.filter((owner) => owner === component).length
+  return [...new Set(owners)].filter((component) => countKeys(component) >= minKeys)
+}
+
+/** Maps each key that only one component has to that owner. The admin client has hardly any such keys, and is left out. */
+function findOwnersOfKeys(pairs: readonly Pair[]): Map<string, ConfigComponent> {
+  const ownerByKey = new Map<string, ConfigComponent>()
+  for (const key of listKeys(pairs)) {
+    const withKey = CURRENT_COMPONENTS.filter((component) => component !== 'admin' && hasKey(component, key))
+    if (withKey.length === 1) ownerByKey.set(key, withKey[0])
+  }
+  return ownerByKey
+}
+
+/** Gives each pair to the component that it names. Any other pair goes to all components that have its key, or else to the first. */
+function distributePairs(pairs: readonly Pair[], components: readonly ConfigComponent[]): PairGroup[] {
+  const receiversByKey = new Map(listKeys(pairs).map((key) => [key, findReceivers(key, components)]))
+  const belongsTo = (pair: Pair, component: ConfigComponent): boolean | undefined => {
+    const namedComponent = findNamedComponent(pair)
+    return namedComponent ? namedComponent === component : receiversByKey.get(pair.key)?.includes(component)
+  }
+
+  const groups: PairGroup[] = []
+  for (const component of components) {
+    const ownPairs = pairs.filter((pair) => belongsTo(pair, component))
+    if (ownPairs.length === 0) continue
+    const namingPair = ownPairs.find((pair) => pair.component === component)
+    const identified: Evidence = namingPair
+      ? { basis: 'file', evidence: `Line ${namingPair.line} is in the part for this component.` }
+      : SHOWN_BY_KEYS
+    groups.push(createGroup(component, ownPairs, identified))
+  }
+  return groups
+}
+
+function findReceivers(key: string, components: readonly ConfigComponent[]): ConfigComponent[] {
+  const correctKey = intendedKey(key) ?? key
+  const withKey = components.filter((component) => hasKey(component, correctKey))
+  return withKey.length > 0 ? withKey : components.slice(0, 1)
+}
+
+/**
+ * Cuts joined files apart, one for each component. The cut lies after the last key that only one component has, and at
+ * the latest before the first such key of the next. Returns undefined if the components' keys are mixed.
+ */
+function cutIntoFiles(pairs: readonly Pair[], components: readonly ConfigComponent[]): PairGroup[] | undefined {
+  const ownerByKey = findOwnersOfKeys(pairs)
+  const ownerOfEachPair = pairs.map(({ key }) => ownerByKey.get(key))
+  const fileStarts = [0]
+  for (let file = 1; file < components.length; file++) {
+    const earliestStart = ownerOfEachPair.lastIndexOf(components[file - 1]) + 1
+    const latestStart = ownerOfEachPair.indexOf(components[file])
+    if (earliestStart > latestStart) return undefined
+    fileStarts.push(findStartOfFile(pairs, fileStarts[file - 1], earliestStart, latestStart))
+  }
+  return components.map((component, file) =>
+    createGroup(component, pairs.slice(fileStarts[file], fileStarts[file + 1]), SHOWN_BY_KEYS),
+  )
+}
+
+/** Returns the index of the first pair in a range that repeats a key of the previous file, or that follows a gap between lines. */
+function findStartOfFile(pairs: readonly Pair[], previousStart: number, earliest: number, latest: number): number {
+  const previousKeys = new Set(listKeys(pairs.slice(previousStart, earliest)))
+  for (let index = earliest; index < latest; index++) {
+    const { key, line } = pairs[index]
+    const followsGap = line > pairs[index - 1].line + 1
+    if (previousKeys.has(key) || followsGap) return index
+    previousKeys.add(key)
+  }
+  return latest
+}
+
+/** Returns the one component that a pair names. `clients` is none, because it stands for every client that knows the key. */
+const findNamedComponent = ({ component }: Pair): ConfigComponent | undefined =>
+  component === 'clients' ? undefined : component
+
+const listKeys = (pairs: readonly Pair[]): string[] => [...new Set(pairs.map(({ key }) => key))]
+
+function createGroup(component: ConfigComponent, pairs: readonly Pair[], identified: Evidence): PairGroup {
+  return { component, pairs, identified, origin: pairs[0] }
 }
