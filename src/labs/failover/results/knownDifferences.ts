@@ -1,4 +1,8 @@
-// The differences from real Kafka that are known and not corrected, for the runs that they affect.
+// Warns the user where the simulation is known to differ from real Kafka, but only if the difference affects this run.
+// For example, the simulation counts the failed commits of one cooperative rebalance once, but a real consumer fails to
+// commit after each batch. A run gets that note only if it has such a commit.
+//
+// Two notes are about a reduced run, in which one simulated record stands for many real ones.
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { ROUGH_FACTOR } from '../../../base/core/measure.ts'
@@ -11,31 +15,67 @@ import { lacksMajority } from '../trace/rows.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { isSaturated } from './readings.ts'
 
+/** Returns a note for each known difference that affects the run of a variant. */
 export function knownDifferencesOf(scenario: Scenario, run: FailoverRun, variant: number): LabNote[] {
-  const { trace, input, counts } = run
-  const assignor = String(scenario.variants[variant].config.cluster?.['partition.assignment.strategy'])
-  const ofControllers = [...(input.workload.combinedNodes ? input.faults : []), ...(input.controllers?.outages ?? [])]
-  const failsInTurn = new Set(ofControllers.map(({ at }) => at)).size > 1
-  return asNotes([
-    isSaturated(run) &&
+  const { trace, counts } = run
+  const notes: (LabNote | string)[] = []
+
+  if (isSaturated(run)) {
+    notes.push(
       'A connection is saturated, which a reduced run shows only roughly. Its waits and counts can be twice those of an exact run.',
-    trace.reduction &&
-      counts.duplicates + counts.failedButWritten > 0 && {
-        counts: ['duplicates', 'failedButWritten'],
-        text: [
-          `In a reduced run, the counts of duplicates and of failed but written records are rough. They can be off by a factor of ${ROUGH_FACTOR}.`,
-        ],
-      },
-    failsInTurn &&
-      regainsMajority(trace) &&
+    )
+  }
+
+  const hasUnwantedWrites = counts.duplicates + counts.failedButWritten > 0
+  if (trace.reduction && hasUnwantedWrites) {
+    notes.push({
+      counts: ['duplicates', 'failedButWritten'],
+      text: [
+        `In a reduced run, the counts of duplicates and of failed but written records are rough. They can be off by a factor of ${ROUGH_FACTOR}.`,
+      ],
+    })
+  }
+
+  if (canControllersFailInTurn(run) && regainsMajority(trace)) {
+    notes.push(
       'A real controller without a majority can still decide to fence a broker until it resigns, so real writes can resume sooner.',
-    /cooperative/i.test(assignor) &&
-      rowsOfKind(trace, COMMIT_FAILED).some((row) => wordAt(trace, row, 'error') === 'REBALANCE_IN_PROGRESS') &&
-      `The failed commits of one cooperative rebalance count once. A real ${termsOf(trace, 'consumers').commit} fails after each batch.`,
-  ])
+    )
+  }
+
+  if (hasCooperativeAssignor(scenario, variant) && failsCommitInRebalance(trace)) {
+    const commitCall = termsOf(trace, 'consumers').commit
+    notes.push(
+      `The failed commits of one cooperative rebalance count once. A real ${commitCall} fails after each batch.`,
+    )
+  }
+  return asNotes(notes)
 }
 
+/** Returns whether the faults that can hit a KRaft controller start at different times. */
+function canControllersFailInTurn({ input }: FailoverRun): boolean {
+  // A combined node is both a broker and a controller, so the fault of a broker counts too.
+  const combinedNodeFaults = input.workload.combinedNodes ? input.faults : []
+  const separateControllerFaults = input.controllers?.outages ?? []
+  const startTimes = new Set([...combinedNodeFaults, ...separateControllerFaults].map(({ at }) => at))
+  return startTimes.size > 1
+}
+
+/** Returns whether the controllers lose their majority, and later have one again. */
 function regainsMajority(trace: Trace): boolean {
-  const lacks = rowsOfKind(trace, QUORUM).map((row) => lacksMajority(trace, row))
-  return lacks.some((is, n) => is && lacks.includes(false, n))
+  const quorumEvents = rowsOfKind(trace, QUORUM)
+  const firstLossEvent = quorumEvents.find((event) => lacksMajority(trace, event))
+  if (firstLossEvent === undefined) return false
+  return quorumEvents.some((event) => event > firstLossEvent && !lacksMajority(trace, event))
+}
+
+/** Matches Java's `CooperativeStickyAssignor` and librdkafka's `cooperative-sticky`. */
+const COOPERATIVE_ASSIGNOR = /cooperative/i
+
+function hasCooperativeAssignor(scenario: Scenario, variant: number): boolean {
+  const assignor = scenario.variants[variant].config.cluster?.['partition.assignment.strategy']
+  return COOPERATIVE_ASSIGNOR.test(String(assignor))
+}
+
+function failsCommitInRebalance(trace: Trace): boolean {
+  return rowsOfKind(trace, COMMIT_FAILED).some((event) => wordAt(trace, event, 'error') === 'REBALANCE_IN_PROGRESS')
 }

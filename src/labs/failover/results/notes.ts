@@ -1,4 +1,6 @@
-// The notes on the run of a failover.
+// Collects the notes on the run of a failover. A note is a sentence or two beside the result that keep the user from
+// misreading it, such as "ZooKeeper and its controller do not fail in this simulation." Most notes are written by other
+// files. This one puts them in order, and adds those about settings, duplicates and ZooKeeper.
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
@@ -17,38 +19,64 @@ import { findGapReporter } from './renumbering.ts'
 import { untriedRisksOf } from './untriedRisks.ts'
 import { runOf } from './variantRun.ts'
 
+/** Returns all notes on the run of one variant. */
 export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
   const run = runOf(trace, scenario, variant)
-  const { producer, behavior, workload, controllers } = run.input
-  const { config } = scenario.variants[variant]
-  const hasLibrdkafkaConsumers = workload.consumers > 0 && usesLibrdkafka(trace, 'consumers')
-  const notedKeys = ['batch.size', 'buffer.memory', ...(controllers ? [keys.ownSession] : [])]
-  const isGiven = (key: string): boolean =>
-    key in groupSettingsIn(config) || (notedKeys.includes(key) && key in (config.cluster ?? {}))
   return [
     ...untriedRisksOf(scenario, run, variant),
     ...knownDifferencesOf(scenario, run, variant),
     ...scaleNotes(scenario, trace),
-    ...asNotes([
-      ...settingMarks(scenario, variant).map(({ key, text, isUnused }) => (!isUnused || isGiven(key)) && text),
-      run.duplicates.length > 0 &&
-        producer.config.idempotent && { counts: ['duplicates'], text: [describeIdempotentDuplicates(run)] },
-      behavior.mode === 'ZooKeeper' &&
-        (workload.combinedNodes || workload.zones > 1) &&
-        'ZooKeeper and its controller do not fail in this simulation.',
-      describeLastingStall(trace),
-      ...groupRemarks(scenario),
-    ]),
+    ...noteIneffectiveSettings(scenario, run, variant),
+    ...noteIdempotentDuplicates(run),
+    ...noteReliableZooKeeper(run),
+    ...asNotes([describeLastingStall(trace)]),
+    ...asNotes(groupRemarks(scenario)),
     ...coverageNotes(scenario, variant),
-    ...librdkafkaNotes(trace, [
-      hasLibrdkafkaConsumers && config.cluster?.[PROTOCOL_KEY] === 'consumer' && 'the consumer protocol',
-    ]),
+    ...librdkafkaNotes(trace, listMissingLibrdkafkaRules(scenario, run, variant)),
   ]
 }
 
+/**
+ * Returns the notes on the settings that do not work as they seem to. A setting that the run does not use at all only
+ * gets a note if the scenario sets it, and if it is a consumer's or one of a few others.
+ */
+function noteIneffectiveSettings(scenario: Scenario, { input }: FailoverRun, variant: number): LabNote[] {
+  const { config } = scenario.variants[variant]
+  const otherKeys = ['batch.size', 'buffer.memory']
+  // A broker's own session timeout could only matter if a controller can fail.
+  if (input.controllers) otherKeys.push(keys.ownSession)
+
+  const notedMarks = settingMarks(scenario, variant).filter(({ key, isUnused }) => {
+    if (!isUnused) return true
+    if (key in groupSettingsIn(config)) return true
+    return otherKeys.includes(key) && key in (config.cluster ?? {})
+  })
+  return asNotes(notedMarks.map(({ text }) => text))
+}
+
+/** Returns a note if an idempotent producer has written duplicates, which users expect it never to do. */
+function noteIdempotentDuplicates(run: FailoverRun): LabNote[] {
+  if (run.duplicates.length === 0 || !run.input.producer.config.idempotent) return []
+  return [{ counts: ['duplicates'], text: [describeIdempotentDuplicates(run)] }]
+}
+
 function describeIdempotentDuplicates(run: FailoverRun): string {
-  const reporter = findGapReporter(run)
-  if (reporter === undefined)
+  const rejectingBroker = findGapReporter(run)
+  if (rejectingBroker === undefined)
     return 'Idempotence does not prevent these duplicates: after a batch fails, the others get new sequence numbers.'
-  return `Idempotence does not prevent these duplicates: after ${reporter} rejects a batch with OUT_OF_ORDER_SEQUENCE_NUMBER, the producer retries its unacknowledged batches with new sequence numbers.`
+  return `Idempotence does not prevent these duplicates: after ${rejectingBroker} rejects a batch with OUT_OF_ORDER_SEQUENCE_NUMBER, the producer retries its unacknowledged batches with new sequence numbers.`
+}
+
+/** Returns a note if the cluster has ZooKeeper, in a world where a fault could take down KRaft controllers. */
+function noteReliableZooKeeper({ input: { behavior, workload } }: FailoverRun): LabNote[] {
+  if (behavior.mode !== 'ZooKeeper') return []
+  const controllersCouldFail = workload.combinedNodes || workload.zones > 1
+  return controllersCouldFail ? [{ text: ['ZooKeeper and its controller do not fail in this simulation.'] }] : []
+}
+
+/** Returns the features that the run's consumers use, and for which the simulation lacks librdkafka's own rules. */
+function listMissingLibrdkafkaRules(scenario: Scenario, { trace, input }: FailoverRun, variant: number): string[] {
+  const hasLibrdkafkaConsumers = input.workload.consumers > 0 && usesLibrdkafka(trace, 'consumers')
+  const usesConsumerProtocol = scenario.variants[variant].config.cluster?.[PROTOCOL_KEY] === 'consumer'
+  return hasLibrdkafkaConsumers && usesConsumerProtocol ? ['the consumer protocol'] : []
 }

@@ -1,11 +1,20 @@
-// The times in which records wait and none is acknowledged, and their parts.
+// Finds the outages of a partition, and splits each into parts that say why it lasts so long. An outage is a time in
+// which records wait and none is acknowledged.
+//
+// For example, a leader goes offline at 10 s, and the next record is acknowledged at 40 s. The first part is the 9 s
+// until the controller notices the failure, and the second is a short election. The cluster is writable from then on,
+// but the producer waits another 21 s for the old leader. The last part is the request that succeeds.
+//
+// The cluster's parts come from the periods of the partition, each of which is a time in one state, such as `no
+// leader`. Only a `writable` period is split further, by what the producer does in it.
 
-import { groupBy } from '../../../base/core/groupBy.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import {
+  type EventIndex,
   fieldOf,
   firstRowFrom,
   hasKind,
+  NO_EVENT,
   rowsOfKind,
   ruleOf,
   type Trace,
@@ -23,134 +32,193 @@ import type { ProducedRecord } from './records.ts'
 
 export type Outage = {
   readonly partition: number
-  /** As in `ProducedRecord`. */
+  /** The producer's queue that the records wait in. It differs from the partition only in a reduced run. */
   readonly queue: number
-  /** From the previous acknowledgment, or from the next send() if no record waited then. */
+  /** The time of the previous acknowledgment, or of the next send() if no record waited then. */
   readonly from: number
   readonly to: number
   /** The record whose acknowledgment ends it. Undefined if the run ends first. */
   readonly next: ProducedRecord | undefined
 }
 
-/** The cluster blocks writes, or the producer has not found the leader or cannot keep up, or the last request is on its way. */
+/**
+ * A part of an outage that has one reason. Its kind is the state in which the cluster blocks writes, or one of these:
+ * - `producer waits`: the producer waits for a broker that does not respond. Only this kind has `wait`.
+ * - `backlog`: the producer is still sending earlier batches.
+ * - `sequence gap`: the leader keeps rejecting a batch, because an earlier one is missing.
+ * - `backoff`: the producer has not sent the record that ends the outage, for any other reason.
+ * - `request`: the last request or its response is on its way.
+ */
 export type OutagePart = Pick<Period, 'broker' | 'from' | 'to' | 'startRow' | 'endRow'> & {
   readonly kind: Exclude<WriteState, 'writable'> | 'producer waits' | 'backoff' | 'backlog' | 'sequence gap' | 'request'
   readonly wait?: ProducerWait
 }
 
-/**
- * The parts, the one that decides most first. A wait of the producer counts from its start, because it runs during
- * the parts before it: a faster election would not end it sooner.
- */
-export function byInfluence(parts: readonly OutagePart[]): OutagePart[] {
-  const influenceOf = ({ from, to, wait }: OutagePart): number => to - (wait?.from ?? from)
-  return parts.toSorted((a, b) => influenceOf(b) - influenceOf(a))
+/** What is known about the producer and one partition. `lastSends` has the event that last sends each batch. */
+type PartitionHistory = ProducerWaits & {
+  readonly periods: readonly Period[]
+  readonly records: readonly ProducedRecord[]
+  /** The longest wait for an acknowledgment in a healthy cluster, in ms. */
+  readonly usualWait: number
 }
 
-/** All waits for an acknowledgment in a partition, in order. `records` are those of one of its queues. */
+/**
+ * Returns all waits for an acknowledgment in order, even the usual ones of a few ms. `records` are those of one queue,
+ * in the order of their send(). Their `sent` and `ended` are events, so a larger one is later.
+ */
 export function outagesOf(trace: Trace, records: readonly ProducedRecord[]): Outage[] {
   const [{ partition, queue }] = records
   const acknowledged = records.filter(({ isAcknowledged }) => isAcknowledged).sort((a, b) => a.ended - b.ended)
   const outages: Outage[] = []
-  let [previous, oldest] = [0, 0]
+  let previousAckEvent = 0
+  let oldestOpenIndex = 0
+  // The last round finds the outage that no acknowledgment ends, if there is one.
   for (const next of [...acknowledged, undefined]) {
-    while (oldest < records.length && records[oldest].ended >= 0 && records[oldest].ended <= previous) oldest++
-    if (oldest === records.length) break
-    const from = timeOfRow(trace, Math.max(previous, records[oldest].sent))
-    outages.push({ partition, queue, from, to: next ? timeOfRow(trace, next.ended) : trace.until, next })
-    previous = next?.ended ?? previous
+    while (oldestOpenIndex < records.length && hasEndedBy(records[oldestOpenIndex], previousAckEvent)) oldestOpenIndex++
+    if (oldestOpenIndex === records.length) break
+
+    const from = timeOfRow(trace, Math.max(previousAckEvent, records[oldestOpenIndex].sent))
+    const to = next ? timeOfRow(trace, next.ended) : trace.until
+    outages.push({ partition, queue, from, to, next })
+    if (next) previousAckEvent = next.ended
   }
   return outages
 }
 
-type Sources = ProducerWaits & {
-  readonly periods: readonly Period[]
-  readonly records: readonly ProducedRecord[]
-  readonly usualWait: number
+function hasEndedBy(record: ProducedRecord, event: EventIndex): boolean {
+  return record.ended !== NO_EVENT && record.ended <= event
 }
 
-/** Splits an outage into adjacent parts. `periods` and `records` are those of its partition. */
-export function partsOf(trace: Trace, outage: Outage, sources: Sources): OutagePart[] {
-  // Each broker that applies an election starts a period.
-  const periods = sources.periods.filter(({ state }, n, all) => state !== 'election' || all[n - 1]?.state !== state)
-  return periods.flatMap((period, n) => {
-    const to = periods[n + 1]?.from ?? trace.until
-    const range = { from: Math.max(period.from, outage.from), to: Math.min(to, outage.to) }
-    if (lengthOf(range) <= 0) return []
-    return period.state === 'writable'
-      ? producerParts(trace, outage, { ...period, ...range }, sources)
-      : { ...period, ...range, kind: period.state }
+/** Splits an outage into adjacent parts. */
+export function partsOf(trace: Trace, outage: Outage, history: PartitionHistory): OutagePart[] {
+  // Each broker that applies an election starts a period. The first of them stands for all.
+  const periods = history.periods.filter(({ state }, index) => {
+    const continuesElection = state === 'election' && history.periods[index - 1]?.state === 'election'
+    return !continuesElection
   })
-}
 
-function producerParts(trace: Trace, { next }: Outage, period: Period, sources: Sources): OutagePart[] {
-  const { waits, lastSends, records, usualWait } = sources
-  const isRelevant = ({ broker, batches }: ProducerWait): boolean =>
-    broker === period.leader || batches.length === 0 || records.some(({ batch }) => batches.includes(batch))
-  const relevant = waits.filter((wait) => wait.to > period.from && wait.from < period.to && isRelevant(wait))
-  const sendRow = (next && lastSends[next.batch]) ?? -1
-  const sentAt = sendRow < 0 ? Infinity : timeOfRow(trace, sendRow)
   const parts: OutagePart[] = []
-  for (let from = period.from; from < period.to; from = parts[parts.length - 1].to) {
-    const wait = relevant.find((each) => each.from <= from && from < each.to)
-    const starts = [...relevant.map((each) => each.from), sentAt].filter((at) => at > from)
-    const to = Math.min(period.to, ...(wait ? [wait.to] : starts))
-    const { leader: broker, startRow } = period
-    // Once the leader can respond, the rest of a wait for it is the way back.
-    if (wait && (wait.broker !== broker || wait.to - from > usualWait))
-      parts.push({ ...wait, kind: 'producer waits', wait, from, to })
-    else if (!wait && from < sentAt)
-      parts.push({
-        kind: kindOfDelay(trace, sources, { from, to }),
-        broker,
-        from,
-        to,
-        startRow,
-        endRow: to === sentAt ? sendRow : -1,
-      })
-    else parts.push({ kind: 'request', broker, from, to, startRow: sendRow, endRow: next?.ended ?? -1 })
+  for (const [index, period] of periods.entries()) {
+    const periodEndsAt = periods[index + 1]?.from ?? trace.until
+    const overlap = { from: Math.max(period.from, outage.from), to: Math.min(periodEndsAt, outage.to) }
+    if (lengthOf(overlap) <= 0) continue
+    if (period.state === 'writable')
+      parts.push(...splitWritablePeriod(trace, outage, { ...period, ...overlap }, history))
+    else parts.push({ ...period, ...overlap, kind: period.state })
   }
   return parts
 }
 
-/** Returns why no record is acknowledged in a time in which the leader is available and responds. */
-function kindOfDelay(trace: Trace, sources: Sources, range: Range): OutagePart['kind'] {
-  if (hasSequenceGap(trace, sources.records, range)) return 'sequence gap'
-  return hasBacklog(trace, sources, range) ? 'backlog' : 'backoff'
+/**
+ * Returns the parts of a period in which the cluster could acknowledge a record, so that the producer causes the delay.
+ */
+function splitWritablePeriod(trace: Trace, { next }: Outage, period: Period, history: PartitionHistory): OutagePart[] {
+  const { leader, startRow } = period
+  const waits = findRelevantWaits(period, history)
+  const lastSendEvent = (next && history.lastSends[next.batch]) ?? NO_EVENT
+  const lastSendAt = lastSendEvent === NO_EVENT ? Infinity : timeOfRow(trace, lastSendEvent)
+  const ackEvent = next?.ended ?? NO_EVENT
+
+  const requestPart = (from: number, to: number): OutagePart => ({
+    kind: 'request',
+    broker: leader,
+    from,
+    to,
+    startRow: lastSendEvent,
+    endRow: ackEvent,
+  })
+
+  function findPartStartingAt(from: number): OutagePart {
+    const wait = waits.find((candidate) => candidate.from <= from && from < candidate.to)
+    if (wait) {
+      const to = Math.min(period.to, wait.to)
+      // Once the leader can respond, the rest of a wait for it is the way back.
+      const isResponseOnItsWay = wait.broker === leader && wait.to - from <= history.usualWait
+      return isResponseOnItsWay ? requestPart(from, to) : { ...wait, kind: 'producer waits', wait, from, to }
+    }
+
+    const laterStarts = [...waits.map((laterWait) => laterWait.from), lastSendAt].filter((at) => at > from)
+    const to = Math.min(period.to, ...laterStarts)
+    if (from >= lastSendAt) return requestPart(from, to)
+    const kind = classifyDelay(trace, history, { from, to })
+    return { kind, broker: leader, from, to, startRow, endRow: to === lastSendAt ? lastSendEvent : NO_EVENT }
+  }
+
+  const parts: OutagePart[] = []
+  let coveredUntil = period.from
+  while (coveredUntil < period.to) {
+    const part = findPartStartingAt(coveredUntil)
+    parts.push(part)
+    coveredUntil = part.to
+  }
+  return parts
 }
 
-/** Whether the producer keeps sending batches without any retry, while later batches wait for their turn. */
-function hasBacklog(trace: Trace, { records, lastSends, usualWait }: Sources, range: Range): boolean {
-  if (lengthOf(range) <= usualWait) return false
-  const ownBatches = new Set(records.map(({ batch }) => batch))
-  let [isSending, isQueued] = [false, false]
-  for (let row = firstRowFrom(trace, range.from); row < trace.rows && timeOfRow(trace, row) < range.to; row++) {
-    const isOfBatch = hasKind(trace, row, BATCH) || hasKind(trace, row, HELD)
-    const batch = isOfBatch ? fieldOf(trace, row, 'batch') : -1
-    if (!isOfBatch || !ownBatches.has(batch)) continue
-    if (hasKind(trace, row, BATCH) && wordAt(trace, row, 'to') === 'RETRYING') return false
-    const sendRow = lastSends[batch] ?? -1
-    isSending ||= sendRow > row && timeOfRow(trace, sendRow) < range.to
-    isQueued ||= isBacklogRule(ruleOf(trace, row))
+/** Returns the producer's waits during a period that can hold back the records of the partition. */
+function findRelevantWaits(period: Period, { waits, records }: PartitionHistory): ProducerWait[] {
+  return waits.filter(({ broker, batches, from, to }) => {
+    if (to <= period.from || from >= period.to) return false
+    if (broker === period.leader) return true
+    // A wait without batches, such as one for a connection or for metadata, can concern any partition.
+    if (batches.length === 0) return true
+    return records.some(({ batch }) => batches.includes(batch))
+  })
+}
+
+/** Returns why no record is acknowledged in a time in which the leader is available and responds. */
+function classifyDelay(trace: Trace, history: PartitionHistory, range: Range): OutagePart['kind'] {
+  if (hasSequenceGap(trace, history.records, range)) return 'sequence gap'
+  return hasBacklog(trace, history, range) ? 'backlog' : 'backoff'
+}
+
+/** Returns whether the producer keeps sending batches without any retry, while later batches wait for their turn. */
+function hasBacklog(trace: Trace, { records, lastSends, usualWait }: PartitionHistory, { from, to }: Range): boolean {
+  if (to - from <= usualWait) return false
+  const batchesOfPartition = new Set(records.map(({ batch }) => batch))
+  let isSending = false
+  let isQueued = false
+  for (let event = firstRowFrom(trace, from); event < trace.rows && timeOfRow(trace, event) < to; event++) {
+    const changesBatchState = hasKind(trace, event, BATCH)
+    if (!changesBatchState && !hasKind(trace, event, HELD)) continue
+    const batch = fieldOf(trace, event, 'batch')
+    if (!batchesOfPartition.has(batch)) continue
+    if (changesBatchState && wordAt(trace, event, 'to') === 'RETRYING') return false
+
+    const sendEvent = lastSends[batch] ?? NO_EVENT
+    isSending ||= sendEvent > event && timeOfRow(trace, sendEvent) < to
+    isQueued ||= isBacklogRule(ruleOf(trace, event))
   }
   return isSending && isQueued
 }
 
 /** A single rejection only follows the error of an earlier batch, which is then sent again. */
-const GAP_REJECTIONS = 3
+const MIN_REJECTIONS_FOR_GAP = 3
 
-/** Whether the leader keeps rejecting one of these records, because a batch before it is missing. */
+/** Returns whether the leader keeps rejecting one of these records, because a batch before it is missing. */
 function hasSequenceGap(trace: Trace, records: readonly ProducedRecord[], { from, to }: Range): boolean {
-  const rejected: number[] = []
-  for (let row = firstRowFrom(trace, from); row < trace.rows && timeOfRow(trace, row) < to; row++)
-    if (hasKind(trace, row, BATCH) && errorOf(trace, row) === 'OUT_OF_ORDER_SEQUENCE_NUMBER')
-      rejected.push(fieldOf(trace, row, 'batch'))
-  const byBatch = groupBy(rejected, (batch) => batch)
-  return records.some(({ batch }) => (byBatch.get(batch)?.length ?? 0) >= GAP_REJECTIONS)
+  const rejectionsByBatch = new Map<number, number>()
+  for (let event = firstRowFrom(trace, from); event < trace.rows && timeOfRow(trace, event) < to; event++) {
+    const isRejection = hasKind(trace, event, BATCH) && errorOf(trace, event) === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+    if (!isRejection) continue
+    const batch = fieldOf(trace, event, 'batch')
+    rejectionsByBatch.set(batch, (rejectionsByBatch.get(batch) ?? 0) + 1)
+  }
+  return records.some(({ batch }) => (rejectionsByBatch.get(batch) ?? 0) >= MIN_REJECTIONS_FOR_GAP)
 }
 
+/**
+ * Returns the parts sorted by how much they decide, the most first. A wait of the producer counts from its start,
+ * because it runs during the parts before it: a faster election would not end it sooner.
+ */
+export function byInfluence(parts: readonly OutagePart[]): OutagePart[] {
+  const influenceMs = ({ from, to, wait }: OutagePart): number => to - (wait?.from ?? from)
+  return parts.toSorted((a, b) => influenceMs(b) - influenceMs(a))
+}
+
+/** Returns whether the KRaft controllers lack a majority at some moment of this time. */
 export function lacksMajorityIn(trace: Trace, { from, to }: Range): boolean {
-  const rows = rowsOfKind(trace, QUORUM).filter((row) => timeOfRow(trace, row) < to)
-  const first = rows.findLast((row) => timeOfRow(trace, row) <= from) ?? 0
-  return rows.some((row) => row >= first && lacksMajority(trace, row))
+  const quorumEvents = rowsOfKind(trace, QUORUM).filter((event) => timeOfRow(trace, event) < to)
+  // The last change before the range decides the state at its start.
+  const firstRelevantEvent = quorumEvents.findLast((event) => timeOfRow(trace, event) <= from) ?? 0
+  return quorumEvents.some((event) => event >= firstRelevantEvent && lacksMajority(trace, event))
 }

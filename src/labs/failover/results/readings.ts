@@ -1,9 +1,26 @@
-// Reads the measures of a failover, and whether its outcome is known.
+// Turns the run of a failover into its readings, and decides whether the run has settled.
+//
+// For example, if the longest outage (a time in which records wait and none is acknowledged) lasts 9.1 s, the reading
+// `outage` has the value 9100, the severity `problem` and the wording `writes stop`. A wording is the id of its
+// sentences in wordings.ts. The `row` of a reading is the event that shows it, such as the acknowledgment that ends the
+// outage.
+//
+// A large system gets a reduced run, in which one simulated record or partition stands for many. Some counts are then
+// rough.
 
 import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { kindOf, rowsOfKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  kindOf,
+  NO_EVENT,
+  rowsOfKind,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { type FailoverInput, requestTimeOf, SHUTDOWN_TIMEOUT_MS } from '../../../simulation/cluster/input/world.ts'
 import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
@@ -13,132 +30,83 @@ import { isSessionExpiry } from '../trace/rows.ts'
 import type { FailoverWordingId } from '../wordings.ts'
 import type { FailoverRun } from './failoverRun.ts'
 
-/** A controlled shutdown stops writes for less than this. */
+type FailoverReading = Reading<FailoverWordingId>
+
+/** A shorter wait is not a problem. A controlled shutdown stops writes for less than this. */
 export const NOTABLE_MS = 1000
 
+/** Returns the reading of each measure of the producer and the cluster. */
 export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures, FailoverWordingId> {
-  const { lost, lossRow, failed, duplicates, failedButWritten, counts, input } = run
-  const lostNoun = input.producer.config.acknowledged ? 'acknowledged record' : 'record'
-  const failedWording = failedButWritten.length > 0 ? 'records reported as failed' : 'records not sent'
-  // A request of a reduced run can hold the records of many real ones, of which only the first few would be written.
-  const ofRequestsInFlight = run.trace.reduction && { isRough: true }
   return {
-    lost: {
-      ...countReading(lost, 'failure', lost.length > 0 ? 'records lost' : 'no record lost', lostNoun),
-      value: counts.lost,
-      row: lossRow,
-    },
-    outage: outageReading(run),
-    failed: {
-      ...countReading(failed, 'failure', failedWording, 'record'),
-      value: counts.failed,
-      ...(isRoughRun(run) && { isRough: true }),
-    },
-    duplicates: {
-      ...countReading(duplicates, 'problem', 'duplicates', 'duplicate'),
-      value: counts.duplicates,
-      ...ofRequestsInFlight,
-    },
-    failedButWritten: {
-      ...countReading(failedButWritten, 'problem', 'failed but written', 'record'),
-      value: counts.failedButWritten,
-      ...ofRequestsInFlight,
-    },
-    leaderless: leaderlessReading(run),
-    expired: countReading(
-      expiredSessionsOf(run.trace),
-      shouldKeepSessions(run) ? 'problem' : 'ordinary',
-      'cluster count',
-      'expired broker session',
-    ),
-    blocked: blockedReading(run),
+    lost: readLostRecords(run),
+    outage: readOutage(run),
+    failed: readFailedRecords(run),
+    duplicates: readDuplicates(run),
+    failedButWritten: readFailedButWritten(run),
+    leaderless: readLeaderlessTime(run),
+    expired: readExpiredSessions(run),
+    blocked: readBlockedSend(run),
   }
 }
 
-export const isSaturated = ({ trace, input }: FailoverRun): boolean =>
-  trace.reduction !== undefined && saturatesLink(input)
+// `countReading` counts simulated records. Each of the next 4 readings replaces that value with the number of real
+// records.
 
-/** Whether the input of a reduced run has a slow link on which the producer cannot send its records as fast as they come. */
-export function saturatesLink(input: FailoverInput): boolean {
-  const batchInterval = input.scale.recordInterval * input.workload.producers * input.producer.recordsPerBatch
-  const conditions = input.world.hosts.flatMap((host) => host.conditions[0])
-  return conditions.some(
-    ({ latencyOut, latencyBack, service }) => requestTimeOf(input, latencyOut + latencyBack, service) > batchInterval,
-  )
+function readLostRecords({ lost, lossRow, counts, input }: FailoverRun): FailoverReading {
+  const wording = lost.length > 0 ? 'records lost' : 'no record lost'
+  const noun = input.producer.config.acknowledged ? 'acknowledged record' : 'record'
+  return { ...countReading(lost, 'failure', wording, noun), value: counts.lost, row: lossRow }
 }
 
-/** Without keys, it depends on single records how many go to a partition that fails. */
-const isRoughRun = (run: FailoverRun): boolean =>
-  isSaturated(run) || (run.trace.reduction !== undefined && !run.input.workload.keys)
-
-/** After a crash, a session is meant to expire. It should outlast a pause that is shorter than its timeout. */
-const shouldKeepSessions = ({ input: { faults, config } }: FailoverRun): boolean =>
-  faults.every(({ kind, at, until }) => kind === 'pause' && until - at < config.sessionTimeout)
-
-const expiredSessionsOf = (trace: Trace): number[] =>
-  rowsOfKind(trace, SESSION).filter((row) => isSessionExpiry(trace, row))
-
-/** With fewer partitions, the lanes show which of them wait. */
-const MANY_PARTITIONS = 6
-
-/** The partitions that wait at least three quarters as long as the worst one. Undefined for a small topic. */
-export function scopeOf(
-  { scale }: FailoverInput,
-  waits: readonly (Range & { readonly partition: number })[],
-): string | undefined {
-  const longest = waits.reduce((most, wait) => Math.max(most, lengthOf(wait)), 0)
-  const affected = new Set(waits.flatMap((wait) => (lengthOf(wait) >= 0.75 * longest ? wait.partition : [])))
-  const [count, all] = [scale.partitions.filter((_, n) => affected.has(n)), scale.partitions].map((weights) =>
-    weights.reduce((sum, each) => sum + each, 0),
-  )
-  if (all < MANY_PARTITIONS || count === 0) return undefined
-  return `${count < all ? `${formatNumber(count)} of` : 'all'} ${formatNumber(all)} partitions`
+function readFailedRecords(run: FailoverRun): FailoverReading {
+  const wording = run.failedButWritten.length > 0 ? 'records reported as failed' : 'records not sent'
+  const reading = { ...countReading(run.failed, 'failure', wording, 'record'), value: run.counts.failed }
+  // Without keys, it depends on single records how many go to a partition that fails.
+  const isReducedWithoutKeys = run.trace.reduction !== undefined && !run.input.workload.keys
+  return isSaturated(run) || isReducedWithoutKeys ? { ...reading, isRough: true } : reading
 }
 
-function outageReading({ longest, outages, usualWait, input }: FailoverRun): Reading<FailoverWordingId> {
-  const value = longest ? lengthOf(longest) : 0
-  const row = longest?.next?.ended ?? -1
-  if (outages.length === 0) return { value, row, severity: 'none', wording: 'writes go on' }
-  const isNotable = value >= usualWait + NOTABLE_MS
+function readDuplicates({ trace, duplicates, counts }: FailoverRun): FailoverReading {
+  const reading = countReading(duplicates, 'problem', 'duplicates', 'duplicate')
+  return markRoughIfReduced(trace, { ...reading, value: counts.duplicates })
+}
+
+function readFailedButWritten({ trace, failedButWritten, counts }: FailoverRun): FailoverReading {
+  const reading = countReading(failedButWritten, 'problem', 'failed but written', 'record')
+  return markRoughIfReduced(trace, { ...reading, value: counts.failedButWritten })
+}
+
+/** A request of a reduced run can hold the records of many real ones, of which only the first few would be written. */
+function markRoughIfReduced(trace: Trace, reading: FailoverReading): FailoverReading {
+  return trace.reduction ? { ...reading, isRough: true } : reading
+}
+
+function readOutage({ longest, outages, usualWait, input }: FailoverRun): FailoverReading {
+  const lengthMs = longest ? lengthOf(longest) : 0
+  const ackEvent = longest?.next?.ended ?? NO_EVENT
+  if (outages.length === 0) return { value: lengthMs, row: ackEvent, severity: 'none', wording: 'writes go on' }
+
+  const outlastsRun = ackEvent === NO_EVENT
+  const isNotable = lengthMs >= usualWait + NOTABLE_MS
+  const severityIfNotable = outlastsRun ? 'failure' : 'problem'
   return {
-    value,
-    row,
-    atLeast: row < 0,
-    severity: !isNotable ? 'ordinary' : row < 0 ? 'failure' : 'problem',
+    value: lengthMs,
+    row: ackEvent,
+    atLeast: outlastsRun,
+    severity: isNotable ? severityIfNotable : 'ordinary',
     wording: 'writes stop',
     endlessWording: 'writes never resume',
     scope: scopeOf(input, outages),
   }
 }
 
-function blockedReading({ trace, blocked, usualWait, input }: FailoverRun): Reading<FailoverWordingId> {
-  const name = termsOf(trace).send
-  const { oneThread } = input.workload
-  const value = blocked ? lengthOf(blocked) : 0
-  if (!blocked || value <= usualWait)
-    return {
-      value,
-      row: -1,
-      severity: 'none',
-      name,
-      wording: oneThread ? 'application does not block' : 'send does not block',
-    }
-  return {
-    value,
-    row: blocked.record.returned < 0 ? blocked.record.blocked : blocked.record.returned,
-    atLeast: blocked.record.returned < 0,
-    severity: value < NOTABLE_MS ? 'ordinary' : 'problem',
-    wording: oneThread ? 'application falls behind' : 'send blocks',
-    name,
-  }
-}
-
-function leaderlessReading({ leaderless, input }: FailoverRun): Reading<FailoverWordingId> {
-  if (!leaderless) return { value: 0, row: -1, severity: 'none', wording: 'always a leader' }
+function readLeaderlessTime({ leaderless, input }: FailoverRun): FailoverReading {
+  if (!leaderless) return { value: 0, row: NO_EVENT, severity: 'none', wording: 'always a leader' }
+  const outlastsRun = leaderless.endRow === NO_EVENT
   return {
     value: lengthOf(leaderless),
-    row: leaderless.endRow < 0 ? leaderless.startRow : leaderless.endRow,
-    atLeast: leaderless.endRow < 0,
+    row: outlastsRun ? leaderless.startRow : leaderless.endRow,
+    atLeast: outlastsRun,
     // The outage says what this means for the producer.
     severity: 'ordinary',
     wording: 'no leader',
@@ -147,65 +115,172 @@ function leaderlessReading({ leaderless, input }: FailoverRun): Reading<Failover
   }
 }
 
-/** A run shows this much of the recovered cluster. */
-export const TAIL_MS = 2000
-const changes = [PROCESS, SESSION, PARTITION, TRUNCATED, QUORUM]
+function readExpiredSessions({ trace, input: { faults, config } }: FailoverRun): FailoverReading {
+  const expiryEvents = rowsOfKind(trace, SESSION).filter((event) => isSessionExpiry(trace, event))
+  // After a crash, a session is meant to expire. It should outlast a pause that is shorter than its timeout.
+  const hasOnlyShortPauses = faults.every(
+    ({ kind, at, until }) => kind === 'pause' && until - at < config.sessionTimeout,
+  )
+  const severity = hasOnlyShortPauses ? 'problem' : 'ordinary'
+  return countReading(expiryEvents, severity, 'cluster count', 'expired broker session')
+}
 
-/** A run has settled when the cluster no longer changes, and each partition has acknowledged and kept a record sent since. */
-export function progressOf({ trace, input, records, outages, lost }: FailoverRun, faultsEndAt: number): Progress {
-  const { config, workload, producer, world } = input
-  let last = trace.rows - 1
-  while (last > 0 && !changes.includes(kindOf(trace, last))) last--
-  const changedAt = Math.max(faultsEndAt, timeOfRow(trace, last))
-  const recoveredAt = input.assignments.map(() => Infinity)
-  // One thread that is still behind has not recovered.
-  const delays = trace.series?.delays ?? []
-  const lostRows = new Set(lost)
-  records.forEach(({ partition, isAcknowledged, sent, ended }, n) => {
-    const isKept = isAcknowledged && !lostRows.has(ended)
-    if (isKept && recoveredAt[partition] === Infinity && timeOfRow(trace, sent) - (delays[n] ?? 0) > changedAt)
-      recoveredAt[partition] = timeOfRow(trace, ended)
-  })
-  const settledAt =
-    Math.max(
-      ...recoveredAt,
-      outages.reduce((last, { to }) => Math.max(last, to), 0),
-    ) + TAIL_MS
-  const isChanging = trace.totals?.isChanging === 1
-  if (!isChanging && settledAt <= trace.until) return { settledAt }
+function readBlockedSend({ trace, blocked, usualWait, input }: FailoverRun): FailoverReading {
+  const name = termsOf(trace).send
+  const { oneThread } = input.workload
+  const lengthMs = blocked ? lengthOf(blocked) : 0
+  if (!blocked || lengthMs <= usualWait) {
+    const wording = oneThread ? 'application does not block' : 'send does not block'
+    return { value: lengthMs, row: NO_EVENT, severity: 'none', name, wording }
+  }
 
-  const election = input.controllers ? input.election.least + input.election.spread : 0
-  const detection = election + Math.max(2 * config.sessionTimeout, 1.5 * config.lagTime)
-  const restarts = config.sessionTimeout * 2 + workload.startupTime + workload.catchUpTime
-  const isRolling = input.faults.some(({ kind }) => kind === 'rolling restart')
-  const recovery = (isRolling ? world.hosts.length : 1) * restarts
-  const awaited = trace.totals?.awaitedBroker ?? -1
-  const isBlocked = outages.some(({ next }) => !next)
+  const { blocked: blockEvent, returned: returnEvent } = blocked.record
+  const outlastsRun = returnEvent === NO_EVENT
   return {
-    ongoing:
-      (awaited >= 0 &&
-        `the rolling restart waits until broker ${awaited + 1} is back${workload.restartWaitsFor === 'ISR' ? ' in all its ISRs' : ''}`) ||
-      (isBlocked && 'writes are still blocked') ||
-      (isChanging && 'the cluster is still changing') ||
-      (lost.some((row) => timeOfRow(trace, row) > Math.max(changedAt, trace.until - workload.recordEvery - TAIL_MS)) &&
-        'records are still being lost') ||
-      undefined,
-    tryUntil:
-      Math.max(faultsEndAt, input.controllers ? shutdownsEndAt(trace) : 0) +
-      Math.max(detection, recovery, producer.config.deliveryTimeout) +
-      Math.ceil(workload.recordEvery) +
-      5 * TAIL_MS,
-    longestTimer: Math.max(longestTimerOf(world), SHUTDOWN_TIMEOUT_MS),
+    value: lengthMs,
+    row: outlastsRun ? blockEvent : returnEvent,
+    atLeast: outlastsRun,
+    severity: lengthMs < NOTABLE_MS ? 'ordinary' : 'problem',
+    wording: oneThread ? 'application falls behind' : 'send blocks',
+    name,
   }
 }
 
-/** When the last controlled shutdown times out, of those that no controller has approved. 0 without one. */
-function shutdownsEndAt(trace: Trace): number {
-  const ends = new Map<number, number>()
-  for (const row of rowsOfKind(trace, PROCESS)) {
-    const broker = subjectOf(trace, row)
-    if (wordAt(trace, row, 'state') === 'stopping') ends.set(broker, timeOfRow(trace, row) + SHUTDOWN_TIMEOUT_MS)
-    else if (timeOfRow(trace, row) < (ends.get(broker) ?? 0)) ends.delete(broker)
+/** Returns whether a run is reduced, and has a link that is too slow for its records. */
+export function isSaturated({ trace, input }: FailoverRun): boolean {
+  return trace.reduction !== undefined && saturatesLink(input)
+}
+
+/** Returns whether the input has a slow link on which the producer cannot send its batches as fast as they fill. */
+export function saturatesLink(input: FailoverInput): boolean {
+  const batchIntervalMs = input.scale.recordInterval * input.workload.producers * input.producer.recordsPerBatch
+  const conditions = input.world.hosts.flatMap((host) => host.conditions[0])
+  return conditions.some(
+    ({ latencyOut, latencyBack, service }) => requestTimeOf(input, latencyOut + latencyBack, service) > batchIntervalMs,
+  )
+}
+
+/** With fewer partitions, the lanes show which of them wait. */
+const MANY_PARTITIONS = 6
+/** A partition counts as affected if it waits at least this share of the longest wait. */
+const AFFECTED_SHARE = 0.75
+
+/**
+ * Returns how many partitions wait about as long as the worst one: `10 of 300 partitions`. Undefined for a small topic.
+ */
+export function scopeOf(
+  { scale }: FailoverInput,
+  waits: readonly (Range & { readonly partition: number })[],
+): string | undefined {
+  const longestMs = waits.reduce((most, wait) => Math.max(most, lengthOf(wait)), 0)
+  const longWaits = waits.filter((wait) => lengthOf(wait) >= AFFECTED_SHARE * longestMs)
+  const affectedPartitions = new Set(longWaits.map(({ partition }) => partition))
+
+  let affectedCount = 0
+  let totalCount = 0
+  for (const [partition, realPartitionCount] of scale.partitions.entries()) {
+    totalCount += realPartitionCount
+    if (affectedPartitions.has(partition)) affectedCount += realPartitionCount
   }
-  return Math.max(0, ...ends.values())
+  if (totalCount < MANY_PARTITIONS || affectedCount === 0) return undefined
+  if (affectedCount < totalCount) return `${formatNumber(affectedCount)} of ${formatNumber(totalCount)} partitions`
+  return `all ${formatNumber(totalCount)} partitions`
+}
+
+/** A run shows this much of the recovered cluster. */
+export const TAIL_MS = 2000
+const CLUSTER_CHANGE_KINDS = [PROCESS, SESSION, PARTITION, TRUNCATED, QUORUM]
+
+/**
+ * Returns when the run has settled, or else what still goes on and how long a run to try. It has settled when the
+ * cluster no longer changes, and each partition has acknowledged and kept a record that was sent after the last change.
+ */
+export function progressOf(run: FailoverRun, faultsEndAt: number): Progress {
+  const { trace, input } = run
+  const lastChangeAt = Math.max(faultsEndAt, findLastClusterChangeAt(trace))
+  const lastOutageEndsAt = run.outages.reduce((latest, { to }) => Math.max(latest, to), 0)
+  const settledAt = Math.max(...findRecoveryTimes(run, lastChangeAt), lastOutageEndsAt) + TAIL_MS
+  if (!isClusterChanging(trace) && settledAt <= trace.until) return { settledAt }
+
+  return {
+    ongoing: describeOngoing(run, lastChangeAt),
+    tryUntil: estimateLatestRecoveryAt(run, faultsEndAt),
+    longestTimer: Math.max(longestTimerOf(input.world), SHUTDOWN_TIMEOUT_MS),
+  }
+}
+
+const isClusterChanging = (trace: Trace): boolean => trace.totals?.isChanging === 1
+
+function findLastClusterChangeAt(trace: Trace): number {
+  let event: EventIndex = trace.rows - 1
+  while (event > 0 && !CLUSTER_CHANGE_KINDS.includes(kindOf(trace, event))) event--
+  return timeOfRow(trace, event)
+}
+
+/**
+ * Returns, by partition, when it first acknowledges and keeps a record that was due after `lastChangeAt`, or Infinity.
+ */
+function findRecoveryTimes({ trace, input, records, lost }: FailoverRun, lastChangeAt: number): number[] {
+  const recoveredAt = input.assignments.map(() => Infinity)
+  // An application with one thread calls send() late after it has blocked. It has not recovered while it is behind.
+  const sendDelaysMs = trace.series?.delays ?? []
+  const lostAckEvents = new Set(lost)
+  records.forEach(({ partition, isAcknowledged, sent: sendEvent, ended: ackEvent }, index) => {
+    if (recoveredAt[partition] !== Infinity) return
+    if (!isAcknowledged || lostAckEvents.has(ackEvent)) return
+    const dueAt = timeOfRow(trace, sendEvent) - (sendDelaysMs[index] ?? 0)
+    if (dueAt > lastChangeAt) recoveredAt[partition] = timeOfRow(trace, ackEvent)
+  })
+  return recoveredAt
+}
+
+/** Returns a clause that says what still goes on at the end of the run, or undefined if nothing does. */
+function describeOngoing(
+  { trace, input: { workload }, outages, lost }: FailoverRun,
+  lastChangeAt: number,
+): string | undefined {
+  const awaitedBroker = trace.totals?.awaitedBroker ?? -1
+  if (awaitedBroker >= 0) {
+    return workload.restartWaitsFor === 'ISR'
+      ? `the rolling restart waits until broker ${awaitedBroker + 1} is back in all its ISRs`
+      : `the rolling restart waits until broker ${awaitedBroker + 1} is back`
+  }
+  if (outages.some(({ next }) => !next)) return 'writes are still blocked'
+  if (isClusterChanging(trace)) return 'the cluster is still changing'
+
+  const recentSince = Math.max(lastChangeAt, trace.until - workload.recordEvery - TAIL_MS)
+  if (lost.some((ackEvent) => timeOfRow(trace, ackEvent) > recentSince)) return 'records are still being lost'
+  return undefined
+}
+
+/** Returns a generous time by which the cluster has recovered from its faults, if it ever does. */
+function estimateLatestRecoveryAt({ trace, input }: FailoverRun, faultsEndAt: number): number {
+  const { config, workload, producer, world, controllers, election } = input
+  const lastFaultEffectAt = Math.max(faultsEndAt, controllers ? findLastShutdownDeadline(trace) : 0)
+
+  const electionMs = controllers ? election.least + election.spread : 0
+  // A leader checks its followers every half of the lag time, so it can take 1.5 times that to remove one.
+  const detectionMs = electionMs + Math.max(2 * config.sessionTimeout, 1.5 * config.lagTime)
+  const oneRestartMs = config.sessionTimeout * 2 + workload.startupTime + workload.catchUpTime
+  const isRolling = input.faults.some(({ kind }) => kind === 'rolling restart')
+  const allRestartsMs = isRolling ? world.hosts.length * oneRestartMs : oneRestartMs
+  const longestWaitMs = Math.max(detectionMs, allRestartsMs, producer.config.deliveryTimeout)
+
+  const nextRecordMs = Math.ceil(workload.recordEvery)
+  const marginMs = 5 * TAIL_MS
+  return lastFaultEffectAt + longestWaitMs + nextRecordMs + marginMs
+}
+
+/**
+ * Returns when the last controlled shutdown times out, of those that no controller has approved. Returns 0 without one.
+ */
+function findLastShutdownDeadline(trace: Trace): number {
+  const deadlineByBroker = new Map<number, number>()
+  for (const event of rowsOfKind(trace, PROCESS)) {
+    const broker = subjectOf(trace, event)
+    const at = timeOfRow(trace, event)
+    if (wordAt(trace, event, 'state') === 'stopping') deadlineByBroker.set(broker, at + SHUTDOWN_TIMEOUT_MS)
+    else if (at < (deadlineByBroker.get(broker) ?? 0)) deadlineByBroker.delete(broker)
+  }
+  return Math.max(0, ...deadlineByBroker.values())
 }

@@ -1,10 +1,12 @@
-// The race between the producer's reconnect backoff and the backoff of its metadata request.
+// Detects the race between the producer's reconnect backoff and the backoff of its metadata request.
 //
 // Both start when a connection to an unreachable leader fails. By default, they take about 50 ms and 100 ms, and double
 // after each failure. So the producer can be connecting to the old leader again when the request is due.
 // NetworkClient.leastLoadedNode prefers a connecting node to one without a connection, so no other broker is asked.
 // The producer does not learn the new leader, and the race repeats after each setup timeout. The kernel of a paused
 // broker accepts the connection, so there it repeats after the request timeout of each ApiVersions request.
+//
+// A `ProducerWait` is a time in which the producer waits for one broker, for a connection or for a response.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
@@ -16,41 +18,65 @@ import type { FailoverRun } from './failoverRun.ts'
 import type { OutagePart } from './outages.ts'
 import { hasResponse, type ProducerWait } from './producerWaits.ts'
 
-/** A reconnect backoff in ms that ends after a retry backoff, even if that has doubled once. */
-export const backoffAfterMetadata = (retryBackoff: number): number => Math.ceil(2.5 * retryBackoff)
-
-/** Whether most of an outage consists of repeated connection attempts to a broker that is no longer the leader. */
-export function keepsReconnecting(run: FailoverRun, parts: readonly OutagePart[], broker: number): boolean {
-  const attempts = parts.filter(({ wait }) => wait?.broker === broker && isAttemptAtOldLeader(run, wait))
-  return attempts.length > 1 && 2 * totalLengthOf(attempts) > totalLengthOf(parts)
-}
-
 /** Returns the reading of the longest outage, with `isRaced` if the producer has lost the race during that outage. */
-export function withRaceMarked(run: FailoverRun, outage: Reading | undefined): Reading | undefined {
-  const { longest } = run
-  if (!outage || !longest || usesLibrdkafka(run.trace, 'producer')) return outage
+export function withRaceMarked(run: FailoverRun, outageReading: Reading | undefined): Reading | undefined {
+  const { longest: longestOutage } = run
+  if (!outageReading || !longestOutage) return outageReading
+  if (usesLibrdkafka(run.trace, 'producer')) return outageReading
+
   const hasLostRace = run.producer().waits.some((wait) => {
-    const isDuringOutage = longest.from <= wait.from && wait.to <= longest.to
+    const isDuringOutage = longestOutage.from <= wait.from && wait.to <= longestOutage.to
     return isDuringOutage && isAttemptAtOldLeader(run, wait) && replacesMetadataRequest(run, wait)
   })
-  return hasLostRace ? { isRaced: true, ...outage } : outage
+  return hasLostRace ? { isRaced: true, ...outageReading } : outageReading
 }
 
-function isAttemptAtOldLeader(
-  { trace, periods, longest }: FailoverRun,
-  { broker, from, startRow }: ProducerWait,
-): boolean {
-  if (periods[longest?.partition ?? 0].findLast((period) => period.from <= from)?.leader === broker) return false
-  if (hasKind(trace, startRow, CONNECT)) return true
+/**
+ * Returns whether most of an outage consists of repeated connection attempts to a broker that is no longer the leader.
+ */
+export function keepsReconnecting(run: FailoverRun, parts: readonly OutagePart[], broker: number): boolean {
+  const attempts = parts.filter(({ wait }) => wait?.broker === broker && isAttemptAtOldLeader(run, wait))
+  if (attempts.length < 2) return false
+  return totalLengthOf(attempts) > totalLengthOf(parts) / 2
+}
+
+/** It is above 2, so that the reconnect backoff ends later even if the retry backoff has doubled once. */
+const RECONNECT_BACKOFF_FACTOR = 2.5
+
+/** Returns a reconnect backoff in ms that lets the metadata request go first: 250 for a retry backoff of 100. */
+export function backoffAfterMetadata(retryBackoffMs: number): number {
+  return Math.ceil(RECONNECT_BACKOFF_FACTOR * retryBackoffMs)
+}
+
+/**
+ * Returns whether the producer waits to set up a connection to a broker that does not lead the longest outage's
+ * partition.
+ */
+function isAttemptAtOldLeader(run: FailoverRun, wait: ProducerWait): boolean {
+  const { trace } = run
+  const partition = run.longest?.partition ?? 0
+  const periodAtStart = run.periods[partition].findLast((period) => period.from <= wait.from)
+  if (periodAtStart?.leader === wait.broker) return false
+
+  const startEvent = wait.startRow
+  if (hasKind(trace, startEvent, CONNECT)) return true
+  if (wordAt(trace, startEvent, 'api') !== 'API_VERSIONS') return false
   // API_VERSIONS_LIMITED marks a request of librdkafka, which has no such race.
-  return wordAt(trace, startRow, 'api') === 'API_VERSIONS' && !hasRule(trace, startRow, API_VERSIONS_LIMITED)
+  return !hasRule(trace, startEvent, API_VERSIONS_LIMITED)
 }
 
-/** Whether no metadata request is sent from the producer's previous timeout with that broker until it gives up the attempt. */
+/**
+ * Returns whether the producer sends no metadata request from its previous timeout with a broker until this attempt
+ * fails.
+ */
 function replacesMetadataRequest({ trace, producer }: FailoverRun, attempt: ProducerWait): boolean {
-  const previous = producer().waits.findLast(({ broker, to }) => broker === attempt.broker && to <= attempt.from)
-  if (!previous || hasResponse(trace, attempt)) return false
-  for (let row = firstRowFrom(trace, previous.to); row < trace.rows && timeOfRow(trace, row) < attempt.to; row++)
-    if (hasKind(trace, row, SEND) && wordAt(trace, row, 'api') === 'METADATA') return false
+  const previousWait = producer().waits.findLast(({ broker, to }) => broker === attempt.broker && to <= attempt.from)
+  if (!previousWait || hasResponse(trace, attempt)) return false
+
+  const firstEvent = firstRowFrom(trace, previousWait.to)
+  for (let event = firstEvent; event < trace.rows && timeOfRow(trace, event) < attempt.to; event++) {
+    const sendsMetadataRequest = hasKind(trace, event, SEND) && wordAt(trace, event, 'api') === 'METADATA'
+    if (sendsMetadataRequest) return false
+  }
   return true
 }

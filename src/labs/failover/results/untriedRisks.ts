@@ -1,12 +1,17 @@
-// Points out the risks that a run leaves untried, although its scenario looks like a test of them.
+// Points out the risks that a run leaves untried, although its scenario looks like a test of them. For example, a user
+// kills broker 3 and sees that writes go on. If broker 3 leads no partition, that proves little, so a note says to
+// choose broker 1.
+//
+// The `counts` of a note name the counts that decide it by being 0 or not, such as `lost`.
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
-import { hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
+import type { ClusterFault, FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { PROCESS } from '../../../simulation/cluster/trace/events.ts'
 import { REGISTRATION_TIMEOUT } from '../../../simulation/cluster/trace/rules.ts'
 import { failoverOf } from '../scenario/types.ts'
@@ -15,77 +20,120 @@ import type { FailoverRun } from './failoverRun.ts'
 import { UNFETCHED_NOTE } from './hiddenRisks.ts'
 
 /** From this many records per second on, a producer's buffer can fill during a failover. */
-const BUSY_RATE = 1000
+const BUSY_RECORDS_PER_SECOND = 1000
 const LONG_OUTAGE_MS = 5000
+/** These faults give a leader no time to hand over its partitions. */
+const ABRUPT_FAULT_KINDS = ['kill', 'pause', 'black hole']
 
-/**
- * Whether a PROCESS row starts a KRaft broker that reaches nobody for its whole registration timeout. A real one exits
- * then. The simulated one waits for the end of the fault, like one that is restarted each time.
- */
-function startsCutOff({ trace, input }: FailoverRun, row: number): boolean {
-  if (input.behavior.mode !== 'KRaft' || wordAt(trace, row, 'state') !== 'starting') return false
-  const asksAt = timeOfRow(trace, row) + input.workload.startupTime
-  const exitsAt = asksAt + input.config.registrationTimeout
-  return input.faults.some(
-    ({ kind, broker, at, until }) =>
-      kind === 'black hole' &&
-      broker === subjectAt(trace, row).host &&
-      at <= asksAt &&
-      exitsAt < Math.min(until, trace.until),
-  )
+/** Returns a note for each risk that the run of a variant leaves untried. */
+export function untriedRisksOf(scenario: Scenario, run: FailoverRun, variant: number): LabNote[] {
+  return asNotes([
+    noteRestartedBroker(run),
+    noteFaultOfFollower(scenario, run),
+    noteUnfetchedRecords(run),
+    noteSparedMajority(scenario, run, variant),
+    noteMissingRecordSize(scenario, run),
+    noteHeldBackWrites(run),
+  ])
 }
 
-export function untriedRisksOf(scenario: Scenario, run: FailoverRun, variant: number): LabNote[] {
-  const { trace, input, counts, outages, longest, partsOf } = run
-  const workload = failoverOf(scenario)
-  const faults = worldOf(scenario, variant).faults.filter(({ on }) => on)
-  const ofBrokers = input.faults.filter(({ kind }) => kind !== 'cut replication')
+/** Returns a note if a broker exits while it starts, so that the result relies on something that restarts it. */
+function noteRestartedBroker(run: FailoverRun): string | undefined {
+  const { trace, input } = run
+  const exitsAtStart = rowsOfKind(trace, PROCESS).some(
+    (event) => hasRule(trace, event, REGISTRATION_TIMEOUT) || startsCutOff(run, event),
+  )
+  if (!exitsAtStart) return undefined
+  return `A starting broker cannot register within ${keys.registration}=${input.config.registrationTimeout}, and exits. The run assumes that a supervisor restarts it at once. Without one, it stays down.`
+}
+
+/**
+ * Returns whether a PROCESS event starts a KRaft broker that reaches nobody for its whole registration timeout. A real
+ * one exits then. The simulated one waits for the end of the fault, like one that is restarted each time.
+ */
+function startsCutOff({ trace, input }: FailoverRun, event: EventIndex): boolean {
+  if (input.behavior.mode !== 'KRaft' || wordAt(trace, event, 'state') !== 'starting') return false
+  const startingBroker = subjectAt(trace, event).host
+  const firstAttemptAt = timeOfRow(trace, event) + input.workload.startupTime
+  const exitsAt = firstAttemptAt + input.config.registrationTimeout
+  const blackHoles = input.faults.filter(({ kind, broker }) => kind === 'black hole' && broker === startingBroker)
+  return blackHoles.some(({ at, until }) => at <= firstAttemptAt && exitsAt < Math.min(until, trace.until))
+}
+
+/** Returns a note if the user's own scenario has faults of brokers, but none of them hits a leader. */
+function noteFaultOfFollower(scenario: Scenario, { input }: FailoverRun): string | undefined {
+  const [firstFault] = listBrokerFaults(input)
+  if (!firstFault || hitsLeader(input)) return undefined
+  const isFromPreset = sourcePresetOf(scenario) !== undefined
+  if (isFromPreset) return undefined
+  return `Broker ${firstFault.broker + 1} leads no partition of the topic. To hit a leader, choose broker 1, which is "node": 0 in a file.`
+}
+
+/** Returns a note if a leader fails without acks=all, and happens to lose nothing. */
+function noteUnfetchedRecords({ input, counts }: FailoverRun): LabNote | undefined {
+  if (input.config.waitsForIsr || counts.lost !== 0) return undefined
+  const hasAbruptFault = input.faults.some(({ kind }) => ABRUPT_FAULT_KINDS.includes(kind))
+  if (!hasAbruptFault || !hitsLeader(input)) return undefined
+  return {
+    id: UNFETCHED_NOTE,
+    counts: ['lost'],
+    text: [
+      'Without acks=all, a failed leader loses the records that no follower has fetched yet. This run has none, but a follower that lags makes it likely.',
+    ],
+  }
+}
+
+/** Returns the faults that affect a whole broker, and not only its replication. */
+function listBrokerFaults(input: FailoverInput): ClusterFault[] {
+  return input.faults.filter(({ kind }) => kind !== 'cut replication')
+}
+
+/** Returns whether a fault hits a broker that leads a partition at the start. */
+function hitsLeader(input: FailoverInput): boolean {
   const leaders = input.assignments.map(([leader]) => leader)
-  const hitsLeader = ofBrokers.some(({ kind, broker }) => kind === 'rolling restart' || leaders.includes(broker))
-  const isAbrupt = ofBrokers.some(({ kind }) => ['kill', 'pause', 'black hole'].includes(kind))
-  const isOwn = sourcePresetOf(scenario) === undefined
-  const [follower] = ofBrokers
-  const hasMajorityInA = input.controllers && input.controllers.count % 2 === 1 && workload.zones === 2
-  const isHeldBack =
-    longest && outages.length > 0 && partsOf(longest).some(({ kind }) => kind === 'high watermark stuck')
-  return asNotes([
-    rowsOfKind(trace, PROCESS).some((row) => hasRule(trace, row, REGISTRATION_TIMEOUT) || startsCutOff(run, row)) &&
-      `A starting broker cannot register within ${keys.registration}=${input.config.registrationTimeout}, and exits. The run assumes that a supervisor restarts it at once. Without one, it stays down.`,
-    isOwn &&
-      follower &&
-      !hitsLeader &&
-      `Broker ${follower.broker + 1} leads no partition of the topic. To hit a leader, choose broker 1, which is "node": 0 in a file.`,
-    hitsLeader &&
-      isAbrupt &&
-      !input.config.waitsForIsr &&
-      counts.lost === 0 && {
-        id: UNFETCHED_NOTE,
-        counts: ['lost'],
-        text: [
-          'Without acks=all, a failed leader loses the records that no follower has fetched yet. This run has none, but a follower that lags makes it likely.',
-        ],
-      },
-    hasMajorityInA &&
-      faults.some(isZoneFault) &&
-      faults.every((fault) => !isZoneFault(fault) || fault.zone === 'B') &&
-      'Zone A has the majority of the controllers. If that zone fails, no leader can move.',
-    workload.recordSize === 0 &&
-      outages.some(({ from, to }) => to - from > LONG_OUTAGE_MS) &&
-      (1000 * workload.partitions) / recordIntervalOf(workload) >= BUSY_RATE && {
-        counts: ['failed'],
-        text: [
-          counts.failed > 0
-            ? 'The records have no size, so a batch that expires holds too many of them, and the buffer never fills. Set a record size for a true count.'
-            : 'The records have no size, so the buffer of the producer never fills. Set a record size to test that.',
-        ],
-      },
-    isHeldBack &&
-      input.config.allowsUnclean &&
-      counts.lost === 0 && {
-        counts: ['lost'],
-        text: [
-          'This release holds back writes after the ISR shrinks (KAFKA-13091). Other releases acknowledge them, and an unclean election can then lose them.',
-        ],
-      },
-  ])
+  return listBrokerFaults(input).some(({ kind, broker }) => kind === 'rolling restart' || leaders.includes(broker))
+}
+
+/** Returns a note if, of two zones, only the one with fewer controllers fails. */
+function noteSparedMajority(
+  scenario: Scenario,
+  { input: { controllers } }: FailoverRun,
+  variant: number,
+): string | undefined {
+  // The controllers take turns in the zones, starting with A.
+  const hasMajorityInZoneA = controllers && controllers.count % 2 === 1 && failoverOf(scenario).zones === 2
+  if (!hasMajorityInZoneA) return undefined
+  const zoneFaults = worldOf(scenario, variant).faults.filter((fault) => fault.on && isZoneFault(fault))
+  const onlyZoneBFails = zoneFaults.length > 0 && zoneFaults.every(({ zone }) => zone === 'B')
+  if (!onlyZoneBFails) return undefined
+  return 'Zone A has the majority of the controllers. If that zone fails, no leader can move.'
+}
+
+/** Returns a note if a long outage could fill the buffer of a busy producer, but the records have no size. */
+function noteMissingRecordSize(scenario: Scenario, { outages, counts }: FailoverRun): LabNote | undefined {
+  const workload = failoverOf(scenario)
+  if (workload.recordSize !== 0) return undefined
+  const hasLongOutage = outages.some(({ from, to }) => to - from > LONG_OUTAGE_MS)
+  const recordsPerSecond = (1000 * workload.partitions) / recordIntervalOf(workload)
+  if (!hasLongOutage || recordsPerSecond < BUSY_RECORDS_PER_SECOND) return undefined
+
+  const text =
+    counts.failed > 0
+      ? 'The records have no size, so a batch that expires holds too many of them, and the buffer never fills. Set a record size for a true count.'
+      : 'The records have no size, so the buffer of the producer never fills. Set a record size to test that.'
+  return { counts: ['failed'], text: [text] }
+}
+
+/** Returns a note if a bug of this release may be all that keeps an unclean election from losing records. */
+function noteHeldBackWrites({ input, counts, outages, longest, partsOf }: FailoverRun): LabNote | undefined {
+  if (!input.config.allowsUnclean || counts.lost !== 0) return undefined
+  if (!longest || outages.length === 0) return undefined
+  const isHeldBack = partsOf(longest).some(({ kind }) => kind === 'high watermark stuck')
+  if (!isHeldBack) return undefined
+  return {
+    counts: ['lost'],
+    text: [
+      'This release holds back writes after the ISR shrinks (KAFKA-13091). Other releases acknowledge them, and an unclean election can then lose them.',
+    ],
+  }
 }

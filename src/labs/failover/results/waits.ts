@@ -1,4 +1,9 @@
-// The outages of the partition that is shown, as waits.
+// Describes the outages of a failover as waits, the form from which shared code draws lanes and finds likely causes.
+//
+// An outage is a time in which records wait and none is acknowledged, and outages.ts has split it into parts. Here,
+// each part gets a label that follows "waits for", the timer that limits it, and a rule that says whether a setting or
+// the world ends it. For example, a part of the kind `leader failed` gets the label "detection". Its timer is the
+// leader's session of 9 s, so its rule names broker.session.timeout.ms.
 
 import { partsWithin, type Wait, type WaitPart, type WaitTimer } from '../../../analysis/results/waits/wait.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
@@ -6,7 +11,16 @@ import { lengthOf } from '../../../base/core/range.ts'
 import type { Timer } from '../../../base/core/timers.ts'
 import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'
-import { armedByOf, causeOf, hasKind, hasRule, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  armedByOf,
+  causeOf,
+  hasKind,
+  hasRule,
+  NO_EVENT,
+  rowsOfKind,
+  ruleOf,
+  timeOfRow,
+} from '../../../base/core/trace/trace.ts'
 import { AWAITS_MEMORY } from '../../../simulation/client/trace/producerEvents.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { PARTITION, SESSION } from '../../../simulation/cluster/trace/events.ts'
@@ -15,153 +29,204 @@ import { failingLimitOf } from '../../shared/client/results/deadline.ts'
 import { FULL_BUFFER } from '../../shared/client/results/recordTime.ts'
 import { brokerName } from '../trace/rows.ts'
 import { type FailoverRun, hasOneReplica } from './failoverRun.ts'
-import { lacksMajorityIn, type OutagePart } from './outages.ts'
+import { lacksMajorityIn, type Outage, type OutagePart } from './outages.ts'
 import { hasResponse, type ProducerWait, timerOf } from './producerWaits.ts'
 
-const words: { readonly [kind in OutagePart['kind']]: readonly [label: string, tone?: Tone] } = {
-  'leader failed': ['detection'],
-  'follower failed': ['# in the ISR'],
-  election: ['the leader change', 'changing'],
-  'no controller': ['an active controller', 'changing'],
-  'no leader': ['an eligible leader'],
-  'too few replicas': ['in-sync replicas'],
-  'high watermark stuck': ['the high watermark'],
-  'follower backs off': ['a follower’s backoff', 'backoff'],
-  'producer waits': ['a response from #'],
-  backoff: ['a backoff', 'backoff'],
-  backlog: ['earlier requests'],
-  'sequence gap': ['rejected batches to expire'],
-  request: ['the last request', 'pending'],
+/**
+ * Returns the waits of the queue that has the longest outage, the longest first, and then that of the first failed
+ * record.
+ */
+export function waitsOf(run: FailoverRun, timers: readonly Timer[]): Wait[] {
+  const outages = run.outages
+    .filter(({ queue }) => queue === run.longest?.queue)
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+  const waits = outages.map((outage) => describeOutage(run, outage))
+  const failedWait = describeFirstFailure(run, timers)
+  return failedWait ? [...waits, failedWait] : waits
 }
 
-const endingKeys: { readonly [kind in OutagePart['kind']]?: string } = {
-  'sequence gap': 'delivery.timeout.ms',
-  'follower backs off': keys.fetchBackoff,
+function describeOutage(run: FailoverRun, outage: Outage): Wait {
+  const parts = run.partsOf(outage)
+  const respondingNode = outage.next ? findRetriedLeader(run, parts) : undefined
+  return { measure: 'outage', parts: describeParts(run, parts), respondingNode }
 }
 
-/** The session or the lag time that ends a part, if one does. */
-function detectionTimerOf(
-  { trace, input: { config } }: FailoverRun,
-  { from, to, endRow }: OutagePart,
-): WaitTimer | undefined {
-  if (!hasKind(trace, endRow, PARTITION)) return undefined
-  const timer = (key: string, armedAt: number, length: number): WaitTimer => ({
-    key,
-    armedAt,
-    deadline: armedAt + length,
-    to,
+/**
+ * Returns the leader that ends an outage, if the producer has tried it before without success. Either the producer has
+ * waited in vain for its response, or it is still in its last backoffs when a fault ends.
+ */
+function findRetriedLeader({ trace }: FailoverRun, parts: readonly OutagePart[]): number | undefined {
+  const leader = parts.at(-1)?.broker
+  const earlierParts = parts.slice(0, -1)
+  const hasWaitedInVain = earlierParts.some(({ wait }) => wait && wait.broker === leader && !hasResponse(trace, wait))
+  if (hasWaitedInVain) return leader
+
+  const previousPart = earlierParts.at(-1)
+  if (previousPart?.kind !== 'backoff') return undefined
+  const faultEndTimes = rowsOfKind(trace, HEALED).map((event) => timeOfRow(trace, event))
+  const faultEndsInBackoff = faultEndTimes.some((at) => previousPart.from < at && at <= previousPart.to)
+  return faultEndsInBackoff ? leader : undefined
+}
+
+/**
+ * Returns what the first record that fails has waited for. Undefined unless it times out in a full buffer or in an
+ * outage.
+ */
+function describeFirstFailure(run: FailoverRun, timers: readonly Timer[]): Wait | undefined {
+  const { trace, records, failed, outages } = run
+  const record = records.find(({ ended }) => ended === failed[0])
+  if (!record) return undefined
+  const expiredKey = failingLimitOf(trace, timers, record.ended)
+  if (!expiredKey) return undefined
+
+  const range = { from: timeOfRow(trace, record.sent), to: timeOfRow(trace, record.ended) }
+  const wait = { measure: 'failed', isOfCount: true, deadline: expiredKey } as const
+  const waitsForMemory = expiredKey === 'max.block.ms' && hasKind(trace, record.blocked, AWAITS_MEMORY)
+  if (waitsForMemory) return { ...wait, parts: [{ ...range, row: record.ended, ...FULL_BUFFER }] }
+
+  const overlapping = outages.filter(
+    ({ queue, from, to }) => queue === record.queue && from < range.to && to > range.from,
+  )
+  const parts = partsWithin(describeParts(run, overlapping.flatMap(run.partsOf)), range)
+  const failsInOutage = parts.at(-1)?.to === range.to
+  return failsInOutage ? { ...wait, parts } : undefined
+}
+
+/** Describes each part with regard to the next one, which can show that its setting has not decided its end. */
+function describeParts(run: FailoverRun, parts: readonly OutagePart[]): WaitPart[] {
+  return parts.map((part, index): WaitPart => {
+    const described = named(run, part)
+    // The next append moves the high watermark, so a repair at that time is a coincidence.
+    if (part.kind === 'high watermark stuck') return { ...described, isCutShort: true }
+
+    const next = parts.at(index + 1)
+    if (!next) return described
+    // A failure or a leader change interrupts the wait for a follower's backoff.
+    const isBackoffInterrupted = part.kind === 'follower backs off' && (next.kind === 'election' || isDetection(next))
+    if (isBackoffInterrupted) return { ...described, isCutShort: true }
+    // A new controller starts the sessions again. If something else ends that detection, its election has delayed
+    // nothing.
+    if (part.kind === 'no controller' && isInterruptedDetection(run, next))
+      return { ...described, rule: { id: part.kind, owner: 'world' } }
+    return described
   })
-  if (hasRule(trace, endRow, FOLLOWER_LAGS)) {
-    // A trial records no periods. There, the start of the part stands for the last time that the follower caught up.
-    const period = trace.periods?.find((each) => each.timer === 'replica-lag' && each.endRow === endRow)
-    return timer(keys.lagTime, period?.armedAt ?? Math.min(from, to - config.lagTime), config.lagTime)
-  }
-  const fenced = causeOf(trace, endRow)
-  const { setting } = ruleOf(trace, fenced)
-  if (!setting || !hasKind(trace, fenced, SESSION)) return undefined
-  return timer(setting, timeOfRow(trace, Math.max(0, armedByOf(trace, fenced))), config.sessionTimeout)
 }
 
-/** Undefined if the broker responds between the deadline and its check, so that the timer never expires. */
-function producerTimerOf({ trace }: FailoverRun, wait: ProducerWait): WaitTimer | undefined {
+/** Returns whether a broker has failed in this part, and the cluster has not noticed it yet. */
+function isDetection({ kind }: OutagePart): boolean {
+  return kind === 'leader failed' || kind === 'follower failed'
+}
+
+/** Returns whether a part is a detection that ends without a timeout, as when the broker comes back. */
+function isInterruptedDetection(run: FailoverRun, part: OutagePart): boolean {
+  return isDetection(part) && part.endRow !== NO_EVENT && !findDetectionTimer(run, part)
+}
+
+/** Describes one part by itself: gives it a label, a timer and a rule. */
+export function named(run: FailoverRun, part: OutagePart): WaitPart {
+  const { kind, from, to, startRow, endRow } = part
+  const timer = findTimer(run, part)
+  const setting = findEndingSetting(run, part, timer)
+  const rule: Rule = setting ? { id: kind, owner: 'setting', setting } : { id: kind, owner: 'world' }
+  const { label, tone } = chooseLabel(run, part, timer)
+  const event = endRow === NO_EVENT ? startRow : endRow
+  const error = kind === 'sequence gap' ? 'OUT_OF_ORDER_SEQUENCE_NUMBER' : undefined
+  // A part without any event points to the first one of the run.
+  return { label, from, to, row: Math.max(0, event), rule, timer, tone, error, isBacklog: kind === 'backlog' }
+}
+
+/** Returns the words that follow "waits for", and a color if the part does not take that of its rule. */
+function chooseLabel(run: FailoverRun, part: OutagePart, timer: WaitTimer | undefined): { label: string; tone?: Tone } {
+  const broker = brokerName(run.trace, part.broker)
+  switch (part.kind) {
+    case 'leader failed':
+      return { label: timer ? 'detection' : broker }
+    case 'follower failed':
+      return { label: `${broker} in the ISR` }
+    case 'election':
+      return { label: 'the leader change', tone: 'changing' }
+    case 'no controller':
+      // With one replica, no controller could move the leader.
+      return hasOneReplica(run) ? { label: broker } : { label: 'an active controller', tone: 'changing' }
+    case 'no leader':
+      return { label: 'an eligible leader' }
+    case 'too few replicas':
+      return { label: 'in-sync replicas' }
+    case 'high watermark stuck':
+      return { label: 'the high watermark' }
+    case 'follower backs off':
+      return { label: 'a follower’s backoff', tone: 'backoff' }
+    case 'producer waits':
+      return { label: `a response from ${broker}` }
+    case 'backoff':
+      return { label: 'a backoff', tone: 'backoff' }
+    case 'backlog':
+      return { label: 'earlier requests' }
+    case 'sequence gap':
+      return { label: 'rejected batches to expire' }
+    case 'request':
+      return { label: 'the last request', tone: 'pending' }
+  }
+}
+
+function findTimer(run: FailoverRun, part: OutagePart): WaitTimer | undefined {
+  if (part.wait) return findProducerTimer(run, part.wait)
+  return isDetection(part) ? findDetectionTimer(run, part) : undefined
+}
+
+/**
+ * Returns the timer that limits a wait of the producer. Undefined if the broker responds between its deadline and its
+ * check.
+ */
+function findProducerTimer({ trace }: FailoverRun, wait: ProducerWait): WaitTimer | undefined {
   const timer = { ...timerOf(trace, wait), to: wait.to }
   if (hasResponse(trace, wait) && wait.to >= timer.deadline) return undefined
+  // librdkafka shortens the timeout of a request, so that it ends together with its first record.
   return timer.key === 'delivery.timeout.ms' ? { ...timer, ownKey: 'request.timeout.ms' } : timer
 }
 
-const isDetection = ({ kind }: OutagePart): boolean => kind === 'leader failed' || kind === 'follower failed'
+/** Returns the timer whose expiry ends a detection: a follower's lag time, or a broker's session. */
+function findDetectionTimer({ trace, input: { config } }: FailoverRun, part: OutagePart): WaitTimer | undefined {
+  const { from, to, endRow: endEvent } = part
+  if (!hasKind(trace, endEvent, PARTITION)) return undefined
 
-/**
- * Names each part with regard to the next one. A failure or a leader change interrupts the wait for a follower's backoff.
- * A new controller starts the sessions again. If something else ends that detection, its election has delayed nothing.
- */
-function namedParts(run: FailoverRun, parts: readonly OutagePart[]): WaitPart[] {
-  return parts.map((part, n) => {
-    const next = parts.at(n + 1)
-    const isInterrupted = next && next.endRow >= 0 && isDetection(next) && !detectionTimerOf(run, next)
-    const own = named(run, part)
-    // The next append moves the high watermark, so a repair at that time is a coincidence.
-    if (part.kind === 'high watermark stuck') return { ...own, isCutShort: true }
-    if (part.kind === 'follower backs off' && next && (next.kind === 'election' || isDetection(next)))
-      return { ...own, isCutShort: true }
-    return part.kind === 'no controller' && isInterrupted ? { ...own, rule: { id: part.kind, owner: 'world' } } : own
-  })
-}
-
-export function named(run: FailoverRun, part: OutagePart): WaitPart {
-  const { kind, from, to, startRow, endRow, wait } = part
-  const timer = wait ? producerTimerOf(run, wait) : isDetection(part) ? detectionTimerOf(run, part) : undefined
-  const isOver = run.outages.some((outage) => outage.to === to)
-  const waitsForBroker = kind === 'no controller' ? hasOneReplica(run) : kind === 'leader failed' && !timer
-  const [label, tone] = waitsForBroker ? ['#'] : words[kind]
-  // Another broker can end the outage while the request to the old leader is still waiting.
-  const hasExpired = timer && !(wait && (timer.to < timer.deadline || (timer.to > to && isOver)))
-  const { election, controllers } = run.input
-  // If the majority is back only at the start of the part, the fetch timeout has expired before.
-  const isElection =
-    kind === 'no controller' &&
-    endRow >= 0 &&
-    controllers?.count !== 1 &&
-    !lacksMajorityIn(run.trace, { from: from - 1, to })
-  const followsFetchTimeout = isElection && election.decidedBy === keys.quorumFetch && to - from >= election.least
-  const setting = hasExpired ? timer.key : followsFetchTimeout ? keys.quorumFetch : endingKeys[kind]
-  const rule: Rule = setting ? { id: kind, owner: 'setting', setting } : { id: kind, owner: 'world' }
-  const error = kind === 'sequence gap' ? 'OUT_OF_ORDER_SEQUENCE_NUMBER' : undefined
-  const row = Math.max(0, endRow < 0 ? startRow : endRow)
-  return {
-    label: label.replace('#', brokerName(run.trace, part.broker)),
-    from,
-    to,
-    row,
-    rule,
-    timer,
-    tone,
-    error,
-    isBacklog: kind === 'backlog',
+  if (hasRule(trace, endEvent, FOLLOWER_LAGS)) {
+    const lagPeriod = trace.periods?.find(({ timer, endRow }) => timer === 'replica-lag' && endRow === endEvent)
+    // A trial records no periods. There, the start of the part stands for the last time that the follower caught up.
+    const armedAt = lagPeriod?.armedAt ?? Math.min(from, to - config.lagTime)
+    return { key: keys.lagTime, armedAt, deadline: armedAt + config.lagTime, to }
   }
+
+  const fenceEvent = causeOf(trace, endEvent)
+  const { setting } = ruleOf(trace, fenceEvent)
+  if (!setting || !hasKind(trace, fenceEvent, SESSION)) return undefined
+  const armedAt = timeOfRow(trace, Math.max(0, armedByOf(trace, fenceEvent)))
+  return { key: setting, armedAt, deadline: armedAt + config.sessionTimeout, to }
 }
 
-/**
- * The leader that ends an outage, if the producer has tried it before without success. Either it has waited for a response, or
- * it is still in its last backoffs when a fault ends.
- */
-function retriedLeaderOf({ trace }: FailoverRun, parts: readonly OutagePart[]): number | undefined {
-  const leader = parts.at(-1)?.broker
-  const hasWaited = parts.slice(0, -1).some(({ wait }) => wait && wait.broker === leader && !hasResponse(trace, wait))
-  const before = parts.at(-2)
-  const hasBackedOff =
-    before?.kind === 'backoff' &&
-    rowsOfKind(trace, HEALED).some((row) => before.from < timeOfRow(trace, row) && timeOfRow(trace, row) <= before.to)
-  return hasWaited || hasBackedOff ? leader : undefined
+/** Returns the key of the setting that decides when a part ends, or undefined if no setting does. */
+function findEndingSetting(run: FailoverRun, part: OutagePart, timer: WaitTimer | undefined): string | undefined {
+  if (timer && endsByExpiry(run, part, timer)) return timer.key
+  if (part.kind === 'no controller' && followsFetchTimeout(run, part)) return keys.quorumFetch
+  if (part.kind === 'sequence gap') return 'delivery.timeout.ms'
+  if (part.kind === 'follower backs off') return keys.fetchBackoff
+  return undefined
 }
 
-/** The longest first. */
-export function waitsOf(run: FailoverRun, timers: readonly Timer[]): Wait[] {
-  const shown = run.outages.filter(({ queue }) => queue === run.longest?.queue)
-  const outages = shown
-    .sort((a, b) => lengthOf(b) - lengthOf(a))
-    .map((outage) => {
-      const parts = run.partsOf(outage)
-      return {
-        measure: 'outage',
-        parts: namedParts(run, parts),
-        respondingNode: outage.next && retriedLeaderOf(run, parts),
-      }
-    })
-  return [...outages, ...waitsOfFailure(run, timers)]
+function endsByExpiry(run: FailoverRun, part: OutagePart, timer: WaitTimer): boolean {
+  // A detection only has a timer if that has expired.
+  if (!part.wait) return true
+  if (timer.to < timer.deadline) return false
+  // Another broker can end the outage while the request to the old leader is still waiting.
+  const outageEndsFirst = timer.to > part.to && run.outages.some((outage) => outage.to === part.to)
+  return !outageEndsFirst
 }
 
-/** What the first record that fails has waited for. Empty if it did not wait in an outage. */
-function waitsOfFailure(run: FailoverRun, timers: readonly Timer[]): Wait[] {
-  const { trace, records, failed, outages } = run
-  const record = records.find(({ ended }) => ended === failed[0])
-  if (!record) return []
-  const range = { from: timeOfRow(trace, record.sent), to: timeOfRow(trace, record.ended) }
-  const deadline = failingLimitOf(trace, timers, record.ended)
-  const wait = { measure: 'failed', isOfCount: true, deadline } as const
-  if (deadline === 'max.block.ms' && hasKind(trace, record.blocked, AWAITS_MEMORY))
-    return [{ ...wait, parts: [{ ...range, row: record.ended, ...FULL_BUFFER }] }]
-  const own = outages.filter(({ queue, from, to }) => queue === record.queue && from < range.to && to > range.from)
-  const parts = partsWithin(namedParts(run, own.flatMap(run.partsOf)), range)
-  return deadline && parts.at(-1)?.to === range.to ? [{ ...wait, parts }] : []
+/** Returns whether a time without a controller ends with an election that has waited for the quorum's fetch timeout. */
+function followsFetchTimeout({ trace, input }: FailoverRun, { from, to, endRow }: OutagePart): boolean {
+  const { election, controllers } = input
+  if (endRow === NO_EVENT || controllers?.count === 1) return false
+  // If the majority is back only at the start of the part, the fetch timeout has expired before.
+  if (lacksMajorityIn(trace, { from: from - 1, to })) return false
+  return election.decidedBy === keys.quorumFetch && to - from >= election.least
 }

@@ -1,9 +1,12 @@
-// Reads the rows of a failover's trace.
+// Answers small questions about the events of a failover's trace, so that results, lanes and explanations agree. For
+// example, an event of the kind PARTITION can be any change of a partition. Only its rule, which says why it happens,
+// shows whether it is an election. simulation/cluster/trace/events.ts declares the kinds and their fields.
 
 import type { Range } from '../../../base/core/range.ts'
 import { toSignificant } from '../../../base/core/text/number.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
@@ -29,40 +32,61 @@ import {
   ZOOKEEPER_SESSION_EXPIRED,
 } from '../../../simulation/cluster/trace/rules.ts'
 
-const elections = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION]
+const ELECTION_RULES = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION]
 
-/** Whether a PARTITION row names a new leader. */
-export const isElection = (trace: Trace, row: number): boolean => elections.some((why) => hasRule(trace, row, why))
+/** Returns whether a PARTITION event names a new leader. */
+export function isElection(trace: Trace, event: EventIndex): boolean {
+  return ELECTION_RULES.some((rule) => hasRule(trace, event, rule))
+}
 
-/** Returns whether a row ends the session of a broker that has been silent for too long. */
-export const isSessionExpiry = (trace: Trace, row: number): boolean =>
-  hasRule(trace, row, SESSION_EXPIRED) || hasRule(trace, row, ZOOKEEPER_SESSION_EXPIRED)
+/** Returns whether an event ends the session of a broker that has been silent for too long. */
+export function isSessionExpiry(trace: Trace, event: EventIndex): boolean {
+  return hasRule(trace, event, SESSION_EXPIRED) || hasRule(trace, event, ZOOKEEPER_SESSION_EXPIRED)
+}
 
-/** The name of a broker, by its index. */
-export const brokerName = ({ subjects }: Trace, broker: number): string =>
-  subjects.find(({ kind, host }) => kind === 'broker' && host === broker)?.name ?? ''
+/** Returns whether a SESSION event fences a working broker, because a failed controller has delayed its heartbeat. */
+export function isFencedWhileHealthy(trace: Trace, event: EventIndex): boolean {
+  if (wordAt(trace, event, 'state') !== 'fenced') return false
+  const causeEvent = causeOf(trace, event)
+  return hasKind(trace, causeEvent, HEARTBEAT_WAITS) || hasKind(trace, causeEvent, HEARTBEAT_EXPIRED)
+}
 
-/** The batches in a partition's log at the end of a run. */
-export const finalLogOf = ({ series }: Trace, partition: number): readonly number[] => series?.[partition] ?? []
+/** Returns whether at most half of the controllers are running at a QUORUM event. */
+export function lacksMajority(trace: Trace, event: EventIndex): boolean {
+  return 2 * fieldOf(trace, event, 'running') <= fieldOf(trace, event, 'voters')
+}
 
-/** For a QUORUM row. */
-export const lacksMajority = (trace: Trace, row: number): boolean =>
-  2 * fieldOf(trace, row, 'running') <= fieldOf(trace, row, 'voters')
-
-/** A number of real records as results show it. That of a reduced run has 2 significant digits. */
-export const roundedCount = ({ reduction }: Trace, count: number): number =>
-  Math.round(reduction ? toSignificant(count, 2) : count)
-
-/** Whether a SESSION row fences a working broker, because a failed controller has delayed its heartbeat. */
-export const isFencedWhileHealthy = (trace: Trace, row: number): boolean =>
-  wordAt(trace, row, 'state') === 'fenced' &&
-  [HEARTBEAT_WAITS, HEARTBEAT_EXPIRED].some((kind) => hasKind(trace, causeOf(trace, row), kind))
-
-/** Whether a broker blocks a partition at some moment of this time, because its ISR shrink waits for ZooKeeper. */
+/**
+ * Returns whether a broker blocks a partition at some moment of this time, because its ISR shrink waits for ZooKeeper.
+ */
 export function isLockedIn(trace: Trace, broker: number, { from, to }: Range): boolean {
-  const changes = rowsOfKind(trace, LOCKED, UNLOCKED, PROCESS).filter((row) => subjectAt(trace, row).host === broker)
-  return changes.some((row, n) => {
-    const endsAt = n + 1 < changes.length ? timeOfRow(trace, changes[n + 1]) : Infinity
-    return hasKind(trace, row, LOCKED) && timeOfRow(trace, row) < to && from < endsAt
+  // A lock lasts until the broker's next such event. That can be a change of its process, such as a crash.
+  const events = rowsOfKind(trace, LOCKED, UNLOCKED, PROCESS).filter((event) => subjectAt(trace, event).host === broker)
+  return events.some((event, index) => {
+    if (!hasKind(trace, event, LOCKED)) return false
+    const nextEvent = events.at(index + 1)
+    const unlockedAt = nextEvent === undefined ? Infinity : timeOfRow(trace, nextEvent)
+    return timeOfRow(trace, event) < to && from < unlockedAt
   })
+}
+
+/** Returns the name of the broker with this index, or an empty string if there is none. */
+export function brokerName({ subjects }: Trace, broker: number): string {
+  const subject = subjects.find(({ kind, host }) => kind === 'broker' && host === broker)
+  return subject?.name ?? ''
+}
+
+/** Returns the numbers of the batches in a partition's log at the end of a run. */
+export function finalLogOf({ series }: Trace, partition: number): readonly number[] {
+  return series?.[partition] ?? []
+}
+
+const DIGITS_IN_REDUCED_RUN = 2
+
+/**
+ * Rounds a number of real records as results show it. In a reduced run, one simulated record stands for many, so 12,345
+ * becomes 12,000.
+ */
+export function roundedCount({ reduction }: Trace, count: number): number {
+  return Math.round(reduction ? toSignificant(count, DIGITS_IN_REDUCED_RUN) : count)
 }
