@@ -1,5 +1,10 @@
-// What a row of a review does not show. A caveat needs a second failure or more load, or it explains a result. What can
-// change a verdict without those is in results/hiddenRisks.ts.
+// Writes what a review says beyond its runs. A review tests a system, which is a scenario without faults, against one
+// failure at a time. So it can pass a system that is still at risk. For example, with min.insync.replicas=1, one crash
+// loses no record, but a second one can. The failure then gets a caveat that says so, and the system gets the
+// recommendation to set 2.
+//
+// A caveat needs a second failure or more load, or it explains a result. What can change a verdict without those is in
+// results/hiddenRisks.ts.
 //
 // Kafka       Partition.appendRecordsToLeader and checkEnoughReplicasReachOffset (min.insync.replicas);
 //             PartitionChangeBuilder.electAnyLeader (unclean election); BrokerServer.shutdown (controlled shutdown);
@@ -20,69 +25,117 @@ import { losesBroker, trialInputOf } from '../scenario/trialInput.ts'
 import { failoverOf, hasConsumers } from '../scenario/types.ts'
 import { isZoneFault } from '../scenario/zones.ts'
 
-const settingIn = (scenario: Scenario, key: string): string => String(inputOf(scenario, key)?.get(scenario, 0))
+const RECOMMENDED_REPLICAS = 3
 
-const hasLongBatchesIn = (scenario: Scenario): boolean =>
-  hasLongBatches({ scenario, setting: (key) => Number(settingIn(scenario, key)) })
+/** Returns the changes that are good practice for a system, whatever its runs show. */
+export function recommendedFor(system: Scenario): string[] {
+  const { replicas, consumers } = failoverOf(system)
+  const advice: string[] = []
 
-function smallerBatchFor(system: Scenario): string {
-  const time = Number(settingIn(system, 'max.poll.interval.ms')) / BATCHES_PER_INTERVAL
-  const records = Math.floor(time / failoverOf(system).timePerRecord)
-  return records < 1
-    ? `Set max.poll.records=1, and max.poll.interval.ms to at least ${BATCHES_PER_INTERVAL} times the time of a record.`
-    : `Set max.poll.records to ${records} or less. Then ${BATCHES_PER_INTERVAL} full batches fit into max.poll.interval.ms.`
+  if (Number(readSetting(system, keys.offsetsReplicas)) < RECOMMENDED_REPLICAS)
+    advice.push(recommendOffsetsReplicas(system))
+
+  // A file has set it, although the simulation does not use it.
+  const disablesControlledShutdown = openOf(system).some(({ key }) => key === 'controlled.shutdown.enable')
+  if (disablesControlledShutdown) advice.push('Set controlled.shutdown.enable=true, which is the default.')
+
+  const benefit = 'Each acknowledged record then has 2 copies, and 1 broker can fail.'
+  if (replicas < RECOMMENDED_REPLICAS) advice.push(`Give the topic 3 replicas and ${keys.minIsr}=2. ${benefit}`)
+  else if (readSetting(system, keys.minIsr) === '1') advice.push(`Give the topic ${keys.minIsr}=2. ${benefit}`)
+
+  if (readSetting(system, keys.unclean) === 'true')
+    advice.push(`Set ${keys.unclean}=false, unless availability matters more than acknowledged records.`)
+
+  if (consumers === 1)
+    advice.push('Run at least 2 consumers. Nobody takes over from the only one, whatever its timeouts are.')
+
+  if (exceedsPollInterval(system)) advice.push(recommendSmallerBatches(system))
+
+  // A wrapper is a library on top of librdkafka, and decides itself when offsets are stored.
+  if (commitsUnfinishedIn(system) && !wrapperIn(system, 'consumers'))
+    advice.push(`${SKIP_CURE} A crash then repeats the record in progress, and does not skip it.`)
+  return advice
 }
 
-export const recommendedFor = (system: Scenario): string[] =>
-  [
-    Number(settingIn(system, keys.offsetsReplicas)) < 3 &&
-      `${system.world.nodes.length < 3 ? 'Run 3 brokers, and set' : 'Set'} ${keys.offsetsReplicas}=3. An offsets topic that exists already needs a reassignment to get 3 replicas.`,
-    openOf(system).some(({ key }) => key === 'controlled.shutdown.enable') &&
-      'Set controlled.shutdown.enable=true, which is the default.',
-    (settingIn(system, keys.minIsr) === '1' || failoverOf(system).replicas < 3) &&
-      `Give the topic ${failoverOf(system).replicas < 3 ? '3 replicas and ' : ''}${keys.minIsr}=2. Each acknowledged record then has 2 copies, and 1 broker can fail.`,
-    settingIn(system, keys.unclean) === 'true' &&
-      `Set ${keys.unclean}=false, unless availability matters more than acknowledged records.`,
-    failoverOf(system).consumers === 1 &&
-      'Run at least 2 consumers. Nobody takes over from the only one, whatever its timeouts are.',
-    hasLongBatchesIn(system) && smallerBatchFor(system),
-    commitsUnfinishedIn(system) &&
-      !wrapperIn(system, 'consumers') &&
-      `${SKIP_CURE} A crash then repeats the record in progress, and does not skip it.`,
-  ].flatMap((text) => text || [])
+function recommendOffsetsReplicas(system: Scenario): string {
+  const warning = 'An offsets topic that exists already needs a reassignment to get 3 replicas.'
+  if (system.world.nodes.length < RECOMMENDED_REPLICAS)
+    return `Run 3 brokers, and set ${keys.offsetsReplicas}=3. ${warning}`
+  return `Set ${keys.offsetsReplicas}=3. ${warning}`
+}
 
-export const unrequiredRisksOf = (system: Scenario, required: readonly string[]): string[] =>
-  commitsUnfinishedIn(system) && !required.includes('skipped')
-    ? [`${SKIP_RISK} To count that, require skipped = 0.`]
-    : []
+function recommendSmallerBatches(system: Scenario): string {
+  const maxBatchMs = Number(readSetting(system, 'max.poll.interval.ms')) / BATCHES_PER_INTERVAL
+  const maxRecords = Math.floor(maxBatchMs / failoverOf(system).timePerRecord)
+  if (maxRecords < 1)
+    return `Set max.poll.records=1, and max.poll.interval.ms to at least ${BATCHES_PER_INTERVAL} times the time of a record.`
+  return `Set max.poll.records to ${maxRecords} or less. Then ${BATCHES_PER_INTERVAL} full batches fit into max.poll.interval.ms.`
+}
 
-const LONG_BATCHES =
-  'A full batch takes longer than max.poll.interval.ms. So a large backlog removes a consumer from the group again and again.'
+/**
+ * Returns a warning if a crash can skip a record, and `skipped` is not among the measures that the user has a
+ * requirement for.
+ */
+export function unrequiredRisksOf(system: Scenario, requiredMeasures: readonly string[]): string[] {
+  if (!commitsUnfinishedIn(system) || requiredMeasures.includes('skipped')) return []
+  return [`${SKIP_RISK} To count that, require skipped = 0.`]
+}
 
-export const caveatsAbout = (scenario: Scenario): string[] => [
-  ...(hasLongBatchesIn(scenario) ? [LONG_BATCHES] : []),
-  ...(losesBroker(scenario) ? caveatsAboutBrokers(scenario) : []),
-]
+/** Returns the caveats about one failure. `scenario` is the system with the faults of that failure. */
+export function caveatsAbout(scenario: Scenario): string[] {
+  const caveats: string[] = []
+  if (exceedsPollInterval(scenario)) {
+    caveats.push(
+      'A full batch takes longer than max.poll.interval.ms. So a large backlog removes a consumer from the group again and again.',
+    )
+  }
+  if (losesBroker(scenario)) caveats.push(...listCaveatsAboutLostBroker(scenario))
+  return caveats
+}
 
-function caveatsAboutBrokers(scenario: Scenario): string[] {
-  return [
-    failoverOf(scenario).consumers === 1 &&
-      scenario.world.faults.some(isZoneFault) &&
-      'The only consumer is in the zone that fails, so nobody reads until it is replaced.',
-    hasConsumers(scenario) &&
-      settingIn(scenario, keys.offsetsReplicas) === '1' &&
+function listCaveatsAboutLostBroker(scenario: Scenario): string[] {
+  const { consumers, zones, replicas } = failoverOf(scenario)
+  const losesZone = scenario.world.faults.some(isZoneFault)
+  const caveats: string[] = []
+
+  if (losesZone && consumers === 1)
+    caveats.push('The only consumer is in the zone that fails, so nobody reads until it is replaced.')
+
+  if (hasConsumers(scenario) && readSetting(scenario, keys.offsetsReplicas) === '1') {
+    caveats.push(
       `With ${keys.offsetsReplicas}=1, the coordinator cannot move. While its broker is down, no commit succeeds, and no consumer can join or take over.`,
-    scenario.targets?.brokers === 'msk' &&
-      failoverOf(scenario).zones === 2 &&
-      modeOf(scenario.variants[0]) === 'KRaft' &&
-      scenario.world.faults.some(isZoneFault) &&
+    )
+  }
+
+  const hasMskControllers = scenario.targets?.brokers === 'msk' && modeOf(scenario.variants[0]) === 'KRaft'
+  if (losesZone && zones === 2 && hasMskControllers) {
+    caveats.push(
       'It is an assumption that this zone has the majority of the controllers. AWS places those of MSK, so ask AWS where they are.',
-    failoverOf(scenario).replicas > 1 &&
-      settingIn(scenario, keys.minIsr) === '1' &&
-      `With ${keys.minIsr}=1, an acknowledged record can have a single copy, and a second failure loses it.`,
-    trialInputOf(scenario).config.allowsUnclean &&
+    )
+  }
+
+  if (replicas > 1 && readSetting(scenario, keys.minIsr) === '1')
+    caveats.push(`With ${keys.minIsr}=1, an acknowledged record can have a single copy, and a second failure loses it.`)
+
+  if (trialInputOf(scenario).config.allowsUnclean) {
+    caveats.push(
       `With ${keys.unclean}=true, a leader that fails while it is the only in-sync replica loses records. That takes a second failure.`,
-  ].flatMap((text) => text || [])
+    )
+  }
+  return caveats
 }
 
-export const waitsForIsrIn = (scenario: Scenario): boolean => trialInputOf(scenario).config.waitsForIsr
+/** Returns whether the producer of the first variant has acks=all. */
+export function waitsForIsrIn(scenario: Scenario): boolean {
+  return trialInputOf(scenario).config.waitsForIsr
+}
+
+/** Returns whether a consumer takes longer than max.poll.interval.ms for a full batch. */
+function exceedsPollInterval(scenario: Scenario): boolean {
+  return hasLongBatches({ scenario, setting: (key) => Number(readSetting(scenario, key)) })
+}
+
+/** Returns the value of a setting in the first variant, as text. */
+function readSetting(scenario: Scenario, key: string): string {
+  return String(inputOf(scenario, key)?.get(scenario, 0))
+}

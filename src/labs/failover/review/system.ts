@@ -1,4 +1,8 @@
-// What a review says about the system itself.
+// Puts together the failover lab's part of a review, and writes what a review says about the system, which is the
+// user's scenario without faults. There are three such texts:
+// - The facts sum it up, such as "1,000 records/s" with the detail "12 partitions, 3 replicas".
+// - The assumptions are what the results rest on, such as "There are 3 controllers, on hosts of their own."
+// - What is left out is not tested at all, such as a full disk.
 
 import { wrapperIn } from '../../../analysis/results/applied.ts'
 import { assumedSizesOf } from '../../../analysis/review/assumedSizes.ts'
@@ -26,101 +30,7 @@ import { failureIds, failuresOf, LEADER_ISOLATED, TWO_BROKERS } from './failures
 import { obstacleIn } from './obstacles.ts'
 import { caveatsAbout, recommendedFor, unrequiredRisksOf } from './risks.ts'
 
-function factsOf(system: Scenario): SystemFact[] {
-  const workload = failoverOf(system)
-  const { zones, partitions, replicas, consumers, timePerRecord } = workload
-  const releases = system.variants.map(({ kafka }) => releaseName(kafka))
-  const settings = new Set(system.variants.flatMap(({ config }) => Object.keys(config.cluster ?? {})))
-  const libraryOf = (role: ClientRole): string =>
-    system.variants.every((variant) => usesLibrdkafka(variant, role)) ? ', with librdkafka' : ''
-  return [
-    {
-      main: formatList([...new Set(releases)]),
-      detail: `${formatCount(system.world.nodes.length, 'broker')} in ${formatCount(zones, 'zone')}`,
-    },
-    {
-      main: `${formatNumber(toSignificant(recordRateOf(workload), 3))} records/s`,
-      detail: `${formatCount(partitions, 'partition')}, ${formatCount(replicas, 'replica')}${libraryOf('producer')}`,
-    },
-    {
-      main: consumers > 0 ? formatCount(consumers, 'consumer') : 'No consumers',
-      detail:
-        consumers > 0
-          ? `${formatFractionalDuration(timePerRecord)} per record${libraryOf('consumers')}`
-          : 'only writes are reviewed',
-    },
-    settings.size > 0
-      ? { main: formatCount(settings.size, 'setting'), detail: 'the others are defaults' }
-      : { main: 'Default settings', detail: 'none is changed' },
-  ]
-}
-
-function describeClients(system: Scenario): string {
-  const [variant] = system.variants
-  const roles = hasConsumers(system) ? (['producer', 'consumers'] as const) : (['producer'] as const)
-  const native = roles.filter((role) => usesLibrdkafka(variant, role))
-  if (native.length === 0) return 'The clients are Java clients of the same release as the brokers.'
-  const name = clientNameOf(variant, native[0])
-  if (native.length === roles.length) return `The clients are ${name}.`
-  const [own, others] = native[0] === 'producer' ? ['producers', 'consumers'] : ['consumers', 'producers']
-  return `The ${own} are ${name}, and the ${others} are Java clients of the same release as the brokers.`
-}
-
-const WITHOUT_RACKS =
-  'If your brokers have no racks, the loss of a zone can stop writes. To test that, set the replica placement to "kafka without racks".'
-
-function assumedIn(system: Scenario): string[] {
-  const workload = failoverOf(system)
-  const count = workload.controllers
-  const combined = combinedCountOf(workload, system.world.nodes.length)
-  const onBrokers =
-    combined < count ? `${combined} on the brokers and the rest on hosts of their own` : 'on the first brokers'
-  const [offsetsReplicas, offsetsMinIsr] = [keys.offsetsReplicas, keys.offsetsMinIsr].map((key) =>
-    Number(inputOf(system, key)?.get(system, 0)),
-  )
-  const { startupTime, catchUpTime, recordSize, producers, oneThread, combinedNodes, consumers, zones } = workload
-  const [startup, catchUp, latency] = [startupTime, catchUpTime, system.world.latency].map(formatPreciseDuration)
-  const isKRaft = modeOf(system.variants[0]) === 'KRaft'
-  const controllers =
-    count === 1
-      ? `There is 1 controller, ${combinedNodes ? 'on the first broker' : 'on a host of its own'}.`
-      : `There are ${count} controllers, ${combinedNodes ? onBrokers : 'on hosts of their own'}.`
-  const [downtime, gap] = [DEFAULT_DOWNTIME, DEFAULT_GAP].map(formatPreciseDuration)
-  const reliesOnRacks = workload.placement === 'kafka' && doRacksMatter(system, workload.replicas)
-  const sizes = assumedSizesOf(system).map(({ text }) => text)
-  return [
-    system.example
-      ? 'The system has the settings of the example.'
-      : sizes.length > 0 && `No input states these sizes: ${formatList(sizes)}.`,
-    `A broker starts in ${startup} and catches up in ${catchUp}. The one-way latency is ${latency}.`,
-    `${formatCount(producers, 'producer')} ${producers > 1 ? 'send' : 'sends'} ${recordSize > 0 ? `records of ${formatCount(recordSize, 'byte')}` : 'records without a size'}, from ${oneThread ? '1 thread' : 'many threads'}.`,
-    describeKeys(workload),
-    describeReplicas(system),
-    reliesOnRacks && WITHOUT_RACKS,
-    isKRaft && controllers,
-    `A rolling restart waits until each broker ${workload.restartWaitsFor === 'ISR' ? 'is back in all its ISRs' : 'has opened its port'}.`,
-    consumers > 0 &&
-      (describeMissingOffsets(system, 0) ??
-        `The offsets topic has ${formatCount(Math.min(offsetsReplicas, system.world.nodes.length), 'replica')} and ${keys.minIsr}=${offsetsMinIsr}.`),
-    zones > 1 &&
-      'Brokers, controllers and consumers are spread evenly across the zones. The producers are outside the zone that fails.',
-    consumers > 0 && `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`,
-    consumers > 0 && describeOffsetStore(system),
-    ...describeLibrdkafkaClients(system),
-    `${describeClients(system)} They are connected before the failure.`,
-  ].flatMap((text) => text || [])
-}
-
-function leftOutOf(system: Scenario): string[] {
-  const { zones, consumers } = failoverOf(system)
-  return [
-    zones === 1 && 'The cluster has 1 zone. If that fails, everything stops.',
-    modeOf(system.variants[0]) === 'ZooKeeper' && 'ZooKeeper and its controller do not fail in this simulation.',
-    consumers === 0 && 'The system has no consumers, so no read is tested.',
-    'Each row has 1 failure, unless it names more. Lost disks, full disks, overloaded brokers and preferred leader elections are not simulated.',
-  ].flatMap((text) => text || [])
-}
-
+/** Everything that the shared review needs from this lab. `LabReview` explains each field. */
 export const review: LabReview = {
   ...description,
   get exampleSystem() {
@@ -138,9 +48,9 @@ export const review: LabReview = {
   optionalIds: [TWO_BROKERS, LEADER_ISOLATED],
   optionalIdsOfExample: [TWO_BROKERS],
   draftOfExample,
-  factsOf,
-  assumedIn,
-  leftOutOf,
+  factsOf: listFacts,
+  assumedIn: listAssumptions,
+  leftOutOf: listOmissions,
   caveatsAbout,
   obstacleIn,
   asReviewed: withKafkaPlacement,
@@ -148,10 +58,167 @@ export const review: LabReview = {
   unrequiredRisksOf,
 }
 
-/** Says who stores the offsets, unless librdkafka does. */
+function listFacts(system: Scenario): SystemFact[] {
+  return [summarizeCluster(system), summarizeWrites(system), summarizeReads(system), summarizeSettings(system)]
+}
+
+function summarizeCluster(system: Scenario): SystemFact {
+  const releases = new Set(system.variants.map(({ kafka }) => releaseName(kafka)))
+  const brokers = formatCount(system.world.nodes.length, 'broker')
+  const zones = formatCount(failoverOf(system).zones, 'zone')
+  return { main: formatList([...releases]), detail: `${brokers} in ${zones}` }
+}
+
+const RATE_DIGITS = 3
+
+function summarizeWrites(system: Scenario): SystemFact {
+  const workload = failoverOf(system)
+  const rate = formatNumber(toSignificant(recordRateOf(workload), RATE_DIGITS))
+  const topicSize = `${formatCount(workload.partitions, 'partition')}, ${formatCount(workload.replicas, 'replica')}`
+  return { main: `${rate} records/s`, detail: appendLibrary(topicSize, system, 'producer') }
+}
+
+function summarizeReads(system: Scenario): SystemFact {
+  const { consumers, timePerRecord } = failoverOf(system)
+  if (consumers === 0) return { main: 'No consumers', detail: 'only writes are reviewed' }
+  const speed = `${formatFractionalDuration(timePerRecord)} per record`
+  return { main: formatCount(consumers, 'consumer'), detail: appendLibrary(speed, system, 'consumers') }
+}
+
+function summarizeSettings(system: Scenario): SystemFact {
+  const changedKeys = new Set(system.variants.flatMap(({ config }) => Object.keys(config.cluster ?? {})))
+  if (changedKeys.size === 0) return { main: 'Default settings', detail: 'none is changed' }
+  return { main: formatCount(changedKeys.size, 'setting'), detail: 'the others are defaults' }
+}
+
+function appendLibrary(detail: string, system: Scenario, role: ClientRole): string {
+  const isLibrdkafkaInAll = system.variants.every((variant) => usesLibrdkafka(variant, role))
+  return isLibrdkafkaInAll ? `${detail}, with librdkafka` : detail
+}
+
+/** Returns the assumptions of a review, each as one or two sentences. */
+function listAssumptions(system: Scenario): string[] {
+  const workload = failoverOf(system)
+  const hasGroup = workload.consumers > 0
+  const assumptions: string[] = []
+
+  const sizes = describeAssumedSizes(system)
+  if (sizes) assumptions.push(sizes)
+  assumptions.push(describeSpeeds(system), describeProducers(system), describeKeys(workload), describeReplicas(system))
+  const reliesOnRacks = workload.placement === 'kafka' && doRacksMatter(system, workload.replicas)
+  if (reliesOnRacks) {
+    assumptions.push(
+      'If your brokers have no racks, the loss of a zone can stop writes. To test that, set the replica placement to "kafka without racks".',
+    )
+  }
+  if (modeOf(system.variants[0]) === 'KRaft') assumptions.push(describeControllers(system))
+  assumptions.push(describeRollingRestart(system))
+  if (hasGroup) assumptions.push(describeMissingOffsets(system, 0) ?? describeOffsetsTopic(system))
+  if (workload.zones > 1) {
+    assumptions.push(
+      'Brokers, controllers and consumers are spread evenly across the zones. The producers are outside the zone that fails.',
+    )
+  }
+  if (hasGroup) {
+    assumptions.push(describeDeployment())
+    const offsetStore = describeOffsetStore(system)
+    if (offsetStore) assumptions.push(offsetStore)
+  }
+  assumptions.push(...describeLibrdkafkaClients(system))
+  assumptions.push(`${describeClients(system)} They are connected before the failure.`)
+  return assumptions
+}
+
+function describeAssumedSizes(system: Scenario): string | undefined {
+  if (system.example) return 'The system has the settings of the example.'
+  const sizes = assumedSizesOf(system).map(({ text }) => text)
+  return sizes.length > 0 ? `No input states these sizes: ${formatList(sizes)}.` : undefined
+}
+
+function describeSpeeds(system: Scenario): string {
+  const { startupTime, catchUpTime } = failoverOf(system)
+  const startup = formatPreciseDuration(startupTime)
+  const catchUp = formatPreciseDuration(catchUpTime)
+  const latency = formatPreciseDuration(system.world.latency)
+  return `A broker starts in ${startup} and catches up in ${catchUp}. The one-way latency is ${latency}.`
+}
+
+function describeProducers(system: Scenario): string {
+  const { producers, recordSize, oneThread } = failoverOf(system)
+  const verb = producers > 1 ? 'send' : 'sends'
+  const records = recordSize > 0 ? `records of ${formatCount(recordSize, 'byte')}` : 'records without a size'
+  const threads = oneThread ? '1 thread' : 'many threads'
+  return `${formatCount(producers, 'producer')} ${verb} ${records}, from ${threads}.`
+}
+
+function describeControllers(system: Scenario): string {
+  const workload = failoverOf(system)
+  const { controllers, combinedNodes } = workload
+  if (controllers === 1)
+    return combinedNodes
+      ? 'There is 1 controller, on the first broker.'
+      : 'There is 1 controller, on a host of its own.'
+  if (!combinedNodes) return `There are ${controllers} controllers, on hosts of their own.`
+
+  const countOnBrokers = combinedCountOf(workload, system.world.nodes.length)
+  if (countOnBrokers < controllers)
+    return `There are ${controllers} controllers, ${countOnBrokers} on the brokers and the rest on hosts of their own.`
+  return `There are ${controllers} controllers, on the first brokers.`
+}
+
+function describeRollingRestart(system: Scenario): string {
+  return failoverOf(system).restartWaitsFor === 'ISR'
+    ? 'A rolling restart waits until each broker is back in all its ISRs.'
+    : 'A rolling restart waits until each broker has opened its port.'
+}
+
+function describeOffsetsTopic(system: Scenario): string {
+  const replicationFactor = Number(inputOf(system, keys.offsetsReplicas)?.get(system, 0))
+  const minIsr = Number(inputOf(system, keys.offsetsMinIsr)?.get(system, 0))
+  const replicas = Math.min(replicationFactor, system.world.nodes.length)
+  return `The offsets topic has ${formatCount(replicas, 'replica')} and ${keys.minIsr}=${minIsr}.`
+}
+
+function describeDeployment(): string {
+  const downtime = formatPreciseDuration(DEFAULT_DOWNTIME)
+  const gap = formatPreciseDuration(DEFAULT_GAP)
+  return `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`
+}
+
+/**
+ * Says who stores the offsets for the next commit. Returns undefined unless librdkafka's automatic store is turned off.
+ */
 function describeOffsetStore(system: Scenario): string | undefined {
   if (String(inputOf(system, OFFSET_STORE_KEY)?.get(system, 0)) !== 'false') return undefined
+  // A wrapper is a library on top of librdkafka.
   return wrapperIn(system, 'consumers')
     ? 'The client stores each offset after your handler has finished.'
     : `With ${OFFSET_STORE_KEY}=false, your code stores each offset after its work.`
+}
+
+function describeClients(system: Scenario): string {
+  const [variant] = system.variants
+  const roles: ClientRole[] = hasConsumers(system) ? ['producer', 'consumers'] : ['producer']
+  const librdkafkaRoles = roles.filter((role) => usesLibrdkafka(variant, role))
+  if (librdkafkaRoles.length === 0) return 'The clients are Java clients of the same release as the brokers.'
+
+  const library = clientNameOf(variant, librdkafkaRoles[0])
+  if (librdkafkaRoles.length === roles.length) return `The clients are ${library}.`
+  return librdkafkaRoles[0] === 'producer'
+    ? `The producers are ${library}, and the consumers are Java clients of the same release as the brokers.`
+    : `The consumers are ${library}, and the producers are Java clients of the same release as the brokers.`
+}
+
+/** Returns what the review does not test in this system. */
+function listOmissions(system: Scenario): string[] {
+  const { zones, consumers } = failoverOf(system)
+  const omissions: string[] = []
+  if (zones === 1) omissions.push('The cluster has 1 zone. If that fails, everything stops.')
+  if (modeOf(system.variants[0]) === 'ZooKeeper')
+    omissions.push('ZooKeeper and its controller do not fail in this simulation.')
+  if (consumers === 0) omissions.push('The system has no consumers, so no read is tested.')
+  omissions.push(
+    'Each row has 1 failure, unless it names more. Lost disks, full disks, overloaded brokers and preferred leader elections are not simulated.',
+  )
+  return omissions
 }

@@ -1,4 +1,6 @@
-// Applies the rules of the configuration check to the files of a review. Nothing holds for a client that does not start.
+// Applies the rules of the configuration check to the files of a review, because no result holds for a client that does
+// not start. For example, the check calls `acks=2` in a producer's file broken. The review then shows that sentence as
+// a note, and marks `acks` as open, which means that it could change a result but the run lacks it.
 
 import { quickReport } from '../../../../analysis/doctor/buildReport.ts'
 import { isForLibrdkafka } from '../../../../analysis/doctor/input/types.ts'
@@ -6,43 +8,57 @@ import { INVALID_VALUE_CHECK } from '../../../../analysis/doctor/names.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { mainNameOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { Open } from '../../../../base/scenario/edit/openSettings.ts'
 import { accountFor } from '../../../../base/scenario/file/accounts.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import type { ReadFile } from './remarks.ts'
 import { ignoredLineOf } from './sources.ts'
 
-type Broken = { readonly open: Open; readonly note: string }
+type BrokenSetting = { readonly open: Open; readonly note: string }
 
-function storedKeyOf(name: string, role: string, kafka: string): string {
+/** Returns the settings of a file that the check calls broken without a run, in the releases of all variants. */
+export function brokenFindingsOf(file: ReadFile, { variants }: Scenario): BrokenSetting[] {
+  const [firstSettings, ...otherVariants] = variants.map(({ kafka }) => findBrokenSettings(file, kafka))
+  const isBrokenInAll = (key: string): boolean =>
+    otherVariants.every((settings) => settings.some(({ open }) => open.key === key))
+  return firstSettings.filter(({ open }) => isBrokenInAll(open.key))
+}
+
+function findBrokenSettings(file: ReadFile, kafka: string): BrokenSetting[] {
+  const brokenSettings: BrokenSetting[] = []
+  for (const { section, findings } of quickReport(file.input, { kafka }).sections) {
+    const { component } = section
+    if (component === 'admin') continue
+    const isClient = component === 'producer' || component === 'consumer'
+
+    for (const { id, severity, line, keys, sentence } of findings) {
+      if (severity !== 'broken' || line === undefined) continue
+      // Java ignores a first line that follows a byte order mark.
+      if (line === ignoredLineOf(file.input)) continue
+      // The file of a server is often an excerpt, so only its own values count, and not the keys that it lacks.
+      const isAboutOneValue = id === INVALID_VALUE_CHECK && keys.length === 1
+      if (!isClient && !isAboutOneValue) continue
+
+      const key = findScenarioKey(keys[0], component, file, kafka)
+      brokenSettings.push({ open: { key, reason: 'rejected' }, note: `${file.name}: ${toPlainText(sentence)}` })
+    }
+  }
+  return brokenSettings
+}
+
+/** Returns the key that a scenario has for a setting of the file. Some keys of a consumer have a prefix there. */
+function findScenarioKey(writtenKey: string, component: ConfigComponent, { input }: ReadFile, kafka: string): string {
+  const isLibrdkafka = isForLibrdkafka(input.context, { component })
+  const key = isLibrdkafka ? translateLibrdkafkaKey(writtenKey, component, kafka) : writtenKey
+  return component === 'consumer' ? consumerKey(key) : key
+}
+
+/** Returns the key under which a scenario stores a setting of librdkafka, or the written key if it is not simulated. */
+function translateLibrdkafkaKey(writtenKey: string, component: ConfigComponent, kafka: string): string {
   const clients = { producer: 'librdkafka', consumers: 'librdkafka' } as const
-  const given = { key: mainNameOf(name), value: '?', roles: [role], isLibrdkafka: true }
-  const [{ fate, key }] = accountFor([given], { component: 'cluster', kafka, clients, hasConsumers: true })
-  return fate === 'applied' ? key : name
-}
-
-/** The file of a server is often an excerpt, so only its own values count, and not the keys that it lacks. */
-function brokenIn({ name, input }: ReadFile, kafka: string): Broken[] {
-  return quickReport(input, { kafka }).sections.flatMap(({ section: { component }, findings }) =>
-    findings
-      .filter(({ severity, line }) => severity === 'broken' && line !== undefined && component !== 'admin')
-      .filter(({ line }) => line !== ignoredLineOf(input))
-      .filter(
-        ({ id, keys }) =>
-          component === 'producer' || component === 'consumer' || (id === INVALID_VALUE_CHECK && keys.length === 1),
-      )
-      .map(({ keys: [written], sentence }): Broken => {
-        const key = isForLibrdkafka(input.context, { component }) ? storedKeyOf(written, component, kafka) : written
-        return {
-          open: { key: component === 'consumer' ? consumerKey(key) : key, reason: 'rejected' },
-          note: `${name}: ${toPlainText(sentence)}`,
-        }
-      }),
-  )
-}
-
-/** What the check calls broken without a run, in the releases of all variants. */
-export function brokenFindingsOf(file: ReadFile, { variants }: Scenario): Broken[] {
-  const [first, ...others] = variants.map(({ kafka }) => brokenIn(file, kafka))
-  return first.filter(({ open }) => others.every((list) => list.some((each) => each.open.key === open.key)))
+  // Only the key matters here, so the value is unknown.
+  const setting = { key: mainNameOf(writtenKey), value: '?', roles: [component], isLibrdkafka: true }
+  const [account] = accountFor([setting], { component: 'cluster', kafka, clients, hasConsumers: true })
+  return account.fate === 'applied' ? account.key : writtenKey
 }

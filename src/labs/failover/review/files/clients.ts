@@ -1,9 +1,12 @@
-// Chooses the client libraries of a system from its files.
+// Chooses the client libraries of a system, Java or librdkafka, from the user's files.
 //
 // A file can show which library it is for, such as by an import. All variants then switch to that library. The settings
-// of their previous library are removed, because those were for another application. A file with only `acks=1` fits both
-// libraries, so it is read for the library of the other files, or else of the system. If the variants compare the 2
-// libraries, none of them switches, and each gets only the files that its library can read.
+// of their previous library are removed, because those were for another application. A file with only `acks=1` fits
+// both libraries, so it is read for the library of the other files, or else of the system. If the variants compare the
+// 2 libraries, none of them switches, and each gets only the files that its library can read.
+//
+// A source is the part of a file that configures one component, its `owner`. A role is `producer` or `consumers`. The
+// `targets` of a system say for which library and kind of file a proposed change is written.
 
 import type { ConfigInput } from '../../../../analysis/doctor/input/types.ts'
 import { ownerOf, wrapperIn } from '../../../../analysis/results/applied.ts'
@@ -14,82 +17,118 @@ import type { Scenario, Variant } from '../../../../base/scenario/scenario.ts'
 import type { ReadFile, Remarks } from './remarks.ts'
 import { clientShownBy, type Source } from './sources.ts'
 
-const roles: { readonly [component: string]: ClientRole | undefined } = { producer: 'producer', consumer: 'consumers' }
-
-/**
- * Returns a function that tells whether a file that fits both libraries is read as librdkafka. It is if the other files
- * show only librdkafka for each of its roles. For a role whose library no file shows, all variants must use librdkafka.
- */
-export function defaultsToLibrdkafka(system: Scenario, files: readonly ReadFile[]): (input: ConfigInput) => boolean {
-  const hasLibrdkafka = (role: ClientRole): boolean => {
-    const shown = files.flatMap(({ input }) =>
-      input.sections.flatMap((section) => (roles[section.component] === role && clientShownBy(input, section)) || []),
-    )
-    return shown.length > 0 ? !shown.includes('java') : system.variants.every((each) => usesLibrdkafka(each, role))
-  }
-  return (input) => {
-    const clients = input.sections.flatMap((section) => {
-      const role = roles[section.component]
-      return role ? { section, role } : []
-    })
-    return (
-      clients.length > 0 && clients.every(({ section, role }) => !clientShownBy(input, section) && hasLibrdkafka(role))
-    )
-  }
-}
-
-export function canRead(variant: Variant, { owner, client }: Source): boolean {
-  const role = roles[owner]
-  return !role || !client || usesLibrdkafka(variant, role) === (client === 'librdkafka')
-}
-
-function withoutSettingsOf(system: Scenario, variant: number, role: ClientRole): Scenario {
-  const own = Object.keys(system.variants[variant].config.cluster ?? {}).filter((key) => ownerOf(system, key) === role)
-  return own.reduce((changed, key) => setSetting(changed, variant, key, undefined), system)
+/** A topic or a server has no role. */
+const ROLE_BY_COMPONENT: { readonly [component: string]: ClientRole | undefined } = {
+  producer: 'producer',
+  consumer: 'consumers',
 }
 
 /** The keys of `targets` that describe the client of a role, or its file. */
-const targetKeys: { readonly [role in ClientRole]: readonly string[] } = {
+const TARGET_KEYS: { readonly [role in ClientRole]: readonly string[] } = {
   producer: ['producer', 'producerFile', 'producerPlace'],
   consumers: ['consumers', 'consumerFile', 'consumerPlace'],
 }
 
-/** Makes a client the default of its role, in place of what `targets` says about the one before. */
-function withTarget({ targets = {}, ...system }: Scenario, role: ClientRole, client: Client): Scenario {
-  const others = Object.entries(targets).filter(([key]) => !targetKeys[role].includes(key))
-  const all = client === 'java' ? others : [[role, client], ...others]
-  return all.length > 0 ? { ...system, targets: Object.fromEntries(all) } : system
-}
-
-/** The values that a wrapper has set or changed must not pass for those of a consumer without that wrapper. */
-function withoutEarlierWrapper(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
-  const consumers = sources.filter(({ owner }) => owner === 'consumer')
-  const wrapper = wrapperIn(system, 'consumers')
-  const other = consumers.find(({ client }) => client === 'librdkafka')
-  if (!wrapper || !other || consumers.some(({ section }) => section.wrapper === wrapper)) return system
-  remarks.note(other.file, 'It is for another client, so the earlier settings of the consumers are removed.')
-  const { consumerPlace: _, ...targets } = system.targets ?? {}
-  return system.variants.reduce<Scenario>((changed, _, variant) => withoutSettingsOf(changed, variant, 'consumers'), {
-    ...system,
-    targets,
-  })
-}
-
+/** Returns the system with the libraries that the sources are for, and notes each switch in `remarks`. */
 export function withClientsOf(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
   let changed = withoutEarlierWrapper(system, sources, remarks)
   for (const { owner, client, file } of sources) {
-    const role = roles[owner]
-    if (!role || !client) continue
-    const comparesLibraries = new Set(system.variants.map((each) => usesLibrdkafka(each, role))).size > 1
-    if (comparesLibraries) continue
-    for (const [variant, own] of changed.variants.entries()) {
-      if (usesLibrdkafka(own, role) === (client === 'librdkafka')) continue
-      const cleared = withoutSettingsOf(changed, variant, role)
-      const name = client === 'java' ? 'the Java client' : client
-      const replaces = cleared === changed ? '' : ` The earlier settings of the ${role} are removed.`
-      remarks.note(file, `It is for ${name}, so the review simulates that.${replaces}`)
-      changed = setClient(withTarget(cleared, role, client), variant, role, client)
+    const role = ROLE_BY_COMPONENT[owner]
+    if (!role || !client || comparesLibraries(system, role)) continue
+
+    for (const [index, variant] of changed.variants.entries()) {
+      if (usesClient(variant, role, client)) continue
+      const cleared = withoutSettingsOfRole(changed, index, role)
+      const hadSettings = cleared !== changed
+      remarks.note(file, describeSwitch(role, client, hadSettings))
+      changed = setClient(withTargetClient(cleared, role, client), index, role, client)
     }
   }
   return changed
+}
+
+/** Returns whether the library of a variant can read a source. It can if the source does not show its library. */
+export function canRead(variant: Variant, { owner, client }: Source): boolean {
+  const role = ROLE_BY_COMPONENT[owner]
+  if (!role || !client) return true
+  return usesClient(variant, role, client)
+}
+
+/** Returns a function that tells whether a file fits both libraries, and is to be read as librdkafka. */
+export function defaultsToLibrdkafka(system: Scenario, files: readonly ReadFile[]): (input: ConfigInput) => boolean {
+  return (input) => {
+    let hasClient = false
+    for (const section of input.sections) {
+      const role = ROLE_BY_COMPONENT[section.component]
+      if (!role) continue
+      if (clientShownBy(input, section) || !isLibrdkafkaExpected(role, system, files)) return false
+      hasClient = true
+    }
+    return hasClient
+  }
+}
+
+/**
+ * Returns whether the files show only librdkafka for a role. If they show no library, all variants must use librdkafka.
+ */
+function isLibrdkafkaExpected(role: ClientRole, system: Scenario, files: readonly ReadFile[]): boolean {
+  const clientsInFiles = files.flatMap(({ input }) => {
+    const sections = input.sections.filter(({ component }) => ROLE_BY_COMPONENT[component] === role)
+    return sections.map((section) => clientShownBy(input, section))
+  })
+  if (clientsInFiles.includes('java')) return false
+  if (clientsInFiles.includes('librdkafka')) return true
+  return system.variants.every((variant) => usesLibrdkafka(variant, role))
+}
+
+function usesClient(variant: Variant, role: ClientRole, client: Client): boolean {
+  return usesLibrdkafka(variant, role) === (client === 'librdkafka')
+}
+
+function comparesLibraries({ variants }: Scenario, role: ClientRole): boolean {
+  const librdkafkaCount = variants.filter((variant) => usesLibrdkafka(variant, role)).length
+  return librdkafkaCount > 0 && librdkafkaCount < variants.length
+}
+
+function describeSwitch(role: ClientRole, client: Client, hadSettings: boolean): string {
+  const name = client === 'java' ? 'the Java client' : client
+  const sentence = `It is for ${name}, so the review simulates that.`
+  return hadSettings ? `${sentence} The earlier settings of the ${role} are removed.` : sentence
+}
+
+/**
+ * Removes the consumers' settings if they come from a wrapper, which is a library on top of librdkafka, and the files
+ * now have a librdkafka consumer without it. The values that the wrapper has set or changed must not pass for that
+ * consumer's.
+ */
+function withoutEarlierWrapper(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
+  const earlierWrapper = wrapperIn(system, 'consumers')
+  if (!earlierWrapper) return system
+  const consumers = sources.filter(({ owner }) => owner === 'consumer')
+  const newConsumer = consumers.find(({ client }) => client === 'librdkafka')
+  const keepsWrapper = consumers.some(({ section }) => section.wrapper === earlierWrapper)
+  if (!newConsumer || keepsWrapper) return system
+
+  remarks.note(newConsumer.file, 'It is for another client, so the earlier settings of the consumers are removed.')
+  // `consumerPlace` names the wrapper.
+  const { consumerPlace: _, ...targets } = system.targets ?? {}
+  let changed: Scenario = { ...system, targets }
+  for (const variant of system.variants.keys()) changed = withoutSettingsOfRole(changed, variant, 'consumers')
+  return changed
+}
+
+/** Returns the system without a variant's settings for a role. It is the same object if there are none. */
+function withoutSettingsOfRole(system: Scenario, variant: number, role: ClientRole): Scenario {
+  let changed = system
+  for (const key of Object.keys(system.variants[variant].config.cluster ?? {})) {
+    if (ownerOf(system, key) === role) changed = setSetting(changed, variant, key, undefined)
+  }
+  return changed
+}
+
+/** Makes a client the target of its role, in place of what `targets` says about the one before. Java needs no entry. */
+function withTargetClient({ targets = {}, ...system }: Scenario, role: ClientRole, client: Client): Scenario {
+  const otherEntries = Object.entries(targets).filter(([key]) => !TARGET_KEYS[role].includes(key))
+  const entries = client === 'java' ? otherEntries : [[role, client], ...otherEntries]
+  return entries.length > 0 ? { ...system, targets: Object.fromEntries(entries) } : system
 }

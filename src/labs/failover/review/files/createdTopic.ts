@@ -1,58 +1,83 @@
-// The size of a topic that no input states, in a cluster that creates topics on first use.
+// Decides the size of a topic that no input states, in a cluster that creates topics on first use.
 //
 // Such a topic gets Kafka's defaults, which are 1 partition and 1 replica (DefaultAutoTopicCreationManager). The usual
-// 3 replicas of a system would then contradict the files. If the files enable the creation, the topic has the defaults.
-// If they only leave it enabled, a tool can have created the topic before, so the number of replicas is open.
+// 3 replicas of a system would then contradict the files. If a broker's file has `auto.create.topics.enable=true`, the
+// topic has the defaults. If the files only leave the creation enabled, a tool can have created the topic before. The
+// number of replicas is then "open": it could change a result, and the user is asked to state it.
+//
+// A source is the part of a file that configures one process or topic, its `owner`.
 
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'
 
-const AUTO_CREATE = 'auto.create.topics.enable'
-const DEFAULTS = { replicas: 'default.replication.factor', partitions: 'num.partitions' } as const
+const AUTO_CREATE_KEY = 'auto.create.topics.enable'
+/** The broker's setting that has the default for each size of a new topic. */
+const DEFAULT_KEYS = { replicas: 'default.replication.factor', partitions: 'num.partitions' } as const
 
-export type TopicSize = keyof typeof DEFAULTS
+export type TopicSize = keyof typeof DEFAULT_KEYS
+type TopicSizes = { [size in TopicSize]?: number }
 
-const autoCreateOf = ({ config }: Source): string | undefined => config.given[AUTO_CREATE]?.trim().toLowerCase()
-
-/** Only a whole configuration shows that a setting has Kafka's default. */
-const isWhole = ({ section }: Source): boolean =>
-  section.lacksRack === true ||
-  section.layout !== undefined ||
-  section.context.convention.value === 'image' ||
-  section.context.framework.value.endsWith('-image') ||
-  section.entries.some(({ key }) => ['process.roles', 'node.id', 'broker.id'].includes(key))
-
-/** `unstated` are the sizes for which neither the system nor a file has a number. Returns those that Kafka's default decides. */
+/**
+ * Returns the sizes that Kafka's default decides. `unstated` are those for which neither the system nor a file has a
+ * number.
+ */
 export function createdSizesOf(
   sources: readonly Source[],
   unstated: readonly TopicSize[],
   remarks: Remarks,
-): { [size in TopicSize]?: number } {
+): TopicSizes {
+  if (!unstated.includes('replicas')) return {}
+  // An unresolved key is in a file, but with a value that is not known, such as a placeholder.
+  const isUnresolved = (key: string): boolean => sources.some(({ section }) => section.unresolved?.includes(key))
+  if (isUnresolved(DEFAULT_KEYS.replicas) || isUnresolved('replication.factor')) return {}
+
   const brokers = sources.filter(({ owner, section }) => owner === 'broker' && !section.msk)
-  const isUnknown = (key: string): boolean => sources.some(({ section }) => section.unresolved?.includes(key))
-  if (!unstated.includes('replicas') || isUnknown(DEFAULTS.replicas) || isUnknown('replication.factor')) return {}
-  const enabling = brokers.find((source) => autoCreateOf(source) === 'true')
-  if (enabling) {
-    const sizes = unstated.filter((size) => !isUnknown(DEFAULTS[size]))
-    const size = sizes.includes('partitions') ? '1 partition and 1 replica' : '1 replica'
-    remarks.note(
-      enabling.file,
-      `No input states the replicas, and these brokers create a topic with ${size}. The topic is assumed to have that. If it has more, state the number.`,
-    )
-    remarks.harmless.delete(AUTO_CREATE)
-    return Object.fromEntries(sizes.map((each) => [each, 1]))
+  const enablingBroker = brokers.find((broker) => readAutoCreate(broker) === 'true')
+  if (enablingBroker) {
+    const includesPartitions = unstated.includes('partitions') && !isUnresolved(DEFAULT_KEYS.partitions)
+    return assumeDefaults(enablingBroker, includesPartitions, remarks)
   }
+
   // Strimzi creates the topic of a KafkaTopic without replicas with the default too.
-  const hasResource = sources.some(
+  const hasStrimziTopic = sources.some(
     ({ owner, section }) => owner === 'topic' && section.context.framework.value === 'strimzi',
   )
-  const creating = brokers.find((source) => isWhole(source) && (hasResource || autoCreateOf(source) !== 'false'))
-  if (creating) {
+  const mayCreateTopic = (broker: Source): boolean => hasStrimziTopic || readAutoCreate(broker) !== 'false'
+  const creatingBroker = brokers.find((broker) => isWholeConfiguration(broker) && mayCreateTopic(broker))
+  if (creatingBroker) {
     remarks.note(
-      creating.file,
+      creatingBroker.file,
       'No input states the replicas, and these brokers create a topic with 1. State the number.',
     )
     remarks.open.push({ key: 'replication.factor', reason: 'ignored' })
   }
   return {}
+}
+
+/** Returns Kafka's default sizes, and tells the user that the review assumes them. */
+function assumeDefaults(broker: Source, includesPartitions: boolean, remarks: Remarks): TopicSizes {
+  const sizeText = includesPartitions ? '1 partition and 1 replica' : '1 replica'
+  remarks.note(
+    broker.file,
+    `No input states the replicas, and these brokers create a topic with ${sizeText}. The topic is assumed to have that. If it has more, state the number.`,
+  )
+  // The setting has now had an effect, so it leaves the list of those that have none.
+  remarks.harmless.delete(AUTO_CREATE_KEY)
+  return includesPartitions ? { replicas: 1, partitions: 1 } : { replicas: 1 }
+}
+
+function readAutoCreate({ config }: Source): string | undefined {
+  return config.given[AUTO_CREATE_KEY]?.trim().toLowerCase()
+}
+
+/**
+ * Returns whether a source is more than an excerpt. Only then does a missing setting show that Kafka's default applies.
+ */
+function isWholeConfiguration({ section }: Source): boolean {
+  const describesDeployment = section.lacksRack === true || section.layout !== undefined
+  if (describesDeployment) return true
+  const { convention, framework } = section.context
+  const configuresImage = convention.value === 'image' || framework.value.endsWith('-image')
+  if (configuresImage) return true
+  return section.entries.some(({ key }) => ['process.roles', 'node.id', 'broker.id'].includes(key))
 }

@@ -1,44 +1,71 @@
-// What Express brokers of Amazon MSK do with the settings of the files: they fix some values, and take only a few others.
+// Corrects the settings of the user's files for Express brokers of Amazon MSK, which fix some values and take only a
+// few others. For example, they always have min.insync.replicas=2. If a topic's file sets 1, the review uses 2, and
+// says so in a note.
+//
+// A source is the part of a file that configures one process or topic.
 
 import { expressTakes, expressValues } from '../../../../base/kafka/platforms.ts'
 import { settingKeys } from '../../../../base/kafka/settings/form.ts'
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'
 
-const REPLICAS = 'replication.factor'
+type FixedValues = typeof expressValues
 
-export const isExpress = ({ section, config }: Source): boolean =>
-  section.msk === 'express' && config.component === 'broker'
-
-/** The replicas are a value of the topic, because they also replace a size that the system states. */
-const { [`default.${REPLICAS}`]: replicas, ...shared } = expressValues
-const fixedFor: { readonly [component: string]: typeof expressValues | undefined } = {
+/** The replicas are a value of the topic too, because they also replace a size that the system states. */
+const { 'default.replication.factor': fixedReplicas, ...otherFixedValues } = expressValues
+const FIXED_VALUES_BY_COMPONENT: { readonly [component: string]: FixedValues | undefined } = {
   broker: expressValues,
-  topic: { ...shared, [REPLICAS]: replicas },
+  topic: { ...otherFixedValues, 'replication.factor': fixedReplicas },
+}
+
+/**
+ * Matches a key of an internal topic, such as `offsets.topic.replication.factor`. No user can set those, and each topic
+ * has 3 replicas.
+ */
+const INTERNAL_TOPIC_KEY = /^(offsets\.topic|transaction\.state\.log)\./
+
+/**
+ * Returns the sources with the values that are in force. They stay as they are unless the cluster has Express brokers.
+ */
+export function withExpressValues(sources: readonly Source[], remarks: Remarks): readonly Source[] {
+  if (!sources.some(isExpress)) return sources
+  return sources.map((source) => withFixedValues(source, remarks))
+}
+
+/** Returns whether a source configures Express brokers. */
+export function isExpress({ section, config }: Source): boolean {
+  return section.msk === 'express' && config.component === 'broker'
 }
 
 function withFixedValues(source: Source, remarks: Remarks): Source {
-  const { file, config, section } = source
-  const fixed = fixedFor[config.component]
-  if (!fixed) return source
-  for (const [key, value] of Object.entries(config.given))
-    if (key in fixed && value.trim().toLowerCase() !== fixed[key])
-      remarks.note(file, `${key}=${value} is not used. Express brokers of MSK always have ${fixed[key]}.`)
-    else if (isExpress(source) && settingKeys.includes(key) && !(key in fixed) && !expressTakes(key)) {
-      remarks.note(file, `Express brokers of MSK do not take ${key}.`)
-      remarks.open.push({ key, reason: 'ignored' })
-    }
-  return {
-    ...source,
-    config: { ...config, given: { ...config.given, ...fixed } },
-    section: { ...section, unresolved: (section.unresolved ?? []).filter((key) => !isOfService(key, fixed)) },
-  }
+  const { config, section } = source
+  const fixedValues = FIXED_VALUES_BY_COMPONENT[config.component]
+  if (!fixedValues) return source
+  reportUnusedSettings(source, fixedValues, remarks)
+
+  // An unresolved key has an unknown value, such as a placeholder. That does not matter if MSK decides the value.
+  const isDecidedByMsk = (key: string): boolean => key in fixedValues || INTERNAL_TOPIC_KEY.test(key)
+  const unresolved = (section.unresolved ?? []).filter((key) => !isDecidedByMsk(key))
+  const given = { ...config.given, ...fixedValues }
+  return { ...source, config: { ...config, given }, section: { ...section, unresolved } }
 }
 
-/** No user can set the replicas of the internal topics either, and each topic has 3. */
-const isOfService = (key: string, fixed: typeof expressValues): boolean =>
-  key in fixed || /^(offsets\.topic|transaction\.state\.log)\./.test(key)
-
-/** The sources with the values that are in force, if the cluster has Express brokers. */
-export const withExpressValues = (sources: readonly Source[], remarks: Remarks): readonly Source[] =>
-  sources.some(isExpress) ? sources.map((source) => withFixedValues(source, remarks)) : sources
+/**
+ * Adds a note for each value that differs from a fixed one, and for each simulated setting that the brokers do not
+ * take.
+ */
+function reportUnusedSettings(source: Source, fixedValues: FixedValues, remarks: Remarks): void {
+  for (const [key, value] of Object.entries(source.config.given)) {
+    if (key in fixedValues) {
+      const differs = value.trim().toLowerCase() !== fixedValues[key]
+      if (differs)
+        remarks.note(
+          source.file,
+          `${key}=${value} is not used. Express brokers of MSK always have ${fixedValues[key]}.`,
+        )
+    } else if (isExpress(source) && settingKeys.includes(key) && !expressTakes(key)) {
+      remarks.note(source.file, `Express brokers of MSK do not take ${key}.`)
+      remarks.open.push({ key, reason: 'ignored' })
+    }
+  }
+}

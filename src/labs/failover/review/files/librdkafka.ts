@@ -1,4 +1,7 @@
-// Reads a section of a file as librdkafka does.
+// Reads the settings of one client in a file (a section) as librdkafka does, which can differ from what the author
+// meant. For example, the library reads `delivery.timeout.ms=30s` as `message.timeout.ms=30`: the first key is an alias
+// of the second, its main name, and the number ends at the first letter. A verdict says what the library does with a
+// whole configuration.
 
 import type { Section } from '../../../../analysis/doctor/input/types.ts'
 import { definitionOf, mainNameOf } from '../../../../base/kafka/librdkafka/definitions.ts'
@@ -9,43 +12,66 @@ import { fixedSettingsOf } from '../../../../base/kafka/librdkafka/wrappers.ts'
 import { INSTANCE_KEY } from '../../../../base/kafka/settings/settings.ts'
 import type { Settings } from '../../../../base/kafka/verdicts/types.ts'
 
+const TRANSACTIONAL_ID_KEY = 'transactional.id'
 /** The library derives these from transactional.id, which a scenario does not store. */
-const SET_BY_TRANSACTIONS = ['enable.idempotence', 'socket.timeout.ms', 'message.timeout.ms']
+const KEYS_SET_BY_TRANSACTIONS = ['enable.idempotence', 'socket.timeout.ms', 'message.timeout.ms']
+/** Matches the type of a setting whose text the library parses, such as `integer`. */
+const PARSED_TYPE = /integer|float|boolean/
 
-const verdictFor = (component: string, given: Settings): LibrdkafkaVerdict =>
-  verdictOf({
-    client: component === 'consumer' ? 'consumer' : 'producer',
-    version: newestLibrdkafka,
-    given: Object.entries(given),
-  })
+/** Returns the values as the library reads them, by their main names. */
+export function librdkafkaSettingsOf(section: Section): Settings {
+  const written = collectWrittenSettings(section)
+  const { effective } = judgeSettings(section.component, written)
+  const derivedKeys = written[TRANSACTIONAL_ID_KEY] ? KEYS_SET_BY_TRANSACTIONS : []
 
-/** The values as the library reads them, by their main names. For example, `30s` is 30. */
-export function librdkafkaSettingsOf({ component, defaults, entries, unresolved = [], wrapper }: Section): Settings {
-  // The reader drops the text of an ID, but a static member or a transactional producer still has one.
-  const written: Settings = Object.fromEntries(
-    [...defaults, ...entries]
-      .filter(({ key }) => !unresolved.includes(key))
-      .map(({ key, value, hidden }) => [
-        mainNameOf(key),
-        hidden && (key === INSTANCE_KEY || key === 'transactional.id') ? 'id' : value,
-      ]),
-  )
-  const { effective } = verdictFor(component, written)
-  const derived = written['transactional.id'] ? SET_BY_TRANSACTIONS : []
-  const read = [...derived, ...Object.keys(written)].flatMap((key) => {
-    const isParsed = written[key] !== 'all' && /integer|float|boolean/.test(definitionOf(key)?.type ?? '')
-    const value = (isParsed && effective.get(key)) || written[key]
-    return value === undefined ? [] : [[key, value]]
-  })
-  return { ...Object.fromEntries(read), ...fixedSettingsOf(wrapper) }
+  const values = new Map<string, string>()
+  for (const key of [...derivedKeys, ...Object.keys(written)]) {
+    // `acks=all` keeps its word, although that setting is an integer.
+    const isParsed = written[key] !== 'all' && PARSED_TYPE.test(definitionOf(key)?.type ?? '')
+    const parsedValue = isParsed ? effective.get(key) : undefined
+    const value = parsedValue || written[key]
+    if (value !== undefined) values.set(key, value)
+  }
+  // A wrapper is a library on top of librdkafka, and can fix some settings.
+  return { ...Object.fromEntries(values), ...fixedSettingsOf(section.wrapper) }
 }
 
-/** The names that the library lacks, and 1 given name of each conflict. An invalid value is not among them. */
-export const refusedKeysOf = (component: string, given: Settings): string[] =>
-  verdictFor(component, given).rejections.flatMap(({ reason, keys }) =>
-    reason === 'value' ? [] : (keys.find((key) => key in given) ?? []),
-  )
+/**
+ * Returns the texts of a framework's defaults and of the file's entries, by their main names. Unknown values are left
+ * out.
+ */
+function collectWrittenSettings({ defaults, entries, unresolved = [] }: Section): Settings {
+  const texts = new Map<string, string>()
+  for (const { key, value, hidden } of [...defaults, ...entries]) {
+    if (unresolved.includes(key)) continue
+    // The reader drops the text of an ID, but a static member or a transactional producer still has one.
+    const isHiddenId = hidden && (key === INSTANCE_KEY || key === TRANSACTIONAL_ID_KEY)
+    texts.set(mainNameOf(key), isHiddenId ? 'id' : value)
+  }
+  return Object.fromEntries(texts)
+}
 
-/** The name that a section has for a main name. */
-export const writtenKeyOf = ({ entries }: Section, key: string): string =>
-  entries.find((entry) => mainNameOf(entry.key) === key)?.key ?? key
+/**
+ * Returns the given keys that the library lacks, and one given key of each conflict. An invalid value is not among
+ * them.
+ */
+export function refusedKeysOf(component: string, given: Settings): string[] {
+  const refusedKeys: string[] = []
+  for (const { reason, keys } of judgeSettings(component, given).rejections) {
+    if (reason === 'value') continue
+    const givenKey = keys.find((key) => key in given)
+    if (givenKey !== undefined) refusedKeys.push(givenKey)
+  }
+  return refusedKeys
+}
+
+/** Returns the key that a section has for a main name, which can be an alias. */
+export function writtenKeyOf({ entries }: Section, mainName: string): string {
+  const entry = entries.find(({ key }) => mainNameOf(key) === mainName)
+  return entry?.key ?? mainName
+}
+
+function judgeSettings(component: string, given: Settings): LibrdkafkaVerdict {
+  const client = component === 'consumer' ? 'consumer' : 'producer'
+  return verdictOf({ client, version: newestLibrdkafka, given: Object.entries(given) })
+}

@@ -49,7 +49,8 @@ const EITHER = '3.9'
 /** Undefined if the settings of a server fit both modes. */
 export function statedMode(given: Settings): Mode | undefined {
   const config = { component: 'broker', kafka: EITHER, given } as const
-  return modeIn(config) === 'ZooKeeper' ? 'ZooKeeper' : showsKRaft(config) ? 'KRaft' : undefined
+  if (modeIn(config) === 'ZooKeeper') return 'ZooKeeper'
+  return showsKRaft(config) ? 'KRaft' : undefined
 }
 
 function withStatedMode(system: Scenario, servers: readonly Source[], remarks: Remarks): Scenario {
@@ -86,17 +87,12 @@ function withLayout(system: Scenario, servers: readonly Source[], remarks: Remar
     remarks.applied.push({ file, component: owner, key, value })
   }
   const roles = layouts.find(({ combinedNodes }) => combinedNodes) ?? layouts.find((each) => 'combinedNodes' in each)
-  if (roles)
-    take(
-      roles.source,
-      ROLES,
-      roles.source.section.layout
-        ? roles.combinedNodes
-          ? 'broker,controller'
-          : 'broker'
-        : roles.source.config.given[ROLES],
-      { combinedNodes: roles.combinedNodes === true },
-    )
+  if (roles) {
+    const combinedNodes = roles.combinedNodes === true
+    const rolesInDeployment = combinedNodes ? 'broker,controller' : 'broker'
+    const rolesText = roles.source.section.layout ? rolesInDeployment : roles.source.config.given[ROLES]
+    take(roles.source, ROLES, rolesText, { combinedNodes })
+  }
   const { source, controllers = 0 } = layouts.find((each) => each.controllers) ?? {}
   if (source && controllers <= MAX_CONTROLLERS) take(source, 'controllers', String(controllers), { controllers })
   if (source && controllers !== failoverOf(changed).controllers) remarks.open.push({ key: VOTERS, reason: 'ignored' })

@@ -61,7 +61,7 @@ function withoutIgnoredLine(section: Section, input: ConfigInput, remarks: Remar
 }
 
 function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): Source[] {
-  // A review has its own note for each missing value that matters (apply.ts).
+  // A review has its own note for each missing value that matters (values.ts).
   for (const { line, says, unread } of input.notes.filter(({ topic }) => topic !== COMPUTED))
     if (unread) remarks.problem(name, `Line ${line} was not read.`, says)
     else if (input.sections.length > 0) remarks.note(name, `Line ${line}: ${says}`)
