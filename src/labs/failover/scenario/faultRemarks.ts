@@ -1,4 +1,6 @@
-// Remarks on the faults of a failover that have no effect, or not the one that their label suggests.
+// Writes the remarks that stand under the faults of a failover, if a fault has no effect, or not the one that its label
+// suggests. For example, a fault of broker 5 in a cluster of three gets "This fault has no effect, because broker 5
+// does not exist." These remarks need only the scenario. results/unmetFaults.ts has those that need a run.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -19,21 +21,38 @@ import { assignmentsIn } from './placement.ts'
 import { failoverOf, zoneNames } from './types.ts'
 import { brokerFaultsOf, controllersOf, faultsOfBroker, isControllerFault, isZoneFault } from './zones.ts'
 
+/** Returns at most one remark for each fault, whether it is enabled or not. */
 export function faultRemarks(scenario: Scenario): FaultRemark[] {
   const { faults } = scenario.world
   const { consumers } = failoverOf(scenario)
-  const ofConsumers = faults.map((fault) => ({
-    ...fault,
-    kind: groupKinds.get(fault.kind) ?? '',
-    node: isConsumerFault(fault.kind) ? (fault.consumer ?? 1) - 1 : -1,
-  }))
+  const groupFaults = faults.map(asGroupFault)
   return remarksOn(faults, (fault, index) => {
-    if (isConsumerFault(fault.kind))
-      return remarkOnConsumerFault(ofConsumers[index], ofConsumers, consumers, endOf(scenario))
-    const remarkOn = isZoneFault(fault) ? remarkOnZone : remarkOnBroker
-    const own = isControllerFault(fault) ? remarkOnController(index, scenario) : remarkOn(fault, scenario)
-    return own?.noEffect ? own : (lateFaultRemark(fault.at, endOf(scenario)) ?? own)
+    const runEndsAt = endOf(scenario)
+    if (isConsumerFault(fault.kind)) return remarkOnConsumerFault(groupFaults[index], groupFaults, consumers, runEndsAt)
+
+    const remark = remarkOnTarget(index, scenario)
+    if (remark?.noEffect) return remark
+    return lateFaultRemark(fault.at, runEndsAt) ?? remark
   })
+}
+
+/**
+ * Returns a fault as the shared code for groups reads it, where `node` is a consumer's index. Other faults match no
+ * consumer.
+ */
+function asGroupFault(fault: Fault): Fault {
+  const kind = groupKinds.get(fault.kind)
+  if (!kind) return { ...fault, kind: '', node: -1 }
+  const consumerNumber = fault.consumer ?? 1
+  return { ...fault, kind, node: consumerNumber - 1 }
+}
+
+/** Returns a remark on the controller, the zone or the broker that a fault hits. */
+function remarkOnTarget(faultIndex: number, scenario: Scenario): RemarkText | undefined {
+  const fault = scenario.world.faults[faultIndex]
+  if (isControllerFault(fault)) return remarkOnController(faultIndex, scenario)
+  if (isZoneFault(fault)) return remarkOnZone(fault, scenario)
+  return remarkOnBroker(fault, scenario)
 }
 
 function remarkOnZone({ zone = 'A' }: Fault, scenario: Scenario): RemarkText | undefined {
@@ -42,64 +61,76 @@ function remarkOnZone({ zone = 'A' }: Fault, scenario: Scenario): RemarkText | u
   return zones === 1 ? { text: 'The cluster has 1 zone, so all brokers fail.' } : undefined
 }
 
-function remarkOnController(index: number, scenario: Scenario): RemarkText | undefined {
-  const { faults, nodes } = scenario.world
+function remarkOnController(faultIndex: number, scenario: Scenario): RemarkText | undefined {
   const modes = scenario.variants.map(modeOf)
   if (!modes.includes('KRaft'))
     return noEffect('a cluster with ZooKeeper has no KRaft controllers', 'Use KRaft, or remove the fault.')
-  const workload = failoverOf(scenario)
-  const ofBroker = brokerFaultsOf(scenario)[index]
-  const [{ controller = 1 }, count] = [faults[index], workload.controllers]
-  if (controller > count) return noTarget(`controller ${controller}`, formatCount(count, 'controller'))
-  const enabled = faults.map((fault, n) => (n === index ? { ...fault, on: true } : fault))
-  const outages = controllersOf(workload, enabled, nodes.length)?.outages ?? []
-  const own = outages.find((each) => each.index === index)
-  const isDown = own
-    ? outages.some(
-        ({ controller, endsProcess, at, until }) =>
-          controller === own.controller && endsProcess && at < own.at && own.until <= until,
-      )
-    : staysDown(ofBroker, scenario)
-  if (isDown) return alreadyDown('the controller', ofBroker.at)
-  return modes.includes('ZooKeeper') ? { text: 'This fault has no effect in a variant with ZooKeeper.' } : undefined
+
+  const { controller = 1, at } = scenario.world.faults[faultIndex]
+  const controllerCount = failoverOf(scenario).controllers
+  if (controller > controllerCount)
+    return noTarget(`controller ${controller}`, formatCount(controllerCount, 'controller'))
+  if (isControllerDownThroughout(faultIndex, scenario)) return alreadyDown('the controller', at)
+  if (modes.includes('ZooKeeper')) return { text: 'This fault has no effect in a variant with ZooKeeper.' }
+  return undefined
 }
 
-const alreadyDown = (name: string, at: number): RemarkText =>
-  noEffect(`${name} is already down at ${formatPreciseDuration(at)}`, 'Move or remove one of the faults.')
+/** Returns whether an earlier fault keeps a controller down for as long as the one with this index lasts. */
+function isControllerDownThroughout(faultIndex: number, scenario: Scenario): boolean {
+  const { faults, nodes } = scenario.world
+  // Only an enabled fault causes an outage, but a disabled one gets its remark too.
+  const withFaultEnabled = faults.with(faultIndex, { ...faults[faultIndex], on: true })
+  const outages = controllersOf(failoverOf(scenario), withFaultEnabled, nodes.length)?.outages ?? []
+  const outage = outages.find(({ index }) => index === faultIndex)
+  // A controller that runs in a broker has no outages of its own. Its fault acts as one of that broker.
+  if (!outage) return isBrokerDownThroughout(brokerFaultsOf(scenario)[faultIndex], scenario)
+
+  const kills = outages.filter(({ controller, endsProcess }) => controller === outage.controller && endsProcess)
+  return kills.some(({ at, until }) => at < outage.at && outage.until <= until)
+}
 
 function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefined {
   const { nodes } = scenario.world
   const { kind, node } = fault
   if (node >= nodes.length) return noTarget(`broker ${node + 1}`, formatCount(nodes.length, 'broker'))
   if (kind === 'rolling restart') return undefined
+
   const { name } = nodes[node]
-  if (staysDown(fault, scenario)) return alreadyDown(name, fault.at)
-  if ((kind === 'shut down' || kind === 'restart') && staysSilent(fault, scenario))
+  if (isBrokerDownThroughout(fault, scenario)) return alreadyDown(name, fault.at)
+  // A controlled shutdown needs a process that runs and reaches its controller.
+  const isControlledShutdown = kind === 'shut down' || kind === 'restart'
+  if (isControlledShutdown && isBrokerSilentForGood(fault, scenario))
     return noEffect(`${name} is already frozen or offline, and stays so`, 'Give the other fault an end.')
-  const workload = failoverOf(scenario)
-  if (scenario.variants.some((_, n) => assignmentsIn(scenario, n).flat().includes(node))) return undefined
+
+  const hasReplica = scenario.variants.some((_, variant) => assignmentsIn(scenario, variant).flat().includes(node))
+  if (hasReplica) return undefined
+  const { combinedNodes, consumers } = failoverOf(scenario)
   // It can still be a controller, or have the offsets of the group.
-  return workload.combinedNodes || workload.consumers > 0
-    ? { text: 'This broker has no replica of the topic.' }
-    : noEffect(`${name} has no replica of the topic`, 'Choose another broker, or add partitions.')
+  if (combinedNodes || consumers > 0) return { text: 'This broker has no replica of the topic.' }
+  return noEffect(`${name} has no replica of the topic`, 'Choose another broker, or add partitions.')
 }
 
-/** Whether an earlier fault keeps the broker down for as long as this one lasts. */
-function staysDown(fault: Fault, scenario: Scenario): boolean {
-  const { kind, node, at, until = Infinity } = fault
+/** Returns whether an earlier fault keeps the broker down for as long as this one lasts. */
+function isBrokerDownThroughout({ kind, node, at, until = Infinity }: Fault, scenario: Scenario): boolean {
   if (kind === 'restart') return false
-  const own = faultsOfBroker(scenario, node)
-  // A kill also ends a broker that is still shutting down.
-  const ends = (other: Fault): boolean => other.kind === 'kill' || (other.kind === 'shut down' && kind === 'shut down')
-  const isRestarted = (since: number): boolean =>
-    own.some((other) => other.kind === 'restart' && other.at >= since && other.at <= until)
-  return own.some(
-    (other) => ends(other) && other.at < at && until <= (other.until ?? Infinity) && !isRestarted(other.at),
-  )
+  const faults = faultsOfBroker(scenario, node)
+  const restarts = faults.filter((fault) => fault.kind === 'restart')
+  return faults.some((other) => {
+    // An earlier shutdown only counts against another shutdown, because a kill also ends a broker that is still
+    // shutting down.
+    const takesBrokerDown = other.kind === 'kill' || (other.kind === 'shut down' && kind === 'shut down')
+    const coversFault = other.at < at && until <= (other.until ?? Infinity)
+    const isUndoneByRestart = restarts.some((restart) => other.at <= restart.at && restart.at <= until)
+    return takesBrokerDown && coversFault && !isUndoneByRestart
+  })
 }
 
-/** A controlled shutdown needs a process that runs and reaches its controller. */
-const staysSilent = ({ node, at }: Fault, scenario: Scenario): boolean =>
-  faultsOfBroker(scenario, node).some(
-    (other) => (other.kind === 'pause' || other.kind === 'black hole') && other.at <= at && other.until === undefined,
-  )
+/** Returns whether a fault without an end has already frozen the broker, or cut it off, when this one starts. */
+function isBrokerSilentForGood({ node, at }: Fault, scenario: Scenario): boolean {
+  const silences = faultsOfBroker(scenario, node).filter(({ kind }) => kind === 'pause' || kind === 'black hole')
+  return silences.some((silence) => silence.at <= at && silence.until === undefined)
+}
+
+function alreadyDown(name: string, at: number): RemarkText {
+  return noEffect(`${name} is already down at ${formatPreciseDuration(at)}`, 'Move or remove one of the faults.')
+}

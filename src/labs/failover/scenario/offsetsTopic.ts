@@ -1,41 +1,50 @@
-// Whether the cluster can create its offsets topic, and write to it.
+// Finds the settings with which a consumer group cannot work, even without a failure, because of its offsets topic.
+// That internal topic holds the commits, and its leader is the group's coordinator. For example, with
+// offsets.topic.replication.factor=3 on two brokers, Kafka cannot create it, so no consumer can join.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { releaseBehavior } from '../behavior/releases.ts'
 import { hasConsumers } from './types.ts'
 
-const statedFactorOf = ({ variants }: Scenario, variant: number): number =>
-  Number(variants[variant].config.cluster?.[keys.offsetsReplicas] ?? 0)
-
 /**
- * Kafka creates no topic with more replicas than brokers (StripedReplicaPlacer.RackList.place). A scenario that does not
- * state the factor is assumed to have one that fits.
+ * Returns whether a variant has consumers, but Kafka cannot create their offsets topic. It creates no topic with more
+ * replicas than brokers (StripedReplicaPlacer.RackList.place). A scenario that does not state the factor is assumed to
+ * have one that fits.
  */
-export const lacksOffsetsTopic = (scenario: Scenario, variant: number): boolean =>
-  hasConsumers(scenario) && statedFactorOf(scenario, variant) > scenario.world.nodes.length
+export function lacksOffsetsTopic(scenario: Scenario, variant: number): boolean {
+  return hasConsumers(scenario) && readStatedFactor(scenario, variant) > scenario.world.nodes.length
+}
 
-/** Why the group cannot work, and what to change. Undefined if it has its offsets topic. */
+/** Returns why the group cannot work, and what to change. Undefined if it has its offsets topic. */
 export function describeMissingOffsets(scenario: Scenario, variant: number): string | undefined {
   if (!lacksOffsetsTopic(scenario, variant)) return undefined
-  const brokers = scenario.world.nodes.length
-  return `Kafka cannot create the offsets topic with ${keys.offsetsReplicas}=${statedFactorOf(scenario, variant)} on ${formatCount(brokers, 'broker')}, so the group has no coordinator. Add brokers, or set it to ${brokers}.`
+  const factor = readStatedFactor(scenario, variant)
+  const brokerCount = scenario.world.nodes.length
+  return `Kafka cannot create the offsets topic with ${keys.offsetsReplicas}=${factor} on ${formatCount(brokerCount, 'broker')}, so the group has no coordinator. Add brokers, or set it to ${brokerCount}.`
+}
+
+/** Returns why no commit succeeds, and what to change, if the offsets topic has fewer replicas than its minimum ISR. */
+export function describeRefusedCommits(scenario: Scenario, variant: number): string | undefined {
+  if (!hasConsumers(scenario) || limitsMinIsrToReplicas(scenario.variants[variant])) return undefined
+  const replicas = Number(inputOf(scenario, keys.offsetsReplicas)?.get(scenario, variant))
+  const minIsr = Number(inputOf(scenario, keys.offsetsMinIsr)?.get(scenario, variant))
+  const needsMoreReplicas = minIsr > replicas
+  if (!needsMoreReplicas) return undefined
+  return `With ${keys.offsetsReplicas}=${replicas} and the brokers’ ${keys.minIsr}=${minIsr}, no commit succeeds, even without a failure. Give the offsets topic more replicas.`
+}
+
+/** Returns the replication factor that a variant states for the offsets topic, or 0 if it states none. */
+function readStatedFactor({ variants }: Scenario, variant: number): number {
+  return Number(variants[variant].config.cluster?.[keys.offsetsReplicas] ?? 0)
 }
 
 /**
- * Why no commit succeeds, and what to change. Undefined if commits can succeed. Since 3.7, the number of replicas limits
- * the minimum ISR (Partition.effectiveMinIsr).
+ * Returns whether the number of replicas limits the minimum ISR, as it does since 3.7 (Partition.effectiveMinIsr). That
+ * is part of the switch `minIsrHoldsHighWatermark`. A variant's own switches (`knobs`) replace those of its release.
  */
-export function describeRefusedCommits(scenario: Scenario, variant: number): string | undefined {
-  const { kafka, knobs } = scenario.variants[variant]
-  const isLimited = knobs?.minIsrHoldsHighWatermark ?? releaseBehavior(kafka).minIsrHoldsHighWatermark
-  if (isLimited || !hasConsumers(scenario)) return undefined
-  const [replicas, minIsr] = [keys.offsetsReplicas, keys.offsetsMinIsr].map((key) =>
-    Number(inputOf(scenario, key)?.get(scenario, variant)),
-  )
-  return minIsr > replicas
-    ? `With ${keys.offsetsReplicas}=${replicas} and the brokers’ ${keys.minIsr}=${minIsr}, no commit succeeds, even without a failure. Give the offsets topic more replicas.`
-    : undefined
+function limitsMinIsrToReplicas({ kafka, knobs }: Variant): boolean {
+  return knobs?.minIsrHoldsHighWatermark ?? releaseBehavior(kafka).minIsrHoldsHighWatermark
 }

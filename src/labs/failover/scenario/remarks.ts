@@ -1,4 +1,9 @@
-// Describes a scenario, and points out the settings and faults that do not work as they seem to.
+// Puts a failover's scenario into words, and points out what does not work as it seems to. There are three kinds of
+// text:
+// - The description says what is simulated: "The cluster has 3 brokers. The one-way latency is 1 ms."
+// - A mark stands beside a setting that has no effect, or another one than its value suggests. For example, batch.size
+//   gets "needs a record size" if the records have no size.
+// - A note on scale says what a run simulates in place of a large system. In a reduced run, one record stands for many.
 
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
@@ -17,6 +22,7 @@ import { describeArrivals } from '../../../base/scenario/declared/recordRate.ts'
 import { withDetail } from '../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { AVAILABILITY_KEY, keys, unusedKeys } from '../../../simulation/cluster/input/settingKeys.ts'
+import type { Controllers, FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { isTrue } from '../../shared/client/scenario/settings.ts'
 import { groupSettingMarks } from '../../shared/group/scenario/marks.ts'
 import { modeOf } from '../behavior/releases.ts'
@@ -28,70 +34,44 @@ import { doRacksMatter, mostReplicasInZone } from './sharedZone.ts'
 import { type CompleteFailover, failoverOf, hasConsumers, zoneNames } from './types.ts'
 import { controllersOf, zoneOf } from './zones.ts'
 
+/** Returns the description of a scenario, as a list of short paragraphs. */
 export function describe(scenario: Scenario): readonly string[] {
   const { nodes, latency } = scenario.world
   const workload = failoverOf(scenario)
-  const { partitions, replicas, producers, oneThread, startupTime, catchUpTime, metadataDelay, metadataSpread } =
-    workload
-  const [startup, catchUp, delay, longestDelay] = [
-    startupTime,
-    catchUpTime,
-    metadataDelay,
-    metadataDelay + metadataSpread,
-  ].map(formatPreciseDuration)
-  return [
+  const { partitions, replicas, producers } = workload
+
+  const lines = [
     `The cluster has ${formatCount(nodes.length, 'broker')}. The one-way latency is ${formatMillis(latency)}.`,
-    ...describePlacement(scenario),
-    `The topic has ${formatCount(partitions, 'partition')} with ${formatCount(replicas, 'replica')}. Each ${describeArrivals(workload)}.`,
-    ...(producers > 1 ? [`${formatNumber(producers)} equal producers share the records.`] : []),
-    ...(oneThread ? ['One thread calls send(), so the application falls behind while that blocks.'] : []),
-    ...(workload.keys ? [] : [describeKeys(workload)]),
-    ...describeGroup(scenario),
-    `A broker starts in ${startup}, catches up in ${catchUp}, and applies metadata in ${metadataSpread > 0 ? `${delay} to ${longestDelay}` : delay}.`,
   ]
+  if (workload.zones > 1) lines.push(describeZones(scenario))
+  if (workload.placement !== 'in order') lines.push(describeReplicas(scenario))
+  const controllers = describeControllers(scenario)
+  if (controllers) lines.push(controllers)
+  lines.push(
+    `The topic has ${formatCount(partitions, 'partition')} with ${formatCount(replicas, 'replica')}. Each ${describeArrivals(workload)}.`,
+  )
+  if (producers > 1) lines.push(`${formatNumber(producers)} equal producers share the records.`)
+  if (workload.oneThread) lines.push('One thread calls send(), so the application falls behind while that blocks.')
+  if (!workload.keys) lines.push(describeKeys(workload))
+  if (workload.consumers > 0) lines.push(describeGroup(scenario))
+  lines.push(describeBrokerSpeed(workload))
+  return lines
 }
 
-function describeGroup(scenario: Scenario): string[] {
-  const { consumers, coordinator, timePerRecord } = failoverOf(scenario)
-  const takes = timePerRecord > 0 ? ` A record takes ${formatFractionalDuration(timePerRecord)} to process.` : ''
-  return consumers > 0
-    ? [
-        `A group of ${formatCount(consumers, 'consumer')} reads it, with ${scenario.world.nodes[coordinator - 1]?.name} as its coordinator.${takes}`,
-      ]
-    : []
+const MAX_LISTED_BROKERS = 3
+
+function describeZones(scenario: Scenario): string {
+  const { zones } = failoverOf(scenario)
+  const sentences = zoneNames.slice(0, zones).map((zone) => {
+    const names = scenario.world.nodes.filter((_, broker) => zoneOf(broker, zones) === zone).map(({ name }) => name)
+    if (names.length === 0) return `Zone ${zone} has no broker.`
+    if (names.length > MAX_LISTED_BROKERS) return `Zone ${zone} has ${names.length} brokers, from ${names[0]} on.`
+    return `Zone ${zone} has ${formatList(names)}.`
+  })
+  return sentences.join(' ')
 }
 
-export function groupRemarks(scenario: Scenario): string[] {
-  return !hasConsumers(scenario) &&
-    scenario.variants.some(({ config }) => Object.keys(groupSettingsIn(config)).length > 0)
-    ? ['The scenario has no consumers, so their settings have no effect.']
-    : []
-}
-
-const MAX_LISTED = 3
-
-const SPARSE_MS = 1000
-
-/** What a run simulates in place of the whole system. */
-export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] {
-  const workload = failoverOf(scenario)
-  const { producers, consumers } = workload
-  const records = reduction?.records ?? 0
-  const { scale, workload: simulated, steps } = compile(records > 0 ? withDetail(scenario, 'reduced') : scenario, 0)
-  const isRolling = scenario.world.faults.some(({ on, kind }) => on && kind === 'restart consumers')
-  const perBroker = simulated.recordEvery / Math.ceil(simulated.partitions / scenario.world.nodes.length)
-  const rounded = `Reduced run: 1 simulated record stands for up to ${formatNumber(toSignificant(records, 2))}, so counts are rounded.`
-  const others = asNotes([
-    isRolling &&
-      scale.consumers.length < consumers &&
-      `Only the restarts of ${scale.consumers.length} of the ${consumers} consumers are simulated. If their rebalances overlap, reads stop for longer.`,
-    producers > 1 &&
-      perBroker > SPARSE_MS &&
-      `Each producer writes to a broker only every ${formatResultDuration(perBroker)}. One is simulated, so its waits can be that much shorter than those of the others.`,
-  ])
-  return steps && records > 1 ? [{ id: 'reduced', amount: records, text: [rounded] }, ...others] : others
-}
-
+/** Says how the replicas are placed on the brokers. */
 export function describeReplicas(scenario: Scenario): string {
   const { placement, zones, replicas } = failoverOf(scenario)
   if (placement === 'in order')
@@ -104,79 +84,154 @@ export function describeReplicas(scenario: Scenario): string {
   return `The brokers have no broker.rack, so a zone can have ${mostReplicasInZone(scenario, replicas)} of the ${replicas} replicas of a partition. A zone that fails is simulated with such a placement.`
 }
 
-export const describeKeys = (workload: CompleteFailover): string =>
-  workload.keys
-    ? 'The records have keys, so a partition gets its share also while it fails.'
-    : 'The records have no keys, so the built-in partitioner chooses their partitions.'
-
-function describePlacement(scenario: Scenario): string[] {
+/**
+ * Says where the active KRaft controller is, and how long an election takes. Undefined if no fault can reach a
+ * controller.
+ */
+function describeControllers(scenario: Scenario): string | undefined {
   const { faults, nodes } = scenario.world
   const workload = failoverOf(scenario)
-  const { zones, placement } = workload
-  const controllers = controllersOf(
-    workload,
-    faults.map((fault) => ({ ...fault, on: true })),
-    nodes.length,
-  )
-  const inZone = (zone: string): string => {
-    const names = nodes.flatMap(({ name }, n) => (zoneOf(n, zones) === zone ? name : []))
-    const listed = names.length > MAX_LISTED ? `${names.length} brokers, from ${names[0]} on` : formatList(names)
-    return `Zone ${zone} has ${listed || 'no broker'}.`
-  }
-  const placeOf = (index: number): string => {
-    if (controllers && index < controllers.combined) return `on ${nodes[index].name}`
-    return zones > 1 ? `in zone ${zoneOf(index, zones)}` : `controller ${index + 1}`
-  }
-  const timers = scenario.variants.flatMap((variant) =>
-    modeOf(variant) === 'KRaft' ? electionTimersOf(workload, variant) : [],
-  )
-  const times = timers.flatMap(({ least, spread }) => [least, least + spread])
-  return [
-    zones > 1 && zoneNames.slice(0, zones).map(inZone).join(' '),
-    placement !== 'in order' && describeReplicas(scenario),
-    controllers &&
-      times.length > 0 &&
-      `The active KRaft controller is ${placeOf(controllers.active)}. ${controllers.count > 1 ? `An election takes ${formatPreciseDuration(Math.min(...times))} to ${formatPreciseDuration(Math.max(...times))}` : 'It is the only one, so it needs no election'}.`,
-  ].flatMap((sentence) => sentence || [])
+  const allFaultsEnabled = faults.map((fault) => ({ ...fault, on: true }))
+  const controllers = controllersOf(workload, allFaultsEnabled, nodes.length)
+  const kraftVariants = scenario.variants.filter((variant) => modeOf(variant) === 'KRaft')
+  if (!controllers || kraftVariants.length === 0) return undefined
+
+  const place = locateActiveController(scenario, controllers)
+  if (controllers.count <= 1)
+    return `The active KRaft controller is ${place}. It is the only one, so it needs no election.`
+  const elections = kraftVariants.map((variant) => electionTimersOf(workload, variant))
+  const shortest = formatPreciseDuration(Math.min(...elections.map(({ least }) => least)))
+  const longest = formatPreciseDuration(Math.max(...elections.map(({ least, spread }) => least + spread)))
+  return `The active KRaft controller is ${place}. An election takes ${shortest} to ${longest}.`
 }
 
+/** Returns `on broker 1`, `in zone A` or `controller 1`. */
+function locateActiveController(scenario: Scenario, { active, combined }: Controllers): string {
+  const runsInBroker = active < combined
+  if (runsInBroker) return `on ${scenario.world.nodes[active].name}`
+  const { zones } = failoverOf(scenario)
+  return zones > 1 ? `in zone ${zoneOf(active, zones)}` : `controller ${active + 1}`
+}
+
+/** Says whether the records have keys, and what that means for their partitions. */
+export function describeKeys(workload: CompleteFailover): string {
+  return workload.keys
+    ? 'The records have keys, so a partition gets its share also while it fails.'
+    : 'The records have no keys, so the built-in partitioner chooses their partitions.'
+}
+
+function describeGroup(scenario: Scenario): string {
+  const { consumers, coordinator, timePerRecord } = failoverOf(scenario)
+  const coordinatorName = scenario.world.nodes[coordinator - 1]?.name
+  const group = `A group of ${formatCount(consumers, 'consumer')} reads it, with ${coordinatorName} as its coordinator.`
+  return timePerRecord > 0 ? `${group} A record takes ${formatFractionalDuration(timePerRecord)} to process.` : group
+}
+
+function describeBrokerSpeed({ startupTime, catchUpTime, metadataDelay, metadataSpread }: CompleteFailover): string {
+  const shortestDelay = formatPreciseDuration(metadataDelay)
+  const longestDelay = formatPreciseDuration(metadataDelay + metadataSpread)
+  const delay = metadataSpread > 0 ? `${shortestDelay} to ${longestDelay}` : shortestDelay
+  return `A broker starts in ${formatPreciseDuration(startupTime)}, catches up in ${formatPreciseDuration(catchUpTime)}, and applies metadata in ${delay}.`
+}
+
+/** Returns a mark for each setting that has no effect in a variant, or another one than its value suggests. */
 export function settingMarks(scenario: Scenario, variant: number): SettingMark[] {
-  const { behavior, config, workload, election } = compile(scenario, variant)
-  const given = (key: string): string => settingValue(scenario, variant, key)?.value ?? ''
-  const unused = (key: string, label: string, text: string): SettingMark => ({ key, label, text, isUnused: true })
-  const marks = unusedKeys[behavior.mode].map((key) =>
-    unused(key, `not with ${behavior.mode}`, `A cluster with ${behavior.mode} ignores this setting.`),
-  )
-  if (workload.recordSize === 0)
+  const input = compile(scenario, variant)
+  const marks = [...markUnusedSettings(input), ...markOverruledValues(scenario, variant, input)]
+  if (hasConsumers(scenario)) marks.push(...groupSettingMarks(groupSpecOf(scenario.variants[variant])))
+  return marks
+}
+
+/** Returns the marks of the settings that have no effect, whatever their value is. */
+function markUnusedSettings({ behavior, workload, election }: FailoverInput): SettingMark[] {
+  const { mode } = behavior
+  const marks: SettingMark[] = []
+  const markUnused = (key: string, label: string, text: string): void => {
+    marks.push({ key, label, text, isUnused: true })
+  }
+
+  for (const key of unusedKeys[mode])
+    markUnused(key, `not with ${mode}`, `A cluster with ${mode} ignores this setting.`)
+  if (workload.recordSize === 0) {
     for (const key of ['batch.size', 'buffer.memory'])
-      marks.push(unused(key, 'needs a record size', `${key} applies only if records have a size.`))
+      markUnused(key, 'needs a record size', `${key} applies only if records have a size.`)
+  }
   if (workload.keys)
-    marks.push(unused(AVAILABILITY_KEY, 'not with keys', `${AVAILABILITY_KEY} applies only to records without a key.`))
-  if (behavior.mode === 'KRaft' && election.decidedBy !== keys.quorumFetch)
-    marks.push(unused(keys.quorumFetch, 'replaced', 'The election time of the scenario replaces this setting.'))
-  if (
-    behavior.mode === 'KRaft' &&
-    behavior.heartbeatTimeout === 'heartbeat interval' &&
-    behavior.registrationRetry === 'heartbeat interval'
-  )
-    marks.push(
-      unused(
-        keys.ownSession,
-        'not in this release',
-        'From Kafka 3.9.2 and 4.0.1, a broker’s own session timeout does not delay its heartbeats (KAFKA-19294). For an earlier patch, name it, such as 3.9.1.',
-      ),
+    markUnused(AVAILABILITY_KEY, 'not with keys', `${AVAILABILITY_KEY} applies only to records without a key.`)
+  if (mode !== 'KRaft') return marks
+
+  if (election.decidedBy !== keys.quorumFetch)
+    markUnused(keys.quorumFetch, 'replaced', 'The election time of the scenario replaces this setting.')
+  const ignoresOwnSession =
+    behavior.heartbeatTimeout === 'heartbeat interval' && behavior.registrationRetry === 'heartbeat interval'
+  if (ignoresOwnSession) {
+    markUnused(
+      keys.ownSession,
+      'not in this release',
+      'From Kafka 3.9.2 and 4.0.1, a broker’s own session timeout does not delay its heartbeats (KAFKA-19294). For an earlier patch, name it, such as 3.9.1.',
     )
-  if (isTrue(given(keys.unclean)) && !config.allowsUnclean)
-    marks.push({
-      key: keys.unclean,
-      label: 'ignored',
-      text: `Up to Kafka 3.8, a KRaft controller ignores ${keys.unclean}.`,
-    })
-  if (behavior.mode === 'ZooKeeper' && Number(given(keys.zookeeperSession)) !== config.sessionTimeout) {
+  }
+  return marks
+}
+
+/** Returns the marks of the values that the cluster does not follow. `config` has the values that are in force. */
+function markOverruledValues(scenario: Scenario, variant: number, { behavior, config }: FailoverInput): SettingMark[] {
+  const givenValue = (key: string): string => settingValue(scenario, variant, key)?.value ?? ''
+  const marks: SettingMark[] = []
+
+  if (isTrue(givenValue(keys.unclean)) && !config.allowsUnclean) {
+    const text = `Up to Kafka 3.8, a KRaft controller ignores ${keys.unclean}.`
+    marks.push({ key: keys.unclean, label: 'ignored', text })
+  }
+  if (behavior.mode === 'ZooKeeper' && Number(givenValue(keys.zookeeperSession)) !== config.sessionTimeout) {
     const text = `ZooKeeper limits the session timeout to between 2 and 20 ticks, so it is ${formatPreciseDuration(config.sessionTimeout)}.`
     marks.push({ key: keys.zookeeperSession, label: 'limited by ZooKeeper', text })
   }
   const missingOffsets = describeMissingOffsets(scenario, variant)
   if (missingOffsets) marks.push({ key: keys.offsetsReplicas, label: 'too few brokers', text: missingOffsets })
-  return hasConsumers(scenario) ? [...marks, ...groupSettingMarks(groupSpecOf(scenario.variants[variant]))] : marks
+  return marks
+}
+
+/** Returns a remark if a variant has settings for consumers, but the scenario has no consumers. */
+export function groupRemarks(scenario: Scenario): string[] {
+  if (hasConsumers(scenario)) return []
+  const hasGroupSettings = scenario.variants.some(({ config }) => Object.keys(groupSettingsIn(config)).length > 0)
+  return hasGroupSettings ? ['The scenario has no consumers, so their settings have no effect.'] : []
+}
+
+/**
+ * If a producer writes to a broker less often than this, the one simulated producer can be noticeably luckier than the
+ * others.
+ */
+const RARE_WRITES_MS = 1000
+
+/** Returns the notes that say what a run simulates in place of the whole system. */
+export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] {
+  const { producers, consumers } = failoverOf(scenario)
+  const realRecordsPerRecord = reduction?.records ?? 0
+  const simulated = compile(realRecordsPerRecord > 0 ? withDetail(scenario, 'reduced') : scenario, 0)
+  const notes: (LabNote | string)[] = []
+
+  // Only the input of a reduced run has `steps`.
+  if (simulated.steps && realRecordsPerRecord > 1) {
+    const text = `Reduced run: 1 simulated record stands for up to ${formatNumber(toSignificant(realRecordsPerRecord, 2))}, so counts are rounded.`
+    notes.push({ id: 'reduced', amount: realRecordsPerRecord, text: [text] })
+  }
+
+  const restartsConsumers = scenario.world.faults.some(({ on, kind }) => on && kind === 'restart consumers')
+  const simulatedConsumers = simulated.scale.consumers.length
+  if (restartsConsumers && simulatedConsumers < consumers) {
+    notes.push(
+      `Only the restarts of ${simulatedConsumers} of the ${consumers} consumers are simulated. If their rebalances overlap, reads stop for longer.`,
+    )
+  }
+
+  const partitionsPerBroker = Math.ceil(simulated.workload.partitions / scenario.world.nodes.length)
+  const writeIntervalMs = simulated.workload.recordEvery / partitionsPerBroker
+  if (producers > 1 && writeIntervalMs > RARE_WRITES_MS) {
+    notes.push(
+      `Each producer writes to a broker only every ${formatResultDuration(writeIntervalMs)}. One is simulated, so its waits can be that much shorter than those of the others.`,
+    )
+  }
+  return asNotes(notes)
 }
