@@ -1,4 +1,9 @@
-// Whether a group reads all its partitions, and otherwise what it waits for. Times are in ms.
+// Says for any instant whether a consumer group reads all its partitions, and otherwise who waits for whom. The picture
+// of the cluster shows that as its headline. After a crash, it can read "Reads of 2 of 6 partitions have stopped for 12
+// s", with the reason "The coordinator waits for a heartbeat from consumer 1." and the session timer that will end that
+// wait.
+//
+// Times are in ms, and `at` is the instant that is shown. Consumers are identified by their index.
 
 import { memoize, memoizeByValue } from '../../../base/core/memoize.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
@@ -7,108 +12,151 @@ import type { Activity, ActivityState, PresentWait } from '../../../drawing/clus
 import { ascending } from '../../../drawing/cluster/history.ts'
 import { routineWithin } from '../../../drawing/cluster/periods.ts'
 import { firstToExpire } from '../../../drawing/cluster/timers.ts'
+import { NO_OWNER } from './history.ts'
 import { faultsOf, type GroupSource, sessionOf } from './source.ts'
 
-type Reason = Omit<PresentWait, 'since'>
+/** A sentence that says who waits for whom, and the timer that would end that wait. */
+type WaitReason = Omit<PresentWait, 'since'>
 
-const untimed = (reason: string): Reason => ({ reason, timer: undefined })
+/** Returns the reads of a group as an activity: their state at each instant, and the instants at which that changes. */
+export function readsOf(source: GroupSource): Activity {
+  const findChangesOnce = memoize(findChanges)
+  return {
+    name: 'Reads',
+    changes: () => findChangesOnce(source),
+    stateAt: memoizeByValue((at: number) => describeReads(source, at)),
+  }
+}
 
-/** Why a member holds up the group. Undefined if it does its part, or if the coordinator does not wait for it. */
-function holdUpBy(source: GroupSource, consumer: number, at: number): Reason | undefined {
+/** Returns the state of the reads. Its wait is that of the partition that has been unread for the longest time. */
+function describeReads(source: GroupSource, at: number): ActivityState {
+  const { history, world } = source
+  const unread = history.partitions.map((partition) => partition.at(at)).filter(({ readers }) => readers === 0)
+  if (unread.length === 0) return { label: 'all read', tone: 'healthy', says: 'The group reads all its partitions' }
+
+  let longestUnread = unread[0]
+  for (const partition of unread) {
+    if (partition.unreadSince < longestUnread.unreadSince) longestUnread = partition
+  }
+  const since = longestUnread.unreadSince
+  const othersStoppedLater = unread.some(({ unreadSince }) => unreadSince > since)
+  const wait = { since, isLongest: othersStoppedLater, ...findReason(source, longestUnread.owner, at) }
+
+  // The length of the wait follows these words.
+  const says =
+    unread.length < world.partitions
+      ? `Reads of ${unread.length} of ${formatCount(world.partitions, 'partition')} have stopped for`
+      : 'Reads have stopped for'
+  return { label: 'stopped', tone: wait.timer ? 'setting' : 'pending', says, wait }
+}
+
+const withoutTimer = (reason: string): WaitReason => ({ reason, timer: undefined })
+
+/** Returns why a partition of this owner is not read. */
+function findReason(source: GroupSource, owner: number, at: number): WaitReason {
+  const { state } = source.history.coordinator.at(at)
+  if (state === 'Loading') return withoutTimer('The consumers wait for their new coordinator.')
+  if (state === 'Empty') return withoutTimer('The group has no members, and waits for a consumer to join.')
+  const holdUpByOwner = owner === NO_OWNER ? undefined : findHoldUp(source, owner, at)
+  return holdUpByOwner ?? findRebalanceReason(source, at)
+}
+
+/**
+ * Returns how a member holds up the group. Undefined if it does its part, or if the coordinator does not wait for it.
+ */
+function findHoldUp(source: GroupSource, consumer: number, at: number): WaitReason | undefined {
   const { history, names, runningAt, world } = source
-  const name = names[consumer]
   const session = sessionOf(source, [consumer], at)
   if (!session) return undefined
+  const name = names[consumer]
   const { activity, startedAt } = history.consumers[consumer].at(at)
-  const rebalance = runningAt(at, { ids: ['rebalance'] }).find(({ peer = name }) => peer === name)
-  const silence = (who: string): Reason => ({
-    reason: `The coordinator waits for a heartbeat from ${who}.`,
-    timer: firstToExpire([session, rebalance]),
-  })
-  if (session.armedAt < startedAt) return silence(`the former process of ${name}`)
+  // A rebalance timer without a peer applies to all members.
+  const rebalanceTimer = runningAt(at, { ids: ['rebalance'] }).find(({ peer }) => peer === undefined || peer === name)
+  const untilRemoval = (reason: string): WaitReason => ({ reason, timer: firstToExpire([session, rebalanceTimer]) })
+
+  if (session.armedAt < startedAt)
+    return untilRemoval(`The coordinator waits for a heartbeat from the former process of ${name}.`)
   const isCutOff = faultsOf(source, consumer, at).some(({ kind }) => kind === 'cut link')
-  if (isCutOff || activity === 'down' || activity === 'paused') return silence(name)
+  const isSilent = isCutOff || activity === 'down' || activity === 'paused'
+  if (isSilent) return untilRemoval(`The coordinator waits for a heartbeat from ${name}.`)
   if (activity !== 'processing' && activity !== 'committing') return undefined
-  const timer = firstToExpire([...runningAt(at, { ids: ['poll', 'commit'], nodes: [name] }), rebalance])
+
+  const consumerTimers = runningAt(at, { ids: ['poll', 'commit'], nodes: [name] })
+  const timer = firstToExpire([...consumerTimers, rebalanceTimer])
   if (activity === 'committing') return { reason: `${capitalize(name)} waits for the response to its commit.`, timer }
-  if (!world.behavior.heartbeatThread) return silence(`${name}, which sends none during its batch`)
-  if (runningAt(at, { ids: ['heartbeat'], nodes: [name] }).length > 0)
-    return { reason: `These reads wait for ${name} to finish its batch and call poll().`, timer }
+  if (!world.behavior.heartbeatThread)
+    return untilRemoval(`The coordinator waits for a heartbeat from ${name}, which sends none during its batch.`)
+  const sendsHeartbeats = runningAt(at, { ids: ['heartbeat'], nodes: [name] }).length > 0
+  if (sendsHeartbeats) return { reason: `These reads wait for ${name} to finish its batch and call poll().`, timer }
   // Heartbeats stop when the poll interval expires. The LeaveGroup request can then still be on its way.
-  return {
-    ...silence(name),
-    reason: `${capitalize(name)} has stopped its heartbeats, but the coordinator has not removed it yet.`,
-  }
+  return untilRemoval(`${capitalize(name)} has stopped its heartbeats, but the coordinator has not removed it yet.`)
 }
 
-/** A member learns of a rebalance or of a new assignment from the response to its next heartbeat. */
-function rebalanceReason(source: GroupSource, at: number): Reason {
+/**
+ * Returns what a rebalance waits for. A member learns of it, or of a new assignment, from the response to its next
+ * heartbeat.
+ */
+function findRebalanceReason(source: GroupSource, at: number): WaitReason {
   const { history, names, runningAt, world } = source
-  const { state, newsAt } = history.coordinator.at(at)
-  const [delay] = runningAt(at, { ids: ['initial-delay'] })
-  if (delay) return { reason: 'The coordinator waits for more consumers to join.', timer: delay }
-  const holdUps = names.map((_, consumer) => holdUpBy(source, consumer, at))
-  const next = firstToExpire(holdUps.map((each) => each?.timer))
-  const holdUp = holdUps.find((each) => each && each.timer === next)
+  const [initialDelay] = runningAt(at, { ids: ['initial-delay'] })
+  if (initialDelay) return { reason: 'The coordinator waits for more consumers to join.', timer: initialDelay }
+
+  const holdUps = names.map((_, consumer) => findHoldUp(source, consumer, at))
+  const nextTimer = firstToExpire(holdUps.map((holdUp) => holdUp?.timer))
+  const nextHoldUp = holdUps.find((holdUp) => holdUp && holdUp.timer === nextTimer)
+
   // A member that has joined has no session until the rebalance completes.
-  const awaited = names.filter((_, consumer) => !holdUps[consumer] && sessionOf(source, [consumer], at))
-  const heartbeats = runningAt(at, { ids: ['heartbeat'], nodes: awaited })
-  const unaware = heartbeats.filter(({ armedAt }) => armedAt + world.latency < newsAt)
-  const atHeartbeat = (timer: RunningTimer | undefined, news: string): Reason | undefined =>
-    timer && { reason: `The coordinator waits for the next heartbeat of ${timer.node}, to ${news}.`, timer }
-  const assigning = untimed('The consumers wait for their assignments from the coordinator.')
-  if (state === 'Assigning' || state === 'Reconciling')
-    return atHeartbeat(unaware[0], 'update its assignment') ?? holdUp ?? assigning
-  if (state !== 'PreparingRebalance') return holdUp ?? assigning
-  return (
-    holdUp ??
-    atHeartbeat(unaware.at(-1), 'tell it to join again') ??
-    untimed(`The coordinator waits for ${awaited.length === 1 ? awaited[0] : 'its members'} to join again.`)
-  )
+  const awaitedNames = names.filter((_, consumer) => !holdUps[consumer] && sessionOf(source, [consumer], at))
+  // A member does not know the news yet if its last heartbeat arrived before the coordinator had them.
+  const { state, newsAt } = history.coordinator.at(at)
+  const heartbeats = runningAt(at, { ids: ['heartbeat'], nodes: awaitedNames })
+  const heartbeatsOfUnaware = heartbeats.filter(({ armedAt }) => armedAt + world.latency < newsAt)
+
+  if (state === 'PreparingRebalance') return nextHoldUp ?? describeAwaitedJoin(heartbeatsOfUnaware.at(-1), awaitedNames)
+
+  const [timer] = heartbeatsOfUnaware
+  const isUpdatingAssignments = state === 'Assigning' || state === 'Reconciling'
+  if (isUpdatingAssignments && timer)
+    return { reason: `The coordinator waits for the next heartbeat of ${timer.node}, to update its assignment.`, timer }
+  return nextHoldUp ?? withoutTimer('The consumers wait for their assignments from the coordinator.')
 }
 
-function reasonAt(source: GroupSource, owner: number, at: number): Reason {
-  const { state } = source.history.coordinator.at(at)
-  if (state === 'Loading') return untimed('The consumers wait for their new coordinator.')
-  if (state === 'Empty') return untimed('The group has no members, and waits for a consumer to join.')
-  return (owner < 0 ? undefined : holdUpBy(source, owner, at)) ?? rebalanceReason(source, at)
+/** `timer` is the heartbeat interval of the last member to learn of the rebalance, or undefined if all know of it. */
+function describeAwaitedJoin(timer: RunningTimer | undefined, awaitedNames: readonly string[]): WaitReason {
+  if (timer)
+    return { reason: `The coordinator waits for the next heartbeat of ${timer.node}, to tell it to join again.`, timer }
+  if (awaitedNames.length === 1) return withoutTimer(`The coordinator waits for ${awaitedNames[0]} to join again.`)
+  return withoutTimer('The coordinator waits for its members to join again.')
 }
 
-/** The wait is that of the partition that has been unread for the longest time. */
-function stateAt(source: GroupSource, at: number): ActivityState {
-  const { history, world } = source
-  const unread = history.partitions.map((each) => each.at(at)).filter(({ readers }) => readers === 0)
-  if (unread.length === 0) return { label: 'all read', tone: 'healthy', says: 'The group reads all its partitions' }
-  const { owner, unreadSince: since } = unread.reduce((a, b) => (b.unreadSince < a.unreadSince ? b : a))
-  const count = unread.length
-  const which = count < world.partitions ? ` of ${count} of ${formatCount(world.partitions, 'partition')}` : ''
-  const wait = {
-    since,
-    isLongest: unread.some(({ unreadSince }) => unreadSince > since),
-    ...reasonAt(source, owner, at),
+/** Returns the first instant, and each one at which a wait starts, ends or gets another timer. */
+function findChanges(source: GroupSource): number[] {
+  const changes: number[] = []
+  let previousKey: string | undefined
+  for (const at of listPossibleChanges(source)) {
+    const { wait } = describeReads(source, at)
+    const key = wait && `${wait.since} ${wait.timer?.id} ${wait.timer?.node} ${wait.timer?.peer}`
+    if (changes.length === 0 || key !== previousKey) changes.push(at)
+    previousKey = key
   }
-  return { label: 'stopped', tone: wait.timer ? 'setting' : 'pending', says: `Reads${which} have stopped for`, wait }
+  return changes
 }
 
-/** A wait changes with an event, or when a timer starts or ends. */
-function changesOf(source: GroupSource): number[] {
+/** Returns the instants of the run at which a state changes, or a fault or a timer starts or ends, in order. */
+function listPossibleChanges(source: GroupSource): number[] {
   const { history, world, timers, trace } = source
-  const edges = timers.flatMap(({ periods }) => periods.flatMap(({ armedAt, endedAt }) => [armedAt, endedAt]))
-  const events = ascending([...history.instants(), ...world.faults.flatMap(({ at, until }) => [at, until])])
-  const routine = events.flatMap((from, n) => {
-    if (from > trace.until || !stateAt(source, from).wait) return []
-    const range = { from, to: Math.min(events[n + 1] ?? Infinity, trace.until) }
-    return timers
-      .flatMap((timer) => timer.periods.flatMap((entry) => routineWithin(entry, timer, range)))
-      .flatMap(({ armedAt, endedAt }) => [armedAt, endedAt])
-  })
-  const instants = ascending([...events, ...edges, ...routine]).filter((at) => at >= 0 && at <= trace.until)
-  const waits = instants.map((at) => stateAt(source, at).wait)
-  const keys = waits.map((wait) => wait && `${wait.since} ${wait.timer?.id} ${wait.timer?.node} ${wait.timer?.peer}`)
-  return instants.filter((_, n) => n === 0 || keys[n] !== keys[n - 1])
-}
+  const faultEdges = world.faults.flatMap(({ at, until }) => [at, until])
+  const stateChanges = ascending([...history.instants(), ...faultEdges])
+  const recordedPeriods = timers.flatMap(({ periods }) => periods)
 
-export function readsOf(source: GroupSource): Activity {
-  const changes = memoize(changesOf)
-  return { name: 'Reads', changes: () => changes(source), stateAt: memoizeByValue((at: number) => stateAt(source, at)) }
+  // The trace only sums up routine periods, such as the usual heartbeats. They are worked out only while the reads
+  // wait.
+  const routinePeriods = stateChanges.flatMap((from, index) => {
+    if (from > trace.until || !describeReads(source, from).wait) return []
+    const range = { from, to: Math.min(stateChanges[index + 1] ?? Infinity, trace.until) }
+    return timers.flatMap((timer) => timer.periods.flatMap((period) => routineWithin(period, timer, range)))
+  })
+
+  const timerEdges = [...recordedPeriods, ...routinePeriods].flatMap(({ armedAt, endedAt }) => [armedAt, endedAt])
+  return ascending([...stateChanges, ...timerEdges]).filter((at) => at >= 0 && at <= trace.until)
 }

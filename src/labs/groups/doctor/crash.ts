@@ -22,6 +22,14 @@ export function consumerCrashes(config: Configuration): Setup {
 
 const recoversSoon = (run: VariantRun): boolean => unreadTimeOf(run) <= NOTABLE_ABOVE
 
+/** Says in which times a healthy consumer sends no heartbeats, so that a shorter session could remove it. */
+function describeDrawback(config: Configuration, { world }: VariantRun): string {
+  if (!world.behavior.heartbeatThread) return 'A pause or batch must fit into the shorter session.'
+  const isStaticMember = Boolean(config.given[keys.instanceId])
+  if (isStaticMember) return 'A pause or restart must fit into the shorter session.'
+  return 'A pause must fit into the shorter session.'
+}
+
 export const crashCheck: Check = {
   id: 'crash',
   title: 'Recovery from a consumer crash',
@@ -41,11 +49,6 @@ export const crashCheck: Check = {
     // With poll timeouts, the partitions would be unread without the crash too.
     if (!result || result.before.pollTimeouts.length > 0) return undefined
     const { world } = result.before
-    const limited = world.behavior.heartbeatThread
-      ? config.given[keys.instanceId]
-        ? 'pause or restart'
-        : 'pause'
-      : 'pause or batch'
     return {
       severity: recoversSoon(result.before) ? 'fine' : 'notable',
       keys: [keys.sessionTimeout, keys.heartbeatInterval],
@@ -58,7 +61,7 @@ export const crashCheck: Check = {
         result,
         NOT_SIMULATED,
         (after) => `They are unread for ${formatUnread(after)}.`,
-        `A ${limited} must fit into the shorter session.`,
+        describeDrawback(config, result.before),
       ),
     }
   },

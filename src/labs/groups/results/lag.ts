@@ -1,6 +1,12 @@
-// Whether a group keeps up with its records.
+// Decides whether a consumer group keeps up with its records. Its lag is the number of records that have arrived and
+// are not processed yet. Any failure raises the lag for a while, but there are two reasons why it can grow for good:
+// - The group is overloaded. For example, a consumer has 3 partitions and needs 50 ms for a record, and each gets one
+//   every 100 ms.
+// - The group keeps rebalancing, because timeouts remove its consumers again and again.
+//
+// A `backlog` is the lag with which a run starts. Times are in ms.
 
-import { fieldOf, hasRule, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { usualBacklogOf } from '../../../simulation/group/consumer/records.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import type { GroupSeries } from '../../../simulation/group/trace/events.ts'
@@ -8,72 +14,129 @@ import { BATCH_SIZE } from '../../../simulation/group/trace/rules.ts'
 import type { GroupRun } from './groupRun.ts'
 import type { Gap } from './metrics.ts'
 
-/** Timeouts keep removing consumers without a new fault, and the run ends before the next one is due. */
-export function keepsRebalancing({ trace, world, timeouts, longBatches }: GroupRun): boolean {
-  const { consumers, faults, config, timePerRecord } = world
-  if (timeouts.length <= consumers.length) return false
-  const last = longBatches.at(-1)
-  if (
-    last !== undefined &&
-    hasRule(trace, last, BATCH_SIZE) &&
-    timeOfRow(trace, last) + fieldOf(trace, last, 'takes') >= trace.until
-  )
-    return true
-  // Batches that fit into the poll interval can still miss every rebalance.
-  const lastFaultAt = Math.max(0, ...faults.flatMap(({ at, until }) => [at, until]).filter((at) => at <= trace.until))
-  const since = timeouts.map((row) => timeOfRow(trace, row)).filter((at) => at > lastFaultAt)
-  const round = 2 * Math.max(config.maxPollInterval, config.sessionTimeout)
-  return timePerRecord > 0 && since.length > consumers.length && trace.until - since[since.length - 1] < round
-}
+/** The lag has changed by `lagGained` records in the last `gainedIn` ms of the run. */
+type LagGain = Pick<GroupRun, 'lagGained' | 'gainedIn'>
 
-/** The consumers that no fault stops for good. */
-export function workingConsumers({ consumers, faults }: GroupWorld): number {
-  const lasting = faults.filter(
-    ({ kind, until }) => until === Infinity && !['start', 'slow link', 'move coordinator'].includes(kind),
-  )
-  return consumers.length - new Set(lasting.map(({ consumer }) => consumer)).size
-}
+const MINUTE_MS = 60_000
 
-/** Whether the records of the busiest consumer arrive faster than it processes them. Assignors balance within 1 partition. */
-export function isOverloaded(world: GroupWorld): boolean {
-  const { partitions, timePerRecord, recordEvery, latency, config, consumers } = world
-  const working = workingConsumers(world)
-  const commitPerRecord = consumers[0].commitsSync ? (2 * latency) / config.maxPollRecords : 0
-  return working > 0 && Math.ceil(partitions / working) * (timePerRecord + commitPerRecord) > recordEvery
-}
-
-/** The most records that a group which keeps up can have waiting. */
-export const usualLagOf = (world: GroupWorld): number => world.partitions * usualBacklogOf(world)
-
-/** The records per minute that the lag has gained since the last fault. 0 if it only grows until a consumer takes over. */
+/**
+ * Returns the records per minute that the lag has gained since the last fault. 0 if it only grows until a consumer
+ * takes over.
+ */
 export function lagGrowthOf(run: GroupRun): number {
   const { world, lag } = run
-  const { lagGained, gainedIn } = world.backlog > 0 ? lateGainOf(run) : run
-  const grows =
-    (isOverloaded(world) || keepsRebalancing(run)) &&
-    lagGained > 0 &&
-    lag > 2 * world.partitions * (world.recordsAtOnce ?? 1)
-  return grows ? Math.max(1, Math.round((60_000 * lagGained) / Math.max(gainedIn, 1))) : 0
+  if (!isOverloaded(world) && !keepsRebalancing(run)) return 0
+
+  // A group can work off a part of its backlog first, and then get stuck.
+  const { lagGained, gainedIn } = world.backlog > 0 ? measureSecondHalf(run) : run
+  const recordsPerArrival = world.partitions * (world.recordsAtOnce ?? 1)
+  const isGrowing = lagGained > 0 && lag > 2 * recordsPerArrival
+  if (!isGrowing) return 0
+  const recordsPerMinute = (MINUTE_MS * lagGained) / Math.max(gainedIn, 1)
+  return Math.max(1, Math.round(recordsPerMinute))
 }
 
-/** The gain in the second half of the time. A group can work off a part of its backlog first, and then get stuck. */
-function lateGainOf(run: GroupRun): Pick<GroupRun, 'lagGained' | 'gainedIn'> {
+/**
+ * Returns the gain in the second half of the time since the last fault. Without a sample there, it is that of the whole
+ * time.
+ */
+function measureSecondHalf(run: GroupRun): LagGain {
   const { trace, lag, gainedIn } = run
-  const samples = (trace.series as GroupSeries).lag
-  const index = samples.findIndex((at, n) => n % 2 === 0 && at >= trace.until - gainedIn / 2 && at < trace.until)
-  return index < 0 ? run : { lagGained: lag - samples[index + 1], gainedIn: trace.until - samples[index] }
+  const halfwayAt = trace.until - gainedIn / 2
+  const samples = readLagSamples(trace)
+  for (let index = 0; index < samples.length; index += 2) {
+    const sampledAt = samples[index]
+    const lagThen = samples[index + 1]
+    if (halfwayAt <= sampledAt && sampledAt < trace.until)
+      return { lagGained: lag - lagThen, gainedIn: trace.until - sampledAt }
+  }
+  return run
 }
 
-/** About when the group has worked off its initial backlog, in ms. Undefined if it has no backlog or never does. */
+/** Returns a flat list of pairs, each a time and the lag then: `[0, 500, 1000, 420]`. */
+const readLagSamples = (trace: Trace): readonly number[] => (trace.series as GroupSeries).lag
+
+/** Returns whether the records of the busiest consumer arrive faster than it processes them. */
+export function isOverloaded(world: GroupWorld): boolean {
+  const { partitions, timePerRecord, recordEvery, latency, config, consumers } = world
+  const consumerCount = workingConsumers(world)
+  if (consumerCount <= 0) return false
+  // Assignors balance within 1 partition.
+  const mostPartitions = Math.ceil(partitions / consumerCount)
+  // commitSync() takes a round trip for each batch.
+  const commitMsPerRecord = consumers[0].commitsSync ? (2 * latency) / config.maxPollRecords : 0
+  return mostPartitions * (timePerRecord + commitMsPerRecord) > recordEvery
+}
+
+/** A consumer works even while one of these faults lasts. */
+const NON_STOPPING_FAULTS = ['start', 'slow link', 'move coordinator']
+
+/** Returns the number of consumers that no fault stops for good. */
+export function workingConsumers({ consumers, faults }: GroupWorld): number {
+  const finalStops = faults.filter(({ kind, until }) => until === Infinity && !NON_STOPPING_FAULTS.includes(kind))
+  const stoppedConsumers = new Set(finalStops.map(({ consumer }) => consumer))
+  return consumers.length - stoppedConsumers.size
+}
+
+/**
+ * Returns whether timeouts keep removing consumers without a new fault, and the run ends before the next removal is
+ * due.
+ */
+export function keepsRebalancing(run: GroupRun): boolean {
+  if (run.timeouts.length <= run.world.consumers.length) return false
+  // Batches that fit into the poll interval can still miss every rebalance.
+  return endsInLongFullBatch(run) || keepsTimingOutAfterFaults(run)
+}
+
+/** Returns whether the run ends during a batch that is long because of max.poll.records, and not because of a fault. */
+function endsInLongFullBatch({ trace, longBatches }: GroupRun): boolean {
+  const batchEvent = longBatches.at(-1)
+  if (batchEvent === undefined || !hasRule(trace, batchEvent, BATCH_SIZE)) return false
+  const batchEndsAt = timeOfRow(trace, batchEvent) + fieldOf(trace, batchEvent, 'takes')
+  return batchEndsAt >= trace.until
+}
+
+/** Returns whether there are more timeouts than consumers after the last fault, and the last one is recent. */
+function keepsTimingOutAfterFaults({ trace, world, timeouts }: GroupRun): boolean {
+  const { consumers, faults, config, timePerRecord } = world
+  if (timePerRecord <= 0) return false
+  const faultEdges = faults.flatMap(({ at, until }) => [at, until])
+  const lastFaultAt = Math.max(0, ...faultEdges.filter((at) => at <= trace.until))
+  const timeoutTimes = timeouts.map((event) => timeOfRow(trace, event)).filter((at) => at > lastFaultAt)
+  if (timeoutTimes.length <= consumers.length) return false
+
+  const sinceLastTimeoutMs = trace.until - timeoutTimes[timeoutTimes.length - 1]
+  const longestRoundMs = 2 * Math.max(config.maxPollInterval, config.sessionTimeout)
+  return sinceLastTimeoutMs < longestRoundMs
+}
+
+/** Returns the most records that can be waiting in a group that keeps up. */
+export function usualLagOf(world: GroupWorld): number {
+  return world.partitions * usualBacklogOf(world)
+}
+
+/**
+ * Returns about when the group has worked off its backlog. Undefined if it has no notable backlog, or never works it
+ * off.
+ */
 export function caughtUpAt({ trace, world }: GroupRun): number | undefined {
-  const { lag } = trace.series as GroupSeries
-  const index = world.backlog > 0 ? lag.findIndex((value, n) => n % 2 === 1 && value <= usualLagOf(world)) : -1
-  return index > 1 ? lag[index - 1] : undefined
+  if (world.backlog <= 0) return undefined
+  const usualLag = usualLagOf(world)
+  const samples = readLagSamples(trace)
+  for (let index = 0; index < samples.length; index += 2) {
+    const sampledAt = samples[index]
+    const lagThen = samples[index + 1]
+    if (lagThen <= usualLag) return index === 0 ? undefined : sampledAt
+  }
+  return undefined
 }
 
-/** Returns the gap that explains the lag at the end. With a backlog, enough records must arrive during that gap. */
-export function gapBehindLagOf({ world, lag, longestGap: gap }: GroupRun): Gap | undefined {
-  if (!gap) return undefined
-  const recordsInGap = ((gap.to - gap.from) * world.partitions) / world.recordEvery
-  return world.backlog === 0 || 2 * recordsInGap > lag ? gap : undefined
+/**
+ * Returns the gap, which is a time in which partitions are unread, that explains the lag at the end. With a backlog,
+ * more than half as many records as that lag must arrive during the gap.
+ */
+export function gapBehindLagOf({ world, lag, longestGap }: GroupRun): Gap | undefined {
+  if (!longestGap || world.backlog === 0) return longestGap
+  const recordsInGap = ((longestGap.to - longestGap.from) * world.partitions) / world.recordEvery
+  return recordsInGap > lag / 2 ? longestGap : undefined
 }

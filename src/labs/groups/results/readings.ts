@@ -1,10 +1,15 @@
-// Reads the measures of a group's run, and whether its outcome is known.
+// Turns the run of a consumer group into its readings, and decides whether the run has settled.
+//
+// The main measure is `unread`, the length of the longest gap. A gap is a time in which nobody reads some partitions.
+// For example, if a consumer crashes and its 2 partitions are unread for 47 s, the reading has the value 47000, the
+// wording `reading stops` and the detail `2 partitions`. A wording is the id of its sentences in wordings.ts. The `row`
+// of a reading is the event that shows it.
 
 import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
-import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
+import { countReading, type Progress, type Reading, type Readings, type Severity } from '../../../base/core/measure.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { NO_EVENT, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { ASSIGNED } from '../../../simulation/group/trace/events.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
@@ -16,151 +21,196 @@ import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.t
 import type { Gap } from './metrics.ts'
 import { decidingRowOf } from './waits.ts'
 
-/** Any eager rebalance stops the consumers for a few round trips. */
+type GroupReading = Reading<GroupWordingId>
+
+/** A shorter stop is not a problem. Any eager rebalance stops the consumers for a few round trips. */
 export const NOTABLE_STOP_MS = 1000
 
+/** Returns the reading of each measure. */
 export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupWordingId> {
-  const { longestGap: gap, longestStop, stoodStill, processedTwice, lag, world } = run
-  const growth = lagGrowthOf(run)
   const isEndless = keepsRebalancing(run)
-  const { partitions, isExact } = describeUnread(run)
-  const isOpen = gap?.endRow === -1
-  const rebalances = rebalancesOf(run, isEndless)
-  // A new group reads nothing until its first rebalance is over.
-  const isStartup = gap && !isOpen && rebalances.isHealthy && gap.from <= timeOfRow(run.trace, rebalances.row)
+  const lagGrowth = readLagGrowth(run, isEndless)
+  const rebalances = readRebalances(run, isEndless)
   return {
-    lagGrowth: {
-      value: growth,
-      row: growth > 0 ? (run.longBatches[0] ?? -1) : -1,
-      severity: growth > 0 ? 'failure' : 'none',
-      wording: chooseGrowthWording(run),
-      noun: 'record',
-    },
-    unread: gap
-      ? {
-          value: lengthOf(gap),
-          atLeast: isOpen,
-          row: decidingRowOf(run.trace, gap),
-          severity: isOpen && growth === 0 ? 'failure' : 'problem',
-          outcome: partitions,
-          wording: run.gaps.some((other) => isSeparateGap(other, gap)) ? 'reading stops repeatedly' : 'reading stops',
-          endlessWording: 'reading never resumes',
-          detail: partitions,
-          isUpperBound: !isExact,
-          isHealthy: isStartup ? true : undefined,
-        }
-      : { value: 0, row: -1, severity: 'none', wording: 'always read' },
-    removals: removalsOf(run, isEndless),
-    duplicates: {
-      ...countReading(run.repeats, 'problem', 'processed twice', 'record'),
-      value: processedTwice,
-    },
+    lagGrowth,
+    unread: readUnreadTime(run, lagGrowth, rebalances),
+    removals: readRemovals(run, isEndless),
+    duplicates: { ...countReading(run.repeats, 'problem', 'processed twice', 'record'), value: run.processedTwice },
     rebalances,
-    stopped: {
-      value: stoodStill,
-      atLeast: longestStop?.endRow === -1,
-      row: longestStop?.startRow ?? -1,
-      severity: stoodStill >= NOTABLE_STOP_MS ? 'problem' : stoodStill > 0 ? 'ordinary' : 'none',
-      wording: stoodStill > 0 ? 'others stop' : 'others never stop',
-    },
-    lag: {
-      value: lag,
-      row: -1,
-      noun: 'record',
-      ...(lag > usualLagOf(world)
-        ? { severity: 'problem', wording: 'ends with lag' }
-        : { severity: 'ordinary', wording: 'keeps up', isHealthy: true }),
-    },
+    stopped: readStoppedTime(run),
+    lag: readFinalLag(run),
     skipped: skippedReadingOf(run.trace),
   }
 }
 
-function removalsOf({ timeouts }: GroupRun, isEndless: boolean): Reading<GroupWordingId> {
+function readLagGrowth(run: GroupRun, isEndless: boolean): GroupReading {
+  const recordsPerMinute = lagGrowthOf(run)
+  if (recordsPerMinute === 0) return { value: 0, row: NO_EVENT, severity: 'none', wording: 'keeps up', noun: 'record' }
+  const wording = isEndless && !isOverloaded(run.world) ? 'keeps rebalancing' : 'falls behind'
+  return { value: recordsPerMinute, row: run.longBatches[0] ?? NO_EVENT, severity: 'failure', wording, noun: 'record' }
+}
+
+function readRebalances({ trace, rebalances }: GroupRun, isEndless: boolean): GroupReading {
+  const reading: GroupReading = {
+    ...countReading(rebalances, isEndless ? 'failure' : 'problem', 'group count', 'rebalance'),
+    endlessWording: isEndless ? 'never stops rebalancing' : undefined,
+  }
+  const [firstRebalanceEvent, secondRebalanceEvent] = rebalances
+  const [firstAssignmentEvent] = rowsOfKind(trace, ASSIGNED)
+  const firstFormsGroup = firstRebalanceEvent < firstAssignmentEvent
+  if (!firstFormsGroup) return reading
+
+  // The rebalance that forms a new group counts, but it is no problem and explains none.
+  if (rebalances.length > 1) return { ...reading, row: secondRebalanceEvent }
+  return { ...reading, severity: 'ordinary', isHealthy: true }
+}
+
+function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: GroupReading): GroupReading {
+  const { trace, gaps, longestGap } = run
+  if (!longestGap) return { value: 0, row: NO_EVENT, severity: 'none', wording: 'always read' }
+
+  const outlastsRun = longestGap.endRow === NO_EVENT
+  // A new group reads nothing until its first rebalance is over.
+  const isStartup = !outlastsRun && rebalances.isHealthy && longestGap.from <= timeOfRow(trace, rebalances.row)
+  const stopsAgain = gaps.some((gap) => isNotable(gap) && measureOverlap(gap, longestGap) <= 0)
+  const { count, isUpperBound } = countUnreadPartitions(gaps, longestGap)
+  const partitions = formatCount(count, 'partition')
+  return {
+    value: lengthOf(longestGap),
+    atLeast: outlastsRun,
+    row: decidingRowOf(trace, longestGap),
+    // If the lag keeps growing, that reading is the failure.
+    severity: outlastsRun && lagGrowth.value === 0 ? 'failure' : 'problem',
+    outcome: partitions,
+    wording: stopsAgain ? 'reading stops repeatedly' : 'reading stops',
+    endlessWording: 'reading never resumes',
+    detail: partitions,
+    isUpperBound,
+    isHealthy: isStartup ? true : undefined,
+  }
+}
+
+const isNotable = (gap: Gap): boolean => lengthOf(gap) >= NOTABLE_STOP_MS
+
+/** Returns the time in ms that two gaps share. It is 0 or less if one ends before the other starts. */
+const measureOverlap = (a: Gap, b: Gap): number => Math.min(a.to, b.to) - Math.max(a.from, b.from)
+
+/**
+ * Counts the partitions that are unread for more than half of the longest gap. If some of them are unread for a visibly
+ * shorter time, its length is only an upper bound, and the sentence says "up to".
+ */
+function countUnreadPartitions(gaps: readonly Gap[], longest: Gap): { count: number; isUpperBound: boolean } {
+  const mainGaps = gaps.filter((gap) => measureOverlap(gap, longest) > lengthOf(longest) / 2)
+  const lengthsDiffer = mainGaps.some((gap) => amountsDiffer(thresholds.shown, lengthOf(gap), lengthOf(longest)))
+  const isUpperBound = lengthsDiffer && longest.endRow !== NO_EVENT
+
+  // "Up to" also covers the partitions that are unread for a smaller part of that time.
+  const furtherGaps = isUpperBound ? gaps.filter((gap) => isNotable(gap) && measureOverlap(gap, longest) > 0) : []
+  const partitions = new Set([...mainGaps, ...furtherGaps].flatMap((gap) => gap.partitions))
+  return { count: partitions.size, isUpperBound }
+}
+
+function readRemovals({ timeouts }: GroupRun, isEndless: boolean): GroupReading {
   const severity = isEndless ? 'failure' : 'problem'
   if (timeouts.length > 1) return countReading(timeouts, severity, 'several removals', 'time')
   return countReading(timeouts, severity, timeouts.length === 1 ? 'one removal' : 'no removal', 'consumer')
 }
 
-function chooseGrowthWording(run: GroupRun): GroupWordingId {
-  if (lagGrowthOf(run) === 0) return 'keeps up'
-  return keepsRebalancing(run) && !isOverloaded(run.world) ? 'keeps rebalancing' : 'falls behind'
+/** Reads the largest total time that one member waits without its partitions during rebalances. */
+function readStoppedTime({ stoodStill: stoppedMs, longestStop }: GroupRun): GroupReading {
+  return {
+    value: stoppedMs,
+    atLeast: longestStop?.endRow === NO_EVENT,
+    row: longestStop?.startRow ?? NO_EVENT,
+    severity: gradeStop(stoppedMs),
+    wording: stoppedMs > 0 ? 'others stop' : 'others never stop',
+  }
 }
 
-const isSeparateGap = (other: Gap, longest: Gap): boolean =>
-  lengthOf(other) >= NOTABLE_STOP_MS && (other.to <= longest.from || other.from >= longest.to)
-
-/** The partitions that are unread for more than half of the longest gap, and whether all are for about that long. */
-function describeUnread({ gaps, longestGap: longest }: GroupRun): { partitions: string; isExact: boolean } {
-  const together = gaps.filter(
-    ({ from, to }) => longest && 2 * (Math.min(to, longest.to) - Math.max(from, longest.from)) > lengthOf(longest),
-  )
-  const isExact =
-    longest?.endRow === -1 ||
-    together.every((gap) => longest && !amountsDiffer(thresholds.shown, lengthOf(gap), lengthOf(longest)))
-  // "Up to" also covers the partitions that are unread for a smaller part of that time.
-  const during = gaps.filter(
-    (gap) => longest && gap.from < longest.to && gap.to > longest.from && lengthOf(gap) >= NOTABLE_STOP_MS,
-  )
-  const counted = new Set([...together, ...(isExact ? [] : during)].flatMap(({ partitions }) => partitions))
-  return { partitions: formatCount(counted.size, 'partition'), isExact }
+function gradeStop(stoppedMs: number): Severity {
+  if (stoppedMs >= NOTABLE_STOP_MS) return 'problem'
+  return stoppedMs > 0 ? 'ordinary' : 'none'
 }
 
-/** An overloaded group is followed for this many poll intervals, so that its batches can outgrow that timeout. */
-const POLL_INTERVALS = 6
-const SHORTEST_TRY_MS = 600_000
+function readFinalLag({ lag, world }: GroupRun): GroupReading {
+  const amount = { value: lag, row: NO_EVENT, noun: 'record' }
+  if (lag > usualLagOf(world)) return { ...amount, severity: 'problem', wording: 'ends with lag' }
+  return { ...amount, severity: 'ordinary', wording: 'keeps up', isHealthy: true }
+}
 
-/** A group has settled when it reads all partitions, has no backlog, and no timer of an earlier change is running. */
+/**
+ * Returns when the run has settled, or else what still goes on and how long a run to try. A group has settled when it
+ * reads all partitions, has no backlog, and no timer of an earlier change is running.
+ */
 export function progressOf(run: GroupRun, faultsEndAt: number): Progress {
-  const { trace, world, gaps, lag } = run
-  const { sessionTimeout, maxPollInterval, heartbeatInterval } = world.config
-  const hasUnnoticedFault =
-    world.faults.some(({ kind }) => kind !== 'start' && kind !== 'close') && run.removals.length === 0
-  const changedAt = Math.max(
-    faultsEndAt,
-    ...[run.rebalances, run.removals, run.repeats].map((rows) =>
-      rows.length > 0 ? timeOfRow(trace, rows[rows.length - 1]) : 0,
-    ),
-    ...gaps.map(({ to }) => to),
-  )
-  // A consumer without partitions leaves no gap, so only its session timeout shows that it is gone.
-  const hasIdleConsumer = world.consumers.length > world.partitions
-  const needsSession = world.faults.length === 0 || hasIdleConsumer || (hasUnnoticedFault && gaps.length === 0)
-  const settledAt = changedAt + 2 * heartbeatInterval + (needsSession ? sessionTimeout : 0)
-  const ongoing =
-    (lagGrowthOf(run) > 0 && 'the lag keeps growing') ||
-    (gaps.some(({ endRow }) => endRow < 0) && 'a partition is not read') ||
-    (lag > usualLagOf(world) && `the group still has a lag of ${formatCount(lag, 'record')}`) ||
-    undefined
-  if (ongoing === undefined && settledAt <= trace.until && !isOverloaded(world)) return { settledAt }
-  const span = Math.max(SHORTEST_TRY_MS, 2 * sessionTimeout, POLL_INTERVALS * Math.min(maxPollInterval, 3_600_000))
-  const { lagGained, gainedIn } = run
-  const doneAt =
-    lagGained < 0 && !isOverloaded(world) && !keepsRebalancing(run)
-      ? trace.until + (1.2 * lag * gainedIn) / -lagGained
-      : 0
-  const tryUntil = Math.max(faultsEndAt + span, doneAt <= limits.untilMs ? doneAt : 0)
-  const outlook = outlookOf(run)
+  const settledAt = findLastChangeAt(run, faultsEndAt) + chooseQuietMs(run)
+  const ongoing = describeOngoing(run)
+  if (ongoing === undefined && settledAt <= run.trace.until && !isOverloaded(run.world)) return { settledAt }
+
+  const tryUntil = Math.max(faultsEndAt + chooseTryMs(run), estimateCaughtUpAt(run) ?? 0)
+  const outlook = describeOutlook(run)
   return outlook ? { ongoing, outlook, tryUntil } : { ongoing, tryUntil }
 }
 
-/** The batches of an overloaded group grow with its lag. If it is only 5% too slow, they need hours to become full. */
-function outlookOf({ world, pollTimeouts }: GroupRun): string | undefined {
-  if (!isOverloaded(world) || pollTimeouts.length > 0) return undefined
-  const { fullBatch, limitKey } = checkBatches(world)
-  return fullBatch > world.config.maxPollInterval
-    ? `The lag keeps growing, so batches become full after the run has ended. A full batch takes longer than ${limitKey}. Start with a backlog to test that, or lower max.poll.records.`
-    : undefined
+function findLastChangeAt({ trace, rebalances, removals, repeats, gaps }: GroupRun, faultsEndAt: number): number {
+  const lastEvents = [rebalances.at(-1), removals.at(-1), repeats.at(-1)].filter((event) => event !== undefined)
+  const eventTimes = lastEvents.map((event) => timeOfRow(trace, event))
+  const gapEnds = gaps.map(({ to }) => to)
+  return Math.max(0, faultsEndAt, ...eventTimes, ...gapEnds)
 }
 
-/** The rebalance that forms a new group counts, but it is no problem and explains none. */
-function rebalancesOf({ trace, rebalances }: GroupRun, isEndless: boolean): Reading<GroupWordingId> {
-  const reading: Reading<GroupWordingId> = {
-    ...countReading(rebalances, isEndless ? 'failure' : 'problem', 'group count', 'rebalance'),
-    endlessWording: isEndless ? 'never stops rebalancing' : undefined,
-  }
-  const formsGroup = rebalances[0] < rowsOfKind(trace, ASSIGNED)[0]
-  if (!formsGroup) return reading
-  return rebalances.length > 1
-    ? { ...reading, row: rebalances[1] }
-    : { ...reading, severity: 'ordinary', isHealthy: true }
+/** Returns how long a run must go on after its last change, to show that nothing else follows. */
+function chooseQuietMs({ world, removals, gaps }: GroupRun): number {
+  const { sessionTimeout, heartbeatInterval } = world.config
+  // A consumer without partitions leaves no gap, so only its session timeout shows that it is gone.
+  const hasIdleConsumer = world.consumers.length > world.partitions
+  const hasUnannouncedFault = world.faults.some(({ kind }) => kind !== 'start' && kind !== 'close')
+  const hasUnnoticedFault = hasUnannouncedFault && removals.length === 0 && gaps.length === 0
+  const needsWholeSession = world.faults.length === 0 || hasIdleConsumer || hasUnnoticedFault
+  return 2 * heartbeatInterval + (needsWholeSession ? sessionTimeout : 0)
+}
+
+/** Returns a clause that says what still goes on at the end of the run, or undefined if nothing does. */
+function describeOngoing(run: GroupRun): string | undefined {
+  if (lagGrowthOf(run) > 0) return 'the lag keeps growing'
+  if (run.gaps.some(({ endRow }) => endRow === NO_EVENT)) return 'a partition is not read'
+  if (run.lag > usualLagOf(run.world)) return `the group still has a lag of ${formatCount(run.lag, 'record')}`
+  return undefined
+}
+
+/** An overloaded group is followed for this many poll intervals, so that its batches can outgrow that timeout. */
+const FOLLOWED_POLL_INTERVALS = 6
+const LONGEST_FOLLOWED_INTERVAL_MS = 3_600_000
+const SHORTEST_TRY_MS = 600_000
+
+/** Returns for how long after the faults a run is worth continuing. */
+function chooseTryMs({ world: { config } }: GroupRun): number {
+  const pollIntervalMs = Math.min(config.maxPollInterval, LONGEST_FOLLOWED_INTERVAL_MS)
+  return Math.max(SHORTEST_TRY_MS, 2 * config.sessionTimeout, FOLLOWED_POLL_INTERVALS * pollIntervalMs)
+}
+
+const CATCH_UP_MARGIN = 1.2
+
+/**
+ * Returns when the lag will be gone at its present rate. Undefined if it does not shrink for good, or no run lasts that
+ * long.
+ */
+function estimateCaughtUpAt(run: GroupRun): number | undefined {
+  const { trace, world, lag, lagGained, gainedIn } = run
+  const isCatchingUp = lagGained < 0 && !isOverloaded(world) && !keepsRebalancing(run)
+  if (!isCatchingUp) return undefined
+  const recordsWorkedOff = -lagGained
+  const caughtUpAt = trace.until + (CATCH_UP_MARGIN * lag * gainedIn) / recordsWorkedOff
+  return caughtUpAt <= limits.untilMs ? caughtUpAt : undefined
+}
+
+/**
+ * Returns a warning if a poll timeout can still come after the run. The batches of an overloaded group grow with its
+ * lag. If it is only 5% too slow, they need hours to become full.
+ */
+function describeOutlook({ world, pollTimeouts }: GroupRun): string | undefined {
+  if (!isOverloaded(world) || pollTimeouts.length > 0) return undefined
+  const { fullBatch: fullBatchMs, limitKey } = checkBatches(world)
+  if (fullBatchMs <= world.config.maxPollInterval) return undefined
+  return `The lag keeps growing, so batches become full after the run has ended. A full batch takes longer than ${limitKey}. Start with a backlog to test that, or lower max.poll.records.`
 }

@@ -1,3 +1,8 @@
+// Writes the notes on the run of a consumer group. A note is a sentence or two beside the result that keep the user
+// from misreading it. For example, if consumer 4 crashes in a group with three partitions, the result can be that all
+// partitions are always read. A note then says that the fault leaves no partition unread only because there are more
+// consumers than partitions.
+
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -13,86 +18,111 @@ import { keepsRebalancing, lagGrowthOf } from './lag.ts'
 import { NOTABLE_STOP_MS } from './readings.ts'
 import { type VariantRun, variantRun } from './variantRun.ts'
 
-/** Whether a fault hits a consumer that reads nothing, and no rebalance has to wait for it. */
-function hitsIdleConsumer({ trace, gaps }: VariantRun, { consumer, at }: GroupFault): boolean {
-  const reading = rowsOfKind(trace, READING).findLast(
-    (row) => subjectOf(trace, row) === FIRST_CONSUMER_SUBJECT + consumer && timeOfRow(trace, row) <= at,
-  )
-  if (reading !== undefined && restFieldsOf(trace, reading).length > 0) return false
-  return !gaps.some(
-    (gap) => gap.to > at && ((gap.consumer === consumer && gap.from <= at) || lengthOf(gap) >= NOTABLE_STOP_MS),
-  )
-}
-
-/** With more consumers than partitions, a fault can hit a consumer that reads nothing. */
-function describeIdleConsumer(run: VariantRun): RichText {
-  const { consumers, partitions, faults } = run.world
-  if (consumers.length <= partitions) return []
-  const fault = faults.find((each) => !['start', 'move coordinator'].includes(each.kind) && hitsIdleConsumer(run, each))
-  return fault
-    ? [
-        `The fault of consumer ${fault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`,
-      ]
-    : [
-        `${consumers.length - partitions} of ${consumers.length} consumers ${consumers.length - partitions > 1 ? 'have' : 'has'} no partition.`,
-      ]
-}
-
-/** A backlog fills the batches, so they can exceed a limit that they keep in this run. */
-function describeLongBatches({ world, pollTimeouts }: VariantRun): RichText {
-  const { fullBatch, limitKey } = checkBatches(world)
-  if (pollTimeouts.length > 0 || fullBatch <= world.config.maxPollInterval) return []
-  return [
-    `After a backlog, a full batch takes ${formatDuration(fullBatch)}, but `,
-    code(limitKey),
-    ` allows only ${formatDuration(world.config.maxPollInterval)}.`,
-  ]
-}
-
-/** Monitoring shows the lag of the committed offsets. */
-const describeFailingCommits = (run: VariantRun): RichText =>
-  lagGrowthOf(run) > 0 && keepsRebalancing(run) && run.failedCommits.length > 1
-    ? ['Commits keep failing, so batches repeat. The lag counts only records that were never processed.']
-    : []
-
-/** The first value of the user's own that has no effect, or that the run uses although a broker would reject it. */
-function describeDoubtfulSetting({ scenario, variant, world }: VariantRun): RichText {
-  const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
-  const [remark = []] = groupSettingMarks(scenario.variants[variant]).flatMap(({ key, text }) => {
-    const value = scenario.variants[variant].config.group?.[key]
-    const isOwn = value !== undefined && presetVariants.every(({ config }) => config.group?.[key] !== value)
-    return isOwn && !world.rejectsSession ? [[code(`${key}=${value}`), `: ${text}`]] : []
-  })
-  return remark
-}
-
-const NO_BROKERS: LabNote = {
+const NO_BROKERS_NOTE: LabNote = {
   text: ['This lab has no brokers, so no partition loses its leader.'],
   action: { kind: 'lab', lab: 'failover' },
 }
 
+/**
+ * Returns the notes on the run of one variant. A run that has stopped at a limit of the simulation only gets a note on
+ * that.
+ */
 export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
   const run = variantRun(trace, scenario, variant)
-  if (trace.ended === 'until')
-    return [
-      ...asNotes(
-        [describeFailingCommits, describeLongBatches, describeIdleConsumer, describeDoubtfulSetting].map((textOf) =>
-          textOf(run),
-        ),
-      ),
-      ...(movesCoordinator(scenario) ? [NO_BROKERS] : []),
-    ]
-  const { world } = run
-  const hasSmallBatches =
-    trace.ended === 'steps' &&
-    !world.behavior.fetchesInBackground &&
-    world.config.maxPollRecords < world.partitions / world.consumers.length
-  const what = trace.ended === 'steps' ? 'polls and requests' : 'events'
-  return asNotes([
-    `The run has too many ${what}. Use a shorter run, fewer consumers or ${hasSmallBatches ? 'more records per poll' : 'fewer records'}.`,
+  if (trace.ended !== 'until') return asNotes([describeReachedLimit(run)])
+
+  const runNotes = asNotes([
+    describeFailingCommits(run),
+    describeLongBatches(run),
+    describeIdleConsumers(run),
+    describeDoubtfulSetting(run),
   ])
+  // That is the only fault of a broker that this lab has.
+  const movesCoordinator = scenario.world.faults.some(({ kind, on }) => on && kind === 'move coordinator')
+  return movesCoordinator ? [...runNotes, NO_BROKERS_NOTE] : runNotes
 }
 
-/** It is the only fault of a broker that this lab has. */
-const movesCoordinator = ({ world }: Scenario): boolean =>
-  world.faults.some(({ kind, on }) => on && kind === 'move coordinator')
+function describeReachedLimit({ trace, world }: VariantRun): string {
+  if (trace.ended !== 'steps')
+    return 'The run has too many events. Use a shorter run, fewer consumers or fewer records.'
+  const partitionsPerConsumer = world.partitions / world.consumers.length
+  const hasSmallBatches = !world.behavior.fetchesInBackground && world.config.maxPollRecords < partitionsPerConsumer
+  return hasSmallBatches
+    ? 'The run has too many polls and requests. Use a shorter run, fewer consumers or more records per poll.'
+    : 'The run has too many polls and requests. Use a shorter run, fewer consumers or fewer records.'
+}
+
+/**
+ * Says how the lag is counted if commits keep failing. Monitoring shows the lag of the committed offsets, which then
+ * differs.
+ */
+function describeFailingCommits(run: VariantRun): string | undefined {
+  const isStuck = lagGrowthOf(run) > 0 && keepsRebalancing(run)
+  if (!isStuck || run.failedCommits.length < 2) return undefined
+  return 'Commits keep failing, so batches repeat. The lag counts only records that were never processed.'
+}
+
+/**
+ * Warns if a full batch would exceed the poll interval, although no batch of this run does. A backlog fills the
+ * batches.
+ */
+function describeLongBatches({ world, pollTimeouts }: VariantRun): RichText | undefined {
+  const { fullBatch: fullBatchMs, limitKey } = checkBatches(world)
+  const limitMs = world.config.maxPollInterval
+  if (pollTimeouts.length > 0 || fullBatchMs <= limitMs) return undefined
+  return [
+    `After a backlog, a full batch takes ${formatDuration(fullBatchMs)}, but `,
+    code(limitKey),
+    ` allows only ${formatDuration(limitMs)}.`,
+  ]
+}
+
+/**
+ * Points out that there are more consumers than partitions, and above all if a fault hits a consumer that reads
+ * nothing.
+ */
+function describeIdleConsumers(run: VariantRun): string | undefined {
+  const { consumers, partitions, faults } = run.world
+  const idleCount = consumers.length - partitions
+  if (idleCount <= 0) return undefined
+
+  const consumerFailures = faults.filter(({ kind }) => kind !== 'start' && kind !== 'move coordinator')
+  const harmlessFault = consumerFailures.find((fault) => hitsIdleConsumer(run, fault))
+  if (harmlessFault)
+    return `The fault of consumer ${harmlessFault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`
+  if (idleCount === 1) return `1 of ${consumers.length} consumers has no partition.`
+  return `${idleCount} of ${consumers.length} consumers have no partition.`
+}
+
+/** Returns whether a fault hits a consumer that reads nothing, and no rebalance has to wait for it. */
+function hitsIdleConsumer({ trace, gaps }: VariantRun, { consumer, at }: GroupFault): boolean {
+  // A READING event lists the partitions that its consumer reads from then on.
+  const readingEvent = rowsOfKind(trace, READING).findLast(
+    (event) => subjectOf(trace, event) === FIRST_CONSUMER_SUBJECT + consumer && timeOfRow(trace, event) <= at,
+  )
+  const readPartitions = readingEvent === undefined ? [] : restFieldsOf(trace, readingEvent)
+  if (readPartitions.length > 0) return false
+
+  // A gap is a time in which nobody reads some partitions. Its `consumer` is their last reader.
+  const gapsEndingLater = gaps.filter((gap) => gap.to > at)
+  const hasJustStoppedReading = gapsEndingLater.some((gap) => gap.consumer === consumer && gap.from <= at)
+  const stopsOthers = gapsEndingLater.some((gap) => lengthOf(gap) >= NOTABLE_STOP_MS)
+  return !hasJustStoppedReading && !stopsOthers
+}
+
+/**
+ * Describes the first value of the user's own that has no effect, or that the run uses although a broker would reject
+ * it.
+ */
+function describeDoubtfulSetting({ scenario, variant, world }: VariantRun): RichText | undefined {
+  // The result itself shows a session timeout that the coordinator rejects.
+  if (world.rejectsSession) return undefined
+  const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
+  for (const { key, text } of groupSettingMarks(scenario.variants[variant])) {
+    const value = scenario.variants[variant].config.group?.[key]
+    if (value === undefined) continue
+    const isFromPreset = presetVariants.some(({ config }) => config.group?.[key] === value)
+    if (!isFromPreset) return [code(`${key}=${value}`), `: ${text}`]
+  }
+  return undefined
+}

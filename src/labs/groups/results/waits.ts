@@ -1,13 +1,25 @@
-// Divides the time in which nobody reads some partitions.
+// Divides a gap, which is a time in which nobody reads some partitions, into parts that say what the partitions wait
+// for.
+//
+// Each event has a cause, and a rule that says why it happens at its time. So the parts come from following the causes
+// back from the event that ends the gap. After a crash, that gives 45 s for "the session timeout", 2 s for "a
+// heartbeat" that tells the others to rebalance, and a few ms for "the network". The `row` of a part is the event that
+// ends it.
+//
+// That chain can miss a timeout that the group has waited for, if a restart or a second fault comes in between. The
+// time up to that timeout is then divided separately. A stop, in which one member waits for its partitions, is divided
+// like a gap.
 
 import { partsWithin, sharesOf, type Wait, type WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
+  NO_EVENT,
   rowsOfKind,
   ruleOf,
   subjectOf,
@@ -16,6 +28,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
+import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { PROCESSING, SESSION_LIMITS, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import { batchBefore } from '../../shared/group/explain/causes.ts'
@@ -23,8 +36,8 @@ import { stopsOf } from './analysis.ts'
 import type { GroupRun } from './groupRun.ts'
 import type { Gap, Stop } from './metrics.ts'
 
-/** What the partitions wait for, by the rule that ends the wait. */
-const labels: { readonly [rule: string]: string | undefined } = {
+/** What the partitions wait for, by the id of the rule that ends the wait. */
+const LABEL_BY_RULE: { readonly [rule: string]: string | undefined } = {
   'session-timeout': 'the session timeout',
   'rebalance-timeout': 'the rebalance timeout',
   'max-poll-interval': 'the max poll interval',
@@ -42,107 +55,134 @@ const labels: { readonly [rule: string]: string | undefined } = {
   fault: 'the end of the fault',
 }
 
-const nextRead = { label: 'the next read', rule: ruleByNumber(NO_RULE) }
+/** The label and the rule of a part whose end no event explains. */
+const UNEXPLAINED = { label: 'the next read', rule: ruleByNumber(NO_RULE) }
 
-const labelOf = (trace: Trace, row: number): string =>
-  hasKind(trace, row, HEALED) && ['close', 'rolling restart'].includes(wordAt(trace, row, 'what'))
-    ? 'the restart'
-    : (labels[ruleOf(trace, row).id] ?? 'the rebalance')
+/** Returns the waits behind the measures `unread` and `stopped`, if the run has them. */
+export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wait[] {
+  const divide = (gap: Gap | Stop): WaitPart[] => splitGap(trace, gap).map((part) => withRuleInForce(part, world))
+  const waits: Wait[] = []
+  if (longestGap) waits.push({ measure: 'unread', parts: divide(longestGap) })
+  // A member can stop in several rebalances, and the measure is their sum.
+  const stops = longestStop ? stopsOf(trace, world) : []
+  if (stops.length > 0) waits.push({ measure: 'stopped', parts: stops.flatMap(divide) })
+  return waits
+}
 
-/** Follows the chain of causes that ends a gap. A gap that does not end is 1 part. */
-function gapPartsOf(trace: Trace, gap: Gap | Stop): WaitPart[] {
-  if (gap.endRow < 0) return [{ ...gap, ...nextRead, row: gap.startRow }]
+/** Returns the event whose rule decides most of a gap. For a gap that does not end, it is the event that starts it. */
+export function decidingRowOf(trace: Trace, gap: Gap): EventIndex {
+  const largestShare = sharesOf(splitGap(trace, gap)).at(0)
+  return largestShare?.row ?? gap.startRow
+}
+
+/**
+ * Returns a part whose rule names the setting that does the job in this run, such as the broker's own session timeout.
+ */
+function withRuleInForce(part: WaitPart, world: GroupWorld): WaitPart {
+  // A consumer whose session timeout the broker rejects never joins, so that setting keeps a gap open.
+  const isKeptOpenByRejection = world.rejectsSession && part.rule === UNEXPLAINED.rule
+  const rule = isKeptOpenByRejection ? ruleByNumber(SESSION_LIMITS) : part.rule
+  if (!rule.setting) return { ...part, rule }
+  return { ...part, rule: { ...rule, setting: keyInForce(rule.setting, world) } }
+}
+
+/** Returns the parts of a gap in order. A gap that does not end is one part. */
+function splitGap(trace: Trace, gap: Gap | Stop): WaitPart[] {
+  if (gap.endRow === NO_EVENT) return [{ ...gap, ...UNEXPLAINED, row: gap.startRow }]
+  const parts = followCauses(trace, gap)
+  const missedExpiry = findExpiryAfterRestart(trace, parts, gap) ?? findExpiryOfEarlierFault(trace, parts, gap)
+  if (missedExpiry === undefined) return withoutSplitAtSecondFault(trace, parts)
+
+  const partsBefore = splitGap(trace, { ...gap, endRow: missedExpiry })
+  const partsAfter = partsWithin(parts, { from: timeOfRow(trace, missedExpiry), to: Infinity })
+  return [...partsBefore, ...partsAfter]
+}
+
+/** Returns a part for each step in the chain of causes that ends a gap, if that step takes time. */
+function followCauses(trace: Trace, gap: Gap | Stop): WaitPart[] {
   const parts: WaitPart[] = []
-  for (let row = gap.endRow; row >= 0 && timeOfRow(trace, row) > gap.from; row = causeOf(trace, row)) {
-    const [cause, to, rule] = [causeOf(trace, row), timeOfRow(trace, row), ruleOf(trace, row)]
-    const from = Math.max(gap.from, cause < 0 ? 0 : timeOfRow(trace, cause))
-    const batch = batchBefore(trace, row)
-    const work = hasRule(trace, row, PROCESSING) && {
-      workFrom: batch < 0 ? from : Math.max(gap.from, timeOfRow(trace, batch)),
-    }
-    // The start of a second fault changes what the partitions wait for, but ends no wait.
-    const reason = hasKind(trace, row, FAULT) ? nextRead : { label: labelOf(trace, row), rule }
-    if (to > from) parts.unshift({ ...reason, from, to, row, ...work })
+  let event = gap.endRow
+  while (event !== NO_EVENT && timeOfRow(trace, event) > gap.from) {
+    const causeEvent = causeOf(trace, event)
+    const causedAt = causeEvent === NO_EVENT ? 0 : timeOfRow(trace, causeEvent)
+    const from = Math.max(gap.from, causedAt)
+    if (timeOfRow(trace, event) > from) parts.unshift(buildPart(trace, event, from, gap))
+    event = causeEvent
   }
-  const expired = expiryAfterRestart(trace, parts, gap) ?? expiryOfEarlierFault(trace, parts, gap)
-  if (expired === undefined) return withRunningTimeout(trace, parts)
-  const rest = partsWithin(parts, { from: timeOfRow(trace, expired), to: Infinity })
-  return [...gapPartsOf(trace, { ...gap, endRow: expired }), ...rest]
+  return parts
+}
+
+function buildPart(trace: Trace, endEvent: EventIndex, from: number, gap: Gap | Stop): WaitPart {
+  const part = { ...findReason(trace, endEvent), from, to: timeOfRow(trace, endEvent), row: endEvent }
+  if (!hasRule(trace, endEvent, PROCESSING)) return part
+  // The part waits for a batch, which can have started before it.
+  const batchEvent = batchBefore(trace, endEvent)
+  const workFrom = batchEvent === NO_EVENT ? from : Math.max(gap.from, timeOfRow(trace, batchEvent))
+  return { ...part, workFrom }
+}
+
+function findReason(trace: Trace, endEvent: EventIndex): Pick<WaitPart, 'label' | 'rule'> {
+  // The start of a second fault changes what the partitions wait for, but ends no wait.
+  if (hasKind(trace, endEvent, FAULT)) return UNEXPLAINED
+  const rule = ruleOf(trace, endEvent)
+  // HEALED is the end of a fault.
+  const isRestart =
+    hasKind(trace, endEvent, HEALED) && ['close', 'rolling restart'].includes(wordAt(trace, endEvent, 'what'))
+  if (isRestart) return { label: 'the restart', rule }
+  return { label: LABEL_BY_RULE[rule.id] ?? 'the rebalance', rule }
 }
 
 /**
- * A consumer can be back just before a session expires: its old one, or that of the partitions' owner. The chain of
- * causes has its join, but the group has waited for that session.
+ * Returns the expiry of a session just after a consumer is back: its old session, or that of the partitions' owner. The
+ * chain of causes has the consumer's join, but the group has waited for that session.
  */
-function expiryAfterRestart(
-  trace: Trace,
-  parts: readonly WaitPart[],
-  { startRow, endRow }: Gap | Stop,
-): number | undefined {
-  const restart = parts.findLast(({ row }) => hasKind(trace, row, HEALED))
-  return (
-    restart &&
-    rowsOfKind(trace, REMOVED).find(
-      (row) =>
-        restart.row < row &&
-        row < endRow &&
-        hasRule(trace, row, SESSION_TIMEOUT) &&
-        [restart.row, startRow].some((each) => subjectOf(trace, row) === subjectOf(trace, each)),
-    )
+function findExpiryAfterRestart(trace: Trace, parts: readonly WaitPart[], gap: Gap | Stop): EventIndex | undefined {
+  const restartEvent = parts.findLast(({ row }) => hasKind(trace, row, HEALED))?.row
+  if (restartEvent === undefined) return undefined
+  const restartedConsumer = subjectOf(trace, restartEvent)
+  const formerOwner = subjectOf(trace, gap.startRow)
+
+  const laterRemovals = rowsOfKind(trace, REMOVED).filter((event) => restartEvent < event && event < gap.endRow)
+  return laterRemovals.find((event) => {
+    if (!hasRule(trace, event, SESSION_TIMEOUT)) return false
+    const removedConsumer = subjectOf(trace, event)
+    return removedConsumer === restartedConsumer || removedConsumer === formerOwner
+  })
+}
+
+/**
+ * Returns the timeout that the partitions were waiting for when a second fault began. The chain of causes starts at
+ * that second fault, so it does not explain the time before.
+ */
+function findExpiryOfEarlierFault(trace: Trace, parts: readonly WaitPart[], gap: Gap | Stop): EventIndex | undefined {
+  const secondFaultAt = parts.find(({ row }) => hasKind(trace, row, FAULT))?.to
+  if (secondFaultAt === undefined) return undefined
+  // Only a timeout before the first one in the chain can be missing from it.
+  const searchEndEvent = parts.find(({ row }) => isTimeout(trace, row))?.row ?? gap.endRow
+  const candidates = rowsOfKind(trace, REMOVED, POLL_TIMEOUT).filter(
+    (event) => gap.startRow < event && event < searchEndEvent,
   )
+  return candidates.findLast((event) => isTimeout(trace, event) && findTimerStart(trace, event) < secondFaultAt)
 }
 
 /**
- * Returns the timeout that the partitions were waiting for when a second fault began. The chain of causes starts at that
- * second fault, so it does not explain the time before.
+ * Joins the first two parts if a second fault divides them, but the timeout after that fault has run from the start.
  */
-function expiryOfEarlierFault(
-  trace: Trace,
-  parts: readonly WaitPart[],
-  { startRow, endRow }: Gap | Stop,
-): number | undefined {
-  const unexplained = parts.find(({ row }) => hasKind(trace, row, FAULT))
-  if (!unexplained) return undefined
-  const wasRunning = (row: number): boolean => isTimeout(trace, row) && timerStartOf(trace, row) < unexplained.to
-  const laterRow = parts.find(({ row }) => isTimeout(trace, row))?.row ?? endRow
-  return rowsOfKind(trace, REMOVED, POLL_TIMEOUT).findLast((row) => startRow < row && row < laterRow && wasRunning(row))
-}
-
-/** Returns the parts without a split at a second fault, if the timeout after that fault has run from the start. */
-function withRunningTimeout(trace: Trace, parts: WaitPart[]): WaitPart[] {
+function withoutSplitAtSecondFault(trace: Trace, parts: WaitPart[]): WaitPart[] {
   if (parts.length < 2) return parts
   const [first, second, ...rest] = parts
   if (!hasKind(trace, first.row, FAULT) || !isTimeout(trace, second.row)) return parts
-  return timerStartOf(trace, second.row) <= first.from ? [{ ...second, from: first.from }, ...rest] : parts
+  const hasRunFromStart = findTimerStart(trace, second.row) <= first.from
+  return hasRunFromStart ? [{ ...second, from: first.from }, ...rest] : parts
 }
 
-const isTimeout = (trace: Trace, row: number): boolean =>
-  hasKind(trace, row, POLL_TIMEOUT) || (hasKind(trace, row, REMOVED) && hasRule(trace, row, SESSION_TIMEOUT))
+/** Returns whether a consumer's poll interval or its session expires at an event. */
+function isTimeout(trace: Trace, event: EventIndex): boolean {
+  if (hasKind(trace, event, POLL_TIMEOUT)) return true
+  return hasKind(trace, event, REMOVED) && hasRule(trace, event, SESSION_TIMEOUT)
+}
 
-/** Returns the time in ms at which the timer that expires at `row` last restarted. */
-const timerStartOf = (trace: Trace, row: number): number => timeOfRow(trace, row) - fieldOf(trace, row, 'since')
-
-/** The row whose rule decided most of a gap. For a gap that does not end, the row that starts it. */
-export const decidingRowOf = (trace: Trace, gap: Gap): number =>
-  sharesOf(gapPartsOf(trace, gap))[0]?.row ?? gap.startRow
-
-export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wait[] {
-  const inForce = (part: WaitPart): WaitPart =>
-    part.rule.setting ? { ...part, rule: { ...part.rule, setting: keyInForce(part.rule.setting, world) } } : part
-  // A consumer whose session timeout the broker rejects never joins, so that setting keeps a gap open.
-  const withRejection = (part: WaitPart): WaitPart =>
-    world.rejectsSession && part.rule === ruleByNumber(NO_RULE) ? { ...part, rule: ruleByNumber(SESSION_LIMITS) } : part
-  // A member can stop in several rebalances, and the measure is their sum.
-  const periods = { unread: longestGap ? [longestGap] : [], stopped: longestStop ? stopsOf(trace, world) : [] }
-  return Object.entries<readonly Stop[]>(periods).flatMap(([measure, all]) =>
-    all.length > 0
-      ? {
-          measure,
-          parts: all
-            .flatMap((each) => gapPartsOf(trace, each))
-            .map(withRejection)
-            .map(inForce),
-        }
-      : [],
-  )
+/** Returns the time in ms at which the timer that expires at an event last restarted. */
+function findTimerStart(trace: Trace, expiryEvent: EventIndex): number {
+  return timeOfRow(trace, expiryEvent) - fieldOf(trace, expiryEvent, 'since')
 }
