@@ -1,12 +1,16 @@
-// The cluster of a quorum: a card for each voter, the observers, and the links and messages between them.
+// Describes a quorum for the picture of the cluster: a card for each voter and observer, the links between them, and
+// the messages that travel on those. For example, three voters with ten observers give three cards for the voters,
+// three for observers, and one for "7 more observers". Cards and links are functions of an instant `at` in ms, so that
+// the picture can play the run.
 
 import type { SequenceMessage } from '../../analysis/results/sequence.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
-import { fieldOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
+import { fieldOf, NO_EVENT, type Trace, wordAt } from '../../base/core/trace/trace.ts'
 import { type FaultSite, hostIdOf } from '../../base/scenario/faultSubjects.ts'
 import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
 import type { Words } from '../../drawing/cluster/card.ts'
 import type {
+  Action,
   ClusterBuilder,
   ClusterLink,
   ClusterMessage,
@@ -21,37 +25,60 @@ import { nodeCard, observersCard } from './cards/nodeCard.ts'
 import { asksForVotes, PresentQuorum } from './cards/present.ts'
 import { isGranted } from './explain/votes.ts'
 
-type Member = { readonly name: string; readonly node: number; readonly host: number; readonly site: FaultSite }
+/**
+ * A voter or an observer. `node` is its id in the quorum, and `host` its index in the scenario, by which a fault names
+ * it.
+ */
+type Member = {
+  readonly name: string
+  readonly node: number
+  readonly host: number
+  /** Where the user adds a fault to it. */
+  readonly site: FaultSite
+}
 
-/** Up to this many voters have a line between each 2 that run. A larger quorum has only the lines that are in use. */
-const MAX_FULLY_LINKED = 3
+/** Up to this many voters have a line between each two that run. A larger quorum has only the lines that are in use. */
+const MAX_FULLY_LINKED_VOTERS = 3
 
 export const clusterOf: ClusterBuilder = (source) => {
   const quorum = new PresentQuorum(source)
-  const { observers, faults } = quorum.world
-  const members = source.trace.subjects.flatMap(({ name, node, host }): Member[] =>
-    node === undefined || host === undefined
-      ? []
-      : [{ name, node, host, site: { subjects: [hostIdOf(source.scenario, host)] } }],
-  )
-  const isObserver = ({ node }: Member): boolean => observers.includes(node)
-  const { rest } = ownCards(members.filter(isObserver), ({ node }) =>
-    faults.some((fault) => fault.node === node || fault.hits?.peer === node),
-  )
-  const own = members.filter((member) => !rest.includes(member))
-  const names = new Set(own.map(({ name }) => name))
-  return {
-    nodes: [...own.map((member) => nodeOf(quorum, member)), ...(rest.length > 0 ? [sharedNodeOf(quorum, rest)] : [])],
-    links: own.flatMap((a, n) =>
-      own.slice(n + 1).flatMap((b) => (isObserver(a) && isObserver(b) ? [] : linkOf(quorum, a, b))),
-    ),
-    messages: messagesOf(source).filter(({ from, to }) => names.has(from) && names.has(to)),
-    activities: [leaderActivity(quorum)],
-  }
+  const members = listMembers(source)
+  const sharingCard = chooseObserversSharingCard(quorum, members)
+  const withOwnCard = members.filter((member) => !sharingCard.includes(member))
+
+  const nodes = withOwnCard.map((member) => buildNode(quorum, member))
+  if (sharingCard.length > 0) nodes.push(buildSharedNode(quorum, sharingCard))
+  const links = buildLinks(quorum, withOwnCard)
+
+  const namesWithCard = new Set(withOwnCard.map(({ name }) => name))
+  const allMessages = source.messages.map((message) => buildMessage(source, message))
+  const messages = allMessages.filter(({ from, to }) => namesWithCard.has(from) && namesWithCard.has(to))
+  return { nodes, links, messages, activities: [leaderActivity(quorum)] }
 }
 
-function nodeOf(quorum: PresentQuorum, { name, node, host, site }: Member): ClusterNode {
-  const faults = new FaultTarget(
+function listMembers({ trace, scenario }: ClusterSource): Member[] {
+  const members: Member[] = []
+  for (const { name, node, host } of trace.subjects) {
+    if (node === undefined || host === undefined) continue
+    members.push({ name, node, host, site: { subjects: [hostIdOf(scenario, host)] } })
+  }
+  return members
+}
+
+const isObserver = ({ world }: PresentQuorum, { node }: Member): boolean => world.observers.includes(node)
+const isVoter = ({ world }: PresentQuorum, { node }: Member): boolean => world.voters.includes(node)
+
+/** Returns the observers that get no card of their own. Those that a fault affects are the first to get one. */
+function chooseObserversSharingCard(quorum: PresentQuorum, members: readonly Member[]): Member[] {
+  const observers = members.filter((member) => isObserver(quorum, member))
+  const isAffected = ({ node }: Member): boolean =>
+    quorum.world.faults.some((fault) => fault.node === node || fault.hits?.peer === node)
+  return ownCards(observers, isAffected).rest
+}
+
+function buildNode(quorum: PresentQuorum, { name, node, host, site }: Member): ClusterNode {
+  // A link fault without a peer affects all links of its node.
+  const faultsOfAllLinks = new FaultTarget(
     quorum.source,
     (fault) => isLinkFault(fault) && fault.node === host && fault.peer === undefined,
   )
@@ -59,47 +86,53 @@ function nodeOf(quorum: PresentQuorum, { name, node, host, site }: Member): Clus
     name,
     place: 'around',
     site,
-    cardAt: (at, timers = []) => nodeCard(quorum, node, at, faults.at(at), timers),
+    cardAt: (at, chosenTimerIds = []) => nodeCard(quorum, node, at, faultsOfAllLinks.at(at), chosenTimerIds),
+    // It is the event behind the card: the start of the node's pause or stop, or else of its role.
     rowAt: (at) => quorum.lastRow(quorum.outageOf(node, at) ? HAPPENED : ROLE, node, at),
   }
 }
 
-function sharedNodeOf(quorum: PresentQuorum, members: readonly Member[]): ClusterNode {
+function buildSharedNode(quorum: PresentQuorum, members: readonly Member[]): ClusterNode {
   const nodes = members.map(({ node }) => node)
   return {
     name: `${members.length} more observers`,
     place: 'around',
     members,
     cardAt: (at) => observersCard(quorum, nodes, at),
-    rowAt: () => -1,
+    rowAt: () => NO_EVENT,
   }
 }
 
-function linkOf(quorum: PresentQuorum, a: Member, b: Member): ClusterLink {
-  const { voters } = quorum.world
-  const leads = ({ node, peer }: Fault, from: Member, to: Member): boolean =>
-    node === from.host && (peer ?? to.host) === to.host
-  const faults = new FaultTarget(
-    quorum.source,
-    (fault) => isLinkFault(fault) && (leads(fault, a, b) || leads(fault, b, a)),
-  )
-  const isOfVoters = voters.includes(a.node) && voters.includes(b.node)
-  const uses = (from: Member, to: Member, at: number): boolean => {
-    if (quorum.outageOf(from.node, at)) return false
-    const belief = quorum.beliefOf(from.node, at)
-    if (belief.leader === NONE && !voters.includes(from.node)) return true
-    return belief.leader === to.node || (isOfVoters && (belief.leader === from.node || asksForVotes(belief)))
+/** Returns a link for each pair of members, except for two observers, which never talk to each other. */
+function buildLinks(quorum: PresentQuorum, members: readonly Member[]): ClusterLink[] {
+  const links: ClusterLink[] = []
+  for (const [index, a] of members.entries()) {
+    for (const b of members.slice(index + 1)) {
+      if (isObserver(quorum, a) && isObserver(quorum, b)) continue
+      links.push(buildLink(quorum, a, b))
+    }
   }
-  const hasOutage = (at: number): boolean => [a, b].some(({ node }) => quorum.outageOf(node, at))
-  const isShown = (at: number): boolean =>
-    (isOfVoters && voters.length <= MAX_FULLY_LINKED && !hasOutage(at)) ||
-    uses(a, b, at) ||
-    uses(b, a, at) ||
-    faults.at(at).some(({ peer }) => peer !== undefined)
+  return links
+}
+
+function buildLink(quorum: PresentQuorum, a: Member, b: Member): ClusterLink {
+  const faults = new FaultTarget(quorum.source, (fault) => affectsLink(fault, a, b) || affectsLink(fault, b, a))
+  const isInSmallQuorum =
+    isVoter(quorum, a) && isVoter(quorum, b) && quorum.world.voters.length <= MAX_FULLY_LINKED_VOTERS
+  const hasOutage = (at: number): boolean =>
+    quorum.outageOf(a.node, at) !== undefined || quorum.outageOf(b.node, at) !== undefined
+
+  function isVisible(at: number): boolean {
+    if (isInSmallQuorum && !hasOutage(at)) return true
+    if (sendsTo(quorum, a, b, at) || sendsTo(quorum, b, a, at)) return true
+    // A fault of only this link shows it, even if nobody uses it.
+    return faults.at(at).some(({ peer }) => peer !== undefined)
+  }
+
   return {
     ends: [a.name, b.name],
     stateAt(at) {
-      if (!isShown(at)) return undefined
+      if (!isVisible(at)) return undefined
       if (hasOutage(at)) return { state: 'no response', tone: 'failed', isDashed: true }
       return faults.linkStateAt(at) ?? { state: 'working', tone: 'plain' }
     },
@@ -107,35 +140,57 @@ function linkOf(quorum: PresentQuorum, a: Member, b: Member): ClusterLink {
   }
 }
 
-/** A request for a vote has its epoch, and its response the result. */
-function labelOf(trace: Trace, { api, kind, row, error }: SequenceMessage): Words | undefined {
+/** Returns whether a fault of `member` affects its link to `other`. Without a peer, it affects all its links. */
+function affectsLink(fault: Fault, member: Member, other: Member): boolean {
+  if (!isLinkFault(fault) || fault.node !== member.host) return false
+  return fault.peer === undefined || fault.peer === other.host
+}
+
+/** Returns whether the role of `sender` makes it send requests to `receiver`. */
+function sendsTo(quorum: PresentQuorum, sender: Member, receiver: Member, at: number): boolean {
+  if (quorum.outageOf(sender.node, at)) return false
+  const belief = quorum.beliefOf(sender.node, at)
+  if (belief.leader === receiver.node) return true
+  // An observer that knows no leader asks the voters.
+  if (!isVoter(quorum, sender)) return belief.leader === NONE
+  const addressesAllVoters = belief.leader === sender.node || asksForVotes(belief)
+  return addressesAllVoters && isVoter(quorum, receiver)
+}
+
+function buildMessage({ trace, messages }: ClusterSource, message: SequenceMessage): ClusterMessage {
+  const { at, endsAt = at, isLost } = message
+  return {
+    ...message,
+    from: trace.subjects[message.from].name,
+    to: trace.subjects[message.to].name,
+    label: labelVote(trace, message),
+    sentAt: at,
+    endsAt: Math.max(endsAt, at + 1),
+    isRoutine: !isLost && message.api === 'Fetch' && !message.error,
+    lose: isLost ? undefined : () => buildLossAction(trace, message, messages),
+  }
+}
+
+/**
+ * Labels a request for a vote with its epoch, and its response with the result. Returns undefined for other messages.
+ */
+function labelVote(trace: Trace, { api, kind, row: sendEvent, error }: SequenceMessage): Words | undefined {
   if (api !== 'Vote' && api !== 'PreVote') return undefined
-  if (kind === 'request') return [`${api}, epoch ${fieldOf(trace, row, 'epoch')}`, api]
-  const result = !error && isGranted(trace, row) ? 'granted' : 'rejected'
+  if (kind === 'request') return [`${api}, epoch ${fieldOf(trace, sendEvent, 'epoch')}`, api]
+  const result = !error && isGranted(trace, sendEvent) ? 'granted' : 'rejected'
   return [`${api} ${result}`, result]
 }
 
-function messagesOf({ trace, messages }: ClusterSource): ClusterMessage[] {
-  return messages.map((each) => {
-    const { at, endsAt = at, row, isLost } = each
-    const [from, to] = [trace.subjects[each.from], trace.subjects[each.to]]
-    const message = wordAt(trace, row, 'message')
-    const isAhead = (other: SequenceMessage): boolean =>
-      other.at === at &&
-      other.row < row &&
-      other.from === each.from &&
-      other.to === each.to &&
-      wordAt(trace, other.row, 'message') === message
-    const fault = { node: from.host ?? 0, peer: to.host ?? 0, message }
-    return {
-      ...each,
-      from: from.name,
-      to: to.name,
-      label: labelOf(trace, each),
-      sentAt: at,
-      endsAt: Math.max(endsAt, at + 1),
-      isRoutine: !isLost && each.api === 'Fetch' && !each.error,
-      lose: isLost ? undefined : () => lossAction(fault, at, messages.filter(isAhead).length + 1),
-    }
-  })
+/**
+ * Returns the action "Lose this message". Its fault loses the nth message of a type on a link, counted from an instant.
+ */
+function buildLossAction(trace: Trace, message: SequenceMessage, messages: readonly SequenceMessage[]): Action {
+  const { at, from, to, row: sendEvent } = message
+  const type = wordAt(trace, sendEvent, 'message')
+  const earlierInSameInstant = messages.filter((other) => other.at === at && other.row < sendEvent)
+  const equalAhead = earlierInSameInstant.filter(
+    (other) => other.from === from && other.to === to && wordAt(trace, other.row, 'message') === type,
+  )
+  const fault = { node: trace.subjects[from].host ?? 0, peer: trace.subjects[to].host ?? 0, message: type }
+  return lossAction(fault, at, equalAhead.length + 1)
 }

@@ -1,4 +1,10 @@
-// The worker's entry point: simulates a quorum, measures a run and builds its lanes.
+// The part of the quorum lab that runs in a worker. After each edit, shared code calls these steps:
+// 1. `begin` starts the simulation of one variant, such as three KRaft voters of which one is cut off at 10 s.
+// 2. `measure` reads the measures from its trace, such as the number of elections.
+// 3. `progress` says whether the run has settled. If it has not, the caller can try a longer one.
+// 4. `lanes` starts building the lanes of the timeline.
+//
+// The input of each step is the variant, compiled to plain data: `quorum` has its nodes, settings and faults.
 
 import { seededRandomSource } from '../../base/core/engine/randomSource.ts'
 import { isPartialAt } from '../../base/core/lanes/laneBuilder.ts'
@@ -12,13 +18,26 @@ import { analyzeRun } from './results/analysis.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 
 export const engine: LabEngine = {
-  begin: ({ quorum, seed }: QuorumInput, until) =>
-    simulateQuorum({ ...quorum, until: instant(until) }, seededRandomSource(seed, true)),
-  measure: (trace, { quorum }: QuorumInput) => readingsOf(trace, quorum),
-  progress: (trace, { quorum }: QuorumInput, faultsEndAt) => progressOf(trace, quorum, faultsEndAt),
+  begin({ quorum, seed }: QuorumInput, untilMs) {
+    const hasJitter = true
+    const random = seededRandomSource(seed, hasJitter)
+    return simulateQuorum({ ...quorum, until: instant(untilMs) }, random)
+  },
+
+  measure(trace: Trace, { quorum }: QuorumInput) {
+    return readingsOf(trace, quorum)
+  },
+
+  progress(trace: Trace, { quorum }: QuorumInput, faultsEndAt) {
+    return progressOf(trace, quorum, faultsEndAt)
+  },
+
   lanes(trace: Trace, { quorum }: QuorumInput, level) {
     const analysis = analyzeRun(trace, quorum)
-    const builder = isPartialAt(level, trace) ? partialQuorumLanes(trace, quorum) : quorumLanes(trace, quorum, analysis)
+    // If the caller asks only for the main lanes of a short run, those of the single nodes are left out.
+    const skipsNodeLanes = isPartialAt(level, trace)
+    const builder = skipsNodeLanes ? partialQuorumLanes(trace, quorum) : quorumLanes(trace, quorum, analysis)
+    // `opens` has the instant and the range of time that the picture shows first.
     return { builder, opens: analysis.opens }
   },
 }

@@ -1,151 +1,212 @@
-// The card of a voter or an observer: its epoch and leader, its votes, the timer of its role, and one more timer.
+// Builds the card that shows a voter or an observer at one instant, in the picture of the cluster. A candidate's card
+// can read:
+//
+//   Candidate               its role
+//   Epoch 2, no leader      its belief: what it knows about the quorum, which can be outdated
+//   Has 1 vote, needs 2     what it needs from the others
+//   (a timer)               the timer whose expiry ends its role
+//   (a second timer)        one that the user has chosen, or that matters now
+//
+// A text of the type `Words` can be a list of wordings, the longest first. The picture takes the first that fits. Times
+// are in ms, and `at` is the instant that is shown. A node has an outage while it is `paused` or `stopped`.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
-import { fieldOf, restFieldsOf, wordAt } from '../../../base/core/trace/trace.ts'
+import { fieldOf, NO_EVENT, restFieldsOf, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import type { Card, RunningTimer, TextRow, Words } from '../../../drawing/cluster/card.ts'
+import type { Card, CardRow, RunningTimer, TextRow, TimerRow, Words } from '../../../drawing/cluster/card.ts'
 import { faultWords } from '../../../drawing/cluster/faults.ts'
 import { longest } from '../../../drawing/cluster/words.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { roleTones } from '../lanes/node.ts'
 import { asksForVotes, type Belief, type PresentQuorum, ROLE_TIMERS } from './present.ts'
 
-const line = (text: Words): TextRow => ({ kind: 'text', text })
+const textRow = (text: Words): TextRow => ({ kind: 'text', text })
 
-/** `at` is in ms. `linkFaults` are those that are in force on all links of the node, and `chosen` the ids of timers to show. */
+/** Returns the card of a node. `linkFaults` are the faults that are in force on all of its links. */
 export function nodeCard(
   quorum: PresentQuorum,
   node: number,
   at: number,
   linkFaults: readonly Fault[],
-  chosen: readonly string[],
+  chosenTimerIds: readonly string[],
 ): Card {
   const belief = quorum.beliefOf(node, at)
   const outage = quorum.outageOf(node, at)
   const status = quorum.world.observers.includes(node) ? 'Observer' : belief.role
-  const running = outage ? undefined : quorum.nextTimer([node], at)
-  const others = chosen.filter((id) => !ROLE_TIMERS.includes(id))
-  const second = others.length > 0 ? quorum.nextTimer([node], at, others) : secondTimer(quorum, belief, at, running)
-  const fault = longest(faultWords(outage === 'paused' ? [{ kind: 'pause' }] : linkFaults)) || undefined
+  const isStopped = outage === 'stopped'
+
+  const beliefRow =
+    isStopped || belief.role === 'Resigned' ? describeFormerRole(belief) : describeBelief(quorum, belief, at)
+  const needsRow = outage ? textRow('') : describeNeeds(quorum, belief, at)
+  const roleTimerRow: TimerRow = {
+    kind: 'timer',
+    running: outage ? undefined : quorum.nextTimer([node], at),
+    instead: outage === 'paused' ? ['Checks no timer while frozen', 'Checks no timer'] : undefined,
+  }
+  let secondTimerRow = buildSecondTimerRow(quorum, belief, at, roleTimerRow.running, chosenTimerIds)
+  if (outage) secondTimerRow = { ...secondTimerRow, running: undefined }
+
+  const faultsInForce = outage === 'paused' ? [{ kind: 'pause' }] : linkFaults
   return {
     status,
     tone: roleTones.get(belief.role),
-    fault:
-      outage === 'stopped' ? faultWords([{ kind: stopOf(quorum, node, at) }]) : fault && [`${status}, ${fault}`, fault],
-    sections: [
-      {
-        rows: [
-          outage === 'stopped' || belief.role === 'Resigned' ? formerRole(belief) : beliefRow(quorum, belief, at),
-          outage ? line('') : waitRow(quorum, belief, at),
-          {
-            kind: 'timer',
-            running,
-            instead: outage === 'paused' ? ['Checks no timer while frozen', 'Checks no timer'] : undefined,
-          },
-          { kind: 'timer', running: outage ? undefined : second, ...(others.length === 0 && { isDetail: true }) },
-        ],
-      },
-    ],
-    facts: outage === 'stopped' ? [] : logFacts(quorum, node, at),
+    fault: isStopped ? describeStop(quorum, node, at) : describeFaults(status, faultsInForce),
+    sections: [{ rows: [beliefRow, needsRow, roleTimerRow, secondTimerRow] }],
+    facts: isStopped ? [] : listLogFacts(quorum, node, at),
   }
 }
 
-/** The card of the observers that have none of their own. */
+/** Returns the shared card of the observers that have none of their own. */
 export function observersCard(quorum: PresentQuorum, nodes: readonly number[], at: number): Card {
   const leader = quorum.leaderAt(at)
-  const active = nodes.filter((node) => !quorum.outageOf(node, at))
-  const { length } = active.filter((node) => quorum.beliefOf(node, at).leader === leader?.node)
-  const text = leader ? `${length} of ${nodes.length} follow ${quorum.nameOf(leader.node)}` : 'No leader'
-  return { sections: [{ rows: [line(text), { kind: 'timer', running: quorum.nextTimer(active, at) }] }] }
+  const runningNodes = nodes.filter((node) => !quorum.outageOf(node, at))
+  const followers = runningNodes.filter((node) => quorum.beliefOf(node, at).leader === leader?.node)
+  const text = leader ? `${followers.length} of ${nodes.length} follow ${quorum.nameOf(leader.node)}` : 'No leader'
+  return { sections: [{ rows: [textRow(text), { kind: 'timer', running: quorum.nextTimer(runningNodes, at) }] }] }
 }
 
-/** The kind of fault that has stopped a node. */
-function stopOf(quorum: PresentQuorum, node: number, at: number): string {
-  const row = quorum.lastRow(kind.HAPPENED, node, at)
-  return row >= 0 && wordAt(quorum.source.trace, row, 'what') === 'left' ? 'shut down' : 'stop'
+/** Says whether a stopped node has shut down in order, or has just stopped. */
+function describeStop(quorum: PresentQuorum, node: number, at: number): Words | undefined {
+  const lastEvent = quorum.lastRow(kind.HAPPENED, node, at)
+  const hasShutDown = lastEvent !== NO_EVENT && wordAt(quorum.source.trace, lastEvent, 'what') === 'left'
+  return faultWords([{ kind: hasShutDown ? 'shut down' : 'stop' }])
 }
 
-const formerRole = ({ node, leader, epoch }: Belief): TextRow =>
-  line(leader === node ? [`Was the leader of epoch ${epoch}`, `Led epoch ${epoch}`] : `Was in epoch ${epoch}`)
-
-function beliefRow(quorum: PresentQuorum, { node, epoch, leader }: Belief, at: number): TextRow {
-  const actual = quorum.leaderAt(at)
-  const isOutdated = leader === NONE ? actual !== undefined && actual.epoch >= epoch : actual?.epoch !== epoch
-  const name = quorum.nameOf(leader)
-  const texts =
-    leader === NONE
-      ? [`Epoch ${epoch}, no leader`]
-      : leader === node
-        ? [`Leads epoch ${epoch}`]
-        : [`Epoch ${epoch}, leader ${name}`]
-  return { ...line([...texts, `Epoch ${epoch}`]), outdated: isOutdated ? ['outdated', 'old'] : undefined }
+/**
+ * Names the fault of a node that still has its role, with that role if there is room. Undefined if the node itself is
+ * healthy.
+ */
+function describeFaults(status: string, faults: readonly Pick<Fault, 'kind'>[]): Words | undefined {
+  const fault = longest(faultWords(faults))
+  return fault ? [`${status}, ${fault}`, fault] : undefined
 }
 
-/** What a node needs from the others. */
-function waitRow(quorum: PresentQuorum, belief: Belief, at: number): TextRow {
+function describeFormerRole({ node, leader, epoch }: Belief): TextRow {
+  if (leader === node) return textRow([`Was the leader of epoch ${epoch}`, `Led epoch ${epoch}`])
+  return textRow(`Was in epoch ${epoch}`)
+}
+
+/** Returns the line with the epoch and the leader that a node knows, and a mark if they are outdated. */
+function describeBelief(quorum: PresentQuorum, belief: Belief, at: number): TextRow {
+  const text = [formatEpochAndLeader(quorum, belief), `Epoch ${belief.epoch}`]
+  const outdated = isOutdated(belief, quorum.leaderAt(at)) ? ['outdated', 'old'] : undefined
+  return { kind: 'text', text, outdated }
+}
+
+function formatEpochAndLeader(quorum: PresentQuorum, { node, epoch, leader }: Belief): string {
+  if (leader === NONE) return `Epoch ${epoch}, no leader`
+  if (leader === node) return `Leads epoch ${epoch}`
+  return `Epoch ${epoch}, leader ${quorum.nameOf(leader)}`
+}
+
+/** Returns whether a node follows a leader that no longer leads, or misses one of its own epoch or a later one. */
+function isOutdated({ epoch, leader }: Belief, actualLeader: Belief | undefined): boolean {
+  if (leader !== NONE) return actualLeader?.epoch !== epoch
+  return actualLeader !== undefined && actualLeader.epoch >= epoch
+}
+
+/** Returns the line that says what a node needs from the others. */
+function describeNeeds(quorum: PresentQuorum, belief: Belief, at: number): TextRow {
   const { node, role, leader } = belief
-  const others = quorum.majority - 1
-  if (asksForVotes(belief)) return votesRow(quorum, belief, at)
-  if (role === 'Follower') return line(`Fetches from ${quorum.nameOf(leader)}`)
-  if (role === 'Leader' && others > 0 && isLongPollRisky(quorum)) {
-    const time = formatDuration(quorum.world.config.maxFetchWait)
-    return line([
+  if (asksForVotes(belief)) return describeVotes(quorum, belief, at)
+  if (role === 'Follower') return textRow(`Fetches from ${quorum.nameOf(leader)}`)
+  if (role === 'Leader') return textRow(describeNeedsOfLeader(quorum))
+  if (role === 'Resigned') return textRow(['Waits for the next leader', 'Waits for a leader'])
+  if (quorum.world.observers.includes(node)) return textRow(['Asks the voters for the leader', 'Asks the voters'])
+  const votedFor = quorum.voteOf(belief, at)
+  return textRow(votedFor === undefined ? 'Has not voted' : `Voted for ${quorum.nameOf(votedFor)}`)
+}
+
+function describeNeedsOfLeader(quorum: PresentQuorum): Words {
+  const neededFollowers = quorum.majority - 1
+  if (neededFollowers === 0) return 'The only voter'
+
+  // If an idle Fetch takes more than half of the fetch timeout, the card says why.
+  const { config } = quorum.world
+  if (idleFetchMs(quorum) > config.fetchTimeout / 2) {
+    const time = formatDuration(config.maxFetchWait)
+    return [
       `Holds each Fetch for up to ${time}`,
       `Holds a Fetch up to ${time}`,
       `Holds Fetches ${time}`,
       'Holds Fetches',
-    ])
+    ]
   }
-  if (role === 'Leader') {
-    const followers = formatCount(others, 'follower')
-    return line(others === 0 ? 'The only voter' : [`Needs Fetches from ${followers}`, `Needs ${followers}`])
-  }
-  if (role === 'Resigned') return line(['Waits for the next leader', 'Waits for a leader'])
-  if (quorum.world.observers.includes(node)) return line(['Asks the voters for the leader', 'Asks the voters'])
-  const vote = quorum.voteOf(belief, at)
-  return line(vote === undefined ? 'Has not voted' : `Voted for ${quorum.nameOf(vote)}`)
+  const followers = formatCount(neededFollowers, 'follower')
+  return [`Needs Fetches from ${followers}`, `Needs ${followers}`]
 }
 
-/** Returns whether a Fetch without new records takes more than half of the fetch timeout. The leader's card then says why. */
-function isLongPollRisky({ world: { config, latency } }: PresentQuorum): boolean {
-  return config.maxFetchWait + 2 * latency > config.fetchTimeout / 2
+/** Returns how long a Fetch takes if there are no new records, so that the leader holds it. */
+function idleFetchMs({ world: { config, latency } }: PresentQuorum): number {
+  return config.maxFetchWait + 2 * latency
 }
 
-function votesRow(quorum: PresentQuorum, { node, role }: Belief, at: number): TextRow {
-  const { source, majority, world } = quorum
-  const row = quorum.lastRow(kind.VOTES, node, at)
-  const [granted, rejected] = ['granted', 'rejected'].map((field) => fieldOf(source.trace, row, field))
-  const granting = restFieldsOf(source.trace, row).slice(0, granted)
-  const has = `Has ${formatCount(granted, role === 'Candidate' ? 'vote' : 'pre-vote')}`
-  const needs = `${has}, needs ${majority}`
-  return {
-    ...line([...(rejected > 0 ? [`${needs} (${formatCount(rejected, 'voter')} said no)`] : []), needs, has]),
-    votes: world.voters.map((voter) => granting.includes(voter)),
-  }
+function describeVotes(quorum: PresentQuorum, { node, role }: Belief, at: number): TextRow {
+  const { trace } = quorum.source
+  const countEvent = quorum.lastRow(kind.VOTES, node, at)
+  const grantedCount = fieldOf(trace, countEvent, 'granted')
+  const rejectedCount = fieldOf(trace, countEvent, 'rejected')
+  // The event lists the granting voters first, and then the rejecting ones.
+  const grantingVoters = restFieldsOf(trace, countEvent).slice(0, grantedCount)
+
+  const shortText = `Has ${formatCount(grantedCount, role === 'Candidate' ? 'vote' : 'pre-vote')}`
+  const longText = `${shortText}, needs ${quorum.majority}`
+  const text = [longText, shortText]
+  if (rejectedCount > 0) text.unshift(`${longText} (${formatCount(rejectedCount, 'voter')} said no)`)
+  return { kind: 'text', text, votes: quorum.world.voters.map((voter) => grantingVoters.includes(voter)) }
 }
 
-/** The leader's BeginQuorumEpoch timer. Another node shows a request that is late, if that times out before its role does. */
-function secondTimer(
+/**
+ * Returns the line with the next of the chosen timers. If the user has chosen none but those of roles, the line is a
+ * detail.
+ */
+function buildSecondTimerRow(
   quorum: PresentQuorum,
   { node, role }: Belief,
   at: number,
-  ofRole: RunningTimer | undefined,
-): RunningTimer | undefined {
-  if (role === 'Leader') return quorum.nextTimer([node], at, ['begin-epoch'])
-  const { config, latency } = quorum.world
-  const request = quorum.nextTimer([node], at, ['request'])
-  if (!request || request.deadline >= (ofRole?.deadline ?? Infinity)) return undefined
-  const usual = config.maxFetchWait + 2 * latency
-  return at - request.armedAt > usual || config.requestTimeout <= usual ? request : undefined
+  roleTimer: RunningTimer | undefined,
+  chosenTimerIds: readonly string[],
+): TimerRow & Pick<CardRow, 'isDetail'> {
+  const otherTimerIds = chosenTimerIds.filter((id) => !ROLE_TIMERS.includes(id))
+  if (otherTimerIds.length > 0) return { kind: 'timer', running: quorum.nextTimer([node], at, otherTimerIds) }
+
+  // The leader shows when it next sends BeginQuorumEpoch.
+  const running =
+    role === 'Leader' ? quorum.nextTimer([node], at, ['begin-epoch']) : findLateRequest(quorum, node, at, roleTimer)
+  return { kind: 'timer', running, isDetail: true }
 }
 
-function logFacts(quorum: PresentQuorum, node: number, at: number): string[] {
-  const fact = (label: string, what: number, field: string): string[] => {
-    const row = quorum.lastRow(what, node, at)
-    const value = row < 0 ? NONE : fieldOf(quorum.source.trace, row, field)
-    return value === NONE ? [] : [`${label} ${value}`]
+/**
+ * Returns the timer of a request that is late or bound to time out, if it expires before the timer of the node's role.
+ */
+function findLateRequest(
+  quorum: PresentQuorum,
+  node: number,
+  at: number,
+  roleTimer: RunningTimer | undefined,
+): RunningTimer | undefined {
+  const requestTimer = quorum.nextTimer([node], at, ['request'])
+  if (!requestTimer) return undefined
+  if (roleTimer && roleTimer.deadline <= requestTimer.deadline) return undefined
+
+  const usualMs = idleFetchMs(quorum)
+  const isLate = at - requestTimer.armedAt > usualMs
+  const isTimeoutTooShort = quorum.world.config.requestTimeout <= usualMs
+  return isLate || isTimeoutTooShort ? requestTimer : undefined
+}
+
+function listLogFacts(quorum: PresentQuorum, node: number, at: number): string[] {
+  const readLatest = (eventKind: number, field: string): number => {
+    const event = quorum.lastRow(eventKind, node, at)
+    return event === NO_EVENT ? NONE : fieldOf(quorum.source.trace, event, field)
   }
-  return [...fact('log end offset', kind.LOG, 'end'), ...fact('high watermark', kind.HIGH_WATERMARK, 'mark')]
+  const logEnd = readLatest(kind.LOG, 'end')
+  const highWatermark = readLatest(kind.HIGH_WATERMARK, 'mark')
+
+  const facts: string[] = []
+  if (logEnd !== NONE) facts.push(`log end offset ${logEnd}`)
+  if (highWatermark !== NONE) facts.push(`high watermark ${highWatermark}`)
+  return facts
 }

@@ -1,8 +1,19 @@
-// Explains a busy loop of a Raft thread. The poll timeout is 0 because an action is due that the thread cannot perform
-// yet.
+// Finds out why a Raft thread is in a busy loop, and for how long. The thread normally waits for a message until its
+// next deadline. If an action is due that it cannot perform yet, it polls with a timeout of 0, again and again. For
+// example, an observer's fetch timer has expired, but its last Fetch is still in flight. The trace has only one SPIN
+// event, at the start of the loop.
 
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  kindOf,
+  NO_EVENT,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { isResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
@@ -14,48 +25,65 @@ export type BusyLoop = {
    * observer's initial election timer has expired.
    */
   readonly why: 'update voter' | 'fetch timer' | 'election timer'
-  /** The node's state during the loop. */
+  /** The node's role, epoch and leader during the loop. Its `row` is the event at which the node entered that state. */
   readonly interval: StateInterval
-  /** The row of the in-flight request, or -1 if it was sent before the run. */
-  readonly inFlight: number
+  /** The event that sends the request in flight, or `NO_EVENT` if that was before the run. */
+  readonly inFlight: EventIndex
   /**
    * When the loop ends, or undefined if it lasts to the end of the run. The thread still handles messages until then.
    */
   readonly until: number | undefined
 }
 
-/** The busy loop that starts at a SPIN row, or undefined if the node has no state. */
-export function busyLoopOf(trace: Trace, row: number): BusyLoop | undefined {
-  const interval = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
-  if (!interval) return undefined
-  const isFollower = interval.role === 'Follower' && interval.leader !== NONE
-  const timer = isFollower ? lastTimer(trace, row, interval.row) : -1
-  const isOver = timer >= 0 && fieldOf(trace, timer, 'deadline') <= timeOfRow(trace, row)
-  const why = !isFollower ? 'election timer' : isOver ? 'fetch timer' : 'update voter'
-  return { why, interval, inFlight: requestBefore(trace, row), until: busyLoopEnd(trace, row) }
+/** Returns the busy loop that starts at a SPIN event, or undefined if the node has no state. */
+export function busyLoopOf(trace: Trace, spinEvent: EventIndex): BusyLoop | undefined {
+  const state = stateBefore(quorumHistory(trace), nodeOf(trace, spinEvent), spinEvent)
+  if (!state) return undefined
+  return {
+    why: findReason(trace, spinEvent, state),
+    interval: state,
+    inFlight: findLastRequest(trace, spinEvent),
+    until: findEndOfLoop(trace, spinEvent),
+  }
 }
 
-/** The loop ends at the node's next WAIT event, or when the node stops or pauses. */
-function busyLoopEnd(trace: Trace, spin: number): number | undefined {
-  for (let row = spin + 1; row < trace.rows; row++) {
-    if (subjectOf(trace, row) !== subjectOf(trace, spin)) continue
-    if (kindOf(trace, row) === kind.WAIT || startsOutage(trace, row)) return timeOfRow(trace, row)
+function findReason(trace: Trace, spinEvent: EventIndex, state: StateInterval): BusyLoop['why'] {
+  const followsLeader = state.role === 'Follower' && state.leader !== NONE
+  if (!followsLeader) return 'election timer'
+
+  const timerEvent = findLastFetchTimer(trace, spinEvent, state)
+  if (timerEvent === NO_EVENT) return 'update voter'
+  const hasExpired = fieldOf(trace, timerEvent, 'deadline') <= timeOfRow(trace, spinEvent)
+  return hasExpired ? 'fetch timer' : 'update voter'
+}
+
+/**
+ * Returns the last event before the loop at which the node sets its fetch timer in its present state, or `NO_EVENT`.
+ */
+function findLastFetchTimer(trace: Trace, spinEvent: EventIndex, state: StateInterval): EventIndex {
+  const spinningNode = subjectOf(trace, spinEvent)
+  for (let event = spinEvent - 1; event >= state.row; event--) {
+    if (kindOf(trace, event) === kind.FETCH_TIMER && subjectOf(trace, event) === spinningNode) return event
+  }
+  return NO_EVENT
+}
+
+/** Returns the last event before the loop at which the node sends a request, or `NO_EVENT`. */
+function findLastRequest(trace: Trace, spinEvent: EventIndex): EventIndex {
+  const spinningNode = subjectOf(trace, spinEvent)
+  for (let event = spinEvent - 1; event >= 0; event--) {
+    const isSentByNode = kindOf(trace, event) === kind.SENT && subjectOf(trace, event) === spinningNode
+    if (isSentByNode && !isResponse(wordAt(trace, event, 'message'))) return event
+  }
+  return NO_EVENT
+}
+
+/** Returns the time at which the thread waits again, or its node stops or pauses. */
+function findEndOfLoop(trace: Trace, spinEvent: EventIndex): number | undefined {
+  const spinningNode = subjectOf(trace, spinEvent)
+  for (let event = spinEvent + 1; event < trace.rows; event++) {
+    if (subjectOf(trace, event) !== spinningNode) continue
+    if (kindOf(trace, event) === kind.WAIT || startsOutage(trace, event)) return timeOfRow(trace, event)
   }
   return undefined
-}
-
-/** The row of the node's last fetch timer between `began` and `row`, or -1. */
-function lastTimer(trace: Trace, row: number, began: number): number {
-  for (let at = row - 1; at >= began; at--)
-    if (kindOf(trace, at) === kind.FETCH_TIMER && subjectOf(trace, at) === subjectOf(trace, row)) return at
-  return -1
-}
-
-/** The last request that a node sent before a row. */
-function requestBefore(trace: Trace, row: number): number {
-  for (let at = row - 1; at >= 0; at--) {
-    const isOwn = kindOf(trace, at) === kind.SENT && subjectOf(trace, at) === subjectOf(trace, row)
-    if (isOwn && !isResponse(wordAt(trace, at, 'message'))) return at
-  }
-  return -1
 }

@@ -42,7 +42,10 @@ export function quorumCauses(trace: Trace, row: number, world: QuorumWorld): Cau
   const once = chain.filter((reason, i) => chain.findIndex((other) => other.row === reason.row) === i)
   // Sort by descending row, since a cause precedes its effect. Faults and the root cause go last, even if a fault began
   // after the timer was set.
-  const place = ({ row: at }: CauseLink): number => (at === bottom ? -2 : kindOf(trace, at) === FAULT ? -1 : at)
+  const place = ({ row: event }: CauseLink): number => {
+    if (event === bottom) return -2
+    return kindOf(trace, event) === FAULT ? -1 : event
+  }
   const [first, ...rest] = once
   return [first, ...rest.sort((a, b) => place(b) - place(a))]
 }
