@@ -105,7 +105,10 @@ export const model: LabModel = {
   },
   machines: (trace, scenario, variant) =>
     connectionMachines(trace, {
-      checksVersions: switchValue(scenario.variants[variant], 'checkingFrom') !== undefined,
+      // The release decides this only for the Java client. librdkafka asks brokers of any release for their versions.
+      checksVersions:
+        usesLibrdkafka(scenario.variants[variant], 'producer') ||
+        switchValue(scenario.variants[variant], 'checkingFrom') !== undefined,
       hasSetupTimeout: ['socket.connection.setup.timeout.ms', 'connections.setup.timeout.ms'].some((key) =>
         settingInForce(scenario, variant, key),
       ),

@@ -8,6 +8,7 @@ import { contrastMomentOf } from '../../../src/analysis/results/story/contrastMo
 import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { rowsOfKind, subjectAt, subjectOf, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { stateNameFor } from '../../../src/base/kafka/vocabulary.ts'
+import { fromValue } from '../../../src/base/scenario/file.ts'
 import { allPresets, isLive } from '../../../src/base/scenario/findPreset.ts'
 import { describeNode } from '../../../src/drawing/cluster/describe.ts'
 import { drawCluster } from '../../../src/drawing/cluster/picture.ts'
@@ -121,3 +122,15 @@ test.each([
     new RegExp(`leaves ${from} after the kernel timeout .* ${timeout} `),
   )
 })
+
+test.each(['0.8.2', '0.10.0', '0.10.2', '4.4'])(
+  'librdkafka’s machine has all its states with brokers of %s',
+  (kafka) => {
+    const world = { nodes: 1, faults: [{ kind: 'pause', node: 0, at: 0, until: 48_000 }] }
+    const variants = [{ kafka, client: 'librdkafka', config: { 'message.timeout.ms': 30_000 } }]
+    const { model, scenario, traces } = runOf(fromValue({ lab: 'client', world, variants }).scenario)
+    const [{ diagram, steps }] = model.machines(traces[0], scenario, 0)
+    expect(steps.length).toBeGreaterThan(2)
+    expect(Object.keys(diagram)).toEqual(expect.arrayContaining(steps.map(({ state }) => state)))
+  },
+)
