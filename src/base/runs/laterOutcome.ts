@@ -1,8 +1,12 @@
-// Judges what is still going on at the end of a run by what a longer run shows. No value changes.
+// The end of a run cuts off whatever is still going on, and the run alone cannot tell whether that would have finished.
+// This file marks its readings by what a longer run shows. It never changes a value.
+//
+// For example, writes have been blocked for 25 s when a run of 30 s ends. If they resume in a run of 150 s, the wait was
+// only cut off, and is no failure. If they have been blocked for 145 s at the end of that run, the wait is endless.
 
 import type { Progress, Reading, Readings } from '../core/measure.ts'
 
-/** What is measured in runs of one length. Lists have one entry per variant. */
+/** What is measured in runs of one length, which is `until` ms. Each list has one entry per variant. */
 export type Measured = {
   readonly until: number
   readonly readings: readonly Readings[]
@@ -11,33 +15,61 @@ export type Measured = {
   readonly events: readonly number[]
 }
 
-/** A count that a longer run multiplies by this keeps growing. */
-const GROWTH = 1.5
+/** A count keeps growing if a longer run multiplies it by at least this. */
+const MIN_COUNT_GROWTH = 1.5
 
-/** `later` is the longest run that was made, which can be `shown` itself. `mayEnd` keeps a wait from being called endless. */
-export const withLaterOutcome = (
-  shown: Measured,
-  later: Measured,
-  mayEnd = (_variant: number, _id: string): boolean => false,
-): Readings[] =>
-  shown.readings.map((readings, variant) => {
-    const progress = later.progress[variant]
-    const hasFailure = Object.values(later.readings[variant]).some((each) => each?.severity === 'failure')
-    const judge = (id: string, now: Reading, then: Reading): Reading => {
-      // Work that the end of the run cuts off is no failure.
-      if ('settledAt' in progress)
-        return now.severity === 'failure' && !hasFailure
-          ? { ...now, isCutOff: true, severity: then.severity === 'problem' ? 'problem' : 'ordinary' }
-          : now
-      const grows = now.value > 0 && then.value >= GROWTH * now.value
-      const goesOn =
-        now.noun === undefined
-          ? now.atLeast && then.atLeast && now.endlessWording && then.value - now.value === later.until - shown.until
-          : grows || now.endlessWording
-      if (!goesOn || mayEnd(variant, id) || later.until < progress.tryUntil || progress.tryUntil === 0) return now
-      return { ...now, isEndless: true }
+/**
+ * Returns the readings of each variant of `shownRun`, with `isCutOff` or `isEndless` where they apply. `laterRun` is the
+ * longest run that was made, which can be `shownRun` itself. `mayEnd` keeps a measure from being called endless.
+ */
+export function withLaterOutcome(
+  shownRun: Measured,
+  laterRun: Measured,
+  mayEnd = (_variant: number, _measureId: string): boolean => false,
+): Readings[] {
+  const addedMs = laterRun.until - shownRun.until
+  return shownRun.readings.map((readings, variant) => {
+    const laterReadings = laterRun.readings[variant]
+    const progress = laterRun.progress[variant]
+
+    if ('settledAt' in progress) {
+      const failsLater = Object.values(laterReadings).some((reading) => reading?.severity === 'failure')
+      return mapReadings(readings, (reading, id) => {
+        const isCutOff = reading.severity === 'failure' && !failsLater
+        return isCutOff ? markAsCutOff(reading, laterReadings[id] ?? reading) : reading
+      })
     }
-    return Object.fromEntries(
-      Object.entries(readings).map(([id, now]) => [id, now && judge(id, now, later.readings[variant][id] ?? now)]),
-    )
+
+    // Nothing is endless unless the run has lasted as long as the lab finds worth trying.
+    const isLongEnough = progress.tryUntil !== 0 && laterRun.until >= progress.tryUntil
+    return mapReadings(readings, (reading, id) => {
+      const isEndless = isLongEnough && goesOn(reading, laterReadings[id] ?? reading, addedMs) && !mayEnd(variant, id)
+      return isEndless ? { ...reading, isEndless: true } : reading
+    })
   })
+}
+
+/** Work that the end of the run cuts off is no failure. It is at most the problem that it turns out to be. */
+function markAsCutOff(reading: Reading, laterReading: Reading): Reading {
+  return { ...reading, isCutOff: true, severity: laterReading.severity === 'problem' ? 'problem' : 'ordinary' }
+}
+
+/** Returns whether a count or a wait continues through a run that is `addedMs` longer. */
+function goesOn(reading: Reading, laterReading: Reading, addedMs: number): boolean {
+  // A lab gives a reading this wording only if it can be endless.
+  const hasEndlessWording = Boolean(reading.endlessWording)
+  const isCount = reading.noun !== undefined
+  if (isCount) {
+    const keepsGrowing = reading.value > 0 && laterReading.value >= MIN_COUNT_GROWTH * reading.value
+    return keepsGrowing || hasEndlessWording
+  }
+  const isOpenInBothRuns = reading.atLeast && laterReading.atLeast
+  if (!isOpenInBothRuns || !hasEndlessWording) return false
+  return laterReading.value - reading.value === addedMs
+}
+
+/** Changes each reading. A measure that does not apply to the run stays undefined. */
+function mapReadings(readings: Readings, change: (reading: Reading, measureId: string) => Reading): Readings {
+  const entries = Object.entries(readings).map(([id, reading]) => [id, reading && change(reading, id)])
+  return Object.fromEntries(entries)
+}

@@ -1,4 +1,12 @@
-// Compiles a scenario into a plan for its lab's engine.
+// Turns a scenario into a plan, which is all that a worker needs to run it. The worker knows nothing about scenarios, so
+// the lab compiles each variant into an input for its engine here. outcome.ts then runs the plan.
+//
+// For example, a scenario with two variants has a length of 60 s, and a broker is offline from 5 s to 20 s. Its plan is:
+//
+//   { lab: 'failover', until: 60000, inputs: [a, b], openInputs: [openA, openB], faultsEndAt: 20000 }
+//
+// A large system would take too long to simulate in full. Its lab then offers a reduced scenario, in which one record
+// counts as many, and the plan can have inputs for both forms.
 
 import type { Trace } from '../core/trace/trace.ts'
 import { insistsOnExact } from '../scenario/detail.ts'
@@ -8,37 +16,39 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
 import type { RunInput } from './labEngine.ts'
 
-/** What an engine needs to run a scenario. It is plain data for a worker. Times are in ms. */
+/** What an engine needs to run a scenario. It is plain data, so that it can be sent to a worker. Times are in ms. */
 export type Plan = {
   readonly lab: string
+  /** The length of the run. With `auto`, the run lasts until its outcome is known. */
   readonly until: number | 'auto'
-  /** One per variant. */
+  /** One input for each variant. For a large system, they are those of the reduced scenario. */
   readonly inputs: readonly RunInput[]
-  /** For a large system, `inputs` simulate fewer records. These simulate all, and are used if they stay within the limit of events. */
+  /** For a large system, the inputs that simulate all records. They are used if they stay within their limit of events. */
   readonly exactInputs?: readonly RunInput[]
-  /** The same inputs without a time limit, in case the run ends before its outcome is known. Absent if no longer run is wanted. */
+  /** `inputs` without a time limit, in case the run ends before its outcome is known. Absent if no longer run is wanted. */
   readonly openInputs?: readonly RunInput[]
-  /** A run is extended only while each variant has fewer events than this. By default, the limit of the page. */
+  /** A run is extended only while each variant has fewer events than this. By default, it is the limit of the page. */
   readonly maxRows?: number
   /** When the last fault starts or ends. */
   readonly faultsEndAt: number
 }
 
+/** The part of a lab that makes inputs for its engine. */
 export type Compiler = {
   /** Compiles a variant into the input of the lab's engine. The scenario must have passed `parse`. */
   compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput
-  /** Undefined if the scenario is to be run as it is. */
+  /** Returns a cheaper form of a large scenario, or undefined if the scenario is to be run as it is. */
   reductionOf?(scenario: Scenario): Reduction | undefined
 }
 
 /** A cheaper form of a large scenario. The many runs of an analysis always use it. */
 export type Reduction = {
   readonly scenario: Scenario
-  /** The run that is shown is exact if it takes at most this many events. With 0, that is not tried. */
+  /** The run that is shown is exact if it takes at most this many events. With 0, an exact run is not tried. */
   readonly exactEvents: number
 }
 
-type Options = {
+type PlanOptions = {
   /** The maximum number of events per run. */
   readonly rowLimit?: number
   /** False for a caller that needs no longer run when a fixed length leaves the outcome open. */
@@ -47,58 +57,73 @@ type Options = {
   readonly triesExact?: boolean
 }
 
-/** The scenario must have passed `parse`, and `model` must be that of its lab. */
-export function planOf(
-  model: Compiler,
-  scenario: Scenario,
-  { rowLimit, extend = true, triesExact = true }: Options = {},
-): Plan {
-  const { lab, until, variants } = scenario
-  const inputsOf = (of: Scenario, most = rowLimit): RunInput[] =>
-    variants.map(({ clients }, variant) => {
-      const input = model.compile(of, variant, most)
-      return clients ? { chosenClients: clients, ...input } : input
-    })
-  const { scenario: cheapest = scenario, exactEvents = 0 } = model.reductionOf?.(scenario) ?? {}
-  const inputs = inputsOf(cheapest)
-  return {
-    lab,
-    until,
-    inputs,
-    ...(triesExact &&
-      exactEvents > 0 && { exactInputs: inputsOf(scenario, Math.min(exactEvents, rowLimit ?? Infinity)) }),
-    ...(extend &&
-      !labOf(scenario).steps && { openInputs: until === 'auto' ? inputs : inputsOf({ ...cheapest, until: 'auto' }) }),
-    ...(rowLimit && insistsOnExact(scenario) && { maxRows: rowLimit }),
-    faultsEndAt: faultsEndOf(scenario),
+/** Compiles a scenario into a plan. The scenario must have passed `parse`, and `compiler` must be that of its lab. */
+export function planOf(compiler: Compiler, scenario: Scenario, options: PlanOptions = {}): Plan {
+  const { rowLimit, extend = true, triesExact = true } = options
+  const { lab, until } = scenario
+  const reduction = compiler.reductionOf?.(scenario)
+  const cheapestScenario = reduction?.scenario ?? scenario
+  const inputs = compileVariants(compiler, cheapestScenario, rowLimit)
+  let plan: Omit<Plan, 'faultsEndAt'> = { lab, until, inputs }
+
+  if (triesExact && reduction && reduction.exactEvents > 0) {
+    const maxEvents = Math.min(reduction.exactEvents, rowLimit ?? Infinity)
+    plan = { ...plan, exactInputs: compileVariants(compiler, scenario, maxEvents) }
   }
+  if (extend && !countsSteps(scenario)) {
+    const openInputs =
+      until === 'auto' ? inputs : compileVariants(compiler, { ...cheapestScenario, until: 'auto' }, rowLimit)
+    plan = { ...plan, openInputs }
+  }
+  if (rowLimit && insistsOnExact(scenario)) plan = { ...plan, maxRows: rowLimit }
+  return { ...plan, faultsEndAt: faultsEndOf(scenario) }
 }
 
-/** A scenario's plan that runs up to `until` ms and no further. Undefined if its own plan is sure to last that long. */
+function compileVariants(compiler: Compiler, scenario: Scenario, maxEvents: number | undefined): RunInput[] {
+  return scenario.variants.map(({ clients }, variant) => {
+    const input = compiler.compile(scenario, variant, maxEvents)
+    return clients ? { chosenClients: clients, ...input } : input
+  })
+}
+
+/** Returns whether the lab runs a fixed list of steps instead of a length of time. Such a run cannot be made longer. */
+const countsSteps = (scenario: Scenario): boolean => labOf(scenario).steps !== undefined
+
+/**
+ * Returns a plan that runs the scenario for exactly `until` ms, for example to fill a time axis that is longer than the
+ * run. `plan` is the scenario's usual plan. Returns undefined if that plan is sure to last long enough.
+ */
 export function planToTime(
-  model: Compiler,
+  compiler: Compiler,
   scenario: Scenario,
   plan: Plan,
   until: number,
 ): (Plan & { readonly until: number }) | undefined {
-  if (labOf(scenario).steps || until <= (scenario.until === 'auto' ? 0 : scenario.until)) return undefined
-  const { openInputs: _, ...unextended } =
-    scenario.until === 'auto' ? plan : planOf(model, { ...scenario, until }, { extend: false })
-  return { ...unextended, until }
+  const guaranteedLengthMs = scenario.until === 'auto' ? 0 : scenario.until
+  if (countsSteps(scenario) || until <= guaranteedLengthMs) return undefined
+
+  // The inputs of an automatic run have no end, so they can be reused. Those of a fixed length end too early.
+  const longEnoughPlan = scenario.until === 'auto' ? plan : planOf(compiler, { ...scenario, until }, { extend: false })
+  const { openInputs: _, ...planWithoutLongerRun } = longEnoughPlan
+  return { ...planWithoutLongerRun, until }
 }
 
-/** The input that gave a variant's trace. */
-export const inputOfTrace = ({ inputs, exactInputs = inputs }: Plan, variant: number, { reduction }: Trace): RunInput =>
-  (reduction ? inputs : exactInputs)[variant]
+/** Returns the input that produced a variant's trace, which is the reduced or the exact one. */
+export function inputOfTrace(plan: Plan, variant: number, trace: Trace): RunInput {
+  if (plan.exactInputs && !trace.reduction) return plan.exactInputs[variant]
+  return plan.inputs[variant]
+}
 
-/** When the last fault of any variant starts or ends, in ms. */
+/** Returns the time in ms at which the last fault of any variant starts or ends. It is 0 without faults. */
 export function faultsEndOf(scenario: Scenario): number {
-  const { variants, world } = scenario
-  let end = 0
-  for (const variant of variants.keys())
-    for (const { on, node, at, until = at } of worldOf(scenario, variant).faults.flatMap((fault) =>
-      faultPartsOf(scenario, fault),
-    ))
-      if (on && node < world.nodes.length) end = Math.max(end, until)
-  return end
+  let endAt = 0
+  for (const variant of scenario.variants.keys()) {
+    // A fault such as a rolling restart consists of faults of single nodes.
+    const nodeFaults = worldOf(scenario, variant).faults.flatMap((fault) => faultPartsOf(scenario, fault))
+    for (const fault of nodeFaults) {
+      const hasEffect = fault.on && fault.node < scenario.world.nodes.length
+      if (hasEffect) endAt = Math.max(endAt, fault.until ?? fault.at)
+    }
+  }
+  return endAt
 }

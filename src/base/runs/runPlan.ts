@@ -1,74 +1,116 @@
 // Runs a plan, and then checks each wait that seems never to end.
 //
-// That needs a run that outlasts each timer that could end the wait. Extending the shown run would change its checksum, so a
-// separate run decides. For example, writes are blocked when a run ends at 270 s. The separate run shows that the rebootstrap
-// trigger lets them resume. The result is then "at least 254 s", and `longer` has the 333 s.
+// To say "never", a run must outlast each timer that could end the wait. Extending the shown run would change its checksum,
+// so a separate run decides. For example, writes are blocked when a run ends at 270 s. The separate run shows that the
+// rebootstrap trigger lets them resume. The result is then "at least 254 s", and `outcome.longer` has the 333 s.
+//
+// `until` is always the length of a run in ms. The functions are generators, so that a caller can pause or stop them.
 
 import { limits } from '../scenario/limits.ts'
 import type { LabEngine } from './labEngine.ts'
-import { withLaterOutcome } from './laterOutcome.ts'
+import { type Measured, withLaterOutcome } from './laterOutcome.ts'
 import {
-  GROWTH,
+  GROWTH_FACTOR,
   isReduced,
-  LARGE_ATTEMPT_ROWS,
+  LARGE_ATTEMPT_EVENTS,
+  MARGIN_FACTOR,
   type Outcome,
   Runner,
   reachesLimit,
-  roundedUp,
-  runWithLonger,
+  roundUpLength,
+  runToOutcome,
   type Steps,
 } from './outcome.ts'
 import type { Plan } from './plan.ts'
 
-export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
-  const outcome = yield* runWithLonger(engine, plan)
-  const checks: EndlessCheck[] = []
-  for (const [variant, readings] of withLaterOutcome(outcome, outcome.longer ?? outcome).entries()) {
-    // A lab can also know from its input that a wait is endless.
-    const ids = Object.keys(readings).filter(
-      (id) => readings[id]?.isEndless && readings[id].noun === undefined && !outcome.readings[variant][id]?.isEndless,
-    )
-    checks.push(ids.length > 0 ? yield* checkEndless(engine, plan, outcome, variant, ids) : { mayEnd: [] })
-  }
-  const endsBy = Math.max(...checks.map((check) => check.endsBy ?? 0))
-  const longer = (endsBy > 0 && (yield* runPastAuto(engine, plan, endsBy))) || outcome.longer
-  const readings = withLaterOutcome(outcome, longer ?? outcome, (variant, id) => checks[variant].mayEnd.includes(id))
-  return { ...outcome, ...(longer && { longer }), readings }
+/** What is known about the seemingly endless waits of one variant. A wait is named by the id of its measure. */
+type WaitCheck = {
+  /** The waits that have ended in the separate run, or that could not be followed long enough. */
+  readonly mayEnd: readonly string[]
+  /** The length in ms of a run that shows their end. Absent if no end was seen. */
+  readonly endsBy?: number
 }
 
-/** `mayEnd` has the ids of the waits that are not shown to be endless. A run of `endsBy` ms has their end, if that is known. */
-type EndlessCheck = { readonly mayEnd: readonly string[]; readonly endsBy?: number }
+export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
+  const outcome = yield* runToOutcome(engine, plan)
 
-/** Follows the open waits `ids` of a variant in a separate run. */
-function* checkEndless(
+  const checks: WaitCheck[] = []
+  for (const [variant, waits] of findSeeminglyEndlessWaits(outcome).entries()) {
+    if (waits.length === 0) checks.push({ mayEnd: [] })
+    else checks.push(yield* checkWaits(engine, plan, outcome, variant, waits))
+  }
+
+  const endsBy = Math.max(...checks.map((check) => check.endsBy ?? 0))
+  const runToEndOfWaits = endsBy > 0 ? yield* runAllVariants(engine, plan, endsBy) : undefined
+  const longer = runToEndOfWaits ?? outcome.longer
+  const readings = withLaterOutcome(outcome, longer ?? outcome, (variant, id) => checks[variant].mayEnd.includes(id))
+  return longer ? { ...outcome, longer, readings } : { ...outcome, readings }
+}
+
+/** Returns, for each variant, the waits that last through the longest run so far. */
+function findSeeminglyEndlessWaits(outcome: Outcome): string[][] {
+  return withLaterOutcome(outcome, outcome.longer ?? outcome).map((readings, variant) =>
+    Object.keys(readings).filter((id) => {
+      const reading = readings[id]
+      const isCount = reading?.noun !== undefined
+      // A lab can also know from its input that a wait is endless. That needs no check.
+      const isKnownToLab = outcome.readings[variant][id]?.isEndless
+      return reading?.isEndless && !isCount && !isKnownToLab
+    }),
+  )
+}
+
+/** Follows the waits of a variant in a separate run, and returns those that are not shown to be endless. */
+function* checkWaits(
   engine: LabEngine,
   plan: Plan,
   outcome: Outcome,
   variant: number,
-  ids: readonly string[],
-): Steps<EndlessCheck> {
-  const known = outcome.longer ?? outcome
-  const progress = known.progress[variant]
-  const needed = 'tryUntil' in progress ? progress.tryUntil + (progress.longestTimer ?? 0) : 0
-  const lengthWith = (events: number): number => (known.until * events) / known.events[variant]
+  waits: readonly string[],
+): Steps<WaitCheck> {
+  const longestRun = outcome.longer ?? outcome
+  const progress = longestRun.progress[variant]
+  const timersEndAt = 'tryUntil' in progress ? progress.tryUntil + (progress.longestTimer ?? 0) : 0
+  const withoutSeparateRun: WaitCheck = { mayEnd: timersEndAt > longestRun.until ? waits : [] }
+
   // Chance can end a wait too, such as one of repeated elections. So a small run is followed beyond its timers.
-  const wanted = Math.max(needed, Math.min(GROWTH * outcome.until, lengthWith(LARGE_ATTEMPT_ROWS)))
-  const input = (plan.until === 'auto' ? plan.inputs : plan.openInputs)?.[variant]
-  const unchecked = { mayEnd: needed > known.until ? ids : [] }
-  const affordable = Math.min(limits.untilMs, lengthWith(plan.maxRows ?? limits.rows))
-  if (!input || wanted <= known.until || needed > affordable) return unchecked
-  const long = yield* new Runner(engine, plan, [input], false, true).runFor(roundedUp(wanted))
-  if (reachesLimit(long)) return unchecked
-  const [[readings], [end]] = [long.readings, long.progress]
-  // A wait that is shorter than the added time began later, so the original one has ended.
-  const mayEnd = ids.filter((id) => !readings[id]?.atLeast || readings[id].value < long.until - outcome.until)
-  if (mayEnd.length === 0) return { mayEnd }
-  return { mayEnd, endsBy: 'settledAt' in end ? roundedUp(1.1 * Math.max(end.settledAt, known.until)) : long.until }
+  const cheapMs = Math.min(GROWTH_FACTOR * outcome.until, estimateLength(longestRun, variant, LARGE_ATTEMPT_EVENTS))
+  const wantedMs = Math.max(timersEndAt, cheapMs)
+  const affordableMs = Math.min(limits.untilMs, estimateLength(longestRun, variant, plan.maxRows ?? limits.rows))
+  const inputsWithoutEnd = plan.until === 'auto' ? plan.inputs : plan.openInputs
+  const input = inputsWithoutEnd?.[variant]
+  if (!input || wantedMs <= longestRun.until || timersEndAt > affordableMs) return withoutSeparateRun
+
+  const runner = new Runner(engine, plan, [input], { isOnlyMeasured: true })
+  const separateRun = yield* runner.runFor(roundUpLength(wantedMs))
+  if (reachesLimit(separateRun)) return withoutSeparateRun
+
+  const endedWaits = waits.filter((id) => hasWaitEnded(id, separateRun, outcome))
+  if (endedWaits.length === 0) return { mayEnd: [] }
+  const [lastProgress] = separateRun.progress
+  if (!('settledAt' in lastProgress)) return { mayEnd: endedWaits, endsBy: separateRun.until }
+  const enoughMs = MARGIN_FACTOR * Math.max(lastProgress.settledAt, longestRun.until)
+  return { mayEnd: endedWaits, endsBy: roundUpLength(enoughMs) }
 }
 
-/** All variants for `until` ms. Undefined if the caller needs no longer run, or if that has too many events. */
-function* runPastAuto(engine: LabEngine, plan: Plan, until: number): Steps<Outcome['longer']> {
+/** Returns about how many ms a variant can run with this number of events, at the rate of an earlier run. */
+function estimateLength(run: Measured, variant: number, events: number): number {
+  return (run.until * events) / run.events[variant]
+}
+
+function hasWaitEnded(id: string, separateRun: Measured, shownRun: Measured): boolean {
+  const reading = separateRun.readings[0][id]
+  const isStillWaiting = reading?.atLeast
+  if (!isStillWaiting) return true
+  // A wait that is shorter than the added time began later, so the original one has ended.
+  return reading.value < separateRun.until - shownRun.until
+}
+
+/** Measures all variants for `until` ms. Returns undefined if the plan wants no longer run, or if that has too many events. */
+function* runAllVariants(engine: LabEngine, plan: Plan, until: number): Steps<Outcome['longer']> {
   if (!plan.openInputs) return undefined
-  const { traces, ...longer } = yield* new Runner(engine, plan, plan.openInputs, false, true).runFor(until)
-  return reachesLimit({ traces }) ? undefined : { isReduced: isReduced({ traces }), outlastsAuto: true, ...longer }
+  const runner = new Runner(engine, plan, plan.openInputs, { isOnlyMeasured: true })
+  const { traces, ...measured } = yield* runner.runFor(until)
+  if (reachesLimit({ traces })) return undefined
+  return { isReduced: isReduced({ traces }), outlastsAuto: true, ...measured }
 }

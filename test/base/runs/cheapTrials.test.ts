@@ -6,7 +6,7 @@ import { Cases } from '../../../src/analysis/trials/cases.ts'
 import { CaseCheck, runJobs } from '../../../src/analysis/trials/check.ts'
 import { absenceOf } from '../../../src/analysis/trials/requirement.ts'
 import { KnownTrials } from '../../../src/base/runs/knownTrials.ts'
-import { extend, finish, isSettled, Runner } from '../../../src/base/runs/outcome.ts'
+import { extendAttempt, finish, isSettled, Runner } from '../../../src/base/runs/outcome.ts'
 import { attemptsOf, runTrials } from '../../../src/base/runs/trials.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { model } from '../../../src/labs/failover/model.ts'
@@ -66,8 +66,8 @@ test('a trial that ends when its system has recovered reports the same problems 
     const trial = trialOf(setupOf(seed))
     const short = finish(attemptsOf(engine, trial))
     if (short.until === trial.plan.until) continue
-    const runner = new Runner(engine, trial.plan, trial.plan.inputs, false, true)
-    const whole = finish(extend(runner, finish(runner.runFor(trial.plan.until))))
+    const runner = new Runner(engine, trial.plan, trial.plan.inputs, { isOnlyMeasured: true })
+    const whole = finish(extendAttempt(runner, finish(runner.runFor(trial.plan.until))))
     early += Number(short.until < whole.until)
     expect.soft([isSettled(short), problemsOf(short)], `seed ${seed}`).toEqual([isSettled(whole), problemsOf(whole)])
   }

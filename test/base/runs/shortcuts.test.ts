@@ -66,7 +66,10 @@ describe.each(labs.filter(({ steps }) => !steps))('$name', ({ name, measures }) 
       const engine = partOf(name, 'engine')
       let starts = 0
       const counting = { ...engine, begin: (...request) => ++starts && engine.begin(...request) }
-      const runners = [new Runner(counting, plan, plan.inputs), new Runner(engine, plan, plan.inputs, true)]
+      const runners = [
+        new Runner(counting, plan, plan.inputs),
+        new Runner(engine, plan, plan.inputs, { endsEarly: true }),
+      ]
       for (const until of lengths) {
         const plain = finish(new Runner(engine, plan, plan.inputs).runFor(until))
         if (reachesLimit(plain)) break
