@@ -1,77 +1,123 @@
-// Keeps a list of periods short. A producer that sends 10,000 requests has 10,000 periods of its request timeout, and
-// nearly all are stopped after 2 ms. Each stretch of those becomes 1 entry. The timeouts that expire, lose packets or
-// last unusually long stay, and so does the longest period of each series.
+// Keeps a list of timer periods short. A producer that sends 10,000 requests has 10,000 periods of its request timeout, and
+// nearly all are stopped after 2 ms. Such a period is routine, and each stretch of them is folded into one entry. The
+// timeouts that expire, lose packets or last unusually long stay, and so does the longest period of each series.
+//
+// A series has the periods of one timer between two nodes. A period starts at `armedAt`, and would expire at `deadline`.
+// The time between those is its limit. All times are in ms.
 
 import { groupBy } from './groupBy.ts'
 import { RoutineRecorder } from './routineTimes.ts'
 import type { TimerPeriod } from './timers.ts'
 
-/** A series has the periods of one timer between 2 nodes. A series of at most this length is not folded. */
+/** A series of at most this length is not folded. */
 const MAX_UNFOLDED = 50
 /** The expiries of an interval are routine only in a longer series than this. */
-const MAX_EXPIRIES = 1000
+const MAX_UNFOLDED_EXPIRIES = 1000
 /** A period that uses at most this share of its limit is always routine. */
 const SMALL_SHARE = 0.01
 /** A stopped period that uses more than this share of its limit is never routine. */
 const LARGE_SHARE = 0.1
+/** Between those shares, a period is routine if it lasts at most this many times as long as a usual one. */
+const USUAL_LENGTH_FACTOR = 1.5
 /** A pause of this many usual distances between periods ends a stretch. */
 const PAUSE_FACTOR = 3
 
-type Verdict = (period: TimerPeriod) => boolean | undefined
-
-export const usedBy = ({ armedAt, endedAt }: TimerPeriod): number => endedAt - armedAt
-
-/** The upper quartile. Unlike the median, it is stable if short and long values alternate. */
-const usualOf = (values: readonly number[]): number => new Float64Array(values).sort()[Math.floor(0.75 * values.length)]
+/** Returns whether a lab counts a period as routine, or undefined to leave that to the rules here. */
+type RoutineOverride = (period: TimerPeriod) => boolean | undefined
 
 /**
- * Folds the routine stretches. The periods and the result are in the order in which they are armed.
- * @param intervals the ids of the timers whose expiry is no failure
- * @param isKnownRoutine the lab's own verdict on a period, where it has one
+ * Returns the periods with their routine stretches folded. Both lists are in the order in which the periods are armed.
+ * `intervalIds` are the timers whose expiry is no failure.
  */
 export function foldRoutine(
   periods: readonly TimerPeriod[],
-  intervals: readonly string[] = [],
-  isKnownRoutine?: Verdict,
+  intervalIds: readonly string[] = [],
+  override?: RoutineOverride,
 ): TimerPeriod[] {
-  return [periods]
-    .flatMap((all) => [...groupBy(all, ({ timer }) => timer).values()])
-    .flatMap((ofTimer) => [...groupBy(ofTimer, ({ node }) => node).values()])
-    .flatMap((ofNode) => [...groupBy(ofNode, ({ peer }) => peer).values()])
-    .flatMap((series) =>
-      series.length <= MAX_UNFOLDED
-        ? series
-        : foldSeries(series, series.length > MAX_EXPIRIES && intervals.includes(series[0].timer), isKnownRoutine),
-    )
-    .sort((a, b) => a.armedAt - b.armedAt || a.armedRow - b.armedRow)
+  const folded = splitIntoSeries(periods).flatMap((series) => {
+    if (series.length <= MAX_UNFOLDED) return series
+    const foldsExpiries = series.length > MAX_UNFOLDED_EXPIRIES && intervalIds.includes(series[0].timer)
+    return foldSeries(series, createRoutineTest(series, foldsExpiries, override))
+  })
+  return folded.sort((a, b) => a.armedAt - b.armedAt || a.armedRow - b.armedRow)
 }
 
-function foldSeries(series: readonly TimerPeriod[], foldsExpiries: boolean, isKnownRoutine?: Verdict): TimerPeriod[] {
-  const usual = usualOf(series.map(usedBy))
-  const distances = series.slice(1).map(({ armedAt }, n) => armedAt - series[n].armedAt)
-  const pause = PAUSE_FACTOR * (usualOf(distances.filter((distance) => distance > 0)) ?? 0)
-  const longest = series.reduce((a, b) => (usedBy(b) > usedBy(a) ? b : a))
-  const isRoutine = (period: TimerPeriod): boolean => {
-    const { end, armedAt, deadline, losses, routine, knownDeadlines } = period
-    if (period === longest || end === 'running' || losses?.length || routine || knownDeadlines) return false
-    const known = isKnownRoutine?.(period)
-    if (known !== undefined) return known
-    if (foldsExpiries || end === 'expired') return foldsExpiries
-    const limit = deadline - armedAt
-    const most = end === 'reset' ? (usual + limit) / 2 : LARGE_SHARE * limit
-    return usedBy(period) <= Math.max(SMALL_SHARE * limit, Math.min(1.5 * usual, most))
+/** Returns how long a period has run. */
+export const usedBy = ({ armedAt, endedAt }: TimerPeriod): number => endedAt - armedAt
+
+function splitIntoSeries(periods: readonly TimerPeriod[]): TimerPeriod[][] {
+  const allSeries: TimerPeriod[][] = []
+  for (const sameTimer of groupBy(periods, ({ timer }) => timer).values()) {
+    for (const sameNode of groupBy(sameTimer, ({ node }) => node).values()) {
+      allSeries.push(...groupBy(sameNode, ({ peer }) => peer).values())
+    }
   }
+  return allSeries
+}
+
+/** Returns a function that says whether a period of this series is routine. */
+function createRoutineTest(
+  series: readonly TimerPeriod[],
+  foldsExpiries: boolean,
+  override: RoutineOverride | undefined,
+): (period: TimerPeriod) => boolean {
+  const usualMs = findUsualValue(series.map(usedBy))
+  const longestPeriod = series.reduce((longest, period) => (usedBy(period) > usedBy(longest) ? period : longest))
+  return (period) => {
+    if (period === longestPeriod || period.end === 'running' || hasOwnDetails(period)) return false
+    const isRoutineForLab = override?.(period)
+    if (isRoutineForLab !== undefined) return isRoutineForLab
+    if (foldsExpiries) return true
+    return period.end !== 'expired' && isShort(period, usualMs)
+  }
+}
+
+/** Returns whether folding would lose something: lost packets, an earlier folded stretch, or changes of the deadline. */
+function hasOwnDetails({ losses, routine, knownDeadlines }: TimerPeriod): boolean {
+  return Boolean(losses?.length || routine || knownDeadlines)
+}
+
+/** Returns whether a period is short, compared with its limit and with the usual length in its series. */
+function isShort(period: TimerPeriod, usualMs: number): boolean {
+  const usedMs = usedBy(period)
+  const limitMs = period.deadline - period.armedAt
+  if (usedMs <= SMALL_SHARE * limitMs) return true
+  // A timer that is reset again and again can use much of its limit each time. It may get halfway from there to the limit.
+  const maxMs = period.end === 'reset' ? (usualMs + limitMs) / 2 : LARGE_SHARE * limitMs
+  return usedMs <= maxMs && usedMs <= USUAL_LENGTH_FACTOR * usualMs
+}
+
+/** Replaces each stretch of routine periods by one entry. */
+function foldSeries(series: readonly TimerPeriod[], isRoutine: (period: TimerPeriod) => boolean): TimerPeriod[] {
+  const distancesToNext = series.slice(1).map((next, index) => next.armedAt - series[index].armedAt)
+  const maxDistanceMs = PAUSE_FACTOR * findUsualValue(distancesToNext.filter((distanceMs) => distanceMs > 0))
+  const isFollowedByRoutine = (index: number): boolean =>
+    index + 1 < series.length && distancesToNext[index] <= maxDistanceMs && isRoutine(series[index + 1])
+
   const folded: TimerPeriod[] = []
-  for (let first = 0, last = 0; first < series.length; first = ++last) {
-    if (isRoutine(series[first])) while (distances[last] <= pause && isRoutine(series[last + 1])) last++
-    folded.push(last > first ? entryOf(series.slice(first, last), series[last]) : series[last])
+  let first = 0
+  while (first < series.length) {
+    let last = first
+    if (isRoutine(series[first])) {
+      while (isFollowedByRoutine(last)) last++
+    }
+    folded.push(last > first ? foldStretch(series.slice(first, last), series[last]) : series[last])
+    first = last + 1
   }
   return folded
 }
 
-function entryOf(before: readonly TimerPeriod[], last: TimerPeriod): TimerPeriod {
+/** Returns the last period of a stretch, with a summary of the earlier ones in `routine`. */
+function foldStretch(earlier: readonly TimerPeriod[], last: TimerPeriod): TimerPeriod {
   const recorder = new RoutineRecorder()
-  for (const period of before) recorder.add(period)
-  const from = before[0].armedAt
-  return { ...last, routine: { from, every: (last.armedAt - from) / before.length, times: recorder.times() } }
+  for (const period of earlier) recorder.add(period)
+  const from = earlier[0].armedAt
+  const every = (last.armedAt - from) / earlier.length
+  return { ...last, routine: { from, every, times: recorder.times() } }
+}
+
+/** Returns the upper quartile, or 0 without values. Unlike the median, it is stable if short and long values alternate. */
+function findUsualValue(values: readonly number[]): number {
+  const sorted = new Float64Array(values).sort()
+  return sorted[Math.floor(0.75 * values.length)] ?? 0
 }

@@ -1,45 +1,68 @@
-// Cuts a lane at an instant. It keeps its rows, also the empty ones, so that it keeps its height. Times are in ms.
+// Cuts a lane at an instant, so that a picture can show only what has happened so far. Times are in ms.
+//
+// A lane consists of tracks. A track has marks of one kind, such as spans or messages, and stores them as columns: mark
+// `i` lasts from `from[i]` to `to[i]`, has the color `tones[tone[i]]` and the text `lane.labels[label[i]]`, and links to
+// the event `row[i]`. For example, a cut at 10 s shortens a span from 4 s to 34 s so that it ends at 10 s, and removes
+// one that starts at 34 s. A track stays even if it becomes empty, so that the lane keeps its height.
 
 import { upperBound } from '../binarySearch.ts'
+import type { EventIndex } from '../trace/trace.ts'
 import { Labels } from './columns.ts'
-import { type Lane, type Track, tones } from './lane.ts'
+import { type Lane, type Tone, type Track, tones } from './lane.ts'
 
 export type Cut = {
   readonly at: number
-  /** The row of an event that has happened, and else -1. */
-  readonly knownRow: (row: number) => number
-  /** Where the axis counts steps, a state reaches to the next step. */
+  /** Returns the same event if it has happened by `at`, and else `NO_EVENT`. */
+  readonly knownRow: (event: EventIndex) => EventIndex
+  /** The length of a step, if the axis counts steps. A state then reaches to the next step. */
   readonly step?: number | undefined
-  /** The label and the color of a span can say how it ends, as in `request, no response`. */
+  /**
+   * The label and the color of a span can say how it ends, as in `request, no response`. A wait that is still open at the
+   * cut then loses both.
+   */
   readonly tellsOutcomes?: boolean
 }
 
-export function laneUntil({ placeholder: _, ...lane }: Lane, cut: Cut): Lane {
-  const labels = new Labels()
-  const tracks = lane.tracks.map((whole): Track => {
-    const track = begunBy(whole, cut.at)
-    const end = cut.step ? (Math.floor(cut.at / cut.step) + 1) * cut.step : cut.at
-    const isOpen = (i: number): boolean => cut.tellsOutcomes === true && track.to[i] > end && isWait(track, i)
-    return {
-      ...track,
-      to: track.to.map((to) => Math.min(to, end)),
-      row: track.row.map(cut.knownRow),
-      tone: track.tone.map((tone, i) => (isOpen(i) ? tones.indexOf('pending') : tone)),
-      label: track.label.map((label, i) => labels.of(isOpen(i) ? '' : lane.labels[label])),
-    }
-  })
-  return { ...lane, tracks, labels: labels.all, ...(lane.note && { note: 'shown at the end of the run' }) }
+/** A span in one of these colors shows a state, and not a wait with an outcome. */
+const STATE_TONES: readonly Tone[] = ['healthy', 'leads', 'fault']
+
+export function laneUntil(wholeLane: Lane, cut: Cut): Lane {
+  const { placeholder: _, ...lane } = wholeLane
+  const newLabels = new Labels()
+  const tracks = lane.tracks.map((track) => cutTrack(track, cut, lane.labels, newLabels))
+  const cutLane = { ...lane, tracks, labels: newLabels.all }
+  return lane.note ? { ...cutLane, note: 'shown at the end of the run' } : cutLane
 }
 
-const isWait = ({ mark, tone }: Track, i: number): boolean =>
-  (mark === 'span' || mark === 'density') && !['healthy', 'leads', 'fault'].includes(tones[tone[i]])
+/** Returns the part of a track before the cut, and adds the labels that it still uses to `newLabels`. */
+function cutTrack(wholeTrack: Track, cut: Cut, oldLabels: Lane['labels'], newLabels: Labels): Track {
+  const track = keepMarksBegunBy(wholeTrack, cut.at)
+  const endAt = cut.step ? (Math.floor(cut.at / cut.step) + 1) * cut.step : cut.at
+  const hidesOutcome = (i: number): boolean => cut.tellsOutcomes === true && track.to[i] > endAt && isWait(track, i)
+  return {
+    ...track,
+    to: track.to.map((to) => Math.min(to, endAt)),
+    row: track.row.map(cut.knownRow),
+    tone: track.tone.map((tone, i) => (hidesOutcome(i) ? tones.indexOf('pending') : tone)),
+    label: track.label.map((label, i) => newLabels.of(hidesOutcome(i) ? '' : oldLabels[label])),
+  }
+}
 
-/** The marks that have begun. A message counts once it has arrived or is lost. */
-function begunBy(track: Track, at: number): Track {
-  const count = upperBound(track.from, at)
+function isWait(track: Track, i: number): boolean {
+  if (track.mark !== 'span' && track.mark !== 'density') return false
+  return !STATE_TONES.includes(tones[track.tone[i]])
+}
+
+/** Returns the track with only the marks that have begun. A message counts once it has arrived or is lost. */
+function keepMarksBegunBy(track: Track, at: number): Track {
   const isMessage = track.mark === 'message' || track.mark === 'arrow'
-  const kept = (column: Float64Array): Float64Array =>
-    isMessage ? column.filter((_, i) => track.to[i] <= at) : column.subarray(0, count)
-  const columns = Object.entries(track).filter(([, value]) => ArrayBuffer.isView(value))
-  return { ...track, ...Object.fromEntries(columns.map(([key, column]) => [key, kept(column as Float64Array)])) }
+  const begunCount = upperBound(track.from, at)
+  const keptColumns: { [name: string]: unknown } = {}
+  for (const [name, field] of Object.entries(track)) {
+    // The columns are the fields that are typed arrays. All kinds of those have the two methods that are used here.
+    if (!ArrayBuffer.isView(field)) continue
+    const column = field as Float64Array
+    keptColumns[name] = isMessage ? column.filter((_, i) => track.to[i] <= at) : column.subarray(0, begunCount)
+  }
+  return { ...track, ...keptColumns }
 }

@@ -1,52 +1,85 @@
+// Formats durations and instants, which are both numbers of ms. The formats differ in how much they round:
+//
+//   ms        formatDuration   formatPreciseDuration   formatResultDuration   formatMillis
+//   480       480 ms           480 ms                  480 ms                 480 ms
+//   9200      9.2 s            9.2 s                   9.2 s                  9200 ms
+//   131072    131.1 s          131.072 s               131 s                  131,072 ms
+
 import { formatDecimal, formatNumber, toSignificant } from './number.ts'
 
-const trimTrailingZeros = (text: string): string => (text.includes('.') ? text.replace(/\.?0+$/, '') : text)
+const SECOND = 1000
+const TEN_SECONDS = 10_000
+const HOUR = 3_600_000
+const DAY = 86_400_000
 
 /**
- * Formats a duration or an instant in a suitable unit: `50 ms`, `1250 ms`, `1.5 s`, `131.1 s`, `1 h 30 min`, `24.9 days`. Infinity becomes `ever`.
+ * Formats a time in a suitable unit: `50 ms`, `1.5 s`, `131.1 s`, `1 h 30 min`, `24.9 days`. Below 10 s, it keeps the
+ * milliseconds if one decimal would lose some. Infinity becomes `ever`, as in "for ever".
  */
 export function formatDuration(ms: number): string {
   if (!Number.isFinite(ms)) return 'ever'
-  const size = Math.abs(ms)
-  if (size < 1000 || (size < 10_000 && size % 100 !== 0)) return `${formatNumber(ms)} ms`
-  if (size < 3_600_000) return `${trimTrailingZeros(formatNumber(ms / 1000, 1))} s`
-  if (size >= 172_800_000) return `${trimTrailingZeros(formatNumber(ms / 86_400_000, 1))} days`
-  const seconds = Math.round(size / 1000)
-  const parts = [`${Math.floor(seconds / 3600)} h`, `${Math.floor(seconds / 60) % 60} min`, `${seconds % 60} s`]
-  return (ms < 0 ? '-' : '') + parts.filter((part) => !part.startsWith('0')).join(' ')
+  const absoluteMs = Math.abs(ms)
+  const needsMillis = absoluteMs < TEN_SECONDS && absoluteMs % 100 !== 0
+  if (absoluteMs < SECOND || needsMillis) return formatMillis(ms)
+  if (absoluteMs < HOUR) return formatSeconds(ms, 1)
+  if (absoluteMs < 2 * DAY) return formatHours(ms)
+  return `${trimTrailingZeros(formatNumber(ms / DAY, 1))} days`
 }
 
-/**
- * Formats a duration or an instant without trailing zeros, to the millisecond: `847 ms`, `3.2 s`,
- * `10.047 s`.
- */
+/** Formats a time to the millisecond, without trailing zeros: `847 ms`, `3.2 s`, `10.047 s`. */
 export function formatPreciseDuration(ms: number): string {
-  if (ms < 10_000 || !Number.isFinite(ms)) return formatDuration(ms)
-  return `${trimTrailingZeros(formatNumber(ms / 1000, 3))} s`
+  if (ms < TEN_SECONDS || !Number.isFinite(ms)) return formatDuration(ms)
+  return formatSeconds(ms, 3)
 }
 
-/** Formats a duration or an instant in milliseconds: `10,047 ms`. */
+/** Formats like `formatPreciseDuration`, but keeps a fraction of a ms: `0.2 ms`. */
+export function formatFractionalDuration(ms: number): string {
+  if (Number.isInteger(ms) || ms >= SECOND) return formatPreciseDuration(ms)
+  return `${formatDecimal(toSignificant(ms, 3))} ms`
+}
+
+/** Formats a time in milliseconds: `10,047 ms`. */
 export const formatMillis = (ms: number): string => (Number.isFinite(ms) ? `${formatNumber(ms)} ms` : 'ever')
 
-/** Formats whole seconds like `formatDuration` and any other duration in milliseconds: `60 s`, `10,047 ms`. */
-export const formatSecondsOrMillis = (ms: number): string =>
-  ms >= 1000 && ms % 1000 === 0 ? formatDuration(ms) : formatMillis(ms)
-
-/**
- * The one rule for measured times: `480 ms`, `9.2 s`, `131 s`. With `isExact`, a time below 10 s stays in
- * milliseconds, for a lab in which they matter.
- */
-export const formatResultDuration = (ms: number, isExact = false): string =>
-  ms < (isExact ? 10_000 : 1000)
-    ? formatMillis(ms)
-    : `${trimTrailingZeros(formatNumber(ms / 1000, Number(ms < 10_000)))} s`
-
-/** The time in ms that `formatResultDuration` shows. */
-export function roundResultDuration(ms: number, isExact = false): number {
-  const step = ms >= 10_000 ? 1000 : isExact || ms < 1000 ? 1 : 100
-  return Math.round(ms / step) * step
+/** Formats whole seconds like `formatDuration`, and any other time in milliseconds: `60 s`, `10,047 ms`. */
+export function formatSecondsOrMillis(ms: number): string {
+  const isWholeSeconds = ms >= SECOND && ms % SECOND === 0
+  return isWholeSeconds ? formatDuration(ms) : formatMillis(ms)
 }
 
-/** Like `formatPreciseDuration`, for an input that can be a fraction of a ms: `0.2 ms`. */
-export const formatFractionalDuration = (ms: number): string =>
-  Number.isInteger(ms) || ms >= 1000 ? formatPreciseDuration(ms) : `${formatDecimal(toSignificant(ms, 3))} ms`
+/**
+ * Formats a time that a run has measured: `480 ms`, `9.2 s`, `131 s`. With `isExact`, a time below 10 s stays in
+ * milliseconds, for a lab in which they matter.
+ */
+export function formatResultDuration(ms: number, isExact = false): string {
+  if (isResultInMillis(ms, isExact)) return formatMillis(ms)
+  return formatSeconds(ms, ms < TEN_SECONDS ? 1 : 0)
+}
+
+/** Returns the time in ms that `formatResultDuration` shows, such as 9200 for 9234. */
+export function roundResultDuration(ms: number, isExact = false): number {
+  if (isResultInMillis(ms, isExact)) return Math.round(ms)
+  const stepMs = ms < TEN_SECONDS ? 100 : SECOND
+  return Math.round(ms / stepMs) * stepMs
+}
+
+const isResultInMillis = (ms: number, isExact: boolean): boolean => ms < (isExact ? TEN_SECONDS : SECOND)
+
+function formatSeconds(ms: number, maxDecimals: number): string {
+  return `${trimTrailingZeros(formatNumber(ms / SECOND, maxDecimals))} s`
+}
+
+/** Formats an hour or more, without the parts that are 0: `2 h`, `1 h 30 min`, `1 h 5 s`. */
+function formatHours(ms: number): string {
+  const totalSeconds = Math.round(Math.abs(ms) / SECOND)
+  const hours = Math.floor(totalSeconds / 3600)
+  const minutes = Math.floor(totalSeconds / 60) % 60
+  const seconds = totalSeconds % 60
+  let text = ms < 0 ? `-${hours} h` : `${hours} h`
+  if (minutes > 0) text += ` ${minutes} min`
+  if (seconds > 0) text += ` ${seconds} s`
+  return text
+}
+
+/** Turns `1.50` into `1.5`, and `2.0` into `2`. */
+const trimTrailingZeros = (text: string): string => (text.includes('.') ? text.replace(/\.?0+$/, '') : text)

@@ -1,4 +1,8 @@
 // Reads numbers as people type them in forms, files and arguments: `30,000`, `30 000`, `0.5 s`, `2 min`, `16 KiB`.
+//
+// A text can have several meanings. `1.500` is 1.5 in English and 1500 in German, and `1 MB` can be 1,000,000 or 1,048,576
+// bytes. So the parser lists all meanings, and accepts the text only if they agree. Otherwise it tells the user how to
+// write each of them.
 
 import type { Problem } from '../problem.ts'
 import { toSignificant } from './number.ts'
@@ -10,7 +14,7 @@ export type Quantity = {
   /** It starts a sentence about the value. */
   readonly name: string
   readonly unit: Unit
-  /** It is in ms, and can also be typed as a rate. */
+  /** It is in ms, and can also be typed as a rate: `40/s` for 25 ms. */
   readonly isInterval?: true
   /** It need not be a whole number. */
   readonly allowsFraction?: true
@@ -19,10 +23,10 @@ export type Quantity = {
 /** The maximum length of a typed value. */
 export const MAX_TYPED_LENGTH = 64
 
-/** The unit of a Kafka setting, according to its name. */
-export const unitOfSetting = (key: string): Unit =>
-  key.endsWith('.ms') ? 'ms' : /\.(bytes|size|memory)$/.test(key) ? 'bytes' : ''
+/** A rate becomes the nearest whole interval, unless that differs by more than this fraction. */
+const MAX_RATE_ERROR = 0.05
 
+/** The names that can follow a number of each unit, and what they multiply it by. */
 const factors: { readonly [unit in Unit]: readonly (readonly [name: RegExp, factor: number])[] } = {
   ms: [
     [/^(us|micros|microseconds?)$/, 0.001],
@@ -51,113 +55,184 @@ const hints = {
 }
 
 /** One way to understand a text, and how to write it unambiguously. */
-type Reading = { readonly value: number; readonly text: string }
+type Meaning = { readonly value: number; readonly text: string }
+
+/** Why a text is not accepted. `what` follows the name of the quantity. Without a `hint`, that of the unit is used. */
+type Refusal = { readonly what: string; readonly hint?: string }
+
+/** So many events in so many ms. */
+type Rate = { readonly events: number; readonly ms: number }
+
+/** Returns the unit of a Kafka setting, according to its name. */
+export function unitOfSetting(key: string): Unit {
+  if (key.endsWith('.ms')) return 'ms'
+  return /\.(bytes|size|memory)$/.test(key) ? 'bytes' : ''
+}
 
 /**
- * Parses a number of `unit`, which is also the unit of a text without one. Returns a problem about `name` if the text
- * is no number, leaves a fraction that is not allowed, or has two meanings (`1.500`, `5m`, `1 MB`). The caller checks
- * the range.
+ * Parses a number in the quantity's unit, which is also the unit of a text without one. Returns a problem at `path` if the
+ * text is no number, leaves a fraction that is not allowed, or has two meanings. The caller checks the range.
  */
 export function parseTypedNumber(
   text: string,
-  { unit, name, isInterval, allowsFraction }: Quantity,
+  quantity: Quantity,
   path = '',
 ): { readonly value: number } | { readonly problem: Problem } {
-  const usualHint = hints[isInterval ? 'interval' : unit].replace('whole ', allowsFraction ? '' : 'whole ')
-  const refuse = (what: string, hint = usualHint) => ({
-    problem: { path, what: `${name} ${what}.`, hint },
-  })
-  if (text.length > MAX_TYPED_LENGTH) return refuse('has too many characters')
+  const result = readNumber(text, quantity)
+  if (typeof result === 'number') return { value: result }
+  return { problem: { path, what: `${quantity.name} ${result.what}.`, hint: result.hint ?? chooseHint(quantity) } }
+}
+
+function chooseHint({ unit, isInterval, allowsFraction }: Quantity): string {
+  const hint = hints[isInterval ? 'interval' : unit]
+  return allowsFraction ? hint.replace('whole ', '') : hint
+}
+
+function readNumber(text: string, quantity: Quantity): number | Refusal {
+  if (text.length > MAX_TYPED_LENGTH) return { what: 'has too many characters' }
+  // The micro sign and the Greek letter mu look alike.
   const typed = text.trim().replace(/[µμ]s$/, 'us')
-  if (typed === '') return refuse('is empty')
-  const rate = isInterval || unit === '/s' ? rateOf(typed.toLowerCase()) : undefined
-  if (rate && unit === '/s') return { value: toSignificant((1000 * rate.events) / rate.ms) }
-  const interval = rate && rate.events > 0 && rate.ms / rate.events
-  if (interval) {
-    const value = Math.round(interval)
-    if (Math.abs(value - interval) <= MAX_RATE_ERROR * interval) return { value }
-    if (allowsFraction) return { value: toSignificant(interval) }
-    const near = [Math.ceil(interval), Math.floor(interval)].flatMap((ms) =>
-      ms > 0 ? `${Math.round(1000 / ms)}/s` : [],
-    )
-    return refuse(`must be a whole number of milliseconds, which ${typed} does not give`, `Use ${near.join(' or ')}.`)
+  if (typed === '') return { what: 'is empty' }
+
+  const mayBeRate = quantity.isInterval || quantity.unit === '/s'
+  const rate = mayBeRate ? readRate(typed.toLowerCase()) : undefined
+  if (rate && quantity.unit === '/s') return toSignificant((1000 * rate.events) / rate.ms)
+  if (rate && rate.events > 0) return convertToInterval(rate, typed, quantity)
+  return readSignedAmount(typed, quantity)
+}
+
+/** Matches `40/s`, `50k/s` or `600 records per minute`. The groups are the digits, the `k` and the unit of time. */
+const RATE = /^([^a-z/]+)(k\s*)?(?:(?:rec(?:ord)?|msg|message|call|event)s?)?\s*(?:\/|per\s)\s*([a-z]+)$/
+
+/** Returns undefined if the text is no rate, or if its digits have two meanings. */
+function readRate(text: string): Rate | undefined {
+  const match = RATE.exec(text)
+  if (!match) return undefined
+  const [, digits, thousands, unitName] = match
+  const decimals = listDecimals(digits.trim(), { isScaled: true })
+  const ms = findFactor(unitName, 'ms')
+  if (!ms || decimals.length !== 1) return undefined
+  const count = Number(decimals[0])
+  return { events: thousands ? 1000 * count : count, ms }
+}
+
+/** Returns the ms between two events. For example, 30/s gives 33 ms, but 400/s is too far from both 2 ms and 3 ms. */
+function convertToInterval(rate: Rate, typed: string, { allowsFraction }: Quantity): number | Refusal {
+  const exactMs = rate.ms / rate.events
+  const wholeMs = Math.round(exactMs)
+  if (Math.abs(wholeMs - exactMs) <= MAX_RATE_ERROR * exactMs) return wholeMs
+  if (allowsFraction) return toSignificant(exactMs)
+
+  const nearestIntervals = [Math.ceil(exactMs), Math.floor(exactMs)].filter((ms) => ms > 0)
+  const nearestRates = nearestIntervals.map((ms) => `${Math.round(1000 / ms)}/s`)
+  return {
+    what: `must be a whole number of milliseconds, which ${typed} does not give`,
+    hint: `Use ${nearestRates.join(' or ')}.`,
   }
+}
+
+function readSignedAmount(typed: string, { unit, allowsFraction }: Quantity): number | Refusal {
   const sign = /^[-−]/.test(typed) ? '-' : ''
-  const readings = readingsOf(typed.replace(/^[-−+]/, '').toLowerCase(), unit)
-  if (readings.length === 0) return refuse('must be a number')
-  const whole = readings.filter(({ value }) => allowsFraction || Number.isInteger(value))
-  if (whole.length === 0) return refuse(`must be a whole number${unit === 'ms' ? ' of milliseconds' : ''}`)
-  const either = (list: readonly Reading[]): string => list.map((each) => sign + each.text).join(' or ')
-  if (readings.some(({ value }) => value !== whole[0].value))
-    return refuse(`is ambiguous: "${typed}" can mean ${either(readings)}`, `Write ${either(whole)}.`)
-  const value = Number.isInteger(whole[0].value) ? whole[0].value : toSignificant(whole[0].value)
-  return { value: sign ? 0 - value : value }
-}
+  const meanings = listMeanings(typed.replace(/^[-−+]/, '').toLowerCase(), unit)
+  if (meanings.length === 0) return { what: 'must be a number' }
 
-/** A rate becomes the nearest whole interval, unless that differs by more than this fraction. */
-const MAX_RATE_ERROR = 0.05
-
-/** Reads a rate such as `40/s`, `50k/s` or `600 records per minute`. Undefined for other text. */
-function rateOf(text: string): { readonly events: number; readonly ms: number } | undefined {
-  const [, digits = '', thousands, name = ''] =
-    /^([^a-z/]+)(k\s*)?(?:(?:rec(?:ord)?|msg|message|call|event)s?)?\s*(?:\/|per\s)\s*([a-z]+)$/.exec(text) ?? []
-  const [events, another] = decimalsOf(digits.trim(), true).map(Number)
-  const ms = factorOf(name, 'ms')
-  return ms && events >= 0 && another === undefined ? { events: thousands ? 1000 * events : events, ms } : undefined
-}
-
-/** Reads one amount, or a sum with falling units such as `1 min 30 s`. */
-function readingsOf(text: string, unit: Unit): readonly Reading[] {
-  const terms = [...text.matchAll(/([^a-z]+)([a-z]*)/gy)].map(([, digits, name]) => [digits.trim(), name])
-  if (terms.length === 0) return []
-  if (terms.length === 1) return singleAmount(terms[0][0], terms[0][1], unit)
-  let value = 0
-  let previous = Number.POSITIVE_INFINITY
-  for (const [digits, name] of terms) {
-    const factor = factorOf(name, unit)
-    const readings = amount(digits, name, factor)
-    if (factor === undefined || factor >= previous || readings.length !== 1) return []
-    value += readings[0].value
-    previous = factor
+  const allowed = meanings.filter(({ value }) => allowsFraction || Number.isInteger(value))
+  if (allowed.length === 0) {
+    return { what: unit === 'ms' ? 'must be a whole number of milliseconds' : 'must be a whole number' }
   }
-  return [{ value, text }]
+
+  const { value } = allowed[0]
+  const isAmbiguous = meanings.some((meaning) => meaning.value !== value)
+  if (isAmbiguous) {
+    const joinWithOr = (list: readonly Meaning[]): string => list.map((meaning) => sign + meaning.text).join(' or ')
+    return { what: `is ambiguous: "${typed}" can mean ${joinWithOr(meanings)}`, hint: `Write ${joinWithOr(allowed)}.` }
+  }
+  const magnitude = Number.isInteger(value) ? value : toSignificant(value)
+  // Subtracting from 0 keeps `-0` from becoming a negative zero.
+  return sign ? 0 - magnitude : magnitude
 }
 
-const factorOf = (name: string, unit: Unit): number | undefined =>
-  factors[unit].find(([pattern]) => pattern.test(name))?.[1]
+/** Digits and the name of their unit, which can be empty. `1 min 30 s` has two terms. */
+type Term = { readonly digits: string; readonly unitName: string }
+const TERM = /([^a-z]+)([a-z]*)/gy
 
-function singleAmount(digits: string, name: string, unit: Unit): readonly Reading[] {
-  const inUnit = (meant: string) => amount(digits, meant, meant === '' ? 1 : factorOf(meant.toLowerCase(), unit))
+/** Returns what a text without a sign can mean. The list is empty if it is no number. */
+function listMeanings(text: string, unit: Unit): readonly Meaning[] {
+  const terms = [...text.matchAll(TERM)].map(([, digits, unitName]): Term => ({ digits: digits.trim(), unitName }))
+  if (terms.length === 0) return []
+  if (terms.length === 1) return listMeaningsOfTerm(terms[0], unit)
+
+  // A sum must have falling units, and each of its terms must have one meaning.
+  let total = 0
+  let previousFactor = Number.POSITIVE_INFINITY
+  for (const { digits, unitName } of terms) {
+    const factor = findFactor(unitName, unit)
+    if (factor === undefined || factor >= previousFactor) return []
+    const meanings = multiplyDigits(digits, unitName, factor)
+    if (meanings.length !== 1) return []
+    total += meanings[0].value
+    previousFactor = factor
+  }
+  return [{ value: total, text }]
+}
+
+const DECIMAL_PREFIXES: { readonly [letter: string]: number } = { k: 1e3, m: 1e6, g: 1e9 }
+
+/** Returns the meanings of a term that stands alone. Both its digits and its unit can have two. */
+function listMeaningsOfTerm({ digits, unitName }: Term, unit: Unit): readonly Meaning[] {
+  const readAs = (name: string): readonly Meaning[] => {
+    const factor = name === '' ? 1 : findFactor(name.toLowerCase(), unit)
+    return factor === undefined ? [] : multiplyDigits(digits, name, factor)
+  }
   // A form applies every keystroke, and `5m` is also the start of `5ms`.
-  if (unit === 'ms' && name === 'm') return [...inUnit('min'), ...inUnit('ms')]
-  if (unit !== 'bytes' || !/^[kmg]b?$/.test(name)) return inUnit(name)
-  const decimal = amount(digits, name, [1e3, 1e6, 1e9]['kmg'.indexOf(name[0])])
-  return [...decimal.map(({ value }) => ({ value, text: `${value} bytes` })), ...inUnit(`${name[0].toUpperCase()}iB`)]
+  if (unit === 'ms' && unitName === 'm') return [...readAs('min'), ...readAs('ms')]
+
+  const isAmbiguousSize = unit === 'bytes' && /^[kmg]b?$/.test(unitName)
+  if (!isAmbiguousSize) return readAs(unitName)
+  const prefix = unitName[0]
+  const decimalSizes = multiplyDigits(digits, unitName, DECIMAL_PREFIXES[prefix])
+  const binarySizes = readAs(`${prefix.toUpperCase()}iB`)
+  return [...decimalSizes.map(({ value }) => ({ value, text: `${value} bytes` })), ...binarySizes]
 }
 
-function amount(digits: string, name: string, factor: number | undefined): readonly Reading[] {
-  if (factor === undefined) return []
-  return decimalsOf(digits, factor > 1).map((decimal) => {
+function findFactor(unitName: string, unit: Unit): number | undefined {
+  const [, factor] = factors[unit].find(([pattern]) => pattern.test(unitName)) ?? []
+  return factor
+}
+
+/** Returns each meaning of the digits, multiplied by the factor of their unit. */
+function multiplyDigits(digits: string, unitName: string, factor: number): readonly Meaning[] {
+  return listDecimals(digits, { isScaled: factor > 1 }).map((decimal) => {
     const [whole, fraction = ''] = decimal.split('.')
     // Dividing last keeps `1.1 s` exact.
     const value = (Number(whole + fraction) * factor) / Number(`1e${fraction.length}`)
-    return { value, text: `${Number(decimal)} ${name}`.trim() }
+    return { value, text: `${Number(decimal)} ${unitName}`.trim() }
   })
 }
 
 /**
- * What digits with separators can mean, written with only a decimal point. The page's own notation always has one
+ * Returns what digits with separators can mean, written with only a decimal point. The page's own notation always has one
  * meaning: `1,500 s` and `1.500 s`. `isScaled` says that the unit is large enough for a fraction to make sense.
  */
-function decimalsOf(digits: string, isScaled: boolean): readonly string[] {
-  const joined = digits.replace(/\D/g, '')
-  const withPoint = digits.replace(',', '.')
-  if (/^[1-9]\d{0,2}(\.\d{3}){2,}$/.test(digits)) return [joined]
-  if (!isScaled && /^[1-9]\d{0,2}\.\d{3}$/.test(digits)) return [digits, joined]
+function listDecimals(digits: string, { isScaled }: { readonly isScaled: boolean }): readonly string[] {
+  const withoutSeparators = digits.replace(/\D/g, '')
+  const withCommaAsPoint = digits.replace(',', '.')
+  // `1.500.000`
+  if (/^[1-9]\d{0,2}(\.\d{3}){2,}$/.test(digits)) return [withoutSeparators]
+  // `1.500`
+  if (!isScaled && /^[1-9]\d{0,2}\.\d{3}$/.test(digits)) return [digits, withoutSeparators]
+  // `1500`, `1.5`, `1.` or `.5`
   if (/^(\d+\.?|\d*\.\d+)$/.test(digits)) return [digits]
-  if (/^0,\d+$/.test(digits)) return [withPoint]
-  // Editing the `30,000` in a field leaves groups that are too short or too long.
-  if (/^\d+,\d\d?$/.test(digits)) return isScaled && !digits.endsWith('0') ? [withPoint] : [withPoint, joined]
-  if (isScaled && /^\d+,\d{4,}$/.test(digits)) return [withPoint, joined]
-  return /^[1-9]\d*([,\s_'’])\d{3,}(\1\d{3,})*(\.\d+)?$/.test(digits) ? [digits.replace(/[^\d.]/g, '')] : []
+  // `0,5`
+  if (/^0,\d+$/.test(digits)) return [withCommaAsPoint]
+  // `1,5` or `30,00`. Editing the `30,000` in a field leaves groups that are too short or too long.
+  if (/^\d+,\d\d?$/.test(digits)) {
+    const isSurelyFraction = isScaled && !digits.endsWith('0')
+    return isSurelyFraction ? [withCommaAsPoint] : [withCommaAsPoint, withoutSeparators]
+  }
+  // `30,0000`
+  if (isScaled && /^\d+,\d{4,}$/.test(digits)) return [withCommaAsPoint, withoutSeparators]
+  // `30,000`, `1 000 000` or `1_000.5`, with the same separator throughout.
+  if (/^[1-9]\d*([,\s_'’])\d{3,}(\1\d{3,})*(\.\d+)?$/.test(digits)) return [digits.replace(/[^\d.]/g, '')]
+  return []
 }
