@@ -178,12 +178,13 @@ function idempotenceConflicts(context: ValidationContext): readonly string[] {
     [ACKS]: !isAcksAllOrUnset(context),
     [IN_FLIGHT]: isSet(context, IN_FLIGHT) && effectiveNumber(context, IN_FLIGHT) > inFlightLimit(context),
   }
-  const order = isReleaseAtLeast(context, '2.5.0')
-    ? [RETRIES, ACKS, IN_FLIGHT]
-    : isReleaseAtLeast(context, '2.1.0')
-      ? [IN_FLIGHT, RETRIES, ACKS]
-      : [RETRIES, IN_FLIGHT, ACKS]
-  return order.filter((key) => broken[key])
+  return idempotenceCheckOrder(context).filter((key) => broken[key])
+}
+
+function idempotenceCheckOrder(context: ValidationContext): readonly string[] {
+  if (isReleaseAtLeast(context, '2.5.0')) return [RETRIES, ACKS, IN_FLIGHT]
+  if (isReleaseAtLeast(context, '2.1.0')) return [IN_FLIGHT, RETRIES, ACKS]
+  return [RETRIES, IN_FLIGHT, ACKS]
 }
 
 /** With explicit idempotence, Kafka rejects a conflicting setting and adjusts those that are not set. */
@@ -352,5 +353,9 @@ export function overridingSetting(key: string, rule: Exclude<FieldValidation['ru
     [SETUP, SETUP_MAX],
     [RETRY, RETRY_MAX],
   ]
-  return pairs.flatMap(([base, max]) => (key === base ? [max] : key === max ? [base] : []))[0] ?? key
+  for (const [base, max] of pairs) {
+    if (key === base) return max
+    if (key === max) return base
+  }
+  return key
 }

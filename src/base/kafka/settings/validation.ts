@@ -58,10 +58,10 @@ export function validateProperties(
       applyLibrdkafkaRules({ ...context, definitionOf: rowOfClient('librdkafka') })
   }
   const { effective, constant, warns } = context
-  const adjusted = Object.keys(effective).length > 0
-  const rejected = fields.some(({ verdict }) => verdict === 'rejected')
+  const verdictIfAccepted = Object.keys(effective).length > 0 ? 'accepted-adjusted' : 'accepted'
+  const isRejected = fields.some(({ verdict }) => verdict === 'rejected')
   return {
-    verdict: rejected ? 'rejected' : adjusted ? 'accepted-adjusted' : 'accepted',
+    verdict: isRejected ? 'rejected' : verdictIfAccepted,
     fields,
     effective,
     constant,
@@ -104,11 +104,12 @@ export function effectiveValueOf(
   const adjusted = validateProperties(variant, given, component).fields.find(
     (field) => field.key === key && field.verdict === 'adjusted',
   )
-  const { value = changed ? (given[key] ?? row.default) : row.default, rule, note } = adjusted ?? {}
-  const origin = rule
-    ? `overridden by ${rule === 'KIP-19' ? note?.[1] : overridingSetting(key, rule)}`
-    : changed
-      ? changedFrom(row.default, value)
-      : defaultOrigin(variant.kafka, row)
-  return { key, value, origin, changed, ...(rule && { rule }) }
+  const givenOrDefault = changed ? (given[key] ?? row.default) : row.default
+  const { value = givenOrDefault, rule, note } = adjusted ?? {}
+  if (rule) {
+    const overridingKey = rule === 'KIP-19' ? note?.[1] : overridingSetting(key, rule)
+    return { key, value, origin: `overridden by ${overridingKey}`, changed, rule }
+  }
+  const origin = changed ? changedFrom(row.default, value) : defaultOrigin(variant.kafka, row)
+  return { key, value, origin, changed }
 }

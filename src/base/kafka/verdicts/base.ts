@@ -31,8 +31,13 @@ export function withBase(config: GivenConfig): { readonly given: Settings; reado
     ([key]) => !removed.includes(key),
   )
   const given = { ...Object.fromEntries(assumed), ...config.given }
-  // A server with ZooKeeper has no roles unless it names them.
-  const implied = base === 'zk' || ZOOKEEPER in given ? [ROLES] : base?.startsWith('kraft') ? [ZOOKEEPER] : []
+  const implied = findImpliedMissingKeys(base, given)
   const isGiven = (key: string): boolean => key in given || (key === 'node.id' && 'broker.id' in given)
   return { given, unset: [...removed, ...implied].filter((key) => !isGiven(key)) }
+}
+
+/** A server with ZooKeeper has no roles unless it names them, and a server with KRaft has no ZooKeeper. */
+function findImpliedMissingKeys(base: GivenConfig['base'], given: Settings): readonly string[] {
+  if (base === 'zk' || ZOOKEEPER in given) return [ROLES]
+  return base?.startsWith('kraft') ? [ZOOKEEPER] : []
 }

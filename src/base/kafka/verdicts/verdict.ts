@@ -1,4 +1,9 @@
-// What a release does with a complete configuration: it parses each value, then applies the rules of the component.
+// Says what a release of Kafka does with a configuration: it accepts it, accepts it with adjusted values, or rejects it.
+// For example, Kafka 3.9 rejects a producer that sets both `enable.idempotence=true` and `acks=1`.
+//
+// Like Kafka, this first parses each value by itself (values.ts), and then applies the rules of the component, which
+// compare several settings (rules/). Both steps write into a `Judgment`. That is made once for each configuration, and the
+// exported functions only read it.
 
 import { memoize } from '../../core/memoize.ts'
 import { withBase } from './base.ts'
@@ -15,7 +20,7 @@ import type { ConfigComponent, GivenConfig, Rejection, Verdict } from './types.t
 import { allDefinitionsOf, isUnrecordedKey } from './unrecorded.ts'
 import { parseValues } from './values.ts'
 
-const rules: { readonly [component in ConfigComponent]: (judgment: Judgment) => void } = {
+const rulesByComponent: { readonly [component in ConfigComponent]: (judgment: Judgment) => void } = {
   producer: checkProducer,
   consumer: checkConsumer,
   admin: checkAdmin,
@@ -25,25 +30,68 @@ const rules: { readonly [component in ConfigComponent]: (judgment: Judgment) => 
   'old-consumer': checkOldConsumer,
 }
 
-/** Whether only other releases have the setting. */
-const isOfOtherRelease = ({ component, definitions }: Judgment, key: string): boolean =>
-  !definitions.has(key) && (keysOf(component).includes(key) || isUnrecordedKey(component, key))
-
-function unknownKeys({ component, given, base }: GivenConfig, judgment: Judgment): readonly string[] {
-  // Tools list the replication factor with a topic's settings, and pass it to Kafka separately.
-  const isForTool = (key: string) => component === 'topic' && !base && key === 'replication.factor'
-  const isKnown = (key: string) =>
-    judgment.definitions.has(key) || isOtherKafkaKey(component, key, judgment.kafka) || isForTool(key)
-  return Object.keys(given).filter((key) => !isKnown(key))
+/** Returns the verdict. Unlike Kafka, it continues after a rejection, with the rules whose own inputs are valid. */
+export function verdictOf(config: GivenConfig): Verdict {
+  const judgment = judge(config)
+  const { rejections, later, effective, constant, warns, notes } = judgment
+  const verdict = summarize(judgment)
+  const unknown = findUnknownKeys(config, judgment)
+  return { verdict, rejections, ...(later && { later }), effective, constant, unknown, warns, notes }
 }
 
-const judgmentOf = memoize((config: GivenConfig): Judgment => {
+function summarize({ rejections, effective }: Judgment): Verdict['verdict'] {
+  if (rejections.length > 0) return 'rejected'
+  const hasAdjustedValues = Object.keys(effective).length > 0
+  return hasAdjustedValues ? 'accepted-adjusted' : 'accepted'
+}
+
+/** Returns the rejections at the start, followed by the error that occurs only `later`, when a timer starts. */
+export function rejectionsOf(config: GivenConfig): readonly Rejection[] {
+  const { rejections, later } = judge(config)
+  return later ? [...rejections, later] : rejections
+}
+
+/** Returns the value that Kafka uses, or undefined if only other releases have the setting. acks=-1 is returned as `all`. */
+export function valueIn(config: GivenConfig, key: string): string | undefined {
+  const judgment = judge(config)
+  if (isOnlyInOtherReleases(judgment, key)) return undefined
+  const { effective: adjusted, values: parsed, given, definitions } = judgment
+  const value = adjusted[key] ?? parsed[key] ?? given[key]?.trim() ?? definitions.get(key)?.default
+  return key === 'acks' && value === '-1' ? 'all' : value
+}
+
+/** Returns that value as a number. It is NaN if the setting has no value, or if the value is not an integer. */
+export function numberIn(config: GivenConfig, key: string): number {
+  const value = valueIn(config, key) ?? ''
+  const isInteger = /^[+-]?\d+$/.test(value)
+  return isInteger ? Number(value) : Number.NaN
+}
+
+/** Runs all checks on a configuration. */
+const judge = memoize((config: GivenConfig): Judgment => {
+  const judgment = createEmptyJudgment(config)
+  const { component, kafka } = judgment
+  if (component === 'topic') rejectUnknownNames(judgment, findUnknownKeys(config, judgment))
+  parseValues(judgment)
+  const releaseHasComponent = definitionsOf(component, kafka).size > 0
+  if (releaseHasComponent) rulesByComponent[component](judgment)
+
+  // Kafka checks the whole configuration class before a constructor starts, so the errors of that stage come first.
+  const stageOrder = ({ stage }: Rejection): number => (stage === 'config' ? 0 : 1)
+  judgment.rejections.sort((a, b) => stageOrder(a) - stageOrder(b))
+  return judgment
+})
+
+function createEmptyJudgment(config: GivenConfig): Judgment {
   const { component } = config
   const kafka = recordedReleaseOf(config.kafka)
-  const judgment: Judgment = {
+  // A configuration is often a fragment. Its base supplies the required settings that it leaves out.
+  const { given, unset } = withBase(config)
+  return {
     component,
     kafka,
-    ...withBase(config),
+    given,
+    unset,
     definitions: allDefinitionsOf(component, kafka),
     values: {},
     invalid: new Set(),
@@ -53,41 +101,19 @@ const judgmentOf = memoize((config: GivenConfig): Judgment => {
     warns: [],
     notes: [],
   }
-  if (component === 'topic') rejectUnknownNames(judgment, unknownKeys(config, judgment))
-  parseValues(judgment)
-  if (definitionsOf(component, kafka).size > 0) rules[component](judgment)
-  // The configuration class is complete before a constructor starts.
-  judgment.rejections.sort((a, b) => Number(a.stage !== 'config') - Number(b.stage !== 'config'))
-  return judgment
-})
-
-/** Unlike Kafka, it continues after a rejection, with the rules whose own inputs are valid. */
-export function verdictOf(config: GivenConfig): Verdict {
-  const judgment = judgmentOf(config)
-  const { rejections, later, effective, constant, warns, notes } = judgment
-  const accepted = Object.keys(effective).length > 0 ? 'accepted-adjusted' : 'accepted'
-  const verdict = rejections.length > 0 ? 'rejected' : accepted
-  const unknown = unknownKeys(config, judgment)
-  return { verdict, rejections, ...(later && { later }), effective, constant, unknown, warns, notes }
 }
 
-/** The rejections, followed by the error that occurs only when a timer starts. */
-export function rejectionsOf(config: GivenConfig): readonly Rejection[] {
-  const { rejections, later } = judgmentOf(config)
-  return later ? [...rejections, later] : rejections
+/** Returns the given keys that the release does not have. */
+function findUnknownKeys({ component, given, base }: GivenConfig, judgment: Judgment): readonly string[] {
+  return Object.keys(given).filter((key) => {
+    if (judgment.definitions.has(key) || isOtherKafkaKey(component, key, judgment.kafka)) return false
+    // Tools list the replication factor with a topic's settings, and pass it to Kafka separately.
+    const isForTool = component === 'topic' && !base && key === 'replication.factor'
+    return !isForTool
+  })
 }
 
-/** The adjusted, given or default value. Undefined if only other releases have the setting. acks=-1 is `all`. */
-export function valueIn(config: GivenConfig, key: string): string | undefined {
-  const judgment = judgmentOf(config)
-  if (isOfOtherRelease(judgment, key)) return undefined
-  const { effective, values, given, definitions } = judgment
-  const value = effective[key] ?? values[key] ?? given[key]?.trim() ?? definitions.get(key)?.default
-  return key === 'acks' && value === '-1' ? 'all' : value
-}
-
-/** NaN if the setting has no value, or the value is not an integer. */
-export function numberIn(config: GivenConfig, key: string): number {
-  const value = valueIn(config, key) ?? ''
-  return /^[+-]?\d+$/.test(value) ? Number(value) : Number.NaN
+function isOnlyInOtherReleases({ component, definitions }: Judgment, key: string): boolean {
+  if (definitions.has(key)) return false
+  return keysOf(component).includes(key) || isUnrecordedKey(component, key)
 }

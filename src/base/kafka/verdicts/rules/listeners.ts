@@ -1,47 +1,73 @@
-// The checks of KafkaConfig.validateValues for the listeners that each KRaft role requires.
+// Checks that a KRaft server has the listeners that its roles require (KafkaConfig.validateValues). A listener is a
+// controller listener if its name is in controller.listener.names. For example, this server is valid:
+//
+//   process.roles=broker,controller
+//   listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+//   controller.listener.names=CONTROLLER
+//
+// A configuration can be a fragment, so a key counts as missing only if it is in `judgment.unset`. In a rejection,
+// `involved` are the settings that the user can change, and `keys` are those that Kafka's own message names.
 
 import { formatList } from '../../../core/text/grammar.ts'
 import { ILLEGAL_ARGUMENT, isSince, itemsOf, type Judgment, reject, textOf } from '../judgment.ts'
 
 const ROLES = 'process.roles'
 const LISTENERS = 'listeners'
-const NAMES = 'controller.listener.names'
+const CONTROLLER_NAMES = 'controller.listener.names'
+const DEFAULT_LISTENERS = 'PLAINTEXT://:9092'
 
-const thrown = { shape: 'roles', throws: ILLEGAL_ARGUMENT }
+/** What all rejections of this file have in common. */
+const ROLES_ERROR = { shape: 'roles', throws: ILLEGAL_ARGUMENT }
 
-/** For each listener, whether it is a controller listener. Empty if a value is set elsewhere or was dropped. */
-function controllerFlags({ given, unset }: Judgment): readonly boolean[] {
-  if (!given[NAMES] && !unset.includes(NAMES)) return []
-  const listeners = unset.includes(LISTENERS) ? 'PLAINTEXT://:9092' : given[LISTENERS]
-  const names = itemsOf(given[NAMES]?.toUpperCase())
-  return itemsOf(listeners)
-    .filter(Boolean)
-    .map((listener) => names.includes(listener.split(':')[0].toUpperCase()))
-}
-
+/** Since 3.1, a server that is only a controller must have only controller listeners. */
 export function checkControllerOnlyListeners(judgment: Judgment): void {
   if (!isSince(judgment, '3.1') || textOf(judgment, ROLES) !== 'controller') return
-  const says = `With ${ROLES}=controller, all ${LISTENERS} must be in ${NAMES}.`
-  if (controllerFlags(judgment).includes(false))
-    reject(judgment, { ...thrown, involved: [LISTENERS, NAMES, ROLES], says })
+  const hasOtherListener = readListeners(judgment).some((listener) => !listener.isForController)
+  if (!hasOtherListener) return
+  const says = `With ${ROLES}=controller, all ${LISTENERS} must be in ${CONTROLLER_NAMES}.`
+  reject(judgment, { ...ROLES_ERROR, involved: [LISTENERS, CONTROLLER_NAMES, ROLES], says })
 }
 
-/** A controller has a controller listener. A server that is only a broker names one, but does not have it. */
+/** A controller must have a controller listener. Since 3.1, a server that is only a broker must name one, but not have it. */
 export function checkControllerListener(judgment: Judgment): void {
   const roles = itemsOf(textOf(judgment, ROLES))
   const isController = roles.includes('controller')
   if (!isController && !isSince(judgment, '3.1')) return
-  const named = isSince(judgment, '3.1') ? [NAMES, LISTENERS] : [NAMES]
-  const missing = (isController ? [NAMES, LISTENERS] : [NAMES]).filter((key) => judgment.unset.includes(key))
-  if (missing.length > 0) {
-    const says = `KRaft requires ${formatList(missing)}.`
-    reject(judgment, { ...thrown, keys: isController ? named : [NAMES], involved: missing, says })
+  const keysInMessage = isSince(judgment, '3.1') ? [CONTROLLER_NAMES, LISTENERS] : [CONTROLLER_NAMES]
+
+  const requiredKeys = isController ? [CONTROLLER_NAMES, LISTENERS] : [CONTROLLER_NAMES]
+  const missingKeys = requiredKeys.filter((key) => judgment.unset.includes(key))
+  if (missingKeys.length > 0) {
+    const keys = isController ? keysInMessage : [CONTROLLER_NAMES]
+    reject(judgment, {
+      ...ROLES_ERROR,
+      keys,
+      involved: missingKeys,
+      says: `KRaft requires ${formatList(missingKeys)}.`,
+    })
     return
   }
-  const flags = controllerFlags(judgment)
-  if (roles.length === 0 || flags.length === 0 || flags.includes(true) === isController) return
+
+  const listeners = readListeners(judgment)
+  if (roles.length === 0 || listeners.length === 0) return
+  const hasControllerListener = listeners.some((listener) => listener.isForController)
+  if (hasControllerListener === isController) return
   const says = isController
-    ? `With the controller role, at least 1 of the ${LISTENERS} must be in ${NAMES}.`
-    : `Without the controller role, none of the ${LISTENERS} can be in ${NAMES}.`
-  reject(judgment, { ...thrown, keys: named, involved: [LISTENERS, NAMES], says })
+    ? `With the controller role, at least 1 of the ${LISTENERS} must be in ${CONTROLLER_NAMES}.`
+    : `Without the controller role, none of the ${LISTENERS} can be in ${CONTROLLER_NAMES}.`
+  reject(judgment, { ...ROLES_ERROR, keys: keysInMessage, involved: [LISTENERS, CONTROLLER_NAMES], says })
+}
+
+/** Returns the server's listeners. The list is empty if either value is not known, because it is set elsewhere or was dropped. */
+function readListeners({ given, unset }: Judgment): { readonly isForController: boolean }[] {
+  const areNamesKnown = Boolean(given[CONTROLLER_NAMES]) || unset.includes(CONTROLLER_NAMES)
+  if (!areNamesKnown) return []
+  const controllerNames = itemsOf(given[CONTROLLER_NAMES]?.toUpperCase())
+  const listeners = itemsOf(unset.includes(LISTENERS) ? DEFAULT_LISTENERS : given[LISTENERS])
+  return listeners
+    .filter((listener) => listener !== '')
+    .map((listener) => {
+      const [name] = listener.split(':')
+      return { isForController: controllerNames.includes(name.toUpperCase()) }
+    })
 }
