@@ -1,4 +1,10 @@
 // Gives a scenario from an old link or file the current title and variant names of its preset.
+//
+// Links and files store those texts, and we sometimes reword a preset. For example, if a later release renames the second
+// variant of a preset, a file that was saved earlier still has the former name. formerWording.ts recognizes that name, and
+// this file replaces it. Any other text is the user's own, and stays.
+//
+// A preset can have several revisions, which share an id and a `link` name but differ in their scenario.
 
 import { releaseName } from '../kafka/releases.ts'
 import { renameOutdatedVariants } from './edit/variantNames.ts'
@@ -14,62 +20,84 @@ import type { Scenario, Variant } from './scenario.ts'
  */
 export const KEEP_WORDING = ['wording', 'keep'] as const
 
+/** One matching name can be a coincidence. So a preset needs a second one, or the same world as the scenario. */
+const MIN_MATCH_SCORE = 2
+
 /** A readable link omits the names that equal its preset's. `inherits` tells whether it omits that of a variant. */
 type LinkBase = { readonly preset: Preset; inherits(variant: number): boolean }
 
-/** Returns the same object if no text changes. */
-export function withCurrentWording(scenario: Scenario, base?: LinkBase): Scenario {
-  const titled = presetByTitle(scenario)
-  const preset = titled ?? presetByFormerNames(scenario)
-  const title = titled?.title ?? scenario.title
+/** Returns the scenario with the current texts. It is the same object if no text changes. */
+export function withCurrentWording(scenario: Scenario, linkBase?: LinkBase): Scenario {
+  const presetWithTitle = findPresetByTitle(scenario)
+  const preset = presetWithTitle ?? findPresetByFormerNames(scenario)
+  const title = presetWithTitle?.title ?? scenario.title
+
+  const findCurrentName = (variant: Variant, index: number): string | undefined => {
+    if (linkBase?.inherits(index)) return deriveName(linkBase.preset, index, scenario, variant)
+    if (!preset) return undefined
+    const indexInPreset = findIndexByFormerName(preset, variant.name)
+    return indexInPreset === undefined ? undefined : deriveName(preset, indexInPreset, scenario, variant)
+  }
   const variants = scenario.variants.map((variant, index) => {
-    const name = base?.inherits(index)
-      ? nameFromPreset(base.preset, index, scenario, variant)
-      : preset && nameFromPreset(preset, formerIndex(preset, variant), scenario, variant)
-    return name === undefined || name === variant.name ? variant : { ...variant, name }
+    const name = findCurrentName(variant, index) ?? variant.name
+    return name === variant.name ? variant : { ...variant, name }
   })
-  const isSame = title === scenario.title && variants.every((variant, index) => variant === scenario.variants[index])
-  return isSame ? scenario : { ...scenario, title, variants }
+
+  const hasSameNames = variants.every((variant, index) => variant === scenario.variants[index])
+  return hasSameNames && title === scenario.title ? scenario : { ...scenario, title, variants }
 }
 
 /** The revisions of a preset share a title, so the world decides between them. Former names belong to the oldest. */
-function presetByTitle(scenario: Scenario): Preset | undefined {
-  const former = presetFormerlyTitled(scenario.title)
-  const revisions = relatedPresets(scenario).filter(({ link, title }) => link === former || title === scenario.title)
+function findPresetByTitle(scenario: Scenario): Preset | undefined {
+  const linkOfFormerTitle = presetFormerlyTitled(scenario.title)
+  const revisions = relatedPresets(scenario).filter(
+    ({ link, title }) => link === linkOfFormerTitle || title === scenario.title,
+  )
   return revisions.findLast((preset) => sameWorld(preset.scenario, scenario)) ?? revisions.at(-1)
 }
 
-/** One matching name can be a coincidence, so it takes a second one or the preset's world. The oldest revision wins a tie. */
-function presetByFormerNames(scenario: Scenario): Preset | undefined {
+/** Returns the preset whose former names match best. In a tie, the first preset wins, and of that the oldest revision. */
+function findPresetByFormerNames(scenario: Scenario): Preset | undefined {
   const presets = relatedPresets(scenario)
-  const scores = presets.map((preset) => {
-    const names = scenario.variants.filter((variant) => formerIndex(preset, variant) !== undefined).length
-    return names > 0 && sameWorld(preset.scenario, scenario) ? names + 1 : names
-  })
-  const best = scores.indexOf(Math.max(2, ...scores))
-  return presets.findLast(({ id }, index) => id === presets[best]?.id && scores[index] === scores[best])
+  const scores = presets.map((preset) => scoreMatch(preset, scenario))
+  const bestScore = Math.max(...scores)
+  if (bestScore < MIN_MATCH_SCORE) return undefined
+  const bestPresets = presets.filter((_, index) => scores[index] === bestScore)
+  return bestPresets.findLast(({ id }) => id === bestPresets[0].id)
 }
 
-const formerIndex = ({ link, scenario }: Preset, { name }: Variant): number | undefined =>
-  scenario.variants.some((variant) => variant.name === name) ? undefined : variantFormerlyNamed(link, name)
+/** Counts the variants that have a former name of the preset. If there are any, the same world counts as one more. */
+function scoreMatch(preset: Preset, scenario: Scenario): number {
+  const matches = scenario.variants.filter(({ name }) => findIndexByFormerName(preset, name) !== undefined)
+  if (matches.length === 0) return 0
+  return sameWorld(preset.scenario, scenario) ? matches.length + 1 : matches.length
+}
 
-/** The name that a preset's variant gets when it is edited into `variant`. It can mention more than the old name did. */
-function nameFromPreset(
-  preset: Preset,
-  index: number | undefined,
-  scenario: Scenario,
-  variant: Variant,
-): string | undefined {
-  const original = index === undefined ? undefined : preset.scenario.variants[index]
+/** Returns the index of the preset's variant that once had this name. Undefined if none had it, or if one has it today. */
+function findIndexByFormerName(preset: Preset, name: string): number | undefined {
+  const isCurrentName = preset.scenario.variants.some((variant) => variant.name === name)
+  return isCurrentName ? undefined : variantFormerlyNamed(preset.link, name)
+}
+
+/**
+ * Returns the name that a preset's variant would get today if the user edited it into `variant`. The current name cannot
+ * just be copied, because it can mention a value that the old name did not, and that the user has changed.
+ */
+function deriveName(preset: Preset, indexInPreset: number, scenario: Scenario, variant: Variant): string | undefined {
+  const original = preset.scenario.variants[indexInPreset]
   if (!original || variant.name === releaseName(variant.kafka)) return undefined
   const before = { ...preset.scenario, variants: [original] }
   const after = { ...scenario, variants: [{ ...variant, name: original.name }] }
   return renameOutdatedVariants(before, after).variants[0].name
 }
 
-/** The JSON value that a file or a compressed link stores. */
-export const toStored = (scenario: Scenario): object =>
-  withCurrentWording(scenario) === scenario ? scenario : { ...scenario, [KEEP_WORDING[0]]: KEEP_WORDING[1] }
+/** Returns the JSON value that a file or a compressed link stores. */
+export function toStored(scenario: Scenario): object {
+  const wouldBeReworded = withCurrentWording(scenario) !== scenario
+  if (!wouldBeReworded) return scenario
+  const [key, value] = KEEP_WORDING
+  return { ...scenario, [key]: value }
+}
 
 /** Splits a stored JSON value into the input for `parse` and the function to apply to the parsed scenario. */
 export function fromStored(stored: unknown): { readonly input: unknown; reword(scenario: Scenario): Scenario } {

@@ -1,4 +1,9 @@
-// What the fault menu offers at first. Times are in ms.
+// Decides what the menu for adding a fault offers at first. The user opens it on a site, which is a node or a link of a
+// picture. A site has one or more subjects, which are things that can fail, such as a broker or the coordinator.
+//
+// For example, the user opens the menu on broker 2 at 10 s, and that broker has been frozen since 5 s. The menu then does
+// not offer a freeze again. Of the other kinds, it lists the usual ones, and puts the rest behind "More faults".
+// Times are in ms.
 
 import { type FaultSite, faultSubjectsOf, faultsInForce, type SubjectWithKinds } from './faultSubjects.ts'
 import { isLinkFault } from './faults.ts'
@@ -6,35 +11,44 @@ import type { Lab } from './lab.ts'
 import type { Scenario } from './scenario.ts'
 import { isFaultEnabledIn } from './variantWorld.ts'
 
-/** The other kinds are behind "More faults". */
+/** Only this many kinds at the start of the list can be usual ones. */
 const MAX_USUAL_KINDS = 6
 
-/** Returns the kinds that come before "More faults". The first one and the fault's `current` kind always do. */
-export function usualKindsOf({ faults }: Lab, kinds: readonly string[], current?: string): string[] {
-  return kinds.filter((kind, n) => {
-    if (n === 0 || kind === current) return true
-    return faults[kind].usual !== undefined && n < MAX_USUAL_KINDS
+/** Returns the kinds that come before "More faults". The first kind always does, and so does that of a fault being changed. */
+export function usualKindsOf(lab: Lab, kinds: readonly string[], currentKind?: string): string[] {
+  return kinds.filter((kind, position) => {
+    if (position === 0 || kind === currentKind) return true
+    const isUsual = lab.faults[kind].usual !== undefined
+    return isUsual && position < MAX_USUAL_KINDS
   })
 }
 
-/** Returns the first host of the site that is healthy at the time `at`, or else its first subject. */
+/** Returns the first host of the site that is healthy at the time `at`, or else the site's first subject. */
 export function preselectedSubjectOf(scenario: Scenario, site: FaultSite, at: number): SubjectWithKinds | undefined {
   const subjects = faultSubjectsOf(scenario).filter(({ id }) => site.subjects.includes(id))
-  const isHealthyHost = ({ id, fields }: SubjectWithKinds): boolean =>
-    'node' in fields && faultsInForce(scenario, { ...site, subjects: [id] }, at).length === 0
-  return subjects.find(isHealthyHost) ?? subjects.at(0)
+  const healthyHost = subjects.find((subject) => {
+    const isHost = 'node' in subject.fields
+    return isHost && findActiveFaults(scenario, site, subject, at).length === 0
+  })
+  return healthyHost ?? subjects.at(0)
 }
 
 /** Returns the kinds of fault that a subject does not have yet at the time `at`. */
 export function kindsToAdd(scenario: Scenario, site: FaultSite, subject: SubjectWithKinds, at: number): string[] {
+  const isLink = site.link !== undefined
   const presentKinds = new Set<string>()
-  for (const index of faultsInForce(scenario, { ...site, subjects: [subject.id] }, at)) {
+  for (const index of findActiveFaults(scenario, site, subject, at)) {
     const fault = scenario.world.faults[index]
-    // A fault of only some variants, or of another link of the node, can be added again.
+    // A fault can be added again if only some variants have it, or if the site is a node and it affects only one link.
     const isInAllVariants = scenario.variants.every((variant) => isFaultEnabledIn(variant, index, fault))
-    const coversSite = site.link !== undefined || fault.peer === undefined
+    const coversSite = isLink || fault.peer === undefined
     if (isInAllVariants && coversSite) presentKinds.add(fault.kind)
   }
-  const kinds = site.link ? subject.kinds.filter((kind) => isLinkFault({ kind })) : subject.kinds
-  return kinds.filter((kind) => !presentKinds.has(kind))
+  const possibleKinds = isLink ? subject.kinds.filter((kind) => isLinkFault({ kind })) : subject.kinds
+  return possibleKinds.filter((kind) => !presentKinds.has(kind))
+}
+
+/** Returns the indexes of the faults that one subject of a site has at the time `at`. */
+function findActiveFaults(scenario: Scenario, site: FaultSite, subject: SubjectWithKinds, at: number): number[] {
+  return faultsInForce(scenario, { ...site, subjects: [subject.id] }, at)
 }

@@ -1,6 +1,9 @@
-// What can fail in a scenario: its hosts, and things such as a zone or the coordinator. Times are in ms.
+// Lists the things that can fail in a scenario, and finds the faults that they have. The fault menu and the picture of the
+// cluster use this. Such a thing is called a subject. It is a host, or something like a zone or the coordinator.
+//
+// For example, the second broker is `{ id: 'broker 2', name: 'broker 2', fields: { node: 1 } }`. A fault affects it if the
+// fault has those `fields`. Times are in ms.
 
-import { groupBy } from '../core/groupBy.ts'
 import { faultHasDuration, faultKindOf } from './faultFields.ts'
 import type { FaultSubject } from './faultKind.ts'
 import { type Fault, isLinkFault } from './faults.ts'
@@ -11,57 +14,90 @@ import { isFaultEnabledIn } from './variantWorld.ts'
 /** A subject with the kinds of fault that it can have, the usual ones first. */
 export type SubjectWithKinds = FaultSubject & { readonly kinds: readonly string[] }
 
-/** A node or a link of a picture. `subjects` are ids. A link is named by one end, and between 2 hosts also by its `peer`. */
-export type FaultSite = { readonly subjects: readonly string[]; readonly link?: Pick<Fault, 'peer'> }
+/** A node or a link of a picture, on which the user can add a fault. */
+export type FaultSite = {
+  /** The ids of the subjects at the node, or at one end of the link. */
+  readonly subjects: readonly string[]
+  /** Only a link has this. If it connects two hosts, `peer` is the index of the one at the other end. */
+  readonly link?: Pick<Fault, 'peer'>
+}
 
-export const hostIdOf = (scenario: Scenario, node: number): string => `${labOf(scenario).host} ${node + 1}`
+/** Returns all subjects of a scenario, each with the kinds of fault that it can have. The hosts come first. */
+export function faultSubjectsOf(scenario: Scenario): SubjectWithKinds[] {
+  const subjectsById = new Map<string, FaultSubject & { readonly kinds: string[] }>()
+  for (const kind of listKindsInMenuOrder(scenario)) {
+    for (const subject of listSubjectsOfKind(scenario, kind)) {
+      const known = subjectsById.get(subject.id)
+      if (known) known.kinds.push(kind)
+      else subjectsById.set(subject.id, { ...subject, kinds: [kind] })
+    }
+  }
+  return [...subjectsById.values()]
+}
 
-function subjectsOfKind(scenario: Scenario, kind: string): readonly FaultSubject[] {
-  const { subjects, wording: { target } = {} } = faultKindOf(scenario, kind)
+/** Returns the kinds that affect the scenario's workload: the usual ones of nodes, then the usual ones of links, then the rest. */
+function listKindsInMenuOrder(scenario: Scenario): string[] {
+  const { faults } = labOf(scenario)
+  const affectsWorkload = (kind: string): boolean => {
+    const { workloads } = faults[kind]
+    return !workloads || workloads.includes(scenario.world.workload.kind)
+  }
+  const rankOf = (kind: string): number => {
+    if (!faults[kind].usual) return 2
+    return isLinkFault({ kind }) ? 1 : 0
+  }
+  return Object.keys(faults)
+    .filter(affectsWorkload)
+    .sort((a, b) => rankOf(a) - rankOf(b))
+}
+
+/** A kind can list its subjects, such as the zones, or name a single target. Any other kind affects the hosts. */
+function listSubjectsOfKind(scenario: Scenario, kind: string): readonly FaultSubject[] {
+  const { subjects, wording } = faultKindOf(scenario, kind)
   if (subjects) return subjects(scenario.world.workload)
-  if (target) return [{ id: target, name: target, fields: {} }]
+  if (wording?.target) return [{ id: wording.target, name: wording.target, fields: {} }]
   return scenario.world.nodes.map(({ name }, node) => ({ id: hostIdOf(scenario, node), name, fields: { node } }))
 }
 
-/** The hosts come first. */
-export function faultSubjectsOf(scenario: Scenario): SubjectWithKinds[] {
-  const { faults } = labOf(scenario)
-  const rankOf = (kind: string): number => (faults[kind].usual ? Number(isLinkFault({ kind })) : 2)
-  const pairs = Object.keys(faults)
-    .filter((kind) => faults[kind].workloads?.includes(scenario.world.workload.kind) ?? true)
-    .sort((a, b) => rankOf(a) - rankOf(b))
-    .flatMap((kind) => subjectsOfKind(scenario, kind).map((subject) => ({ subject, kind })))
-  return [...groupBy(pairs, ({ subject }) => subject.id).values()].map((same) => ({
-    ...same[0].subject,
-    kinds: same.map(({ kind }) => kind),
-  }))
-}
+/** Returns an id such as `broker 2`. It stays the same if the user renames the host. */
+export const hostIdOf = (scenario: Scenario, node: number): string => `${labOf(scenario).host} ${node + 1}`
 
-/** The id of what a fault affects. Undefined if the scenario does not have that. */
+/** Returns the id of what a fault affects, or undefined if the scenario does not have that. */
 export function subjectIdOf(scenario: Scenario, fault: Fault): string | undefined {
-  // A fault that names no zone or consumer affects the first.
-  return subjectsOfKind(scenario, fault.kind).find(({ fields }) =>
-    Object.entries(fields).every(([name, value]) => (fault[name as keyof Fault] ?? value) === value),
-  )?.id
+  const matchesFault = (subject: FaultSubject): boolean =>
+    Object.entries(subject.fields).every(([name, value]) => {
+      const valueInFault = fault[name as keyof Fault]
+      // A fault that names no zone or consumer matches each of them, so it affects the first.
+      return valueInFault === undefined || valueInFault === value
+    })
+  return listSubjectsOfKind(scenario, fault.kind).find(matchesFault)?.id
 }
 
-/** Whether a fault is a state with a start and an end. A lost message is a single event. */
+/** Returns whether a fault is a state with a start and an end. A lost message is a single event. */
 export const isLasting = (scenario: Scenario, { kind }: Pick<Fault, 'kind'>): boolean =>
   faultHasDuration(scenario, kind) && kind !== 'lose message'
 
-function isAtSite(scenario: Scenario, fault: Fault, { subjects, link }: FaultSite): boolean {
-  const isOwn = subjects.includes(subjectIdOf(scenario, fault) ?? '')
-  if (!link) return isOwn
-  const { node, peer } = fault
-  const isOutgoing = isOwn && (peer ?? link.peer) === link.peer
-  const isIncoming = node === link.peer && (peer === undefined || subjects.includes(hostIdOf(scenario, peer)))
-  return isLinkFault(fault) && (isOutgoing || isIncoming)
+/** Returns the indexes of the faults that affect a site at the time `now`, in any variant. */
+export function faultsInForce(scenario: Scenario, site: FaultSite, now: number): number[] {
+  const indexes: number[] = []
+  for (const [index, fault] of scenario.world.faults.entries()) {
+    const isEnabled = scenario.variants.some((variant) => isFaultEnabledIn(variant, index, fault))
+    const isActive = isLasting(scenario, fault) && fault.at <= now && now < (fault.until ?? Infinity)
+    if (isEnabled && isActive && affectsSite(scenario, fault, site)) indexes.push(index)
+  }
+  return indexes
 }
 
-/** The indexes of the faults that are in force at a site, in any variant. */
-export const faultsInForce = (scenario: Scenario, site: FaultSite, now: number): number[] =>
-  scenario.world.faults.flatMap((fault, index) => {
-    const isOn = scenario.variants.some((variant) => isFaultEnabledIn(variant, index, fault))
-    const isNow = isLasting(scenario, fault) && fault.at <= now && now < (fault.until ?? Infinity)
-    return isOn && isNow && isAtSite(scenario, fault, site) ? index : []
-  })
+function affectsSite(scenario: Scenario, fault: Fault, { subjects, link }: FaultSite): boolean {
+  const subjectId = subjectIdOf(scenario, fault)
+  const isOfThisEnd = subjectId !== undefined && subjects.includes(subjectId)
+  if (!link) return isOfThisEnd
+  if (!isLinkFault(fault)) return false
+
+  // The fault can belong to either end of the link. Without a `peer`, it affects all links of its node.
+  const isOfOtherEnd = fault.node === link.peer
+  if (fault.peer === undefined) return isOfThisEnd || isOfOtherEnd
+  const pointsToOtherEnd = fault.peer === link.peer
+  const pointsToThisEnd = subjects.includes(hostIdOf(scenario, fault.peer))
+  return (isOfThisEnd && pointsToOtherEnd) || (isOfOtherEnd && pointsToThisEnd)
+}

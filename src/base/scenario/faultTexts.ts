@@ -1,4 +1,13 @@
-// Describes faults in words.
+// Describes faults in words, for titles, lanes, explanations and screen readers. For example:
+//
+//   nameFault         broker 2 freezes
+//   describeFault     broker 2 freezes from 3 s to 9 s
+//   nameEqualFaults   brokers 1 to 4 are offline
+//   describeFaults    broker 1 is offline. The same happens to broker 2
+//
+// The words come from the lab's declaration of each kind, which has a `label` such as `freezes`. Most faults affect a host,
+// which is a broker or a node of a quorum. A kind with a `target` affects something else, such as the coordinator.
+// In all functions, `lab` is the name of the lab.
 
 import { groupBy } from '../core/groupBy.ts'
 import { formatPreciseDuration } from '../core/text/duration.ts'
@@ -9,57 +18,79 @@ import { type Fault, messageLabel } from './faults.ts'
 import { labOf } from './labs.ts'
 import type { Scenario } from './scenario.ts'
 
+/** More hosts than this are counted instead of listed. */
+const MAX_NAMED_HOSTS = 3
+/** A text about several faults describes this many different ones, and counts the rest. */
+const MAX_NAMED_FAULTS = 2
+
+/** Describes a fault with its times, such as `broker 1 is offline` or `broker 2 freezes from 3 s to 9 s`. */
+export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
+  const wording = faultWordingOf({ lab }, fault.kind)
+  if (wording) return `${faultSubject(fault, nodes, lab)} ${wording.phrase(fault, formatFaultTime)}`
+  return nameFault(fault, nodes, lab) + formatFaultInterval(fault, lab)
+}
+
+/** Returns a label for screen readers. It always says when the fault starts, because the arrow keys change that. */
+export function accessibleFaultLabel(fault: Fault, nodes: readonly Node[], lab: string): string {
+  const description = describeFault(fault, nodes, lab)
+  const lacksTime = !faultWordingOf({ lab }, fault.kind) && formatFaultInterval(fault, lab) === ''
+  return lacksTime ? `${description} from 0 s` : description
+}
+
+/** Returns a text such as ` from 3 s to 9 s` or ` at 3 s`. It is empty for a fault that lasts the whole run. */
+function formatFaultInterval({ at, until, kind }: Fault, lab: string): string {
+  const start = formatFaultTime(at)
+  if (!faultHasDuration({ lab }, kind)) return ` at ${start}`
+  if (until !== undefined) return ` from ${start} to ${formatFaultTime(until)}`
+  if (at === 0) return ''
+  return kind === 'lose message' ? ` after ${start}` : ` from ${start}`
+}
+
 const formatFaultTime = (at: number): string => (at === 0 ? '0 s' : formatPreciseDuration(at))
 
-/** For example, ` from 3 s to 9 s` or ` at 3 s`. Empty for a fault that lasts the whole run. */
-function formatFaultInterval({ at, until, kind }: Fault, lab: string): string {
-  if (!faultHasDuration({ lab }, kind)) return ` at ${formatFaultTime(at)}`
-  if (until !== undefined) return ` from ${formatFaultTime(at)} to ${formatFaultTime(until)}`
-  return at === 0 ? '' : ` ${kind === 'lose message' ? 'after' : 'from'} ${formatFaultTime(at)}`
+/** Describes a fault without its times, such as `broker 2 freezes`. */
+export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): string {
+  if (fault.kind === 'lose message') return describeLostMessage(fault, nodes, lab)
+  const { label, wording } = faultKindOf({ lab }, fault.kind)
+  const details = faultDetails(fault, lab)
+  if (!wording?.target) return `${hostName(fault.node, nodes, lab)} ${label}${details}`
+  // The label of such a kind names its target. One of several gets its number, so `consumer` becomes `consumer 2`.
+  if (wording.numberedBy) return label.replace(wording.target, faultSubject(fault, nodes, lab)) + details
+  return `the ${label}${details}`
 }
 
-/** For example, `the 2nd Fetch response from n1 to n2 is lost`. */
-function describeLoss(
-  { node, peer, message, nth = 1, address, toldAfter }: Fault,
-  nodes: readonly Node[],
-  lab: string,
-): string {
-  const isBroker = labOf({ lab }).host === 'broker'
-  const what = messageLabel(message ?? (isBroker ? 'request' : 'Fetch'))
-  const direction = what === 'SYN' || what === 'request' ? 'to' : 'from'
-  return [
-    nth === 1 ? withArticle(what) : `the ${formatOrdinal(nth)} ${what}`,
-    `${direction} ${hostName(node, nodes, lab)}`,
-    !isBroker && `to ${peer === undefined ? 'each node' : hostName(peer, nodes, lab)}`,
-    address !== undefined && `(address ${address})`,
-    'is lost',
-    toldAfter !== undefined && `(reported ${formatPreciseDuration(toldAfter)} later)`,
-  ]
-    .filter(Boolean)
-    .join(' ')
-}
-
-/** The fields of a fault, to follow its label: ` (no ARP response)`, ` to n3 (+100 ms)`. May be empty. */
-export function faultDetails(fault: Fault, lab: string): string {
-  const own = faultKindOf({ lab }, fault.kind).details?.(fault)
-  if (labOf({ lab }).host === 'node') return own ? ` ${own}` : ''
-  const parts = [own, fault.address !== undefined && `address ${fault.address}`].filter(Boolean)
-  return parts.length > 0 ? ` (${parts.join(', ')})` : ''
-}
-
-/** Whether `nameFault` is the name of the host, followed by the label of the kind and the details. */
+/** Returns whether `nameFault` is the name of the host, followed by the label of the kind and the details. */
 export const isNamedAfterHost = ({ kind }: Fault, lab: string): boolean =>
   kind !== 'lose message' && !faultWordingOf({ lab }, kind)?.target
 
-/** A fault without its times, such as `broker 2 freezes`. */
-export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): string {
-  if (fault.kind === 'lose message') return describeLoss(fault, nodes, lab)
-  const { label, wording: { target = '', numberedBy } = {} } = faultKindOf({ lab }, fault.kind)
-  const host = target ? 'the' : hostName(fault.node, nodes, lab)
-  return (
-    (numberedBy ? label.replace(target, faultSubject(fault, nodes, lab)) : `${host} ${label}`) +
-    faultDetails(fault, lab)
-  )
+/** Returns a text such as `the 2nd Fetch response from n1 to n2 is lost`. */
+function describeLostMessage(fault: Fault, nodes: readonly Node[], lab: string): string {
+  const { node, peer, nth = 1, address, toldAfter } = fault
+  // A broker talks to the one client. The nodes of a quorum talk to each other, so the text names both ends.
+  const isBroker = labOf({ lab }).host === 'broker'
+  const defaultMessage = isBroker ? 'request' : 'Fetch'
+  const message = messageLabel(fault.message ?? defaultMessage)
+  const direction = message === 'SYN' || message === 'request' ? 'to' : 'from'
+
+  let text = nth === 1 ? withArticle(message) : `the ${formatOrdinal(nth)} ${message}`
+  text += ` ${direction} ${hostName(node, nodes, lab)}`
+  if (!isBroker) text += peer === undefined ? ' to each node' : ` to ${hostName(peer, nodes, lab)}`
+  if (address !== undefined) text += ` (address ${address})`
+  text += ' is lost'
+  if (toldAfter !== undefined) text += ` (reported ${formatPreciseDuration(toldAfter)} later)`
+  return text
+}
+
+/** Returns the fields of a fault in words, to follow its label: ` (no ARP response)`, ` to n3 (+100 ms)`. It can be empty. */
+export function faultDetails(fault: Fault, lab: string): string {
+  const detailsOfKind = faultKindOf({ lab }, fault.kind).details?.(fault)
+  const isQuorum = labOf({ lab }).host === 'node'
+  if (isQuorum) return detailsOfKind ? ` ${detailsOfKind}` : ''
+
+  const details: string[] = []
+  if (detailsOfKind) details.push(detailsOfKind)
+  if (fault.address !== undefined) details.push(`address ${fault.address}`)
+  return details.length > 0 ? ` (${details.join(', ')})` : ''
 }
 
 /** Returns a key that faults share if they differ only in their hosts and times. */
@@ -85,46 +116,40 @@ export function nameEqualFaults(faults: readonly Fault[], nodes: readonly Node[]
 function nameHosts(hosts: readonly number[], nodes: readonly Node[], lab: string): string {
   const names = hosts.map((node) => hostName(node, nodes, lab))
   const numbers = hosts.map((node) => node + 1)
-  const hasUsualNames = names.every((name, n) => name.toLowerCase() === `broker ${numbers[n]}`)
+  const hasUsualNames = names.every((name, i) => name.toLowerCase() === `broker ${numbers[i]}`)
   if (!hasUsualNames) return listHosts(names)
-  const isConsecutive = numbers.length > 2 && numbers.every((number, n) => number === numbers[0] + n)
+  const isConsecutive = numbers.length > 2 && numbers.every((number, i) => number === numbers[0] + i)
   return isConsecutive ? `brokers ${numbers[0]} to ${numbers.at(-1)}` : `brokers ${listHosts(numbers.map(String))}`
 }
 
-const MAX_NAMED_HOSTS = 3
-
-const listHosts = (names: readonly string[]): string =>
-  names.length > MAX_NAMED_HOSTS ? `${names[0]} and ${names.length - 1} others` : formatList(names)
-
-/** For example, `broker 1 is offline` or `broker 2 freezes from 3 s to 9 s`. */
-export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
-  const wording = faultWordingOf({ lab }, fault.kind)
-  if (wording) return `${faultSubject(fault, nodes, lab)} ${wording.phrase(fault, formatFaultTime)}`
-  return nameFault(fault, nodes, lab) + formatFaultInterval(fault, lab)
+function listHosts(names: readonly string[]): string {
+  if (names.length > MAX_NAMED_HOSTS) return `${names[0]} and ${names.length - 1} others`
+  return formatList(names)
 }
 
-/** A label for screen readers. It always says when the fault starts, because the arrow keys change that. */
-export const accessibleFaultLabel = (fault: Fault, nodes: readonly Node[], lab: string): string =>
-  describeFault(fault, nodes, lab) +
-  (formatFaultInterval(fault, lab) === '' && !faultWordingOf({ lab }, fault.kind) ? ' from 0 s' : '')
-
-const MAX_NAMED_FAULTS = 2
-
 /**
- * For example, `broker 1 is offline. The same happens to broker 2`. It lacks the first capital and the last
- * period. Empty without faults.
+ * Describes the faults with these indexes, such as `broker 1 is offline. The same happens to broker 2`. The text lacks the
+ * first capital and the last period, so that it can continue a sentence. It is empty without faults.
  */
 export function describeFaults({ world, lab }: Scenario, indexes: readonly number[]): string {
-  const groups = groupBy(
-    indexes.map((index) => world.faults[index]),
-    (fault) => JSON.stringify({ ...fault, on: true, node: fault.kind === 'lose message' ? fault.node : 0 }),
-  )
-  const sentences = [...groups.values()].slice(0, MAX_NAMED_FAULTS).flatMap(([first, ...others]) => {
-    const hosts = others.map(({ node }) => hostName(node, world.nodes, lab))
-    const who = hosts.length > 3 ? `${hosts.length} others` : formatList(hosts)
-    return [describeFault(first, world.nodes, lab), ...(others.length > 0 ? [`the same happens to ${who}`] : [])]
-  })
-  const more = [...groups.values()].slice(MAX_NAMED_FAULTS).flat().length
-  if (more > 0) sentences.push(`the run has ${formatCount(more, 'more fault')}`)
-  return sentences.map((text, n) => (n > 0 ? capitalize(text) : text)).join('. ')
+  const faults = indexes.map((index) => world.faults[index])
+  const groups = [...groupBy(faults, keyWithoutHost).values()]
+
+  const sentences: string[] = []
+  for (const [first, ...others] of groups.slice(0, MAX_NAMED_FAULTS)) {
+    sentences.push(describeFault(first, world.nodes, lab))
+    if (others.length === 0) continue
+    const names = others.map(({ node }) => hostName(node, world.nodes, lab))
+    const otherHosts = names.length > MAX_NAMED_HOSTS ? `${names.length} others` : formatList(names)
+    sentences.push(`the same happens to ${otherHosts}`)
+  }
+  const remainingFaults = groups.slice(MAX_NAMED_FAULTS).flat()
+  if (remainingFaults.length > 0) sentences.push(`the run has ${formatCount(remainingFaults.length, 'more fault')}`)
+  return sentences.map((sentence, i) => (i === 0 ? sentence : capitalize(sentence))).join('. ')
+}
+
+/** Returns a key that faults share if the same thing happens to different hosts at the same times. A lost message keeps its host. */
+function keyWithoutHost(fault: Fault): string {
+  const node = fault.kind === 'lose message' ? fault.node : 0
+  return JSON.stringify({ ...fault, on: true, node })
 }

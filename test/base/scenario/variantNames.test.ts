@@ -6,7 +6,7 @@ import {
   setWorld,
   updateFault,
 } from '../../../src/base/scenario/edit/edit.ts'
-import { namePartsOf } from '../../../src/base/scenario/edit/nameParts.ts'
+import { listNameParts } from '../../../src/base/scenario/edit/nameParts.ts'
 import { renameOutdatedVariants } from '../../../src/base/scenario/edit/variantNames.ts'
 import { allPresets, presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
@@ -62,7 +62,7 @@ test.each(sampledInputs(allPresets()))(
 test('every value in the name of a preset variant is one that can be updated', () => {
   const unknown = allPresets().flatMap(({ scenario }) =>
     scenario.variants.flatMap(({ name }, variant) => {
-      const known = Object.values(namePartsOf(scenario, variant))
+      const known = listNameParts(scenario, variant).map(({ text }) => text)
       return name
         .split(/, | with | without | and /)
         .filter(

@@ -263,7 +263,10 @@ export function copyVariant(scenario: Scenario, index: number): Scenario {
 export function removeVariant(scenario: Scenario, index: number): Scenario {
   if (scenario.variants.length < 2 || !scenario.variants[index]) return scenario
   const rest = withNamesOfClients(scenario, { ...scenario, variants: without(scenario.variants, index) })
-  return withVariantsMoved(rest, (old) => (old === index ? undefined : old > index ? old - 1 : old))
+  return withVariantsMoved(rest, (oldIndex) => {
+    if (oldIndex === index) return undefined
+    return oldIndex > index ? oldIndex - 1 : oldIndex
+  })
 }
 
 // Brokers.

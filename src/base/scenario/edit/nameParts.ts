@@ -1,4 +1,9 @@
-// The phrases that variant names consist of, such as `acks=1` and `250 ms latency`, computed from a variant.
+// Lists the phrases that are true of a variant, and that its name could consist of. For example, the name
+// `acks=1, 250 ms latency` has two of them.
+//
+// A name is stored as plain text, so this list is the only way to know what it says. If the user changes the latency to
+// 400 ms, variantNames.ts finds `250 ms latency` in the list from before the edit, and replaces it by the part with the same
+// topic and form in the new list. Headlines use the list too, to put a name into a sentence.
 
 import { formatMillis, formatSecondsOrMillis } from '../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../core/text/grammar.ts'
@@ -11,188 +16,268 @@ import { settingKeys } from '../../kafka/settings/form.ts'
 import { documentedKeyOf } from '../../kafka/settings/librdkafkaKeys.ts'
 import { INT_MAX } from '../../kafka/settings/numberLimits.ts'
 import { DRAFT_KEY, formerNames, settingOf } from '../../kafka/settings/settings.ts'
-import type { Value } from '../../kafka/settings/types.ts'
+import type { Component, Value } from '../../kafka/settings/types.ts'
 import { propertiesOf, validateProperties } from '../../kafka/settings/validation.ts'
 import { componentOf } from '../labs.ts'
-import { endOf, type Scenario } from '../scenario.ts'
+import { endOf, type Scenario, type Variant } from '../scenario.ts'
 import { seedOf, worldOf } from '../variantWorld.ts'
 
-/** Phrases by the fact and form that they state. False or undefined if the variant gives no reason to say it. */
-export type NameParts = { readonly [id: string]: string | false | undefined }
+/** A phrase that is true of a variant. Two parts state the same fact in the same way if their `topic` and `form` are equal. */
+export type TrueNamePart = {
+  /** What it is about: the key of a setting, or a word such as `latency`. */
+  readonly topic: string
+  /** Tells apart several ways to state one topic. */
+  readonly form?: string
+  readonly text: string
+  /** In a sentence, it follows an article: "with a 10 s timeout". */
+  readonly needsArticle?: boolean
+}
 
-/** Everything that a name could truthfully say about a variant. Of equal phrases, the first is the likeliest meaning. */
-export const namePartsOf = (scenario: Scenario, index: number): NameParts => ({
-  ...settingParts(scenario, index),
-  ...worldParts(scenario, index),
-  ...comparativeParts(scenario, index),
-})
+/** Returns the value that a variant uses for a setting, or undefined if its release lacks the setting. */
+type ReadSetting = (key: string) => string | undefined
 
 export const UNLIMITED_RETRIES = 'unlimited retries'
 const CONSUMER_PROTOCOL = 'consumer protocol'
 const NON_BLOCKING = 'non-blocking'
 
-/** The phrases for durations. `#` is the value. */
-const durationPhrases: readonly (readonly [key: string, phrase: string])[] = [
-  ['controller.quorum.fetch.timeout.ms', '# fetch timeout'],
-  ['controller.quorum.fetch.timeout.ms', '# timeout'],
-  ['controller.quorum.request.timeout.ms', '# request timeout'],
-  ['socket.connection.setup.timeout.ms', '# timeout'],
-  [DRAFT_KEY, '# setup timeout'],
-  ['max.block.ms', '# timeout'],
-  ['metadata.fetch.timeout.ms', '# timeout'],
-  ['request.timeout.ms', '# request timeout'],
-  ['reconnect.backoff.ms', '# backoff'],
-  ['retry.backoff.ms', '# backoff'],
-  ['reconnect.backoff.max.ms', 'backoff up to #'],
-  ['max.poll.interval.ms', '# poll interval'],
-  ['broker.session.timeout.ms', '# session timeout'],
+/** Returns everything that a name could truthfully say about a variant. Of equal texts, the first is the likeliest meaning. */
+export function listNameParts(scenario: Scenario, index: number): TrueNamePart[] {
+  return [...settingParts(scenario, index), ...worldParts(scenario, index), ...comparativeParts(scenario, index)]
+}
 
-  ['consumer.request.timeout.ms', '# consumer timeout'],
-]
+type PhraseAfterWith = { readonly text: string; readonly afterWith: string; readonly topic?: string }
 
-const classicPhrases: typeof durationPhrases = [
-  ['session.timeout.ms', '# session timeout'],
-  ['heartbeat.interval.ms', 'heartbeats every #'],
-  ['group.initial.rebalance.delay.ms', '# initial delay'],
-]
-
-/** The phrases that need an article in a sentence. The id of a part has its phrase. */
-const countablePhrases = [...durationPhrases, ...classicPhrases]
-  .map(([, phrase]) => phrase)
-  .filter((phrase) => phrase.startsWith('#'))
-  .concat('# return path', '# pause', 'growth')
-
-/** Each phrase about a variant, and the form in which it follows "with": `10 s timeout` and `a 10 s timeout`. */
-export const phrasesAfterWith = (
-  scenario: Scenario,
-  index: number,
-): { text: string; afterWith: string; topic?: string }[] =>
-  Object.entries(namePartsOf(scenario, index)).flatMap(([id, text]) => {
-    if (!text || text === NON_BLOCKING) return []
+/** Returns each phrase about a variant, and the form in which it follows "with": `10 s timeout` and `a 10 s timeout`. */
+export function phrasesAfterWith(scenario: Scenario, index: number): PhraseAfterWith[] {
+  // An adjective cannot follow "with".
+  const parts = listNameParts(scenario, index).filter(({ text }) => text !== NON_BLOCKING)
+  return parts.map(({ text, topic, needsArticle }) => {
     if (text === CONSUMER_PROTOCOL) return { text, afterWith: `the ${text}` }
-    return {
-      text,
-      topic: id.split(' ')[0],
-      afterWith: countablePhrases.some((phrase) => id.includes(phrase)) ? withArticle(text) : text,
-    }
+    return { text, topic, afterWith: needsArticle ? withArticle(text) : text }
   })
+}
 
-/** A duration in both of its spellings: `1 s` and `1000 ms`. */
-const durationParts = (id: string, phrase: string, ms: Value | undefined): NameParts =>
-  ms === undefined
-    ? {}
-    : {
-        [`${id} ${phrase} s`]: phrase.replace('#', formatSecondsOrMillis(Number(ms))),
-        [`${id} ${phrase} ms`]: phrase.replace('#', formatMillis(Number(ms))),
-      }
+/** Makes a part of each text, with its key as the topic. False or undefined means that there is nothing to say. */
+function toParts(textsByTopic: { readonly [topic: string]: string | false | undefined }): TrueNamePart[] {
+  const parts: TrueNamePart[] = []
+  for (const [topic, text] of Object.entries(textsByTopic)) {
+    if (text) parts.push({ topic, text })
+  }
+  return parts
+}
 
-function settingParts(scenario: Scenario, index: number): NameParts {
+/** The ways to state a duration. `amount` is a text such as `10 s`. */
+const durationWordings = {
+  timeout: (amount: string) => `${amount} timeout`,
+  fetchTimeout: (amount: string) => `${amount} fetch timeout`,
+  requestTimeout: (amount: string) => `${amount} request timeout`,
+  setupTimeout: (amount: string) => `${amount} setup timeout`,
+  sessionTimeout: (amount: string) => `${amount} session timeout`,
+  consumerTimeout: (amount: string) => `${amount} consumer timeout`,
+  backoff: (amount: string) => `${amount} backoff`,
+  maxBackoff: (amount: string) => `backoff up to ${amount}`,
+  pollInterval: (amount: string) => `${amount} poll interval`,
+  heartbeats: (amount: string) => `heartbeats every ${amount}`,
+  initialDelay: (amount: string) => `${amount} initial delay`,
+  latency: (amount: string) => `${amount} latency`,
+  latencyFirst: (amount: string) => `latency ${amount}`,
+  returnPath: (amount: string) => `${amount} return path`,
+  pause: (amount: string) => `${amount} pause`,
+}
+type DurationWording = keyof typeof durationWordings
+
+const WORDINGS_WITHOUT_ARTICLE: readonly DurationWording[] = ['maxBackoff', 'heartbeats', 'latency', 'latencyFirst']
+
+function durationPart(topic: string, wording: DurationWording, amount: string, form: string = wording): TrueNamePart {
+  const needsArticle = !WORDINGS_WITHOUT_ARTICLE.includes(wording)
+  return { topic, form, text: durationWordings[wording](amount), needsArticle }
+}
+
+/** Returns a duration in both of its spellings: `1 s timeout` and `1000 ms timeout`. */
+function durationParts(topic: string, wording: DurationWording, ms: Value | undefined): TrueNamePart[] {
+  if (ms === undefined) return []
+  return [
+    durationPart(topic, wording, formatSecondsOrMillis(Number(ms)), `${wording} in s`),
+    durationPart(topic, wording, formatMillis(Number(ms)), `${wording} in ms`),
+  ]
+}
+
+const durationSettings: readonly (readonly [key: string, wording: DurationWording])[] = [
+  ['controller.quorum.fetch.timeout.ms', 'fetchTimeout'],
+  ['controller.quorum.fetch.timeout.ms', 'timeout'],
+  ['controller.quorum.request.timeout.ms', 'requestTimeout'],
+  ['socket.connection.setup.timeout.ms', 'timeout'],
+  [DRAFT_KEY, 'setupTimeout'],
+  ['max.block.ms', 'timeout'],
+  ['metadata.fetch.timeout.ms', 'timeout'],
+  ['request.timeout.ms', 'requestTimeout'],
+  ['reconnect.backoff.ms', 'backoff'],
+  ['retry.backoff.ms', 'backoff'],
+  ['reconnect.backoff.max.ms', 'maxBackoff'],
+  ['max.poll.interval.ms', 'pollInterval'],
+  ['broker.session.timeout.ms', 'sessionTimeout'],
+  ['consumer.request.timeout.ms', 'consumerTimeout'],
+]
+
+function settingParts(scenario: Scenario, index: number): TrueNamePart[] {
   const variant = scenario.variants[index]
   const component = componentOf(scenario.world.workload)
   const given = propertiesOf(variant.config, component)
+  const read: ReadSetting = (key) => effectiveSettings(variant, component)(key)?.toString()
+
+  // `10 s timeout` can mean several settings. One that the variant sets explicitly is the likelier meaning.
+  const explicitDurations = durationSettings.filter(([key]) => key in given)
+  const defaultDurations = durationSettings.filter(([key]) => !(key in given))
+  const parts = [...explicitDurations, ...defaultDurations].flatMap(([key, wording]) =>
+    durationParts(key, wording, read(key)),
+  )
+  parts.push(...clientParts(variant, read), ...assignmentParts(variant, component, read), ...behaviorParts(read))
+
+  // Kafka can keep the backoff constant although the release has a maximum for it.
   const { constant } = validateProperties(variant, given, component)
-  const value = (key: string): string | undefined => effectiveSettings(variant, component)(key)?.toString()
-  const assignment = (id: string): string | undefined => {
-    const key = settingOf(variant, id, component)?.key
-    return key && say(key, `${documentedKeyOf(key)}=`)
-  }
-  const say = (key: string, prefix: string): string | undefined => value(key) && prefix + value(key)
-  const [acks, retries] = [value('acks') ?? value(formerNames.acks), value('retries')]
-  const durations = durationPhrases
-    .toSorted(([a], [b]) => Number(b in given) - Number(a in given))
-    .flatMap(([key, phrase]) => Object.entries(durationParts(key, phrase, value(key))))
-  const setupTimeouts = ['ms', 'max.ms'].map((end) => Number(value(`socket.connection.setup.timeout.${end}`)))
-  return {
-    ...Object.fromEntries(durations),
-    client: usesLibrdkafka(variant, 'producer') ? 'librdkafka' : 'Java',
-    javaRelease: !usesLibrdkafka(variant, 'producer') && clientNameOf(variant, 'producer'),
-    anyAcks: acks && `acks=${acks === '-1' ? 'all' : acks}`,
-    ...Object.fromEntries(settingKeys.map((key) => [key, assignment(key)])),
-    noRetries: retries === '0' ? 'no retries' : say('retries', 'retries='),
-    anyRetries: Number(retries) === INT_MAX ? UNLIMITED_RETRIES : say('retries', 'retries='),
-    minIsr: say('min.insync.replicas', 'min ISR '),
-    maxLag: say('replica.lag.max.messages', 'max lag ') ?? 'no max lag',
-    election: value('unclean.leader.election.enable') === 'false' ? 'clean election' : 'unclean election',
-    elr: value('eligible.leader.replicas.version') === '1' ? 'ELR' : 'no ELR',
-    idempotence: value('enable.idempotence') === 'true' && 'idempotence',
-    idempotenceState: value('enable.idempotence') === 'true' ? 'idempotence on' : 'idempotence off',
-    recovery: value('metadata.recovery.strategy') === 'rebootstrap' ? 'rebootstrap' : 'no rebootstrap',
-    growth:
-      constant.reconnect === undefined && value('reconnect.backoff.max.ms') ? 'growing backoff' : 'constant backoff',
-    blocking: String(given['block.on.buffer.full']) === 'false' && NON_BLOCKING,
-    setup: Math.min(...setupTimeouts) > endOf(scenario) && 'no setup timeout',
-    ...(component === 'group' && groupParts(value)),
-    ...(component === 'cluster' && {
-      commits: value('enable.auto.commit') === 'false' ? 'commitSync()' : 'auto-commit',
-      ...durationParts('consumer', '# session timeout', value('session.timeout.ms')),
-    }),
-  }
+  const backoffGrows = constant.reconnect === undefined && read('reconnect.backoff.max.ms')
+  parts.push({ topic: 'growth', text: backoffGrows ? 'growing backoff' : 'constant backoff', needsArticle: true })
+
+  if (String(given['block.on.buffer.full']) === 'false') parts.push({ topic: 'blocking', text: NON_BLOCKING })
+
+  const setupMs = Number(read('socket.connection.setup.timeout.ms'))
+  const maxSetupMs = Number(read('socket.connection.setup.timeout.max.ms'))
+  const setupOutlastsRun = Math.min(setupMs, maxSetupMs) > endOf(scenario)
+  if (setupOutlastsRun) parts.push({ topic: 'setup', text: 'no setup timeout' })
+
+  if (component === 'group') parts.push(...groupParts(read))
+  if (component === 'cluster') parts.push(...clusterConsumerParts(read))
+  return parts
 }
 
-/** The phrases that compare a setting. `sign` is -1 for a smaller value, and 1 for a larger one. */
-const comparativePhrases: readonly (readonly [key: string, phrase: string, sign: number])[] = [
-  ['connections.max.idle.ms', 'a short idle timeout', -1],
-  ['max.block.ms', 'a short timeout', -1],
-  ['default.api.timeout.ms', 'a short timeout', -1],
-  ['batch.size', 'larger batches', 1],
+function clientParts(variant: Variant, read: ReadSetting): TrueNamePart[] {
+  const isLibrdkafka = usesLibrdkafka(variant, 'producer')
+  const acks = read('acks') ?? read(formerNames.acks)
+  return toParts({
+    client: isLibrdkafka ? 'librdkafka' : 'Java',
+    javaRelease: !isLibrdkafka && clientNameOf(variant, 'producer'),
+    anyAcks: acks === '-1' ? 'acks=all' : acks && `acks=${acks}`,
+  })
+}
+
+/** Returns each setting as in a properties file, such as `linger.ms=5`, under the name that the variant's client has for it. */
+function assignmentParts(variant: Variant, component: Component, read: ReadSetting): TrueNamePart[] {
+  const parts: TrueNamePart[] = []
+  for (const id of settingKeys) {
+    const key = settingOf(variant, id, component)?.key
+    if (!key) continue
+    const value = read(key)
+    if (value) parts.push({ topic: id, text: `${documentedKeyOf(key)}=${value}` })
+  }
+  return parts
+}
+
+/** Returns the phrases that say in words what a setting does, such as `no retries`. */
+function behaviorParts(read: ReadSetting): TrueNamePart[] {
+  const retries = read('retries')
+  const retriesAssignment = retries && `retries=${retries}`
+  const minIsr = read('min.insync.replicas')
+  const maxLag = read('replica.lag.max.messages')
+  const isIdempotent = read('enable.idempotence') === 'true'
+  return toParts({
+    noRetries: retries === '0' ? 'no retries' : retriesAssignment,
+    anyRetries: Number(retries) === INT_MAX ? UNLIMITED_RETRIES : retriesAssignment,
+    minIsr: minIsr && `min ISR ${minIsr}`,
+    maxLag: maxLag ? `max lag ${maxLag}` : 'no max lag',
+    election: read('unclean.leader.election.enable') === 'false' ? 'clean election' : 'unclean election',
+    elr: read('eligible.leader.replicas.version') === '1' ? 'ELR' : 'no ELR',
+    idempotence: isIdempotent && 'idempotence',
+    idempotenceState: isIdempotent ? 'idempotence on' : 'idempotence off',
+    recovery: read('metadata.recovery.strategy') === 'rebootstrap' ? 'rebootstrap' : 'no rebootstrap',
+  })
+}
+
+/** The durations that only the classic protocol of a consumer group uses. */
+const classicDurations: readonly (readonly [key: string, wording: DurationWording, topic: string])[] = [
+  ['session.timeout.ms', 'sessionTimeout', 'groupWait'],
+  ['heartbeat.interval.ms', 'heartbeats', 'heartbeats'],
+  ['group.initial.rebalance.delay.ms', 'initialDelay', 'groupWait'],
 ]
 
-/** Such a phrase must be true next to the default, and next to each other variant. */
-function comparativeParts({ variants, world }: Scenario, index: number): NameParts {
-  const component = componentOf(world.workload)
-  const parts = comparativePhrases.map(([key, phrase, sign]) => {
-    const usual = settingOf(variants[index], key, component)?.default
-    const values = variants.map(({ config }) => Number(config[component]?.[key] ?? usual))
-    const others = values.with(index, Number(usual))
-    return [`${key} ${phrase}`, others.every((other) => Math.sign(values[index] - other) === sign) && phrase]
+function groupParts(read: ReadSetting): TrueNamePart[] {
+  const isClassic = read('group.protocol') !== 'consumer'
+  const style = read('partition.assignment.strategy') === 'CooperativeStickyAssignor' ? 'cooperative' : 'eager'
+  const commitInterval = formatSecondsOrMillis(Number(read('auto.commit.interval.ms')))
+  const parts = toParts({
+    protocol: isClassic ? style : CONSUMER_PROTOCOL,
+    rebalancing: isClassic ? `${style} rebalancing` : CONSUMER_PROTOCOL,
+    members: read('group.instance.id') === 'per-consumer' ? 'static members' : 'dynamic members',
+    commits: read('enable.auto.commit') === 'false' ? 'commitSync()' : `auto-commit every ${commitInterval}`,
   })
-  return Object.fromEntries(parts)
-}
-
-function groupParts(value: (key: string) => string | undefined): NameParts {
-  const consumer = value('group.protocol') === 'consumer' && CONSUMER_PROTOCOL
-  const classic = value('partition.assignment.strategy') === 'CooperativeStickyAssignor' ? 'cooperative' : 'eager'
-  const interval = formatSecondsOrMillis(Number(value('auto.commit.interval.ms')))
-  // The consumer protocol ignores the classic durations, so its name replaces them.
-  const durations = classicPhrases.map(([key, phrase]) => [
-    phrase,
-    consumer || (value(key) && phrase.replace('#', formatSecondsOrMillis(Number(value(key))))),
-  ])
-  return {
-    protocol: consumer || classic,
-    rebalancing: consumer || `${classic} rebalancing`,
-    members: value('group.instance.id') === 'per-consumer' ? 'static members' : 'dynamic members',
-    commits: value('enable.auto.commit') === 'false' ? 'commitSync()' : `auto-commit every ${interval}`,
-    ...Object.fromEntries(durations),
+  for (const [key, wording, topic] of classicDurations) {
+    const ms = read(key)
+    // The consumer protocol ignores these durations, so its name replaces them.
+    if (!isClassic) parts.push({ topic, form: wording, text: CONSUMER_PROTOCOL })
+    else if (ms) parts.push(durationPart(topic, wording, formatSecondsOrMillis(Number(ms))))
   }
+  return parts
 }
 
-function worldParts(scenario: Scenario, index: number): NameParts {
+function clusterConsumerParts(read: ReadSetting): TrueNamePart[] {
+  return [
+    { topic: 'commits', text: read('enable.auto.commit') === 'false' ? 'commitSync()' : 'auto-commit' },
+    ...durationParts('consumer', 'sessionTimeout', read('session.timeout.ms')),
+  ]
+}
+
+function worldParts(scenario: Scenario, index: number): TrueNamePart[] {
   const { latency, jitter, kernel, faults } = worldOf(scenario, index)
   const pause = faults.find(({ on, kind }) => on && kind === 'pause')
+  const pauseMs = pause?.until === undefined ? undefined : pause.until - pause.at
   const seed = seedOf(scenario, index)
-  return {
-    ...durationParts('latency', '# latency', latency),
-    ...durationParts('latency', '# return path', latency),
-    ...durationParts('latency', 'latency #', latency),
-    ...durationParts('pause', '# pause', pause?.until && pause.until - pause.at),
-    jitter: jitter ? 'jitter' : 'no jitter',
-    seed: `seed ${seed}`,
-    otherSeed: seed !== scenario.seed && 'another seed',
-    ...('release' in kernel && kernelParts(kernel)),
-  }
+  const parts = [
+    ...durationParts('latency', 'latency', latency),
+    ...durationParts('latency', 'returnPath', latency),
+    ...durationParts('latency', 'latencyFirst', latency),
+    ...durationParts('pause', 'pause', pauseMs),
+    ...toParts({
+      jitter: jitter ? 'jitter' : 'no jitter',
+      seed: `seed ${seed}`,
+      otherSeed: seed !== scenario.seed && 'another seed',
+    }),
+  ]
+  if ('release' in kernel) parts.push(...kernelParts(kernel))
+  return parts
 }
 
-function kernelParts(kernel: LinuxKernel): NameParts {
+function kernelParts(kernel: LinuxKernel): TrueNamePart[] {
   const values = sysctlsOf(kernel)
-  return {
-    ...Object.fromEntries(
-      sysctls.map((name) => [name, hasSysctl(kernel.release, name) && `${sysctlNames[name]}=${values[name]}`]),
-    ),
+  const assignments = sysctls
+    .filter((sysctl) => hasSysctl(kernel.release, sysctl))
+    .map((sysctl) => ({ topic: sysctl, text: `${sysctlNames[sysctl]}=${values[sysctl]}` }))
+  const descriptions = toParts({
     linuxRange: kernelName(kernel.release),
     linux: `Linux ${kernel.release}`,
     linuxSince: kernel.release === '6.5' ? 'Linux 6.5+' : `Linux ${kernel.release}`,
     syns: formatCount(kernel.synRetries, 'SYN retry', 'SYN retries'),
     keepalive: kernel.keepalive && 'keepalive',
+  })
+  return [...assignments, ...descriptions]
+}
+
+const comparisons: readonly (readonly [key: string, text: string, direction: 'smaller' | 'larger'])[] = [
+  ['connections.max.idle.ms', 'a short idle timeout', 'smaller'],
+  ['max.block.ms', 'a short timeout', 'smaller'],
+  ['default.api.timeout.ms', 'a short timeout', 'smaller'],
+  ['batch.size', 'larger batches', 'larger'],
+]
+
+/** Returns phrases such as `larger batches`. Such a phrase must be true next to the default, and next to each other variant. */
+function comparativeParts({ variants, world }: Scenario, index: number): TrueNamePart[] {
+  const component = componentOf(world.workload)
+  const parts: TrueNamePart[] = []
+  for (const [key, text, direction] of comparisons) {
+    const defaultValue = Number(settingOf(variants[index], key, component)?.default)
+    const values = variants.map(({ config }) => Number(config[component]?.[key] ?? defaultValue))
+    const value = values[index]
+    const otherValues = values.with(index, defaultValue)
+    const isTrue = otherValues.every((other) => (direction === 'larger' ? value > other : value < other))
+    if (isTrue) parts.push({ topic: key, form: 'comparison', text })
   }
+  return parts
 }

@@ -1,93 +1,145 @@
-// Keeps variant names true after an edit, because the headline uses them.
+// Keeps the names of variants true after an edit, because the headline uses them. For example, a variant is named
+// `acks=1, 250 ms latency`. If the user sets the latency to 400 ms, it becomes `acks=1, 400 ms latency`.
+//
+// A name is split into parts at its commas and at words such as "with". Each part is updated by itself:
+//
+// - A phrase that we can generate (nameParts.ts) gets the new value, or is dropped if it is no longer true.
+// - The release at the start of a name follows the variant's release.
+// - Free text from a preset, such as `1 response lost`, is dropped when the thing that it describes changes.
+// - Text that the user wrote stays.
 
 import { releaseName } from '../../kafka/releases.ts'
 import { relatedPresets, sourcePresetOf } from '../findPreset.ts'
 import { limits } from '../limits.ts'
-import type { Scenario } from '../scenario.ts'
+import type { Scenario, Variant } from '../scenario.ts'
 import { worldOf } from '../variantWorld.ts'
-import { namePartsOf } from './nameParts.ts'
+import { listNameParts } from './nameParts.ts'
 
+/** The group makes `split` keep the separators: `a, b` gives `a`, `, ` and `b`. */
 const SEPARATOR = /(, | with | without | and )/
 
-/** The edited scenario. Each part of a name that the edit made wrong is updated, or else dropped. */
+/** Returns the edited scenario with updated names. It is the same object if no name changes. */
 export function renameOutdatedVariants(before: Scenario, after: Scenario): Scenario {
   if (before.variants.length !== after.variants.length) return after
   const variants = after.variants.map((variant, index) => {
-    if (before.variants[index].name !== variant.name) return variant
-    const name = (variant.name === releaseName(variant.kafka) ? restoredName : updatedName)(before, after, index)
+    const isRenamedByEdit = before.variants[index].name !== variant.name
+    if (isRenamedByEdit) return variant
+    const isOnlyRelease = variant.name === releaseName(variant.kafka)
+    const name = isOnlyRelease ? restorePresetName(before, after, index) : updateName(before, after, index)
     return name === variant.name ? variant : { ...variant, name }
   })
-  return variants.every((variant, index) => variant === after.variants[index]) ? after : { ...after, variants }
-}
-
-/** A drag can pass through values at which an example's name is false. The name returns once it is true again. */
-function restoredName(before: Scenario, after: Scenario, index: number): string {
-  const { name } = after.variants[index]
-  const original = sourcePresetOf(before)?.scenario
-  if (original?.variants.length !== after.variants.length) return name
-  const declared = original.variants[index].name
-  const isTrueIn = (scenario: Scenario): boolean => {
-    const variants = scenario.variants.with(index, { ...scenario.variants[index], name: declared })
-    return updatedName(original, { ...scenario, variants }, index) === declared
-  }
-  return declared !== name && isTrueIn(after) && !isTrueIn(before) ? declared : name
-}
-
-function updatedName(before: Scenario, after: Scenario, index: number): string {
-  const { name, kafka } = after.variants[index]
-  const [was, is] = [namePartsOf(before, index), namePartsOf(after, index)]
-  const update = (part: string, isFirst: boolean): string => {
-    const id = Object.keys(was).find((each) => was[each] === part)
-    if (id !== undefined) return is[id] || ''
-    return (
-      (isFirst && withRelease(part, before.variants[index].kafka, kafka)) ||
-      (isOutdated(part, before, after, index) ? '' : part)
-    )
-  }
-  // Parts and separators alternate.
-  const pieces = name.split(SEPARATOR).map((piece, at) => (at % 2 === 0 ? update(piece, at === 0) : piece))
-  if (pieces.join('') === name) return name
-  const joined = pieces.reduce((text, piece, at) => {
-    const longer = text === '' ? piece : text + pieces[at - 1] + piece
-    return at % 2 === 0 && piece !== '' && longer.length <= limits.nameLength ? longer : text
-  }, '')
-  return joined || releaseName(kafka)
-}
-
-/** Replaces the release that a part starts with. Undefined if it starts with none. */
-function withRelease(part: string, before: string, after: string): string | undefined {
-  const name = releaseName(before)
-  const spelling = [name, name.replace(/(\.\d+)\.0$/, '$1')].find((each) => `${part} `.startsWith(`${each} `))
-  return spelling && (before === after ? part : part.replace(spelling, releaseName(after)))
+  const isUnchanged = variants.every((variant, index) => variant === after.variants[index])
+  return isUnchanged ? after : { ...after, variants }
 }
 
 /**
- * A preset's free text, such as `1 response lost`, describes what sets its variant apart: the faults, the release and
- * its behavior, or else the settings. It is outdated when that changes. Text that the user wrote is never outdated.
+ * Returns the variant's name in its preset if the edit has made that true again, and else its current name. A drag can pass
+ * through values at which the preset's name is false. The variant is then named after its release for a moment.
  */
-function isOutdated(part: string, before: Scenario, after: Scenario, index: number): boolean {
-  const variants = relatedPresets(after)
-    .map(({ scenario }) => scenario.variants)
-    .find((all) => all.some(({ name }) => name.split(SEPARATOR).includes(part)))
-  if (variants === undefined) return false
-  const subjectIn = (scenario: Scenario): unknown => {
-    const { kafka, clients, knobs, config } = scenario.variants[index]
-    // A name such as `3 voters cut off` also counts the faults that all variants share.
-    if (variants.some(({ world }) => world?.faults)) return enabledFaults(scenario, index, /^\d/.test(part))
-    const isOfRelease =
-      variants.some(({ name }) => name === part) && variants.some((each) => each.kafka !== variants[0].kafka)
-    return isOfRelease || variants.some((each) => each.knobs)
-      ? [kafka, clients, knobs]
-      : [kafka, clients, ...Object.values(config).flatMap((values) => Object.entries(values).sort())]
+function restorePresetName(before: Scenario, after: Scenario, index: number): string {
+  const currentName = after.variants[index].name
+  const original = sourcePresetOf(before)?.scenario
+  if (!original || original.variants.length !== after.variants.length) return currentName
+  const presetName = original.variants[index].name
+  if (presetName === currentName) return currentName
+
+  const isTrueIn = (scenario: Scenario): boolean => {
+    const variants = scenario.variants.with(index, { ...scenario.variants[index], name: presetName })
+    return updateName(original, { ...scenario, variants }, index) === presetName
   }
-  return JSON.stringify(subjectIn(before)) !== JSON.stringify(subjectIn(after))
+  return isTrueIn(after) && !isTrueIn(before) ? presetName : currentName
 }
 
-/** Returns the faults that set a variant apart, without their times. */
-function enabledFaults(scenario: Scenario, index: number, includesShared: boolean): unknown[] {
+/** Returns the name with each part updated. If no part is left, it returns the name of the release. */
+function updateName(before: Scenario, after: Scenario, index: number): string {
+  const { name, kafka } = after.variants[index]
+  const oldParts = listNameParts(before, index)
+  const newParts = listNameParts(after, index)
+
+  /** Returns the new text of a part, which is empty if the part is dropped. */
+  const updatePart = (text: string, isFirst: boolean): string => {
+    const oldPart = oldParts.find((part) => part.text === text)
+    if (oldPart) {
+      const newPart = newParts.find(({ topic, form }) => topic === oldPart.topic && form === oldPart.form)
+      return newPart?.text ?? ''
+    }
+    const withNewRelease = isFirst ? replaceRelease(text, before.variants[index].kafka, kafka) : undefined
+    if (withNewRelease) return withNewRelease
+    return isOutdatedPresetText(text, before, after, index) ? '' : text
+  }
+
+  const pieces = name.split(SEPARATOR)
+  for (let i = 0; i < pieces.length; i += 2) pieces[i] = updatePart(pieces[i], i === 0)
+  if (pieces.join('') === name) return name
+  return joinRemainingParts(pieces) || releaseName(kafka)
+}
+
+/** Joins parts and separators, which alternate in `pieces`. It skips a part that is empty or would make the name too long. */
+function joinRemainingParts(pieces: readonly string[]): string {
+  let name = ''
+  for (let i = 0; i < pieces.length; i += 2) {
+    const part = pieces[i]
+    if (part === '') continue
+    const longerName = name === '' ? part : name + pieces[i - 1] + part
+    if (longerName.length <= limits.nameLength) name = longerName
+  }
+  return name
+}
+
+/** Replaces the release that a part starts with. Returns undefined if it does not start with the old release. */
+function replaceRelease(part: string, oldKafka: string, newKafka: string): string | undefined {
+  const fullName = releaseName(oldKafka)
+  // A name can have `Kafka 3.0` for `Kafka 3.0.0`.
+  const shortName = fullName.replace(/(\.\d+)\.0$/, '$1')
+  const usedName = [fullName, shortName].find((name) => part === name || part.startsWith(`${name} `))
+  if (!usedName) return undefined
+  return oldKafka === newKafka ? part : part.replace(usedName, releaseName(newKafka))
+}
+
+/** Returns whether a part is free text from a preset, and the edit has changed what it describes. */
+function isOutdatedPresetText(part: string, before: Scenario, after: Scenario, index: number): boolean {
+  const hasPart = ({ name }: Variant): boolean => name.split(SEPARATOR).includes(part)
+  const preset = relatedPresets(after).find(({ scenario }) => scenario.variants.some(hasPart))
+  if (!preset) return false
+  const factsBefore = readDescribedFacts(part, preset.scenario.variants, before, index)
+  const factsAfter = readDescribedFacts(part, preset.scenario.variants, after, index)
+  return JSON.stringify(factsBefore) !== JSON.stringify(factsAfter)
+}
+
+/**
+ * Returns the values that a preset's free text describes. That is whatever sets the preset's variants apart: their faults,
+ * or their release and its switches (`knobs`), or else their settings.
+ */
+function readDescribedFacts(
+  part: string,
+  presetVariants: readonly Variant[],
+  scenario: Scenario,
+  index: number,
+): unknown[] {
+  const differInFaults = presetVariants.some(({ world }) => world?.faults)
+  if (differInFaults) {
+    // A name such as `3 voters cut off` also counts the faults that all variants share.
+    const includesShared = /^\d/.test(part)
+    return listFaultsWithoutTimes(scenario, index, includesShared)
+  }
+
+  const { kafka, clients, knobs, config } = scenario.variants[index]
+  const isWholeName = presetVariants.some(({ name }) => name === part)
+  const differInRelease = presetVariants.some((variant) => variant.kafka !== presetVariants[0].kafka)
+  const differInSwitches = presetVariants.some((variant) => variant.knobs)
+  if ((isWholeName && differInRelease) || differInSwitches) return [kafka, clients, knobs]
+
+  const settings = Object.values(config).flatMap((values) => Object.entries(values).sort())
+  return [kafka, clients, ...settings]
+}
+
+/** Returns the faults that have an effect in a variant. Those that all variants have count only with `includesShared`. */
+function listFaultsWithoutTimes(scenario: Scenario, index: number, includesShared: boolean): unknown[] {
   const { faults, nodes } = worldOf(scenario, index)
+  const isShared = (faultIndex: number): boolean =>
+    scenario.variants.every((_, variant) => worldOf(scenario, variant).faults[faultIndex].on)
   return faults
-    .filter((_, n) => includesShared || scenario.variants.some((_, other) => !worldOf(scenario, other).faults[n].on))
-    .filter(({ on, node, peer = 0 }) => on && Math.max(node, peer) < nodes.length)
-    .map(({ at: _, until: __, ...what }) => Object.entries(what).sort())
+    .filter((_, faultIndex) => includesShared || !isShared(faultIndex))
+    .filter(({ on, node, peer = 0 }) => on && node < nodes.length && peer < nodes.length)
+    .map(({ at: _at, until: _until, ...otherFields }) => Object.entries(otherFields).sort())
 }
