@@ -1,3 +1,11 @@
+// The form above the charts of the Sweep tab. It shows the question as a sentence whose parts can be changed:
+//
+//   [Writes stop] for each [Request timeout] from [2 s to 32 s]     Set a limit   Add a second input
+//
+// The first choice is the measure. Each further pair is an axis, which is an input with the values to try. A scenario stores
+// its axes as texts in `vary`, such as `linger.ms=0..100`. In place of a measure, the user can choose "Safe range" for a
+// timeout that has two sides: it must end a real failure soon, and it must outlast a passing delay.
+
 import { useMemo, useState } from 'react'
 import { measuresBySeverity } from '../../analysis/results/measures.ts'
 import { formatAxis, formatValues, parseAxis, splitAxis, usualAxisOf } from '../../analysis/sweep/axis.ts'
@@ -10,110 +18,140 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { edit } from '../state/edits.ts'
 import { comparedIn } from '../state/results.ts'
-import { useAppState } from '../state/state.ts'
+import { type StoredRun, useAppState } from '../state/state.ts'
 import { useSweep } from '../state/sweep.ts'
 import { withShownCurve } from '../state/sweepTab.ts'
-import { sweptInputsOf } from './curveAxis.ts'
+import { listSweptInputs } from './curveAxis.ts'
 import { LimitForm } from './LimitForm.tsx'
-import { type ListProps, QuestionEntry, Select, setEntry } from './QuestionEntry.tsx'
+import { type ListProps, type Option, QuestionEntry, Select, setEntry } from './QuestionEntry.tsx'
 import { startingKeyOf } from './sides/shownKey.ts'
 
+/** The value of "Safe range" among the ids of the measures. */
 const BOTH_SIDES = 'both sides'
 
-/** The question as a sentence whose parts can be changed: "Writes stop for each Request timeout from 2 s to 32 s". */
 export function SweepSentence() {
   const scenario = useAppState((state) => state.draft.scenario)
   const run = useAppState((state) => state.run)
   const compared = useAppState((state) => state.view.chosen.compared)
-  const first = useAppState((state) => withShownCurve(state).vary?.[0])
+  // The page can have chosen the first axis itself. It is then not in the scenario.
+  const firstAxis = useAppState((state) => withShownCurve(state).vary?.[0])
   const problems = useSweep((state) => state.problems)
-  const inputs = useMemo(() => sweptInputsOf(scenario), [scenario])
-  const [setsLimit, setSetsLimit] = useState(false)
-  const hasSides = useAppState((state) => state.shownSides !== undefined)
-  if (first === undefined || !run) return <div className="sweep-sentence" />
-  const vary = [first, ...(scenario.vary ?? []).slice(1)]
-  const { measures } = labOf(run.scenario)
-  const measure = headlineMeasureOf(run, comparedIn(run, compared))
-  const timeout = splitAxis(first).id
+  const inputs = useMemo(() => listSweptInputs(scenario), [scenario])
+  const [isLimitOpen, setIsLimitOpen] = useState(false)
+  const showsSides = useAppState((state) => state.shownSides !== undefined)
+  if (firstAxis === undefined || !run) return <div className="sweep-sentence" />
+
+  const storedAxes = scenario.vary ?? []
+  const axes = [firstAxis, ...storedAxes.slice(1)]
+  const hasOneAxis = axes.length === 1
+  const firstInputId = splitAxis(firstAxis).id
+  const measureId = headlineMeasureOf(run, comparedIn(run, compared))
+  // With requirements, the sweep searches for the values that meet them, and there is no measure to choose.
   const isCurve = !scenario.requirements
-  const showsLimit = isCurve && (setsLimit || vary.length > 1)
-  const unused = inputs.filter(({ id }) => !vary.some((text) => splitAxis(text).id === id))
-  // The length of a fault is what a second axis is most often about.
-  const next = unused.find(({ id, get }) => id.endsWith('.length') && get(scenario, 0) !== undefined) ?? unused[0]
+  const offersLimit = isCurve && !showsSides && hasOneAxis
+  const showsLimitForm = isCurve && (isLimitOpen || !hasOneAxis)
+  const secondInput = hasOneAxis ? suggestSecondInput(inputs, firstInputId, scenario) : undefined
   return (
     <>
       <div className="sweep-sentence">
         {isCurve ? (
           <Select
             label="Measure"
-            value={hasSides ? BOTH_SIDES : measure}
-            options={[
-              ...(hasTwoSides(scenario, timeout) ? [[BOTH_SIDES, 'Safe range'] as const] : []),
-              ...measuresBySeverity(run).map((id) => [id, measures[id].column] as const),
-            ]}
-            onChoose={(id) =>
-              edit(({ bothSides: _, ...before }) =>
-                id === BOTH_SIDES ? { ...before, bothSides: startingKeyOf(before, timeout) } : setMeasure(before, id),
-              )
-            }
+            value={showsSides ? BOTH_SIDES : measureId}
+            options={listMeasureOptions(run, scenario, firstInputId)}
+            onChoose={(id) => chooseMeasure(id, firstInputId)}
           />
         ) : (
-          <b>{hasSides ? 'Safe range' : 'Requirements'}</b>
+          <b>{showsSides ? 'Safe range' : 'Requirements'}</b>
         )}
-        {vary.map((_, index) => (
-          <AxisFields key={index} {...{ scenario, inputs, problems, index }} texts={vary} />
+        {axes.map((_, index) => (
+          <AxisFields key={index} scenario={scenario} inputs={inputs} texts={axes} problems={problems} index={index} />
         ))}
         <span className="sweep-more">
-          {isCurve && !hasSides && vary.length === 1 && (
-            <button type="button" className="link" aria-expanded={setsLimit} onClick={() => setSetsLimit(!setsLimit)}>
+          {offersLimit && (
+            <button
+              type="button"
+              className="link"
+              aria-expanded={isLimitOpen}
+              onClick={() => setIsLimitOpen(!isLimitOpen)}
+            >
               Set a limit
             </button>
           )}
-          {vary.length === 1 && next && (
-            <button type="button" className="link" onClick={() => setEntry('vary', vary, 1, usualText(next, scenario))}>
+          {secondInput && (
+            <button
+              type="button"
+              className="link"
+              onClick={() => setEntry('vary', axes, 1, formatUsualAxis(secondInput, scenario))}
+            >
               Add a second input
             </button>
           )}
         </span>
       </div>
-      {showsLimit && <LimitForm {...{ scenario, vary }} id={measure} onClose={() => setSetsLimit(false)} />}
+      {showsLimitForm && (
+        <LimitForm scenario={scenario} vary={axes} id={measureId} onClose={() => setIsLimitOpen(false)} />
+      )}
     </>
   )
 }
 
-const usualText = (input: Input, scenario: Scenario): string => formatAxis(usualAxisOf(input, scenario))
+function listMeasureOptions(run: StoredRun, scenario: Scenario, firstInputId: string): Option[] {
+  const { measures } = labOf(run.scenario)
+  const options = measuresBySeverity(run).map((id): Option => [id, measures[id].column])
+  if (hasTwoSides(scenario, firstInputId)) options.unshift([BOTH_SIDES, 'Safe range'])
+  return options
+}
 
+/** Stores a measure or "Safe range" in the scenario. A measure replaces an earlier choice of "Safe range". */
+function chooseMeasure(id: string, firstInputId: string): void {
+  edit(({ bothSides: _, ...scenario }) => {
+    if (id === BOTH_SIDES) return { ...scenario, bothSides: startingKeyOf(scenario, firstInputId) }
+    return setMeasure(scenario, id)
+  })
+}
+
+/** Returns the input for a second axis. That is most often the length of a fault. */
+function suggestSecondInput(inputs: readonly Input[], firstInputId: string, scenario: Scenario): Input | undefined {
+  const otherInputs = inputs.filter(({ id }) => id !== firstInputId)
+  const faultLength = otherInputs.find(({ id, get }) => id.endsWith('.length') && get(scenario, 0) !== undefined)
+  return faultLength ?? otherInputs[0]
+}
+
+/** Returns the text of an axis that varies an input over its usual values. */
+const formatUsualAxis = (input: Input, scenario: Scenario): string => formatAxis(usualAxisOf(input, scenario))
+
+/** `texts` has all axes, and `index` says which of them to show. `inputs` are those that the user can choose from. */
 type AxisProps = ListProps & { readonly index: number; readonly inputs: readonly Input[] }
 
+/** One axis in the sentence: "for each [Request timeout] from [2 s to 32 s]". */
 function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
-  const text = texts[index]
-  const { id, values } = splitAxis(text)
-  const parsed = parseAxis(text, scenario, '')
-  const ofSides = useSweep(({ sweep }) =>
-    values === '' && sweep?.question.sides ? sweep.question.axes[index] : undefined,
+  const { id, values: typedValues } = splitAxis(texts[index])
+  const parsed = parseAxis(texts[index], scenario, '')
+  const parsedAxis = 'value' in parsed ? parsed.value : undefined
+  // For "Safe range", the text can name only the timeout. The sweep then chooses the values.
+  const axisChosenBySweep = useSweep(({ sweep }) =>
+    typedValues === '' && sweep?.question.sides ? sweep.question.axes[index] : undefined,
   )
-  const axis = ofSides?.input.id === id ? ofSides : 'value' in parsed ? parsed.value : undefined
-  const isAmbiguous = (label: string): boolean => inputs.filter((each) => each.label === label).length > 1
-  const keyOf = ({ id: own, keyIn }: Input): string =>
-    scenario.variants.every(({ clients }) => clients) ? documentedKeyOf(keyIn?.(scenario, 0) ?? own) : own
-  const choose = (chosen: string): void => {
-    const input = inputs.find((each) => each.id === chosen)
-    // The range of both sides follows their limit and their delay.
-    if (input)
-      setEntry(
-        'vary',
-        texts,
-        index,
-        texts.length === 1 && hasTwoSides(scenario, chosen) ? chosen : usualText(input, scenario),
-      )
+  const axis = axisChosenBySweep?.input.id === id ? axisChosenBySweep : parsedAxis
+
+  const chooseInput = (chosenId: string): void => {
+    const input = inputs.find((candidate) => candidate.id === chosenId)
+    if (!input) return
+    // The range of a timeout with two sides follows their limit and their delay, so its text has no values.
+    const leavesRangeToSweep = texts.length === 1 && hasTwoSides(scenario, chosenId)
+    setEntry('vary', texts, index, leavesRangeToSweep ? chosenId : formatUsualAxis(input, scenario))
   }
   return (
     <QuestionEntry
       list="vary"
-      {...{ texts, problems, index, axis }}
+      texts={texts}
+      problems={problems}
+      index={index}
+      axis={axis}
       name={`input ${index + 1}`}
       label={`Values of input ${index + 1}`}
-      shown={axis ? formatValues(axis) : values}
+      shown={axis ? formatValues(axis) : typedValues}
       isRemovable={index > 0}
       onText={(typed) => setEntry('vary', texts, index, `${id}=${typed}`)}
       choice={
@@ -122,12 +160,22 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
           <Select
             label={`Input ${index + 1}`}
             value={axis?.input.id ?? id}
-            options={inputs.map((each) => [each.id, isAmbiguous(each.label) ? keyOf(each) : each.label])}
-            onChoose={choose}
+            options={inputs.map((input) => [input.id, nameInput(input, inputs, scenario)])}
+            onChoose={chooseInput}
           />
         </>
       }
       beforeText={<span>{axis?.list ? 'of' : 'from'}</span>}
     />
   )
+}
+
+/** Returns the label of an input, or its key if another input has the same label. */
+function nameInput(input: Input, allInputs: readonly Input[], scenario: Scenario): string {
+  const isLabelUnique = allInputs.filter(({ label }) => label === input.label).length === 1
+  if (isLabelUnique) return input.label
+  // A variant has `clients` if it uses librdkafka, which has other keys for some settings.
+  const allUseLibrdkafka = scenario.variants.every(({ clients }) => clients)
+  if (!allUseLibrdkafka) return input.id
+  return documentedKeyOf(input.keyIn?.(scenario, 0) ?? input.id)
 }

@@ -1,4 +1,12 @@
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+// The picture of the Sweep tab, which runs the scenario for many values of an input. It has one of three forms:
+//
+// - A `curve` shows one measure, such as how long writes stop for each request timeout from 2 s to 32 s.
+// - A `sweep` shows which values meet the scenario's requirements.
+// - `SidesView` helps to choose a timeout that is neither too short nor too long.
+//
+// The results come from the store `useSweep`. After an edit, it keeps the earlier result and marks it as outdated.
+
+import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'
 import { CURVE_CAVEAT } from '../../analysis/sweep/curve.ts'
 import { loadPart } from '../../base/scenario/labs.ts'
@@ -22,7 +30,7 @@ import { CurveTable, SweepTable } from './SweepTable.tsx'
 import { SidesView } from './sides/SidesView.tsx'
 import './sweep.css'
 
-// They belong to the same script, so that all parts of the tab appear together.
+// These parts of the tab are exported from here, so that they load in the same script and appear together.
 export { SweepAnswer } from './SweepAnswer.tsx'
 export { SweepResult } from './SweepResult.tsx'
 export { SidesBand } from './sides/SidesBand.tsx'
@@ -33,28 +41,16 @@ export { SidesHeadline, SidesTitle } from './sides/SidesHeadline.tsx'
 export const loadTimeouts = (lab: Scenario['lab']): Promise<unknown> =>
   Promise.all([loadPart(lab, 'tradeOffs'), choicesOfLabs.load()])
 
-/** In pixels, until the charts are measured. */
-const USUAL_WIDTH = 600
-/** A curve takes the height of the window that the rest of the page leaves, up to half its width. In pixels. */
-const CURVE_HEIGHT = { rest: 470, least: 200 }
+/** The width of a chart until its container is measured. */
+const USUAL_WIDTH_PX = 600
+/** The height that the rest of the page needs. A curve takes what is left of the window. */
+const REST_OF_PAGE_PX = 470
+const MIN_CURVE_HEIGHT_PX = 200
 
-/** Opens the run of a curve's point as an edit of what is shown: with the same question, and the earlier values. */
-function openPoint(scenario: Scenario): void {
-  const { run, draft } = appState()
-  const earlier = baselineScenarioIn(appState()) ?? draft.scenario
-  const was = isComparable(earlier, scenario) && writeWas(earlier, scenario)
-  openSweptRun({ ...scenario, view: { ...(run?.question && viewOfQuestion(run.question)), ...(was && { was }) } })
-}
-
-const sentence = (
-  <AfterDrag>
-    <SweepSentence />
-  </AfterDrag>
-)
-
+/** A view that is embedded in another page cannot be edited. */
 type Props = { readonly run: StoredRun; readonly isEmbedded?: boolean | undefined }
 
-/** The picture of the Sweep tab. The sweep runs while it is shown. */
+/** The sweep runs while this is shown. */
 export function SweepView({ run, isEmbedded = false }: Props) {
   const { isOutdated, problems } = useSweep()
   const isFinished = useSweep((state) => finishedSweep(state) !== undefined)
@@ -63,11 +59,14 @@ export function SweepView({ run, isEmbedded = false }: Props) {
   const root = useRef<HTMLDivElement>(null)
   const hadFocus = useRef(false)
   useLayoutEffect(followScenario, [])
+
   const hasPicture = !isOutdated || problems.length > 0
   useEffect(() => {
     if (hasPicture) reportDrawn(run)
   }, [hasPicture, run])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the choice that leads to the other view is removed with its own view.
+
+  // The control that switches to the other view is removed with its own view. The focus then moves to the new one.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it must run when the view changes.
   useLayoutEffect(() => {
     const isFocusLost = hadFocus.current && document.activeElement === document.body
     if (isFocusLost) root.current?.querySelector<HTMLElement>('select, button')?.focus()
@@ -87,65 +86,102 @@ export function SweepView({ run, isEmbedded = false }: Props) {
   )
 }
 
-/** The question, the charts of the sweep, and their data as a table. */
+/** React skips this element during a drag, because it stays the same object. */
+const sentence = (
+  <AfterDrag>
+    <SweepSentence />
+  </AfterDrag>
+)
+
+/** The question, the charts of a curve or a sweep, and their data as a table. */
 function Curves({ run, isEmbedded }: Props) {
   const { sweep, curve, isOutdated, awaitsOwnValue, problems } = useSweep()
-  const edited = useAppState(({ draft }) => (awaitsOwnValue && !isOutdated ? draft.scenario : undefined))
-  const box = useRef<HTMLDivElement>(null)
-  const [room, setRoom] = useState(USUAL_WIDTH)
-  const [windowHeight, setWindowHeight] = useState(innerHeight)
-  const [scale, setScale] = useState(1)
-  const width = room / scale
-  const height = Math.max(CURVE_HEIGHT.least, Math.min(windowHeight / scale - CURVE_HEIGHT.rest, width / 2))
+  // If only the user's value of the varied input has changed, the charts stay, and show that value from the edited scenario.
+  const editedScenario = useAppState(({ draft }) => (awaitsOwnValue && !isOutdated ? draft.scenario : undefined))
+  const container = useRef<HTMLDivElement>(null)
+  const { width, height, scale } = useChartSize(container)
   const [showsTable, setShowsTable] = useState(false)
-  useLayoutEffect(() => {
-    const measure = (): void => {
-      setRoom(box.current?.clientWidth || USUAL_WIDTH)
-      setWindowHeight(innerHeight)
-      setScale(fontScaleOf(document.documentElement))
-    }
-    const resized = new ResizeObserver(measure)
-    if (box.current) resized.observe(box.current)
-    measure()
-    return () => resized.disconnect()
-  }, [])
+
   const canEdit = !isEmbedded && !isOutdated
   const charts = useMemo(() => {
     if (curve) return [drawMeasureCurve(curve, { width, palette }, height, { hasGrips: canEdit })]
-    return sweep ? chartsOf(sweep, { width, palette }, { height, hasGrips: canEdit, scenario: edited }) : []
-  }, [sweep, curve, width, height, canEdit, edited])
-  const onOpen = canEdit ? (curve ? openPoint : openSweptRun) : undefined
-  const result = sweep ?? curve
-  const failure = problems.find(({ path }) => path === '' || isEmbedded)
+    if (sweep) return chartsOf(sweep, { width, palette }, { height, hasGrips: canEdit, scenario: editedScenario })
+    return []
+  }, [sweep, curve, width, height, canEdit, editedScenario])
+
+  const openRun = curve ? openPointOfCurve : openSweptRun
+  const onOpen = canEdit ? openRun : undefined
+  const hasResult = sweep !== undefined || curve !== undefined
+  // The sentence shows a problem beside its field. That leaves those without a field, and all of an embedded view.
+  const problem = problems.find(({ path }) => path === '' || isEmbedded)
+  const showsCurrentTable = showsTable && !isOutdated
   return (
     <>
-      {!isEmbedded ? sentence : curve && <b>{charts[0].title}</b>}
-      {failure && !run.scenario.requirements && (
+      {!isEmbedded && sentence}
+      {isEmbedded && curve && <b>{charts[0].title}</b>}
+      {problem && !run.scenario.requirements && (
         <p className="complaint" role="alert">
-          {failure.what} {failure.hint}
+          {problem.what} {problem.hint}
         </p>
       )}
-      <div ref={box} className={isOutdated ? 'sweep-outdated' : undefined}>
-        {charts.map((chart, n) => (
-          <div key={n}>
+      <div ref={container} className={isOutdated ? 'sweep-outdated' : undefined}>
+        {charts.map((chart, index) => (
+          <div key={index}>
             {chart.heading && <p className="sweep-heading">{chart.heading}</p>}
-            <SweepChart {...{ chart, width, scale, onOpen }}>
-              {chart.curve && chart.plot && canEdit && <NowGrips curve={chart.curve} plot={chart.plot} scale={scale} />}
+            <SweepChart chart={chart} width={width} scale={scale} onOpen={onOpen}>
+              {canEdit && chart.curve && chart.plot && <NowGrips curve={chart.curve} plot={chart.plot} scale={scale} />}
             </SweepChart>
           </div>
         ))}
       </div>
-      {!result && problems.length === 0 && <p className="quiet">Running the first value…</p>}
-      {result && !isOutdated && (
+      {!hasResult && problems.length === 0 && <p className="quiet">Running the first value…</p>}
+      {hasResult && !isOutdated && (
         <p className="quiet">
-          {curve ? `${CURVE_CAVEAT} ` : onOpen && 'Click a point to open its worst run. '}
+          {curve && `${CURVE_CAVEAT} `}
+          {!curve && canEdit && 'Click a point to open its worst run. '}
           <button type="button" className="link" aria-expanded={showsTable} onClick={() => setShowsTable(!showsTable)}>
             {showsTable ? 'Hide the table' : 'Show as a table'}
           </button>
         </p>
       )}
-      {showsTable && !isOutdated && sweep && <SweepTable sweep={sweep} onOpen={onOpen} />}
-      {showsTable && !isOutdated && curve && <CurveTable curve={curve} onOpen={onOpen} />}
+      {showsCurrentTable && sweep && <SweepTable sweep={sweep} onOpen={onOpen} />}
+      {showsCurrentTable && curve && <CurveTable curve={curve} onOpen={onOpen} />}
     </>
   )
+}
+
+/** A chart is drawn with this width and height, and then enlarged by `scale` if the user has a larger font. */
+type ChartSize = { readonly width: number; readonly height: number; readonly scale: number }
+
+/** Returns the size of a chart that fills the width of the container. It is usually at most half as high as it is wide. */
+function useChartSize(container: RefObject<HTMLDivElement | null>): ChartSize {
+  const [containerWidth, setContainerWidth] = useState(USUAL_WIDTH_PX)
+  const [windowHeight, setWindowHeight] = useState(innerHeight)
+  const [scale, setScale] = useState(1)
+  useLayoutEffect(() => {
+    const measure = (): void => {
+      setContainerWidth(container.current?.clientWidth || USUAL_WIDTH_PX)
+      setWindowHeight(innerHeight)
+      setScale(fontScaleOf(document.documentElement))
+    }
+    const observer = new ResizeObserver(measure)
+    if (container.current) observer.observe(container.current)
+    measure()
+    return () => observer.disconnect()
+  }, [container])
+
+  const width = containerWidth / scale
+  const freeHeight = windowHeight / scale - REST_OF_PAGE_PX
+  const height = Math.max(MIN_CURVE_HEIGHT_PX, Math.min(freeHeight, width / 2))
+  return { width, height, scale }
+}
+
+/** Opens the run of a curve's point as an edit of what is shown. Its picture keeps the measure, and has the same baseline. */
+function openPointOfCurve(scenario: Scenario): void {
+  const { run, draft } = appState()
+  const baselineScenario = baselineScenarioIn(appState()) ?? draft.scenario
+  // A view stores its baseline as a text in `was`.
+  const was = isComparable(baselineScenario, scenario) ? writeWas(baselineScenario, scenario) : undefined
+  const view = run?.question ? viewOfQuestion(run.question) : {}
+  openSweptRun({ ...scenario, view: was ? { ...view, was } : view })
 }

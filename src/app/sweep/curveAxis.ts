@@ -1,4 +1,8 @@
-// Chooses the input and the range of a curve for which the user has chosen none.
+// Chooses the input and the range of a curve for which the user has chosen none. For example, the user drags the slider of
+// linger.ms and then opens the Sweep tab. The curve then varies linger.ms over its usual range.
+//
+// An axis is an input with the values to try. It is handled as a text such as `linger.ms=0..100`, or just `linger.ms` while
+// it has no range yet. A scenario stores the axes that the user has chosen in `vary`.
 
 import {
   formatAxis,
@@ -19,86 +23,110 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { unitOfTyped } from '../controls/values.ts'
 import { barFieldsOf } from '../scenario/inputs/barFields.ts'
 import { layOutInputs, panelInputsOf } from '../scenario/inputs/layout.ts'
+import type { ShownInput } from '../scenario/inputs/shownInputs.ts'
 import type { AppState } from '../state/state.ts'
 import { baselineScenarioIn } from '../state/view/baseline.ts'
 
-/** The inputs that a sweep can vary, as the page names and edits them. Those of the input bar come first. */
-export function sweptInputsOf(scenario: Scenario): Input[] {
-  const ofPanel = panelInputsOf(scenario, mainInputsOf(scenario))
-  const inputs = likelyInputsOf(scenario).map((input) => ofPanel.get(input.id) ?? input)
-  const shown = layOutInputs(scenario).rows.flatMap(({ id, groups }) => {
-    const input = inputs.find((each) => each.id === id)
-    return input ? { input, groups } : []
-  })
-  const sliders = barFieldsOf(shown, scenario, [...scenario.variants.keys()], Infinity).map(({ input }) => input)
-  return [...new Set([...sliders, ...inputs])]
+/** Returns the axis that the tab opens with: the input of the last edit, else the stored axis, else the first slider. */
+export function openingAxisOf(state: AppState): string {
+  const { scenario } = state.draft
+  const inputs = listSweptInputs(scenario)
+  const storedAxis = scenario.vary?.[0] ?? scenario.bothSides?.timeout
+  const editedInput = findLastEditedInput(state, inputs)
+  if (editedInput) {
+    // The stored axis of the same input also has a range.
+    const isStored = storedAxis !== undefined && splitAxis(storedAxis).id === editedInput.id
+    return isStored ? storedAxis : editedInput.id
+  }
+  if (storedAxis !== undefined) return storedAxis
+
+  // A setting of Kafka is what the user can change in a real system, so it comes before the cluster's size or the kernel.
+  const mainIds = mainInputsOf(scenario)
+  const kafkaSetting = inputs.find(({ id }) => mainIds.includes(id) && settingKeys.includes(id))
+  return (kafkaSetting ?? inputs[0]).id
 }
+
+/** Returns the inputs that a sweep can vary, as the page names and edits them. Those with a slider in the input bar come first. */
+export function listSweptInputs(scenario: Scenario): Input[] {
+  const panelInputs = panelInputsOf(scenario, mainInputsOf(scenario))
+  const inputs = likelyInputsOf(scenario).map((input) => panelInputs.get(input.id) ?? input)
+
+  const panelRows: ShownInput[] = []
+  for (const { id, groups } of layOutInputs(scenario).rows) {
+    const input = inputs.find((candidate) => candidate.id === id)
+    if (input) panelRows.push({ input, groups })
+  }
+  const allVariants = [...scenario.variants.keys()]
+  const barInputs = barFieldsOf(panelRows, scenario, allVariants, Infinity).map(({ input }) => input)
+  return [...new Set([...barInputs, ...inputs])]
+}
+
+/** Returns the input that the user has changed last, unless the question of the sweep was changed after that. */
+function findLastEditedInput(state: AppState, inputs: readonly Input[]): Input | undefined {
+  const history = listEditHistory(state)
+  for (let step = history.length - 1; step > 0; step--) {
+    const before = history[step - 1]
+    const after = history[step]
+    if (!hasSameQuestion(before, after)) return undefined
+    if (before.variants.length !== after.variants.length || !hasSameInputs(before, state.draft.scenario))
+      return undefined
+    // Another release or client brings other defaults, which nobody has edited.
+    if (!isEqual(listReleases(before), listReleases(after))) continue
+
+    const hasChanged = ({ get }: Input): boolean =>
+      after.variants.some((_, variant) => get(before, variant) !== get(after, variant))
+    const editedInput = inputs.find((input) => input.id !== 'until' && hasChanged(input))
+    if (editedInput) return editedInput
+  }
+  return undefined
+}
+
+/** Returns the scenario after each edit since it was opened, from the oldest to the current one. */
+function listEditHistory(state: AppState): Scenario[] {
+  const { past, draft, view } = state
+  const undoSteps = past.filter((step) => step.view.fitted.opening === view.fitted.opening)
+  const history = [...undoSteps.map((step) => step.draft.scenario), draft.scenario]
+  // A link has no steps of Undo, but it has the values before its edits.
+  const baselineScenario = draft.scenario.vary ? undefined : baselineScenarioIn(state)
+  return baselineScenario ? [baselineScenario, ...history] : history
+}
+
+const hasSameQuestion = (a: Scenario, b: Scenario): boolean =>
+  isEqual([a.vary, a.requirements, a.bothSides], [b.vary, b.requirements, b.bothSides])
+
+/** Returns whether the inputs of one scenario can read the other. */
+const hasSameInputs = (a: Scenario, b: Scenario): boolean =>
+  a.lab === b.lab && a.world.workload.kind === b.world.workload.kind
+
+const listReleases = ({ variants }: Scenario): unknown[] => variants.map(({ kafka, clients }) => [kafka, clients])
 
 /** Reads the axis of a curve. Its input is that of the slider, so that a point and an edit give the same run. */
 export function parseCurveAxis(text: string, scenario: Scenario): Parsed<SweepAxis> {
   const parsed = parseAxis(text, scenario, 'vary.0')
   if ('problem' in parsed) return parsed
-  const { input } = parsed.value
-  return { value: { ...parsed.value, input: panelInputsOf(scenario, mainInputsOf(scenario)).get(input.id) ?? input } }
+  const axis = parsed.value
+  const sliderInput = panelInputsOf(scenario, mainInputsOf(scenario)).get(axis.input.id)
+  return { value: { ...axis, input: sliderInput ?? axis.input } }
 }
-
-/** The input that the user has changed last, unless the question was changed after that. */
-function lastMovedIn(state: AppState, inputs: readonly Input[]): Input | undefined {
-  const { past, draft, view } = state
-  const steps = past
-    .filter((step) => step.view.fitted.opening === view.fitted.opening)
-    .map((step) => step.draft.scenario)
-  // A link has no history, but it has the values before its edits.
-  const was = draft.scenario.vary ? undefined : baselineScenarioIn(state)
-  const history = [...(was ? [was] : []), ...steps, draft.scenario]
-  for (let n = history.length - 1; n > 0; n--) {
-    const [before, after] = [history[n - 1], history[n]]
-    if (
-      !isEqual([before.vary, before.requirements, before.bothSides], [after.vary, after.requirements, after.bothSides])
-    )
-      return undefined
-    if (before.variants.length !== after.variants.length || !hasSameParts(before, draft.scenario)) return undefined
-    const variants = [...after.variants.keys()]
-    // Another release or client brings other defaults, which nobody has moved.
-    const [was, is] = [before, after].map((each) => each.variants.map(({ kafka, clients }) => [kafka, clients]))
-    if (!isEqual(was, is)) continue
-    const moved = inputs.find(
-      ({ id, get }) => id !== 'until' && variants.some((each) => get(before, each) !== get(after, each)),
-    )
-    if (moved) return moved
-  }
-  return undefined
-}
-
-/** Whether the inputs of one scenario can read the other. */
-const hasSameParts = (a: Scenario, b: Scenario): boolean =>
-  a.lab === b.lab && a.world.workload.kind === b.world.workload.kind
 
 /**
- * The input of the last edit, else the stored one, else the first slider. A setting of Kafka comes before the size of the
- * cluster or a setting of the kernel, because it is what the user can change in a real system.
+ * Returns the axis with a range, if it names only an input. A range that the user has chosen always stays. One that the page
+ * has chosen stays until the value of a variant leaves it.
  */
-export function openingAxisOf(state: AppState): string {
-  const { scenario } = state.draft
-  const inputs = sweptInputsOf(scenario)
-  const stored = scenario.vary?.[0] ?? scenario.bothSides?.timeout
-  const moved = lastMovedIn(state, inputs)
-  if (stored !== undefined && (!moved || splitAxis(stored).id === moved.id)) return stored
-  const main = mainInputsOf(scenario)
-  return (moved ?? inputs.find(({ id }) => main.includes(id) && settingKeys.includes(id)) ?? inputs[0]).id
-}
-
-/** Gives an input alone its range. A range that the page has chosen stays until an own value leaves it. */
 export function withRange(text: string, scenario: Scenario): string {
   const parsed = parseAxis(text, scenario, '')
   if ('problem' in parsed) return text
   const axis = parsed.value
-  const isOutside = scenario.variants.some((_, variant) => {
-    const at = ownPositionOf(axis, scenario, variant)
-    return at !== undefined && (at < axis.from || at > axis.to)
+  const hasRange = text.includes('=')
+  if (!hasRange) return formatAxis(axis)
+  const isChosenByUser = text === scenario.vary?.[0]
+  if (isChosenByUser) return text
+
+  const hasValueOutside = scenario.variants.some((_, variant) => {
+    const position = ownPositionOf(axis, scenario, variant)
+    return position !== undefined && (position < axis.from || position > axis.to)
   })
-  if (!text.includes('=')) return formatAxis(axis)
-  return isOutside && text !== scenario.vary?.[0] ? withRange(axis.input.id, scenario) : text
+  return hasValueOutside ? withRange(axis.input.id, scenario) : text
 }
 
 /** Matches the number and the unit of `1 min`. */
@@ -110,16 +138,23 @@ const NUMBER_WITH_UNIT = /^([\d.]+)\s*[a-z]+$/i
  */
 export function withAssumedUnits(typed: string, replaced: SweepAxis): string {
   const ends = splitRange(typed.trim()).map((end) => end.trim())
-  if (replaced.input.bounds?.unit !== 'ms' || ends.length !== 2 || ends.includes('')) return typed
+  const isDuration = replaced.input.bounds?.unit === 'ms'
+  const hasBothEnds = ends.length === 2 && !ends.includes('')
+  if (!isDuration || !hasBothEnds) return typed
+
   const [first, last] = ends
   const completedLast = withAssumedUnit(last, replaced.to)
-  const [, lastNumber] = NUMBER_WITH_UNIT.exec(completedLast) ?? []
-  // In `1 to 2 min`, the unit belongs to both numbers.
-  if (Number(first) <= Number(lastNumber)) return `${first} to ${completedLast}`
+  // In `1 to 2 min`, the unit belongs to both numbers. `Number` gives NaN for a text with a unit, so the comparisons are false.
+  const lastWithoutUnit = NUMBER_WITH_UNIT.exec(completedLast)?.[1]
+  const sharesUnit = Number(first) <= Number(lastWithoutUnit)
   // In `100 to 3000`, a first value in seconds would come after the last.
   const staysInMs = 1000 * Number(first) >= Number(completedLast)
-  return `${staysInMs ? first : withAssumedUnit(first, replaced.from)} to ${completedLast}`
+  const completedFirst = sharesUnit || staysInMs ? first : withAssumedUnit(first, replaced.from)
+  return `${completedFirst} to ${completedLast}`
 }
 
-const withAssumedUnit = (text: string, replacedMs: number): string =>
-  unitOfTyped(text, timeUnitOf(replacedMs), replacedMs) === 's' ? `${text} s` : text
+/** Adds `s` to a number that means seconds when it is typed over `replacedMs`. */
+function withAssumedUnit(text: string, replacedMs: number): string {
+  const unit = unitOfTyped(text, timeUnitOf(replacedMs), replacedMs)
+  return unit === 's' ? `${text} s` : text
+}

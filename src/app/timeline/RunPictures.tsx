@@ -192,10 +192,10 @@ function useConnected(run: StoredRun): Connected {
   const timeline = useRef<TimelineHandle>(null)
   const isTable = hasSteps(run)
   // A table of steps has no axis, but shows the marked range. The strip below its cluster has an axis.
-  useEffect(
-    () => (timeline.current ? connect(timeline.current) : isTable ? registerShortcuts(rangeShortcuts()) : undefined),
-    [isTable],
-  )
+  useEffect(() => {
+    if (timeline.current) return connect(timeline.current)
+    return isTable ? registerShortcuts(rangeShortcuts()) : undefined
+  }, [isTable])
   const until = useAppState(axisEnd)
   const lanesEnd = useAppState(hasNodeLanes) ? run.until : (run.drawnUntil ?? run.until)
   const navigation: Navigation = {

@@ -26,12 +26,13 @@ export function VariantHead({ run, isEditable, hasResultLane, at, ...form }: Pro
   const hidesResult = useAppState((state) => shownUntilIn(state, form.variant) < Infinity)
   // The figures sum up the whole run, unless the head is for one instant, as in Cluster.
   const isResultPale = useAppState((state) => at === undefined && paleAfterIn(state) < Infinity)
+  const TitleIfDrawn = isEditable ? MenuButton : undefined
   return (
     <Band
       {...form}
       isResultPale={isResultPale}
       {...bandContentOf(analysis ? { ...run, analysis } : run, form.variant, { hasResultLane, at, was, hidesResult })}
-      Title={form.isLine ? DrawButton : isEditable ? MenuButton : undefined}
+      Title={form.isLine ? DrawButton : TitleIfDrawn}
       onExplain={explain}
     />
   )

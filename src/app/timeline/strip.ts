@@ -1,4 +1,8 @@
-// The lanes of the strip below a cluster: the result of each variant, under the variant's name.
+// Chooses the lanes of the strip, which is the small timeline below the picture of a cluster. It has the faults, and the
+// result of each variant under the variant's name. For example, a lane that the full timeline calls "Writes stop" is called
+// "Kafka 3.9" here, because the headline already says what is measured.
+//
+// A lab that counts steps instead of time has no such lane. Its strip has the list of steps, and each variant's summary.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { asOneRow } from '../../analysis/results/picture/shownLanes.ts'
@@ -10,35 +14,54 @@ import type { Lane } from '../../base/core/lanes/lane.ts'
 import type { TimelineProps } from '../../drawing/timeline/Timeline.tsx'
 import type { StoredRun } from '../state/state.ts'
 
+/** `open` has the variants to draw, `was` is the baseline run, and `shownUntil` hides what comes after a time. */
 type StripOptions = Pick<TimelineChoice, 'open' | 'was' | 'shownUntil'> & {
-  /** The timers of the question have their lanes too. */
+  /** The timers that the full timeline shows keep their lanes too. */
   readonly hasTimers?: boolean
-  /** No headline says what is measured, so the lane does. */
+  /** No headline says what is measured, so the name of the lane does. */
   readonly namesMeasure?: boolean
   readonly isBrief: boolean
 }
 
-export function stripOf(
-  run: StoredRun,
-  { hasTimers, namesMeasure, isBrief, ...choice }: StripOptions,
-): Pick<TimelineProps, 'groups' | 'faults'> {
-  const all = run.variants.map(({ group }) => group)
-  const eachNode = isStepBased(run.scenario)
-  const { groups, faults } = timelineLanesOf(run, all, { ...choice, eachNode })
-  // The names of later steps would tell what comes.
-  const stepsLane = hasSteps(run) && !choice.shownUntil ? stepsLaneOf(run) : undefined
-  return {
-    faults: eachNode ? stepsLane : faults,
-    groups: groups.map((group, variant) => {
-      const name = variantName(run.scenario, variant)
-      const nameOf = (lane: Lane): string =>
-        !namesMeasure ? name : groups.length > 1 ? `${lane.name}: ${name}` : lane.name
-      const named = (lane: Lane): Lane => ({ ...lane, name: nameOf(lane), about: '', ...(isBrief && { isBrief }) })
-      const lanes = group.lanes.flatMap((lane) => {
-        if (eachNode) return lane.role === 'summary' && !lane.kind ? named(asOneRow(lane)) : []
-        return lane.kind === 'result' ? named(lane) : lane.bars || (hasTimers && lane.timer) ? lane : []
-      })
-      return { name, group: { ...group, lanes } }
-    }),
+/** Returns the lane of the faults, and a group of lanes for each variant. */
+export function stripOf(run: StoredRun, options: StripOptions): Pick<TimelineProps, 'groups' | 'faults'> {
+  const { hasTimers, namesMeasure, isBrief, ...choice } = options
+  const countsSteps = isStepBased(run.scenario)
+  const simulatedGroups = run.variants.map(({ group }) => group)
+  const timeline = timelineLanesOf(run, simulatedGroups, { ...choice, eachNode: countsSteps })
+
+  const chooseName = (lane: Lane, nameOfVariant: string): string => {
+    if (!namesMeasure) return nameOfVariant
+    return timeline.groups.length > 1 ? `${lane.name}: ${nameOfVariant}` : lane.name
   }
+  const rename = (lane: Lane, nameOfVariant: string): Lane => {
+    const renamed = { ...lane, name: chooseName(lane, nameOfVariant), about: '' }
+    return isBrief ? { ...renamed, isBrief } : renamed
+  }
+
+  const groups = timeline.groups.map((group, variant) => {
+    const name = variantName(run.scenario, variant)
+    const lanes: Lane[] = []
+    for (const lane of group.lanes) {
+      if (countsSteps) {
+        if (isSummary(lane)) lanes.push(rename(asOneRow(lane), name))
+      } else if (lane.kind === 'result') {
+        lanes.push(rename(lane, name))
+      } else if (hasFaults(lane) || (hasTimers && lane.timer)) {
+        lanes.push(lane)
+      }
+    }
+    return { name, group: { ...group, lanes } }
+  })
+
+  if (!countsSteps) return { faults: timeline.faults, groups }
+  // While the future is hidden, the names of later steps would tell what comes.
+  const showsSteps = hasSteps(run) && !choice.shownUntil
+  return { faults: showsSteps ? stepsLaneOf(run) : undefined, groups }
 }
+
+/** Returns whether this is the lab's own summary of a variant. The lanes of results and timers have a `kind`. */
+const isSummary = (lane: Lane): boolean => lane.role === 'summary' && !lane.kind
+
+/** A variant has its own lane of faults if it differs from the others in them. */
+const hasFaults = (lane: Lane): boolean => lane.bars !== undefined

@@ -1,4 +1,8 @@
-// What the parts of the screen for choosing a timeout read from the stores.
+// The hooks with which the screen for choosing a timeout reads its question and its answer.
+//
+// A timeout has two sides: it must end a real failure soon, and it must outlast a passing delay. For example, a session
+// timeout must remove a consumer that was killed, but not one that only pauses. The question is known at once. The answer
+// needs a sweep over the timeout's values, so it arrives later, and can belong to the question before an edit.
 
 import { useMemo } from 'react'
 import { withChosenVariant } from '../../../analysis/sweep/question.ts'
@@ -22,33 +26,45 @@ export type ShownSides = {
   readonly ownValue: number | undefined
 }
 
-/** Undefined until the lab's sentences are loaded. */
-export function useShownSides(): ShownSides | undefined {
-  const scenario = useAppState((state) => state.draft.scenario)
-  const shown = useAppState((state) => state.shownSides)
-  return useMemo(() => {
-    if (!shown || !isLoaded(scenario.lab, 'tradeOffs')) return undefined
-    const system = withChosenVariant({ ...scenario, ...shown })
-    const sides = readSides(system, shown.bothSides)
-    if (!sides) return undefined
-    const value = inputOf(system, sides.timer.input ?? sides.timeout)?.get(system, 0)
-    return { system, sides, ownValue: value === undefined ? undefined : Number(value) }
-  }, [scenario, shown])
-}
-
+/** An answer, and the sweep that it was read from. */
 export type ShownAnswer = { readonly sweep: Sweep; readonly answer: SidesAnswer }
 
-const shownAnswerOf = memoize((sweep: Sweep): ShownAnswer | undefined => {
-  const [answer] = sidesAnswersOf(sweep)
-  return answer && { sweep, answer }
-})
+/** Returns the question. It is undefined on other screens, and until the lab's descriptions of its timeouts are loaded. */
+export function useShownSides(): ShownSides | undefined {
+  const scenario = useAppState((state) => state.draft.scenario)
+  // These fields of a scenario name the timeout and the variant. The page can have chosen them, so the draft can lack them.
+  const questionFields = useAppState((state) => state.shownSides)
+  return useMemo(() => {
+    if (!questionFields || !isLoaded(scenario.lab, 'tradeOffs')) return undefined
+    const system = withChosenVariant({ ...scenario, ...questionFields })
+    const sides = readSides(system, questionFields.bothSides)
+    if (!sides) return undefined
+    return { system, sides, ownValue: readTimeoutMs(system, sides) }
+  }, [scenario, questionFields])
+}
 
-/** The latest answer. It can be incomplete, or belong to the question before an edit. */
-export const useLatestAnswer = (): ShownAnswer | undefined => useSweep(({ sweep }) => sweep && shownAnswerOf(sweep))
+/** Returns the timeout's value in the only variant of `system`. */
+function readTimeoutMs(system: Scenario, sides: Sides): number | undefined {
+  const input = inputOf(system, sides.timer.input ?? sides.timeout)
+  const value = input?.get(system, 0)
+  return value === undefined ? undefined : Number(value)
+}
 
-/** The answer to the question as it is now, once its ranges are known. The user's own value can have changed since. */
+/** Returns the latest answer. It can be incomplete, or belong to the question before an edit. */
+export function useLatestAnswer(): ShownAnswer | undefined {
+  return useSweep(({ sweep }) => sweep && readAnswer(sweep))
+}
+
+/** Returns the answer to the question as it is now, once its ranges are known. The user's own value can have changed since. */
 export function useFinalAnswer(): ShownAnswer | undefined {
   const latest = useLatestAnswer()
   const isOutdated = useSweep((state) => state.isOutdated)
-  return latest?.sweep.isComplete && !isOutdated ? latest : undefined
+  if (!latest || isOutdated) return undefined
+  return latest.sweep.isComplete ? latest : undefined
 }
+
+/** It is memoized, because a selector of a store must return the same object for the same state. */
+const readAnswer = memoize((sweep: Sweep): ShownAnswer | undefined => {
+  const [answer] = sidesAnswersOf(sweep)
+  return answer ? { sweep, answer } : undefined
+})

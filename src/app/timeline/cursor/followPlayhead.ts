@@ -1,94 +1,116 @@
-// A zoomed view pans to follow the playhead during playback and to show an event selected elsewhere. At any zoom, the
-// lanes scroll vertically to the selection. Manual scrolling or dragging is not overridden until the next selection.
+// Keeps the playhead and the selected event in view.
+//
+// A zoomed timeline pans to follow the playhead during playback, and to show an event that was selected elsewhere. For
+// example, if 0 s to 20 s are visible, the playhead moves until it is at 75% of the width, and from then on the view moves.
+// At any zoom, the page scrolls vertically to the lane of the selection. Manual scrolling or dragging is not overridden until
+// the next selection. Times are in ms.
 
 import type { Axis } from '../../../drawing/timeline/axis/axis.ts'
 import { panToInstant } from '../../../drawing/timeline/axis/view.ts'
 import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts'
 import type { PictureHandle } from '../../../drawing/timeline/Timeline.tsx'
-import { type AppState, cannotRun, useAppState } from '../../state/state.ts'
+import { type AppState, appState, cannotRun, type EventRef, useAppState } from '../../state/state.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 
 /** The fraction of the width at which the playhead stops and the view starts to pan. */
 const FOLLOW_FRACTION = 0.75
 /** The fraction of the width at which the playhead is placed after a jump, or when the view advances by a page. */
 const START_FRACTION = 0.1
+const CENTER_FRACTION = 0.5
 
 /** Starts following. Returns a function that stops it. */
 export function followPlayhead(timeline: PictureHandle): () => void {
-  const ending = new AbortController()
-  // Do not scroll to the selection during a drag.
-  let held = false
+  const pointerListeners = new AbortController()
+  const isPointerDown = watchPointer(pointerListeners.signal)
+
   let scrollTimer: ReturnType<typeof setTimeout> | undefined
-  const holds = (now: boolean) => () => {
-    held = now
-  }
-  for (const [event, now] of [
-    ['pointerdown', true],
-    ['pointerup', false],
-    ['pointercancel', false],
-  ] as const) {
-    window.addEventListener(event, holds(now), { capture: true, signal: ending.signal })
-  }
-  // An edit moves the selection as soon as its run arrives. That must not scroll the page.
-  let settledRun = useAppState.getState().run
-  const settle = (): void => {
-    settledRun = useAppState.getState().run
-  }
-  const stop = useAppState.subscribe((now, before) => {
-    if (now.run !== before.run) return queueMicrotask(settle)
-    const chosen = !held && !now.playing && now.view.chosen.selected !== before.view.chosen.selected
-    // Do not scroll if the selection changed only because the playhead moved.
-    if (
-      chosen &&
-      now.view.chosen.selected &&
-      now.view.chosen.playhead === undefined &&
-      now.run === settledRun &&
-      mayScroll(now)
-    ) {
-      const event = { group: now.view.chosen.selected.variant, row: now.view.chosen.selected.row }
-      clearTimeout(scrollTimer)
-      // A lane that the selection opens must be rendered first.
-      scrollTimer = setTimeout(() => timeline.reveal(event))
-    }
-    if (now.view.chosen.range === undefined || now.view.chosen.range !== before.view.chosen.range) return
-    const at = cursorTime(now)
-    if (now.playing) panWithPlayhead(timeline, at, before.playing ? cursorTime(before) : undefined)
-    else if (chosen && !before.playing) showInstant(timeline, at)
-  })
-  return () => {
-    stop()
+  const scrollToEvent = ({ variant, row }: EventRef): void => {
     clearTimeout(scrollTimer)
-    ending.abort()
+    // A lane that the selection opens must be rendered first.
+    scrollTimer = setTimeout(() => timeline.reveal({ group: variant, row }))
+  }
+
+  // An edit moves the selection as soon as its run arrives. That must not scroll the page, so a new run counts as known
+  // only after all changes that come with it.
+  let knownRun = appState().run
+  const rememberRun = (): void => {
+    knownRun = appState().run
+  }
+
+  const unsubscribe = useAppState.subscribe((state, previous) => {
+    if (state.run !== previous.run) return queueMicrotask(rememberRun)
+    const { selected, playhead, range } = state.view.chosen
+    // Playback and drags change the selection too, but then the user has not asked to see it.
+    const isNewSelection = selected !== previous.view.chosen.selected && !state.playing && !isPointerDown()
+    // If the playhead has a time of its own, the selection has changed only because the playhead moved.
+    const isChosenEvent = isNewSelection && selected && playhead === undefined
+    if (isChosenEvent && state.run === knownRun && mayScroll(state)) scrollToEvent(selected)
+
+    const isZoomed = range !== undefined
+    const hasViewMoved = range !== previous.view.chosen.range
+    if (!isZoomed || hasViewMoved) return
+    const at = cursorTime(state)
+    if (state.playing) panWithPlayhead(timeline, at, previous.playing ? cursorTime(previous) : undefined)
+    else if (isNewSelection && !previous.playing) centerIfHidden(timeline, at)
+  })
+
+  return () => {
+    unsubscribe()
+    clearTimeout(scrollTimer)
+    pointerListeners.abort()
   }
 }
 
-/** The page must not scroll while a link opens, or away from a field or slider that is being edited. */
-const mayScroll = ({ run, draft, gesture, notice }: AppState): boolean =>
-  gesture === undefined && (run?.scenario === draft.scenario || notice !== undefined || cannotRun({ draft }))
+/** Returns a function that tells whether a pointer is held down. It is kept up to date until `signal` aborts. */
+function watchPointer(signal: AbortSignal): () => boolean {
+  let isDown = false
+  const update = (event: Event): void => {
+    isDown = event.type === 'pointerdown'
+  }
+  for (const type of ['pointerdown', 'pointerup', 'pointercancel']) {
+    window.addEventListener(type, update, { capture: true, signal })
+  }
+  return () => isDown
+}
+
+/** The page must not scroll away from a field or slider that is being edited, or while a link opens. */
+function mayScroll({ run, draft, gesture, notice }: AppState): boolean {
+  if (gesture !== undefined) return false
+  const isRunCurrent = run?.scenario === draft.scenario
+  // After a notice such as a crash, or with an invalid scenario, no new run is on its way.
+  return isRunCurrent || notice !== undefined || cannotRun({ draft })
+}
 
 /** Centers a time if it is out of view, for example after a step, a search or a click on an event link. */
-function showInstant(timeline: PictureHandle, at: number): void {
+function centerIfHidden(timeline: PictureHandle, at: number): void {
   const axis = timeline.axis()
-  if (at < axis.view.from || at > axis.view.to) setVisibleRange(panToInstant(axis, at, 0.5))
+  if (!isInView(axis, at)) setVisibleRange(panToInstant(axis, at, CENTER_FRACTION))
 }
 
-function panWithPlayhead(timeline: PictureHandle, at: number, was: number | undefined): void {
-  if (at === was) return
+function panWithPlayhead(timeline: PictureHandle, at: number, previousAt: number | undefined): void {
+  if (at === previousAt) return
   const axis = timeline.axis()
-  const share = playheadFraction(axis, at, was)
-  if (share !== undefined) setVisibleRange(panToInstant(axis, at, share))
+  const fraction = playheadFraction(axis, at, previousAt)
+  if (fraction !== undefined) setVisibleRange(panToInstant(axis, at, fraction))
 }
 
 /**
- * The fraction of the width at which to place the playhead, or undefined to leave the view as is. `was` is the previous
- * time, undefined when playback starts. If the user pans the playhead out of view, following resumes once it is visible
- * again.
+ * Returns the fraction of the width at which to place the playhead, or undefined to leave the view as it is. `previousAt` is
+ * the playhead's previous time, and is undefined when playback starts.
  */
-export function playheadFraction(axis: Axis, at: number, was: number | undefined): number | undefined {
-  const { from, to } = axis.view
-  const inView = (instant: number) => instant >= from && instant <= to
-  if (was === undefined) return inView(at) ? undefined : START_FRACTION
-  if (!inView(was)) return undefined
-  if (!inView(at)) return at < was || prefersReducedMotion() ? START_FRACTION : FOLLOW_FRACTION
-  return !prefersReducedMotion() && at > was && axis.x(at) > FOLLOW_FRACTION * axis.width ? FOLLOW_FRACTION : undefined
+export function playheadFraction(axis: Axis, at: number, previousAt: number | undefined): number | undefined {
+  if (previousAt === undefined) return isInView(axis, at) ? undefined : START_FRACTION
+  // The user has panned the playhead out of view. Following resumes once it is visible again.
+  if (!isInView(axis, previousAt)) return undefined
+
+  // With reduced motion, the view never glides. It advances by a page when the playhead leaves it.
+  if (!isInView(axis, at)) {
+    const hasJumpedBack = at < previousAt
+    return hasJumpedBack || prefersReducedMotion() ? START_FRACTION : FOLLOW_FRACTION
+  }
+  if (prefersReducedMotion()) return undefined
+  const passesFollowPoint = at > previousAt && axis.x(at) > FOLLOW_FRACTION * axis.width
+  return passesFollowPoint ? FOLLOW_FRACTION : undefined
 }
+
+const isInView = ({ view }: Axis, at: number): boolean => at >= view.from && at <= view.to

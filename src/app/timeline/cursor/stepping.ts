@@ -1,66 +1,100 @@
-// Steps through events in the order of the event list: by time, then variant, then row. A step selects the event at its
-// own time, so a span on the timeline is visited at both its start and its end.
+// Selects the next or the previous event, in the order of the event list: by time, then by variant, then by position in the
+// trace. For example, if two variants each have two events at 5 s, a step forward visits both events of the first variant,
+// then both of the second, and then the earliest later event of either.
+//
+// A step selects the event at its own time, so a span on the timeline is visited at both its start and its end.
 
 import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
-import { firstRowFrom, kindOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  firstRowFrom,
+  kindOf,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+} from '../../../base/core/trace/trace.ts'
 import { appState, type EventRef } from '../../state/state.ts'
 import { cursorTime, eventAtCursor, selectEvent } from '../../state/view/view.ts'
 
-type Direction = 1 | -1
+const FORWARD = 1
+const BACKWARD = -1
+type Direction = typeof FORWARD | typeof BACKWARD
 
-/**
- * Selects the next (1) or previous (-1) event, in all variants or only in the selected event's lane. Does nothing if
- * there is none.
- */
+/** An event that the step could go to, and its time in ms. */
+type Candidate = { readonly variant: number; readonly event: EventIndex; readonly at: number }
+type EventFilter = (trace: Trace, event: EventIndex) => boolean
+
+/** Selects the next (1) or previous (-1) event, if there is one. With `alongLane`, it stays in the selected event's lane. */
 export function stepBy(direction: Direction, alongLane = false): void {
   const state = appState()
-  const place = eventAtCursor(state)
-  if (state.run === undefined || place === undefined) return
-  const at = cursorTime(state)
-  const traces = state.run.traces
-  const passes = alongLane ? sameLaneFilter(traces[place.variant], place.row) : isEvent
-  const found = traces.flatMap((trace, variant) => {
-    if (alongLane && variant !== place.variant) return []
-    const first = firstBeyond(trace, variant, place, at, direction)
-    const row = nearest(trace, first, direction, passes)
-    return row === undefined ? [] : [{ variant, row, at: timeOfRow(trace, row) }]
-  })
-  // Events at the same time are ordered by variant. Forward takes the first of the earliest, backward the last of the
-  // latest.
-  const next = found.reduce<(typeof found)[number] | undefined>((best, each) => {
-    if (best === undefined) return each
-    return direction > 0 ? (each.at < best.at ? each : best) : each.at >= best.at ? each : best
-  }, undefined)
-  if (next) selectEvent(next.variant, next.row)
+  const selected = eventAtCursor(state)
+  if (state.run === undefined || selected === undefined) return
+  const { traces } = state.run
+  const cursorAt = cursorTime(state)
+  const isWanted = alongLane ? createLaneFilter(traces[selected.variant], selected.row) : isListed
+
+  // Each variant offers its nearest event, and the nearest of those wins.
+  let nearest: Candidate | undefined
+  for (const [variant, trace] of traces.entries()) {
+    if (alongLane && variant !== selected.variant) continue
+    const start = findStartOfSearch(trace, variant, selected, cursorAt, direction)
+    const event = findFirstWanted(trace, start, direction, isWanted)
+    if (event === undefined) continue
+    const candidate = { variant, event, at: timeOfRow(trace, event) }
+    if (!nearest || isNearer(candidate, nearest, direction)) nearest = candidate
+  }
+  if (nearest) selectEvent(nearest.variant, nearest.event)
 }
 
-type RowFilter = (trace: Trace, row: number) => boolean
-
-const isEvent: RowFilter = (trace, row) => !isQuiet(kindOf(trace, row))
-
-/**
- * Matches rows in the same lane. Subjects are compared by name, because a node may have several addresses. A poll or
- * random draw matches only rows of its own kind.
- */
-function sameLaneFilter(trace: Trace | undefined, of: number): RowFilter {
-  if (trace === undefined || of >= trace.rows) return isEvent
-  const kind = kindOf(trace, of)
-  const name = subjectAt(trace, of).name
-  return (other, row) =>
-    (isQuiet(kind) ? kindOf(other, row) === kind : isEvent(other, row)) && subjectAt(other, row).name === name
+/** Compares the events of two variants. At equal times, a step forward takes the earlier variant, and a step back the later one. */
+function isNearer(ofLaterVariant: Candidate, ofEarlierVariant: Candidate, direction: Direction): boolean {
+  if (direction === FORWARD) return ofLaterVariant.at < ofEarlierVariant.at
+  return ofLaterVariant.at >= ofEarlierVariant.at
 }
 
-/** A variant's first row past the cursor and selection in the given direction. */
-function firstBeyond(trace: Trace, variant: number, place: EventRef, at: number, direction: Direction): number {
-  const own = variant === place.variant
-  if (own && place.row < trace.rows && timeOfRow(trace, place.row) === at) return place.row + direction
-  // If the cursor is between two events, the selected row is earlier and its variant has no event at this time.
-  const passed = own ? direction < 0 : variant < place.variant
-  const next = firstRowFrom(trace, passed ? at + 1 : at)
-  return direction > 0 ? next : next - 1
+/** Quiet events, such as polls and random draws, are usually skipped. */
+const isListed: EventFilter = (trace, event) => !isQuiet(kindOf(trace, event))
+
+/** Returns a filter for the events in the lane of the selected one. From a quiet event, it matches only those of the same kind. */
+function createLaneFilter(selectedTrace: Trace | undefined, selectedEvent: EventIndex): EventFilter {
+  if (selectedTrace === undefined || selectedEvent >= selectedTrace.rows) return isListed
+  const selectedKind = kindOf(selectedTrace, selectedEvent)
+  // The subjects of events are compared by name, because a node may have several addresses.
+  const laneName = subjectAt(selectedTrace, selectedEvent).name
+  return (trace, event) => {
+    const hasWantedKind = isQuiet(selectedKind) ? kindOf(trace, event) === selectedKind : isListed(trace, event)
+    return hasWantedKind && subjectAt(trace, event).name === laneName
+  }
 }
 
-function nearest(trace: Trace, first: number, direction: Direction, passes: RowFilter): number | undefined {
-  for (let row = first; row >= 0 && row < trace.rows; row += direction) if (passes(trace, row)) return row
+/** Returns a variant's first event beyond the cursor and the selection. The index is out of range if there is none. */
+function findStartOfSearch(
+  trace: Trace,
+  variant: number,
+  selected: EventRef,
+  cursorAt: number,
+  direction: Direction,
+): EventIndex {
+  const isSelectedVariant = variant === selected.variant
+  const isCursorOnSelection =
+    isSelectedVariant && selected.row < trace.rows && timeOfRow(trace, selected.row) === cursorAt
+  if (isCursorOnSelection) return selected.row + direction
+
+  // Events at exactly the cursor's time come before the cursor if their variant comes before the selected one. In the
+  // selected variant, the cursor is now between two events, so there is usually none at this time.
+  const tiesComeFirst = isSelectedVariant ? direction === BACKWARD : variant < selected.variant
+  const firstAfterCursor = firstRowFrom(trace, tiesComeFirst ? cursorAt + 1 : cursorAt)
+  return direction === FORWARD ? firstAfterCursor : firstAfterCursor - 1
+}
+
+function findFirstWanted(
+  trace: Trace,
+  start: EventIndex,
+  direction: Direction,
+  isWanted: EventFilter,
+): EventIndex | undefined {
+  for (let event = start; event >= 0 && event < trace.rows; event += direction) {
+    if (isWanted(trace, event)) return event
+  }
   return undefined
 }
