@@ -1,83 +1,136 @@
-// Explains why a leader's check-quorum timer expired: which voters fetched since the last reset, and what happened to
-// the other Fetches. Votes and BeginQuorumEpoch responses do not count
-// (LeaderState.updateCheckQuorumForFollowingVoter).
+// Finds out why a leader's check-quorum timer expired, so that the user learns why that leader resigned.
+//
+// The leader resets this timer each time that a majority of the voters, counting itself, has fetched. For example, the
+// leader n1 of 5 voters needs a Fetch from 2 of the others. If only n2 has fetched since the last reset, then n3, n4 and
+// n5 are missing, and the explanation says what happened to their Fetches. Votes and BeginQuorumEpoch responses do not
+// count (LeaderState.updateCheckQuorumForFollowingVoter).
 
-import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  armedByOf,
+  type EventIndex,
+  fieldOf,
+  kindOf,
+  NO_EVENT,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { outageAt, quorumHistory } from '../results/history.ts'
-import { nodeOf } from '../trace/rows.ts'
+import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
 import { isLate } from './missingReset.ts'
 
-/**
- * A voter that did not fetch in time. `heard` is the row of its last received Fetch. `lost` is the row of the first
- * lost or late Fetch after that. -1 means none.
- */
-export type MissingVoter = { readonly node: number; readonly heard: number; readonly lost: number }
+/** A voter that did not fetch in time. */
+export type MissingVoter = {
+  readonly node: number
+  /** The event at which the leader last handled a Fetch from this voter, or `NO_EVENT`. */
+  readonly heard: EventIndex
+  /** The first Fetch after that which was lost or came too late, or `NO_EVENT`. */
+  readonly lost: EventIndex
+}
 
 export type CheckQuorumFailure = {
-  /** How many other voters must fetch. `came` lists those that did since the last reset. */
+  /** How many other voters must fetch. */
   readonly needed: number
+  /** The ids of the voters that have fetched since the last reset. */
   readonly came: readonly number[]
   readonly missed: readonly MissingVoter[]
-  /** The row of the first lost or late Fetch, or -1. */
-  readonly lost: number
+  /** The first lost or late Fetch of any missing voter, or `NO_EVENT`. */
+  readonly lost: EventIndex
 }
 
+/** The requests that count as a Fetch for the timer, and in this file. */
 const countedRequests: readonly Word[] = ['Fetch', 'UpdateRaftVoter']
 
-/** `fired` is the row at which the leader resigned. */
-export function checkQuorumFailureOf(trace: Trace, fired: number, { voters }: QuorumWorld): CheckQuorumFailure {
-  const leader = nodeOf(trace, fired)
-  const armed = armedByOf(trace, fired)
-  const others = voters.filter((voter) => voter !== leader)
-  const heard = new Map<number, number>()
-  const lost = new Map<number, number>()
-  for (let row = fired - 1; row >= 0 && heard.size < others.length; row--) {
-    const from = handledFetchSender(trace, row, leader)
-    if (from !== undefined && !heard.has(from)) heard.set(from, row)
-    // The scan runs backward, so this keeps the first missing Fetch after the last received one.
-    const sender = heard.size < others.length ? missingFetchSender(trace, row, leader, fired) : undefined
-    if (sender !== undefined && !heard.has(sender)) lost.set(sender, row)
+/** Returns which voters had fetched and which had not. `expiryEvent` is the event at which the leader resigned. */
+export function checkQuorumFailureOf(
+  trace: Trace,
+  expiryEvent: EventIndex,
+  { voters }: QuorumWorld,
+): CheckQuorumFailure {
+  const leader = nodeOf(trace, expiryEvent)
+  const lastResetEvent = armedByOf(trace, expiryEvent)
+  const otherVoters = voters.filter((voter) => voter !== leader)
+  const { lastHandled, firstMissing } = findFetchesBefore(trace, expiryEvent, otherVoters.length)
+
+  const fetchingVoters: number[] = []
+  const missingVoters: MissingVoter[] = []
+  for (const node of otherVoters) {
+    const handledEvent = lastHandled.get(node) ?? NO_EVENT
+    if (handledEvent > lastResetEvent) fetchingVoters.push(node)
+    else missingVoters.push({ node, heard: handledEvent, lost: firstMissing.get(node) ?? NO_EVENT })
   }
-  const came = others.filter((node) => (heard.get(node) ?? -1) > armed)
-  const missed = others
-    .filter((node) => !came.includes(node))
-    .map((node) => ({ node, heard: heard.get(node) ?? -1, lost: lost.get(node) ?? -1 }))
-  const rows = missed.map((each) => each.lost).filter((row) => row >= 0)
+
+  const majority = Math.floor(voters.length / 2) + 1
+  const lossEvents = missingVoters.map((voter) => voter.lost).filter((event) => event !== NO_EVENT)
   return {
-    needed: Math.floor(voters.length / 2) + 1 - (voters.includes(leader) ? 1 : 0),
-    came,
-    missed,
-    lost: rows.length > 0 ? Math.min(...rows) : -1,
+    needed: voters.includes(leader) ? majority - 1 : majority,
+    came: fetchingVoters,
+    missed: missingVoters,
+    lost: lossEvents.length > 0 ? Math.min(...lossEvents) : NO_EVENT,
   }
 }
 
-const isOfLeader = (trace: Trace, row: number, leader: number): boolean =>
-  nodeOf(trace, row) === leader && countedRequests.includes(wordAt(trace, row, 'message'))
-
-/** A message that arrives during a pause stays in the inbox. */
-const isQueuedInInbox = (trace: Trace, row: number, leader: number): boolean =>
-  kindOf(trace, row) === kind.ARRIVED && outageAt(quorumHistory(trace), leader, timeOfRow(trace, row)) === 'paused'
-
-/** The sender of the Fetch that the leader handled at this row, if any. */
-function handledFetchSender(trace: Trace, row: number, leader: number): number | undefined {
-  const what = kindOf(trace, row)
-  if ((what !== kind.ARRIVED && what !== kind.HANDLED) || !isOfLeader(trace, row, leader)) return undefined
-  return isQueuedInInbox(trace, row, leader) ? undefined : fieldOf(trace, row, 'from')
+/** By the id of the sender: its last Fetch that the leader handled, and its first lost or late Fetch after that. */
+type FetchesBySender = {
+  readonly lastHandled: ReadonlyMap<number, EventIndex>
+  readonly firstMissing: ReadonlyMap<number, EventIndex>
 }
 
-/** The sender of the Fetch at this row, if it was lost or reached the leader too late. */
-function missingFetchSender(trace: Trace, row: number, leader: number, fired: number): number | undefined {
-  const what = kindOf(trace, row)
-  if (what === kind.ARRIVED)
-    return isOfLeader(trace, row, leader) && isQueuedInInbox(trace, row, leader)
-      ? fieldOf(trace, row, 'from')
-      : undefined
-  const isMissing = what === kind.MISSED || (what === kind.SENT && isLate(trace, row, fired))
-  if (!isMissing) return undefined
-  return fieldOf(trace, row, 'to') === leader && countedRequests.includes(wordAt(trace, row, 'message'))
-    ? nodeOf(trace, row)
-    : undefined
+/** Searches backward from the expiry, until it has found a handled Fetch from `senderCount` different nodes. */
+function findFetchesBefore(trace: Trace, expiryEvent: EventIndex, senderCount: number): FetchesBySender {
+  const leader = nodeOf(trace, expiryEvent)
+  const lastHandled = new Map<number, EventIndex>()
+  const firstMissing = new Map<number, EventIndex>()
+  for (let event = expiryEvent - 1; event >= 0 && lastHandled.size < senderCount; event--) {
+    const handledFrom = findSenderOfHandledFetch(trace, event, leader)
+    if (handledFrom !== undefined && !lastHandled.has(handledFrom)) lastHandled.set(handledFrom, event)
+
+    // An earlier missing Fetch replaces a later one, until the search reaches a handled Fetch of that sender.
+    const missingFrom = findSenderOfMissingFetch(trace, event, leader, expiryEvent)
+    if (missingFrom !== undefined && !lastHandled.has(missingFrom)) firstMissing.set(missingFrom, event)
+  }
+  return { lastHandled, firstMissing }
+}
+
+/** Returns the sender of the Fetch that the leader handles at this event, or undefined for any other event. */
+function findSenderOfHandledFetch(trace: Trace, event: EventIndex, leader: number): number | undefined {
+  if (!isReceivedMessage(trace, event) || !isFetchAtLeader(trace, event, leader)) return undefined
+  if (arrivesDuringPause(trace, event, leader)) return undefined
+  return fieldOf(trace, event, 'from')
+}
+
+/** Returns the sender of a Fetch that is lost or reaches the leader too late, or undefined for any other event. */
+function findSenderOfMissingFetch(
+  trace: Trace,
+  event: EventIndex,
+  leader: number,
+  expiryEvent: EventIndex,
+): number | undefined {
+  const eventKind = kindOf(trace, event)
+  if (eventKind === kind.ARRIVED) {
+    const staysInInbox = isFetchAtLeader(trace, event, leader) && arrivesDuringPause(trace, event, leader)
+    return staysInInbox ? fieldOf(trace, event, 'from') : undefined
+  }
+
+  const isLost = eventKind === kind.MISSED
+  const isStillInTransit = eventKind === kind.SENT && isLate(trace, event, expiryEvent)
+  if (!isLost && !isStillInTransit) return undefined
+  if (fieldOf(trace, event, 'to') !== leader || !countsAsFetch(trace, event)) return undefined
+  // The event of a sent or lost message belongs to its sender.
+  return nodeOf(trace, event)
+}
+
+const countsAsFetch = (trace: Trace, event: EventIndex): boolean =>
+  countedRequests.includes(wordAt(trace, event, 'message'))
+
+const isFetchAtLeader = (trace: Trace, event: EventIndex, leader: number): boolean =>
+  nodeOf(trace, event) === leader && countsAsFetch(trace, event)
+
+/** Returns whether a message arrives while the leader is paused. It stays in the inbox until the leader resumes. */
+function arrivesDuringPause(trace: Trace, event: EventIndex, leader: number): boolean {
+  if (kindOf(trace, event) !== kind.ARRIVED) return false
+  return outageAt(quorumHistory(trace), leader, timeOfRow(trace, event)) === 'paused'
 }

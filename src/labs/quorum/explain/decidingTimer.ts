@@ -150,20 +150,20 @@ function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: 
       `${formatMillis(successorBackoff(place, successors.length, world))} for ${raftNodeName(trace, successor)}`,
   )
   const place = successors.indexOf(node)
-  const name = raftNodeName(trace, node)
-  const first =
-    place === 0
-      ? `names ${name} as the first successor, which does not wait`
-      : place < 0
-        ? `does not name ${name} as a successor`
-        : `names ${name} as successor ${place + 1} of ${successors.length}`
   const max = settingCode(world.config, 'electionBackoffMax')
   return {
     owner: place === 0 ? 'client' : 'setting',
     rule: ruleByNumber(rule.FETCH_TIMER_SHORTENED),
-    lead: `EndQuorumEpoch ${first}`,
+    lead: describeSuccessorPlace(raftNodeName(trace, node), place, successors.length),
     description: waits.length > 0 ? [`It sets the fetch timer to ${formatList(waits)}, based on `, max, '.'] : [],
   }
+}
+
+/** Says where EndQuorumEpoch lists a node. `place` is 0 for the first successor, and -1 for a node that is not listed. */
+function describeSuccessorPlace(name: string, place: number, successorCount: number): string {
+  if (place < 0) return `EndQuorumEpoch does not name ${name} as a successor`
+  if (place === 0) return `EndQuorumEpoch names ${name} as the first successor, which does not wait`
+  return `EndQuorumEpoch names ${name} as successor ${place + 1} of ${successorCount}`
 }
 
 /**

@@ -1,12 +1,19 @@
-// Which fault dropped a message, and whether a fault changed anything in a quorum.
+// Finds the fault that dropped a message of a quorum, and tells whether a fault changed anything at all.
+//
+// A lost message is a MISSED event, whose `armedBy` points to the FAULT event of the cut that began last on its link.
+// That is not enough if cuts overlap. For example, one cut lasts from 1 s to 9 s, and another from 2 s to 3 s. A Fetch
+// that is lost at 5 s points to the second cut, although the first one has dropped it.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { FAULT, HEALED, NONE } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
+  hasKind,
   kindOf,
+  NO_EVENT,
   rowsOfKind,
   type Trace,
   timeOfRow,
@@ -16,53 +23,76 @@ import { MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { faultTargetOf } from '../../../simulation/quorum/trace/faultTarget.ts'
 import { isLostOnCutLink, nodeOf } from '../trace/rows.ts'
 
-/**
- * The FAULT row that caused a lost message, or -1. The trace names the cut that began last on the link. If that cut has
- * ended, an earlier one is still active.
- */
-export function faultOfLoss(trace: Trace, row: number): number {
-  const named = kindOf(trace, row) === MISSED ? armedByOf(trace, row) : -1
-  if (named < 0 || kindOf(trace, named) !== FAULT) return -1
-  if (!isLostOnCutLink(trace, row) || timeOfRow(trace, row) < fieldOf(trace, named, 'until')) return named
-  return cutRows(trace).findLast((cut) => cut < row && dropsMessage(trace, cut, row)) ?? named
+/** Returns the FAULT event that has dropped the message of this event, or `NO_EVENT` if there is none. */
+export function faultOfLoss(trace: Trace, event: EventIndex): EventIndex {
+  if (kindOf(trace, event) !== MISSED) return NO_EVENT
+  const recordedFault = armedByOf(trace, event)
+  if (!hasKind(trace, recordedFault, FAULT)) return NO_EVENT
+  if (!isLostOnCutLink(trace, event)) return recordedFault
+
+  const isStillActive = timeOfRow(trace, event) < fieldOf(trace, recordedFault, 'until')
+  if (isStillActive) return recordedFault
+  const activeCut = listCutEvents(trace).findLast((cut) => cut < event && dropsMessage(trace, cut, event))
+  return activeCut ?? recordedFault
 }
 
 /** Returns whether a fault drops just this one message, and not all on its link. */
-export function isSingleLoss(trace: Trace, row: number): boolean {
-  const fault = faultOfLoss(trace, row)
-  return fault >= 0 && wordAt(trace, fault, 'what') === 'lose message'
-}
-
-const cutRows = memoize((trace: Trace): readonly number[] =>
-  rowsOfKind(trace, FAULT).filter((row) => wordAt(trace, row, 'what') === 'cut link'),
-)
-
-function dropsMessage(trace: Trace, cut: number, lost: number): boolean {
-  if (fieldOf(trace, cut, 'until') <= timeOfRow(trace, lost)) return false
-  const { peer, way } = faultTargetOf(trace, cut) ?? {}
-  const [from, to] = [nodeOf(trace, lost), fieldOf(trace, lost, 'to')]
-  const connects = (own: number, other: number): boolean =>
-    own === nodeOf(trace, cut) && (peer === NONE || peer === other)
-  return (way !== 'in' && connects(from, to)) || (way !== 'out' && connects(to, from))
+export function isSingleLoss(trace: Trace, event: EventIndex): boolean {
+  const faultEvent = faultOfLoss(trace, event)
+  return faultEvent !== NO_EVENT && wordAt(trace, faultEvent, 'what') === 'lose message'
 }
 
 /**
- * Only events that the fault caused count, since nodes are always active. A slow link writes no events, so it is
- * assumed to have an effect.
+ * Returns whether a fault has changed anything. Nodes are always active, so only events that the fault caused count. A
+ * slow link writes no events, so it is assumed to have an effect.
  */
-export function faultHadEffect(trace: Trace, began: number): boolean {
-  if (wordAt(trace, began, 'what') === 'slow link') return true
-  // A message that 2 cuts would drop names only one of them.
-  const alsoDrops = (row: number): boolean =>
-    row > began && isLostOnCutLink(trace, row) && dropsMessage(trace, began, row)
-  if (wordAt(trace, began, 'what') === 'cut link' && rowsOfKind(trace, MISSED).some(alsoDrops)) return true
-  for (let row = began + 1; row < trace.rows; row++)
-    if (
-      (causeOf(trace, row) === began ||
-        (kindOf(trace, row) === MISSED ? faultOfLoss(trace, row) : armedByOf(trace, row)) === began) &&
-      kindOf(trace, row) !== FAULT &&
-      kindOf(trace, row) !== HEALED
-    )
-      return true
+export function faultHadEffect(trace: Trace, faultEvent: EventIndex): boolean {
+  const faultKind = wordAt(trace, faultEvent, 'what')
+  if (faultKind === 'slow link') return true
+  if (faultKind === 'cut link' && dropsAnyMessage(trace, faultEvent)) return true
+  for (let event = faultEvent + 1; event < trace.rows; event++) {
+    if (isEffectOfFault(trace, event, faultEvent)) return true
+  }
   return false
+}
+
+function isEffectOfFault(trace: Trace, event: EventIndex, faultEvent: EventIndex): boolean {
+  const eventKind = kindOf(trace, event)
+  // These only mark the start and the end of a fault.
+  if (eventKind === FAULT || eventKind === HEALED) return false
+  if (causeOf(trace, event) === faultEvent) return true
+  if (eventKind === MISSED) return faultOfLoss(trace, event) === faultEvent
+  return armedByOf(trace, event) === faultEvent
+}
+
+/** Returns the FAULT events at which a link is cut. */
+const listCutEvents = memoize((trace: Trace): readonly EventIndex[] =>
+  rowsOfKind(trace, FAULT).filter((event) => wordAt(trace, event, 'what') === 'cut link'),
+)
+
+/** Returns whether a cut drops a message, even if the loss points to another cut that drops it too. */
+function dropsAnyMessage(trace: Trace, cutEvent: EventIndex): boolean {
+  return rowsOfKind(trace, MISSED).some(
+    (lossEvent) =>
+      lossEvent > cutEvent && isLostOnCutLink(trace, lossEvent) && dropsMessage(trace, cutEvent, lossEvent),
+  )
+}
+
+/** Returns whether an earlier cut still lasts when a message is lost, and covers the link and direction of that message. */
+function dropsMessage(trace: Trace, cutEvent: EventIndex, lossEvent: EventIndex): boolean {
+  const hasEnded = fieldOf(trace, cutEvent, 'until') <= timeOfRow(trace, lossEvent)
+  if (hasEnded) return false
+
+  // A cut lies between one node and its peer. The peer NONE stands for all other nodes.
+  const cutNode = nodeOf(trace, cutEvent)
+  const { peer, way } = faultTargetOf(trace, cutEvent) ?? {}
+  const isPeer = (node: number): boolean => peer === NONE || peer === node
+
+  const sender = nodeOf(trace, lossEvent)
+  const receiver = fieldOf(trace, lossEvent, 'to')
+  const isOutgoing = sender === cutNode && isPeer(receiver)
+  const isIncoming = receiver === cutNode && isPeer(sender)
+  if (way === 'out') return isOutgoing
+  if (way === 'in') return isIncoming
+  return isOutgoing || isIncoming
 }

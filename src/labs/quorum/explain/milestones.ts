@@ -1,4 +1,8 @@
-// The events of a quorum that a story can tell.
+// Decides which events of a quorum are milestones. Those are the events that the story, a short list of what happened in
+// a run, can tell. All others are routine, such as a successful Fetch.
+//
+// For example, after the leader is killed, n2's fetch timer expires ("so it asks for pre-votes"), and later "n2 becomes
+// the leader." A milestone without a `text` gets the usual sentence of its event.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -6,9 +10,11 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   hasRule,
   kindOf,
+  NO_EVENT,
   rowsOfKind,
   ruleOf,
   subjectAt,
@@ -23,82 +29,31 @@ import { nodeOf, raftNodeName } from '../trace/rows.ts'
 import { isSingleLoss } from './faultEffect.ts'
 import { resetBlockerOf } from './missingReset.ts'
 
-/** What a node does when a timeout takes it to a state. */
-const effects: { readonly [role: string]: string | undefined } = {
-  Prospective: 'it asks for pre-votes',
-  Candidate: 'it starts an election',
-  Resigned: 'it resigns',
-}
-
-/** Returns what follows from the timeout that causes a transition. */
-function effectOf(from: string, to: string): string {
-  const effect = effects[to]
-  if (effect) return effect
-  return from === 'Prospective' ? 'it gives up its pre-vote' : 'it looks for a leader in the next epoch'
-}
-
-/** The rows that have kept a fetch timer from its reset. Any other Fetch that waits is routine. */
-const resetBlockersIn = memoize(
-  (trace: Trace) =>
-    new Set(
-      rowsOfKind(trace, ROLE)
-        .filter((row) => hasRule(trace, row, FETCH_TIMED_OUT))
-        .map((row) => resetBlockerOf(trace, row)),
-    ),
-)
-
-/** Whether a node learns of the first leader before any fault. That is the routine start of a quorum. */
-const isFirstJoin = (trace: Trace, row: number): boolean =>
-  wordAt(trace, row, 'from') === 'Unattached' &&
-  wordAt(trace, row, 'to') === 'Follower' &&
-  fieldOf(trace, row, 'epoch') === 1 &&
-  rowsOfKind(trace, FAULT).every((fault) => fault > row)
-
-export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined {
-  const kind = kindOf(trace, row)
-  if (kind === MISSED)
-    return wordAt(trace, row, 'message') === 'Vote' && isVoteSplit(trace, causeOf(trace, row))
-      ? undefined
-      : { role: 'change', isMinor: !isSingleLoss(trace, row) }
-  if (kind === PARKED && resetBlockersIn(trace).has(row))
-    return {
-      role: 'change',
-      text: `${raftNodeName(trace, fieldOf(trace, row, 'from'))}’s Fetch waits at the leader for new records.`,
-    }
+/** Returns how a story can tell an event, or undefined if the event is routine. */
+export function milestoneOf(trace: Trace, event: EventIndex): LabMilestone | undefined {
+  const kind = kindOf(trace, event)
+  if (kind === MISSED) return describeLostMessage(trace, event)
+  if (kind === PARKED) return describeWaitingFetch(trace, event)
   if (kind === REQUEST_TIMEOUT) return { role: 'expiry', isMinor: true }
-  if (hasRule(trace, row, BACKOFF_TIMED_OUT)) return { role: 'expiry', effect: 'it tries again after a backoff' }
-  if (kind !== ROLE || hasRule(trace, row, ROLE_AT_START) || hasRule(trace, row, AT_START)) return undefined
-  const [{ name }, to] = [subjectAt(trace, row), wordAt(trace, row, 'to')]
-  if (to === 'Leader') return { role: 'election', text: `${name} becomes the leader.` }
-  if (ruleOf(trace, row).owner === 'setting')
-    return { role: 'expiry', effect: effectOf(wordAt(trace, row, 'from'), to), companion: splitVoteBefore(trace, row) }
-  return to === wordAt(trace, row, 'from') || to === 'Unattached' || isFirstJoin(trace, row)
-    ? undefined
-    : { role: 'change' }
+  if (hasRule(trace, event, BACKOFF_TIMED_OUT)) return { role: 'expiry', effect: 'it tries again after a backoff' }
+  if (kind === ROLE) return describeTransition(trace, event)
+  return undefined
 }
 
-/** The steps of an election that no timer causes. A story tells repeated ones together, so they name no epoch. */
-export function symptomOf(trace: Trace, row: number): string | undefined {
-  if (kindOf(trace, row) !== ROLE) return undefined
-  const [{ name }, from, to] = [subjectAt(trace, row), wordAt(trace, row, 'from'), wordAt(trace, row, 'to')]
+/**
+ * Returns the sentence for a step of an election that no timer causes, or undefined for any other event. A story tells
+ * repeated steps together, so the sentences name no epoch.
+ */
+export function symptomOf(trace: Trace, event: EventIndex): string | undefined {
+  if (kindOf(trace, event) !== ROLE) return undefined
+  const { name } = subjectAt(trace, event)
+  const from = wordAt(trace, event, 'from')
+  const to = wordAt(trace, event, 'to')
   if (from === 'Prospective' && to === 'Candidate') return `${name} wins the pre-vote, and becomes a candidate.`
   if (from === 'Prospective' && to === 'Follower') return `${name} ends its pre-vote, and is a follower again.`
-  return from === 'Leader' && (to === 'Follower' || to === 'Unattached')
-    ? `${name} learns of a higher epoch, and is no longer the leader.`
-    : undefined
-}
-
-/** If the node of an event is a candidate in an epoch that nobody wins: all candidates of that epoch. */
-function losingCandidatesAt(trace: Trace, row: number): StateInterval[] {
-  const own = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
-  return own?.role === 'Candidate' ? losingCandidatesOf(trace, own.epoch) : []
-}
-
-const isVoteSplit = (trace: Trace, row: number): boolean => row >= 0 && losingCandidatesAt(trace, row).length > 1
-
-function splitVoteBefore(trace: Trace, row: number): LabMilestone['companion'] {
-  const candidates = losingCandidatesAt(trace, row).filter((each) => each.row < row)
-  return describeSplitVote(trace, candidates)
+  const stepsDown = from === 'Leader' && (to === 'Follower' || to === 'Unattached')
+  if (stepsDown) return `${name} learns of a higher epoch, and is no longer the leader.`
+  return undefined
 }
 
 /** Returns the step at which the second candidate of an epoch appears, or undefined if there is only one. */
@@ -107,3 +62,68 @@ export function describeSplitVote(trace: Trace, candidates: readonly StateInterv
   const names = formatList(candidates.map(({ node }) => raftNodeName(trace, node)).sort())
   return { row: candidates[1].row, text: `${names} each vote for themselves, so the vote is split.` }
 }
+
+/** Returns the milestone of a lost message. A Vote request is left out if the vote is split anyway. */
+function describeLostMessage(trace: Trace, event: EventIndex): LabMilestone | undefined {
+  const isVoteRequest = wordAt(trace, event, 'message') === 'Vote'
+  if (isVoteRequest && isVoteSplit(trace, causeOf(trace, event))) return undefined
+  return { role: 'change', isMinor: !isSingleLoss(trace, event) }
+}
+
+/** Returns the milestone of a Fetch that the leader holds until the fetch timer has expired. Any other wait is routine. */
+function describeWaitingFetch(trace: Trace, event: EventIndex): LabMilestone | undefined {
+  if (!collectResetBlockers(trace).has(event)) return undefined
+  const follower = raftNodeName(trace, fieldOf(trace, event, 'from'))
+  return { role: 'change', text: `${follower}’s Fetch waits at the leader for new records.` }
+}
+
+/** Returns the events that have kept a fetch timer from its reset, so that it expired. */
+const collectResetBlockers = memoize((trace: Trace): ReadonlySet<EventIndex> => {
+  const expiryEvents = rowsOfKind(trace, ROLE).filter((event) => hasRule(trace, event, FETCH_TIMED_OUT))
+  return new Set(expiryEvents.map((event) => resetBlockerOf(trace, event)))
+})
+
+/** Returns the milestone of a ROLE event, at which a node goes from one state to another. */
+function describeTransition(trace: Trace, event: EventIndex): LabMilestone | undefined {
+  const isInitialState = hasRule(trace, event, ROLE_AT_START) || hasRule(trace, event, AT_START)
+  if (isInitialState) return undefined
+
+  const from = wordAt(trace, event, 'from')
+  const to = wordAt(trace, event, 'to')
+  if (to === 'Leader') return { role: 'election', text: `${subjectAt(trace, event).name} becomes the leader.` }
+
+  const isCausedByTimeout = ruleOf(trace, event).owner === 'setting'
+  if (isCausedByTimeout) {
+    const earlierCandidates = findLosingCandidates(trace, event).filter((candidate) => candidate.row < event)
+    const companion = describeSplitVote(trace, earlierCandidates)
+    return { role: 'expiry', effect: describeTimeoutEffect(from, to), companion }
+  }
+
+  const isRoutine = to === from || to === 'Unattached' || isFirstJoin(trace, event)
+  return isRoutine ? undefined : { role: 'change' }
+}
+
+/** Returns what a node does when a timeout takes it from one state to another. The clause follows "expires, so". */
+function describeTimeoutEffect(from: string, to: string): string {
+  if (to === 'Prospective') return 'it asks for pre-votes'
+  if (to === 'Candidate') return 'it starts an election'
+  if (to === 'Resigned') return 'it resigns'
+  if (from === 'Prospective') return 'it gives up its pre-vote'
+  return 'it looks for a leader in the next epoch'
+}
+
+/** Returns whether a node learns of the first leader before any fault. That is the routine start of a quorum. */
+function isFirstJoin(trace: Trace, event: EventIndex): boolean {
+  const learnsOfLeader = wordAt(trace, event, 'from') === 'Unattached' && wordAt(trace, event, 'to') === 'Follower'
+  if (!learnsOfLeader || fieldOf(trace, event, 'epoch') !== 1) return false
+  return rowsOfKind(trace, FAULT).every((faultEvent) => faultEvent > event)
+}
+
+/** Returns all candidates of an epoch that nobody wins, if the node of the event is one of them until this event. */
+function findLosingCandidates(trace: Trace, event: EventIndex): StateInterval[] {
+  const state = stateBefore(quorumHistory(trace), nodeOf(trace, event), event)
+  return state?.role === 'Candidate' ? losingCandidatesOf(trace, state.epoch) : []
+}
+
+const isVoteSplit = (trace: Trace, event: EventIndex): boolean =>
+  event !== NO_EVENT && findLosingCandidates(trace, event).length > 1

@@ -1,13 +1,18 @@
-// Chooses the steps of an election's story, from the first timeout to the new leader.
+// Chooses the steps of an election's story, the short list of events that leads from the first timeout to the new leader.
 //
 // The causes of the first candidate are not enough. After the leader is killed, the story has a fetch timeout, a split
 // vote, an election timeout and the winner of the second election. Elections that only repeat this become one step.
+//
+// Each `tell…` function returns steps. The `row` of a step is its event. A step without a `text` gets the usual sentence
+// of that event. A gap is a time without a leader that can commit, and the measure `leaderless` is the sum of the gaps.
 
 import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
+  type EventIndex,
   hasKind,
   hasRule,
+  NO_EVENT,
   rowsOfKind,
   subjectAt,
   type Trace,
@@ -40,62 +45,82 @@ import { isSingleLoss } from './faultEffect.ts'
 import { describeSplitVote } from './milestones.ts'
 import { resetBlockerOf } from './missingReset.ts'
 
-/** The elections up to one that a voter wins. In the last contest of a run, all can fail. */
-type Contest = readonly Election[]
-
-/** Returns undefined for other measures, and if nothing times out. The story then shows the timer that comes closest. */
+/**
+ * Returns the steps that explain a measure, in order. Returns undefined if the measure has no such story, or if nothing
+ * times out. The story then shows the timer that comes closest.
+ */
 export function outlineOf(trace: Trace, world: QuorumWorld, measure: string): OutlineStep[] | undefined {
   if (measure === 'repeats') return tellRepeats(trace, world)
-  if (measure !== 'elections' && measure !== 'leaderless') return undefined
+  if (measure === 'elections') return tellElectionCount(trace, world)
+  if (measure === 'leaderless') return tellTimeWithoutLeader(trace, world)
+  return undefined
+}
+
+function tellElectionCount(trace: Trace, world: QuorumWorld): OutlineStep[] | undefined {
+  const contests = splitIntoContests(electionsOf(trace, world))
+  const steps = contests.length > 0 ? tellContests(trace, world, contests) : tellTimeouts(trace)
+  if (steps.length === 0) return undefined
+  const lastEvent = findLastEvent(steps)
+  const lostMajority = tellLostMajority(trace, world).filter(({ row }) => row < lastEvent)
+  return sortSteps([...steps, ...lostMajority])
+}
+
+function tellTimeWithoutLeader(trace: Trace, world: QuorumWorld): OutlineStep[] | undefined {
+  const lastGap = withoutWorkingLeader(trace, world).at(-1)
+  if (!lastGap) return undefined
+  const staysWithoutLeader = endsWithoutLeader(trace, world)
+
   const elections = electionsOf(trace, world)
-  const keepsLeader = withoutWorkingLeader(trace, world).length === 0
-  if (measure === 'leaderless' && keepsLeader) return undefined
-  const steps = elections.length > 0 ? tellElections(trace, world, measure) : tellTimeouts(trace)
-  const idleEnd = measure === 'leaderless' ? tellIdleEnd(trace, world) : undefined
-  if (idleEnd) steps.push(idleEnd)
-  const endsByItself = measure === 'leaderless' && !idleEnd && endsWithRepair(trace, world)
-  if (steps.length === 0 || endsByItself) return undefined
-  const lastRow = Math.max(...steps.map(({ row }) => row))
-  const isOpen = measure === 'leaderless' && endsWithoutLeader(trace, world)
-  if (isOpen) steps.push(...tellLastResignation(trace, lastRow))
-  steps.push(...tellLostMajority(trace, world).filter(({ row }) => isOpen || row < lastRow))
-  const byRow = new Map(steps.map((step) => [step.row, step]))
-  return [...byRow.values()].sort((a, b) => a.row - b.row)
+  const contests = splitIntoContests(elections)
+  // An isolated voter can go on with its elections while the others have a leader.
+  const endsWithFailedContest = contests.length > 1 && !findWinner(contests[contests.length - 1])
+  if (endsWithFailedContest && !staysWithoutLeader) contests.pop()
+  const steps = contests.length > 0 ? tellContests(trace, world, contests) : tellTimeouts(trace)
+
+  const resumedFetch = tellResumedFetch(trace, world, lastGap.to)
+  if (resumedFetch) steps.push(resumedFetch)
+  const endsWithElection = elections.some(({ won }) => won?.at === lastGap.to)
+  const endsWithRepair = !staysWithoutLeader && !endsWithElection && !resumedFetch
+  if (steps.length === 0 || endsWithRepair) return undefined
+
+  const lastEvent = findLastEvent(steps)
+  const lostMajority = tellLostMajority(trace, world)
+  if (staysWithoutLeader) return sortSteps([...steps, ...tellLastResignation(trace, lastEvent), ...lostMajority])
+  return sortSteps([...steps, ...lostMajority.filter(({ row }) => row < lastEvent)])
 }
 
-/** Returns whether the last time without a working leader ends with a fault, and not with an election. */
-function endsWithRepair(trace: Trace, world: QuorumWorld): boolean {
-  const gap = withoutWorkingLeader(trace, world).at(-1)
-  if (!gap || gap.to === trace.until) return false
-  return !electionsOf(trace, world).some(({ won }) => won?.at === gap.to)
+const findLastEvent = (steps: readonly OutlineStep[]): EventIndex => Math.max(...steps.map(({ row }) => row))
+
+/** Puts steps in the order of their events. Of several steps for one event, the last one stays. */
+function sortSteps(steps: readonly OutlineStep[]): OutlineStep[] {
+  const stepByEvent = new Map(steps.map((step) => [step.row, step]))
+  return [...stepByEvent.values()].sort((a, b) => a.row - b.row)
 }
 
-/** Returns the resignation that leaves the quorum without a leader, if it comes after a row. */
-function tellLastResignation(trace: Trace, after: number): OutlineStep[] {
+/** Returns the resignation that leaves the quorum without a leader, if it comes after the given event. */
+function tellLastResignation(trace: Trace, afterEvent: EventIndex): OutlineStep[] {
   const resignation = quorumHistory(trace).states.findLast(({ role }) => role === 'Resigned')
-  return resignation && resignation.row > after ? [tellResignation(trace, resignation)] : []
+  return resignation && resignation.row > afterEvent ? [tellResignation(trace, resignation)] : []
 }
 
 /** Returns the end of a shutdown if it costs the majority. A node still votes while it shuts down. */
 function tellLostMajority(trace: Trace, world: QuorumWorld): OutlineStep[] {
-  const costsMajority = (row: number): boolean => {
-    const at = timeOfRow(trace, row)
+  const shutdownEnds = rowsOfKind(trace, HAPPENED).filter((event) => wordAt(trace, event, 'what') === 'left')
+  const row = shutdownEnds.find((event) => {
+    const at = timeOfRow(trace, event)
     return at > 0 && majorityAt(trace, world, at - 1).exists && !majorityAt(trace, world, at).exists
-  }
-  const row = rowsOfKind(trace, HAPPENED).find((each) => wordAt(trace, each, 'what') === 'left' && costsMajority(each))
+  })
   if (row === undefined) return []
   return [{ row, text: `${subjectAt(trace, row).name} has shut down, so no voter can reach a majority.` }]
 }
 
-/** Returns the Fetch that ends the last time without a working leader, if a Fetch does. */
-function tellIdleEnd(trace: Trace, world: QuorumWorld): OutlineStep | undefined {
-  const gap = withoutWorkingLeader(trace, world).at(-1)
-  const idle = unavailableLeaders(trace, world).find(({ why, to }) => why === 'idle' && to === gap?.to)
-  if (!idle || idle.endRow < 0 || hasKind(trace, idle.endRow, ROLE)) return undefined
-  return {
-    row: idle.endRow,
-    text: `A majority fetches from ${raftNodeName(trace, idle.node)} again, so it can commit.`,
-  }
+/** Returns the Fetch that ends a gap, if one does. A leader that is back is `idle` until a majority fetches from it. */
+function tellResumedFetch(trace: Trace, world: QuorumWorld, gapEndsAt: number): OutlineStep | undefined {
+  const idleLeader = unavailableLeaders(trace, world).find(({ why, to }) => why === 'idle' && to === gapEndsAt)
+  if (!idleLeader) return undefined
+  const { node, endRow } = idleLeader
+  if (endRow === NO_EVENT || hasKind(trace, endRow, ROLE)) return undefined
+  return { row: endRow, text: `A majority fetches from ${raftNodeName(trace, node)} again, so it can commit.` }
 }
 
 /** Returns the steps of a run without elections: the first fetch timeout, its pre-vote, and the leader's resignation. */
@@ -124,34 +149,17 @@ function tellResignation(trace: Trace, { row, node }: Pick<StateInterval, 'row' 
 }
 
 /** Returns a timeout, after the lost message or the waiting Fetch that explains it. */
-function tellTimeout(trace: Trace, row: number): OutlineStep[] {
-  const blocker = isFetchTimeout(trace, row) ? resetBlockerOf(trace, row) : -1
-  const isWorthTelling = blocker >= 0 && (hasKind(trace, blocker, PARKED) || isSingleLoss(trace, blocker))
-  return isWorthTelling ? [{ row: blocker, isMinor: true }, { row }] : [{ row }]
+function tellTimeout(trace: Trace, expiryEvent: EventIndex): OutlineStep[] {
+  const timeoutStep = { row: expiryEvent }
+  if (!isFetchTimeout(trace, expiryEvent)) return [timeoutStep]
+  const blockingEvent = resetBlockerOf(trace, expiryEvent)
+  if (blockingEvent === NO_EVENT) return [timeoutStep]
+  const isWorthTelling = hasKind(trace, blockingEvent, PARKED) || isSingleLoss(trace, blockingEvent)
+  return isWorthTelling ? [{ row: blockingEvent, isMinor: true }, timeoutStep] : [timeoutStep]
 }
 
-/** Tells the first contest and each that a fault causes. The others after those become one step. */
-function tellElections(trace: Trace, world: QuorumWorld, measure: string): OutlineStep[] {
-  const contests = splitIntoContests(electionsOf(trace, world))
-  const hasFailedTail = contests.length > 1 && !winnerOf(contests[contests.length - 1])
-  // An isolated voter can go on with its elections while the others have a leader.
-  if (hasFailedTail && measure === 'leaderless' && !endsWithoutLeader(trace, world)) contests.pop()
-  const faultRows = rowsOfKind(trace, FAULT, HEALED)
-  const steps: OutlineStep[] = []
-  let untold: Election[] = []
-  let lastWinRow = -1
-  for (const contest of contests) {
-    const endRow = winnerOf(contest)?.row ?? contest[contest.length - 1].row
-    const followsFault = faultRows.some((row) => lastWinRow < row && row < endRow)
-    const isOfFault = followsFault && !replacesHealthyLeader(contest)
-    if (lastWinRow < 0 || isOfFault) {
-      steps.push(...tellContest(trace, world, contest))
-      untold = []
-    } else untold.push(...contest)
-    lastWinRow = endRow
-  }
-  return untold.length > 0 ? [...steps, summarize(trace, untold)] : steps
-}
+/** The elections up to one that a voter wins. In the last contest of a run, all can fail. */
+type Contest = readonly Election[]
 
 function splitIntoContests(elections: readonly Election[]): Contest[] {
   const contests: Election[][] = [[]]
@@ -162,56 +170,98 @@ function splitIntoContests(elections: readonly Election[]): Contest[] {
   return contests.filter((contest) => contest.length > 0)
 }
 
-const winnerOf = (contest: Contest): StateInterval | undefined => contest[contest.length - 1].won
+/** Returns the Leader state of the voter that wins a contest, if one does. */
+const findWinner = (contest: Contest): StateInterval | undefined => contest[contest.length - 1].won
+
+/** Tells the first contest and each that a fault causes. The others after those become one step. */
+function tellContests(trace: Trace, world: QuorumWorld, contests: readonly Contest[]): OutlineStep[] {
+  const faultEvents = rowsOfKind(trace, FAULT, HEALED)
+  const steps: OutlineStep[] = []
+  let untoldElections: Election[] = []
+  let previousEndEvent = NO_EVENT
+  for (const contest of contests) {
+    const endEvent = findWinner(contest)?.row ?? contest[contest.length - 1].row
+    const followsFault = faultEvents.some((event) => previousEndEvent < event && event < endEvent)
+    const isCausedByFault = followsFault && !replacesHealthyLeader(contest)
+    if (contest === contests[0] || isCausedByFault) {
+      steps.push(...tellContest(trace, world, contest))
+      untoldElections = []
+    } else {
+      untoldElections.push(...contest)
+    }
+    previousEndEvent = endEvent
+  }
+  if (untoldElections.length > 0) steps.push(summarize(trace, untoldElections))
+  return steps
+}
 
 /** Returns whether a timeout that is too short has started a contest, and not a failure of the leader or the candidate. */
-const replacesHealthyLeader = ([{ need, isHeard }]: Contest): boolean =>
-  isHeard && ['unnecessary', 'check-quorum', 'stepped down'].includes(need)
+function replacesHealthyLeader(contest: Contest): boolean {
+  // `isHeard` means that another node learns of the election, and `need` says why there had to be one.
+  const { isHeard, need } = contest[0]
+  return isHeard && ['unnecessary', 'check-quorum', 'stepped down'].includes(need)
+}
 
 function tellContest(trace: Trace, world: QuorumWorld, contest: Contest): OutlineStep[] {
-  const [first] = contest
-  const steps = tellTrigger(trace, first)
+  const steps = tellTrigger(trace, contest[0])
   const stepDown = tellStepDown(trace, contest)
   if (stepDown) steps.push(stepDown)
-  const rivals = losingCandidatesOf(trace, first.epoch).filter(({ node, at }) =>
-    isConnectedToMajority(quorumHistory(trace), world, node, at),
-  )
-  const split = majorityAt(trace, world, first.at).exists && describeSplitVote(trace, rivals)
-  if (split) steps.push(split)
-  const won = winnerOf(contest)
-  if (!won) return [...steps, tellFailure(trace, contest)]
-  const start = campaignStartOf(won)
-  if (shortenedBy(trace, start.row) >= 0) steps.push(tellSuccessor(trace, start))
-  else if (contest.length > 1) {
-    const timeout = electionTimeoutBefore(trace, start)
-    steps.push({ row: timeout >= 0 ? timeout : start.row })
-  }
-  return [...steps, { row: won.row, text: describeWin(raftNodeName(trace, won.node), contest.length - 1) }]
+  const splitVote = tellSplitVote(trace, world, contest[0])
+  if (splitVote) steps.push(splitVote)
+
+  const winner = findWinner(contest)
+  if (!winner) return [...steps, tellFailure(trace, contest)]
+  const failedElections = contest.length - 1
+  const campaign = tellCampaignStart(trace, winner, failedElections)
+  if (campaign) steps.push(campaign)
+  return [...steps, { row: winner.row, text: describeWin(raftNodeName(trace, winner.node), failedElections) }]
 }
 
 /** Returns what starts an election. A voter whose pre-votes have failed for a while has an earlier timeout too. */
-function tellTrigger(trace: Trace, { trigger, old, node }: Election): OutlineStep[] {
-  const firstTimeout = fetchTimeouts(trace).find((each) => each.node === node && each.row > (old?.row ?? -1))
-  const steps = firstTimeout && firstTimeout.at <= trigger.at ? tellTimeout(trace, firstTimeout.row) : []
+function tellTrigger(trace: Trace, { trigger, old: oldLeader, node }: Election): OutlineStep[] {
+  const steps: OutlineStep[] = []
+  const leadsSinceEvent = oldLeader?.row ?? NO_EVENT
+  const firstTimeout = fetchTimeouts(trace).find((timeout) => timeout.node === node && timeout.row > leadsSinceEvent)
+  if (firstTimeout && firstTimeout.at <= trigger.at) steps.push(...tellTimeout(trace, firstTimeout.row))
   const isResignation = trigger.by === 'resignation' || trigger.by === 'check-quorum'
-  return [...steps, isResignation ? tellResignation(trace, trigger) : { row: trigger.row }]
+  steps.push(isResignation ? tellResignation(trace, trigger) : { row: trigger.row })
+  return steps
 }
 
 /** Returns the moment at which a working leader learns of an election, if it does before the contest is over. */
 function tellStepDown(trace: Trace, contest: Contest): OutlineStep | undefined {
-  const [{ old, need }] = contest
-  if (!old || need !== 'unnecessary' || !hasKind(trace, old.endRow, ROLE)) return undefined
-  const isReplacedFirst = old.endRow > (winnerOf(contest)?.row ?? Infinity)
-  if (isReplacedFirst || wordAt(trace, old.endRow, 'to') === 'Resigned') return undefined
+  const { old: oldLeader, need } = contest[0]
+  if (!oldLeader || need !== 'unnecessary') return undefined
+  const { node, endRow } = oldLeader
+  const stepsDown = hasKind(trace, endRow, ROLE) && wordAt(trace, endRow, 'to') !== 'Resigned'
+  const winner = findWinner(contest)
+  const isReplacedFirst = winner !== undefined && winner.row < endRow
+  if (!stepsDown || isReplacedFirst) return undefined
   return {
-    row: old.endRow,
-    text: `${raftNodeName(trace, old.node)} learns of the higher epoch, and steps down.`,
+    row: endRow,
+    text: `${raftNodeName(trace, node)} learns of the higher epoch, and steps down.`,
     isMinor: contest.length === 1,
   }
 }
 
-function tellSuccessor(trace: Trace, { row, node }: StateInterval): OutlineStep {
-  return { row, text: `${raftNodeName(trace, node)} has learned of the resignation, and asks for votes.` }
+/** Returns the split vote of an election that nobody wins. Only candidates that can reach a majority count. */
+function tellSplitVote(trace: Trace, world: QuorumWorld, election: Election): OutlineStep | undefined {
+  if (!majorityAt(trace, world, election.at).exists) return undefined
+  const rivals = losingCandidatesOf(trace, election.epoch).filter(({ node, at }) =>
+    isConnectedToMajority(quorumHistory(trace), world, node, at),
+  )
+  return describeSplitVote(trace, rivals)
+}
+
+/** Returns what makes the winner ask for votes: the leader's resignation, or a timeout after a failed election. */
+function tellCampaignStart(trace: Trace, winner: StateInterval, failedElections: number): OutlineStep | undefined {
+  const campaignStart = campaignStartOf(winner)
+  const { row, node } = campaignStart
+  if (shortenedBy(trace, row) !== NO_EVENT)
+    return { row, text: `${raftNodeName(trace, node)} has learned of the resignation, and asks for votes.` }
+  if (failedElections === 0) return undefined
+  const timeoutEvent = electionTimeoutBefore(trace, campaignStart)
+  return { row: timeoutEvent === NO_EVENT ? row : timeoutEvent }
 }
 
 function describeWin(name: string, failedElections: number): string {
@@ -232,19 +282,20 @@ function tellFailure(trace: Trace, contest: Contest): OutlineStep {
 
 /** Returns one step for the elections after those that are told. It is the last win, if there is one. */
 function summarize(trace: Trace, elections: readonly Election[]): OutlineStep {
-  const count = elections.findLastIndex(({ won }) => won) + 1
-  const won = elections[count - 1]?.won
-  if (!won) {
-    const text =
-      elections.length === 1
-        ? 'One more election starts, but nobody wins it before the run ends.'
-        : `${elections.length} more elections follow, but nobody wins one before the run ends.`
-    return { row: elections[0].row, text }
-  }
-  const name = raftNodeName(trace, won.node)
-  const win =
-    count === 1
-      ? `After one more election, ${name} becomes the leader.`
-      : `After ${count} more elections, ${name} becomes the leader.`
-  return { row: won.row, text: count < elections.length ? `${win} Then the elections go on.` : win }
+  const countUntilLastWin = elections.findLastIndex(({ won }) => won) + 1
+  const winner = elections[countUntilLastWin - 1]?.won
+  if (!winner) return { row: elections[0].row, text: describeFailedElections(elections.length) }
+  const win = describeLaterWin(raftNodeName(trace, winner.node), countUntilLastWin)
+  const hasLaterElections = countUntilLastWin < elections.length
+  return { row: winner.row, text: hasLaterElections ? `${win} Then the elections go on.` : win }
+}
+
+function describeFailedElections(count: number): string {
+  if (count === 1) return 'One more election starts, but nobody wins it before the run ends.'
+  return `${count} more elections follow, but nobody wins one before the run ends.`
+}
+
+function describeLaterWin(name: string, electionCount: number): string {
+  if (electionCount === 1) return `After one more election, ${name} becomes the leader.`
+  return `After ${electionCount} more elections, ${name} becomes the leader.`
 }

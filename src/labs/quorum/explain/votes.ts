@@ -1,9 +1,13 @@
-// Explains why a node rejected a vote (canGrantVote of each state).
+// Explains why a node rejected a vote or a pre-vote: "n3 rejected the request because it has a more recent log."
+//
+// A response says only whether the vote is granted. So the reason is derived from the state that the voter was in when
+// it responded, by the rules of Kafka's canGrantVote in each state. If the state is no obstacle, it must be the log.
 
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   kindOf,
@@ -15,69 +19,86 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isVoteResponse } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { quorumHistory, stateBefore } from '../results/history.ts'
-import { nodeOf, raftNodeName } from '../trace/rows.ts'
+import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
+import { isSent, nodeOf, raftNodeName } from '../trace/rows.ts'
 
-export const isGranted = (trace: Trace, sent: number): boolean => restFieldsOf(trace, sent)[1] === 1
+const NEWER_LOG = 'has a more recent log'
 
-/** Whether a SENT row is a response that rejects a vote or pre-vote. */
-const isRejection = (trace: Trace, sent: number): boolean =>
-  hasKind(trace, sent, kind.SENT) && isVoteResponse(wordAt(trace, sent, 'message')) && !isGranted(trace, sent)
-
-/** The reason, to follow the voter's name. It is derived from the voter's state when it responded. */
-export function rejectionReason(trace: Trace, sent: number): string {
-  const run = quorumHistory(trace)
-  const node = nodeOf(trace, sent)
-  const interval = stateBefore(run, node, sent)
-  if (!interval) return 'cannot vote in its state'
-  const isPre = wordAt(trace, sent, 'message') === 'PreVote answer'
-  const asker = fieldOf(trace, sent, 'to')
-  const leader = interval.leader === NONE ? '' : raftNodeName(trace, interval.leader)
-  switch (interval.role) {
-    case 'Leader':
-      return `is the leader in epoch ${interval.epoch}`
-    case 'Follower': {
-      const heard = run.resets.findLast((reset) => reset.node === node && reset.row < sent && reset.row > interval.row)
-      if (!isPre) return `follows ${leader}`
-      if (heard) return `fetched from ${leader} at ${formatMillis(heard.at)}`
-      // A node that starts the run as a follower counts as having fetched.
-      return interval.at === 0 ? `has fetched from ${leader}` : longerLog
-    }
-    case 'Candidate':
-      return isPre ? longerLog : 'is a candidate itself'
-    case 'Resigned':
-      return isPre ? longerLog : 'has resigned'
-    default: {
-      if (isPre) return longerLog
-      if (leader !== '') return `knows that ${leader} is the leader`
-      const other = votedFor(trace, sent)
-      return other !== undefined && other !== asker ? `has voted for ${raftNodeName(trace, other)}` : longerLog
-    }
+/** Returns a sentence for each rejection of a node's pre-vote. At `endEvent`, the node left the state Prospective. */
+export function preVoteRejections(trace: Trace, endEvent: EventIndex): string[] {
+  const preVote = stateBefore(quorumHistory(trace), nodeOf(trace, endEvent), endEvent)
+  if (!preVote) return []
+  const sentences: string[] = []
+  for (let event = preVote.row + 1; event < endEvent; event++) {
+    if (kindOf(trace, event) !== kind.ARRIVED || !isAtSameNode(trace, event, endEvent)) continue
+    const sentEvent = causeOf(trace, event)
+    if (!isRejection(trace, sentEvent)) continue
+    const voterName = subjectAt(trace, sentEvent).name
+    sentences.push(`${voterName} rejected the request because it ${rejectionReason(trace, sentEvent)}.`)
   }
+  return sentences
 }
 
-const longerLog = 'has a more recent log'
+/** Returns why a voter rejects a vote or a pre-vote with this response, as words that follow the voter's name. */
+export function rejectionReason(trace: Trace, sentEvent: EventIndex): string {
+  const state = stateBefore(quorumHistory(trace), nodeOf(trace, sentEvent), sentEvent)
+  if (!state) return 'cannot vote in its state'
+  if (state.role === 'Leader') return `is the leader in epoch ${state.epoch}`
+  const isPreVote = wordAt(trace, sentEvent, 'message') === 'PreVote answer'
+  return isPreVote ? explainRejectedPreVote(trace, sentEvent, state) : explainRejectedVote(trace, sentEvent, state)
+}
 
-/** The candidate that the node voted for in the epoch of this response, if any. */
-function votedFor(trace: Trace, sent: number): number | undefined {
-  for (let row = sent - 1; row >= 0; row--) {
-    if (kindOf(trace, row) !== kind.SENT || subjectOf(trace, row) !== subjectOf(trace, sent)) continue
-    if (wordAt(trace, row, 'message') !== 'Vote answer' || !isGranted(trace, row)) continue
-    return fieldOf(trace, row, 'epoch') === fieldOf(trace, sent, 'epoch') ? fieldOf(trace, row, 'to') : undefined
+/** Returns whether a response to a Vote or PreVote request grants the vote. */
+export function isGranted(trace: Trace, sentEvent: EventIndex): boolean {
+  const [_leader, granted] = restFieldsOf(trace, sentEvent)
+  return granted === 1
+}
+
+/** A follower rejects a pre-vote once it has fetched from its leader. */
+function explainRejectedPreVote(trace: Trace, sentEvent: EventIndex, state: StateInterval): string {
+  if (state.role !== 'Follower') return NEWER_LOG
+  const leaderName = nameKnownLeader(trace, state)
+  // Each successful Fetch resets the fetch timer.
+  const lastFetch = quorumHistory(trace).resets.findLast(
+    (reset) => reset.node === state.node && state.row < reset.row && reset.row < sentEvent,
+  )
+  if (lastFetch) return `fetched from ${leaderName} at ${formatMillis(lastFetch.at)}`
+  // A node that starts the run as a follower counts as having fetched.
+  if (state.at === 0) return `has fetched from ${leaderName}`
+  return NEWER_LOG
+}
+
+function explainRejectedVote(trace: Trace, sentEvent: EventIndex, state: StateInterval): string {
+  const leaderName = nameKnownLeader(trace, state)
+  if (state.role === 'Follower') return `follows ${leaderName}`
+  if (state.role === 'Candidate') return 'is a candidate itself'
+  if (state.role === 'Resigned') return 'has resigned'
+  if (leaderName !== '') return `knows that ${leaderName} is the leader`
+
+  const askingCandidate = fieldOf(trace, sentEvent, 'to')
+  const chosenCandidate = findChosenCandidate(trace, sentEvent)
+  const hasVotedForRival = chosenCandidate !== undefined && chosenCandidate !== askingCandidate
+  return hasVotedForRival ? `has voted for ${raftNodeName(trace, chosenCandidate)}` : NEWER_LOG
+}
+
+/** Returns the name of the leader that a node knows in this state, or '' if it knows none. */
+const nameKnownLeader = (trace: Trace, { leader }: StateInterval): string =>
+  leader === NONE ? '' : raftNodeName(trace, leader)
+
+/** Returns the candidate that the voter has already voted for in the epoch of this response, if any. */
+function findChosenCandidate(trace: Trace, sentEvent: EventIndex): number | undefined {
+  for (let event = sentEvent - 1; event >= 0; event--) {
+    const isVoteOfVoter = isSent(trace, event, 'Vote answer') && isAtSameNode(trace, event, sentEvent)
+    if (!isVoteOfVoter || !isGranted(trace, event)) continue
+    const isSameEpoch = fieldOf(trace, event, 'epoch') === fieldOf(trace, sentEvent, 'epoch')
+    return isSameEpoch ? fieldOf(trace, event, 'to') : undefined
   }
   return undefined
 }
 
-/** A sentence for each rejection of a node's pre-vote. `left` is the row at which the node left Prospective. */
-export function preVoteRejections(trace: Trace, left: number): string[] {
-  const interval = stateBefore(quorumHistory(trace), nodeOf(trace, left), left)
-  const texts: string[] = []
-  for (let row = left - 1; interval && row > interval.row; row--) {
-    const what = kindOf(trace, row)
-    if (what !== kind.ARRIVED || subjectOf(trace, row) !== subjectOf(trace, left)) continue
-    const sent = causeOf(trace, row)
-    if (isRejection(trace, sent))
-      texts.unshift(`${subjectAt(trace, sent).name} rejected the request because it ${rejectionReason(trace, sent)}.`)
-  }
-  return texts
-}
+/** Returns whether an event sends a response that rejects a vote or a pre-vote. */
+const isRejection = (trace: Trace, event: EventIndex): boolean =>
+  hasKind(trace, event, kind.SENT) && isVoteResponse(wordAt(trace, event, 'message')) && !isGranted(trace, event)
+
+const isAtSameNode = (trace: Trace, event: EventIndex, otherEvent: EventIndex): boolean =>
+  subjectOf(trace, event) === subjectOf(trace, otherEvent)

@@ -1,14 +1,21 @@
-// Reads the rows of a quorum's trace.
+// Answers the basic questions about one event in a quorum's trace: which node it belongs to, which message it is about,
+// and which timer has caused it. For example, when n2 goes from Follower to Prospective, `expiredTimerOf` finds that its
+// fetch timer has expired.
+//
+// An event points to two earlier ones. Its `cause` has led to it, and its `armedBy` has set the timer that triggered it.
+// `kind` says what happened, such as ROLE for a change of state, and `rule` says why, such as FETCH_TIMED_OUT.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { LIMIT } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
   kindOf,
+  NO_EVENT,
   subjectAt,
   subjectOf,
   type Trace,
@@ -20,28 +27,33 @@ import { messageLabel } from '../../../base/scenario/faults.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import * as rule from '../../../simulation/quorum/trace/rules.ts'
 
-/** The id of the node that an event belongs to. */
-export const nodeOf = (trace: Trace, row: number): number => subjectAt(trace, row).node as number
+/** Returns the id of the node that an event belongs to. */
+export const nodeOf = (trace: Trace, event: EventIndex): number => subjectAt(trace, event).node as number
 
-export const isReceivedMessage = (trace: Trace, row: number): boolean =>
-  hasKind(trace, row, kind.ARRIVED) || hasKind(trace, row, kind.HANDLED)
+/** Returns whether a message arrives at this event, or is handled after it has waited for the end of a pause. */
+export const isReceivedMessage = (trace: Trace, event: EventIndex): boolean =>
+  hasKind(trace, event, kind.ARRIVED) || hasKind(trace, event, kind.HANDLED)
 
-export const isSent = (trace: Trace, row: number, message: Word): boolean =>
-  hasKind(trace, row, kind.SENT) && wordAt(trace, row, 'message') === message
+export const isSent = (trace: Trace, event: EventIndex, message: Word): boolean =>
+  hasKind(trace, event, kind.SENT) && wordAt(trace, event, 'message') === message
 
-/** Whether a node is paused, stops or has shut down at this row. */
-export const startsOutage = (trace: Trace, row: number): boolean =>
-  hasKind(trace, row, kind.HAPPENED) && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 'what'))
+export const isLostOnCutLink = (trace: Trace, event: EventIndex): boolean => hasRule(trace, event, rule.LOST_BY_CUT)
 
-/** The row at which a limit stopped the run, or -1 if the run completed. */
-export function stopRow(trace: Trace): number {
-  const last = trace.rows - 1
-  return trace.ended !== 'until' && kindOf(trace, last) === LIMIT ? last : -1
+/** Returns whether a node is paused, stops or has shut down (`left`) at this event. */
+export const startsOutage = (trace: Trace, event: EventIndex): boolean =>
+  hasKind(trace, event, kind.HAPPENED) && ['pause', 'stop', 'left'].includes(wordAt(trace, event, 'what'))
+
+/** Returns the event at which a limit of the simulation stopped the run, or `NO_EVENT` if the run completed. */
+export function stopRow(trace: Trace): EventIndex {
+  if (trace.ended === 'until') return NO_EVENT
+  const lastEvent = trace.rows - 1
+  return kindOf(trace, lastEvent) === LIMIT ? lastEvent : NO_EVENT
 }
 
 /** A timer whose expiry causes a state transition. */
 export type StateTimer = 'fetch timer' | 'election timer' | 'backoff' | 'check-quorum'
 
+/** The kinds of events that set a timer. */
 const timerByKind = new Map<number, StateTimer>([
   [kind.FETCH_TIMER, 'fetch timer'],
   [kind.ELECTION_TIMER, 'election timer'],
@@ -49,66 +61,74 @@ const timerByKind = new Map<number, StateTimer>([
   [kind.QUORUM_TIMER, 'check-quorum'],
 ])
 
-const timerByRule: readonly (readonly [rule: number, timer: StateTimer])[] = [
-  [rule.FETCH_TIMED_OUT, 'fetch timer'],
-  [rule.ELECTION_TIMED_OUT, 'election timer'],
-  [rule.RESIGNED_TIMED_OUT, 'election timer'],
-  [rule.BACKED_OFF, 'backoff'],
-  [rule.CHECK_QUORUM_EXPIRED, 'check-quorum'],
+/** The rules by which a timer expires. */
+const expiryRules: readonly { readonly rule: number; readonly timer: StateTimer }[] = [
+  { rule: rule.FETCH_TIMED_OUT, timer: 'fetch timer' },
+  { rule: rule.ELECTION_TIMED_OUT, timer: 'election timer' },
+  { rule: rule.RESIGNED_TIMED_OUT, timer: 'election timer' },
+  { rule: rule.BACKED_OFF, timer: 'backoff' },
+  { rule: rule.CHECK_QUORUM_EXPIRED, timer: 'check-quorum' },
 ]
 
-/**
- * The timer that caused a transition, if any. A timer that expires in the step that sets it has no row, so the rule
- * identifies it.
- */
-export function expiredTimerOf(trace: Trace, role: number): StateTimer | undefined {
-  const armedBy = armedByOf(trace, role)
-  const armer = armedBy < 0 ? undefined : timerByKind.get(kindOf(trace, armedBy))
-  return armer ?? timerByRule.find(([number]) => hasRule(trace, role, number))?.[1]
+/** Returns the timer that caused a state transition, if any. */
+export function expiredTimerOf(trace: Trace, roleEvent: EventIndex): StateTimer | undefined {
+  const timerEvent = armedByOf(trace, roleEvent)
+  const timer = timerEvent === NO_EVENT ? undefined : timerByKind.get(kindOf(trace, timerEvent))
+  if (timer) return timer
+  // A timer that expires in the step that sets it has no event of its own, so only the rule identifies it.
+  return expiryRules.find((expiry) => hasRule(trace, roleEvent, expiry.rule))?.timer
 }
 
-const isEndQuorumEpoch = (trace: Trace, row: number): boolean =>
-  isReceivedMessage(trace, row) && wordAt(trace, row, 'message') === 'EndQuorumEpoch'
-
-/** Whether EndQuorumEpoch set this fetch timer. */
-export const isShortened = (trace: Trace, timer: number): boolean => hasRule(trace, timer, rule.FETCH_TIMER_SHORTENED)
+/** Returns whether a fetch timer expired that EndQuorumEpoch had not shortened. */
+export const isFetchTimeout = (trace: Trace, event: EventIndex): boolean =>
+  expiredTimerOf(trace, event) === 'fetch timer' && shortenedBy(trace, event) === NO_EVENT
 
 /**
- * The row of the EndQuorumEpoch that set the expired fetch timer, or -1. A timer that expires in the step that sets it
- * has no row, so `armedBy` points to the message.
+ * Returns whether EndQuorumEpoch has set this fetch timer. A leader sends that request when it resigns, so that its
+ * followers start an election without waiting for their whole fetch timeout.
  */
-export function shortenedBy(trace: Trace, fired: number): number {
-  const timer = armedByOf(trace, fired)
-  const cause = hasKind(trace, timer, kind.FETCH_TIMER) && isShortened(trace, timer) ? causeOf(trace, timer) : timer
+export const isShortened = (trace: Trace, timerEvent: EventIndex): boolean =>
+  hasRule(trace, timerEvent, rule.FETCH_TIMER_SHORTENED)
+
+/** Returns the event at which the EndQuorumEpoch was received that shortened an expired fetch timer, or `NO_EVENT`. */
+export function shortenedBy(trace: Trace, expiryEvent: EventIndex): EventIndex {
+  const armedBy = armedByOf(trace, expiryEvent)
+  const isArmedByFetchTimer = hasKind(trace, armedBy, kind.FETCH_TIMER)
+
+  // A timer that expires in the step that sets it has no event of its own, so `armedBy` is already its cause.
+  let cause = armedBy
+  if (isArmedByFetchTimer && isShortened(trace, armedBy)) cause = causeOf(trace, armedBy)
   // A message with a higher epoch first makes the node a follower.
-  const message = hasKind(trace, cause, kind.ROLE) ? causeOf(trace, cause) : cause
-  if (isEndQuorumEpoch(trace, message)) return message
-  if (!hasKind(trace, timer, kind.FETCH_TIMER)) return -1
-  if (fieldOf(trace, timer, 'deadline') <= timeOfRow(trace, fired)) return -1
-  for (let row = fired - 1; row > timer; row--)
-    if (isEndQuorumEpoch(trace, row) && subjectOf(trace, row) === subjectOf(trace, fired)) return row
-  return -1
+  if (hasKind(trace, cause, kind.ROLE)) cause = causeOf(trace, cause)
+  if (receivesEndQuorumEpoch(trace, cause)) return cause
+
+  // If a timer expires before its recorded deadline, look for an EndQuorumEpoch that the node has received meanwhile.
+  if (!isArmedByFetchTimer) return NO_EVENT
+  const hasReachedDeadline = fieldOf(trace, armedBy, 'deadline') <= timeOfRow(trace, expiryEvent)
+  if (hasReachedDeadline) return NO_EVENT
+  for (let event = expiryEvent - 1; event > armedBy; event--) {
+    if (receivesEndQuorumEpoch(trace, event) && subjectOf(trace, event) === subjectOf(trace, expiryEvent)) return event
+  }
+  return NO_EVENT
 }
 
-/** Whether a fetch timer expired that EndQuorumEpoch had not shortened. */
-export const isFetchTimeout = (trace: Trace, row: number): boolean =>
-  expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
+const receivesEndQuorumEpoch = (trace: Trace, event: EventIndex): boolean =>
+  isReceivedMessage(trace, event) && wordAt(trace, event, 'message') === 'EndQuorumEpoch'
 
-export const isLostOnCutLink = (trace: Trace, missed: number): boolean => hasRule(trace, missed, rule.LOST_BY_CUT)
-
-/** The name of a node by its id. It never changes, so no events need to be read. */
+/** Returns the name of the node with this id, such as `n2`. It never changes, so no events need to be read. */
 export const raftNodeName = ({ subjects }: Trace, node: number): string =>
   subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`
 
+/** Returns the names of nodes as a list, such as `n2 and n3`. */
 export const nodeNames = (trace: Trace, nodes: readonly number[]): string =>
   formatList(nodes.map((node) => raftNodeName(trace, node)))
 
-/** The type of an event's message: `Fetch`, `Vote response`. */
-export const messageName = (trace: Trace, row: number): string => messageLabel(wordAt(trace, row, 'message'))
+/** Returns the type of an event's message, such as `Fetch` or `Vote response`. */
+export const messageName = (trace: Trace, event: EventIndex): string => messageLabel(wordAt(trace, event, 'message'))
 
-/** The type and the sequence number on its link: `Fetch response 3`. */
-export const numberedMessage = (trace: Trace, row: number): string =>
-  `${messageName(trace, row)} ${fieldOf(trace, row, 'nth')}`
+/** Returns the type of an event's message and its sequence number on its link, such as `Fetch response 3`. */
+export const numberedMessage = (trace: Trace, event: EventIndex): string =>
+  `${messageName(trace, event)} ${fieldOf(trace, event, 'nth')}`
 
 /** The text of an event. A chain of causes shows `brief`. The event list adds `more`. `details` is shown on demand. */
 export type QuorumEventText = readonly [brief: string, more?: string, details?: string]
