@@ -1,8 +1,13 @@
-// The entries about a voter that loses touch with a healthy leader.
+// Explains a run in which a voter loses touch with a healthy leader. For example: "n3 cannot fetch over the cut link, so
+// its fetch timeout of 2 s expires. Without pre-vote, n3 starts an election at once."
+//
+// Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
+// The first entry that fits is shown, and the picture gets a lane for each of its `timers`. An election is `unnecessary`
+// if the old leader was still healthy, and it `isHeard` if another node learns of it.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { hasKind, wordAt } from '../../../base/core/trace/trace.ts'
+import { hasKind, NO_EVENT, wordAt } from '../../../base/core/trace/trace.ts'
 import { MISSED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../explain/faultEffect.ts'
 import { heldSlot } from '../explain/heldRequestSlot.ts'
@@ -20,78 +25,93 @@ import {
 } from './mechanisms.ts'
 import { hasOutage } from './slowFetch.ts'
 
+/** Fits if a voter without pre-vote starts elections while it is cut off from the leader. */
 export const returningVoterHasHigherEpoch: Entry = (facts) => {
   const { world, elections, hasPreVote, nameOf } = facts
-  const first = elections.at(0)
-  if (hasPreVote || !first?.old || first.isHeard || first.need !== 'unnecessary') return undefined
-  const { node, old, at } = first
-  if (areLinked(world, node, old.node, at)) return undefined
-  const start = describeIsolatedElections(nameOf(node))
-  if (old.endRow < 0) return { text: `${start} The leader has not heard of them when the run ends.` }
-  if (!stepsDown(facts, old)) return undefined
-  if (!areLinked(world, node, old.node, old.to)) return { text: `${start} ${HIGHER_EPOCH}` }
-  return { text: `${start} When ${nameOf(node)} returns, its higher epoch makes the healthy leader step down.` }
+  const election = elections.at(0)
+  if (hasPreVote || !election?.old) return undefined
+  if (election.isHeard || election.need !== 'unnecessary') return undefined
+  const { node, old: leadership } = election
+  const reachesLeaderAt = (at: number): boolean => areLinked(world, node, leadership.node, at)
+  if (reachesLeaderAt(election.at)) return undefined
+
+  const isolation = describeIsolatedElections(nameOf(node))
+  const leadsToEnd = leadership.endRow === NO_EVENT
+  if (leadsToEnd) return { text: `${isolation} The leader has not heard of them when the run ends.` }
+  if (!stepsDown(facts, leadership)) return undefined
+  const hasReturned = reachesLeaderAt(leadership.to)
+  if (!hasReturned) return { text: `${isolation} ${HIGHER_EPOCH}` }
+  return { text: `${isolation} When ${nameOf(node)} returns, its higher epoch makes the healthy leader step down.` }
+}
+
+/** Fits if a fetch timeout triggers the first election, or expires in a run without elections. */
+export const followerTimesOut: Entry = (facts) => {
+  const { timeouts, elections } = facts
+  const election = elections.at(0)
+  const timeout = election ? timeouts.find(({ row }) => row === election.trigger.row) : timeouts.at(0)
+  if (!timeout) return undefined
+  const cause = describeTimeout(facts, timeout)
+  const effect = describeEffect(facts, timeout)
+  if (!effect) return undefined
+  return { ...cause, text: `${cause.text} ${effect}` }
+}
+
+/** Fits if a voter that knows no leader starts the first election, although there is a healthy one. */
+export const voterMissesLeader: Entry = ({ elections, nameOf }) => {
+  const election = elections.at(0)
+  if (election?.trigger.by !== 'election timer' || election.need !== 'unnecessary') return undefined
+  return {
+    text: `${describeUnknownLeader(nameOf(election.node))} So it starts an election, although the leader is healthy.`,
+    timers: ['election'],
+  }
+}
+
+/** Returns the sentence on why a follower gets no response in time. `timeout` is the state that it enters as a result. */
+function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: StateInterval): WrittenExplanation {
+  const name = nameOf(timeout.node)
+  const limit = formatDuration(config.fetchTimeout)
+  const timers = ['fetch']
+  if (hasOutage(trace, timeout.node, timeout))
+    return { text: `${name} cannot fetch while it is frozen, so its fetch timeout of ${limit} expires.`, timers }
+
+  const leader = timeout.before?.leader ?? timeout.node
+  if (!areLinked(world, timeout.node, leader, timeout.at))
+    return { text: `${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`, timers }
+
+  // This is the last event that kept the follower from resetting its timer, such as a lost message.
+  const blockingEvent = resetBlockerOf(trace, timeout.row)
+  if (hasKind(trace, blockingEvent, MISSED) && isLostOnCutLink(trace, blockingEvent)) {
+    const text = `${name}’s link works again, but no retry of its Fetch succeeds within the fetch timeout of ${limit}.`
+    return { text, timers }
+  }
+
+  // A lost Fetch still counts as in flight, which keeps the follower from sending the next one.
+  const losesOneMessage = blockingEvent !== NO_EVENT && isSingleLoss(trace, blockingEvent)
+  const stuckFetch = losesOneMessage ? heldSlot(trace, config, timeout.row, blockingEvent) : undefined
+  if (!stuckFetch) return { text: describeMissingResponse(name, config), timers }
+  if (stuckFetch.until >= timeout.at) return { text: describeLateRetry(name, config), timers: ['fetch', 'request'] }
+  if (world.behavior.requestSlots === 'by id') {
+    const text = `This release does not repeat a lost Fetch, so ${name}’s fetch timeout of ${limit} expires.`
+    return { text, timers }
+  }
+  return { text: describeMissingResponse(name, config), timers }
+}
+
+/** Returns the sentence on what the timeout of a follower does to the leader, or undefined if none fits. */
+function describeEffect(facts: Facts, timeout: StateInterval): string | undefined {
+  const { elections, gaps, hasPreVote, nameOf } = facts
+  const election = elections.at(0)
+  if (!election) {
+    const alwaysHasLeader = gaps.length === 0
+    return alwaysHasLeader ? 'Its pre-vote does not succeed, so the epoch and the leader stay the same.' : undefined
+  }
+  if (hasPreVote) return 'Enough voters grant its pre-vote, so an election follows.'
+  const name = nameOf(timeout.node)
+  if (election.old && stepsDown(facts, election.old))
+    return `Without pre-vote, ${name} raises the epoch, and the leader steps down.`
+  return `Without pre-vote, ${name} starts an election at once.`
 }
 
 /** Returns whether a leadership ends because the leader learns of a higher epoch. */
 const stepsDown = ({ trace }: Facts, { endRow }: StateInterval): boolean =>
   hasKind(trace, endRow, ROLE) && wordAt(trace, endRow, 'to') !== 'Resigned'
-
-export const followerTimesOut: Entry = (facts) => {
-  const { timeouts, elections } = facts
-  const first = elections.at(0)
-  const timeout = first ? timeouts.find(({ row }) => row === first.trigger.row) : timeouts.at(0)
-  const cause = timeout && describeTimeout(facts, timeout)
-  const effect = timeout && describeEffect(facts, timeout)
-  if (!cause || !effect) return undefined
-  return { ...cause, text: `${cause.text} ${effect}` }
-}
-
-/** Returns the sentence on why a follower gets no response in time. */
-function describeTimeout(
-  { trace, world, config, nameOf }: Facts,
-  timeout: StateInterval,
-): WrittenExplanation | undefined {
-  const [name, limit] = [nameOf(timeout.node), formatDuration(config.fetchTimeout)]
-  const timers = ['fetch']
-  if (hasOutage(trace, timeout.node, timeout))
-    return { text: `${name} cannot fetch while it is frozen, so its fetch timeout of ${limit} expires.`, timers }
-  const blocker = resetBlockerOf(trace, timeout.row)
-  const leader = timeout.before?.leader ?? timeout.node
-  if (!areLinked(world, timeout.node, leader, timeout.at))
-    return { text: `${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`, timers }
-  if (hasKind(trace, blocker, MISSED) && isLostOnCutLink(trace, blocker))
-    return {
-      text: `${name}’s link works again, but no retry of its Fetch succeeds within the fetch timeout of ${limit}.`,
-      timers,
-    }
-  const held = blocker >= 0 && isSingleLoss(trace, blocker) && heldSlot(trace, config, timeout.row, blocker)
-  if (held && held.until >= timeout.at) return { text: describeLateRetry(name, config), timers: ['fetch', 'request'] }
-  if (held && world.behavior.requestSlots === 'by id')
-    return {
-      text: `This release does not repeat a lost Fetch, so ${name}’s fetch timeout of ${limit} expires.`,
-      timers,
-    }
-  return { text: describeMissingResponse(name, config), timers }
-}
-
-/** Returns the sentence on what the timeout of a follower does to the leader. */
-function describeEffect(facts: Facts, { node }: StateInterval): string | undefined {
-  const { elections, gaps, hasPreVote, nameOf } = facts
-  const [name, first] = [nameOf(node), elections.at(0)]
-  if (!first)
-    return gaps.length === 0 ? `Its pre-vote does not succeed, so the epoch and the leader stay the same.` : undefined
-  if (hasPreVote) return 'Enough voters grant its pre-vote, so an election follows.'
-  if (first.old && stepsDown(facts, first.old))
-    return `Without pre-vote, ${name} raises the epoch, and the leader steps down.`
-  return `Without pre-vote, ${name} starts an election at once.`
-}
-
-export const voterMissesLeader: Entry = ({ elections, nameOf }) => {
-  const first = elections.at(0)
-  if (first?.trigger.by !== 'election timer' || first.need !== 'unnecessary') return undefined
-  return {
-    text: `${describeUnknownLeader(nameOf(first.node))} So it starts an election, although the leader is healthy.`,
-    timers: ['election'],
-  }
-}

@@ -1,8 +1,16 @@
-// The entries about a leader that is killed, frozen or cut off, or that resigns.
+// Explains a run in which the leader is killed, frozen or cut off, or resigns. For example: "The followers notice that n1
+// was killed only after their fetch timeout of 2 s. Then they elect n2."
+//
+// Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
+// The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
+//
+// The fact `loss` describes the longest `gap`, or time without a working leader, that a fault has caused. It has the old
+// `leader` and `how` it was lost, the first fetch `timeout`, the `failed` elections, and the state of the new leader if one
+// has `won`. During `idle`, the old leader is back, but no majority has fetched from it yet.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { hasRule } from '../../../base/core/trace/trace.ts'
+import { hasRule, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import { campaignStartOf, electionTimeoutBefore, losingCandidatesOf } from '../results/elections.ts'
@@ -12,48 +20,58 @@ import type { Entry, Facts } from './facts.ts'
 import type { LeaderLoss } from './leaderLoss.ts'
 import { describeSlowFetch } from './mechanisms.ts'
 
+/** Fits if the new leader is replaced too, because the fetch timeout is too short for an idle Fetch. */
 export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections, nameOf }) => {
   if (!loss?.won || slowFetch?.limit !== 'fetchTimeout') return undefined
-  const { won, leader } = loss
-  const isReplaced = elections.some(({ row, old }) => row > won.row && old === won)
-  if (!isReplaced) return undefined
+  const { won: successor, leader } = loss
+  const isSuccessorReplaced = elections.some((election) => election.row > successor.row && election.old === successor)
+  if (!isSuccessorReplaced) return undefined
   return {
     text: `The voters replace ${nameOf(leader)}, but the new leader does not last either, so the elections repeat. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
     timers: ['fetch'],
   }
 }
 
+/** Fits if the leader resigns on request. */
 export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
   if (loss?.how !== 'resigned') return undefined
-  const { leader, won, failed, timeout } = loss
+  const { leader, won: successor, failed: failedElections, timeout } = loss
   const name = nameOf(leader)
-  if (!won) return { text: `${name} resigns, and the run ends before a successor has won an election.` }
-  const isHandover = failed.length === 0 && shortenedBy(trace, campaignStartOf(won).row) >= 0
-  if (!isHandover)
-    return {
-      text: `${name} resigns, but its successor does not win at once. So the voters elect ${nameOf(won.node)} only in a later attempt.`,
-    }
-  if (timeout?.node === won.node) return undefined
-  const start = `${name} tells the others that it resigns, so they do not have to wait for a timeout.`
+  if (!successor) return { text: `${name} resigns, and the run ends before a successor has won an election.` }
+
+  const successorName = nameOf(successor.node)
+  const reactsToResignation = shortenedBy(trace, campaignStartOf(successor).row) !== NO_EVENT
+  if (failedElections.length > 0 || !reactsToResignation) {
+    const text = `${name} resigns, but its successor does not win at once. So the voters elect ${successorName} only in a later attempt.`
+    return { text }
+  }
+
+  // The sentences below would be wrong if the successor had waited for its fetch timeout.
+  if (timeout?.node === successor.node) return undefined
+  const handover = `${name} tells the others that it resigns, so they do not have to wait for a timeout.`
   if (hasPreVote)
-    return { text: `${start} ${nameOf(won.node)} needs one round trip for the pre-vote, and one for the vote.` }
-  return { text: `${start} ${nameOf(won.node)} needs only one round trip for the vote.` }
+    return { text: `${handover} ${successorName} needs one round trip for the pre-vote, and one for the vote.` }
+  return { text: `${handover} ${successorName} needs only one round trip for the vote.` }
 }
 
+/** Fits if the leader is killed, and runs again before any follower has timed out. */
 export const leaderRestarts: Entry = ({ trace, history, loss, nameOf }) => {
   if (loss?.how !== 'stopped' || loss.timeout) return undefined
   const { leader, gap } = loss
-  const hasResigned = history
-    .of(leader)
-    .states.some(({ role, row, at }) => role === 'Resigned' && hasRule(trace, row, ROLE_AT_START) && at <= gap.to)
-  if (!hasResigned) return undefined
+  const { states } = history.of(leader)
+  const resignsAtRestart = states.some(
+    ({ role, row, at }) => role === 'Resigned' && hasRule(trace, row, ROLE_AT_START) && at <= gap.to,
+  )
+  if (!resignsAtRestart) return undefined
   return {
     text: `${nameOf(leader)} is back before its followers time out, but a leader does not keep its role over a restart. It resigns, so the voters need an election.`,
   }
 }
 
+/** Fits if the first election replaces a leader whose freeze is shorter than the fetch timeout. */
 export const shortFreezeIsTooLong: Entry = ({ history, loss, config, nameOf }) => {
-  if (loss?.how !== 'paused' || !loss.won || !loss.timeout || loss.failed.length > 0) return undefined
+  if (loss?.how !== 'paused' || !loss.timeout) return undefined
+  if (!loss.won || loss.failed.length > 0) return undefined
   const freeze = history.of(loss.leader).outages.find(({ at }) => at === loss.gap.from)
   if (!freeze || freeze.to - freeze.at >= config.fetchTimeout) return undefined
   return {
@@ -62,18 +80,23 @@ export const shortFreezeIsTooLong: Entry = ({ history, loss, config, nameOf }) =
   }
 }
 
+/** Fits if the leader is back before the first timeout, but an election still ends the gap. */
 export const leaderIsBackInVain: Entry = ({ loss, config, nameOf }) => {
-  if (!loss?.won || !loss.idle || !loss.timeout || loss.idle.from > loss.timeout.at) return undefined
-  if (loss.how === 'followers paused') return undefined
-  const name = nameOf(loss.leader)
+  if (!loss?.won || loss.how === 'followers paused') return undefined
+  const { leader, idle, timeout } = loss
+  const isBackBeforeTimeout = idle && timeout && idle.from <= timeout.at
+  if (!isBackBeforeTimeout) return undefined
   return {
-    text: `${name} is back at ${formatDuration(loss.idle.from)}, but cannot commit until a majority fetches from it. Before that happens, the fetch timeout of ${formatDuration(config.fetchTimeout)} expires, and the voters hold an election.`,
+    text: `${nameOf(leader)} is back at ${formatDuration(idle.from)}, but cannot commit until a majority fetches from it. Before that happens, the fetch timeout of ${formatDuration(config.fetchTimeout)} expires, and the voters hold an election.`,
     timers: ['fetch'],
   }
 }
 
+/** Fits if a frozen leader works again, but a follower times out soon after that. */
 export const leaderRespondsTooLate: Entry = ({ loss, timeouts, elections, config, nameOf }) => {
-  if (loss?.how !== 'paused' || loss.won || loss.timeout || elections.length === 0) return undefined
+  if (loss?.how !== 'paused' || elections.length === 0) return undefined
+  const endsWithoutTimeout = !loss.won && !loss.timeout
+  if (!endsWithoutTimeout) return undefined
   const backAt = loss.gap.to
   // Such a timer was already running when the leader came back.
   const expiresAfterReturn = timeouts.some(({ at }) => backAt <= at && at < backAt + config.fetchTimeout)
@@ -84,13 +107,17 @@ export const leaderRespondsTooLate: Entry = ({ loss, timeouts, elections, config
   }
 }
 
+/** Fits if the gap ends because the old leader works again. */
 export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
-  if (!loss || loss.won || loss.gap.to === trace.until || loss.how === 'followers paused') return undefined
+  if (!loss || loss.how === 'followers paused') return undefined
+  const lastsToEnd = loss.gap.to === trace.until
+  if (loss.won || lastsToEnd) return undefined
+
   const name = nameOf(loss.leader)
-  if (loss.idle)
-    return {
-      text: `${name} is back at ${formatDuration(loss.idle.from)} and stays the leader. But it can commit only when a majority fetches from it again, at ${formatDuration(loss.gap.to)}.`,
-    }
+  if (loss.idle) {
+    const text = `${name} is back at ${formatDuration(loss.idle.from)} and stays the leader. But it can commit only when a majority fetches from it again, at ${formatDuration(loss.gap.to)}.`
+    return { text }
+  }
   if (loss.timeout) return { text: `A follower times out, but ${name} is back before any voter has won an election.` }
   return {
     text: `${name} is back before the fetch timeout of ${formatDuration(config.fetchTimeout)} expires on a follower. So it is still the leader, and only has to continue.`,
@@ -98,8 +125,10 @@ export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
   }
 }
 
+/** Fits if a leader that is cut off adds elections of its own to the count. */
 export const oldLeaderKeepsTrying: Entry = ({ world, history, loss, elections, measure, hasPreVote, nameOf }) => {
-  if (measure !== 'elections' || hasPreVote || loss?.how !== 'cut off' || !loss.won) return undefined
+  if (measure !== 'elections' || hasPreVote) return undefined
+  if (loss?.how !== 'cut off' || !loss.won) return undefined
   const { leader } = loss
   const triesAlone = elections.some(
     ({ node, at }) => node === leader && !isConnectedToMajority(history, world, node, at),
@@ -111,27 +140,35 @@ export const oldLeaderKeepsTrying: Entry = ({ world, history, loss, elections, m
   }
 }
 
+/** Fits the usual failover, in which the followers time out and elect a new leader, even if the run ends during it. */
 export const followersReplaceLeader: Entry = (facts) => {
   const { loss, trace, measure } = facts
-  const detection = loss && describeDetection(facts, loss)
-  if (!loss || !detection) return undefined
-  if (!loss.won && loss.gap.to < trace.until) return undefined
-  if (!loss.won && !loss.timeout) return { text: `${detection} The run ends before that.`, timers: ['fetch'] }
-  if (!loss.timeout) return undefined
+  if (!loss) return undefined
+  const isOldLeaderBack = !loss.won && loss.gap.to < trace.until
+  if (isOldLeaderBack) return undefined
+  const detection = describeDetection(facts, loss)
+  if (!detection) return undefined
+  if (!loss.timeout) return loss.won ? undefined : { text: `${detection} The run ends before that.`, timers: ['fetch'] }
+
   const { text, timers = [] } = describeElection(facts, loss)
+  // `endedBy` names the setting that has ended the measured wait.
   const endedBy = measure === 'leaderless' && loss.won ? FETCH : undefined
   return { text: `${detection} ${text}`, timers: ['fetch', ...timers], endedBy }
 }
 
 /** Returns the sentence on how the followers notice the fault. Returns undefined if the followers themselves have failed. */
 function describeDetection({ world, config, nameOf }: Facts, { how, leader, gap }: LeaderLoss): string | undefined {
-  const [name, timeout] = [nameOf(leader), formatDuration(config.fetchTimeout)]
+  const name = nameOf(leader)
+  const timeout = formatDuration(config.fetchTimeout)
   if (how === 'stopped')
     return `The followers notice that ${name} was killed only after their fetch timeout of ${timeout}.`
   if (how === 'paused')
     return `The followers notice that ${name} is frozen only after their fetch timeout of ${timeout}.`
-  const linked = world.voters.filter((voter) => areLinked(world, leader, voter, gap.from))
-  if (how !== 'cut off' || 2 * linked.length > world.voters.length) return undefined
+  if (how !== 'cut off') return undefined
+
+  // A leader also counts as cut off if its links work, but too many followers are stopped.
+  const linkedVoters = world.voters.filter((voter) => areLinked(world, leader, voter, gap.from))
+  if (2 * linkedVoters.length > world.voters.length) return undefined
   return `The followers notice that ${name} is cut off only after their fetch timeout of ${timeout}.`
 }
 
@@ -139,14 +176,17 @@ function describeDetection({ world, config, nameOf }: Facts, { how, leader, gap 
 function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: LeaderLoss): WrittenExplanation {
   if (!won) return { text: 'The run ends before one of them has won an election.' }
   const winner = nameOf(won.node)
-  const heard = failed.filter(({ isHeard }) => isHeard)
-  if (heard.length === 0 && won.node === leader)
-    return { text: `Later, ${winner} is back and wins the election itself.` }
-  if (heard.length === 0) return { text: `Then they elect ${winner}.` }
-  if (heard.length > 1) return { text: `Then ${heard.length} elections fail before ${winner} wins one.` }
-  const isSplit = losingCandidatesOf(trace, heard[0].epoch).length > 1
+  // An election that no other node hears of does not count.
+  const failures = failed.filter(({ isHeard }) => isHeard)
+  if (failures.length === 0) {
+    if (won.node === leader) return { text: `Later, ${winner} is back and wins the election itself.` }
+    return { text: `Then they elect ${winner}.` }
+  }
+  if (failures.length > 1) return { text: `Then ${failures.length} elections fail before ${winner} wins one.` }
+
+  const isSplit = losingCandidatesOf(trace, failures[0].epoch).length > 1
   if (!isSplit) return { text: `The first election fails, and ${winner} wins the second.` }
-  if (electionTimeoutBefore(trace, campaignStartOf(won)) < 0)
-    return { text: `The vote is split, so ${winner} wins only the second election.` }
-  return { text: 'The vote is split, which adds an election timeout.', timers: ['election'] }
+  const waitsForTimeout = electionTimeoutBefore(trace, campaignStartOf(won)) !== NO_EVENT
+  if (waitsForTimeout) return { text: 'The vote is split, which adds an election timeout.', timers: ['election'] }
+  return { text: `The vote is split, so ${winner} wins only the second election.` }
 }

@@ -1,4 +1,9 @@
-// The entries about a quorum that lacks a majority, or that keeps one although some voters fail.
+// Explains a run in which the quorum lacks a majority, or keeps one although some voters fail. For example: "A leader
+// needs 2 of the 3 voters, but only one is running. So nothing can be committed, and no timeout can change that."
+//
+// Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
+// The first entry that fits is shown. `measure` is the id of the measure to explain, and `gaps` are the times without a
+// working leader. `loss` describes the longest gap that a fault has caused.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -18,58 +23,71 @@ export const onlyVoter: Entry = ({ world, gaps }) => {
   }
 }
 
-export const majorityIsGone: Entry = ({
-  trace,
-  world,
-  history,
-  gaps,
-  measure,
-  elections,
-  hasPreVote,
-  timeouts,
-  nameOf,
-}) => {
-  const gap = gaps.at(-1)
-  if (gap?.to !== trace.until) return undefined
-  const { exists, running } = majorityAt(trace, world, trace.until - 1)
-  if (exists) return undefined
-  const lack = describeMissingMajority(world, running)
-  if (measure === 'elections' && !hasPreVote && elections.some(({ at, won }) => at >= gap.from && !won))
-    return { text: `${lack} Without pre-vote, each attempt is another election that fails.` }
-  if (measure === 'elections' && hasPreVote && elections.length === 0 && timeouts.length > 0)
-    return { text: `${lack} Every pre-vote fails, so no election even starts.` }
-  const lastWinner = elections.findLast(({ at, won }) => won && at >= gap.from)?.won
+/** Fits if the run ends without a leader, and no voter can reach a majority by then. */
+export const majorityIsGone: Entry = (facts) => {
+  const { trace, world, history, gaps, measure, elections, hasPreVote, timeouts, nameOf } = facts
+  const lastGap = gaps.at(-1)
+  if (lastGap?.to !== trace.until) return undefined
+  const majority = majorityAt(trace, world, trace.until - 1)
+  if (majority.exists) return undefined
+  const shortage = describeMissingMajority(world, majority.running)
+
+  const electionsInGap = elections.filter(({ at }) => at >= lastGap.from)
+  if (measure === 'elections') {
+    if (!hasPreVote && electionsInGap.some(({ won }) => !won))
+      return { text: `${shortage} Without pre-vote, each attempt is another election that fails.` }
+    const timesOutWithoutElection = timeouts.length > 0 && elections.length === 0
+    if (hasPreVote && timesOutWithoutElection)
+      return { text: `${shortage} Every pre-vote fails, so no election even starts.` }
+  }
+
+  const lastWinner = electionsInGap.findLast(({ won }) => won)?.won
   if (lastWinner)
-    return { text: `${nameOf(lastWinner.node)} still wins an election, but then loses its majority. ${lack}` }
-  const resigned = history.states.find(({ at, row }) => at >= gap.from && expiredTimerOf(trace, row) === 'check-quorum')
-  if (!resigned) return { text: `${lack} So nothing can be committed, and no timeout can change that.` }
-  const text = `${lack} So ${nameOf(resigned.node)} resigns at its check-quorum timeout, and nobody can replace it.`
-  return { text, timers: ['check-quorum'] }
+    return { text: `${nameOf(lastWinner.node)} still wins an election, but then loses its majority. ${shortage}` }
+
+  const resignation = history.states.find(
+    ({ at, row }) => at >= lastGap.from && expiredTimerOf(trace, row) === 'check-quorum',
+  )
+  if (!resignation) return { text: `${shortage} So nothing can be committed, and no timeout can change that.` }
+  return {
+    text: `${shortage} So ${nameOf(resignation.node)} resigns at its check-quorum timeout, and nobody can replace it.`,
+    timers: ['check-quorum'],
+  }
 }
 
+/** Fits if the quorum waits for a majority during at least half of the gap. */
 export const majorityReturns: Entry = ({ world, loss, measure, hasPreVote, nameOf }) => {
-  if (!loss || 2 * totalLengthOf(loss.withoutMajority) < lengthOf(loss.gap)) return undefined
-  const backAt = loss.withoutMajority[loss.withoutMajority.length - 1].to
-  const lack = `A leader needs ${majorityOf(world)} of the ${world.voters.length} voters, and that many can work together again only at ${formatDuration(backAt)}.`
+  if (!loss) return undefined
+  const { gap, withoutMajority, failed: failedElections, won: winner, timeout } = loss
+  if (totalLengthOf(withoutMajority) < lengthOf(gap) / 2) return undefined
+  const backAt = withoutMajority[withoutMajority.length - 1].to
+  const shortage = `A leader needs ${majorityOf(world)} of the ${world.voters.length} voters, and that many can work together again only at ${formatDuration(backAt)}.`
+
   const countsElections = measure === 'elections'
-  if (countsElections && !hasPreVote && loss.failed.some(({ at }) => at < backAt))
-    return { text: `${lack} Without pre-vote, each attempt before that is another election that fails.` }
-  if (!loss.won) return { text: `${lack} Nothing can be committed before that.` }
-  if (countsElections && hasPreVote && loss.timeout && loss.failed.length === 0)
-    return { text: `${lack} Pre-vote holds back the election until it can succeed.` }
-  return { text: `${lack} Only then can they elect ${nameOf(loss.won.node)}.` }
+  const failsBeforeReturn = failedElections.some(({ at }) => at < backAt)
+  if (countsElections && !hasPreVote && failsBeforeReturn)
+    return { text: `${shortage} Without pre-vote, each attempt before that is another election that fails.` }
+  if (!winner) return { text: `${shortage} Nothing can be committed before that.` }
+
+  const timesOutWithoutFailure = timeout !== undefined && failedElections.length === 0
+  if (countsElections && hasPreVote && timesOutWithoutFailure)
+    return { text: `${shortage} Pre-vote holds back the election until it can succeed.` }
+  return { text: `${shortage} Only then can they elect ${nameOf(winner.node)}.` }
 }
 
+/** Fits if one leader works throughout the run, although it cannot always reach all voters. */
 export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, measure, nameOf }) => {
   const leaderships = leadershipsOf(history)
   if (gaps.length > 0 || leaderships.length !== 1) return undefined
   if (timeouts.length > 0 && measure !== 'leaderless') return undefined
-  const [{ node: leader }] = leaderships
-  const times = faultTimesOf(history, world).filter((at) => at < trace.until)
-  const fewest = Math.min(...times.map((at) => countReachableVoters(history, world, leader, at)))
-  const all = world.voters.length
-  if (fewest >= all || fewest < majorityOf(world)) return undefined
+
+  const leader = leaderships[0].node
+  const faultTimes = faultTimesOf(history, world).filter((at) => at < trace.until)
+  const fewestReached = Math.min(...faultTimes.map((at) => countReachableVoters(history, world, leader, at)))
+  const voterCount = world.voters.length
+  const losesOnlyMinority = majorityOf(world) <= fewestReached && fewestReached < voterCount
+  if (!losesOnlyMinority) return undefined
   return {
-    text: `The leader ${nameOf(leader)} still reaches ${fewest} of the ${all} voters, counting itself. That is a majority, so it stays the leader and can commit.`,
+    text: `The leader ${nameOf(leader)} still reaches ${fewestReached} of the ${voterCount} voters, counting itself. That is a majority, so it stays the leader and can commit.`,
   }
 }

@@ -1,4 +1,10 @@
-// The entries about timeouts that are too short for a healthy quorum.
+// Explains a run in which nothing is broken, but a timeout is too short for the network. For example: "Without new
+// records, the leader holds a Fetch for 500 ms, and the network adds 200 ms. The fetch timeout of 600 ms expires first."
+//
+// Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
+// The first entry that fits is shown, and the picture gets a lane for each of its `timers`. The fact `slowFetch` is the
+// first time that a follower times out in this way, and its `limit` is the timeout that is too short. `gaps` are the times
+// without a working leader, and `measure` is the id of the measure to explain.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { roundTripAt } from '../results/formula.ts'
@@ -13,67 +19,82 @@ import {
   describeTooSlowForRequestTimeout,
 } from './mechanisms.ts'
 
+/** Fits if nobody ever wins an election, because every round trip takes at least the election timeout. */
 export const votesAreTooSlow: Entry = (facts) => {
   const { trace, history, config, elections, gaps, slowFetch, hasPreVote } = facts
-  if (gaps.at(-1)?.to !== trace.until || elections.some(({ won }) => won)) return undefined
-  const expired = history.states.find(({ row }) => expiredTimerOf(trace, row) === 'election timer')
-  const roundTripMs = shortestRoundTripMs(facts)
-  if (!expired || roundTripMs < config.electionTimeout) return undefined
-  if (slowFetch?.limit !== 'fetchTimeout')
-    return {
-      text: `${describeSlowVotes(config, roundTripMs)} So no voter gets its votes in time.`,
-      timers: ['election'],
-    }
-  const start = `A round trip takes ${formatDuration(roundTripMs)}, which is too slow for both the fetch timeout and the election timeout.`
+  const endsWithoutLeader = gaps.at(-1)?.to === trace.until
+  if (!endsWithoutLeader || elections.some(({ won }) => won)) return undefined
+  const hasElectionTimeout = history.states.some(({ row }) => expiredTimerOf(trace, row) === 'election timer')
+  const roundTripMs = findShortestRoundTripMs(facts)
+  if (!hasElectionTimeout || roundTripMs < config.electionTimeout) return undefined
+
+  if (slowFetch?.limit !== 'fetchTimeout') {
+    const text = `${describeSlowVotes(config, roundTripMs)} So no voter gets its votes in time.`
+    return { text, timers: ['election'] }
+  }
+  const cause = `A round trip takes ${formatDuration(roundTripMs)}, which is too slow for both the fetch timeout and the election timeout.`
   const timers = ['fetch', 'election']
   if (hasPreVote && elections.length === 0)
-    return { text: `${start} The followers give up on the leader, but cannot even win a pre-vote.`, timers }
-  return { text: `${start} The followers give up on the leader, and each election fails.`, timers }
+    return { text: `${cause} The followers give up on the leader, but cannot even win a pre-vote.`, timers }
+  return { text: `${cause} The followers give up on the leader, and each election fails.`, timers }
 }
 
-function shortestRoundTripMs({ trace, world }: Facts): number {
-  const pairs = world.voters.flatMap((a, n) => world.voters.slice(n + 1).map((b) => [a, b]))
-  return Math.min(...pairs.map(([a, b]) => roundTripAt(world, a, b, trace.until - 1)))
+/** Returns the round trip of the fastest pair of voters, at the end of the run. */
+function findShortestRoundTripMs({ trace, world }: Facts): number {
+  let shortestMs = Infinity
+  for (const [index, voter] of world.voters.entries()) {
+    for (const otherVoter of world.voters.slice(index + 1)) {
+      shortestMs = Math.min(shortestMs, roundTripAt(world, voter, otherVoter, trace.until - 1))
+    }
+  }
+  return shortestMs
 }
 
+/** Fits if the response to an idle Fetch comes after the request timeout. */
 export const requestTimeoutIsTooShort: Entry = ({ slowFetch, config, elections, hasPreVote, timeouts }) => {
   if (slowFetch?.limit !== 'requestTimeout') return undefined
   const { roundTripMs } = slowFetch
-  const ignoresVotes = roundTripMs >= config.requestTimeout && timeouts.length > 0 && !elections.some(({ won }) => won)
-  if (!ignoresVotes) {
-    const text = `${describeIdleFetch(config, roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`
-    return { text, timers: ['request'] }
-  }
-  const start = `A round trip takes ${formatDuration(roundTripMs)}, so every response comes after the request timeout of ${formatDuration(config.requestTimeout)} and is ignored.`
-  const text =
-    hasPreVote && elections.length === 0
-      ? `${start} The followers time out, but cannot even win a pre-vote.`
-      : `${start} The followers time out, and each of their elections fails.`
-  return { text, timers: ['request'] }
+  const timers = ['request']
+  const isEveryResponseLate = roundTripMs >= config.requestTimeout
+  const timesOutInVain = timeouts.length > 0 && !elections.some(({ won }) => won)
+  if (!isEveryResponseLate || !timesOutInVain)
+    return { text: `${describeIdleFetch(config, roundTripMs)} ${describeTooSlowForRequestTimeout(config)}`, timers }
+
+  const cause = `A round trip takes ${formatDuration(roundTripMs)}, so every response comes after the request timeout of ${formatDuration(config.requestTimeout)} and is ignored.`
+  if (hasPreVote && elections.length === 0)
+    return { text: `${cause} The followers time out, but cannot even win a pre-vote.`, timers }
+  return { text: `${cause} The followers time out, and each of their elections fails.`, timers }
 }
 
+/** Fits if a follower times out, but pre-vote keeps that from disturbing the leader. */
 export const preVoteHidesSlowFetch: Entry = ({ slowFetch, config, elections, gaps, measure, hasPreVote, nameOf }) => {
-  if (!slowFetch || !hasPreVote || elections.length > 0 || gaps.length > 0 || measure === 'timeouts') return undefined
+  if (!slowFetch || !hasPreVote || measure === 'timeouts') return undefined
+  const isLeaderUndisturbed = elections.length === 0 && gaps.length === 0
+  if (!isLeaderUndisturbed) return undefined
   const name = nameOf(slowFetch.timeout.node)
+  const idleFetchMs = config.maxFetchWait + slowFetch.roundTripMs
   return {
-    text: `${name} times out, because an idle Fetch takes ${formatDuration(config.maxFetchWait + slowFetch.roundTripMs)} and the fetch timeout is ${formatDuration(config.fetchTimeout)}. Its pre-vote does not succeed, so the leader stays.`,
+    text: `${name} times out, because an idle Fetch takes ${formatDuration(idleFetchMs)} and the fetch timeout is ${formatDuration(config.fetchTimeout)}. Its pre-vote does not succeed, so the leader stays.`,
     timers: ['fetch'],
   }
 }
 
-/** If the wait at the leader alone fills the fetch timeout, that is the more important fact. */
+/** Fits if a follower wins its pre-vote against a healthy leader, because another follower has timed out meanwhile. */
 export const followersTimeOutTogether: Entry = ({ slowFetch, config, elections, timeouts, hasPreVote }) => {
-  const first = elections.at(0)
-  if (!slowFetch || !hasPreVote || first?.need !== 'unnecessary') return undefined
+  const election = elections.at(0)
+  if (!slowFetch || !hasPreVote || election?.need !== 'unnecessary') return undefined
+  // If the wait at the leader alone fills the fetch timeout, that is the more important fact.
   if (config.fetchTimeout <= config.maxFetchWait) return undefined
-  const isTogether = timeouts.some(({ node, at }) => node !== first.node && first.trigger.at <= at && at < first.at)
-  if (!isTogether) return undefined
+  const isDuringPreVote = (at: number): boolean => election.trigger.at <= at && at < election.at
+  const doesOtherTimeOut = timeouts.some(({ node, at }) => node !== election.node && isDuringPreVote(at))
+  if (!doesOtherTimeOut) return undefined
   return {
     text: `${describeSlowFetch(config, slowFetch.roundTripMs)} The followers time out together, so they grant each other’s pre-votes.`,
     timers: ['fetch'],
   }
 }
 
+/** Fits if the user looks at the number of elections, in a release without pre-vote. */
 export const eachTimeoutIsAnElection: Entry = ({ slowFetch, config, hasPreVote, measure }) => {
   if (!slowFetch || hasPreVote || measure !== 'elections') return undefined
   return {
@@ -82,10 +103,11 @@ export const eachTimeoutIsAnElection: Entry = ({ slowFetch, config, hasPreVote, 
   }
 }
 
+/** Fits any other run with a slow Fetch. */
 export const fetchTimeoutIsTooShort: Entry = ({ slowFetch, config }) => {
   if (!slowFetch) return undefined
   const { roundTripMs } = slowFetch
-  const delay =
-    roundTripMs >= config.fetchTimeout ? describeRoundTrip(roundTripMs) : describeIdleFetch(config, roundTripMs)
+  const isNetworkAloneTooSlow = roundTripMs >= config.fetchTimeout
+  const delay = isNetworkAloneTooSlow ? describeRoundTrip(roundTripMs) : describeIdleFetch(config, roundTripMs)
   return { text: `${delay} ${describeTooSlowForFetchTimeout(config)}`, timers: ['fetch'] }
 }
