@@ -1,4 +1,5 @@
-// Finds the request that a fetch timer or a request timer waits for, and follows it to its response.
+// Finds the request that a fetch timer or a request timer waits for, and follows it to its response, so that the picture
+// can show why the timer took so long. A period is one time that the timer runs.
 //
 // For example, a follower sends a Fetch at 500 ms over a link of 100 ms. It arrives at 600 ms, the leader holds it until
 // 1100 ms, and the response is back at 1200 ms. A fetch timer of 500 ms has expired by then, so the search goes on after
@@ -7,6 +8,7 @@
 import type { TimerExchange, TimerPeriod } from '../../../base/core/timers.ts'
 import {
   causeOf,
+  type EventIndex,
   fieldOf,
   firstRowFrom,
   hasKind,
@@ -19,57 +21,77 @@ import { isResponse } from '../../../simulation/quorum/input/world.ts'
 import { MISSED, SENT, UNPARKED } from '../../../simulation/quorum/trace/events.ts'
 import { isReceivedMessage, messageName, nodeOf, raftNodeName } from '../trace/rows.ts'
 
-/** Undefined if the response is back in time and does not end the period, as with an error or a paused follower. */
+/**
+ * Returns the times of the last request in a period, and of its response. Returns undefined if there is no request, or if
+ * the response is back in time and does not end the period, as with an error or a paused follower.
+ */
 export function quorumExchangeOf(trace: Trace, period: TimerPeriod): TimerExchange | undefined {
-  const sent = period.timer === 'fetch' || period.timer === 'request' ? lastRequestIn(trace, period) : undefined
-  if (sent === undefined) return undefined
-  const arrivedAt = arrivalOf(trace, sent)
-  const response = arrivedAt === undefined ? undefined : responseTo(trace, sent)
-  const receivedAt = response === undefined ? undefined : arrivalOf(trace, response)
-  if (receivedAt !== undefined && receivedAt < Math.min(period.endedAt, period.deadline)) return undefined
-  const respondedAt = response === undefined ? undefined : timeOfRow(trace, response)
-  return { request: messageName(trace, sent), sentAt: timeOfRow(trace, sent), arrivedAt, respondedAt, receivedAt }
+  if (period.timer !== 'fetch' && period.timer !== 'request') return undefined
+  const requestEvent = findLastRequest(trace, period)
+  if (requestEvent === undefined) return undefined
+
+  const request = messageName(trace, requestEvent)
+  const sentAt = timeOfRow(trace, requestEvent)
+  const arrivedAt = findArrivalTime(trace, requestEvent)
+  const responseEvent = arrivedAt === undefined ? undefined : findResponse(trace, requestEvent)
+  if (responseEvent === undefined) return { request, sentAt, arrivedAt, respondedAt: undefined, receivedAt: undefined }
+
+  const receivedAt = findArrivalTime(trace, responseEvent)
+  const timerKeepsRunning = receivedAt !== undefined && receivedAt < Math.min(period.endedAt, period.deadline)
+  if (timerKeepsRunning) return undefined
+  return { request, sentAt, arrivedAt, respondedAt: timeOfRow(trace, responseEvent), receivedAt }
 }
 
-/** The SENT row of the period's last request. It is found by time, because routine periods store no rows. */
-function lastRequestIn(trace: Trace, { timer, node, peer, armedAt, endedAt }: TimerPeriod): number | undefined {
-  const first = firstRowFrom(trace, armedAt)
-  for (let row = firstRowFrom(trace, endedAt) - 1; row >= first; row--) {
-    if (!hasKind(trace, row, SENT) || subjectAt(trace, row).name !== node) continue
-    const message = wordAt(trace, row, 'message')
-    const isAwaited = timer === 'fetch' ? message === 'Fetch' : !isResponse(message)
-    if (isAwaited && raftNodeName(trace, fieldOf(trace, row, 'to')) === peer) return row
+/** Returns the SENT event of the period's last request. It is found by time, because routine periods store no events. */
+function findLastRequest(trace: Trace, period: TimerPeriod): EventIndex | undefined {
+  const firstEvent = firstRowFrom(trace, period.armedAt)
+  const lastEvent = firstRowFrom(trace, period.endedAt) - 1
+  for (let event = lastEvent; event >= firstEvent; event--) {
+    const isSentByNode = hasKind(trace, event, SENT) && subjectAt(trace, event).name === period.node
+    if (!isSentByNode) continue
+    const message = wordAt(trace, event, 'message')
+    const isAwaited = period.timer === 'fetch' ? message === 'Fetch' : !isResponse(message)
+    if (isAwaited && raftNodeName(trace, fieldOf(trace, event, 'to')) === period.peer) return event
   }
   return undefined
 }
 
-/** When the message of a SENT row arrives, in ms. Undefined if it is lost, or if its receiver is not running. */
-function arrivalOf(trace: Trace, sent: number): number | undefined {
-  const at = fieldOf(trace, sent, 'arrivesAt')
-  if (!Number.isFinite(at)) return undefined
-  for (let row = firstRowFrom(trace, at); row < trace.rows && timeOfRow(trace, row) === at; row++)
-    if (hasKind(trace, row, MISSED) && causeOf(trace, row) === sent) return undefined
-  return at
+/** Returns when a message arrives. Returns undefined if it is lost, or if its receiver is not running. */
+function findArrivalTime(trace: Trace, sentEvent: EventIndex): number | undefined {
+  const arrivesAt = fieldOf(trace, sentEvent, 'arrivesAt')
+  if (!Number.isFinite(arrivesAt)) return undefined
+  // A message can also be lost at the instant of its arrival, which writes a MISSED event.
+  for (let event = firstRowFrom(trace, arrivesAt); event < trace.rows; event++) {
+    if (timeOfRow(trace, event) !== arrivesAt) break
+    if (hasKind(trace, event, MISSED) && causeOf(trace, event) === sentEvent) return undefined
+  }
+  return arrivesAt
 }
 
 /**
- * The SENT row of the response. A response has no correlation id, so this takes the peer's first response after it
- * receives the request or resumes a waiting Fetch.
+ * Returns the SENT event of the response to a request. A response has no correlation id, so this takes the peer's first
+ * response after it has started to handle that request. The request is known by `nth`, its sequence number on its link.
  */
-function responseTo(trace: Trace, sent: number): number | undefined {
-  const [sender, peer] = [nodeOf(trace, sent), fieldOf(trace, sent, 'to')]
-  const request = wordAt(trace, sent, 'message')
-  const isAboutRequest = (row: number): boolean =>
-    hasKind(trace, row, UNPARKED)
-      ? request === 'Fetch'
-      : isReceivedMessage(trace, row) && wordAt(trace, row, 'message') === request
+function findResponse(trace: Trace, requestEvent: EventIndex): EventIndex | undefined {
+  const sender = nodeOf(trace, requestEvent)
+  const peer = fieldOf(trace, requestEvent, 'to')
+  const requestType = wordAt(trace, requestEvent, 'message')
+  const sequenceNumber = fieldOf(trace, requestEvent, 'nth')
+  const responseType = `${requestType} answer`
+
   let isHandlingRequest = false
-  for (let row = sent + 1; row < trace.rows; row++) {
-    if (nodeOf(trace, row) !== peer) continue
-    if (isAboutRequest(row) && fieldOf(trace, row, 'from') === sender)
-      isHandlingRequest = fieldOf(trace, row, 'nth') === fieldOf(trace, sent, 'nth')
-    const isReply = isHandlingRequest && hasKind(trace, row, SENT) && fieldOf(trace, row, 'to') === sender
-    if (isReply && wordAt(trace, row, 'message') === `${request} answer`) return row
+  for (let event = requestEvent + 1; event < trace.rows; event++) {
+    if (nodeOf(trace, event) !== peer) continue
+    if (startsHandling(trace, event, requestType) && fieldOf(trace, event, 'from') === sender)
+      isHandlingRequest = fieldOf(trace, event, 'nth') === sequenceNumber
+    if (!isHandlingRequest || !hasKind(trace, event, SENT)) continue
+    if (fieldOf(trace, event, 'to') === sender && wordAt(trace, event, 'message') === responseType) return event
   }
   return undefined
+}
+
+/** Returns whether a node receives a request of this type, or resumes a Fetch that it has held (UNPARKED). */
+function startsHandling(trace: Trace, event: EventIndex, requestType: string): boolean {
+  if (hasKind(trace, event, UNPARKED)) return requestType === 'Fetch'
+  return isReceivedMessage(trace, event) && wordAt(trace, event, 'message') === requestType
 }

@@ -1,6 +1,19 @@
-// Chooses the initial view of a run: the most important event and the time range that explains it.
+// Chooses what the timeline of a quorum shows first: the most important event, and the time range that explains it.
+//
+// For example, if a follower times out and replaces a healthy leader, the event is that timeout. The range runs from the
+// last reset of its fetch timer to the new leader. If nothing goes wrong, the view shows the fetch timer that came
+// closest to expiring. A gap is a time without a leader that can commit.
 
-import { armedByOf, hasRule, kindOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  armedByOf,
+  type EventIndex,
+  hasRule,
+  kindOf,
+  NO_EVENT,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
@@ -12,68 +25,8 @@ import { observerRecovery, quorumHistory } from './history.ts'
 import { quorumMetric } from './metric.ts'
 import { withoutWorkingLeader } from './workingLeader.ts'
 
-/** `row` is the event at the view's instant. */
-export function openingViewOf(trace: Trace, world: QuorumWorld): InitialView & { readonly row: number } {
-  const [rank, row, from, to] = highlightOf(trace, world)
-  const pad = Math.max(Math.round((to - from) * PAD), 3 * world.latency)
-  return { rank, row, at: timeOfRow(trace, row), from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
-}
-
-/** The padding on each side, as a fraction of the range. */
-const PAD = 0.15
-
-type Highlight = readonly [rank: number, row: number, from: number, to: number]
-
-/**
- * Prefers the first unnecessary election whose Vote reached another node. Its range runs from the triggering timer to
- * the new leader, or covers the time without a leader if no node won. If the next election fails, it shows that.
- * The fallbacks, in order: an observer that finds a new leader, a leader that is never replaced, the first interval without a leader, the first fetch timeout, a busy
- * loop, a Fetch delayed by UpdateRaftVoter, the smallest margin.
- */
-function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
-  const { voted } = quorumHistory(trace)
-  const unnecessary = electionsOf(trace, world).find(({ need, epoch }) => need === 'unnecessary' && voted.has(epoch))
-  if (unnecessary) {
-    const { trigger, won, at, old } = unnecessary
-    const retry = won && retryAfter(unnecessary, electionsOf(trace, world))
-    if (retry) {
-      const failed = hasRule(trace, retry.row, BACKED_OFF) ? armedByOf(trace, retry.row) : retry.row
-      return [RANK_LEADER_LOST, failed, armedAt(trace, trigger.row), nextWorkingLeaderAt(trace, world, retry.at)]
-    }
-    if (won) return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), won.at]
-    // If the leader stepped down for an epoch that no node won, the time without a leader matters more than the
-    // lead-up.
-    const missed = withoutWorkingLeader(trace, world).find(({ from }) => from === old?.to)
-    if (missed) return [RANK_LEADER_LOST, trigger.row, trigger.at, missed.to]
-    return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), nextWorkingLeaderAt(trace, world, at)]
-  }
-  const headline = quorumMetric(trace, world)
-  if (headline.of === 'margin')
-    return busyLoopHighlight(trace) ?? delayedFetchHighlight(trace, world) ?? marginHighlight(trace, headline.reset.row)
-  const [gap] = withoutWorkingLeader(trace, world).filter(({ row }) => row >= 0 && timeOfRow(trace, row) > 0)
-  const observer = observerRecovery(trace, world.observers)
-  if (gap && observer && gap.from <= observer.at) return [RANK_LEADER_LOST, observer.row, gap.from, observer.at]
-  const resigned = unreplacedResignation(trace, world)
-  if (resigned) return [RANK_LEADER_LOST, resigned.row, armedAt(trace, resigned.row), trace.until]
-  // After a resignation on request, the successor's chain of causes holds the messages of the handover.
-  const handover = electionsOf(trace, world).find(({ need, won }) => need === 'resigned' && won?.at === gap?.to)
-  if (gap) return [RANK_LEADER_LOST, handover?.won?.row ?? gap.row, gap.from, gap.to]
-  const [timeout] = fetchTimeouts(trace)
-  if (!timeout) return [RANK_LEADER_LOST, 0, 0, trace.until]
-  const isWithout = withoutWorkingLeader(trace, world).length > 0
-  return [
-    isWithout ? RANK_LEADER_LOST : RANK_FETCH_TIMEOUT,
-    timeout.row,
-    armedAt(trace, timeout.row),
-    nextWorkingLeaderAt(trace, world, timeout.to),
-  ]
-}
-
-/** If the election after `first` fails, the one that follows it. Its backoff or its timeout shows the failure. */
-function retryAfter(first: Election, elections: readonly Election[]): Election | undefined {
-  const [next, retry] = elections.slice(elections.indexOf(first) + 1)
-  return next?.isHeard && !next.won ? retry : undefined
-}
+/** An event and the range around it, in ms. Of several variants, the one with the highest rank decides the view. */
+type Highlight = { readonly rank: number; readonly event: EventIndex; readonly from: number; readonly to: number }
 
 const RANK_LEADER_LOST = 4
 const RANK_FETCH_TIMEOUT = 3
@@ -81,32 +34,137 @@ const RANK_BUSY_LOOP = 2
 const RANK_DELAYED_FETCH = 1
 const RANK_MARGIN = 0
 
-/** The first instant >= `at` with a working leader, or the end of the run. */
-const nextWorkingLeaderAt = (trace: Trace, world: QuorumWorld, at: number): number =>
-  withoutWorkingLeader(trace, world).find(({ from, to }) => from <= at && at < to)?.to ?? at
+/** Each side of the range is padded by this fraction of its length, and by at least this many one-way latencies. */
+const PADDING_FRACTION = 0.15
+const MIN_PADDING_LATENCIES = 3
 
-function armedAt(trace: Trace, row: number): number {
-  const armedBy = armedByOf(trace, row)
-  return timeOfRow(trace, armedBy < 0 ? row : armedBy)
+/** Returns the first view of a run. Its `row` is the most important event. */
+export function openingViewOf(trace: Trace, world: QuorumWorld): InitialView & { readonly row: EventIndex } {
+  const { rank, event, from, to } = chooseHighlight(trace, world)
+  const paddingMs = Math.max(Math.round((to - from) * PADDING_FRACTION), MIN_PADDING_LATENCIES * world.latency)
+  return {
+    rank,
+    row: event,
+    at: timeOfRow(trace, event),
+    from: Math.max(from - paddingMs, 0),
+    to: Math.min(to + paddingMs, trace.until),
+  }
 }
 
-function busyLoopHighlight(trace: Trace): Highlight | undefined {
-  const row = quorumHistory(trace).busyLoopRow
-  if (row < 0) return undefined
-  const { inFlight = -1, until = trace.until } = busyLoopOf(trace, row) ?? {}
-  return [RANK_BUSY_LOOP, row, inFlight < 0 ? timeOfRow(trace, row) : timeOfRow(trace, inFlight), until]
+function chooseHighlight(trace: Trace, world: QuorumWorld): Highlight {
+  // An unnecessary election matters only if one of its Vote requests has reached another node.
+  const { voted: epochsWithVote } = quorumHistory(trace)
+  const election = electionsOf(trace, world).find(
+    ({ need, epoch }) => need === 'unnecessary' && epochsWithVote.has(epoch),
+  )
+  if (election) return highlightUnnecessaryElection(trace, world, election)
+
+  // The main metric is the margin only if nothing has timed out, and the run ends with a leader.
+  const metric = quorumMetric(trace, world)
+  if (metric.of === 'margin')
+    return highlightBusyLoop(trace) ?? highlightDelayedFetch(trace, world) ?? highlightMargin(trace, metric.reset.row)
+
+  return highlightLostLeader(trace, world) ?? highlightFetchTimeout(trace, world) ?? leaderLost(0, 0, trace.until)
 }
 
-/** Only if the delay has an effect: the leader sends an unnecessary BeginQuorumEpoch. */
-function delayedFetchHighlight(trace: Trace, world: QuorumWorld): Highlight | undefined {
-  const { update, next, tick } = delayedFetchOf(trace, world)
-  return tick < 0 ? undefined : [RANK_DELAYED_FETCH, next, timeOfRow(trace, update), timeOfRow(trace, next)]
+function leaderLost(event: EventIndex, from: number, to: number): Highlight {
+  return { rank: RANK_LEADER_LOST, event, from, to }
 }
 
-/** The range from the previous reset to the reset with the smallest margin. */
-function marginHighlight(trace: Trace, row: number): Highlight {
-  for (let before = row - 1; before >= 0; before--)
-    if (kindOf(trace, before) === kind.FETCH_TIMER && subjectOf(trace, before) === subjectOf(trace, row))
-      return [RANK_MARGIN, row, timeOfRow(trace, before), timeOfRow(trace, row)]
-  return [RANK_MARGIN, row, 0, timeOfRow(trace, row)]
+/** Shows an election from the start of the timer that triggered it until the quorum has a leader again. */
+function highlightUnnecessaryElection(trace: Trace, world: QuorumWorld, election: Election): Highlight {
+  const { trigger, won: winner, old: oldLeader } = election
+  const timerStartedAt = findTimerStart(trace, trigger.row)
+  if (winner) {
+    const retry = findRetryOfNextElection(election, electionsOf(trace, world))
+    if (!retry) return leaderLost(trigger.row, timerStartedAt, winner.at)
+    // The backoff or the timeout before the retry shows that the next election has failed.
+    const failureEvent = hasRule(trace, retry.row, BACKED_OFF) ? armedByOf(trace, retry.row) : retry.row
+    return leaderLost(failureEvent, timerStartedAt, findEndOfGap(trace, world, retry.at))
+  }
+
+  // If the leader stepped down for an epoch that no node won, the gap matters more than what led to it.
+  const gap = withoutWorkingLeader(trace, world).find(({ from }) => from === oldLeader?.to)
+  if (gap) return leaderLost(trigger.row, trigger.at, gap.to)
+  return leaderLost(trigger.row, timerStartedAt, findEndOfGap(trace, world, election.at))
+}
+
+/** If the next election reaches another node but fails, returns the election that follows it. */
+function findRetryOfNextElection(election: Election, elections: readonly Election[]): Election | undefined {
+  const [next, retry] = elections.slice(elections.indexOf(election) + 1)
+  return next?.isHeard && !next.won ? retry : undefined
+}
+
+/** Shows an observer that finds a new leader, or else a leader that is never replaced, or else the first gap. */
+function highlightLostLeader(trace: Trace, world: QuorumWorld): Highlight | undefined {
+  // A gap with which the run begins does not count.
+  const gap = withoutWorkingLeader(trace, world).find(({ row }) => row !== NO_EVENT && timeOfRow(trace, row) > 0)
+  const recovery = observerRecovery(trace, world.observers)
+  if (gap && recovery && gap.from <= recovery.at) return leaderLost(recovery.row, gap.from, recovery.at)
+
+  const resignation = unreplacedResignation(trace, world)
+  if (resignation) return leaderLost(resignation.row, findTimerStart(trace, resignation.row), trace.until)
+  if (!gap) return undefined
+
+  // After a resignation on request, the successor's chain of causes holds the messages of the handover.
+  const handover = electionsOf(trace, world).find(({ need, won }) => need === 'resigned' && won?.at === gap.to)
+  return leaderLost(handover?.won?.row ?? gap.row, gap.from, gap.to)
+}
+
+/** Shows the first fetch timeout, and the state that it leads to. */
+function highlightFetchTimeout(trace: Trace, world: QuorumWorld): Highlight | undefined {
+  const timeout = fetchTimeouts(trace).at(0)
+  if (!timeout) return undefined
+  const hasGap = withoutWorkingLeader(trace, world).length > 0
+  return {
+    rank: hasGap ? RANK_LEADER_LOST : RANK_FETCH_TIMEOUT,
+    event: timeout.row,
+    from: findTimerStart(trace, timeout.row),
+    to: findEndOfGap(trace, world, timeout.to),
+  }
+}
+
+/** Shows the first time that a Raft thread polls without waiting, from the request that is in flight during it. */
+function highlightBusyLoop(trace: Trace): Highlight | undefined {
+  const event = quorumHistory(trace).busyLoopRow
+  if (event === NO_EVENT) return undefined
+  const loop = busyLoopOf(trace, event)
+  const requestEvent = loop?.inFlight ?? NO_EVENT
+  const from = timeOfRow(trace, requestEvent === NO_EVENT ? event : requestEvent)
+  return { rank: RANK_BUSY_LOOP, event, from, to: loop?.until ?? trace.until }
+}
+
+/** Shows a Fetch that UpdateRaftVoter delays, but only if the leader therefore sends an unnecessary BeginQuorumEpoch. */
+function highlightDelayedFetch(trace: Trace, world: QuorumWorld): Highlight | undefined {
+  const { update: updateEvent, next: fetchEvent, tick: beginEpochEvent } = delayedFetchOf(trace, world)
+  if (beginEpochEvent === NO_EVENT) return undefined
+  const from = timeOfRow(trace, updateEvent)
+  return { rank: RANK_DELAYED_FETCH, event: fetchEvent, from, to: timeOfRow(trace, fetchEvent) }
+}
+
+/** Shows the reset of a fetch timer that had the least time left, from the previous reset on. */
+function highlightMargin(trace: Trace, resetEvent: EventIndex): Highlight {
+  const from = findPreviousResetTime(trace, resetEvent)
+  return { rank: RANK_MARGIN, event: resetEvent, from, to: timeOfRow(trace, resetEvent) }
+}
+
+/** Returns when the same node set its fetch timer before, or 0 if it never did. */
+function findPreviousResetTime(trace: Trace, resetEvent: EventIndex): number {
+  const subject = subjectOf(trace, resetEvent)
+  for (let event = resetEvent - 1; event >= 0; event--) {
+    if (kindOf(trace, event) === kind.FETCH_TIMER && subjectOf(trace, event) === subject) return timeOfRow(trace, event)
+  }
+  return 0
+}
+
+/** Returns the end of the gap that contains an instant, or the instant itself if the quorum has a working leader then. */
+function findEndOfGap(trace: Trace, world: QuorumWorld, at: number): number {
+  const gap = withoutWorkingLeader(trace, world).find(({ from, to }) => from <= at && at < to)
+  return gap?.to ?? at
+}
+
+/** Returns when the timer was set that triggered an event, or the time of the event itself if no timer did. */
+function findTimerStart(trace: Trace, event: EventIndex): number {
+  const startEvent = armedByOf(trace, event)
+  return timeOfRow(trace, startEvent === NO_EVENT ? event : startEvent)
 }

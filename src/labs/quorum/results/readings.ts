@@ -1,7 +1,12 @@
-// Reads the measures of a quorum's run, and whether its outcome is known.
+// Reads the measures of a quorum's run, and tells whether the run is long enough to show its outcome.
+//
+// A reading has a value, a severity, and the id of its sentence in wordings.ts. The severity depends on the rest of the
+// run. For example, an election is a `problem` if the leader was healthy, but `ordinary` if the leader was killed.
+//
+// A gap is a time without a leader that can commit. The quiet time is how long all timers need to react to a change.
 
 import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
+import { NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import type { quorumMeasures } from '../measures.ts'
 import type { QuorumWordingId } from '../wordings.ts'
@@ -12,144 +17,173 @@ import { healthyTicksOf, isRepeat } from './repeats.ts'
 import { endsWithoutLeader, leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
 
 export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof quorumMeasures, QuorumWordingId> {
-  const all = electionsOf(trace, world)
-  const noun =
-    all.length > 0 && all.every(({ need }) => need === 'unnecessary')
-      ? 'unnecessary election'
-      : all.length > 0 && all.every(({ won }) => !won)
-        ? 'failed election'
-        : 'election'
-  // If the leader is gone, an election is the remedy, and only its duration matters.
-  // Next to a change of the leader, the elections of an isolated voter hardly matter.
-  const hasNewLeader = all.some(({ won }) => won)
-  const isShortPause = ({ need, old, at }: Election): boolean =>
-    need === 'paused' &&
-    old !== undefined &&
-    outageAt(quorumHistory(trace), old.node, at + quietTimeOf(world)) === undefined
-  const isAvoidable = all.some((each) =>
-    each.need === 'unnecessary' ? each.isHeard || !hasNewLeader : each.isHeard && isShortPause(each),
-  )
-  // In a long outage, the elections are only its symptom.
-  const isLongOutage = withoutWorkingLeader(trace, world).some(({ from, to }) => to - from > 2 * quietTimeOf(world))
-  const timeouts = fetchTimeouts(trace).map(({ row }) => row)
-  const ticks = healthyTicksOf(trace)
-  const busyLoop = busyLoopDuration(trace)
-  const observer = observerRecovery(trace, world.observers)
+  const repeats = readRepeats(trace)
   return {
-    elections: countReading(
-      all.map(({ row }) => row),
-      isAvoidable && !isLongOutage ? 'problem' : 'ordinary',
-      'elections',
-      noun,
-    ),
-    leaderless: leaderlessReading(trace, world),
-    timeouts: countReading(
-      timeouts,
-      hasNewLeader || isLongOutage ? 'ordinary' : 'problem',
-      'fetch timeouts',
-      'expired fetch timer',
-    ),
-    busyLoop: {
-      value: busyLoop,
-      row: quorumHistory(trace).busyLoopRow,
-      severity: busyLoop > 0 ? 'ordinary' : 'none',
-      wording: busyLoop > 0 ? 'busy loop' : 'no busy loop',
-    },
-    margin: marginReading(trace, world),
-    ...(ticks.length > 0 && {
-      repeats: countReading(
-        ticks.filter((row) => isRepeat(trace, row)),
-        'ordinary',
-        'repeats',
-        'repeat',
-      ),
-    }),
-    observer: observer && {
-      value: observer.at,
-      row: observer.row,
-      severity: 'ordinary',
-      tone: 'setting',
-      wording: 'observer follows',
-    },
+    elections: readElections(trace, world),
+    leaderless: readTimeWithoutLeader(trace, world),
+    timeouts: readFetchTimeouts(trace, world),
+    busyLoop: readBusyLoop(trace),
+    margin: readMargin(trace, world),
+    ...(repeats && { repeats }),
+    observer: readObserverRecovery(trace, world),
   }
 }
 
-function leaderlessReading(trace: Trace, world: QuorumWorld): Reading<QuorumWordingId> {
-  const gaps = withoutWorkingLeader(trace, world)
+type QuorumReading = Reading<QuorumWordingId>
+
+function readElections(trace: Trace, world: QuorumWorld): QuorumReading {
   const elections = electionsOf(trace, world)
-  const common = { value: leaderlessTime(trace, world), row: gaps[0]?.row ?? -1 }
-  const last = gaps.at(-1)
-  if (!last) return { severity: 'none', wording: 'always a leader', ...common }
-  const atLeast = last.to === trace.until
-  if (!atLeast && elections.length === 0)
-    return {
-      severity: 'ordinary',
-      outcome: 'leader kept',
-      wording: 'leader unavailable',
-      ...common,
-    }
+  const isProblem = hasAvoidableElection(trace, world) && !hasLongOutage(trace, world)
+  const events = elections.map(({ row }) => row)
+  return countReading(events, isProblem ? 'problem' : 'ordinary', 'elections', chooseElectionNoun(elections))
+}
+
+function chooseElectionNoun(elections: readonly Election[]): string {
+  if (elections.length === 0) return 'election'
+  if (elections.every(({ need }) => need === 'unnecessary')) return 'unnecessary election'
+  if (elections.every(({ won }) => !won)) return 'failed election'
+  return 'election'
+}
+
+/**
+ * Returns whether an election challenges a leader that is healthy, or only paused for a short time. If the leader is
+ * gone, an election is the remedy, and only its duration matters.
+ */
+function hasAvoidableElection(trace: Trace, world: QuorumWorld): boolean {
+  const elections = electionsOf(trace, world)
+  const hasNewLeader = elections.some(({ won }) => won)
+  return elections.some(({ need, isHeard, old: oldLeader, at }) => {
+    // No other node hears of the elections of an isolated voter. Next to a change of the leader, they hardly matter.
+    if (need === 'unnecessary') return isHeard || !hasNewLeader
+    if (need !== 'paused' || !isHeard || !oldLeader) return false
+    const isBackSoon = outageAt(quorumHistory(trace), oldLeader.node, at + computeQuietMs(world)) === undefined
+    return isBackSoon
+  })
+}
+
+/** Returns whether a gap is so long that elections and timeouts are only its symptoms. */
+function hasLongOutage(trace: Trace, world: QuorumWorld): boolean {
+  const longOutageMs = 2 * computeQuietMs(world)
+  return withoutWorkingLeader(trace, world).some(({ from, to }) => to - from > longOutageMs)
+}
+
+function readTimeWithoutLeader(trace: Trace, world: QuorumWorld): QuorumReading {
+  const gaps = withoutWorkingLeader(trace, world)
+  const value = leaderlessTime(trace, world)
+  const lastGap = gaps.at(-1)
+  if (!lastGap) return { severity: 'none', wording: 'always a leader', value, row: NO_EVENT }
+
+  const { row } = gaps[0]
+  const lastsToEnd = lastGap.to === trace.until
+  const keepsLeader = !lastsToEnd && electionsOf(trace, world).length === 0
+  if (keepsLeader) return { severity: 'ordinary', outcome: 'leader kept', wording: 'leader unavailable', value, row }
+
   // A quorum that changes its leader again and again can end between 2 leaders by chance.
-  const isLost = atLeast && (gaps.length === 1 || last.to - last.from > quietTimeOf(world))
+  const mayBeChance = gaps.length > 1 && lastGap.to - lastGap.from <= computeQuietMs(world)
+  const isLost = lastsToEnd && !mayBeChance
   return {
-    atLeast,
+    atLeast: lastsToEnd,
     severity: isLost ? 'failure' : 'problem',
     wording: 'no leader',
     endlessWording: isLost ? 'never a leader' : undefined,
-    ...common,
+    value,
+    row,
   }
 }
 
-/** The margin is 0 once a fetch timer has expired or the leader is gone. Without any Fetch, there is none. */
-function marginReading(trace: Trace, world: QuorumWorld): Reading<QuorumWordingId> | undefined {
-  const metric = quorumMetric(trace, world)
-  if (metric.of === 'margin')
-    return {
-      value: metric.ms,
-      row: metric.reset.row,
-      severity: 'ordinary',
-      wording: leaderlessTime(trace, world) > 0 ? 'margin' : 'stable margin',
-    }
-  const isUsedUp = metric.ms > 0 || fetchTimeouts(trace).length > 0 || electionsOf(trace, world).length > 0
-  return isUsedUp ? { value: 0, row: -1, severity: 'none', tone: 'plain', wording: 'no margin' } : undefined
+function readFetchTimeouts(trace: Trace, world: QuorumWorld): QuorumReading {
+  const events = fetchTimeouts(trace).map(({ row }) => row)
+  const hasNewLeader = electionsOf(trace, world).some(({ won }) => won)
+  const severity = hasNewLeader || hasLongOutage(trace, world) ? 'ordinary' : 'problem'
+  return countReading(events, severity, 'fetch timeouts', 'expired fetch timer')
 }
 
-/** In ms. Within this time, every timer that a change starts has expired: check-quorum takes 1.5 fetch timeouts. */
-function quietTimeOf({ config, latency, latencies }: QuorumWorld): number {
-  const roundTrip = 2 * Math.max(latency, ...latencies.map((each) => each.latency))
-  return (
-    Math.max(1.5 * config.fetchTimeout, 2 * config.electionTimeout, config.requestTimeout) +
-    config.maxFetchWait +
-    roundTrip
-  )
+/** Reads how long a Raft thread polls without waiting. */
+function readBusyLoop(trace: Trace): QuorumReading {
+  const value = busyLoopDuration(trace)
+  const row = quorumHistory(trace).busyLoopRow
+  if (value > 0) return { value, row, severity: 'ordinary', wording: 'busy loop' }
+  return { value, row, severity: 'none', wording: 'no busy loop' }
+}
+
+/**
+ * Reads the least time that a fetch timer had left at a reset. That margin is 0 once a fetch timer has expired or the
+ * leader is gone. Without any Fetch, there is none.
+ */
+function readMargin(trace: Trace, world: QuorumWorld): QuorumReading | undefined {
+  const metric = quorumMetric(trace, world)
+  if (metric.of === 'margin') {
+    const wording = leaderlessTime(trace, world) > 0 ? 'margin' : 'stable margin'
+    return { value: metric.ms, row: metric.reset.row, severity: 'ordinary', wording }
+  }
+  const hasGap = metric.ms > 0
+  const isUsedUp = hasGap || fetchTimeouts(trace).length > 0 || electionsOf(trace, world).length > 0
+  return isUsedUp ? { value: 0, row: NO_EVENT, severity: 'none', tone: 'plain', wording: 'no margin' } : undefined
+}
+
+/** Counts how often a healthy leader repeats BeginQuorumEpoch. A tick is an expiry of its timer for that request. */
+function readRepeats(trace: Trace): QuorumReading | undefined {
+  const tickEvents = healthyTicksOf(trace)
+  if (tickEvents.length === 0) return undefined
+  const repeatEvents = tickEvents.filter((event) => isRepeat(trace, event))
+  return countReading(repeatEvents, 'ordinary', 'repeats', 'repeat')
+}
+
+/** Reads when an observer first follows a new leader. */
+function readObserverRecovery(trace: Trace, world: QuorumWorld): QuorumReading | undefined {
+  const recovery = observerRecovery(trace, world.observers)
+  if (!recovery) return undefined
+  return { value: recovery.at, row: recovery.row, severity: 'ordinary', tone: 'setting', wording: 'observer follows' }
 }
 
 /** A quorum that has not settled after this many quiet times is not followed further. */
-const QUIET_TIMES = 8
+const MAX_QUIET_TIMES = 8
 
-/** A quorum has settled when it has a working leader, and no node has changed its state or timed out for a while. */
+/**
+ * Returns when the run has settled, or else what is still going on. A quorum has settled when it has a working leader,
+ * and no node has changed its state or timed out for one quiet time.
+ */
 export function progressOf(trace: Trace, world: QuorumWorld, faultsEndAt: number): Progress {
-  const quietTime = quietTimeOf(world)
-  // A message is lost only when it is sent, which can be many Fetch cycles after the start of its fault.
-  const lossesEndAt = Math.max(
-    0,
-    ...world.losses.map(({ since, until, nth }) =>
-      Math.min(until, since + nth * (world.config.maxFetchWait + 2 * world.latency)),
-    ),
-  )
-  const start = Math.max(faultsEndAt, lossesEndAt)
-  const changedAt = quorumHistory(trace).states.reduce((latest, { at }) => Math.max(latest, at), 0)
-  const settledAt = Math.max(start, changedAt) + quietTime
-  const isLeaderless = endsWithoutLeader(trace, world)
-  if (!isLeaderless && settledAt <= trace.until) return { settledAt }
-  const isRepeating =
-    changedAt > start + 2 * quietTime ||
-    (changedAt > trace.until - quietTime && fetchTimeouts(trace).length > 2 * world.voters.length)
-  const recent = electionsOf(trace, world).filter(({ at }) => at > trace.until - quietTime)
-  const ongoing =
-    (isLeaderless && leaderlessReading(trace, world).severity === 'failure' && 'the quorum has no leader') ||
-    ((isLeaderless || isRepeating) && recent.some(({ isHeard }) => isHeard) && 'the elections continue') ||
-    (isLeaderless && 'the quorum has no leader') ||
-    (isRepeating && 'a node keeps timing out') ||
-    undefined
-  return { ongoing, tryUntil: start + QUIET_TIMES * quietTime }
+  const quietMs = computeQuietMs(world)
+  const undisturbedAt = Math.max(faultsEndAt, findLatestLossTime(world))
+  const lastChangeAt = quorumHistory(trace).states.reduce((latest, { at }) => Math.max(latest, at), 0)
+  const settledAt = Math.max(undisturbedAt, lastChangeAt) + quietMs
+  if (!endsWithoutLeader(trace, world) && settledAt <= trace.until) return { settledAt }
+
+  const changesLongAfterFaults = lastChangeAt > undisturbedAt + 2 * quietMs
+  const changesNearEnd = lastChangeAt > trace.until - quietMs
+  const hasManyTimeouts = fetchTimeouts(trace).length > 2 * world.voters.length
+  const isRepeating = changesLongAfterFaults || (changesNearEnd && hasManyTimeouts)
+  return { ongoing: describeOngoing(trace, world, isRepeating), tryUntil: undisturbedAt + MAX_QUIET_TIMES * quietMs }
+}
+
+/** Returns a clause on what still goes on at the end of the run, or undefined if nothing does. */
+function describeOngoing(trace: Trace, world: QuorumWorld, isRepeating: boolean): string | undefined {
+  const recentSince = trace.until - computeQuietMs(world)
+  const hasRecentElection = electionsOf(trace, world).some(({ at, isHeard }) => at > recentSince && isHeard)
+  if (endsWithoutLeader(trace, world)) {
+    const isLost = readTimeWithoutLeader(trace, world).severity === 'failure'
+    return hasRecentElection && !isLost ? 'the elections continue' : 'the quorum has no leader'
+  }
+  if (!isRepeating) return undefined
+  return hasRecentElection ? 'the elections continue' : 'a node keeps timing out'
+}
+
+/**
+ * Returns by when the faults that lose the nth message on a link have done so, or 0 without such faults. A message is
+ * lost only when it is sent, which can be many Fetch cycles after the start of its fault.
+ */
+function findLatestLossTime({ losses, config, latency }: QuorumWorld): number {
+  const fetchCycleMs = config.maxFetchWait + 2 * latency
+  const lossTimes = losses.map(({ since, until, nth }) => Math.min(until, since + nth * fetchCycleMs))
+  return Math.max(0, ...lossTimes)
+}
+
+/** Returns the quiet time. Within it, every timer that a change starts has expired. */
+function computeQuietMs({ config, latency, latencies }: QuorumWorld): number {
+  const checkQuorumMs = 1.5 * config.fetchTimeout
+  const longestElectionTimerMs = 2 * config.electionTimeout
+  const longestTimerMs = Math.max(checkQuorumMs, longestElectionTimerMs, config.requestTimeout)
+  const slowestRoundTripMs = 2 * Math.max(latency, ...latencies.map((link) => link.latency))
+  return longestTimerMs + config.maxFetchWait + slowestRoundTripMs
 }

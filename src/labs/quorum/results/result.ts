@@ -1,7 +1,10 @@
-// The main figure of a quorum run.
+// Returns the main figure of a quorum's run, with the event that explains it.
+//
+// If nothing times out, the figure is the smallest margin of a fetch timer. For example, a timer of 2000 ms that is reset
+// after 600 ms has a margin of 1400 ms. Otherwise, the figure is the time without a working leader.
 
 import type { VariantResult } from '../../../analysis/results/result.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
+import { type EventIndex, NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { stopRow } from '../trace/rows.ts'
 import { electionsOf, fetchTimeouts, type Trigger } from './elections.ts'
@@ -9,40 +12,28 @@ import { quorumMetric } from './metric.ts'
 import { withoutWorkingLeader } from './workingLeader.ts'
 
 export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
-  const headline = quorumMetric(trace, world)
-  const row =
-    headline.of === 'margin'
-      ? headline.reset.row
-      : (leaderlessRow(trace, world) ?? firstTrigger(trace, world)?.row ?? -1)
-  return {
-    // A run that was stopped before anything happened has no value. 0 ms would be misleading.
-    headline: row < 0 && stopRow(trace) >= 0 ? undefined : headline.ms,
-    of: headline.of,
-    row,
-    facts: [],
-  }
+  const metric = quorumMetric(trace, world)
+  const event = metric.of === 'margin' ? metric.reset.row : findStartOfTrouble(trace, world)
+  // A run that was stopped before anything happened has no value. 0 ms would be misleading.
+  const isStoppedEarly = event === NO_EVENT && stopRow(trace) !== NO_EVENT
+  return { headline: isStoppedEarly ? undefined : metric.ms, of: metric.of, row: event, facts: [] }
 }
 
 /**
- * The row that began the first interval without a working leader. Undefined if there is no such interval or the run
- * began with it.
+ * Returns the event that began the first time without a working leader. If there is no such time, or the run begins with
+ * it, returns the first trigger instead. Returns `NO_EVENT` if there is none either.
  */
-function leaderlessRow(trace: Trace, world: QuorumWorld): number | undefined {
-  const row = withoutWorkingLeader(trace, world)[0]?.row ?? -1
-  return row < 0 ? undefined : row
+function findStartOfTrouble(trace: Trace, world: QuorumWorld): EventIndex {
+  const firstGap = withoutWorkingLeader(trace, world).at(0)
+  if (firstGap && firstGap.row !== NO_EVENT) return firstGap.row
+  return firstTrigger(trace, world)?.row ?? NO_EVENT
 }
 
-/** The first fetch timeout or election trigger, whichever is earlier. */
+/** Returns the first fetch timeout, or the timer or action that started the first election, whichever is earlier. */
 export function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefined {
-  const [timeout] = fetchTimeouts(trace)
-  const [election] = electionsOf(trace, world)
-  const fired: Trigger | undefined = timeout && {
-    by: 'fetch timer',
-    node: timeout.node,
-    row: timeout.row,
-    at: timeout.at,
-  }
-  const trigger = election?.trigger
-  if (!fired || !trigger) return fired ?? trigger
-  return trigger.row < fired.row ? trigger : fired
+  const electionTrigger = electionsOf(trace, world).at(0)?.trigger
+  const timeout = fetchTimeouts(trace).at(0)
+  if (!timeout) return electionTrigger
+  if (electionTrigger && electionTrigger.row < timeout.row) return electionTrigger
+  return { by: 'fetch timer', node: timeout.node, row: timeout.row, at: timeout.at }
 }

@@ -1,10 +1,26 @@
-// Divides the time without a working leader.
+// Divides the time without a working leader into parts, so that the user sees what the quorum waits for.
+//
+// Each such time is called a gap. For example, after the leader is killed, the quorum waits for "the fetch timeout" of a
+// follower, and then for "votes". If that vote is split, it also waits for "the election timeout" and more "votes".
+//
+// A part ends when a timer expires, when a majority is lost or back, or with a working leader. The timers of all voters
+// run side by side. Only the first one counts, which detects the loss of the leader, and then those of the voter that wins.
 
 import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { INJECTED_FAULT, LATENCY, NO_RULE, type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
-import { armedByOf, hasRule, rowsOfKind, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  armedByOf,
+  type EventIndex,
+  hasKind,
+  hasRule,
+  NO_EVENT,
+  rowsOfKind,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+} from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import {
@@ -15,12 +31,29 @@ import {
   FETCH_TIMED_OUT,
   RESIGNED_TIMED_OUT,
 } from '../../../simulation/quorum/trace/rules.ts'
-import { shortenedBy } from '../trace/rows.ts'
+import { nodeOf, shortenedBy } from '../trace/rows.ts'
 import { electionsOf } from './elections.ts'
-import { outageAt, quorumHistory } from './history.ts'
-import { countReachableVoters, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
+import { outageAt, quorumHistory, type RunInterval, type StateInterval } from './history.ts'
+import {
+  countReachableVoters,
+  type UnavailableLeader,
+  unavailableLeaders,
+  withoutWorkingLeader,
+} from './workingLeader.ts'
 
-const labels = new Map([
+/** What a part waits for. The label follows the words "waits for", and the rule is what ends the part. */
+type Awaited = Pick<WaitPart, 'label' | 'rule' | 'isRest' | 'isRoundTrip'>
+
+const ANY_LEADER: Awaited = { label: 'a leader', rule: ruleByNumber(NO_RULE) }
+const MAJORITY: Awaited = { label: 'a majority', rule: ruleByNumber(INJECTED_FAULT) }
+const VOTES: Awaited = { label: 'votes', rule: ruleByNumber(LATENCY), isRoundTrip: true }
+const LAST_RESPONSE: Awaited = { label: 'the last response', rule: ruleByNumber(LATENCY) }
+const NEXT_FETCH: Awaited = { label: 'the next Fetch', rule: ruleByNumber(NO_RULE) }
+const RESIGNATION: Awaited = { label: 'EndQuorumEpoch', rule: ruleByNumber(LATENCY) }
+const ELECTION_TIMEOUT: Awaited = { label: 'the election timeout', rule: ruleByNumber(ELECTION_TIMED_OUT) }
+
+/** The label of a part that ends when a timer expires, by the rule of that expiry. */
+const timerLabels = new Map([
   [ruleByNumber(FETCH_TIMED_OUT), 'the fetch timeout'],
   [ruleByNumber(ELECTION_TIMED_OUT), 'the election timeout'],
   [ruleByNumber(RESIGNED_TIMED_OUT), 'the election timeout'],
@@ -28,99 +61,176 @@ const labels = new Map([
   [ruleByNumber(CHECK_QUORUM_EXPIRED), 'check-quorum'],
 ])
 
-/** The voters that run at an instant, and whether one of them can reach a majority. */
-export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { running: number; exists: boolean } {
-  const history = quorumHistory(trace)
-  const running = world.voters.filter((voter) => outageAt(history, voter, at) === undefined)
-  const reachesMajority = (voter: number): boolean =>
-    2 * countReachableVoters(history, world, voter, at) > world.voters.length
-  return { running: running.length, exists: running.some(reachesMajority) }
+/** The work on one gap. `parts` is the list for the whole run, to which the parts of this gap are added. */
+type Division = {
+  readonly trace: Trace
+  readonly world: QuorumWorld
+  readonly gap: RunInterval
+  readonly parts: WaitPart[]
 }
 
-const changesMajority = (trace: Trace, world: QuorumWorld, at: number): boolean =>
-  majorityAt(trace, world, at - 1).exists !== majorityAt(trace, world, at).exists
-
-/**
- * A part ends when a timer expires, when a majority is lost or back, or with a working leader. The timers of all voters run
- * side by side. Only the first one counts, which detects the loss of the leader, and then those of the voter that wins.
- */
+/** Returns the parts of all gaps, as the wait of the measure `leaderless`. */
 export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
-  const elections = electionsOf(trace, world)
-  const triggers = elections.map(({ trigger }) => trigger.row)
-  // A backoff can follow an election timeout, which is a part of its own.
-  const beforeBackoffs = triggers
-    .map((row) => (row < 0 ? row : armedByOf(trace, row)))
-    .filter((row) => row >= 0 && hasRule(trace, row, BACKOFF_TIMED_OUT))
-  const timeouts = [
-    ...triggers,
-    ...beforeBackoffs,
-    ...rowsOfKind(trace, ROLE).filter(
-      (row) => hasRule(trace, row, FETCH_TIMED_OUT) || hasRule(trace, row, ELECTION_TIMED_OUT),
-    ),
-  ]
-  const changes = rowsOfKind(trace, FAULT, HEALED, HAPPENED).filter((row) =>
-    changesMajority(trace, world, timeOfRow(trace, row)),
+  const endEvents = listPossibleEnds(trace, world)
+  const countEndsUpTo = (at: number): number => countUpTo(endEvents, at, (event) => timeOfRow(trace, event))
+  const winnerByTime = new Map<number, StateInterval>()
+  for (const { won } of electionsOf(trace, world)) {
+    if (won) winnerByTime.set(won.at, won)
+  }
+  const idleLeaders = unavailableLeaders(trace, world).filter(
+    ({ why, endRow }) => why === 'idle' && endRow !== NO_EVENT,
   )
-  const ends = [...timeouts, ...changes].sort((a, b) => a - b)
-  const wins = new Map(elections.flatMap(({ won }) => (won ? [[won.at, won]] : [])))
-  const nodes = new Map(quorumHistory(trace).states.map(({ row, node }) => [row, node]))
-  const upTo = (at: number): number => countUpTo(ends, at, (row) => timeOfRow(trace, row))
-  const idleLeaders = unavailableLeaders(trace, world).filter(({ why, endRow }) => why === 'idle' && endRow >= 0)
-  const idleByEnd = new Map(idleLeaders.map((idle) => [idle.to, idle]))
+  const idleLeaderByEnd = new Map(idleLeaders.map((leader) => [leader.to, leader]))
+
   const parts: WaitPart[] = []
   for (const gap of withoutWorkingLeader(trace, world)) {
-    const add = (to: number, row: number, own: Pick<WaitPart, 'label' | 'rule' | 'isRest' | 'isRoundTrip'>): void => {
-      const last = parts.at(-1)
-      const from = Math.max(gap.from, last?.to ?? 0)
-      if (to <= from) return
-      const words = majorityAt(trace, world, from).exists
-        ? own
-        : { label: 'a majority', rule: ruleByNumber(INJECTED_FAULT) }
-      if (last?.to === from && last.rule === words.rule && !words.rule.setting)
-        parts[parts.length - 1] = { ...last, to }
-      else parts.push({ ...words, from, to, row })
-    }
-    const other = { label: 'a leader', rule: ruleByNumber(NO_RULE) }
-    const votes = { label: 'votes', rule: ruleByNumber(LATENCY), isRoundTrip: true }
-    const lastResponse = { label: 'the last response', rule: ruleByNumber(LATENCY) }
-    const won = wins.get(gap.to)
-    const own = ends.slice(upTo(gap.from), upTo(gap.to))
-    const first = own.find((row) => labels.has(ruleOf(trace, row)))
-    for (const row of own) {
-      const isOfLoser = won && (nodes.get(row) ?? won.node) !== won.node
-      if (isOfLoser && row !== first && labels.has(ruleOf(trace, row))) continue
-      const [at, armed] = [timeOfRow(trace, row), armedByOf(trace, row)]
-      const label = labels.get(ruleOf(trace, row))
-      // A leader that resigns names its successors, and each waits by its place in that list.
-      const resigned = hasRule(trace, row, FETCH_TIMED_OUT) ? shortenedBy(trace, row) : -1
-      if (resigned >= 0) {
-        add(timeOfRow(trace, resigned), resigned, { label: 'EndQuorumEpoch', rule: ruleByNumber(LATENCY) })
-        add(at, row, { label: 'the backoff of a successor', rule: { id: 'successor-backoff', owner: 'client' } })
-        continue
-      }
-      if (hasRule(trace, row, BACKOFF_TIMED_OUT)) {
-        add(at, row, { label: 'the election timeout', rule: ruleByNumber(ELECTION_TIMED_OUT) })
-        continue
-      }
-      // A Vote request can start an election timer that has no time left. The wait was then for that request.
-      const isElection = armed >= 0 && hasRule(trace, row, ELECTION_TIMED_OUT)
-      if (isElection && (row !== first || timeOfRow(trace, armed) === at)) add(timeOfRow(trace, armed), armed, votes)
-      // A response that is on its way when the leader fails still resets the timer.
-      const isFetch = armed >= 0 && hasRule(trace, row, FETCH_TIMED_OUT)
-      if (isFetch) add(timeOfRow(trace, armed), armed, row === first ? lastResponse : other)
-      const isRest = isFetch && at - Math.max(gap.from, parts.at(-1)?.to ?? 0) !== world.config.fetchTimeout
-      // The setting of a backoff is only its maximum. The winner does not wait for the backoff of another voter.
-      const isRandom =
-        hasRule(trace, row, BACKED_OFF) && (isOfLoser || at - timeOfRow(trace, armed) < world.config.electionBackoffMax)
-      const rule: Rule = isRandom ? { id: 'random-backoff', owner: 'client' } : ruleOf(trace, row)
-      add(at, row, label ? { label, rule, isRest } : other)
-    }
-    const idle = idleByEnd.get(gap.to)
-    if (won) add(gap.to, won.row, votes)
-    else if (idle) {
-      add(idle.from, Math.max(0, gap.row), other)
-      add(gap.to, idle.endRow, { ...other, label: 'the next Fetch' })
-    } else add(gap.to, Math.max(0, gap.row), other)
+    const division = { trace, world, gap, parts }
+    const winner = winnerByTime.get(gap.to)
+    addPartsBeforeEnds(division, endEvents.slice(countEndsUpTo(gap.from), countEndsUpTo(gap.to)), winner)
+    addLastParts(division, winner, idleLeaderByEnd.get(gap.to))
   }
   return [{ measure: 'leaderless', parts }]
 }
+
+/** Returns how many voters run at an instant, and whether one of them can reach a majority. */
+export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { running: number; exists: boolean } {
+  const history = quorumHistory(trace)
+  const runningVoters = world.voters.filter((voter) => outageAt(history, voter, at) === undefined)
+  const reachesMajority = (voter: number): boolean =>
+    2 * countReachableVoters(history, world, voter, at) > world.voters.length
+  return { running: runningVoters.length, exists: runningVoters.some(reachesMajority) }
+}
+
+/** Returns the events at which a part can end, in order: the expiries of timers, and the changes of the majority. */
+function listPossibleEnds(trace: Trace, world: QuorumWorld): EventIndex[] {
+  const electionTriggers = electionsOf(trace, world).map(({ trigger }) => trigger.row)
+  // A backoff can follow an election timeout, which is a part of its own.
+  const timeoutsBeforeBackoffs = electionTriggers
+    .map((event) => armedByOf(trace, event))
+    .filter((event) => hasRule(trace, event, BACKOFF_TIMED_OUT))
+  const timeouts = rowsOfKind(trace, ROLE).filter(
+    (event) => hasRule(trace, event, FETCH_TIMED_OUT) || hasRule(trace, event, ELECTION_TIMED_OUT),
+  )
+  const majorityChanges = rowsOfKind(trace, FAULT, HEALED, HAPPENED).filter((event) => {
+    const at = timeOfRow(trace, event)
+    return majorityAt(trace, world, at - 1).exists !== majorityAt(trace, world, at).exists
+  })
+  return [...electionTriggers, ...timeoutsBeforeBackoffs, ...timeouts, ...majorityChanges].sort((a, b) => a - b)
+}
+
+/** Adds the parts that end at the given events of a gap. `winner` is the Leader state that ends the gap, if one does. */
+function addPartsBeforeEnds(
+  division: Division,
+  endEvents: readonly EventIndex[],
+  winner: StateInterval | undefined,
+): void {
+  const { trace } = division
+  const isExpiry = (event: EventIndex): boolean => timerLabels.has(ruleOf(trace, event))
+  const firstExpiry = endEvents.find(isExpiry)
+  for (const event of endEvents) {
+    const isFirst = event === firstExpiry
+    const isOfLoser = winner !== undefined && hasKind(trace, event, ROLE) && nodeOf(trace, event) !== winner.node
+    if (isOfLoser && !isFirst && isExpiry(event)) continue
+
+    if (hasRule(trace, event, FETCH_TIMED_OUT)) addFetchTimeout(division, event, isFirst)
+    else if (hasRule(trace, event, ELECTION_TIMED_OUT)) addElectionTimeout(division, event, isFirst)
+    else if (hasRule(trace, event, BACKED_OFF)) addBackoff(division, event, isOfLoser)
+    // The election timer of a candidate expires, and its backoff starts.
+    else if (hasRule(trace, event, BACKOFF_TIMED_OUT)) addPartUntilEvent(division, event, ELECTION_TIMEOUT)
+    else addPartUntilEvent(division, event, describeEnd(trace, event))
+  }
+}
+
+/** Returns the timer that expires at an event as what the quorum waits for, or just "a leader" for any other event. */
+function describeEnd(trace: Trace, event: EventIndex): Awaited {
+  const rule = ruleOf(trace, event)
+  const label = timerLabels.get(rule)
+  return label ? { label, rule, isRest: false } : ANY_LEADER
+}
+
+function addFetchTimeout(division: Division, expiryEvent: EventIndex, isFirst: boolean): void {
+  const { trace, world } = division
+  // A leader that resigns names its successors, and each waits by its place in that list.
+  const resignationEvent = shortenedBy(trace, expiryEvent)
+  if (resignationEvent !== NO_EVENT) {
+    addPartUntilEvent(division, resignationEvent, RESIGNATION)
+    const rule: Rule = { id: 'successor-backoff', owner: 'client' }
+    addPartUntilEvent(division, expiryEvent, { label: 'the backoff of a successor', rule })
+    return
+  }
+
+  let isRest = false
+  const resetEvent = armedByOf(trace, expiryEvent)
+  if (resetEvent !== NO_EVENT) {
+    // A response that is on its way when the leader fails still resets the timer.
+    addPartUntilEvent(division, resetEvent, isFirst ? LAST_RESPONSE : ANY_LEADER)
+    // A timer that has started before this part contributes only the rest of its timeout.
+    const partMs = timeOfRow(trace, expiryEvent) - findNextStart(division)
+    isRest = partMs !== world.config.fetchTimeout
+  }
+  addPartUntilEvent(division, expiryEvent, { ...describeEnd(trace, expiryEvent), isRest })
+}
+
+function addElectionTimeout(division: Division, expiryEvent: EventIndex, isFirst: boolean): void {
+  const { trace } = division
+  const startEvent = armedByOf(trace, expiryEvent)
+  if (startEvent !== NO_EVENT) {
+    // A Vote request can start an election timer that has no time left. The wait was then for that request.
+    const expiresAtOnce = timeOfRow(trace, startEvent) === timeOfRow(trace, expiryEvent)
+    if (!isFirst || expiresAtOnce) addPartUntilEvent(division, startEvent, VOTES)
+  }
+  addPartUntilEvent(division, expiryEvent, describeEnd(trace, expiryEvent))
+}
+
+function addBackoff(division: Division, endEvent: EventIndex, isOfLoser: boolean): void {
+  const { trace, world } = division
+  // The setting of a backoff is only its maximum. The winner does not wait for the backoff of another voter.
+  const isRandom = isOfLoser || measureTimerMs(trace, endEvent) < world.config.electionBackoffMax
+  const rule: Rule = isRandom ? { id: 'random-backoff', owner: 'client' } : ruleOf(trace, endEvent)
+  addPartUntilEvent(division, endEvent, { ...describeEnd(trace, endEvent), rule })
+}
+
+/** Returns how long the timer has run that expires at this event. */
+const measureTimerMs = (trace: Trace, expiryEvent: EventIndex): number =>
+  timeOfRow(trace, expiryEvent) - timeOfRow(trace, armedByOf(trace, expiryEvent))
+
+/** Fills the rest of a gap. An idle leader is one that is back, but that no majority has fetched from yet. */
+function addLastParts(
+  division: Division,
+  winner: StateInterval | undefined,
+  idleLeader: UnavailableLeader | undefined,
+): void {
+  const { gap } = division
+  // No event begins a gap at the start of the run, so the first event stands in.
+  const startEvent = gap.row === NO_EVENT ? 0 : gap.row
+  if (winner) {
+    addPart(division, gap.to, winner.row, VOTES)
+  } else if (idleLeader) {
+    addPart(division, idleLeader.from, startEvent, ANY_LEADER)
+    addPart(division, gap.to, idleLeader.endRow, NEXT_FETCH)
+  } else {
+    addPart(division, gap.to, startEvent, ANY_LEADER)
+  }
+}
+
+function addPartUntilEvent(division: Division, endEvent: EventIndex, awaited: Awaited): void {
+  addPart(division, timeOfRow(division.trace, endEvent), endEvent, awaited)
+}
+
+/** Adds a part from the end of the previous one until `to`, unless it would be empty. `event` ends or explains it. */
+function addPart(division: Division, to: number, event: EventIndex, awaited: Awaited): void {
+  const { trace, world, parts } = division
+  const from = findNextStart(division)
+  if (to <= from) return
+  // Without a majority, no timer and no message can help.
+  const reason = majorityAt(trace, world, from).exists ? awaited : MAJORITY
+
+  // Neighbors with the same rule object become one part, but each expiry of a setting keeps its own.
+  const previous = parts.at(-1)
+  const continuesPrevious = previous?.to === from && previous.rule === reason.rule && !reason.rule.setting
+  if (continuesPrevious) parts[parts.length - 1] = { ...previous, to }
+  else parts.push({ ...reason, from, to, row: event })
+}
+
+/** Returns the instant at which the next part starts. */
+const findNextStart = ({ gap, parts }: Division): number => Math.max(gap.from, parts.at(-1)?.to ?? 0)
