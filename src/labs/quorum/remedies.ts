@@ -1,4 +1,9 @@
-// What an operator can set for a quorum. The formula for a lost Fetch gives some of the values.
+// Lists the changes that an operator can make to a quorum. The analysis tries each remedy in runs, and offers it only if
+// it helps.
+//
+// For example, a longer fetch timeout `avoids` the elections after a short pause of the leader. A shorter one `reduces` the
+// time without a leader after a crash. Both lists have ids of measures. `adjustable` turns a setting into one remedy for
+// each direction. Its `usual` range is offered by default, and a search for a requirement can use the whole `safe` range.
 
 import {
   adjustable,
@@ -11,73 +16,100 @@ import {
   ROUND_TIMES,
 } from '../../analysis/results/remedy.ts'
 import { outlastsIdleFetch } from '../../base/kafka/idleFetch.ts'
-import { DEFAULT_EXTRA_LATENCY } from '../../base/scenario/faults.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { ELECTION, FETCH, REQUEST } from '../../simulation/quorum/input/settingKeys.ts'
 import { leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
 
-/** The request timeout in ms that outlasts an idle Fetch, also while a link is slow. 0 if the release needs none. */
-function leastRequestTimeoutOf(scenario: Scenario): number {
-  const healthy = leastTimeoutsFor(scenario, 0)?.requestTimeout ?? 0
-  const slow = scenario.world.faults.filter(({ on, kind }) => on && kind === 'slow link')
-  if (healthy === 0 || slow.length === 0) return healthy
-  // Faults that overlap add up, and can delay both the request and the response.
-  const extraAt = (time: number): number =>
-    slow
-      .filter(({ at, until = Infinity }) => at <= time && time < until)
-      .reduce((sum, { slower = DEFAULT_EXTRA_LATENCY }) => sum + 2 * slower, 0)
-  const slowest = healthy + Math.max(...slow.map(({ at }) => extraAt(at)))
-  return ROUND_TIMES.find((ms) => ms >= MARGIN * slowest) ?? healthy
+const TIMEOUT_MEASURES = ['elections', 'timeouts']
+const OUTAGE_MEASURES = ['leaderless']
+
+const DEFAULT_REQUEST_TIMEOUT_MS = 2000
+const DEFAULT_FETCH_TIMEOUT_MS = 2000
+const DEFAULT_ELECTION_TIMEOUT_MS = 1000
+const MIN_FETCH_TIMEOUT_MS = 1500
+const MAX_FETCH_TIMEOUT_MS = 10_000
+const MAX_ELECTION_TIMEOUT_MS = 3000
+
+/** Returns the remedies in the order in which they are tried. `currentValue` returns the value of a setting in ms. */
+export function remedies(scenario: Scenario, currentValue: Present): Remedy[] {
+  const faults = scenario.world.faults.filter(({ on }) => on)
+  const isVoteSlow = timeoutAdviceFor(scenario, 0).some(({ key, holds }) => key === ELECTION && !holds)
+  const requestTimeoutMs = Math.max(
+    currentValue(REQUEST),
+    DEFAULT_REQUEST_TIMEOUT_MS,
+    findLeastRequestTimeoutMs(scenario),
+  )
+  const [shorterFetchTimeout, longerFetchTimeout] = adjustFetchTimeout(scenario, currentValue, isVoteSlow)
+  const bothTimeoutsLonger = longerFetchTimeout.options.map((values) => ({ ...values, [REQUEST]: requestTimeoutMs }))
+
+  // Kafka 4.0 has pre-vote (KIP-996), which helps with a cut link or a pause of any length. Otherwise it comes last.
+  const suitsPreVote = faults.some(({ kind }) => kind === 'cut link' || kind === 'pause' || kind === 'slow link')
+  return [
+    { options: suitsPreVote ? [{ kafka: '4.0' }] : [], avoids: ['elections'], isDesign: true },
+    { options: [{ [REQUEST]: requestTimeoutMs }], avoids: TIMEOUT_MEASURES },
+    longerFetchTimeout,
+    { options: bothTimeoutsLonger, range: [], avoids: TIMEOUT_MEASURES, isLastResort: true },
+    { options: [{ kafka: '4.0' }], avoids: ['elections'], isLastResort: true, isDesign: true },
+    shorterFetchTimeout,
+    ...adjustElectionTimeout(currentValue, isVoteSlow),
+  ]
 }
 
-export function remedies(scenario: Scenario, now: Present): Remedy[] {
-  const avoids = ['elections', 'timeouts']
-  const request = Math.max(now(REQUEST), 2000, leastRequestTimeoutOf(scenario))
-  const short = now(FETCH) > 2500 ? 2000 : 1500
+/** Returns the remedy with a shorter fetch timeout, and the one with a longer one. */
+function adjustFetchTimeout(scenario: Scenario, currentValue: Present, isVoteSlow: boolean): Remedy[] {
   const faults = scenario.world.faults.filter(({ on }) => on)
+  const currentMs = currentValue(FETCH)
   const isLeaderGone = faults.some(({ kind, until }) => kind === 'stop' || until === undefined)
-  const isVoteSlow = timeoutAdviceFor(scenario, 0).some(({ key, holds }) => key === ELECTION && !holds)
-  const election = isVoteSlow ? {} : atMost(now, ELECTION, 1000)
-  const reduces = ['leaderless']
-  const [sooner, later] = adjustable(now, FETCH, {
-    safe: [1500, Math.max(10_000, now(FETCH))],
+  const isFarAboveDefault = currentMs > MARGIN * DEFAULT_FETCH_TIMEOUT_MS
+  const shorterMs = isFarAboveDefault ? DEFAULT_FETCH_TIMEOUT_MS : MIN_FETCH_TIMEOUT_MS
+  // A shorter fetch timeout comes with an election timeout of at most the default, unless the votes need more time.
+  const electionTimeout = isVoteSlow ? {} : atMost(currentValue, ELECTION, DEFAULT_ELECTION_TIMEOUT_MS)
+  const mayStay = currentMs >= DEFAULT_FETCH_TIMEOUT_MS && faults.some(({ kind }) => kind === 'pause')
+
+  return adjustable(currentValue, FETCH, {
+    safe: [MIN_FETCH_TIMEOUT_MS, Math.max(MAX_FETCH_TIMEOUT_MS, currentMs)],
     steps: ROUND_TIMES.filter((ms) => outlastsIdleFetch(ms, scenario.world.latency)),
-    needs: (ms) => (ms < now(FETCH) ? election : {}),
+    needs: (ms) => (ms < currentMs ? electionTimeout : {}),
     lower: {
-      usual: isLeaderGone && only(short),
-      reduces,
+      usual: isLeaderGone ? only(shorterMs) : false,
+      reduces: OUTAGE_MEASURES,
+      // The drawback is shown with a pause that is 100 ms shorter than the new timeout.
       exposes: (ms) => lasting('if the leader pauses for', 'pause', ms - 100, 'elections'),
     },
     higher: {
-      usual: [2000, 10_000],
-      avoids,
+      usual: [DEFAULT_FETCH_TIMEOUT_MS, MAX_FETCH_TIMEOUT_MS],
+      avoids: TIMEOUT_MEASURES,
       noteFor: () =>
-        now(FETCH) >= 2000 && faults.some(({ kind }) => kind === 'pause')
-          ? 'If such a pause is rare, an election is the normal response, and the timeout can stay.'
-          : undefined,
+        mayStay ? 'If such a pause is rare, an election is the normal response, and the timeout can stay.' : undefined,
     },
   })
-  return [
-    // Pre-vote (KIP-996) helps with a cut link or a pause of any length.
-    {
-      options: faults.some(({ kind }) => /cut|pause|slow/.test(kind)) ? [{ kafka: '4.0' }] : [],
-      avoids: ['elections'],
-      isDesign: true,
-    },
-    { options: [{ [REQUEST]: request }], avoids },
-    later,
-    {
-      options: later.options.map((values) => ({ ...values, [REQUEST]: request })),
-      range: [],
-      avoids,
-      isLastResort: true,
-    },
-    { options: [{ kafka: '4.0' }], avoids: ['elections'], isLastResort: true, isDesign: true },
-    sooner,
-    ...adjustable(now, ELECTION, {
-      safe: [1000, 3000],
-      lower: { usual: !isVoteSlow && only(1000), reduces },
-      higher: { usual: isVoteSlow && [1000, 3000], reduces },
-    }),
-  ]
+}
+
+/** Returns the remedies for the election timeout. It is usually raised if it is too short for a vote, and else lowered. */
+function adjustElectionTimeout(currentValue: Present, isVoteSlow: boolean): Remedy[] {
+  const safe = [DEFAULT_ELECTION_TIMEOUT_MS, MAX_ELECTION_TIMEOUT_MS] as const
+  return adjustable(currentValue, ELECTION, {
+    safe,
+    lower: { usual: isVoteSlow ? false : only(DEFAULT_ELECTION_TIMEOUT_MS), reduces: OUTAGE_MEASURES },
+    higher: { usual: isVoteSlow ? safe : false, reduces: OUTAGE_MEASURES },
+  })
+}
+
+/** Returns the request timeout that outlasts an idle Fetch, also while a link is slow, or 0 if the release needs none. */
+function findLeastRequestTimeoutMs(scenario: Scenario): number {
+  const healthyMs = leastTimeoutsFor(scenario, 0)?.requestTimeout ?? 0
+  const slowLinks = scenario.world.faults.filter(({ on, kind }) => on && kind === 'slow link')
+  if (healthyMs === 0 || slowLinks.length === 0) return healthyMs
+  const slowestMs = healthyMs + Math.max(...slowLinks.map(({ at }) => sumExtraRoundTripMs(slowLinks, at)))
+  return ROUND_TIMES.find((ms) => ms >= MARGIN * slowestMs) ?? healthyMs
+}
+
+/** Returns what slow links add at an instant. Faults that overlap add up, and can delay both request and response. */
+function sumExtraRoundTripMs(slowLinks: readonly Fault[], instant: number): number {
+  let extraMs = 0
+  for (const { at, until = Infinity, slower = DEFAULT_EXTRA_LATENCY } of slowLinks) {
+    if (at <= instant && instant < until) extraMs += 2 * slower
+  }
+  return extraMs
 }

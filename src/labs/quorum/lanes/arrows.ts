@@ -41,6 +41,12 @@ const tones = new Map<string, Tone>([
 
 const isFetching = (message: string): boolean => message === 'Fetch' || message === 'Fetch answer'
 
+/** Returns the category of a message that is not lost. */
+function categorizeMessage(message: string): number {
+  if (isFetching(message)) return FETCHING
+  return message.startsWith('UpdateRaftVoter') ? RARE : OTHER
+}
+
 /** Whether the second extra field of the SENT row holds a record count or a vote result. */
 export const hasResultField = (message: string): boolean => message === 'Fetch answer' || isVoteResponse(message)
 
@@ -106,19 +112,13 @@ export class ArrowColumns {
    */
   add(at: number, row: number, other: number, sent: SentMessage, to: number, lostAs?: string): number {
     const isLost = lostAs !== undefined
-    const sort = isLost
-      ? LOST
-      : isFetching(sent.message)
-        ? FETCHING
-        : sent.message.startsWith('UpdateRaftVoter')
-          ? RARE
-          : OTHER
-    const track = this.track(other, sort)
+    const category = isLost ? LOST : categorizeMessage(sent.message)
+    const track = this.track(other, category)
     const refused = sent.error !== 'NONE'
     const tone = refused ? 'failed' : (tones.get(sent.message) ?? 'plain')
     const mark = track.push(at, to, tone, lostAs ?? this.arrowLabels.of(sent), row)
     if (isLost) track.markLost(mark)
-    return mark * CATEGORY_COUNT + sort
+    return mark * CATEGORY_COUNT + category
   }
 
   /** Looks up an arrow by its receiver's lane and its number. */

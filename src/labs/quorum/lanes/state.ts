@@ -1,159 +1,259 @@
-// The lane of state. It shows what works, which a node may not know yet: a leader that is cut off is not drawn as a leader,
-// and its followers wait until they have a response again. The 2 voters that matter most have their own rows. The others
-// share one, and so do the observers. While they differ, that row names those that are furthest from following. The
-// number of rows does not depend on the run, so the lanes below stay in place while a user drags a timer.
+// Builds the lane of the timeline that shows each node's role over time, such as "leader", "frozen" or "waits for n1".
+//
+// It shows what works, which a node may not know yet. A leader that is cut off is drawn as "no majority", and its
+// followers wait until they have a response again.
+//
+// A track is one line of the lane. The 2 voters that matter most have their own tracks. The other voters share one, and so
+// do the observers. While its nodes differ, a shared track names those that are furthest from following: "n4: candidate".
+// The number of tracks does not depend on the run, so the lanes below stay in place while a user drags a timer.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
-import { fieldOf, hasKind, hasRule, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
-import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  hasKind,
+  hasRule,
+  NO_EVENT,
+  rowsOfKind,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import type { LinkCut, QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { FETCH_TIMER, MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { FETCH_TIMER_RESET } from '../../../simulation/quorum/trace/rules.ts'
-import { leadershipsOf, outageAt, quorumHistory, type StateInterval } from '../results/history.ts'
+import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { faultRowAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
 import { nodeNames, nodeOf, raftNodeName } from '../trace/rows.ts'
 import { roleTones } from './node.ts'
 
-/** Observers have a row only up to this many nodes. More voters share one row, which names the working leader. */
+/** Observers have a track only up to this many nodes. More voters than this share one, which names the working leader. */
 const MAX_NODES = 5
+const VOTERS_WITH_OWN_TRACK = 2
 
-type Look = readonly [tone: Tone, label: string, state?: StateInterval | undefined]
+/** How a node or a group of nodes is drawn at an instant. `state` is the Raft state behind it. */
+type Look = { readonly tone: Tone; readonly label: string; readonly state: StateInterval | undefined }
+
+/** What all tracks need to know about a run. Its `world` has only the cuts that have dropped a message. */
+type RunFacts = {
+  readonly trace: Trace
+  readonly world: QuorumWorld
+  readonly history: QuorumHistory
+  /** By the id of a leader: the times in which it could not commit. */
+  readonly unavailableTimes: ReadonlyMap<number, readonly Range[]>
+  /** The instants at which a leadership, an outage, a cut or such a time begins or ends. */
+  readonly changeTimes: readonly number[]
+}
 
 export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
-  const history = quorumHistory(trace)
-  const { voters, observers, cuts } = withEffectiveCuts(trace, world)
-  const unavailable = groupBy(unavailableLeaders(trace, world), ({ node }) => node)
-  const stateAt = (node: number, at: number): StateInterval | undefined => {
-    const { states } = history.of(node)
-    const state = states[countUpTo(states, at, (each) => each.at) - 1]
-    return state && at < state.to ? state : undefined
-  }
-  const leads = (node: number, at: number): boolean => {
-    const own = unavailable.get(node) ?? []
-    return stateAt(node, at)?.role === 'Leader' && (own[countUpTo(own, at, ({ from }) => from) - 1]?.to ?? 0) <= at
-  }
-  const isCut = (ends: readonly number[], at: number): boolean =>
-    cuts.some((cut) => cut.at <= at && at < cut.until && joins(cut, ends))
-
-  const nodes = [[...voters, ...observers], voters].find(({ length }) => length <= MAX_NODES)
-  const { responses, losses } = fetchResultsOf(trace)
-  /** From each loss and each repair between a follower and a leader until the follower's next response. */
-  const gapsOf = (node: number, leader: number): Range[] => {
-    const heard = responses.get(node) ?? []
-    const starts = [
-      ...losses.filter((each) => each.node === node && each.leader === leader).map(({ at }) => at),
-      ...(unavailable.get(leader) ?? []).map(({ to }) => to),
-      ...cuts.filter((cut) => joins(cut, [node, leader])).map(({ until }) => until),
-    ]
-    return starts
-      .sort((a, b) => a - b)
-      .map((from) => ({ from, to: heard[countUpTo(heard, from - 1, ({ at }) => at)]?.at ?? Infinity }))
-  }
-  const gaps = new Map(nodes?.map((node) => [node, voters.map((leader) => gapsOf(node, leader))]))
-  const lacksResponse = (node: number, leader: number, at: number): boolean => {
-    const own = gaps.get(node)?.[voters.indexOf(leader)] ?? []
-    return at < (own[countUpTo(own, at, ({ from }) => from) - 1]?.to ?? 0)
-  }
-
-  const lookOfNode = (node: number, at: number): Look => {
-    const [state, outage] = [stateAt(node, at), outageAt(history, node, at)]
-    if (outage || !state) return ['fault', outage === 'paused' ? 'frozen' : 'down', state]
-    const { role, leader } = state
-    if (role === 'Leader' && !leads(node, at)) return ['fault', 'no majority', state]
-    if (role !== 'Follower')
-      return [roleTones.get(role) ?? 'plain', role === 'Prospective' ? 'pre-vote' : role.toLowerCase(), state]
-    if (!leads(leader, at) || isCut([node, leader], at) || lacksResponse(node, leader, at))
-      return ['plain', `waits for ${raftNodeName(trace, leader)}`, state]
-    return ['healthy', observers.includes(node) ? 'observer' : 'follower', state]
-  }
-  const lookOfQuorum = (at: number): Look => {
-    const [state] = voters
-      .flatMap((node) => (leads(node, at) && stateAt(node, at)) || [])
-      .sort((a, b) => b.epoch - a.epoch)
-    return state ? ['leads', `${raftNodeName(trace, state.node)} leads`, state] : ['plain', 'no leader']
-  }
-
+  const run = readRunFacts(trace, world)
   const labels = new Labels()
-  const changes = [
+  if (world.voters.length > MAX_NODES) {
+    const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, at))
+    return { id: 'state', name: 'Leader', about: '', labels: labels.all, tracks: [track] }
+  }
+  const fetches = readFetchResults(trace)
+  const tracks = groupNodes(run, fetches).map((nodes) => buildGroupTrack(run, fetches, labels, nodes))
+  return { id: 'state', name: 'Roles', about: '', labels: labels.all, tracks }
+}
+
+function readRunFacts(trace: Trace, fullWorld: QuorumWorld): RunFacts {
+  const history = quorumHistory(trace)
+  const world = withEffectiveCuts(trace, fullWorld)
+  const unavailable = unavailableLeaders(trace, fullWorld)
+  const changeTimes = [
     0,
     ...[...leadershipsOf(history), ...history.outages].flatMap(({ at, to }) => [at, to]),
-    ...unavailableLeaders(trace, world).flatMap(({ from, to }) => [from, to]),
-    ...cuts.flatMap(({ at, until }) => [at, until]),
+    ...unavailable.flatMap(({ from, to }) => [from, to]),
+    ...world.cuts.flatMap(({ at, until }) => [at, until]),
   ]
-  const rowOf = (group: readonly number[]): Track => {
-    const instants = group.flatMap((node) => [
-      ...history.of(node).states.map(({ at }) => at),
-      ...(gaps.get(node) ?? []).flat().flatMap(({ from, to }) => [from, to]),
-    ])
-    const lookAt = (at: number): Look =>
-      sharedLook(
-        trace,
-        group,
-        group.map((node) => lookOfNode(node, at)),
-      )
-    return { ...trackOf(trace, labels, [...changes, ...instants], lookAt), name: nodeNames(trace, group) }
-  }
-  const leaders = leadershipsOf(history).toSorted((a, b) => a.at - b.at)
-  const notable = [...leaders.slice(0, 1), ...history.outages, ...leaders, ...losses].map(({ node }) => node)
-  const apart = [...new Set([...notable, ...voters])].filter((node) => voters.includes(node)).slice(0, 2)
-  const groups = groupBy(nodes ?? [], (node) =>
-    apart.includes(node) ? node : voters.includes(node) ? 'voters' : 'observers',
-  )
-  const tracks = nodes ? [...groups.values()].map(rowOf) : [trackOf(trace, labels, changes, lookOfQuorum)]
-  return { id: 'state', name: nodes ? 'Roles' : 'Leader', about: '', labels: labels.all, tracks }
+  return { trace, world, history, unavailableTimes: groupBy(unavailable, ({ node }) => node), changeTimes }
 }
 
-const joins = ({ from, to }: QuorumWorld['cuts'][number], ends: readonly number[]): boolean =>
-  ends.includes(from) && ends.includes(to)
+/** Returns the nodes of each track. */
+function groupNodes({ world, history }: RunFacts, { losses }: FetchResults): number[][] {
+  const { voters, observers } = world
+  const leaders = leadershipsOf(history)
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ node }) => node)
+  const nodesByInterest = new Set([
+    ...leaders.slice(0, 1),
+    ...history.outages.map(({ node }) => node),
+    ...leaders,
+    ...losses.map(({ follower }) => follower),
+    ...voters,
+  ])
+  const mainVoters = [...nodesByInterest].filter((node) => voters.includes(node)).slice(0, VOTERS_WITH_OWN_TRACK)
 
-/** `node` is the follower, and `at` is in ms. */
-type FetchResult = { readonly node: number; readonly at: number; readonly leader?: number }
-
-/** The successful Fetch responses of each node, and all lost Fetches and responses. */
-function fetchResultsOf(trace: Trace): {
-  responses: ReadonlyMap<number, readonly FetchResult[]>
-  losses: FetchResult[]
-} {
-  const [responses, losses]: FetchResult[][] = [[], []]
-  for (const row of rowsOfKind(trace, FETCH_TIMER, MISSED)) {
-    const [node, at] = [nodeOf(trace, row), timeOfRow(trace, row)]
-    const lost = hasKind(trace, row, MISSED) && wordAt(trace, row, 'message')
-    if (lost === 'Fetch') losses.push({ node, at, leader: fieldOf(trace, row, 'to') })
-    else if (lost === 'Fetch answer') losses.push({ node: fieldOf(trace, row, 'to'), at, leader: node })
-    else if (hasRule(trace, row, FETCH_TIMER_RESET)) responses.push({ node, at })
-  }
-  return { responses: groupBy(responses, ({ node }) => node), losses }
+  const hasRoomForObservers = voters.length + observers.length <= MAX_NODES
+  const drawnNodes = hasRoomForObservers ? [...voters, ...observers] : voters
+  const groups = groupBy(drawnNodes, (node) => {
+    if (mainVoters.includes(node)) return node
+    return voters.includes(node) ? 'voters' : 'observers'
+  })
+  return [...groups.values()]
 }
 
-/** How far a node is from following a leader. */
-const distanceOf = ([tone, , state]: Look): number =>
-  tone === 'healthy'
-    ? 0
-    : state?.role === 'Follower'
-      ? 1
-      : 3 + ['Prospective', 'Candidate', 'Leader'].indexOf(state?.role ?? '')
+function buildGroupTrack(run: RunFacts, fetches: FetchResults, labels: Labels, nodes: readonly number[]): Track {
+  const { trace, history } = run
+  const followers = nodes.map((node) => findResponseGaps(run, fetches, node))
+  const stateTimes = nodes.flatMap((node) => history.of(node).states).map(({ at }) => at)
+  const gaps = followers.flatMap(({ gapsByLeader }) => [...gapsByLeader.values()].flat())
+  const changeTimes = [...run.changeTimes, ...stateTimes, ...gaps.flatMap(({ from, to }) => [from, to])]
 
-/** `looks` has the look of each of `nodes`. */
-function sharedLook(trace: Trace, nodes: readonly number[], looks: readonly Look[]): Look {
-  const [tone, label, state] = looks.reduce((a, b) => (distanceOf(b) > distanceOf(a) ? b : a))
-  const alike = nodes.filter((_, n) => looks[n][1] === label)
-  return [tone, alike.length < nodes.length ? `${nodeNames(trace, alike)}: ${label}` : label, state]
+  const track = buildTrack(trace, labels, changeTimes, (at) => {
+    const looks = followers.map((follower) => findLookOfNode(run, follower, at))
+    return combineLooks(trace, nodes, looks)
+  })
+  return { ...track, name: nodeNames(trace, nodes) }
 }
 
-/** The look can change only at `instants`. A span goes on while its label stays the same. */
-function trackOf(trace: Trace, labels: Labels, instants: readonly number[], lookAt: (at: number) => Look): Track {
+/** Returns a track with one span for as long as the label stays the same. The look can change only at `changeTimes`. */
+function buildTrack(trace: Trace, labels: Labels, changeTimes: readonly number[], lookAt: (at: number) => Look): Track {
   const spans = new TrackColumns('span', labels)
-  for (const at of Float64Array.from(new Set(instants)).sort()) {
+  for (const at of Float64Array.from(new Set(changeTimes)).sort()) {
     if (at >= trace.until) break
-    const [tone, label, state] = lookAt(at)
-    const last = spans.length - 1
-    if (last >= 0 && spans.labelOf(last).name === label) continue
-    if (last >= 0) spans.setEnd(last, at)
-    const fault = state?.at === at ? -1 : faultRowAt(trace, at)
-    spans.push(at, trace.until, tone, label, fault < 0 && state ? state.row : fault)
+    const { tone, label, state } = lookAt(at)
+    if (spans.length > 0) {
+      const lastSpan = spans.length - 1
+      if (spans.labelOf(lastSpan).name === label) continue
+      spans.setEnd(lastSpan, at)
+    }
+    spans.push(at, trace.until, tone, label, findEventOfSpan(trace, at, state))
   }
   return spans.finish(trace.until)
+}
+
+/** Returns the event that explains a span: a change of state at its start, or else a fault, or else the earlier change. */
+function findEventOfSpan(trace: Trace, startAt: number, state: StateInterval | undefined): EventIndex {
+  if (state?.at === startAt) return state.row
+  const faultEvent = faultRowAt(trace, startAt)
+  return faultEvent === NO_EVENT && state ? state.row : faultEvent
+}
+
+/** Returns the look of a whole quorum, which names the working leader with the highest epoch. */
+function findLookOfQuorum(run: RunFacts, at: number): Look {
+  let leader: StateInterval | undefined
+  for (const voter of run.world.voters) {
+    const state = findStateAt(run, voter, at)
+    if (!state || !isWorkingLeader(run, voter, at)) continue
+    if (!leader || state.epoch > leader.epoch) leader = state
+  }
+  if (!leader) return { tone: 'plain', label: 'no leader', state: undefined }
+  return { tone: 'leads', label: `${raftNodeName(run.trace, leader.node)} leads`, state: leader }
+}
+
+function findLookOfNode(run: RunFacts, { node, gapsByLeader }: ResponseGaps, at: number): Look {
+  const state = findStateAt(run, node, at)
+  const outage = outageAt(run.history, node, at)
+  if (outage === 'paused') return { tone: 'fault', label: 'frozen', state }
+  if (outage || !state) return { tone: 'fault', label: 'down', state }
+
+  const { role, leader } = state
+  if (role === 'Leader' && !isWorkingLeader(run, node, at)) return { tone: 'fault', label: 'no majority', state }
+  if (role !== 'Follower') {
+    const label = role === 'Prospective' ? 'pre-vote' : role.toLowerCase()
+    return { tone: roleTones.get(role) ?? 'plain', label, state }
+  }
+
+  const isCutOff = run.world.cuts.some((cut) => cut.at <= at && at < cut.until && isBetween(cut, node, leader))
+  const lacksResponse = isInAnyRange(gapsByLeader.get(leader) ?? [], at)
+  if (!isWorkingLeader(run, leader, at) || isCutOff || lacksResponse)
+    return { tone: 'plain', label: `waits for ${raftNodeName(run.trace, leader)}`, state }
+  return { tone: 'healthy', label: run.world.observers.includes(node) ? 'observer' : 'follower', state }
+}
+
+/** Returns the look of the node that is furthest from following. `looks` is in the order of `nodes`. */
+function combineLooks(trace: Trace, nodes: readonly number[], looks: readonly Look[]): Look {
+  let furthest = looks[0]
+  for (const look of looks) {
+    if (rankDistanceFromFollowing(look) > rankDistanceFromFollowing(furthest)) furthest = look
+  }
+  const nodesWithLabel = nodes.filter((_, index) => looks[index].label === furthest.label)
+  if (nodesWithLabel.length === nodes.length) return furthest
+  return { ...furthest, label: `${nodeNames(trace, nodesWithLabel)}: ${furthest.label}` }
+}
+
+function rankDistanceFromFollowing({ tone, state }: Look): number {
+  if (tone === 'healthy') return 0
+  if (state?.role === 'Follower') return 1
+  if (state?.role === 'Prospective') return 3
+  if (state?.role === 'Candidate') return 4
+  if (state?.role === 'Leader') return 5
+  // The node is down, or is in another state without a leader.
+  return 2
+}
+
+function findStateAt({ history }: RunFacts, node: number, at: number): StateInterval | undefined {
+  const { states } = history.of(node)
+  const lastEntered = states[countUpTo(states, at, (state) => state.at) - 1]
+  return lastEntered && at < lastEntered.to ? lastEntered : undefined
+}
+
+const isWorkingLeader = (run: RunFacts, node: number, at: number): boolean =>
+  findStateAt(run, node, at)?.role === 'Leader' && !isInAnyRange(run.unavailableTimes.get(node) ?? [], at)
+
+/** Both the starts and the ends of the ranges must be in ascending order. */
+function isInAnyRange(ranges: readonly Range[], at: number): boolean {
+  const lastStarted = ranges[countUpTo(ranges, at, ({ from }) => from) - 1]
+  return lastStarted !== undefined && at < lastStarted.to
+}
+
+/** Returns whether a cut lies between two nodes, in either direction. */
+const isBetween = ({ from, to }: LinkCut, a: number, b: number): boolean =>
+  (from === a || from === b) && (to === a || to === b)
+
+type FetchResults = {
+  /** By the id of a follower: its successful Fetch responses. */
+  readonly responses: ReadonlyMap<number, readonly FetchResponse[]>
+  /** All lost Fetches and Fetch responses. */
+  readonly losses: readonly FetchLoss[]
+}
+type FetchResponse = { readonly follower: number; readonly at: number }
+type FetchLoss = FetchResponse & { readonly leader: number }
+
+function readFetchResults(trace: Trace): FetchResults {
+  const responses: FetchResponse[] = []
+  const losses: FetchLoss[] = []
+  for (const event of rowsOfKind(trace, FETCH_TIMER, MISSED)) {
+    // The event of a lost message belongs to its sender.
+    const node = nodeOf(trace, event)
+    const at = timeOfRow(trace, event)
+    const lostMessage = hasKind(trace, event, MISSED) ? wordAt(trace, event, 'message') : undefined
+    if (lostMessage === 'Fetch') losses.push({ follower: node, at, leader: fieldOf(trace, event, 'to') })
+    else if (lostMessage === 'Fetch answer') losses.push({ follower: fieldOf(trace, event, 'to'), at, leader: node })
+    else if (hasRule(trace, event, FETCH_TIMER_RESET)) responses.push({ follower: node, at })
+  }
+  return { responses: groupBy(responses, ({ follower }) => follower), losses }
+}
+
+/** For each voter as its leader, the times in which a node has not had a response again after some trouble. */
+type ResponseGaps = { readonly node: number; readonly gapsByLeader: ReadonlyMap<number, readonly Range[]> }
+
+/** A gap starts when a message is lost, the leader is back or a cut ends. It lasts until the node's next response. */
+function findResponseGaps(run: RunFacts, fetches: FetchResults, node: number): ResponseGaps {
+  const responses = fetches.responses.get(node) ?? []
+  const findNextResponseTime = (since: number): number => {
+    const earlierCount = countUpTo(responses, since - 1, ({ at }) => at)
+    return responses[earlierCount]?.at ?? Infinity
+  }
+
+  const gapsByLeader = new Map<number, Range[]>()
+  for (const leader of run.world.voters) {
+    const losses = fetches.losses.filter((loss) => loss.follower === node && loss.leader === leader)
+    const leaderOutages = run.unavailableTimes.get(leader) ?? []
+    const cuts = run.world.cuts.filter((cut) => isBetween(cut, node, leader))
+    const startTimes = [
+      ...losses.map(({ at }) => at),
+      ...leaderOutages.map(({ to }) => to),
+      ...cuts.map(({ until }) => until),
+    ]
+    const gaps = startTimes.sort((a, b) => a - b).map((from) => ({ from, to: findNextResponseTime(from) }))
+    gapsByLeader.set(leader, gaps)
+  }
+  return { node, gapsByLeader }
 }

@@ -38,7 +38,7 @@ function Checks({ advice, variant }: ChecksProps) {
       {advice.map(({ about, holds, moot, key, description }) => (
         <li key={about} className={holds ? 'quiet' : 'value-note bad'}>
           <strong>
-            {about}: {holds ? 'passed' : moot ? 'does not apply' : 'failed'}.
+            {about}: {describeOutcome(holds, moot)}.
           </strong>{' '}
           {description}{' '}
           {!holds && (
@@ -50,6 +50,11 @@ function Checks({ advice, variant }: ChecksProps) {
       ))}
     </ul>
   )
+}
+
+function describeOutcome(holds: boolean, isMoot: TimeoutAdvice['moot']): string {
+  if (holds) return 'passed'
+  return isMoot ? 'does not apply' : 'failed'
 }
 
 /** The other checks that pass, collapsed. */

@@ -250,7 +250,9 @@ function targetOf(fault: ActiveFault): CompiledFaultTarget | undefined {
       return { peer, way: 'out', message: lostMessage(fault), nth: fault.nth ?? 1 }
     case 'cut link':
     case 'slow link':
-      return { peer, way: fault.way === 'from broker' ? 'out' : fault.way === 'to broker' ? 'in' : 'both' }
+      if (fault.way === 'from broker') return { peer, way: 'out' }
+      if (fault.way === 'to broker') return { peer, way: 'in' }
+      return { peer, way: 'both' }
     default:
       return undefined
   }

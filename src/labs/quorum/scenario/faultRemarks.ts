@@ -1,4 +1,7 @@
-// Warnings about faults that cannot have an effect.
+// Warns about the faults of a quorum that cannot have an effect, as far as the scenario shows that without a run.
+//
+// For example, a fault that loses a PreVote request does nothing in Kafka 3.9, which never sends one. Each remark has the
+// reason, and what the user can change.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import {
@@ -14,32 +17,42 @@ import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { quorumBehaviorOf } from './compile.ts'
 
 export const quorumFaultRemarks = (scenario: Scenario): readonly FaultRemark[] =>
-  remarksOn(scenario.world.faults, (fault) => remarkOn(fault, scenario))
+  remarksOn(scenario.world.faults, (fault) => remarkOnFault(fault, scenario))
 
-const leaderOnlyFaults: readonly Fault['kind'][] = ['resign', 'append']
-
-/** Undefined if the fault may have an effect. */
-function remarkOn({ at, node, peer, kind, message }: Fault, scenario: Scenario): RemarkText | undefined {
+/** Returns the remark on a fault, or undefined if the fault may have an effect. */
+function remarkOnFault(fault: Fault, scenario: Scenario): RemarkText | undefined {
   const { nodes, faults } = scenario.world
-  const gone = [node, peer].find((each) => each !== undefined && !nodes[each])
-  if (gone !== undefined) return noTarget(`n${gone + 1}`, formatCount(nodes.length, 'node'))
-  if (leaderOnlyFaults.includes(kind) && nodes[node].observer)
-    return noEffect('an observer is never the leader', 'Choose a voter.')
-  if (kind === 'lose message' && nodes.length === 1) return noEffect('there is no other node', 'Add one.')
-  const pausesIt = (other: Fault): boolean =>
-    other.on && other.kind === 'pause' && other.node === node && other.at < at && at <= (other.until ?? Infinity)
-  if (leaderOnlyFaults.includes(kind) && faults.some(pausesIt))
-    return noEffect(`n${node + 1} is frozen then`, 'Move it after the freeze.')
-  return lateFaultRemark(at, endOf(scenario)) ?? (message ? neverSentRemark(message, scenario) : undefined)
+  const missingNode = [fault.node, fault.peer].find((index) => index !== undefined && !nodes[index])
+  if (missingNode !== undefined) return noTarget(nameNode(missingNode), formatCount(nodes.length, 'node'))
+
+  const needsLeader = fault.kind === 'resign' || fault.kind === 'append'
+  if (needsLeader && nodes[fault.node].observer) return noEffect('an observer is never the leader', 'Choose a voter.')
+  if (needsLeader && faults.some((other) => startsDuringPause(fault, other)))
+    return noEffect(`${nameNode(fault.node)} is frozen then`, 'Move it after the freeze.')
+  if (fault.kind === 'lose message' && nodes.length === 1) return noEffect('there is no other node', 'Add one.')
+
+  const lateRemark = lateFaultRemark(fault.at, endOf(scenario))
+  if (lateRemark) return lateRemark
+  return fault.message ? remarkOnUnsentMessage(fault.message, scenario) : undefined
 }
 
-/** Undefined if a variant may send this kind of message. */
-function neverSentRemark(message: NonNullable<Fault['message']>, { variants }: Scenario): RemarkText | undefined {
+const nameNode = (index: number): string => `n${index + 1}`
+
+/** Returns whether `other` is a pause that has frozen the node of a fault when that fault starts. */
+function startsDuringPause(fault: Fault, other: Fault): boolean {
+  const pausesNode = other.on && other.kind === 'pause' && other.node === fault.node
+  return pausesNode && other.at < fault.at && fault.at <= (other.until ?? Infinity)
+}
+
+/** Returns a remark if no variant ever sends the request or response that a fault is to lose. */
+function remarkOnUnsentMessage(message: NonNullable<Fault['message']>, { variants }: Scenario): RemarkText | undefined {
   const behaviors = variants.map(quorumBehaviorOf)
-  const since = (release: string): RemarkText =>
-    noEffect('this release does not send that message', `Use Kafka ${release} or later.`)
-  if (message.startsWith('PreVote') && behaviors.every(({ preVote }) => preVote === 'none')) return since('4.0')
-  if (message.startsWith('UpdateRaftVoter') && behaviors.every(({ updateVoter }) => !updateVoter.startsWith('sent')))
-    return since('4.1')
+  const sendsPreVote = behaviors.some(({ preVote }) => preVote !== 'none')
+  if (message.startsWith('PreVote') && !sendsPreVote) return suggestRelease('4.0')
+  const sendsUpdateVoter = behaviors.some(({ updateVoter }) => updateVoter.startsWith('sent'))
+  if (message.startsWith('UpdateRaftVoter') && !sendsUpdateVoter) return suggestRelease('4.1')
   return undefined
 }
+
+const suggestRelease = (release: string): RemarkText =>
+  noEffect('this release does not send that message', `Use Kafka ${release} or later.`)

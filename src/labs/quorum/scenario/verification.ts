@@ -1,72 +1,93 @@
-// The cases in which advice and requirements for a quorum are verified.
+// Tells the analysis how to vary a quorum's scenario when it verifies advice or a requirement in many runs.
+//
+// One run proves little, because the outcome depends on where in the Fetch cycle a fault starts. A cycle is the time that
+// an idle Fetch takes: with a latency of 5 ms, that is 500 ms at the leader and 10 ms on the network. So the analysis
+// starts the faults at several points of that cycle, and also tries other leaders and other timings of the followers.
 
-import type { Verification } from '../../../analysis/results/labModel.ts'
+import type { Arrangement, Verification } from '../../../analysis/results/labModel.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { MAX_FETCH_WAIT, quorumInputOf } from './compile.ts'
 import { quorumOf, setQuorum } from './edit.ts'
 
-/** A link that is slow throughout. */
-const isSlowLink = ({ kind, at, until }: Fault): boolean => kind === 'slow link' && at === 0 && until === undefined
+/** Faults are started no later than this, even if the Fetch cycles need longer to repeat together. */
+const MAX_DRIFT_MS = 30_000
 
-/** Faults are started no later than this, in ms, even if the Fetch cycles need longer to repeat together. */
-const MAX_DRIFT_TIME = 30_000
-
-/** In ms. Real followers time out up to 12 ms apart. The first wins the election if its Vote request arrives in that time. */
-const FOLLOWER_OFFSETS = [12, 4, 8]
-
-/** For each voter as the leader, the time in ms that an idle Fetch of each other node takes. */
-function fetchCyclesOf({ voters, observers, latency, latencies }: QuorumWorld): number[][] {
-  const oneWay = (from: number, to: number): number =>
-    latencies.find((each) => each.from === from && each.to === to && each.at === 0)?.latency ?? latency
-  return voters.map((leader) =>
-    [...voters, ...observers].flatMap((node) =>
-      node === leader ? [] : MAX_FETCH_WAIT + oneWay(leader, node) + oneWay(node, leader),
-    ),
-  )
-}
-
-/** The least common multiple, up to `MAX_DRIFT_TIME`. */
-function commonCycleOf(cycles: readonly number[]): number {
-  let time = cycles[0]
-  while (time < MAX_DRIFT_TIME && cycles.some((cycle) => time % cycle > 0)) time += cycles[0]
-  return Math.min(time, MAX_DRIFT_TIME)
-}
+/** Real followers time out up to 12 ms apart. The first wins the election if its Vote request arrives in that time. */
+const FOLLOWER_OFFSETS_MS = [12, 4, 8]
 
 export function verification(scenario: Scenario): Verification {
   const { nodes } = scenario.world
-  const links = quorumOf(scenario)?.links ?? []
-  const [leader, ...followers] = nodes.flatMap(({ observer }, node) => (observer ? [] : node))
+  const [leader, ...followers] = [...nodes.keys()].filter((index) => !nodes[index].observer)
   const { quorum } = quorumInputOf(scenario, 0)
-  const cycles = fetchCyclesOf(quorum)
-  const period = Math.max(MAX_FETCH_WAIT, ...cycles.flat())
-  const isDrifting = cycles.some((ofLeader) => new Set(ofLeader).size > 1)
-  const { config, behavior } = quorum
-  const isInStep = quorum.start === 'steady' && !quorum.followerOffset && followers.length > 1
+
+  const cyclesByLeader = quorum.voters.map((voter) => listFetchCyclesMs(quorum, voter))
+  const longestCycleMs = Math.max(MAX_FETCH_WAIT, ...cyclesByLeader.flat())
+  // Followers with different cycles drift against each other, so one cycle does not cover all their relative positions.
+  const doFollowersDrift = cyclesByLeader.some((cyclesMs) => new Set(cyclesMs).size > 1)
+  const doFollowersStartTogether = quorum.start === 'steady' && !quorum.followerOffset && followers.length > 1
+
+  // A follower sends UpdateRaftVoter once, after a fetch timeout. The response restarts its fetch timer.
+  const sendsUpdateVoter = quorum.behavior.updateVoter.startsWith('sent')
+  const startupEndsAt = sendsUpdateVoter ? quorum.config.fetchTimeout + 2 * longestCycleMs : 0
+  const killLeader: Fault = { kind: 'stop', node: leader, at: 2 * longestCycleMs, on: true }
+
   return {
-    period,
-    ...(isInStep && { hostTiming: { id: 'followerOffset', values: FOLLOWER_OFFSETS } }),
-    // A follower sends UpdateRaftVoter once, after a fetch timeout. The response restarts its fetch timer.
-    startupEndsAt: behavior.updateVoter.startsWith('sent') ? config.fetchTimeout + 2 * period : 0,
-    ...(isDrifting && { driftTime: Math.max(...cycles.map(commonCycleOf)) }),
+    period: longestCycleMs,
+    ...(doFollowersStartTogether && { hostTiming: { id: 'followerOffset', values: FOLLOWER_OFFSETS_MS } }),
+    startupEndsAt,
+    ...(doFollowersDrift && { driftTime: Math.max(...cyclesByLeader.map(findCommonCycleMs)) }),
     // A stable quorum has no beginning, so 0 ms is a point in its Fetch cycle like any other.
-    startsAnyTime: (fault) => quorumOf(scenario)?.start === 'steady' && !isSlowLink(fault),
-    // The first voter always leads, so it takes the links of another one. The faults stay with their roles.
-    arrangements: (links.length > 0 ? followers : []).map((follower) => {
-      const swap = (node: number): number => (node === leader ? follower : node === follower ? leader : node)
-      return {
-        label: `with ${nodes[follower].name} as the leader`,
-        apply: (before) =>
-          setQuorum(before, { links: links.map((link) => ({ ...link, from: swap(link.from), to: swap(link.to) })) }),
-      }
-    }),
-    usualFaults: [
-      {
-        label: 'if the leader is killed',
-        fault: { kind: 'stop', node: leader, at: 2 * period, on: true },
-        measure: 'leaderless',
-      },
-    ],
+    startsAnyTime: (fault) => quorumOf(scenario)?.start === 'steady' && !isAlwaysSlowLink(fault),
+    arrangements: listOtherLeaders(scenario, leader, followers),
+    usualFaults: [{ label: 'if the leader is killed', fault: killLeader, measure: 'leaderless' }],
   }
+}
+
+const isAlwaysSlowLink = ({ kind, at, until }: Fault): boolean =>
+  kind === 'slow link' && at === 0 && until === undefined
+
+/** Returns how long an idle Fetch from this leader takes, for each other node. */
+function listFetchCyclesMs(quorum: QuorumWorld, leader: number): number[] {
+  const followers = [...quorum.voters, ...quorum.observers].filter((node) => node !== leader)
+  return followers.map(
+    (node) => MAX_FETCH_WAIT + findInitialLatencyMs(quorum, leader, node) + findInitialLatencyMs(quorum, node, leader),
+  )
+}
+
+function findInitialLatencyMs(quorum: QuorumWorld, from: number, to: number): number {
+  const initial = quorum.latencies.find((link) => link.from === from && link.to === to && link.at === 0)
+  return initial?.latency ?? quorum.latency
+}
+
+/** Returns the least common multiple of the cycles, but at most `MAX_DRIFT_MS`. */
+function findCommonCycleMs(cyclesMs: readonly number[]): number {
+  const [stepMs] = cyclesMs
+  for (let commonMs = stepMs; commonMs < MAX_DRIFT_MS; commonMs += stepMs) {
+    if (cyclesMs.every((cycleMs) => commonMs % cycleMs === 0)) return commonMs
+  }
+  return MAX_DRIFT_MS
+}
+
+/**
+ * Returns an arrangement for each follower as the leader, unless all links have the same latency. The first voter always
+ * leads, so it swaps its links with that follower. The faults stay with their roles.
+ */
+function listOtherLeaders(scenario: Scenario, leader: number, followers: readonly number[]): Arrangement[] {
+  const links = quorumOf(scenario)?.links ?? []
+  if (links.length === 0) return []
+  return followers.map((follower) => {
+    const swap = (node: number): number => {
+      if (node === leader) return follower
+      return node === follower ? leader : node
+    }
+    return {
+      label: `with ${scenario.world.nodes[follower].name} as the leader`,
+      apply(original) {
+        const swappedLinks = links.map((link) => ({ ...link, from: swap(link.from), to: swap(link.to) }))
+        return setQuorum(original, { links: swappedLinks })
+      },
+    }
+  })
 }
