@@ -43,8 +43,10 @@ function tooManyReplicas(
   const mayDiffer = config.framework === 'none' && config.brokers?.basis === 'file' && !(key in config.given)
   // With a guessed number too, nothing in the file supports a finding.
   if (!isCertain && !(key in config.given) && config.hasUnknownImage) return undefined
+  const isBroken = isCertain && isSetByFile(config, key)
+  const severity = isBroken ? 'broken' : 'risky'
   return {
-    severity: mayDiffer ? 'notable' : isCertain && isSetByFile(config, key) ? 'broken' : 'risky',
+    severity: mayDiffer ? 'notable' : severity,
     keys: [key],
     brokers,
     sentence: [
