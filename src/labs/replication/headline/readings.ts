@@ -1,59 +1,71 @@
-// Reads the measures of a partition's run.
+// Reads the measures of a partition's run. Each counts records or writes: `lost` is 1 if one acknowledged record is lost.
+//
+// `countReading` takes the events to count, the severity if there are any, the id of a sentence in wordings.ts, and the
+// noun for what is counted. A count of 0 looks like good news, so it gets other words if there was nothing to count.
 
-import { countReading, type Readings } from '../../../base/core/measure.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
+import { countReading, type Reading, type Readings } from '../../../base/core/measure.ts'
+import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'
 import type { PartitionMeasure, partitionMeasures } from '../measures.ts'
 import { partitionOutcomes, successWord } from '../results/recordOutcomes.ts'
 import type { PartitionWordingId } from '../wordings.ts'
 
-/** For each measure, one event for each record or write that counts. */
-export function rowsOf(trace: Trace): { readonly [id in PartitionMeasure]: readonly number[] } {
+/** Returns, for each measure, one event for each record or write that counts. */
+export function rowsOf(trace: Trace): { readonly [id in PartitionMeasure]: readonly EventIndex[] } {
   const { records, blockedIntervals, refused, leaderless } = partitionOutcomes(trace)
-  const ofRecords = (event: 'lost' | 'unseen' | 'failed' | 'acked'): number[] =>
-    records.flatMap((record) => record[event] ?? [])
+  const listRecordEvents = (outcome: 'lost' | 'unseen' | 'failed' | 'acked'): EventIndex[] =>
+    records.map((record) => record[outcome]).filter((event) => event !== undefined)
+  const lastingBlocks = blockedIntervals.filter(({ to }) => to === undefined)
+  const firstTemporaryBlock = blockedIntervals.find(({ to }) => to !== undefined)
   return {
-    lost: ofRecords('lost'),
-    blocked: blockedIntervals.flatMap(({ from, to }) => (to === undefined ? [from] : [])),
-    visible: ofRecords('unseen'),
+    lost: listRecordEvents('lost'),
+    blocked: lastingBlocks.map(({ from }) => from),
+    // These records are lost without an acknowledgment, although a consumer could already read them.
+    visible: listRecordEvents('unseen'),
     rejected: refused,
-    failed: ofRecords('failed'),
-    paused: blockedIntervals.flatMap(({ from, to }) => (to === undefined ? [] : [from])).slice(0, 1),
+    failed: listRecordEvents('failed'),
+    paused: firstTemporaryBlock ? [firstTemporaryBlock.from] : [],
     leaderless,
-    acked: ofRecords('acked'),
+    acked: listRecordEvents('acked'),
   }
 }
 
 export function readingsOf(trace: Trace): Readings<typeof partitionMeasures, PartitionWordingId> {
-  const { lost, blocked, visible, rejected, failed, paused, leaderless, acked } = rowsOf(trace)
-  const noun = `${successWord(trace)} record`
-  const hasNoSuccess = acked.length === 0
-  const isSafe = lost.length === 0 && !hasNoSuccess
-  const isBlocked = blocked.length > 0
-  const hasNoOutcome = hasNoSuccess && rejected.length === 0
+  const events = rowsOf(trace)
+  const recordNoun = `${successWord(trace)} record`
+  const hasSuccess = events.acked.length > 0
+  const staysBlocked = events.blocked.length > 0
   return {
     lost: {
-      ...countReading(lost, 'failure', hasNoSuccess ? 'nothing to lose' : 'records lost', noun),
-      hasNothingToCount: hasNoSuccess,
+      ...countReading(events.lost, 'failure', hasSuccess ? 'records lost' : 'nothing to lose', recordNoun),
+      hasNothingToCount: !hasSuccess,
     },
-    blocked: countReading(blocked, 'failure', isBlocked ? 'writes stay blocked' : 'writes not blocked', ''),
-    visible: countReading(visible, 'problem', 'records lost', 'unacknowledged record'),
-    rejected: {
-      ...countReading(rejected, 'problem', hasNoOutcome ? 'neither rejected nor written' : 'writes rejected', 'write'),
-      ...(hasNoOutcome && { tone: 'plain' }),
-    },
-    failed: countReading(failed, 'problem', 'writes fail', 'write'),
-    // Next to writes that stay blocked, an earlier pause would seem to contradict them.
-    paused: countReading(
-      paused,
-      isBlocked ? 'none' : 'problem',
-      paused.length > 0 ? 'writes blocked temporarily' : 'writes not blocked',
-      '',
-    ),
-    leaderless: countReading(leaderless, 'problem', 'writes find no leader', 'write'),
-    acked: {
-      ...countReading(acked, 'ordinary', isSafe ? 'records kept' : 'records acknowledged', noun),
-      severity: 'ordinary',
-      ...(!isSafe && { tone: 'plain' }),
-    },
+    blocked: countReading(events.blocked, 'failure', staysBlocked ? 'writes stay blocked' : 'writes not blocked', ''),
+    visible: countReading(events.visible, 'problem', 'records lost', 'unacknowledged record'),
+    rejected: readRejectedWrites(events.rejected, hasSuccess),
+    failed: countReading(events.failed, 'problem', 'writes fail', 'write'),
+    paused: readTemporaryBlock(events.paused, staysBlocked),
+    leaderless: countReading(events.leaderless, 'problem', 'writes find no leader', 'write'),
+    acked: readAcknowledgedRecords(events.acked, events.lost.length > 0, recordNoun),
   }
+}
+
+type PartitionReading = Reading<PartitionWordingId>
+
+function readRejectedWrites(rejections: readonly EventIndex[], hasSuccess: boolean): PartitionReading {
+  if (hasSuccess || rejections.length > 0) return countReading(rejections, 'problem', 'writes rejected', 'write')
+  return { ...countReading(rejections, 'problem', 'neither rejected nor written', 'write'), tone: 'plain' }
+}
+
+function readTemporaryBlock(blocks: readonly EventIndex[], staysBlocked: boolean): PartitionReading {
+  // Next to writes that stay blocked, an earlier pause would seem to contradict them.
+  const severity = staysBlocked ? 'none' : 'problem'
+  const wording = blocks.length > 0 ? 'writes blocked temporarily' : 'writes not blocked'
+  return countReading(blocks, severity, wording, '')
+}
+
+function readAcknowledgedRecords(acks: readonly EventIndex[], hasLoss: boolean, noun: string): PartitionReading {
+  const keepsRecords = acks.length > 0 && !hasLoss
+  if (keepsRecords) return countReading(acks, 'ordinary', 'records kept', noun)
+  // The severity is repeated because `countReading` gives a count of 0 none.
+  return { ...countReading(acks, 'ordinary', 'records acknowledged', noun), severity: 'ordinary', tone: 'plain' }
 }

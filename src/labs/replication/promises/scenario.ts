@@ -53,7 +53,9 @@ function configOf(config: PartitionConfig, { variant, release }: PromiseColumn):
   const set: [key: string, value: Value][] = []
   if (acks !== defaults.acks) {
     const name = settingNameIn(release, 'acks') ?? 'acks'
-    set.push([name, name !== 'acks' ? acks : acks === -1 ? 'all' : String(acks)])
+    // `acks` is a string, but its older name takes a number.
+    const acksText = acks === -1 ? 'all' : String(acks)
+    set.push([name, name === 'acks' ? acksText : acks])
   }
   for (const [key, value] of Object.entries(others)) {
     if (value !== defaults[key as keyof typeof others])

@@ -128,12 +128,11 @@ export class PartitionCheck {
   /** The result so far. The check can continue afterward. */
   result(): SearchResult {
     const last = this.table.size - this.levelEnd
-    const isExhausted = this.expanded === this.table.size
     const levels = last > 0 ? [...this.levels, last] : [...this.levels]
     return {
       ...this.progress(),
       depth: levels.length - 1,
-      verdict: this.firstBroken.size > 0 ? 'broken' : isExhausted ? 'holds' : 'undecided',
+      verdict: this.judgeVerdict(),
       breaks: [...this.firstBroken].map(([property, state]) => ({ property, steps: this.stepsTo(state) })),
       levels,
       byAction: Object.fromEntries(
@@ -141,6 +140,13 @@ export class PartitionCheck {
       ),
       violating: Object.fromEntries(this.violations),
     }
+  }
+
+  /** Returns `holds` only once all states have been expanded without breaking a property. */
+  private judgeVerdict(): SearchResult['verdict'] {
+    if (this.firstBroken.size > 0) return 'broken'
+    const isExhausted = this.expanded === this.table.size
+    return isExhausted ? 'holds' : 'undecided'
   }
 
   /** Formats steps in schedule notation, starting from the initial state. */

@@ -1,5 +1,8 @@
-// Looks up recorded runs on three real brokers. In these runs, replica fetches were let through one at a time, and
-// brokers were killed and restarted according to a schedule.
+// Looks up recorded runs on three real brokers, so that the page can say whether real Kafka did what the model does.
+//
+// In these runs, replica fetches were let through one at a time, and brokers were killed and restarted according to a
+// schedule. For example, `p; f B; c A; r A` produces a record, lets B fetch, crashes A, and restarts it. `order` is the
+// order of the brokers in the partition's assignment. An era is a range of releases that replicate by the same rules.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { minorOf, substituteOf } from '../../../base/kafka/versions.ts'
@@ -16,90 +19,107 @@ import { partitionSpecOf } from '../scenario/compile.ts'
 import type { RealRun } from './realRun.ts'
 import { realRuns } from './recorded.ts'
 
-/** An era and its settings, used to match table cells with real runs. */
+/** An era and its settings, used to match table cells with real runs. `variant` is the id of the era. */
 export type EraConfig = { readonly variant: ReplicationBehaviorId; readonly config: PartitionConfig }
 
-const matchesEraConfig = (run: RealRun, { variant, config }: EraConfig): boolean =>
-  run.variant === variant &&
-  run.config[0] === config.acks &&
-  run.config[1] === config['min.insync.replicas'] &&
-  run.config[2] === config['unclean.leader.election.enable'] &&
-  effectiveLagLimit(run.config[3]) === effectiveLagLimit(config['replica.lag.max.messages'])
+/** No schedule lets a follower fall behind by more records than this. */
+const MAX_REACHABLE_LAG = 6
 
-/** A lag limit that no schedule can reach is equivalent to no limit. */
-const effectiveLagLimit = (lagMax: number | undefined): number | undefined =>
-  lagMax === undefined || lagMax > MAX_LAG ? undefined : lagMax
-const MAX_LAG = 6
+/**
+ * Returns the real runs of a variant's schedule, or of its first steps. A run applies to all releases of its era, unless
+ * either release differs from the era. A variant with overridden switches has no real runs.
+ */
+export function realRunsOfVariant(scenario: Scenario, variantIndex: number): RealRun[] {
+  const { workload } = scenario.world
+  const variant = scenario.variants[variantIndex]
+  if (workload.kind !== 'replication' || variant === undefined) return []
+  const spec = partitionSpecOf(variant, workload)
+  const behavesLikeRelease = isEqual(effectiveBehavior(spec), replicationBehaviorOf(variant.kafka))
+  if (!behavesLikeRelease) return []
 
-/** Normalizes the separators and whitespace between steps. */
-const normalizeSchedule = (schedule: string): string =>
-  schedule
-    .split(/[;\n]/)
-    .map((step) => step.trim())
-    .filter((step) => step !== '')
-    .join('; ')
+  // An unknown version runs as a known one.
+  const wantedRelease = substituteOf(variant.kafka) ?? variant.kafka
+  const runs = runsOfSchedule(spec, workload.order, workload.schedule)
+  return runs.filter((run) => canStandForRelease(run.release, wantedRelease))
+}
 
-/** The real runs of this schedule or a prefix of it. Returns the longest per release, in release order. */
+function canStandForRelease(recordedRelease: string, wantedRelease: string): boolean {
+  if (minorOf(recordedRelease) === minorOf(wantedRelease)) return true
+  return !differsFromEra(recordedRelease) && !differsFromEra(wantedRelease)
+}
+
+/** Returns the real runs of a schedule or of its first steps: the longest of each release, in the order of releases. */
 export function runsOfSchedule(wanted: EraConfig, order: Assignment, schedule: string): RealRun[] {
+  // The separator at the end keeps a step from matching the start of a longer one, such as `p` and `pl`.
   const steps = `${normalizeSchedule(schedule)}; `
-  const found = realRuns.filter(
+  const runs = realRuns.filter(
     (run) => matchesEraConfig(run, wanted) && run.order === order && steps.startsWith(`${run.schedule}; `),
   )
-  const isLonger = (run: RealRun) => (other: RealRun) =>
-    other.release === run.release && realStepCount(other) > realStepCount(run)
-  return found.filter((run) => !found.some(isLonger(run)))
+  const hasLongerRun = (run: RealRun): boolean =>
+    runs.some((other) => other.release === run.release && realStepCount(other) > realStepCount(run))
+  return runs.filter((run) => !hasLongerRun(run))
 }
 
 export const realStepCount = ({ schedule }: RealRun): number => schedule.split('; ').length
 
-/**
- * The real runs of a variant's schedule or a prefix of it. A run applies to all releases of its era, unless either
- * release differs from the era. A variant with overridden switches has no real runs.
- */
-export function realRunsOfVariant(scenario: Scenario, variant: number): RealRun[] {
-  const { workload } = scenario.world
-  const spec = scenario.variants[variant]
-  if (workload.kind !== 'replication' || spec === undefined) return []
-  const question = partitionSpecOf(spec, workload)
-  if (!isEqual(effectiveBehavior(question), replicationBehaviorOf(spec.kafka))) return []
-  const runs = runsOfSchedule(question, workload.order, workload.schedule)
-  return runs.filter(({ release }) => representsRelease(release, substituteOf(spec.kafka) ?? spec.kafka))
-}
-
-const representsRelease = (exact: string, kafka: string): boolean =>
-  minorOf(exact) === minorOf(kafka) || ![exact, kafka].some(differsFromEra)
-
-/** Whether the real run covers the whole schedule. */
+/** Returns whether a real run has all steps of the schedule. */
 export const coversSchedule = (run: RealRun, schedule: string): boolean => run.schedule === normalizeSchedule(schedule)
 
-/** The real runs that violated the same property within the given bounds. */
+/** Returns the real runs within the bounds that lost an acknowledged record, or in which writes stayed blocked. */
 export function violatingRuns(wanted: EraConfig, bounds: PartitionBounds, breaks: 'ackedLoss' | 'blocked'): RealRun[] {
-  return realRuns.filter(
-    (run) =>
-      matchesEraConfig(run, wanted) &&
-      (breaks === 'ackedLoss' ? run.loss : run.blocked) &&
-      isWithinBounds(run.schedule, bounds),
+  return realRuns.filter((run) => {
+    const isViolation = breaks === 'ackedLoss' ? run.loss : run.blocked
+    return isViolation && matchesEraConfig(run, wanted) && isWithinBounds(run.schedule, bounds)
+  })
+}
+
+function matchesEraConfig(run: RealRun, { variant, config }: EraConfig): boolean {
+  const [acks, minIsr, allowsUncleanElection, lagLimit] = run.config
+  return (
+    run.variant === variant &&
+    acks === config.acks &&
+    minIsr === config['min.insync.replicas'] &&
+    allowsUncleanElection === config['unclean.leader.election.enable'] &&
+    normalizeLagLimit(lagLimit) === normalizeLagLimit(config['replica.lag.max.messages'])
   )
 }
 
+/** Returns undefined for a lag limit that no schedule can reach, because that is the same as no limit. */
+const normalizeLagLimit = (limit: number | undefined): number | undefined =>
+  limit === undefined || limit > MAX_REACHABLE_LAG ? undefined : limit
+
+/** Writes a schedule as the recordings do. For example, `p;f B\n c A` becomes `p; f B; c A`. */
+function normalizeSchedule(schedule: string): string {
+  const steps = schedule.split(/[;\n]/).map((step) => step.trim())
+  return steps.filter((step) => step !== '').join('; ')
+}
+
+/** Returns whether a schedule has only as many records and faults as a search within these bounds may use. */
 function isWithinBounds(schedule: string, bounds: PartitionBounds): boolean {
   const steps = schedule.split('; ')
-  const count = (word: string): number => steps.filter((step) => step.split(' ')[0] === word).length
-  let down = 0
-  let most = 0
+  const countSteps = (keyword: string): number => steps.filter((step) => step.split(' ')[0] === keyword).length
+  const crashes = countSteps('c')
+  const restarts = countSteps('r')
+  // A crash such as `c A[k=0]` says how much of the log it keeps.
+  const losesLog = schedule.includes('k=')
+
+  if (countSteps('p') > bounds.records) return false
+  if (countSteps('s') > bounds.slowDrops) return false
+  if (countSteps('pl') > bounds.preferredMoves) return false
+  if (crashes > bounds.crashes) return false
+  if (crashes > 1 && bounds.repairBeforeNextCrash) return false
+  if (restarts > 0 && !bounds.restarts) return false
+  if (losesLog && !bounds.crashMayLoseLog) return false
+  return countMostDownAtOnce(steps) <= bounds.downAtOnce
+}
+
+function countMostDownAtOnce(steps: readonly string[]): number {
+  let brokersDown = 0
+  let mostBrokersDown = 0
   for (const step of steps) {
-    if (step.startsWith('c ')) down++
-    if (step.startsWith('r ')) down--
-    most = Math.max(most, down)
+    if (step.startsWith('c ')) brokersDown++
+    if (step.startsWith('r ')) brokersDown--
+    mostBrokersDown = Math.max(mostBrokersDown, brokersDown)
   }
-  return (
-    count('p') <= bounds.records &&
-    count('c') <= bounds.crashes &&
-    most <= bounds.downAtOnce &&
-    count('s') <= bounds.slowDrops &&
-    count('pl') <= bounds.preferredMoves &&
-    (bounds.restarts || count('r') === 0) &&
-    (bounds.crashMayLoseLog || !schedule.includes('k=')) &&
-    (!bounds.repairBeforeNextCrash || count('c') <= 1)
-  )
+  return mostBrokersDown
 }

@@ -1,9 +1,20 @@
-// Finds the causes of a partition event. They include events in the same step, the step itself, and earlier events such
-// as a crash, the acknowledgment of a lost record, or the truncation of the new leader's log.
+// Finds the causes of an event of a partition, for the user who asks why it happened.
+//
+// Each event points to up to two earlier ones, its `cause` and its `armedBy`. Following both leads to events in the same
+// step of the schedule, to the step itself, and to earlier steps. For example, a lost record leads to the election of a
+// leader that lacks it, to the crash behind that election, and to the truncation that removed it from the new leader's log.
 
 import type { CauseLink } from '../../../analysis/results/result.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'
-import { armedByOf, causeOf, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  armedByOf,
+  causeOf,
+  type EventIndex,
+  kindOf,
+  NO_EVENT,
+  type Trace,
+  timeOfRow,
+} from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { partitionRuleText } from '../../../simulation/replication/trace/rules.ts'
 import { effectiveRule, isRemoval, isUncleanElection, removalOf } from './history.ts'
@@ -11,52 +22,74 @@ import { describeRow } from './sentences.ts'
 
 const MAX_CAUSES = 40
 
-/** The event followed by its causes, newest first. */
-export function partitionCauses(trace: Trace, row: number): CauseLink[] {
-  const rows = new Set<number>()
-  const open = [row]
-  const lossElection = isLoss(trace, row) ? causeOf(trace, row) : -1
-  if (lossElection >= 0) open.push(removalOf(trace, row))
-  while (open.length > 0 && rows.size < MAX_CAUSES) {
-    const next = open.shift() as number
-    if (next < 0 || rows.has(next)) continue
-    rows.add(next)
-    // The acknowledgment is where a loss begins. It has its own chain.
-    if (next !== row && kindOf(trace, next) === kind.ACKNOWLEDGED) continue
-    open.push(causeOf(trace, next))
-    // A loss is explained by the removal of its own records, not by the leader's latest truncation.
-    if (next !== lossElection || !isRemoval(trace, armedByOf(trace, next))) open.push(armedByOf(trace, next))
-  }
-  return [...rows]
-    .filter((each) => each === row || !isRepeatedByEffect(trace, each))
+/** Returns the event and its causes, newest first. */
+export function partitionCauses(trace: Trace, event: EventIndex): CauseLink[] {
+  return collectCauses(trace, event)
+    .filter((cause) => cause === event || !isStepRepeatedByEffect(trace, cause))
     .sort((a, b) => b - a)
-    .map((each) => causeLinkOf(trace, each))
+    .map((cause) => describeCause(trace, cause))
 }
 
-const isLoss = (trace: Trace, row: number): boolean => [kind.ACKED_LOST, kind.VISIBLE_LOST].includes(kindOf(trace, row))
+/**
+ * Returns the rule to blame for an event. With acks=all, the loss of an acknowledged record is blamed on an unclean
+ * election, or else on the removal of the record from the new leader's log, or else on the election.
+ */
+export function decidingRule(trace: Trace, event: EventIndex): Rule {
+  const ruleOfEvent = effectiveRule(trace, event)
+  if (kindOf(trace, event) !== kind.ACKED_LOST) return ruleOfEvent
+  // The rule already blames a setting, such as acks.
+  if (ruleOfEvent.setting !== undefined) return ruleOfEvent
 
-/** Most steps say the same as their first effect, such as `A crashes`. */
-const isRepeatedByEffect = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.STEP && ![kind.ELECTED, kind.LOG_CUT, kind.WRITE_REFUSED].includes(kindOf(trace, row + 1))
+  const electionEvent = causeOf(trace, event)
+  const removalEvent = removalOf(trace, event)
+  const blamesElection = removalEvent === NO_EVENT || isUncleanElection(trace, electionEvent)
+  return effectiveRule(trace, blamesElection ? electionEvent : removalEvent)
+}
 
-function causeLinkOf(trace: Trace, row: number): CauseLink {
-  const rule = effectiveRule(trace, row)
-  const [description, details] = describeRow(trace, row)
+/** Returns the event and its causes. The search takes the nearest first, so the limit leaves out the most indirect. */
+function collectCauses(trace: Trace, startEvent: EventIndex): EventIndex[] {
+  const queue = [startEvent]
+  // A loss is explained by the removal of its own records. Its election points to the leader's latest truncation instead,
+  // which may have removed other records.
+  const electionOfLoss = isLoss(trace, startEvent) ? causeOf(trace, startEvent) : NO_EVENT
+  if (electionOfLoss !== NO_EVENT) queue.push(removalOf(trace, startEvent))
+
+  const found = new Set<EventIndex>()
+  while (queue.length > 0 && found.size < MAX_CAUSES) {
+    const event = queue.shift() as EventIndex
+    if (event === NO_EVENT || found.has(event)) continue
+    found.add(event)
+    // The acknowledgment is where a loss begins. It has its own chain of causes.
+    if (event !== startEvent && kindOf(trace, event) === kind.ACKNOWLEDGED) continue
+
+    queue.push(causeOf(trace, event))
+    const secondCause = armedByOf(trace, event)
+    const isLatestTruncation = event === electionOfLoss && isRemoval(trace, secondCause)
+    if (!isLatestTruncation) queue.push(secondCause)
+  }
+  return [...found]
+}
+
+const isLoss = (trace: Trace, event: EventIndex): boolean =>
+  [kind.ACKED_LOST, kind.VISIBLE_LOST].includes(kindOf(trace, event))
+
+/** Returns whether an event is a step that says the same as its first effect, such as `A crashes`. Most steps do. */
+function isStepRepeatedByEffect(trace: Trace, event: EventIndex): boolean {
+  if (kindOf(trace, event) !== kind.STEP) return false
+  const firstEffectKind = kindOf(trace, event + 1)
+  return ![kind.ELECTED, kind.LOG_CUT, kind.WRITE_REFUSED].includes(firstEffectKind)
+}
+
+function describeCause(trace: Trace, event: EventIndex): CauseLink {
+  const rule = effectiveRule(trace, event)
+  const [description, details] = describeRow(trace, event)
   return {
-    row,
-    at: timeOfRow(trace, row),
+    row: event,
+    at: timeOfRow(trace, event),
     description: [description],
     ...(details && { details: [details] }),
     source: partitionRuleText(rule).source || 'the schedule',
     owner: rule.owner,
     link: 'happened',
   }
-}
-
-/** With acks=all, a loss is attributed to an unclean election, else to the removal of the record, else to the election. */
-export function decidingRule(trace: Trace, row: number): Rule {
-  const [own, election] = [effectiveRule(trace, row), causeOf(trace, row)]
-  if (kindOf(trace, row) !== kind.ACKED_LOST || own.setting !== undefined) return own
-  const removal = removalOf(trace, row)
-  return effectiveRule(trace, removal < 0 || isUncleanElection(trace, election) ? election : removal)
 }

@@ -1,8 +1,11 @@
-// Compiles a variant of a replication scenario to a run input: behavior switches, effective settings and steps.
+// Turns a variant of a replication scenario into the input of a run: its behavior, its settings and its steps.
+//
+// The simulation knows no releases, only switches (`knobs`) and a few settings. For example, a release without
+// min.insync.replicas is run with a minimum of 1. The schedule, such as `p; f B; c A`, becomes a list of steps.
 
 import { assert } from '../../../base/core/assert.ts'
 import { instant } from '../../../base/core/time.ts'
-import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, type Variant } from '../../../base/scenario/scenario.ts'
@@ -20,59 +23,56 @@ import { replicationOf } from './edit.ts'
 import { validateSchedule } from './scheduleField.ts'
 import type { Replication } from './types.ts'
 
-/** The run input of a variant. The scenario must be a validated replication scenario. */
+/** The 0.8 default of replica.lag.max.messages. Used when the switch is turned on for a release without the setting. */
+const DEFAULT_LAG_MAX_MESSAGES = 4000
+const ACKS_ALL = -1
+
+/** Returns the input of a variant's run. The scenario must be a validated replication scenario. */
 export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): PartitionInput {
   const workload = replicationOf(scenario)
   assert(workload !== undefined, 'the scenario is about no partition')
-  const read = validateSchedule(workload.schedule)
-  const question = partitionSpecOf(variantOf(scenario, variant), workload)
-  return {
-    partition: {
-      question,
-      steps: 'steps' in read ? read.steps : [],
-      until: instant(endOf(scenario)),
-      rowLimit,
-    },
-  }
+  const parsedSchedule = validateSchedule(workload.schedule)
+  const steps = 'steps' in parsedSchedule ? parsedSchedule.steps : []
+  const spec = partitionSpecOf(variantOf(scenario, variant), workload)
+  return { partition: { question: spec, steps, until: instant(endOf(scenario)), rowLimit } }
 }
 
-/** The spec of a variant, bounded only by `partitionLimits`. */
+/** Returns the partition that a variant describes. Only `partitionLimits` bounds the number of its records and faults. */
 export function partitionSpecOf(variant: Variant, { order }: Pick<Replication, 'order'>): PartitionSpec {
-  const value = effectiveSettings(variant, 'topic')
-  const behavior = partitionBehaviorOf(variant)
-  // If the release has the ELR feature flag, the flag must also be enabled.
-  const feature = value('eligible.leader.replicas.version')
-  const eligibleLeaders = behavior.eligibleLeaders && (feature === undefined || String(feature) === '1')
+  const readSetting = effectiveSettings(variant, 'topic')
+  const behavior = resolveBehavior(variant)
+  // If the release has the feature flag for eligible leader replicas, the flag must also be enabled.
+  const featureVersion = readSetting('eligible.leader.replicas.version')
+  const isFeatureEnabled = featureVersion === undefined || String(featureVersion) === '1'
   return {
     variant: behaviorIdOf(variant.kafka),
-    knobs: { ...behavior, eligibleLeaders },
-    config: configOf(value, behavior),
+    knobs: { ...behavior, eligibleLeaders: behavior.eligibleLeaders && isFeatureEnabled },
+    config: resolveConfig(readSetting, behavior),
     order,
     bounds: unbounded,
   }
 }
 
-/** The behavior of the variant's release, with the variant's overrides. */
-function partitionBehaviorOf({ kafka, knobs = {} }: Variant): ReplicationBehavior {
-  const own = switchNames.flatMap((knob) => (knobs[knob] === undefined ? [] : [[knob, knobs[knob]] as const]))
-  return { ...replicationBehaviorOf(kafka), ...Object.fromEntries(own) }
+/** Returns the switches of the variant's release, with the variant's overrides. */
+function resolveBehavior({ kafka, knobs = {} }: Variant): ReplicationBehavior {
+  const overriddenNames = switchNames.filter((name) => knobs[name] !== undefined)
+  const overrides = Object.fromEntries(overriddenNames.map((name) => [name, knobs[name]]))
+  return { ...replicationBehaviorOf(kafka), ...overrides }
 }
 
-/** The effective settings. A setting that does not exist in this behavior gets the value with the same effect. */
-function configOf(value: (key: string) => Value | undefined, knobs: ReplicationBehavior): PartitionConfig {
-  const minIsr = knobs.minInsyncReplicas ? Number(value('min.insync.replicas') ?? 1) : 1
-  const unclean = !knobs.uncleanSetting || String(value('unclean.leader.election.enable') ?? true) === 'true'
-  return {
-    acks: parseAcks(value('acks') ?? value('request.required.acks') ?? -1),
-    'min.insync.replicas': minIsr,
-    'unclean.leader.election.enable': unclean,
-    ...(knobs.lagMaxMessages && {
-      'replica.lag.max.messages': Number(value('replica.lag.max.messages') ?? DEFAULT_LAG_MAX_MESSAGES),
-    }),
+/** Returns the settings in force. A setting that does not exist in this behavior gets the value with the same effect. */
+function resolveConfig(readSetting: EffectiveSettings, behavior: ReplicationBehavior): PartitionConfig {
+  const acks = readSetting('acks') ?? readSetting('request.required.acks') ?? ACKS_ALL
+  const minIsr = behavior.minInsyncReplicas ? readSetting('min.insync.replicas') : undefined
+  const allowsUncleanElection = behavior.uncleanSetting ? readSetting('unclean.leader.election.enable') : undefined
+  const config: PartitionConfig = {
+    acks: parseAcks(acks),
+    'min.insync.replicas': Number(minIsr ?? 1),
+    'unclean.leader.election.enable': String(allowsUncleanElection ?? true) === 'true',
   }
+  if (!behavior.lagMaxMessages) return config
+  const lagLimit = readSetting('replica.lag.max.messages') ?? DEFAULT_LAG_MAX_MESSAGES
+  return { ...config, 'replica.lag.max.messages': Number(lagLimit) }
 }
 
-/** The 0.8 default of replica.lag.max.messages. Used when the switch is turned on for a release without the setting. */
-const DEFAULT_LAG_MAX_MESSAGES = 4000
-
-const parseAcks = (acks: Value): number => (String(acks).trim() === 'all' ? -1 : Number(acks))
+const parseAcks = (acks: Value): number => (String(acks).trim() === 'all' ? ACKS_ALL : Number(acks))

@@ -1,12 +1,19 @@
-// The rows above the logs: what becomes of each record, the writes that give no record, the skipped steps, and the
-// decisions of the controller.
+// Builds the rows above the logs in the table of a partition's steps: what becomes of each record, the writes that give
+// no record, the skipped steps, and the decisions of the controller.
+//
+// The table has one column for each step of the schedule. Each row first gets a state for each step, and equal neighbors
+// then become one span. For example, "Record m0" waits for the ISR in steps 1 to 4, is acknowledged in steps 5 to 7, and
+// is lost from step 8 on. `texts` and `names` list the same words from long to short, for cells of any width. The field
+// `row` of a state is not a row of the table, but the event that has caused the state.
 
 import type { SpanRow, StepSpan } from '../../../analysis/results/steps/stepTable.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import {
+  type EventIndex,
   fieldOf,
   firstRowFrom,
+  NO_EVENT,
   restFieldsOf,
   rowsOfKind,
   subjectAt,
@@ -26,147 +33,188 @@ type State = Omit<StepSpan, 'first' | 'last'>
 type States = readonly (State | undefined)[]
 
 /** At least this many consecutive records with the same states share a row. */
-const MIN_RANGE = 3
+const MIN_RECORDS_IN_RANGE = 3
 
+/** Returns the rows that have anything to show. */
 export function spanRowsOf(trace: Trace, lastStep: number, config: PartitionConfig): SpanRow[] {
-  const outcomes = Array.from({ length: lastStep + 1 }, (_, step) => outcomesAt(trace, step))
-  const records = rowsOfKind(trace, kind.RECORD_APPENDED, kind.SENT_TO_NOBODY).map((written, id) =>
-    outcomes.map(
-      ({ records }, step) =>
-        records[id] && (recordState(records[id], config.acks) ?? waitingState(trace, written, step, config)),
-    ),
-  )
-  const skipped = outcomes.map(({ skipped }, step): State | undefined => {
-    const row = rowOfStep(trace, skipped, step)
-    return row === undefined ? undefined : { tone: 'plain', texts: ['skipped'], row }
-  })
-  const writes = outcomes.map((each, step) => writeState(trace, each, step) ?? catchUpState(trace, each, step, config))
-  const decisions = outcomes.map((_, step) => controllerState(trace, step))
+  const outcomesByStep = Array.from({ length: lastStep + 1 }, (_, step) => outcomesAt(trace, step))
+  const statesByRecord = listRecordStates(trace, outcomesByStep, config)
+  const writeStates = outcomesByStep.map((outcomes, step) => findWriteState(trace, outcomes, step, config))
+  const skipStates = outcomesByStep.map((outcomes, step) => findSkipState(trace, outcomes, step))
+  const controllerStates = outcomesByStep.map((_, step) => findControllerState(trace, step))
+
   const rows: SpanRow[] = [
-    ...rangesOf(records).map((ids) => recordRow(ids, records)),
-    { names: ['Writes'], kind: 'result', spans: spansOf(writes) },
-    { names: ['Impossible steps', 'Steps'], kind: 'note', spans: spansOf(skipped, (a, b) => a.row === b.row) },
-    { names: ['Controller', 'ISR'], kind: 'detail', spans: spansOf(decisions) },
+    ...groupRecords(statesByRecord).map((ids) => buildRecordRow(ids, statesByRecord)),
+    { names: ['Writes'], kind: 'result', spans: mergeIntoSpans(writeStates, hasSameText) },
+    { names: ['Impossible steps', 'Steps'], kind: 'note', spans: mergeIntoSpans(skipStates, hasSameEvent) },
+    { names: ['Controller', 'ISR'], kind: 'detail', spans: mergeIntoSpans(controllerStates, hasSameText) },
   ]
   return rows.filter(({ spans }) => spans.length > 0)
 }
 
-const rowOfStep = (trace: Trace, rows: readonly number[], step: number): number | undefined =>
-  rows.find((row) => stepAt(trace, row) === step)
+/** Returns the states of each record, by its id. A record has no state before it is written. */
+function listRecordStates(
+  trace: Trace,
+  outcomesByStep: readonly PartitionOutcomes[],
+  config: PartitionConfig,
+): States[] {
+  const writeEvents = rowsOfKind(trace, kind.RECORD_APPENDED, kind.SENT_TO_NOBODY)
+  return writeEvents.map((writeEvent, id) =>
+    outcomesByStep.map(({ records }, step) => {
+      if (!records[id]) return undefined
+      return describeRecordOutcome(records[id], config.acks) ?? describeWaitingRecord(trace, writeEvent, step, config)
+    }),
+  )
+}
 
-/** Undefined while the record waits. Only a silent loss has the strong color, because the producer can act on an error. */
-function recordState({ acked, failed, unknown, lost, unseen }: RecordOutcome, acks: number): State | undefined {
+/**
+ * Returns the state of a record, or undefined while it waits. Only a silent loss has the strong color, because the
+ * producer can act on an error.
+ */
+function describeRecordOutcome(outcome: RecordOutcome, acks: number): State | undefined {
+  // Each field is the event at which that has happened. `unseen` is the loss of a record that was never acknowledged.
+  const { acked, failed, unknown, lost, unseen } = outcome
   if (lost !== undefined) return { tone: 'failed', texts: ['lost'], row: lost }
-  if (acked !== undefined && acks === 0)
-    return { tone: 'plain', texts: ['sent, without a response', 'sent'], row: acked }
-  if (acked !== undefined) return { tone: 'healthy', texts: ['acknowledged', 'acked'], row: acked }
+  if (acked !== undefined) {
+    if (acks === 0) return { tone: 'plain', texts: ['sent, without a response', 'sent'], row: acked }
+    return { tone: 'healthy', texts: ['acknowledged', 'acked'], row: acked }
+  }
   if (unseen !== undefined) {
     const texts = failed === undefined ? ['lost, but never acknowledged', 'lost, not acked'] : ['failed, and lost']
     return { tone: 'collateral', texts, row: unseen }
   }
   if (failed !== undefined) return { tone: 'collateral', texts: ['failed after the append', 'failed'], row: failed }
-  return unknown === undefined ? undefined : { tone: 'plain', texts: ['never acknowledged', 'not acked'], row: unknown }
+  if (unknown !== undefined) return { tone: 'plain', texts: ['never acknowledged', 'not acked'], row: unknown }
+  return undefined
 }
 
-/** `written` is the row in which the leader appends the record. */
-function waitingState(trace: Trace, written: number, step: number, config: PartitionConfig): State {
-  const waitsFor = (...forms: string[]): State => ({
-    tone: 'pending',
-    texts: [...forms.map((whom) => `waits for ${whom}`), 'waits'],
-    row: written,
-  })
-  if (config.acks >= 0) return waitsFor(`${config.acks} replicas`)
-  const id = fieldOf(trace, written, 'record')
-  const isr = isrAfter(trace, step)
-  const followersWithout = (stage: 'received' | 'confirmed'): number[] =>
-    isr.filter(
-      (broker) =>
-        broker !== subjectAt(trace, written).host &&
-        !fetchesOf(trace).some((fetch) => fetch.broker === broker && fetch.step <= step && fetch[stage].includes(id)),
-    )
-  const unconfirmed = formatList(followersWithout('confirmed').map(letterOf))
-  if (!unconfirmed && isr.length < config['min.insync.replicas']) return waitsFor('min.insync.replicas', 'min ISR')
-  return unconfirmed && followersWithout('received').length === 0
-    ? waitsFor(`${unconfirmed} to confirm`, unconfirmed)
-    : waitsFor('all in-sync replicas', 'the ISR')
+/** Returns the state of a record that waits for its acknowledgment. At `appendEvent`, the leader has appended it. */
+function describeWaitingRecord(trace: Trace, appendEvent: EventIndex, step: number, config: PartitionConfig): State {
+  const texts = nameAwaitedReplicas(trace, appendEvent, step, config).map((awaited) => `waits for ${awaited}`)
+  return { tone: 'pending', texts: [...texts, 'waits'], row: appendEvent }
 }
 
-function writeState(
+/** Returns what a record waits for after a step, from the longest form to the shortest. */
+function nameAwaitedReplicas(trace: Trace, appendEvent: EventIndex, step: number, config: PartitionConfig): string[] {
+  if (!isAcksAll(config)) return [`${config.acks} replicas`]
+  const id = fieldOf(trace, appendEvent, 'record')
+  const leader = subjectAt(trace, appendEvent).host
+  const isr = readIsrAfter(trace, step)
+  const followers = isr.filter((broker) => broker !== leader)
+
+  // A follower receives a record with one fetch, and confirms it with the next.
+  const fetches = fetchesOf(trace).filter((fetch) => fetch.step <= step)
+  const hasFetched = (follower: number, stage: 'received' | 'confirmed'): boolean =>
+    fetches.some((fetch) => fetch.broker === follower && fetch[stage].includes(id))
+  const unconfirmed = followers.filter((follower) => !hasFetched(follower, 'confirmed'))
+  const haveAllReceived = followers.every((follower) => hasFetched(follower, 'received'))
+
+  if (unconfirmed.length === 0 && isr.length < config['min.insync.replicas']) return ['min.insync.replicas', 'min ISR']
+  if (unconfirmed.length > 0 && haveAllReceived) {
+    const names = formatList(unconfirmed.map(letterOf))
+    return [`${names} to confirm`, names]
+  }
+  return ['all in-sync replicas', 'the ISR']
+}
+
+/** Returns why a write gives no record in this step, or would give none. */
+function findWriteState(
   trace: Trace,
-  { refused, leaderless, blocked }: PartitionOutcomes,
-  step: number,
-): State | undefined {
-  const [rejected, withoutLeader] = [rowOfStep(trace, refused, step), rowOfStep(trace, leaderless, step)]
-  if (rejected !== undefined) return { tone: 'collateral', texts: ['rejected'], row: rejected }
-  if (withoutLeader !== undefined) return { tone: 'collateral', texts: ['no leader'], row: withoutLeader }
-  return blocked === undefined ? undefined : { tone: 'collateral', texts: ['blocked'], row: blocked }
-}
-
-/** A restart ends the block, because the follower can catch up. Until it has, a write would still be rejected. */
-function catchUpState(
-  trace: Trace,
-  { blockedIntervals }: PartitionOutcomes,
+  { refused, leaderless, blocked, blockedIntervals }: PartitionOutcomes,
   step: number,
   config: PartitionConfig,
 ): State | undefined {
-  const row = blockedIntervals.at(-1)?.to
-  const isTooSmall = config.acks < 0 && isrAfter(trace, step).length < config['min.insync.replicas']
-  return row !== undefined && isTooSmall
-    ? { tone: 'collateral', texts: ['ISR too small', 'small ISR'], row }
-    : undefined
+  const rejectionEvent = findEventInStep(trace, refused, step)
+  if (rejectionEvent !== undefined) return { tone: 'collateral', texts: ['rejected'], row: rejectionEvent }
+  const noLeaderEvent = findEventInStep(trace, leaderless, step)
+  if (noLeaderEvent !== undefined) return { tone: 'collateral', texts: ['no leader'], row: noLeaderEvent }
+  if (blocked !== undefined) return { tone: 'collateral', texts: ['blocked'], row: blocked }
+
+  // A restart ends the block, because the follower can catch up. Until it has, a write would still be rejected.
+  const blockEndEvent = blockedIntervals.at(-1)?.to
+  if (blockEndEvent === undefined || !isAcksAll(config)) return undefined
+  const isIsrTooSmall = readIsrAfter(trace, step).length < config['min.insync.replicas']
+  return isIsrTooSmall ? { tone: 'collateral', texts: ['ISR too small', 'small ISR'], row: blockEndEvent } : undefined
 }
 
-const isrAfter = (trace: Trace, step: number): readonly number[] =>
-  isrBefore(trace, firstRowFrom(trace, step * STEP_MS + 1))
-
-function controllerState(trace: Trace, step: number): State {
-  const last = (what: number): number | undefined =>
-    rowsOfKind(trace, what).findLast((row) => stepAt(trace, row) <= step)
-  const [elected, isr, elr, offline] = [kind.ELECTED, kind.IN_SYNC, kind.ELIGIBLE, kind.OFFLINE].map(last)
-  const isOffline = offline !== undefined && offline > (elected ?? -1)
-  const term = isOffline ? 'no leader' : `epoch ${elected === undefined ? 0 : fieldOf(trace, elected, 'epoch')}`
-  const eligible = elr === undefined ? [] : restFieldsOf(trace, elr)
-  const sets = [
-    `ISR ${formatBrokers(isr === undefined ? BROKERS : restFieldsOf(trace, isr))}`,
-    ...(eligible.length > 0 ? [`ELR ${formatBrokers(eligible)}`] : []),
-  ]
-  const row = Math.max(...[elected, isr, elr, offline].map((each) => each ?? 0))
-  return { tone: isOffline ? 'collateral' : 'plain', texts: [[term, ...sets].join(', ')], row }
+function findSkipState(trace: Trace, { skipped }: PartitionOutcomes, step: number): State | undefined {
+  const skipEvent = findEventInStep(trace, skipped, step)
+  return skipEvent === undefined ? undefined : { tone: 'plain', texts: ['skipped'], row: skipEvent }
 }
 
-const saysTheSame = (a: State, b: State): boolean => a.texts[0] === b.texts[0]
+/** Returns the leader epoch, the ISR and the eligible leader replicas (ELR) after a step, as one text. */
+function findControllerState(trace: Trace, step: number): State {
+  const findLastEvent = (eventKind: number): EventIndex =>
+    rowsOfKind(trace, eventKind).findLast((event) => stepAt(trace, event) <= step) ?? NO_EVENT
+  const electionEvent = findLastEvent(kind.ELECTED)
+  const isrEvent = findLastEvent(kind.IN_SYNC)
+  const elrEvent = findLastEvent(kind.ELIGIBLE)
+  const offlineEvent = findLastEvent(kind.OFFLINE)
 
-function spansOf(states: States, isSame = saysTheSame): StepSpan[] {
+  const isOffline = offlineEvent > electionEvent
+  const epoch = electionEvent === NO_EVENT ? 0 : fieldOf(trace, electionEvent, 'epoch')
+  const isr = isrEvent === NO_EVENT ? BROKERS : restFieldsOf(trace, isrEvent)
+  const elr = elrEvent === NO_EVENT ? [] : restFieldsOf(trace, elrEvent)
+  const parts = [isOffline ? 'no leader' : `epoch ${epoch}`, `ISR ${formatBrokers(isr)}`]
+  if (elr.length > 0) parts.push(`ELR ${formatBrokers(elr)}`)
+
+  // Before the controller's first decision, the first event of the run stands in.
+  const latestEvent = Math.max(0, electionEvent, isrEvent, elrEvent, offlineEvent)
+  return { tone: isOffline ? 'collateral' : 'plain', texts: [parts.join(', ')], row: latestEvent }
+}
+
+/** acks=all is stored as -1. */
+const isAcksAll = ({ acks }: PartitionConfig): boolean => acks < 0
+
+const findEventInStep = (trace: Trace, events: readonly EventIndex[], step: number): EventIndex | undefined =>
+  events.find((event) => stepAt(trace, event) === step)
+
+function readIsrAfter(trace: Trace, step: number): readonly number[] {
+  const firstEventAfterStep = firstRowFrom(trace, step * STEP_MS + 1)
+  return isrBefore(trace, firstEventAfterStep)
+}
+
+const hasSameText = (a: State, b: State): boolean => a.texts[0] === b.texts[0]
+const hasSameEvent = (a: State, b: State): boolean => a.row === b.row
+
+function mergeIntoSpans(states: States, isSame: (a: State, b: State) => boolean): StepSpan[] {
   const spans: StepSpan[] = []
   for (const [step, state] of states.entries()) {
-    const open = spans.at(-1)
-    if (state && open?.last === step - 1 && isSame(open, state)) spans[spans.length - 1] = { ...open, last: step }
-    else if (state) spans.push({ ...state, first: step, last: step })
+    if (!state) continue
+    const previous = spans.at(-1)
+    const continuesPrevious = previous?.last === step - 1 && isSame(previous, state)
+    if (continuesPrevious) spans[spans.length - 1] = { ...previous, last: step }
+    else spans.push({ ...state, first: step, last: step })
   }
   return spans
 }
 
-/** Divides the ids into rows. Consecutive records share one if each has the state of the first from its write on. */
-function rangesOf(records: readonly States[]): number[][] {
+/** Returns the ids of the records in each row. Consecutive records share one if each has the states of the first. */
+function groupRecords(statesByRecord: readonly States[]): number[][] {
   const ranges: number[][] = []
-  for (const [id, states] of records.entries()) {
-    const open = ranges.at(-1)
-    const isEqual = (first: States): boolean =>
-      states.every((state, step) => !state || state.texts[0] === first[step]?.texts[0])
-    if (open && isEqual(records[open[0]])) open.push(id)
+  for (const [id, states] of statesByRecord.entries()) {
+    const range = ranges.at(-1)
+    if (range && matchesFromWriteOn(states, statesByRecord[range[0]])) range.push(id)
     else ranges.push([id])
   }
-  return ranges.flatMap((ids) => (ids.length < MIN_RANGE ? ids.map((id) => [id]) : [ids]))
+  return ranges.flatMap((ids) => (ids.length >= MIN_RECORDS_IN_RANGE ? [ids] : ids.map((id) => [id])))
 }
 
-/** The row of 1 record or of a range. While only a part of a range is written, a state begins with that part: `m0 to m1: waits`. */
-function recordRow(ids: readonly number[], records: readonly States[]): SpanRow {
-  const states = records[ids[0]].map((state, step) => {
-    const written = ids.filter((id) => records[id][step])
-    if (!state || written.length === ids.length) return state
-    const { row } = records[written[written.length - 1]][step] ?? state
-    return { ...state, row, texts: state.texts.map((text) => `${recordRange(written)}: ${text}`) }
+/** Returns whether a record has the same state as an earlier record in each step since it was written. */
+const matchesFromWriteOn = (states: States, earlierStates: States): boolean =>
+  states.every((state, step) => !state || state.texts[0] === earlierStates[step]?.texts[0])
+
+/** Returns the row of one record or of a range of records. */
+function buildRecordRow(ids: readonly number[], statesByRecord: readonly States[]): SpanRow {
+  const states = statesByRecord[ids[0]].map((state, step) => {
+    const writtenIds = ids.filter((id) => statesByRecord[id][step] !== undefined)
+    if (!state || writtenIds.length === ids.length) return state
+    // While only a part of a range is written, the text names that part, as in `m0 to m1: waits`.
+    const newestId = writtenIds[writtenIds.length - 1]
+    const newestState = statesByRecord[newestId][step] ?? state
+    return { ...state, row: newestState.row, texts: state.texts.map((text) => `${recordRange(writtenIds)}: ${text}`) }
   })
   const name = recordRange(ids)
-  return { names: [`${ids.length > 1 ? 'Records' : 'Record'} ${name}`, name], kind: 'result', spans: spansOf(states) }
+  const longName = ids.length > 1 ? `Records ${name}` : `Record ${name}`
+  return { names: [longName, name], kind: 'result', spans: mergeIntoSpans(states, hasSameText) }
 }

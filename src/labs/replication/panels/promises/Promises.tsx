@@ -147,6 +147,12 @@ const megabytes = (bytes: number): string => `${formatNumber(Math.ceil(bytes / 1
 /** More memory than most devices allow a page. The user is warned before the search starts. */
 const MEMORY_WARNING_BYTES = 1_000_000_000
 
+function labelSearchButton(phase: string, isDone: boolean): string {
+  if (phase === 'running') return 'Pause'
+  if (phase === 'halted') return 'Resume'
+  return isDone ? 'Search complete' : 'Search all'
+}
+
 function Progress() {
   const { extras, known, phase, searching, rate, statesMax, notice } = usePromises()
   const done = promiseQueries.filter((query) => known.has(resultKey(query, extras))).length
@@ -162,7 +168,7 @@ function Progress() {
           disabled={isDone}
           onClick={() => (isRunning ? pauseSearches() : startSearches())}
         >
-          {isRunning ? 'Pause' : phase === 'halted' ? 'Resume' : isDone ? 'Search complete' : 'Search all'}
+          {labelSearchButton(phase, isDone)}
         </button>
         <progress max={promiseQueries.length} value={done} aria-label="Completed searches" />
         <span className="mono">

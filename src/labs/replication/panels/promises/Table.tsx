@@ -109,7 +109,8 @@ function useCellResult(promised: PromiseQuery) {
     ...(story ? describeContradictingRuns(cell, story) : []),
   ]
   const whole = [`${where} ${text}. Bounds: ${describeBounds(bounds)}.`, ...seen].join(' ')
-  const seenAs = real.some(isOwn) ? ' is-real' : real.length > 0 ? ' is-real by-another' : ''
+  let seenAs = ''
+  if (real.length > 0) seenAs = real.some(isOwn) ? ' is-real' : ' is-real by-another'
   return { verdict, isSearched, seenAs, whole }
 }
 

@@ -1,9 +1,15 @@
-// Caches promise results in the browser, tagged with the engine build that computed them. Another build ignores them.
+// Keeps the results of the promise table in the browser's storage, so that its slow searches need not run again.
+//
+// A promise is a claim such as "no acknowledged record is lost". A search finds that it holds, or finds a story of steps
+// that breaks it. Another build of the engine could find something else, so it ignores the results. The stored JSON is:
+//
+//   { "by": <the engine's build>, "found": [[<the key of a search>, { "verdict": "holds", "states": 5120 }], …] }
 
 import { readStored, writeStored } from '../../../../app/state/localStorage.ts'
 import { assignments } from '../../../../simulation/replication/input/world.ts'
 import type { Counterexample, PromiseResult } from '../../promises/promise.ts'
 
+/** The results by the key of their search. */
 export type PromiseResults = ReadonlyMap<string, PromiseResult>
 
 const STORAGE_KEY = 'promises'
@@ -14,24 +20,22 @@ const MAX_ENTRIES = 1500
 declare global {
   interface ImportMetaEnv {
     /**
-     * Identifies the engine of a production build (vite.config.ts). Absent in development, where the engine can change
-     * at any time.
+     * Identifies the engine of a production build (vite.config.ts). It is absent in development, where the engine can
+     * change at any time. Nothing is cached then.
      */
     readonly ENGINE?: string
   }
 }
 
-/** Nothing is cached if this is undefined. */
-const engineBuild = (): string | undefined => import.meta.env.ENGINE
-
-/** The cached results of this engine build, oldest first. Empty if the cache is missing or unreadable. */
+/** Returns the cached results of this engine build, oldest first. The map is empty if the cache is missing or unreadable. */
 export function loadCachedResults(): Map<string, PromiseResult> {
+  const engineBuild = import.meta.env.ENGINE
   const text = readStored(STORAGE_KEY)
-  if (text === undefined || engineBuild() === undefined) return new Map()
+  if (text === undefined || engineBuild === undefined) return new Map()
   try {
-    const { by, found } = JSON.parse(text) as { readonly by?: unknown; readonly found?: unknown }
-    if (by !== engineBuild() || !Array.isArray(found)) return new Map()
-    return new Map(found.filter(isCacheEntry))
+    const stored = JSON.parse(text) as { readonly by?: unknown; readonly found?: unknown }
+    if (stored.by !== engineBuild || !Array.isArray(stored.found)) return new Map()
+    return new Map(stored.found.filter(isCacheEntry))
   } catch {
     // The entry is truncated or was written by something else. The results will be recomputed.
     return new Map()
@@ -39,27 +43,38 @@ export function loadCachedResults(): Map<string, PromiseResult> {
 }
 
 /** Saves the results if the browser allows it. Undecided results are not saved. */
-export function saveCachedResults(known: PromiseResults): void {
-  if (engineBuild() === undefined) return
-  const found = [...known].filter(([, { verdict }]) => verdict !== 'undecided').slice(-MAX_ENTRIES)
-  writeStored(STORAGE_KEY, JSON.stringify({ by: engineBuild(), found }))
+export function saveCachedResults(results: PromiseResults): void {
+  const engineBuild = import.meta.env.ENGINE
+  if (engineBuild === undefined) return
+  const decidedEntries = [...results].filter(([_key, result]) => result.verdict !== 'undecided')
+  const newestEntries = decidedEntries.slice(-MAX_ENTRIES)
+  writeStored(STORAGE_KEY, JSON.stringify({ by: engineBuild, found: newestEntries }))
 }
 
+/** An object from storage, whose fields can be missing or have any type. */
 type Unvalidated<T> = { readonly [key in keyof T]?: unknown }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
 function isCacheEntry(entry: unknown): entry is [string, PromiseResult] {
-  const [key, read] = Array.isArray(entry) ? (entry as readonly unknown[]) : []
-  if (typeof key !== 'string' || !isObject(read)) return false
-  const { verdict, states, story }: Unvalidated<PromiseResult> = read
-  return typeof states === 'number' && (verdict === 'holds' || (verdict === 'broken' && isCounterexample(story)))
+  if (!Array.isArray(entry)) return false
+  const [key, result]: readonly unknown[] = entry
+  return typeof key === 'string' && isDecidedResult(result)
 }
 
-function isCounterexample(read: unknown): boolean {
-  if (!isObject(read)) return false
-  const { breaks, order, steps }: Unvalidated<Counterexample> = read
-  const isBroken = breaks === 'ackedLoss' || breaks === 'blocked'
-  const isOrdered = assignments.some((known) => known === order)
-  return isBroken && isOrdered && Array.isArray(steps) && steps.every((step) => typeof step === 'string')
+function isDecidedResult(value: unknown): boolean {
+  if (!isObject(value)) return false
+  const { verdict, states, story }: Unvalidated<PromiseResult> = value
+  if (typeof states !== 'number') return false
+  if (verdict === 'broken') return isCounterexample(story)
+  return verdict === 'holds'
+}
+
+function isCounterexample(value: unknown): boolean {
+  if (!isObject(value)) return false
+  const { breaks, order, steps }: Unvalidated<Counterexample> = value
+  const isKnownProperty = breaks === 'ackedLoss' || breaks === 'blocked'
+  const isKnownOrder = assignments.some((assignment) => assignment === order)
+  const areStepsValid = Array.isArray(steps) && steps.every((step) => typeof step === 'string')
+  return isKnownProperty && isKnownOrder && areStepsValid
 }

@@ -90,11 +90,12 @@ const isKnown = (query: PromiseQuery): boolean => {
  */
 export function startSearches(first?: PromiseQuery): void {
   const { phase } = promises()
-  if (phase === 'idle' || first) {
-    const rest = phase !== 'idle' ? queue : first ? [] : promiseQueries
-    queue = (first ? [first, ...rest.filter((query) => !isSameQuery(query, first))] : [...rest]).filter(
-      (query) => !isKnown(query) && !isSearched(query),
-    )
+  const needsSearch = (query: PromiseQuery): boolean => !isKnown(query) && !isSearched(query)
+  if (first) {
+    const waiting = phase === 'idle' ? [] : queue.filter((query) => !isSameQuery(query, first))
+    queue = [first, ...waiting].filter(needsSearch)
+  } else if (phase === 'idle') {
+    queue = promiseQueries.filter(needsSearch)
   }
   setPromises({ phase: 'running', notice: undefined })
   startClock()
