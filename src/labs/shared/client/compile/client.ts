@@ -1,10 +1,16 @@
-// Compiles a variant into the world of a client run. Settings get Kafka's post-processing, faults become host
-// conditions, and the kernel becomes a SYN schedule. The producer's part is in producer.ts.
+// Turns a variant into the world in which a client's connections are simulated. The producer's part is in producer.ts.
+//
+// The simulation knows no releases, setting names or faults. So the settings become plain durations and flags, the
+// faults become the conditions of each host over time, and the kernel becomes a schedule of SYN retries. For example, if
+// broker 1 is stopped from 5 s to 20 s, its host accepts connections, then refuses them, and then accepts them again.
+//
+// The kind of workload says what the client does. With `send`, it calls send() at time 0 and waits for metadata. With
+// `busy`, it does so while it already connects to one server. With `leader`, it needs a connection to one known broker.
 
 import { FOREVER, instant, type Ms, ms, START } from '../../../../base/core/time.ts'
 import { compileKernel } from '../../../../base/kafka/kernel/timers.ts'
 import { type EffectiveSettings, settingDuration } from '../../../../base/kafka/settings/effective.ts'
-import type { Component, Value } from '../../../../base/kafka/settings/types.ts'
+import type { Component } from '../../../../base/kafka/settings/types.ts'
 import type { memberships } from '../../../../base/scenario/declared/nodes.ts'
 import { componentOf } from '../../../../base/scenario/labs.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
@@ -17,96 +23,135 @@ import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
 import { firstBrokersOf, knowsBrokers } from '../scenario/firstBroker.ts'
 import { isIdempotent } from '../scenario/settings.ts'
 import { isRequestWorkload } from '../scenario/types.ts'
-import { brokerIdleLimitsOf, compileHostFaults, faultRowsOf, faultsOfNode, healthyCondition } from './hostConditions.ts'
+import {
+  compileHostFaults,
+  faultsOfNode,
+  healthyCondition,
+  listBrokerIdleLimits,
+  listFaultsForTrace,
+} from './hostConditions.ts'
 
-/** Compiles a variant's world without the producer's part. The scenario must have passed `parse`. */
+/**
+ * Returns a variant's world without the producer's part. The scenario must have passed `parse`. `readSetting` returns
+ * the value of a setting after Kafka's post-processing, or undefined if the release does not have that setting.
+ */
 export function compileClient(
   scenario: Scenario,
-  variant: number,
-  value: EffectiveSettings,
+  variantIndex: number,
+  readSetting: EffectiveSettings,
   rowLimit: number = limits.rows,
 ): ClientWorld {
-  const spec = variantOf(scenario, variant)
-  const world = worldOf(scenario, variant)
+  const variant = variantOf(scenario, variantIndex)
+  const world = worldOf(scenario, variantIndex)
   const { workload } = world
-  const produces = workload.kind === 'produce'
-  const leads = workload.kind === 'leader'
-  const sends = startsWithSend(workload)
-  const needsId = workload.kind === 'send' && workload.newProducer && isIdempotent(value)
-  const knowsTopic = leads || (produces && workload.topicKnown)
-  const component = componentOf(workload)
-  const behavior = clientBehaviorOf(spec)
-  const isSparse = 'sparseConnections' in behavior
-  // Only a JVM has this cache.
-  const dnsTtl = isSparse ? 0 : dnsTtlOf(world)
-  const hosts = hostsOf(withApplicableFaults(behavior, world), endOf(scenario))
+  const until = endOf(scenario)
+  const behavior = clientBehaviorOf(variant)
+  const hosts = compileHosts(disableImpossibleFaults(behavior, world), until)
+  const dnsTtl = findDnsCacheTime(behavior, world)
+  const needsProducerId = workload.kind === 'send' && Boolean(workload.newProducer) && isIdempotent(readSetting)
+  const caller = compileCaller(workload, behavior, readSetting)
   return {
-    until: instant(endOf(scenario)),
+    until: instant(until),
     behavior,
-    config: clientConfig(value, component),
+    config: clientConfig(readSetting, componentOf(workload)),
     selectOvershoot: ms(world.selectOvershootMs),
     asksApiVersions: behavior.procedure === 'poll since 0.10.2',
     hosts,
     kernel: compileKernel(world.kernel),
-    ...(dnsTtl !== 0 && { dnsTtl: dnsTtl < 0 ? FOREVER : ms(1000 * dnsTtl) }),
-    faults: faultRowsOf(world.faults, world.nodes.length, endOf(scenario)),
-    metadata: {
-      known: knowsBrokers(workload) ? 'brokers' : 'bootstrap',
-      knownBrokers: brokerIdsExcept(world, 'joined'),
-      // A producer that needs its ID adds the topic itself.
-      start: knowsTopic || ('known' in workload && workload.known) ? 'fresh' : sends && !needsId ? 'new topic' : 'due',
-      order: undefined,
-      ...firstNodesOf(world, hosts),
-      answers: [{ at: START, brokers: brokerIdsExcept(world, 'left'), rebootstrapRequired: false }],
-      draws: 'each',
-    },
-    caller: {
-      pollTimeout: FOREVER,
-      leader: leads ? brokerId(workload.node) : undefined,
-      maxBlock: sends ? (isSparse ? settingDuration(value('delivery.timeout.ms')) : maxBlock(value)) : undefined,
-      ...(value('max.block.ms') === undefined && {
-        boundBy: isSparse ? 'delivery.timeout.ms' : 'metadata.fetch.timeout.ms',
-      }),
-      ...(needsId && { newProducer: producerBehaviorOf(spec) }),
-    },
-    calls: initialCalls(workload, hosts, behavior),
+    ...(dnsTtl !== undefined && { dnsTtl }),
+    faults: listFaultsForTrace(world.faults, world.nodes.length, until),
+    metadata: compileMetadata(world, hosts, needsProducerId),
+    caller: needsProducerId ? { ...caller, newProducer: producerBehaviorOf(variant) } : caller,
+    calls: listInitialCalls(workload, hosts, behavior),
     rowLimit,
   }
 }
 
-/** The ids under which the client first knows the scenario's first brokers. */
-function firstNodesOf(world: World, hosts: readonly Host[]): Pick<ClientWorld['metadata'], 'firstNodes'> {
-  const id = knowsBrokers(world.workload) ? 'broker' : 'boot'
-  const firstNodes = firstBrokersOf(world).flatMap((index) => hosts[index][id] ?? [])
-  return firstNodes.length > 0 ? { firstNodes } : {}
-}
+type AnyBehavior = ClientBehavior | LegacyBehavior
 
-/** Whether the workload is a single send() at time 0 that waits for its topic's metadata. */
+/** Only librdkafka has this switch. */
+const isLibrdkafka = (behavior: AnyBehavior): boolean => 'sparseConnections' in behavior
+
+/** Returns whether the workload is a single send() at time 0 that waits for its topic's metadata. */
 const startsWithSend = (workload: Workload): boolean => workload.kind !== 'leader' && !isRequestWorkload(workload)
 
-/** How long send() waits for metadata. */
-export const maxBlock = (value: EffectiveSettings): Ms =>
-  settingDuration(value('max.block.ms') ?? value('metadata.fetch.timeout.ms'))
+/** Returns the id that a node has in metadata. */
+const toBrokerId = (nodeIndex: number): number => nodeIndex + 1
 
-/** A node's id in metadata. */
-const brokerId = (node: number): number => node + 1
+/** Returns how long the client keeps the address of a host name, or undefined if it has no cache. Only a JVM has one. */
+function findDnsCacheTime(behavior: AnyBehavior, world: World): Ms | undefined {
+  if (isLibrdkafka(behavior)) return undefined
+  const ttlSeconds = dnsTtlOf(world)
+  if (ttlSeconds === 0) return undefined
+  return ttlSeconds < 0 ? FOREVER : ms(1000 * ttlSeconds)
+}
 
-/** The ids of all brokers except those with the given membership: left, or joined and not yet known to the client. */
-const brokerIdsExcept = ({ nodes }: World, membership: (typeof memberships)[number]): number[] =>
-  nodes.flatMap((node, i) => (node.membership === membership ? [] : [brokerId(i)]))
+/** Returns what the client knows about the brokers at the start, and what a metadata response tells it. */
+function compileMetadata(world: World, hosts: readonly Host[], needsProducerId: boolean): ClientWorld['metadata'] {
+  const firstNodes = listFirstNodeIds(world, hosts)
+  return {
+    known: knowsBrokers(world.workload) ? 'brokers' : 'bootstrap',
+    // The client has not yet heard of a broker that has joined, and no response lists one that has left.
+    knownBrokers: listBrokerIdsExcept(world, 'joined'),
+    start: chooseMetadataStart(world.workload, needsProducerId),
+    order: undefined,
+    ...(firstNodes.length > 0 && { firstNodes }),
+    answers: [{ at: START, brokers: listBrokerIdsExcept(world, 'left'), rebootstrapRequired: false }],
+    draws: 'each',
+  }
+}
 
-/**
- * The calls made at time 0. A producer before 0.10.2 treats its bootstrap servers as fresh metadata, so send() must
- * request an update (KafkaProducer.waitOnMetadata). In later producers, the new topic makes an update due.
- */
-function initialCalls(
+/** Returns whether the metadata is up to date at the start, lacks a topic that send() has just added, or is just due. */
+function chooseMetadataStart(workload: Workload, needsProducerId: boolean): ClientWorld['metadata']['start'] {
+  if (workload.kind === 'leader') return 'fresh'
+  if (workload.kind === 'produce' && workload.topicKnown) return 'fresh'
+  if ('known' in workload && workload.known) return 'fresh'
+  // A producer that needs its ID adds the topic itself.
+  return startsWithSend(workload) && !needsProducerId ? 'new topic' : 'due'
+}
+
+/** Returns the ids of the nodes that the scenario wants the client to try first, as brokers or as bootstrap servers. */
+function listFirstNodeIds(world: World, hosts: readonly Host[]): number[] {
+  const firstHosts = firstBrokersOf(world).map((index) => hosts[index])
+  const usesBrokerIds = knowsBrokers(world.workload)
+  return firstHosts.map((host) => (usesBrokerIds ? host.broker : host.boot)).filter((id) => id !== undefined)
+}
+
+function listBrokerIdsExcept({ nodes }: World, membership: (typeof memberships)[number]): number[] {
+  return [...nodes.keys()].filter((index) => nodes[index].membership !== membership).map(toBrokerId)
+}
+
+/** Returns what the application waits for, and for how long. `boundBy` names the limit, unless that is max.block.ms. */
+function compileCaller(
   workload: Workload,
-  hosts: readonly Host[],
-  { procedure }: ClientBehavior | LegacyBehavior,
-): Call[] {
+  behavior: AnyBehavior,
+  readSetting: EffectiveSettings,
+): ClientWorld['caller'] {
+  const caller = {
+    pollTimeout: FOREVER,
+    leader: workload.kind === 'leader' ? toBrokerId(workload.node) : undefined,
+    maxBlock: startsWithSend(workload) ? findSendLimit(behavior, readSetting) : undefined,
+  }
+  if (readSetting('max.block.ms') !== undefined) return caller
+  return { ...caller, boundBy: isLibrdkafka(behavior) ? 'delivery.timeout.ms' : 'metadata.fetch.timeout.ms' }
+}
+
+/** In librdkafka, the call does not block. Only the record waits for metadata, until its delivery timeout. */
+function findSendLimit(behavior: AnyBehavior, readSetting: EffectiveSettings): Ms {
+  return isLibrdkafka(behavior) ? settingDuration(readSetting('delivery.timeout.ms')) : maxBlock(readSetting)
+}
+
+/** Returns how long send() waits for metadata. */
+export const maxBlock = (readSetting: EffectiveSettings): Ms =>
+  settingDuration(readSetting('max.block.ms') ?? readSetting('metadata.fetch.timeout.ms'))
+
+/** Returns the calls that are made at time 0. */
+function listInitialCalls(workload: Workload, hosts: readonly Host[], { procedure }: AnyBehavior): Call[] {
   const calls: Call[] = []
-  const boot = workload.kind === 'busy' ? hosts[workload.node]?.boot : undefined
-  if (boot !== undefined) calls.push({ at: START, what: 'ready', node: boot })
+  const bootstrapId = workload.kind === 'busy' ? hosts[workload.node]?.boot : undefined
+  if (bootstrapId !== undefined) calls.push({ at: START, what: 'ready', node: bootstrapId })
+  // A producer before 0.10.2 treats its bootstrap servers as fresh metadata, so send() must request an update
+  // (KafkaProducer.waitOnMetadata). In later producers, the new topic makes an update due.
   if (procedure === 'poll before 0.10.2' && startsWithSend(workload)) calls.push({ at: START, what: 'update' })
   return calls
 }
@@ -115,11 +160,13 @@ function initialCalls(
 const fixedMaxInFlight: { readonly [component in Component]?: number } = { consumer: 100, admin: 1 }
 const ADMIN_REQUEST_TIMEOUT = ms(3_600_000)
 
-// A base above its maximum (X7) and a setup timeout of 0 or less (X8) are passed on unchanged. The state machines
-// handle them.
-export function clientConfig(value: EffectiveSettings, component: Component): ClientConfig {
-  const config = javaConfig(value, component)
-  const apiVersionsTimeout = value('api.version.request.timeout.ms')
+/**
+ * Returns the settings of a client's connections. A base above its maximum and a setup timeout of 0 or less are passed
+ * on unchanged. The state machines handle them.
+ */
+export function clientConfig(readSetting: EffectiveSettings, component: Component): ClientConfig {
+  const config = readJavaConfig(readSetting, component)
+  const apiVersionsTimeout = readSetting('api.version.request.timeout.ms')
   if (apiVersionsTimeout === undefined) return config
   // Only librdkafka has that setting. It tries all addresses of a name, and its setup timeout has no maximum.
   return {
@@ -130,54 +177,57 @@ export function clientConfig(value: EffectiveSettings, component: Component): Cl
   }
 }
 
-function javaConfig(value: EffectiveSettings, component: Component): ClientConfig {
-  const retryBackoff = settingDuration(value('retry.backoff.ms'))
-  const draftSetup = value('connections.setup.timeout.ms')
+function readJavaConfig(readSetting: EffectiveSettings, component: Component): ClientConfig {
+  const readDuration = (key: string): Ms => settingDuration(readSetting(key))
+  // This setting of a draft replaces both the base and the maximum.
+  const draftSetupTimeout = readSetting('connections.setup.timeout.ms')
+  const retryBackoff = readSetting('retry.backoff.ms')
+  // A negative idle timeout is off (Selector.NO_IDLE_TIMEOUT_MS). 0.8.2 has none.
+  const maxIdle = readSetting('connections.max.idle.ms')
+  const closesIdleConnections = Number(maxIdle) >= 0
+  // Releases without the setting use only the first address (NetworkClient.initiateConnect before KIP-302).
+  const dnsLookup = readSetting('client.dns.lookup') ?? 'default'
   return {
-    reconnectBackoff: settingDuration(value('reconnect.backoff.ms')),
-    reconnectBackoffMax: settingDuration(value('reconnect.backoff.max.ms')),
-    setupTimeout: settingDuration(draftSetup ?? value('socket.connection.setup.timeout.ms')),
-    setupTimeoutMax: settingDuration(draftSetup ?? value('socket.connection.setup.timeout.max.ms')),
-    requestTimeout: component === 'admin' ? ADMIN_REQUEST_TIMEOUT : settingDuration(value('request.timeout.ms')),
-    retryBackoff,
-    retryBackoffMax:
-      value('retry.backoff.max.ms') === undefined ? retryBackoff : settingDuration(value('retry.backoff.max.ms')),
-    metadataMaxAge: settingDuration(value('metadata.max.age.ms')),
-    ...idleConfig(value('connections.max.idle.ms')),
-    rebootstraps: String(value('metadata.recovery.strategy')).trim().toLowerCase() === 'rebootstrap',
-    rebootstrapTrigger: settingDuration(value('metadata.recovery.rebootstrap.trigger.ms')),
-    maxInFlight: fixedMaxInFlight[component] ?? Number(value('max.in.flight.requests.per.connection')),
-    // Releases without the setting use only the first address (NetworkClient.initiateConnect before KIP-302).
-    firstAddressOnly: (value('client.dns.lookup') ?? 'default') === 'default',
+    reconnectBackoff: readDuration('reconnect.backoff.ms'),
+    reconnectBackoffMax: readDuration('reconnect.backoff.max.ms'),
+    setupTimeout: settingDuration(draftSetupTimeout ?? readSetting('socket.connection.setup.timeout.ms')),
+    setupTimeoutMax: settingDuration(draftSetupTimeout ?? readSetting('socket.connection.setup.timeout.max.ms')),
+    requestTimeout: component === 'admin' ? ADMIN_REQUEST_TIMEOUT : readDuration('request.timeout.ms'),
+    retryBackoff: settingDuration(retryBackoff),
+    retryBackoffMax: settingDuration(readSetting('retry.backoff.max.ms') ?? retryBackoff),
+    metadataMaxAge: readDuration('metadata.max.age.ms'),
+    ...(closesIdleConnections && { maxIdle: settingDuration(maxIdle) }),
+    rebootstraps: String(readSetting('metadata.recovery.strategy')).trim().toLowerCase() === 'rebootstrap',
+    rebootstrapTrigger: readDuration('metadata.recovery.rebootstrap.trigger.ms'),
+    maxInFlight: fixedMaxInFlight[component] ?? Number(readSetting('max.in.flight.requests.per.connection')),
+    firstAddressOnly: dnsLookup === 'default',
   }
 }
 
-/** A negative idle timeout is off (Selector.NO_IDLE_TIMEOUT_MS). 0.8.2 has none. */
-const idleConfig = (idle: Value | undefined): Pick<ClientConfig, 'maxIdle'> =>
-  Number(idle) >= 0 ? { maxIdle: settingDuration(idle) } : {}
-
 /** Disables stall faults for a client without TLS and SASL (0.8.2), because it has no handshake that could stall. */
-function withApplicableFaults(behavior: ClientBehavior | LegacyBehavior, world: World): World {
-  if (behavior.procedure === 'poll since 0.10.2' || behavior.awaitsChannel) return world
+function disableImpossibleFaults(behavior: AnyBehavior, world: World): World {
+  const hasHandshake = behavior.procedure === 'poll since 0.10.2' || behavior.awaitsChannel
+  if (hasHandshake) return world
   return { ...world, faults: world.faults.map((fault) => (fault.kind === 'stall' ? { ...fault, on: false } : fault)) }
 }
 
 /**
- * Node i is broker i + 1 in metadata. The k-th bootstrap server also has node id -k. Both ids refer to the same host.
+ * Returns one host for each node. The node at index i is broker i + 1 in metadata. The k-th bootstrap server also has the
+ * node id -k. Both ids refer to the same host.
  */
-function hostsOf(world: World, until: number): Host[] {
-  const well = healthyCondition(ms(world.latency), ms(world.service))
-  const ownIdleLimits = brokerIdleLimitsOf(world.faults, until)
+function compileHosts(world: World, until: number): Host[] {
+  const healthy = healthyCondition(ms(world.latency), ms(world.service))
+  const brokerIdleLimits = listBrokerIdleLimits(world.faults, until)
   let bootstrapServers = 0
-  return world.nodes.map(({ name, bootstrap, addresses }, node) => {
+  return world.nodes.map(({ name, bootstrap, addresses }, nodeIndex) => {
     if (bootstrap) bootstrapServers += 1
-    return {
+    const host: Host = {
       name,
       boot: bootstrap ? -bootstrapServers : undefined,
-      broker: brokerId(node),
+      broker: toBrokerId(nodeIndex),
       addresses,
-      ...compileHostFaults(faultsOfNode(world.faults, node, until), addresses, until, well),
-      ...(ownIdleLimits.length > 0 && { ownIdleLimits }),
+      ...compileHostFaults(faultsOfNode(world.faults, nodeIndex, until), addresses, until, healthy),
     }
+    return brokerIdleLimits.length > 0 ? { ...host, ownIdleLimits: brokerIdleLimits } : host
   })
 }
