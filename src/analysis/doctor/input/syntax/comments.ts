@@ -15,9 +15,14 @@ const INCLUDE = /^#include [<"]/
 
 function stripped(text: string, syntax: Syntax, name: string | undefined, note?: AddNote): string {
   if (syntax === 'code') return withoutComments(text, isScript(text, name), note).plain
-  const hasOnlyLines = syntax === 'properties' || syntax === 'log'
-  const pattern = hasOnlyLines ? WHOLE_LINE : syntax === 'yaml' || syntax === 'environment' ? AFTER_SPACE : AS_IN_C
-  return text.replace(pattern, (found, kept) => kept ?? found.replace(/.+/g, ''))
+  return text.replace(chooseCommentPattern(syntax), (found, kept) => kept ?? found.replace(/.+/g, ''))
+}
+
+/** Returns the pattern of a comment. Its first group captures text that stays: the indentation, or a quoted string. */
+function chooseCommentPattern(syntax: Syntax): RegExp {
+  if (syntax === 'properties' || syntax === 'log') return WHOLE_LINE
+  if (syntax === 'yaml' || syntax === 'environment') return AFTER_SPACE
+  return AS_IN_C
 }
 
 /** The result has the same lines, without spaces at their ends. `name` is that of the file. */

@@ -1,103 +1,159 @@
 // Reads the Kafka settings in HOCON, the syntax of Typesafe Config. Source: its specification, HOCON.md.
+//
+// HOCON does not tell a nested block from a period in a name. `kafka.producer { linger.ms = 5 }` is one field with the
+// path ['kafka', 'producer', 'linger', 'ms'], so we must find out where Kafka's key starts. The result is a pair with the
+// key `linger.ms` and the value `5`. Its scope, which it shares with the other settings of that client, is `kafka.producer`.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { componentIn, hasKey, isJavaClientKey } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
 import { fieldsOf, type SourceField } from './fields.ts'
 
-/** The names of blocks that an application passes to a client as they are. */
+/** Matches the names of blocks that an application passes to a client as they are, such as `orders-producer` or `props`. */
 const CLIENT_BLOCK =
   /kafka|producer|consumer|admin|streams|^(properties|props|config|settings|client|common|defaults?)$/i
-/** These hold the settings of their parent. */
-const CONTAINER = /\.(properties|props|config|settings|common|defaults?)$/
-/** Typesafe Config reads these as a duration or a size. Kafka does not. */
-const HAS_UNIT = /^\d+ ?[a-z]+$/i
-const MAX_BASES = 200
-const MAX_PATH = 40
-const MAX_COPIES = 200
+/** Matches the end of `kafka.producer.properties`. Such a block holds the settings of its parent. */
+const CONTAINER_SUFFIX = /\.(properties|props|config|settings|common|defaults?)$/
+/** Matches keys that other software has too, such as `retries` and `client.id`. */
+const AMBIGUOUS_KEY = /^(retries$|ssl\.|client\.id|group\.id)/
+const STREAMS_KEYS = ['application.id', 'processing.guarantee']
 
-const isScalaKey = (key: string): boolean => hasKey('old-producer', key) || hasKey('old-consumer', key)
+/** Matches `30s` or `16 kB`. Typesafe Config reads these as a duration or a size. Kafka does not. */
+const VALUE_WITH_UNIT = /^\d+ ?[a-z]+$/i
+/** Matches `${kafka.common}`, and captures the path. */
+const SUBSTITUTION = /^\$\{([\w.-]+)\}$/
+/** Matches `${?LINGER_MS}`, which has no effect unless the variable is set. */
+const OPTIONAL_SUBSTITUTION = /^\$\{\?[^}]*\}$/
 
-/** Where the key starts in a path, or -1. Alpakka and Pekko pass on only `kafka-clients`. */
-function keyStart(path: readonly string[]): number {
-  const clients = path.indexOf('kafka-clients')
-  if (clients >= 0) return clients < path.length - 1 ? clients + 1 : -1
-  if (path.includes('akka') || path.includes('pekko')) return -1
-  return path.findIndex((_, i) => {
-    if (i > 0 && !CLIENT_BLOCK.test(path[i - 1])) return false
-    const key = path.slice(i).join('.')
-    const isCommon = /^(retries$|ssl\.|client\.id|group\.id)/.test(key)
-    const isKnown =
-      isJavaClientKey(key) || (i > 0 && isScalaKey(key)) || /^(application\.id|processing\.guarantee)$/.test(key)
-    return isKnown && (!isCommon || /kafka|producer|consumer/i.test(path.slice(0, i).join()))
-  })
-}
+// Blocks that copy each other can grow exponentially, so the copying has limits.
+const MAX_SUBSTITUTIONS = 200
+const MAX_COPIED_FIELDS = 200
+const MAX_PATH_LENGTH = 40
 
-function pairOf({ path, written, value, writtenValue, line, template }: SourceField): Pair | undefined {
-  const start = keyStart(path)
-  if (start < 0) return undefined
-  const key = path.slice(start).join('.')
-  const block = path.slice(0, start).join('.')
-  const client = componentIn(block.replace(/topic|broker|controller/gi, ''))
-  const pair: Pair = {
-    key,
-    written,
-    value,
-    writtenValue,
-    line,
-    format: 'hocon',
-    template,
-    scope: block,
-    within: path.slice(0, start),
-  }
-  if (path.includes('kafka-clients')) return { ...pair, component: client }
-  // The application decides how it reads its own blocks.
-  return {
-    ...pair,
-    ...(HAS_UNIT.test(value ?? '') && { value: undefined }),
-    scope: block.replace(CONTAINER, ''),
-    hint: client,
-  }
-}
+const NO_KEY = -1
 
-/** Replaces `a = ${b}` by the fields that `b` has at that point. */
-function expanded(fields: readonly SourceField[]): SourceField[] {
-  const all: SourceField[] = []
-  const roots = new Set(fields.map(({ path }) => path[0]))
-  let bases = 0
-  for (const field of fields) {
-    const base = /^\$\{([\w.-]+)\}$/.exec(field.writtenValue)?.[1].split('.') ?? []
-    const isInBase = ({ path }: SourceField) => path.length > base.length && base.every((name, i) => name === path[i])
-    const copies =
-      base.length > 0 && roots.has(base[0]) && bases++ < MAX_BASES ? all.filter(isInBase).slice(0, MAX_COPIES) : []
-    if (copies.length === 0) all.push(field)
-    for (const each of copies)
-      all.push({ ...each, path: [...field.path, ...each.path.slice(base.length)].slice(-MAX_PATH) })
-  }
-  return all
-}
-
-/** The settings in `kafka { … }` also apply to `kafka.producer { … }`, and are not checked alone. */
-function withCommon(pairs: readonly Pair[]): Pair[] {
-  const blocks = groupBy(pairs, ({ scope }) => scope)
-  const parentOf = (scope: string): string => scope.replace(/\.?[^.]*$/, '')
-  const isClient = ([{ scope, hint }]: Pair[]) => hint && !blocks.get(parentOf(scope))?.[0].hint
-  const parents = new Set([...blocks.values()].filter(isClient).map(([{ scope }]) => parentOf(scope)))
-  return [...blocks].flatMap(([scope, own]) => {
-    if (parents.has(scope)) return []
-    const common = (isClient(own) && blocks.get(parentOf(scope))) || []
-    const inherited = common.filter(({ key }) => !own.some((pair) => pair.key === key))
-    return [...inherited.map((pair) => ({ ...pair, scope, hint: own[0].hint })), ...own]
-  })
-}
-
-/** Never throws. `${?NAME}` keeps the earlier value. A block that extends another (`${other} { … }`) has its settings. */
+/** Returns the Kafka settings of a file, and never throws. A later value replaces an earlier one, unless it is `${?NAME}`. */
 export function readHocon(text: string, note: AddNote): Pair[] {
-  const pairs = new Map<string, Pair>()
-  for (const field of expanded(fieldsOf(text, 'hocon', note))) {
-    const pair = pairOf(field)
-    const id = field.path.join('.')
-    if (pair && !(/^\$\{\?[^}]*\}$/.test(field.writtenValue) && pairs.has(id))) pairs.set(id, pair)
+  const fields = expandSubstitutions(fieldsOf(text, 'hocon', note))
+  const pairsByPath = new Map<string, Pair>()
+  for (const field of fields) {
+    const pair = toPair(field)
+    if (!pair) continue
+    const path = field.path.join('.')
+    const keepsEarlierValue = OPTIONAL_SUBSTITUTION.test(field.writtenValue) && pairsByPath.has(path)
+    if (!keepsEarlierValue) pairsByPath.set(path, pair)
   }
-  return withCommon([...pairs.values()])
+  return moveCommonSettingsToClients([...pairsByPath.values()])
+}
+
+/** Replaces `a = ${b}` by the fields that the block `b` has at that point. This also covers `a = ${b} { … }`. */
+function expandSubstitutions(fields: readonly SourceField[]): SourceField[] {
+  const topLevelNames = new Set(fields.map(({ path }) => path[0]))
+  const expandedFields: SourceField[] = []
+  let substitutionCount = 0
+  for (const field of fields) {
+    const sourcePath = SUBSTITUTION.exec(field.writtenValue)?.[1].split('.')
+    const refersToThisFile = sourcePath !== undefined && topLevelNames.has(sourcePath[0])
+    if (!refersToThisFile || substitutionCount >= MAX_SUBSTITUTIONS) {
+      expandedFields.push(field)
+      continue
+    }
+    substitutionCount++
+    const copies = copyBlock(expandedFields, sourcePath, field.path)
+    if (copies.length > 0) expandedFields.push(...copies)
+    else expandedFields.push(field)
+  }
+  return expandedFields
+}
+
+/** Returns copies of the fields below `sourcePath`, moved below `targetPath`. */
+function copyBlock(
+  fields: readonly SourceField[],
+  sourcePath: readonly string[],
+  targetPath: readonly string[],
+): SourceField[] {
+  const fieldsInBlock = fields.filter(
+    ({ path }) => path.length > sourcePath.length && sourcePath.every((name, index) => name === path[index]),
+  )
+  return fieldsInBlock.slice(0, MAX_COPIED_FIELDS).map((field) => {
+    const path = [...targetPath, ...field.path.slice(sourcePath.length)]
+    return { ...field, path: path.slice(-MAX_PATH_LENGTH) }
+  })
+}
+
+/** Returns the setting that a field stands for, or undefined if the field is not for Kafka. */
+function toPair({ path, written, value, writtenValue, line, template }: SourceField): Pair | undefined {
+  const keyStart = findKeyStart(path)
+  if (keyStart === NO_KEY) return undefined
+  const key = path.slice(keyStart).join('.')
+  const within = path.slice(0, keyStart)
+  const block = within.join('.')
+  // These settings are always a client's, even if the name of the block mentions a topic or a broker.
+  const client = componentIn(block.replace(/topic|broker|controller/gi, ''))
+  const pair: Pair = { key, written, value, writtenValue, line, format: 'hocon', template, scope: block, within }
+  if (path.includes('kafka-clients')) return { ...pair, component: client }
+
+  // The application decides how it reads its own blocks, so a value with a unit is unknown, and the client is only a hint.
+  const hasUnit = VALUE_WITH_UNIT.test(value ?? '')
+  return { ...pair, value: hasUnit ? undefined : value, scope: block.replace(CONTAINER_SUFFIX, ''), hint: client }
+}
+
+/** Returns the index in a path at which Kafka's key starts, or `NO_KEY`. */
+function findKeyStart(path: readonly string[]): number {
+  // The libraries Alpakka and Pekko pass everything in the block `kafka-clients` on to Kafka, and nothing else.
+  if (path.includes('kafka-clients')) {
+    const keyStart = path.indexOf('kafka-clients') + 1
+    return keyStart < path.length ? keyStart : NO_KEY
+  }
+  if (path.includes('akka') || path.includes('pekko')) return NO_KEY
+
+  for (let index = 0; index < path.length; index++) {
+    if (startsClientKey(path, index)) return index
+  }
+  return NO_KEY
+}
+
+/** Returns whether the path from `index` on is a client's key, and the blocks before it fit that. */
+function startsClientKey(path: readonly string[], index: number): boolean {
+  const isInBlock = index > 0
+  if (isInBlock && !CLIENT_BLOCK.test(path[index - 1])) return false
+
+  const key = path.slice(index).join('.')
+  const isKnownKey = isJavaClientKey(key) || (isInBlock && isScalaClientKey(key)) || STREAMS_KEYS.includes(key)
+  if (!isKnownKey) return false
+  if (!AMBIGUOUS_KEY.test(key)) return true
+  return path.slice(0, index).some((blockName) => /kafka|producer|consumer/i.test(blockName))
+}
+
+function isScalaClientKey(key: string): boolean {
+  return hasKey('old-producer', key) || hasKey('old-consumer', key)
+}
+
+/** Copies the settings in `kafka { … }` to a client such as `kafka.producer { … }`, so that they are not checked alone. */
+function moveCommonSettingsToClients(pairs: readonly Pair[]): Pair[] {
+  const pairsByScope = groupBy(pairs, ({ scope }) => scope)
+  const namesClient = (scope: string): boolean => pairsByScope.get(scope)?.[0].hint !== undefined
+  const clientScopes = new Set(
+    [...pairsByScope.keys()].filter((scope) => namesClient(scope) && !namesClient(parentScope(scope))),
+  )
+  const commonScopes = new Set([...clientScopes].map(parentScope))
+
+  return [...pairsByScope].flatMap(([scope, pairsOfScope]) => {
+    if (commonScopes.has(scope)) return []
+    if (!clientScopes.has(scope)) return pairsOfScope
+    return inheritSettings(pairsOfScope, pairsByScope.get(parentScope(scope)) ?? [])
+  })
+}
+
+/** Returns the settings of a client, after those common settings that the client does not override. */
+function inheritSettings(clientPairs: readonly Pair[], commonPairs: readonly Pair[]): Pair[] {
+  const { scope, hint } = clientPairs[0]
+  const clientKeys = new Set(clientPairs.map(({ key }) => key))
+  const inheritedPairs = commonPairs.filter(({ key }) => !clientKeys.has(key)).map((pair) => ({ ...pair, scope, hint }))
+  return [...inheritedPairs, ...clientPairs]
+}
+
+/** Returns `kafka` for `kafka.producer`, and an empty string for `kafka`. */
+function parentScope(scope: string): string {
+  return scope.replace(/\.?[^.]*$/, '')
 }

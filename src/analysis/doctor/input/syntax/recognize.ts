@@ -1,15 +1,20 @@
-// Decides the syntax of a file from its name and its content.
+// Decides which syntax a user's file has, so that the right reader gets it. The name decides if it can, as `values.yaml`
+// does. Pasted text has no name, so we look for lines that are typical of one syntax, and take the strongest sign.
+//
+// The result is a fact, which is a value with a sentence that tells the user why. For a text that starts with
+// `kafka {`, it is `hocon` with "Line 1 starts a block of HOCON." `shown` creates a fact that the file shows.
 
 import { assumed, type Fact, type Syntax, shown } from '../context.ts'
 import { isKafkaKey } from '../keys.ts'
 
-/** The start of a file, and the start of each line, are enough to recognize it. */
-const SAMPLE_LENGTH = 256_000
-const LINE_LENGTH = 200
+// The start of a file, and the start of each line, are enough to recognize it.
+const MAX_SAMPLE_LENGTH = 256_000
+const MAX_LINE_LENGTH = 200
 
+/** Matches what a template or a copy adds to a name, such as the `.j2` of `server.properties.j2`. */
 const TEMPLATE_ENDING =
   /(\.(j2|jinja2?|erb|tm?pl|tftpl|template|mustache|hbs|in|example|sample|dist|default|bak|orig))+$/i
-const NAMES: readonly (readonly [RegExp, Syntax])[] = [
+const SYNTAX_BY_FILE_NAME: readonly (readonly [RegExp, Syntax])[] = [
   [/\.properties$/i, 'properties'],
   [/\.ya?ml$/i, 'yaml'],
   [/\.json$/i, 'json'],
@@ -30,103 +35,193 @@ const DESCRIPTIONS: { readonly [syntax in Syntax]: string } = {
   log: 'the output of Kafka',
 }
 
-const TERRAFORM =
+/** Matches a line that starts with `#`, `!` or `//`. */
+const COMMENT_LINE = /^\s*([#!]|\/\/)/
+/** Matches `#!/bin/bash`. */
+const SHELL_SHEBANG = /^#!.*sh\b/
+/** Matches `FROM apache/kafka`, `cat <<EOF` or `--override node.id=1`. */
+const SCRIPT_COMMAND =
+  /^FROM [\w$][\w${}./:@-]*( [Aa][Ss] \S+)?$|^(cat|tee) .*<<|^\s*(\S.* )?--(override|(producer|consumer)-property)[ =]["']?[a-z]/
+/** Matches `export KAFKA_NODE_ID=1`, `ENV KAFKA_NODE_ID 1` or `docker run …`. */
+const VARIABLE =
+  /^\s*((export|set|ENV|-e|--env|-) +)?["']?[A-Z][A-Z\d]*_\w+=|^\s*(ENV [A-Z]|(sudo )?(docker|podman) run )/
+/** Matches `linger.ms=5` or `acks=all`. */
+const DOTTED_ASSIGNMENT = /^\s*(\w+\.[\w.-]+|acks|retries)\s*=/
+/** Matches `linger.ms=5`, and captures the name. It does not match a statement that ends with a semicolon. */
+const PROPERTY = /^([a-z][\w.-]*) *=(?!.*;$)/
+
+/** Matches `resource "kafka_topic" "orders" {` or `server_properties = <<PROPS`. */
+const TERRAFORM_BLOCK =
   /^((resource|data) +"[\w-]+" +"[\w-]+"|(module|variable|provider) +"[\w-]+"|locals) *\{|^\s*(server_properties *= *(<<|\{)|kafka_versions *= *\[)/
-/** Lines that only a program has. */
-const PROGRAM = [
+
+/** These match lines that only a program has, such as `import os`, `using System;`, `public class App` or `func main(`. */
+const PROGRAM_DECLARATIONS = [
   /^(package [\w.]+;?$|import ([\w.*]+;?$|static |[\w.]+\{|[\w.]+ as |[("]|.* from ['"])|from [\w.]+ import )/,
   /^(using [A-Z][\w.]+;|use \w+::|require ['"]|namespace [A-Z])|= require\(/,
   /^((public|private|internal|final|abstract|static|export) )*(class|object) [A-Z]\w*/,
   /^(def \w+\(|func [\w(]|(pub )?(async )?fn \w+)/,
 ]
+/** Matches `ProducerConfig.ACKS_CONFIG`, `props.put("linger.ms", 5)` or `new ProducerConfig`. */
 const SETTING_IN_CODE =
   /Configs?\.([A-Z_]{4}|\w+Prefix\()|\([A-Z_]+_CONFIG\b|["']([a-z]+\.[a-z.]+|acks|retries)["']\s*([,:]|=>|to\s|->|\]\s*=)|^\s*\{[a-z.]+=|\bnew (Producer|Consumer|AdminClient|Client)Config\b|\b(Producer|Consumer|AdminClient|Client)Config \w+ = new\b/
+
+/** Matches `kafka {` or `producer = ${common} {`. */
 const HOCON_BLOCK = /^\s*[a-z"][\w."-]*\s*([=:]\s*)?(\$\{[\w.-]+\}\s*)?\{\s*($|#|\/\/|[\w."-]+\s*[={])/
-const HOCON_PATH = /^\s*[\w.-]*\bkafka-clients\.[\w."-]+\s*[=:]|[=:]\s*\$\{\?\w/
-const DOTTED_ASSIGNMENT = /^\s*(\w+\.[\w.-]+|acks|retries)\s*=/
-const VARIABLE =
-  /^\s*((export|set|ENV|-e|--env|-) +)?["']?[A-Z][A-Z\d]*_\w+=|^\s*(ENV [A-Z]|(sudo )?(docker|podman) run )/
-const COMMAND =
-  /^FROM [\w$][\w${}./:@-]*( [Aa][Ss] \S+)?$|^(cat|tee) .*<<|^\s*(\S.* )?--(override|(producer|consumer)-property)[ =]["']?[a-z]/
-const PROPERTY = /^([a-z][\w.-]*) *=(?!.*;$)/
+/** Matches `kafka {` if the line has nothing else. */
 const BARE_BLOCK = /^\s*[\w.-]+ *\{$/
+const CLOSING_BRACE = /^\s*\}/
+/** Matches `kafka-clients.linger.ms = 5` or `servers = ${?SERVERS}`. */
+const HOCON_ASSIGNMENT = /^\s*[\w.-]*\bkafka-clients\.[\w."-]+\s*[=:]|[=:]\s*\$\{\?\w/
+/** Matches a line that ends with `,` or `{`, or that has a `${?NAME}`. */
+const SIGN_AGAINST_YAML = /[,{]$|\$\{\?/
+
+/** Matches what the first line of YAML can be: `kafka:`, `- name: a`, `---` or a template's `{{`. */
 const YAML_START = /^\s*(- )?[\w./"'-]+:(\s|$)|^(---|\{\{)/
-/** In a properties file, these quotes and comments are part of the value. */
-export const YAML_ONLY = /^\s*[a-z.]+: +(["']|\S+ +#)/
-const YAML_PARENT = /^\s*(- name: |(- )?[\w./"'-]+:(\s+([|>][-+]?|&\S+|\{.+))?\s*(#.*)?$)/
+/** Matches `acks: all` or `---`. */
 const YAML_PAIR = /^(\s*[\w."'-]+:\s|---)/
+/** Matches `acks: "all"` or `acks: all # safe`. In a properties file, these quotes and comments are part of the value. */
+export const YAML_ONLY = /^\s*[a-z.]+: +(["']|\S+ +#)/
+/** Matches a line that can have children, such as `kafka:`, `config: |` or `- name: a`. */
+const YAML_PARENT = /^\s*(- name: |(- )?[\w./"'-]+:(\s+([|>][-+]?|&\S+|\{.+))?\s*(#.*)?$)/
+/** Matches `config: |` or `config: { acks: all }`, which are nested whatever the next line is. */
+const YAML_BLOCK_OR_MAP = /: +([|>]|\{.*\}$)/
+/** Matches an item of a list, or an indented `acks: all`. */
 const YAML_CHILD = /^\s*- |^\s+[^\s=]+:(\s|$)/
 
-const NO_SIGN: Fact<Syntax> = assumed('properties', 'Nothing shows another syntax.')
+/** Matches each string in double quotes, and each line that starts with `//`. */
+const JSON_STRING_OR_COMMENT = /"(?:[^"\\\n]|\\.){0,5000}"?|^[ \t]*\/\/.*/gm
+/** Matches the letters that JSON has outside its strings, including the exponent of `1e3`. */
+const JSON_WORD = /true|false|null|\de/gi
 
-const isSettingName = (name: string): boolean =>
-  name === 'acks' || (name.includes('.') && (isKafkaKey(name) || name.includes('kafka.')))
+const DEFAULT_SYNTAX: Fact<Syntax> = assumed('properties', 'Nothing shows another syntax.')
 
-/** Also JSON with a mistake. A map in a program has other words than `true`, `false` and `null` outside its strings. */
-function isJson(text: string): boolean {
-  const outside = text.replace(/"(?:[^"\\\n]|\\.){0,5000}"?|^[ \t]*\/\/.*/gm, '"')
-  return (
-    /^["\s]*[{[]/.test(outside) &&
-    !/^\s*["']?[\w.]+["']\s*:/.test(text) &&
-    !/[a-z'#]/i.test(outside.replace(/true|false|null|\de/gi, ''))
-  )
+/** Returns the syntax of a file, and never throws. The name wins over the content. */
+export function syntaxOf(text: string, fileName = ''): Fact<Syntax> {
+  const syntax = syntaxNamedBy(fileName)
+  if (syntax) return shown(syntax, `The name of the file shows that it is ${DESCRIPTIONS[syntax]}.`)
+  return recognizeContent(text)
 }
 
-function syntaxOfContent(text: string): Fact<Syntax> {
-  const sample = text.slice(0, SAMPLE_LENGTH)
-  if (isJson(sample.length < text.length ? sample.slice(0, sample.lastIndexOf('"')) : sample))
-    return shown('json', 'The text has the form of JSON.')
-  if (/^#!.*sh\b/.test(sample)) return shown('environment', 'Line 1 starts a shell script.')
-  const all = sample
-    .split('\n')
-    .map((line) => (/^\s*([#!]|\/\/)/.test(line) ? '' : line.slice(0, LINE_LENGTH).trimEnd()))
-  const lines = all.filter(Boolean)
-  const count = (pattern: RegExp): number => lines.filter((line) => pattern.test(line)).length
-  const first = (value: Syntax, says: string, ...patterns: RegExp[]): Fact<Syntax> | undefined => {
-    const line = all.findIndex((each) => patterns.some((pattern) => pattern.test(each))) + 1
-    return line > 0 ? shown(value, `Line ${line} ${says}.`) : undefined
+/** Returns the syntax that a file's name shows. It is undefined for `app.ini`, or `app.conf`, which can be properties or HOCON. */
+export function syntaxNamedBy(fileName: string): Syntax | undefined {
+  const plainName = fileName.replace(TEMPLATE_ENDING, '')
+  for (const [pattern, syntax] of SYNTAX_BY_FILE_NAME) {
+    if (pattern.test(plainName)) return syntax
   }
-  const parent = lines.find(
-    (line, i) => YAML_PARENT.test(line) && (/: +([|>]|\{.*\}$)/.test(line) || YAML_CHILD.test(lines[i + 1] ?? '')),
-  )
-  const yaml = parent && shown('yaml', `Line ${all.indexOf(parent) + 1} starts a nested part of YAML.`)
-  // A program or HOCON can be an indented part of YAML.
-  if (yaml && YAML_START.test(lines[0]) && !HOCON_BLOCK.test(lines[0])) return yaml
-  const isFlat = new Set(lines.map((line) => line.search(/\S/))).size === 1
-  if (isFlat && lines.every((line) => YAML_PAIR.test(line) && !/[,{]$|\$\{\?/.test(line)))
-    return {
-      value: 'yaml',
-      basis: count(YAML_ONLY) > 0 ? 'guess' : 'file',
-      evidence: 'Each line has the form name: value.',
-    }
-  const hasProperties = lines.some((line) => isSettingName(PROPERTY.exec(line)?.[1] ?? ''))
-  const variables = first('environment', 'sets an environment variable', VARIABLE)
-  const hocon =
-    count(/^\s*\}/) > 0 || !hasProperties ? first('hocon', 'starts a block of HOCON', HOCON_BLOCK) : undefined
-  const code = hasProperties ? undefined : first('code', 'has a setting in the form of source code', SETTING_IN_CODE)
+  return undefined
+}
+
+function recognizeContent(text: string): Fact<Syntax> {
+  const sample = text.slice(0, MAX_SAMPLE_LENGTH)
+  // A sample can end in the middle of a string or a word, so the test for JSON stops at its last quote.
+  const isCut = sample.length < text.length
+  const jsonSample = isCut ? sample.slice(0, sample.lastIndexOf('"')) : sample
+  if (looksLikeJson(jsonSample)) return shown('json', 'The text has the form of JSON.')
+  if (SHELL_SHEBANG.test(sample)) return shown('environment', 'Line 1 starts a shell script.')
+
+  // Comments become empty lines, so that the others keep their numbers.
+  const lines = sample
+    .split('\n')
+    .map((line) => (COMMENT_LINE.test(line) ? '' : line.slice(0, MAX_LINE_LENGTH).trimEnd()))
+  const nestedYaml = findNestedYaml(lines)
+  // A program or HOCON can be an indented part of YAML, so a text that starts as YAML is decided first.
+  if (nestedYaml && startsAsYaml(lines)) return nestedYaml
+
+  // The strongest sign comes first.
   return (
-    first('environment', 'is a command of a script or a Dockerfile', COMMAND) ??
-    first('terraform', 'starts a block of Terraform', TERRAFORM) ??
-    first('code', 'is a declaration of a program', ...PROGRAM) ??
-    (count(BARE_BLOCK) > 0 && count(/[;(]/) === 0 ? hocon : undefined) ??
-    code ??
-    hocon ??
-    first('hocon', 'has the form of HOCON', HOCON_PATH) ??
-    (yaml || undefined) ??
-    (count(VARIABLE) > count(DOTTED_ASSIGNMENT) ? variables : undefined) ??
-    first('properties', 'has the form name=value', DOTTED_ASSIGNMENT) ??
-    NO_SIGN
+    findFlatYaml(lines) ??
+    findSign(lines, [SCRIPT_COMMAND], 'environment', 'is a command of a script or a Dockerfile') ??
+    findSign(lines, [TERRAFORM_BLOCK], 'terraform', 'starts a block of Terraform') ??
+    findSign(lines, PROGRAM_DECLARATIONS, 'code', 'is a declaration of a program') ??
+    findHoconOrCode(lines) ??
+    nestedYaml ??
+    findAssignments(lines) ??
+    DEFAULT_SYNTAX
   )
 }
 
-/** Undefined if the name of a file does not show its syntax, as with `app.ini`. */
-export function syntaxNamedBy(name: string): Syntax | undefined {
-  const plain = name.replace(TEMPLATE_ENDING, '')
-  return NAMES.find(([pattern]) => pattern.test(plain))?.[1]
+/** Returns `syntax` if a line matches one of the patterns. The evidence names the first such line. */
+function findSign(
+  lines: readonly string[],
+  patterns: readonly RegExp[],
+  syntax: Syntax,
+  whatLineDoes: string,
+): Fact<Syntax> | undefined {
+  const index = lines.findIndex((line) => patterns.some((pattern) => pattern.test(line)))
+  if (index < 0) return undefined
+  return shown(syntax, `Line ${index + 1} ${whatLineDoes}.`)
 }
 
-/** Never throws. The name wins over the content. A `.conf` file can be properties or HOCON. */
-export function syntaxOf(text: string, name = ''): Fact<Syntax> {
-  const named = syntaxNamedBy(name)
-  return named ? shown(named, `The name of the file shows that it is ${DESCRIPTIONS[named]}.`) : syntaxOfContent(text)
+/** Returns whether a text is JSON, even with a mistake. A map in a program has other words outside its strings. */
+function looksLikeJson(text: string): boolean {
+  const outsideStrings = text.replace(JSON_STRING_OR_COMMENT, '"')
+  const startsWithBracket = /^["\s]*[{[]/.test(outsideStrings)
+  if (!startsWithBracket) return false
+  const startsWithQuotedKey = /^\s*["']?[\w.]+["']\s*:/.test(text)
+  if (startsWithQuotedKey) return false
+  const hasSignOfCode = /[a-z'#]/i.test(outsideStrings.replace(JSON_WORD, ''))
+  return !hasSignOfCode
+}
+
+function findNestedYaml(lines: readonly string[]): Fact<Syntax> | undefined {
+  const filledLines = lines.filter((line) => line !== '')
+  const parentLine = filledLines.find((line, index) => {
+    if (!YAML_PARENT.test(line)) return false
+    return YAML_BLOCK_OR_MAP.test(line) || YAML_CHILD.test(filledLines[index + 1] ?? '')
+  })
+  if (!parentLine) return undefined
+  return shown('yaml', `Line ${lines.indexOf(parentLine) + 1} starts a nested part of YAML.`)
+}
+
+function startsAsYaml(lines: readonly string[]): boolean {
+  const firstLine = lines.find((line) => line !== '') ?? ''
+  return YAML_START.test(firstLine) && !HOCON_BLOCK.test(firstLine)
+}
+
+/** Recognizes a list of `name: value` without nesting. Java also accepts that form in a properties file. */
+function findFlatYaml(lines: readonly string[]): Fact<Syntax> | undefined {
+  const filledLines = lines.filter((line) => line !== '')
+  const indents = new Set(filledLines.map((line) => line.search(/\S/)))
+  if (indents.size !== 1) return undefined
+  const hasOnlyPairs = filledLines.every((line) => YAML_PAIR.test(line) && !SIGN_AGAINST_YAML.test(line))
+  if (!hasOnlyPairs) return undefined
+  const differsAsProperties = filledLines.some((line) => YAML_ONLY.test(line))
+  return {
+    value: 'yaml',
+    basis: differsAsProperties ? 'guess' : 'file',
+    evidence: 'Each line has the form name: value.',
+  }
+}
+
+/** Recognizes HOCON, or a part of a program without its declarations. Both can have blocks in braces. */
+function findHoconOrCode(lines: readonly string[]): Fact<Syntax> | undefined {
+  // A value in a properties file can look like code, or like the start of a block.
+  const hasProperties = lines.some(isKafkaProperty)
+  const canHaveBlocks = !hasProperties || lines.some((line) => CLOSING_BRACE.test(line))
+  const hoconBlock = canHaveBlocks ? findSign(lines, [HOCON_BLOCK], 'hocon', 'starts a block of HOCON') : undefined
+
+  const hasBareBlock = lines.some((line) => BARE_BLOCK.test(line))
+  const hasStatementOrCall = lines.some((line) => /[;(]/.test(line))
+  if (hoconBlock && hasBareBlock && !hasStatementOrCall) return hoconBlock
+
+  if (!hasProperties) {
+    const code = findSign(lines, [SETTING_IN_CODE], 'code', 'has a setting in the form of source code')
+    if (code) return code
+  }
+  return hoconBlock ?? findSign(lines, [HOCON_ASSIGNMENT], 'hocon', 'has the form of HOCON')
+}
+
+/** Returns whether a line has the form `name=value`, with a name such as `linger.ms` or `spring.kafka.producer.acks`. */
+function isKafkaProperty(line: string): boolean {
+  const name = PROPERTY.exec(line)?.[1] ?? ''
+  if (name === 'acks') return true
+  return name.includes('.') && (isKafkaKey(name) || name.includes('kafka.'))
+}
+
+/** Chooses between environment variables and properties, by which of them has more lines. */
+function findAssignments(lines: readonly string[]): Fact<Syntax> | undefined {
+  const variableCount = lines.filter((line) => VARIABLE.test(line)).length
+  const propertyCount = lines.filter((line) => DOTTED_ASSIGNMENT.test(line)).length
+  if (variableCount > propertyCount) return findSign(lines, [VARIABLE], 'environment', 'sets an environment variable')
+  return findSign(lines, [DOTTED_ASSIGNMENT], 'properties', 'has the form name=value')
 }

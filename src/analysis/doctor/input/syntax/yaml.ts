@@ -1,245 +1,242 @@
-// Finds the settings in YAML or JSON: Spring Boot, Compose, Kubernetes, Helm values, Strimzi, or a plain map.
+// Finds the Kafka settings in YAML or JSON: Spring Boot, Compose, Kubernetes, Helm values, Strimzi, or a plain map.
+//
+// Most of such a file is not for Kafka. It is first flattened to leaves, each a value with its name and path. A leaf then
+// becomes a pair, which is a setting with its key, value and place, in one of three ways:
+//
+// - It is a property of Spring or Quarkus, such as `spring.kafka.producer.acks: all`.
+// - Its value is a whole file, as below `server.properties: |` in a ConfigMap. That file is read too.
+// - It is a plain setting, such as `linger.ms: 5` in a map for Kafka, or the variable `KAFKA_NODE_ID: 1`.
 
 import type { FileAt } from '../context.ts'
-import { type Document, type DocumentPart, documentOf, fullName, isBelow } from '../deployment/document.ts'
+import { type Document, type DocumentPart, documentOf, isBelow } from '../deployment/document.ts'
 import { partsOf } from '../deployment/parts.ts'
 import { isStrimzi } from '../deployment/strimzi.ts'
 import { withVariableFiles } from '../deployment/variableFiles.ts'
 import { isConnectKey } from '../frameworks/connect.ts'
-import {
-  componentIn,
-  hasKey,
-  isChecked,
-  isKafkaKey,
-  isPartitionCount,
-  keyNamed,
-  keyOfProperty,
-  MAX_KEY_LENGTH,
-  squash,
-} from '../keys.ts'
+import { hasKey, isChecked, isKafkaKey, isPartitionCount, keyOfProperty, MAX_KEY_LENGTH } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
-import { isCommonName, isVariable } from '../settings.ts'
-import { isProfileKey, isSpringKey } from '../spring.ts'
+import { isVariable } from '../settings.ts'
+import { isSpringKey } from '../spring.ts'
 import { readLines } from './lines.ts'
+import { attachKafkaKey, findKafkaMaps, findTopicMaps, type KeyedLeaf } from './yamlKeys.ts'
 import { type Leaf, leavesOf } from './yamlLeaves.ts'
+import {
+  type DocumentTraits,
+  findDocumentTraits,
+  findFrameworkProperty,
+  findPlaceOfMap,
+  QUARKUS_PROPERTY,
+  type SettingPlace,
+} from './yamlPlaces.ts'
 
-type Syntax = 'yaml' | 'json'
-type Place = Pick<Pair, 'scope' | 'inherits' | 'hint' | 'component' | 'deployment'>
+type YamlFormat = 'yaml' | 'json'
 
-/** Names of maps that hold the settings of their parent. */
-const CONTAINER = /^(extra|override|common)?[-_]?(config(s|uration)?|env(ironment|vars)?|properties)(yaml|overrides)?$/i
-/** Names of maps that hold the settings of one component of their parent. */
-const NAMED = /^((producer|consumer)|(producer|consumer|admin|topic)[-_]?(configs?|properties|props))$/i
-const SPRING =
-  /(?:\.binders\.([^.]+)\.environment\.|^|\.)(spring\.(?:kafka\.|cloud\.stream\.(?:kafka\.|bindings\.|default-?[bB]inder$|binders\.[^.]+\.type$)).*)/
-const QUARKUS = /^(%[\w,-]+\.)?(kafka|mp\.messaging|(quarkus\.)?kafka-streams)\./
-
-const OWN_TIMER = /timeout|retr(y|ies)|heartbeat|linger|insync/i
-
-const ownerOf = (path: readonly string[]) => (CONTAINER.test(path.at(-1) ?? '') ? path.slice(0, -1) : path)
-
-/** The Kafka name of a leaf, which may be nested (`linger: { ms: 5 }`) or a chart's own (`minInsyncReplicas`). */
-function located({ path, name }: Leaf, kind: string): { key: string; path: readonly string[] } {
-  if (kind === 'KafkaTopic' && name === 'replicas') return { key: 'replication.factor', path }
-  for (let from = Math.max(0, path.length - 6); from < path.length; from++) {
-    const key = [...path.slice(from), name].join('.')
-    if (isChecked(key)) return { key, path: path.slice(0, from) }
-  }
-  const key = /[a-z][A-Z-]|^Acks$/.test(name) && !name.includes('.') ? keyNamed(name) : undefined
-  return { key: key && squash(key) === squash(name) ? key : name, path }
+/** What is known about a document while its leaves are read. */
+type DocumentContext = {
+  readonly document: Document
+  readonly traits: DocumentTraits
+  /** The containers, resources and charts in the document. An inner part comes before the one that contains it. */
+  readonly parts: readonly DocumentPart[]
+  /** These two have the paths of maps, joined with commas. */
+  readonly kafkaMaps: ReadonlySet<string>
+  readonly topicMaps: ReadonlySet<string>
+  /** The document has no nesting, so each leaf is taken for a setting. */
+  readonly isFlat: boolean
+  /** The texts of the embedded files that were read. Aliases may repeat a file any number of times. */
+  readonly seenFiles: Set<string | undefined>
+  readonly format: YamlFormat
+  readonly note: AddNote
 }
 
-/** Other software has `retries`, `batchSize` and `replicationFactor` too. */
-function showsKafkaMap(key: string, { name, path }: Leaf): boolean {
-  if (name === 'replicas') return key !== name
-  if (name.includes('.'))
-    return (
-      isKafkaKey(key) || isConnectKey(key) || key === 'application.id' || /^(producer|consumer|admin|kafka)\./.test(key)
-    )
-  return isChecked(key) && (!isCommonName(key) || /(kafka|producer|consumer|topics,\d+)$/i.test(path.join()))
+/** Matches a name such as `sendTimeout`, which a user may expect us to check. */
+const NAME_LIKE_CHECKED_KEY = /timeout|retr(y|ies)|heartbeat|linger|insync/i
+/** Matches the template of a leaf whose value has no quotes, such as `  %k: %v`. */
+const UNQUOTED_TEMPLATE = /: %v,?$/
+/** Matches `30_000`. */
+const NUMBER_WITH_UNDERSCORES = /^[1-9]\d*(_\d+)+$/
+/** Matches the name in each line such as `linger.ms=5` or `linger.ms: 5`. */
+const ASSIGNED_NAME = /^[\w.-]+(?=[ \t]*[=:])/gm
+
+/** Returns the settings of a file, and its leaves. `fileAt` gives the text of a file that it names, such as an `env_file`. */
+export function readYaml(
+  text: string,
+  format: YamlFormat,
+  note: AddNote,
+  fileAt?: FileAt,
+): { pairs: Pair[]; leaves: Leaf[] } {
+  const writtenDocuments = leavesOf(text, note).map((leaves) => documentOf(leaves.filter(isUsableLeaf)))
+  const documents = withVariableFiles(writtenDocuments, fileAt)
+  const allParts = partsOf(documents)
+  const pairs = documents.flatMap((document, index) => {
+    const parts = allParts.filter((part) => part.document === document)
+    return readDocument(document, index, parts, format, note)
+  })
+  return { pairs, leaves: writtenDocuments.flatMap(({ leaves }) => leaves) }
 }
 
-/** What the tool passes on for a value without quotes. Spring Boot reads YAML 1.1, in which `no` is false. */
-function plainValue({ name, path, value, template }: Leaf, isSpring: boolean): Partial<Pair> {
-  if (value === undefined || !/: %v,?$/.test(template) || (path.length === 0 && !isSpring)) return {}
-  // Compose takes a variable without a value from the shell.
-  if (value === '' && isVariable(name)) return { value: undefined }
-  if (/^[1-9]\d*(_\d+)+$/.test(value)) return { value: value.replaceAll('_', ''), writtenValue: value }
-  return isSpring && /^(yes|on|no|off)$/i.test(value) ? { value: String(/^(yes|on)$/i.test(value)) } : {}
-}
-
-/** JSON has no block scalars, so a file inside it is a string with line breaks. */
-const holdsFile = ({ blockIndent, template, value = '' }: Leaf): boolean =>
-  blockIndent !== undefined || (template.includes('"%v"') && value.includes('\n'))
-
-/** A file inside a value, as in a ConfigMap. */
-function readEmbedded(leaf: Leaf, note: AddNote): Pair[] {
-  const { name, value = '', line, blockIndent = '' } = leaf
-  const lineOf = (inner: number): number => (leaf.blockIndent === undefined ? line : line + inner)
-  const shifted: AddNote = (inner, says, kind) => note(lineOf(inner), says, kind)
-  const names = value.match(/^[\w.-]+(?=[ \t]*[=:])/gm) ?? []
-  const isYaml = /\.ya?ml$/.test(name)
-  if (
-    !isYaml &&
-    !names.some(
-      (key) =>
-        isChecked(key) ||
-        (key.startsWith('log.') && hasKey('broker', key)) ||
-        isSpringKey(key) ||
-        isConnectKey(key) ||
-        QUARKUS.test(key) ||
-        key === 'clusters',
-    )
-  )
-    return []
-  return (isYaml ? readYaml(value, 'yaml', shifted).pairs : readLines(value, shifted)).map((pair) => ({
-    ...pair,
-    line: lineOf(pair.line),
-    template: (pair.template ?? '%k=%v').replace(/^/gm, blockIndent),
-  }))
-}
-
-/** `id` is the number of the document. */
-function placeOf(path: readonly string[], id: number, kind: string, part: DocumentPart | undefined): Place {
-  const deployment = part?.deployment
-  if (part && (deployment?.runs || deployment?.framework)) return { scope: `${id} ${part.path}`, deployment }
-  const owner = ownerOf(path)
-  const [parent, name = ''] = [`${id} ${owner.slice(0, -1)}`, owner.at(-1)]
-  if (NAMED.test(name)) return { scope: parent, component: componentIn(name), deployment }
-  const hint =
-    componentIn([kind, ...path].join()) ??
-    (kind === 'Kafka' || deployment?.kafka || /kafka,config$|extra|override/i.test(path.join()) ? 'broker' : undefined)
-  // In a Helm chart, the settings of a role override the common ones.
-  return {
-    scope: `${id} ${owner}`,
-    inherits: /^(controller|broker)$/.test(name) ? parent : undefined,
-    hint,
-    deployment,
-  }
-}
-
-/** The pair of a property that Spring or Quarkus finds by its full name. */
-function propertyOf(
-  leaf: Leaf,
-  outer: Place,
-  { isQuarkus, hasSpringKeys }: { isQuarkus: boolean; hasSpringKeys: boolean },
-): (Place & Pick<Pair, 'key' | 'binder'>) | undefined {
-  const [, binder, key] = SPRING.exec(fullName(leaf)) ?? []
-  if (binder) return { key, binder, scope: `${outer.scope} binder ${binder}`, inherits: outer.scope }
-  if (key) return { key, ...outer }
-  if (hasSpringKeys && fullName(leaf).startsWith('SPRING_')) return { key: leaf.name, ...outer }
-  return isQuarkus && QUARKUS.test(fullName(leaf)) ? { key: fullName(leaf), ...outer } : undefined
+function isUsableLeaf({ path }: Leaf): boolean {
+  // Compose uses an extension field (`x-`) only where an alias refers to it.
+  if (path[0]?.startsWith('x-')) return false
+  return path.every((name) => name.length <= MAX_KEY_LENGTH)
 }
 
 function readDocument(
   document: Document,
-  id: number,
+  index: number,
   parts: readonly DocumentPart[],
-  format: Syntax,
+  format: YamlFormat,
   note: AddNote,
 ): Pair[] {
   const { leaves } = document
-  const kind = document.at('kind')?.value ?? ''
-  const hasProfile = leaves.some((leaf) => isProfileKey(fullName(leaf)))
-  const application = hasProfile ? { scope: `profile ${id}`, inherits: 'application' } : { scope: 'application' }
-  const isQuarkus = leaves.some((leaf) => /^(%[\w,-]+\.)?(quarkus|mp\.messaging)\./.test(fullName(leaf)))
-  const hasSpringKeys = leaves.some((leaf) => isSpringKey(fullName(leaf)))
-  const isFlat = leaves.every((leaf) => leaf.path.length === 0 && !holdsFile(leaf))
-  const found = leaves.map((leaf) => ({ leaf, ...located(leaf, kind) }))
-  const kafkaMaps = new Set(found.filter(({ key, leaf }) => showsKafkaMap(key, leaf)).map(({ path }) => path.join()))
-  const topics = new Set(
-    leaves
-      .flatMap(({ path, name }) => [[...path, name], path])
-      .flatMap((path) => (/^topic[-_]?config/i.test(path.at(-1) ?? '') ? path.slice(0, -1).join() : [])),
-  )
-  const embedded = new Set<string | undefined>()
-  const pairs = found.flatMap(({ leaf, key, path }): Pair[] => {
-    const { name, value, line, template } = leaf
-    const part = parts.find((each) => isBelow(leaf.path, each.path))
-    if (!part && isStrimzi(document)) return []
-    const place = placeOf(path, id, kind, part)
-    const isOfContainer = place.deployment?.runs || place.deployment?.missingFile
-    const property = propertyOf(leaf, isOfContainer ? place : application, { isQuarkus, hasSpringKeys })
-    const pair = {
-      written: name,
-      value,
-      line,
-      format,
-      template,
-      within: leaf.path,
-      ...(leaf.isIncluded && { isIncluded: leaf.isIncluded }),
-      ...plainValue(leaf, property !== undefined),
-    }
-    if (property) return [{ ...pair, ...property }]
-    if (holdsFile(leaf) && !isKafkaKey(key) && !isVariable(key)) {
-      // Aliases may repeat a file any number of times.
-      if (embedded.has(value)) return []
-      embedded.add(value)
-      // A file in a container's command may be for any program.
-      const outer = placeOf([...path, name], id, kind, place.deployment?.runs ? undefined : part)
-      return readEmbedded(leaf, note).map((inner) => ({
-        ...outer,
-        ...inner,
-        within: [...leaf.path, name, ...(inner.within ?? [])],
-        scope: outer.scope + inner.scope,
-        inherits: inner.inherits === undefined ? outer.inherits : outer.scope + inner.inherits,
-        hint: inner.hint ?? outer.hint,
-      }))
-    }
-    // A chart leaves a value empty to keep the default.
-    if (key !== name && value === '') return []
-    const priority = leaf.isMerged ? 0 : 1
-    if (key === 'replication.factor' && topics.has(path.join()))
-      return [{ ...pair, key, ...place, component: 'topic', priority, isRenamed: key !== name }]
-    const isKafkaMap =
-      kafkaMaps.has(path.join()) || /(kafka|producer|consumer)(,config|,properties)?$/i.test(path.join())
-    const isSetting =
-      isFlat ||
-      isVariable(key) ||
-      (isKafkaMap && (key.includes('.') || isChecked(key))) ||
-      (kind === 'KafkaTopic' && isPartitionCount(key))
-    if (!isSetting && isKafkaMap && !place.deployment?.framework && OWN_TIMER.test(name))
-      note(line, 'This is not one of Kafka’s names, so it is not checked.')
-    // .NET binds such properties to the client's own class.
-    const isRenamed = key !== name && !isStrimzi(document) && !keyOfProperty(name)
-    return isSetting ? [{ ...pair, key, ...place, priority, isRenamed }] : []
-  })
-  // A server or a resource exists even without a setting.
-  const declared = parts
-    .filter(({ deployment, implies }) => implies || typeof deployment.runs === 'object')
-    .map(
-      (part): Pair => ({
-        key: '',
-        written: '',
-        value: undefined,
-        ...part.implies,
-        line: part.line,
-        format,
-        ...placeOf(part.path, id, kind, part),
-      }),
-    )
-  return [...pairs, ...declared]
+  const traits = findDocumentTraits(document, index)
+  const keyedLeaves = leaves.map((leaf) => attachKafkaKey(leaf, traits.resourceKind))
+  const context: DocumentContext = {
+    document,
+    traits,
+    parts,
+    kafkaMaps: findKafkaMaps(keyedLeaves),
+    topicMaps: findTopicMaps(leaves),
+    isFlat: leaves.every((leaf) => leaf.path.length === 0 && !holdsFile(leaf)),
+    seenFiles: new Set(),
+    format,
+    note,
+  }
+  const pairs = keyedLeaves.flatMap((keyedLeaf) => readLeaf(keyedLeaf, context))
+  return [...pairs, ...declareParts(context)]
 }
 
-export function readYaml(
-  text: string,
-  format: Syntax,
-  note: AddNote,
-  fileAt?: FileAt,
-): { pairs: Pair[]; leaves: Leaf[] } {
-  // Compose uses an extension field (`x-`) only where an alias refers to it.
-  const isUsed = ({ path }: Leaf) => !path[0]?.startsWith('x-') && path.every((name) => name.length <= MAX_KEY_LENGTH)
-  const written = leavesOf(text, note).map((leaves) => documentOf(leaves.filter(isUsed)))
-  const documents = withVariableFiles(written, fileAt)
-  const parts = partsOf(documents)
-  const pairs = documents.flatMap((document, id) =>
-    readDocument(
-      document,
-      id,
-      parts.filter((part) => part.document === document),
-      format,
-      note,
-    ),
-  )
-  return { pairs, leaves: written.flatMap(({ leaves }) => leaves) }
+/** Returns a pair for each server or resource, because it exists even without a setting. Its key can be empty. */
+function declareParts({ parts, traits, format }: DocumentContext): Pair[] {
+  const pairs: Pair[] = []
+  for (const part of parts) {
+    const { runs } = part.deployment
+    const runsComponent = runs !== undefined && runs !== 'application'
+    if (!runsComponent && !part.implies) continue
+    const place = findPlaceOfMap(part.path, part, traits)
+    pairs.push({ key: '', written: '', value: undefined, ...part.implies, line: part.line, format, ...place })
+  }
+  return pairs
+}
+
+/** Returns the settings of a leaf, in one of the three ways that the top of this file lists. */
+function readLeaf(keyedLeaf: KeyedLeaf, context: DocumentContext): Pair[] {
+  const { leaf, key, mapPath } = keyedLeaf
+  const part = context.parts.find(({ path }) => isBelow(leaf.path, path))
+  if (!part && isStrimzi(context.document)) return []
+  const place = findPlaceOfMap(mapPath, part, context.traits)
+
+  const property = findFrameworkProperty(leaf, place, context.traits)
+  if (property) {
+    const content = describeLeaf(leaf, context.format, { isFrameworkProperty: true })
+    return [{ ...content, ...property }]
+  }
+
+  const isEmbeddedFile = holdsFile(leaf) && !isKafkaKey(key) && !isVariable(key)
+  if (isEmbeddedFile) {
+    if (context.seenFiles.has(leaf.value)) return []
+    context.seenFiles.add(leaf.value)
+    // A file in a container's command may be for any program.
+    const partOfFile = part?.deployment.runs ? undefined : part
+    const placeOfFile = findPlaceOfMap([...mapPath, leaf.name], partOfFile, context.traits)
+    return readEmbeddedFile(leaf, context.note).map((pair) => moveIntoDocument(pair, leaf, placeOfFile))
+  }
+
+  const setting = readPlainSetting(keyedLeaf, place, context)
+  return setting ? [setting] : []
+}
+
+function readPlainSetting(keyedLeaf: KeyedLeaf, place: SettingPlace, context: DocumentContext): Pair | undefined {
+  const { leaf, key, mapPath } = keyedLeaf
+  const hasOtherName = key !== leaf.name
+  // A chart leaves a value empty to keep the default.
+  if (hasOtherName && leaf.value === '') return undefined
+
+  const content = describeLeaf(leaf, context.format, { isFrameworkProperty: false })
+  // A map's own value wins over one that `<<` merges in.
+  const priority = leaf.isMerged ? 0 : 1
+  if (key === 'replication.factor' && context.topicMaps.has(mapPath.join())) {
+    return { ...content, key, ...place, component: 'topic', priority, isRenamed: hasOtherName }
+  }
+
+  const isInKafkaMap = context.kafkaMaps.has(mapPath.join())
+  if (isSetting(key, isInKafkaMap, context)) {
+    // .NET binds a property such as `LingerMs` to the client's own class, so that is not a name of the application.
+    const isRenamed = hasOtherName && !isStrimzi(context.document) && !keyOfProperty(leaf.name)
+    return { ...content, key, ...place, priority, isRenamed }
+  }
+
+  if (isInKafkaMap && !place.deployment?.framework && NAME_LIKE_CHECKED_KEY.test(leaf.name)) {
+    context.note(leaf.line, 'This is not one of Kafka’s names, so it is not checked.')
+  }
+  return undefined
+}
+
+function isSetting(key: string, isInKafkaMap: boolean, { isFlat, traits }: DocumentContext): boolean {
+  if (isFlat || isVariable(key)) return true
+  if (traits.resourceKind === 'KafkaTopic' && isPartitionCount(key)) return true
+  return isInKafkaMap && (key.includes('.') || isChecked(key))
+}
+
+/** Returns what a pair takes from the leaf itself: its value, and where and how it is written. */
+function describeLeaf(
+  leaf: Leaf,
+  format: YamlFormat,
+  { isFrameworkProperty }: { isFrameworkProperty: boolean },
+): Omit<Pair, 'key' | 'scope'> {
+  const { name, value, line, template, path, isIncluded } = leaf
+  let content: Omit<Pair, 'key' | 'scope'> = { written: name, value, line, format, template, within: path }
+  if (isIncluded) content = { ...content, isIncluded }
+  if (value === undefined || !UNQUOTED_TEMPLATE.test(template)) return content
+  if (path.length === 0 && !isFrameworkProperty) return content
+
+  // The tool that reads the file interprets a value without quotes before it passes it on.
+  // Compose takes a variable without a value from the shell.
+  if (value === '' && isVariable(name)) return { ...content, value: undefined }
+  if (NUMBER_WITH_UNDERSCORES.test(value)) return { ...content, value: value.replaceAll('_', ''), writtenValue: value }
+  // Spring Boot reads YAML 1.1, in which `no` is false.
+  if (isFrameworkProperty && /^(yes|on)$/i.test(value)) return { ...content, value: 'true' }
+  if (isFrameworkProperty && /^(no|off)$/i.test(value)) return { ...content, value: 'false' }
+  return content
+}
+
+/** Returns whether the value is a block below `name: |`. JSON has no such blocks, so there it is a string with line breaks. */
+function holdsFile({ blockIndent, template, value = '' }: Leaf): boolean {
+  if (blockIndent !== undefined) return true
+  return template.includes('"%v"') && value.includes('\n')
+}
+
+/** Returns the settings of the file inside a value, with the line numbers and the indentation of the outer file. */
+function readEmbeddedFile(leaf: Leaf, note: AddNote): Pair[] {
+  const { name, value: text = '', line, blockIndent } = leaf
+  const isYaml = /\.ya?ml$/.test(name)
+  const assignedNames = text.match(ASSIGNED_NAME) ?? []
+  if (!isYaml && !assignedNames.some(showsKafkaFile)) return []
+
+  // A file in a JSON string is all in one line.
+  const toOuterLine = (innerLine: number): number => (blockIndent === undefined ? line : line + innerLine)
+  const noteInOuterFile: AddNote = (innerLine, says, kind) => note(toOuterLine(innerLine), says, kind)
+  const pairs = isYaml ? readYaml(text, 'yaml', noteInOuterFile).pairs : readLines(text, noteInOuterFile)
+  return pairs.map((pair) => {
+    const template = pair.template ?? '%k=%v'
+    return { ...pair, line: toOuterLine(pair.line), template: template.replace(/^/gm, blockIndent ?? '') }
+  })
+}
+
+/** Returns whether a file with this key configures Kafka. `clusters` is a key of MirrorMaker. */
+function showsKafkaFile(key: string): boolean {
+  if (isChecked(key) || key === 'clusters') return true
+  if (key.startsWith('log.') && hasKey('broker', key)) return true
+  return isSpringKey(key) || isConnectKey(key) || QUARKUS_PROPERTY.test(key)
+}
+
+/** Puts a pair of an embedded file below the leaf that holds the file. Its scope starts with that of the file. */
+function moveIntoDocument(pair: Pair, fileLeaf: Leaf, placeOfFile: SettingPlace): Pair {
+  return {
+    ...placeOfFile,
+    ...pair,
+    within: [...fileLeaf.path, fileLeaf.name, ...(pair.within ?? [])],
+    scope: placeOfFile.scope + pair.scope,
+    inherits: pair.inherits === undefined ? placeOfFile.inherits : placeOfFile.scope + pair.inherits,
+    hint: pair.hint ?? placeOfFile.hint,
+  }
 }

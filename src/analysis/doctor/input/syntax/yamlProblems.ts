@@ -1,77 +1,124 @@
-// Reports the parts of YAML or JSON that cannot be read: errors, and what a template inserts.
+// Deals with the parts of a YAML or JSON file that cannot be read: mistakes, and text that a template fills in later.
+//
+// A Helm template with `acks: {{ .Values.acks }}` is not yet the YAML that it will print. Go calls the part in braces an
+// action. Before parsing, each action is removed or becomes the placeholder `$(template)`, and the lines keep their
+// numbers. If an action or a mistake may hide settings, the user gets a note of the kind `unread` for that line.
 
 import { type Document, isCollection, isScalar, type LineCounter, visit } from 'yaml'
 import type { AddNote } from '../pair.ts'
 
-const INVALID = 'This is not valid YAML or JSON, so settings may be missing. Check the indentation and the quotes.'
-const INSERTED = 'The template inserts text here that can hold settings. Check the output of the template.'
+const INVALID_NOTE = 'This is not valid YAML or JSON, so settings may be missing. Check the indentation and the quotes.'
+const INSERTED_NOTE = 'The template inserts text here that can hold settings. Check the output of the template.'
 
+/** Matches the `{{` or `{%` of a Go or Jinja template. */
+const ACTION_START = /\{[{%]/
+/** Matches each comment of a Go template. It starts with `{{/*`, and can span several lines. */
 const TEMPLATE_COMMENT = /\{\{-? ?\/\*[\s\S]*?(?:\*\/ ?-?\}\}|$)/g
+/** Matches each line that starts and ends with an action, such as `{{- end }}` or `{% endif %}`. */
 const ACTION_LINE = /^[ \t]*\{[{%#].*[}%#]\}[ \t]*$/gm
-/** A line whose actions print nothing. */
-const SILENT = /^\s*(\{\{-? *(if|else|end|range|with|define|fail|\$\w+ :?=)(?![a-zA-Z])[^{}]*\}\}\s*|\{[%#].*)+$/
-/** A name whose value can be a map of settings. */
+/** Matches each `{{ .Values.acks }}`. */
+const INLINE_ACTION = /\{\{[^{}\n]*\}\}/g
+/** Matches a line whose actions print nothing, such as `{{- if .Values.tls }}`. */
+const SILENT_LINE = /^\s*(\{\{-? *(if|else|end|range|with|define|fail|\$\w+ :?=)(?![a-zA-Z])[^{}]*\}\}\s*|\{[%#].*)+$/
+/** Matches a line whose action prints a whole map as the value, such as `config: {{ toYaml .Values.config }}`. */
+const INSERTED_MAP = /^[^:]*: *(\|-? *)?\{\{.*\b(toYaml|toJson|n?indent)\b/
+/** Matches a name whose value can be a map of settings, such as `env:` or `producerConfig:`. */
 const SETTINGS_PARENT =
   /^\s*(- )?["']?((extra)?env(ironment|vars)?|kafka|producer|consumer|[\w.-]*(config|configuration|properties|overrides))["']?:/i
-const MAX_LOOKBACK = 300
 
-/** Whether the text that the action in this line prints is inside a map of settings. */
-function hidesSettings(lines: readonly string[], index: number): boolean {
-  const line = lines[index].slice(0, 500)
-  if (!line.includes('{{') || SILENT.test(line)) return false
-  if (!/^\s*\{\{/.test(line))
-    return SETTINGS_PARENT.test(line) && /^[^:]*: *(\|-? *)?\{\{.*\b(toYaml|toJson|n?indent)\b/.test(line)
-  const indent = Number(/indent (\d+)/.exec(line)?.[1] ?? line.search(/\S/))
-  const parent = lines.slice(Math.max(0, index - MAX_LOOKBACK), index).findLast((each) => {
-    const own = each.search(/\S/)
-    // The items of a list may be as deep as its name.
-    return /^\s*[\w"'-]/.test(each) && (own < indent || (own === indent && /^\s*[\w.]+:$/.test(each)))
-  })
-  return parent !== undefined && SETTINGS_PARENT.test(parent.slice(0, 200))
-}
-
-/** The text without the actions of a Go or Jinja template, with the same lines. A value becomes a placeholder. */
-export function withoutTemplate(written: string, note: AddNote): string {
-  if (!/\{[{%]/.test(written)) return written
-  const text = written.replace(TEMPLATE_COMMENT, (comment) => comment.replace(/.+/g, ''))
-  const lines = text.split('\n')
-  for (const index of lines.keys()) if (hidesSettings(lines, index)) note(index + 1, INSERTED, 'unread')
-  return text.replace(ACTION_LINE, '').replace(/\{\{[^{}\n]*\}\}/g, '$(template)')
-}
-
-/** Maven's and Ant's `@name@`, `%NAME%`, and the `#{name}#` of Azure Pipelines and Octopus, at the start of a value. */
-const TOKEN =
+/** Matches Maven's and Ant's `@name@`, `%NAME%`, and the `#{name}#` of Azure Pipelines and Octopus, at the start of a value. */
+const BUILD_TOKEN =
   /(?<=^|[\s[{,]|":)(?:@@?[\w.[\]-]{1,200}@@?|%%?[\w.-]{1,200}%%?)|(?<=(?:[:,-] {1,40}|\[))#\{[\w.-]{1,200}\}#?|#\{[\w.-]{1,200}\}#/g
+/** Matches a part of the usual names of Kafka's settings, such as `KAFKA_` or `.ms`. */
+const KAFKA_NAME = /KAFKA_|\.ms\b|acks|replica(s\b.*=|tion)|insync/
 
-/** The text with a placeholder for each token of a build tool. YAML would reject such a value, or take it for a comment. */
-export const withoutTokens = (text: string): string => text.replace(TOKEN, '$(token)')
+// These limit how much text is searched for each line with an action.
+const MAX_ACTION_LINE_LENGTH = 500
+const MAX_PARENT_LINE_LENGTH = 200
+const MAX_LINES_TO_PARENT = 300
 
-/** The parser reports a missing quote or bracket where it stops. The mistake is where that value starts. */
-function causeOf(document: Document, text: string, at: number): number {
-  let start = at
-  const lineStart = text.lastIndexOf('\n', at - 1)
-  visit(document, (_, node) => {
-    if (!isScalar(node) && !isCollection(node)) return
-    const [from = 0, to = 0] = node.range ?? []
-    const isUnclosed = isScalar(node) ? node.type?.startsWith('QUOTE') : node.flow && !/[}\]]/.test(text[to - 1])
-    if (isUnclosed && from <= lineStart && to >= lineStart && to <= at + 1) start = from
-  })
-  return start
+/** Replaces each token of a build tool with a placeholder. YAML would reject such a value, or take it for a comment. */
+export function replaceBuildTokens(text: string): string {
+  return text.replace(BUILD_TOKEN, '$(token)')
 }
 
-/** Reports the first error of a document. In a template, one in a document without Kafka's names hides nothing. */
-export function noteError(
+/** Returns the text without the actions of a Go or Jinja template, and reports those that may hide settings. */
+export function removeTemplateActions(writtenText: string, note: AddNote): string {
+  if (!ACTION_START.test(writtenText)) return writtenText
+  const keepOnlyLineBreaks = (comment: string): string => comment.replace(/.+/g, '')
+  const text = writtenText.replace(TEMPLATE_COMMENT, keepOnlyLineBreaks)
+  const lines = text.split('\n')
+  for (const index of lines.keys()) {
+    if (mayHideSettings(lines, index)) note(index + 1, INSERTED_NOTE, 'unread')
+  }
+  return text.replace(ACTION_LINE, '').replace(INLINE_ACTION, '$(template)')
+}
+
+/** Returns whether this line has an action that prints text into a map of settings. */
+function mayHideSettings(lines: readonly string[], index: number): boolean {
+  const line = lines[index].slice(0, MAX_ACTION_LINE_LENGTH)
+  if (!line.includes('{{') || SILENT_LINE.test(line)) return false
+  const startsWithAction = line.trimStart().startsWith('{{')
+  if (!startsWithAction) return SETTINGS_PARENT.test(line) && INSERTED_MAP.test(line)
+
+  // With `{{ … | nindent 4 }}`, the printed text has 4 spaces, wherever the action is.
+  const statedIndent = /indent (\d+)/.exec(line)?.[1]
+  const indent = statedIndent === undefined ? measureIndent(line) : Number(statedIndent)
+  const linesAbove = lines.slice(Math.max(0, index - MAX_LINES_TO_PARENT), index)
+  const parentLine = linesAbove.findLast((lineAbove) => canBeParent(lineAbove, indent))
+  return parentLine !== undefined && SETTINGS_PARENT.test(parentLine.slice(0, MAX_PARENT_LINE_LENGTH))
+}
+
+function canBeParent(line: string, childIndent: number): boolean {
+  const startsWithNameOrItem = /^\s*[\w"'-]/.test(line)
+  if (!startsWithNameOrItem) return false
+  const indent = measureIndent(line)
+  if (indent !== childIndent) return indent < childIndent
+  // The items of a list may be as deep as its name, if that is alone in its line, as in `env:`.
+  return /^\s*[\w.]+:$/.test(line)
+}
+
+function measureIndent(line: string): number {
+  return line.search(/\S/)
+}
+
+/** Reports the first error of a document. In a template, a document without Kafka's names hides nothing, so it is skipped. */
+export function noteFirstError(
   document: Document,
   text: string,
-  lines: LineCounter,
+  lineCounter: LineCounter,
   isTemplate: boolean,
   note: AddNote,
 ): void {
   const [error] = document.errors
   if (!error) return
-  const at = Math.min(causeOf(document, text, error.pos[0]), text.trimEnd().length - 1)
-  const isHarmless =
-    isTemplate &&
-    !/KAFKA_|\.ms\b|acks|replica(s\b.*=|tion)|insync/.test(text.slice(document.range?.[0], document.range?.[2]))
-  if (!isHarmless) note(lines.linePos(Math.max(0, at)).line, INVALID, 'unread')
+  const mistakeOffset = findMistakeOffset(document, text, error.pos[0])
+  const documentText = text.slice(document.range?.[0], document.range?.[2])
+  if (isTemplate && !KAFKA_NAME.test(documentText)) return
+
+  const lastCharacterOffset = text.trimEnd().length - 1
+  const offset = Math.max(0, Math.min(mistakeOffset, lastCharacterOffset))
+  note(lineCounter.linePos(offset).line, INVALID_NOTE, 'unread')
+}
+
+/**
+ * Returns the offset in the text at which the mistake is. The parser reports a missing quote or bracket where it stops,
+ * which can be many lines later. The mistake is then where that value starts.
+ */
+function findMistakeOffset(document: Document, text: string, errorOffset: number): number {
+  const lineBreakBeforeError = text.lastIndexOf('\n', errorOffset - 1)
+  let mistakeOffset = errorOffset
+  visit(document, (_, node) => {
+    if (!isScalar(node) && !isCollection(node)) return
+    const [start = 0, end = 0] = node.range ?? []
+    const startsInEarlierLine = start <= lineBreakBeforeError
+    const endsAtError = end >= lineBreakBeforeError && end <= errorOffset + 1
+    if (!startsInEarlierLine || !endsAtError) return
+
+    const isQuoted = isScalar(node) && node.type?.startsWith('QUOTE')
+    // A `flow` collection is one in brackets: `{ a: 1 }` or `[1, 2]`.
+    const lacksClosingBracket = isCollection(node) && node.flow && !/[}\]]/.test(text[end - 1])
+    if (isQuoted || lacksClosingBracket) mistakeOffset = start
+  })
+  return mistakeOffset
 }
