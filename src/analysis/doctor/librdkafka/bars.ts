@@ -16,7 +16,7 @@ export function barsOf(
   const bar = (label: string, key: string, ...inside: Bar[]): Bar[] => {
     const value = valueIn(config, verdict, key)
     if (value === undefined || (!hasDefaults && !textIn(config, key))) return []
-    const origin = textIn(config, key) ? 'file' : value === definitionOf(key)?.default ? 'default' : 'adjusted'
+    const origin = findOrigin(config, key, value)
     const isUnlimited = key === 'message.timeout.ms' && value === '0'
     return [{ label, key, ms: isUnlimited ? undefined : Number(value), origin, inside }]
   }
@@ -32,4 +32,10 @@ export function barsOf(
     ...groupOf('Session', 'Detecting a failed consumer takes', isClassic ? session : []),
     ...groupOf('poll()', 'The time between 2 polls can be', bar('Poll interval', 'max.poll.interval.ms')),
   ]
+}
+
+/** Returns who has chosen the value that the library uses for a setting. */
+function findOrigin(config: LibrdkafkaConfig, key: string, usedValue: string): Bar['origin'] {
+  if (textIn(config, key)) return 'file'
+  return usedValue === definitionOf(key)?.default ? 'default' : 'adjusted'
 }

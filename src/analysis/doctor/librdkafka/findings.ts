@@ -45,32 +45,37 @@ function withDoubt(problem: LibrdkafkaProblem, section: Section): LibrdkafkaProb
   }
 }
 
+/** Returns the finding for a problem. `fix` has the changes that resolve it, if any do. */
 function findingOf(
   problem: LibrdkafkaProblem,
-  found: readonly SettingChange[] | undefined,
+  fix: readonly SettingChange[] | undefined,
   section: Section,
 ): ReportedFinding {
   const { texts, severity, sentence } = withDoubt(problem, section)
-  const inFile = (key: string): string => entryFor(section, key)?.key ?? key
+  const toFileKey = (key: string): string => entryFor(section, key)?.key ?? key
+  const keys = [...new Set([...problem.keys.map(toFileKey), ...problem.keys])]
   const line = problem.keys.map((key) => entryFor(section, key)?.line).find(Boolean)
-  const unseen = section.unseen && found?.find(({ key, value }) => value !== undefined && !entryFor(section, key))
-  const changes = (unseen ? undefined : found)?.map((change) => ({
-    ...(isGuessed(section) ? asNumber(change, entryFor(section, change.key)?.value) : change),
-    key: inFile(change.key),
-  }))
-  const noFix = isPrivateKey(problem.keys[0])
-    ? 'The check does not change security settings, IDs or addresses.'
-    : unseen
-      ? `The fix needs ${unseen.key}, whose value is not in this file.`
-      : problem.candidates.length > 0 && NO_FIX_FOUND
-  return {
-    ...texts,
-    severity,
-    keys: [...new Set([...problem.keys.map(inFile), ...problem.keys])],
-    sentence,
-    ...(line !== undefined && { line }),
-    ...(changes ? { fix: { changes, verifiedBy: 'verdict' }, diff: diffOf(section, changes) } : noFix && { noFix }),
+  let finding: ReportedFinding = { ...texts, severity, keys, sentence }
+  if (line !== undefined) finding = { ...finding, line }
+
+  // A file of variables that was not read may already set a key that the fix adds.
+  const addition = fix?.find(({ key, value }) => value !== undefined && !entryFor(section, key))
+  const unseenChange = section.unseen ? addition : undefined
+  if (fix && !unseenChange) {
+    const changes = fix.map((change) => {
+      const writtenChange = isGuessed(section) ? asNumber(change, entryFor(section, change.key)?.value) : change
+      return { ...writtenChange, key: toFileKey(change.key) }
+    })
+    return { ...finding, fix: { changes, verifiedBy: 'verdict' }, diff: diffOf(section, changes) }
   }
+  const noFix = explainMissingFix(problem, unseenChange)
+  return noFix ? { ...finding, noFix } : finding
+}
+
+function explainMissingFix(problem: LibrdkafkaProblem, unseenChange: SettingChange | undefined): string | undefined {
+  if (isPrivateKey(problem.keys[0])) return 'The check does not change security settings, IDs or addresses.'
+  if (unseenChange) return `The fix needs ${unseenChange.key}, whose value is not in this file.`
+  return problem.candidates.length > 0 ? NO_FIX_FOUND : undefined
 }
 
 /**

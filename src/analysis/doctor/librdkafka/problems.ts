@@ -1,8 +1,12 @@
-// What is wrong with a configuration in one version of librdkafka, and the changes that may help.
+// Describes what is wrong with a configuration in one version of librdkafka, and lists the changes that may help.
+//
+// A problem is something that the library rejects, misreads or warns about. For example, it rejects
+// enable.idempotence=yes, and the candidate for a fix is enable.idempotence=true. A candidate is a list of changes, and
+// a change without a value removes its key. Candidates are only guesses here. They are tested later, in fixes.ts.
 
 import { code, type RichText } from '../../../base/core/text/richText.ts'
 import { similarWord } from '../../../base/core/text/spelling.ts'
-import { definitionOf, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import { definitionOf, type LibrdkafkaDefinition, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type {
   LibrdkafkaConfig,
   LibrdkafkaRejection,
@@ -18,7 +22,7 @@ import { texts } from './texts.ts'
 export type LibrdkafkaProblem = {
   readonly texts: CheckTexts
   readonly severity: FindingSeverity
-  /** Main names, the one to change first. */
+  /** The main names of the settings, and not their aliases. The one to change comes first. */
   readonly keys: readonly string[]
   readonly sentence: RichText
   /** The fixes to try, the best first. */
@@ -27,7 +31,8 @@ export type LibrdkafkaProblem = {
   readonly rejection?: LibrdkafkaRejection
 }
 
-const WORDS = new Map([
+/** Words that librdkafka rejects, with its own word for each. An entry that starts with a key is only for that setting. */
+const SYNONYMS = new Map([
   ['yes', 'true'],
   ['on', 'true'],
   ['no', 'false'],
@@ -37,99 +42,138 @@ const WORDS = new Map([
   ['request.required.acks leader', '1'],
 ])
 
-/** The text under which the file sets a setting. Undefined if it does not, or if the text is not known. */
-export const textIn = ({ given }: LibrdkafkaConfig, key: string): string | undefined =>
-  given.findLast(([name]) => mainNameOf(name) === key)?.[1]
+const INTEGER = /^-?\d+$/
+/** Matches each class of Java in lowercase, such as `org.apache.kafka.clients.consumer.rangeassignor`, and captures `range`. */
+const ASSIGNOR_CLASS = /[\w.]*?(\w+)assignor/g
 
-/** The values that an invalid text may mean, the most likely first. */
-function meantValues(key: string, text: string): string[] {
-  const definition = definitionOf(key)
-  if (!definition) return []
-  const { min, max, type, words = type === 'boolean' ? ['true', 'false'] : [] } = definition
-  const word = text.trim().toLowerCase()
-  // The digits can be a number beyond 32 bits.
-  const number = /^-?\d+$/.test(word) ? Number(word) : numberOf(definition, text)
-  const nearest =
-    number === undefined || number <= 0 ? undefined : String(Math.min(Math.max(number, min ?? 0), max ?? 0))
-  const assignors = word.replace(/[\w.]*?(\w+)assignor/g, '$1').replace('cooperativesticky', 'cooperative-sticky')
-  const meant = [
-    WORDS.get(word),
-    WORDS.get(`${key} ${word}`),
-    intendedValue(key, text),
-    similarWord(word, words),
-    nearest,
-  ]
-  return key === 'partition.assignment.strategy' ? [assignors] : meant.flatMap((value) => value ?? [])
+/** Returns the value that the file gives a setting under any of its names. It is undefined if it is not set, or not known. */
+export function textIn({ given }: LibrdkafkaConfig, mainName: string): string | undefined {
+  return given.findLast(([name]) => mainNameOf(name) === mainName)?.[1]
 }
 
-function hintFor(key: string, meant: string | undefined): RichText {
-  if (meant) return [' Did you mean ', code(meant), '?']
-  if (key === 'max.poll.records') return [' In later versions, only a share consumer uses it.']
-  return isJavaClientKey(key) && !definitionOf(key) ? [' It is a setting of the Java clients.'] : []
+/** Returns the problem for something that keeps the client from starting. */
+export function rejectionProblem(rejection: LibrdkafkaRejection, config: LibrdkafkaConfig): LibrdkafkaProblem {
+  const { reason, keys, says, remedy } = rejection
+  if (reason === 'unknown') return describeUnknownKey(rejection, config)
+
+  const [key] = keys
+  const problem = { severity: 'broken', keys, sentence: [`The client does not start. ${says}`], rejection } as const
+  // A wrapper is a library around librdkafka, which refuses some keys itself.
+  if (reason === 'wrapper') return { ...problem, texts: texts.wrapper, candidates: [[{ key }]] }
+  if (remedy) {
+    const conflictTexts = keys.includes('enable.idempotence') ? texts.idempotence : texts.conflict
+    return { ...problem, texts: conflictTexts, candidates: [[remedy]] }
+  }
+
+  const text = textIn(config, key) ?? ''
+  const candidates: SettingChange[][] = guessIntendedValues(key, text).map((value) => [{ key, value }])
+  // Java takes 0 or -1 for some settings whose default is right for librdkafka.
+  if (text === '' || INTEGER.test(text)) candidates.push([{ key }])
+  return { ...problem, texts: texts.value, candidates }
 }
 
-function unknownProblem(rejection: LibrdkafkaRejection, config: LibrdkafkaConfig): LibrdkafkaProblem {
+function describeUnknownKey(rejection: LibrdkafkaRejection, config: LibrdkafkaConfig): LibrdkafkaProblem {
   const [key] = rejection.keys
-  const meant = definitionOf(key) ? undefined : intendedLibrdkafkaKey(key)
-  const text = textIn(config, key)
-  const isRenamed =
-    meant && meant !== 'max.poll.records' && !config.given.some(([name]) => mainNameOf(name) === mainNameOf(meant))
-  const renames = isRenamed && text !== undefined ? [intendedValue(meant, text) ?? text] : []
+  // A name that another version has is no typo.
+  const intendedKey = definitionOf(key) ? undefined : intendedLibrdkafkaKey(key)
+  const hint = writeHint(key, intendedKey)
   return {
     texts: { ...texts.unknown, title: `librdkafka rejects ${key}` },
     severity: 'broken',
     keys: [key],
-    sentence: ['The client does not start, because librdkafka has no setting ', code(key), '.', ...hintFor(key, meant)],
-    candidates: isRenamed ? renames.map((value) => [{ key }, { key: meant, value }]) : [[{ key }]],
+    sentence: ['The client does not start, because librdkafka has no setting ', code(key), '.', ...hint],
+    candidates: listFixesForUnknownKey(key, intendedKey, config),
     rejection,
   }
 }
 
-export function rejectionProblem(rejection: LibrdkafkaRejection, config: LibrdkafkaConfig): LibrdkafkaProblem {
-  const { reason, keys, says, remedy } = rejection
-  if (reason === 'unknown') return unknownProblem(rejection, config)
-  const [key] = keys
-  const common = { severity: 'broken', keys, sentence: [`The client does not start. ${says}`], rejection } as const
-  if (reason === 'wrapper') return { ...common, texts: texts.wrapper, candidates: [[{ key }]] }
-  if (remedy)
-    return {
-      ...common,
-      texts: keys.includes('enable.idempotence') ? texts.idempotence : texts.conflict,
-      candidates: [[remedy]],
-    }
-  const text = textIn(config, key) ?? ''
-  const changes = meantValues(key, text).map((value) => [{ key, value }])
-  // Java takes 0 or -1 for some settings whose default is right for librdkafka.
-  return { ...common, texts: texts.value, candidates: /^(-?\d+|)$/.test(text) ? [...changes, [{ key }]] : changes }
+function writeHint(unknownKey: string, intendedKey: string | undefined): RichText {
+  if (intendedKey) return [' Did you mean ', code(intendedKey), '?']
+  if (unknownKey === 'max.poll.records') return [' In later versions, only a share consumer uses it.']
+  if (isJavaClientKey(unknownKey) && !definitionOf(unknownKey)) return [' It is a setting of the Java clients.']
+  return []
 }
 
-/** Values whose number is not the one that a person reads: `90s`, `30_000`, `010`. */
+/** Returns the fix that renames a key to the intended one. If that is not possible, the fix removes the key. */
+function listFixesForUnknownKey(
+  key: string,
+  intendedKey: string | undefined,
+  config: LibrdkafkaConfig,
+): SettingChange[][] {
+  const removal = { key }
+  // Only a share consumer uses max.poll.records, so that name would not help.
+  if (!intendedKey || intendedKey === 'max.poll.records') return [[removal]]
+  const isAlreadySet = config.given.some(([name]) => mainNameOf(name) === mainNameOf(intendedKey))
+  if (isAlreadySet) return [[removal]]
+
+  const text = textIn(config, key)
+  if (text === undefined) return []
+  return [[removal, { key: intendedKey, value: intendedValue(intendedKey, text) ?? text }]]
+}
+
+/** Returns the values that an invalid text may mean, the most likely first. */
+function guessIntendedValues(key: string, text: string): string[] {
+  const definition = definitionOf(key)
+  if (!definition) return []
+  const word = text.trim().toLowerCase()
+  if (key === 'partition.assignment.strategy') {
+    return [word.replace(ASSIGNOR_CLASS, '$1').replace('cooperativesticky', 'cooperative-sticky')]
+  }
+
+  const wordsOfType = definition.type === 'boolean' ? ['true', 'false'] : []
+  const guesses = [
+    SYNONYMS.get(word),
+    SYNONYMS.get(`${key} ${word}`),
+    intendedValue(key, text),
+    similarWord(word, definition.words ?? wordsOfType),
+    findNearestAllowedNumber(definition, text),
+  ]
+  return guesses.filter((value) => value !== undefined)
+}
+
+/** Moves a positive number into the range of its setting. Returns undefined for any other text. */
+function findNearestAllowedNumber(definition: LibrdkafkaDefinition, text: string): string | undefined {
+  const { min = 0, max = 0 } = definition
+  // `numberOf` reads a text as the library does, but the digits can be a number beyond 32 bits.
+  const number = INTEGER.test(text.trim()) ? Number(text) : numberOf(definition, text)
+  if (number === undefined || number <= 0) return undefined
+  return String(Math.min(Math.max(number, min), max))
+}
+
+/** Returns a problem for each value that the library accepts as another number than a person reads: `90s`, `30_000`, `010`. */
 export function misreadNumbers(
   { given, version }: LibrdkafkaConfig,
   { rejections }: LibrdkafkaVerdict,
 ): LibrdkafkaProblem[] {
-  return given.flatMap(([name, text]) => {
+  const problems: LibrdkafkaProblem[] = []
+  for (const [name, text] of given) {
     const definition = definitionOf(name, version)
-    const used = definition && text !== undefined ? numberOf(definition, text) : undefined
-    if (!definition || text === undefined || used === undefined || /^all$/i.test(text)) return []
+    if (!definition || text === undefined || text.toLowerCase() === 'all') continue
+    const usedNumber = numberOf(definition, text)
+    if (usedNumber === undefined) continue
+
     const key = definition.name
-    const meant = Number.isNaN(Number(text)) ? intendedValue(name, text) : String(Number(text))
+    const intendedText = Number.isNaN(Number(text)) ? intendedValue(name, text) : String(Number(text))
+    const isReadAsIntended = Math.abs(Number(intendedText) - usedNumber) < 1
     const isRejected = rejections.some(({ reason, keys }) => reason === 'value' && keys[0] === key)
-    if (Math.abs(Number(meant) - used) < 1 || isRejected) return []
+    if (isReadAsIntended || isRejected) continue
+
     const unit = key.endsWith('.ms') ? ' ms' : ''
-    return {
+    problems.push({
       texts: texts.number,
       severity: 'risky',
       keys: [key],
-      sentence: ['librdkafka reads ', code(`${name}=${text}`), ` as ${used}${unit}, without a warning.`],
-      candidates: meant ? [[{ key, value: meant }]] : [],
-    } as const
-  })
+      sentence: ['librdkafka reads ', code(`${name}=${text}`), ` as ${usedNumber}${unit}, without a warning.`],
+      candidates: intendedText ? [[{ key, value: intendedText }]] : [],
+    })
+  }
+  return problems
 }
 
-/** An application can share one configuration between its clients, so a warning has no fix. */
+/** Returns the problem for a warning. It has no fix, because an application can share one configuration between its clients. */
 export function warningProblem({ kind, keys, says }: LibrdkafkaWarning): LibrdkafkaProblem {
-  const advice = keys[0] === 'auto.commit.enable' ? ' A consumer in a group uses enable.auto.commit instead.' : ''
-  const sentence = [`librdkafka logs a warning. ${says}${kind === 'deprecated' ? advice : ''}`]
+  const isOldAutoCommit = kind === 'deprecated' && keys[0] === 'auto.commit.enable'
+  const advice = isOldAutoCommit ? ' A consumer in a group uses enable.auto.commit instead.' : ''
+  const sentence = [`librdkafka logs a warning. ${says}${advice}`]
   return { texts: texts.warning, severity: 'notable', keys, sentence, candidates: [] }
 }
