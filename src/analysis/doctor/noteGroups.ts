@@ -18,7 +18,13 @@ export function formatLines(lines: readonly number[]): string {
 export const hasSkipped = ({ notes }: { readonly notes: readonly InputNote[] }): boolean =>
   notes.some(({ skipped }) => skipped)
 
-const rankOf = ({ unread, skipped, elsewhere }: InputNote): number => (unread ? 0 : skipped ? 1 : elsewhere ? 2 : 3)
+/** Returns the position of a note's kind in the list. The most important kind is 0. */
+function rankOf({ unread, skipped, elsewhere }: InputNote): number {
+  if (unread) return 0
+  if (skipped) return 1
+  if (elsewhere) return 2
+  return 3
+}
 
 /** One note for each kind, those about unread parts first. With `isVerbose`, only equal notes are joined. */
 export function groupNotes(notes: readonly InputNote[], isVerbose = false): InputNote[] {

@@ -1,4 +1,8 @@
-// The changes that may remove a rejection. Those closest to the intent of the file come first.
+// Lists the fixes that may remove something that Kafka rejects. Those closest to the intent of the file come first.
+//
+// A candidate is a list of changes, and a change without a value removes its key. For auto.offset.reset=smallest, the
+// first candidate sets `earliest`, and the last one removes the setting, so that its default applies. Candidates are only
+// guesses here. The caller, repair.ts, tests which of them Kafka accepts.
 
 import { matchWord, similarWord } from '../../base/core/text/spelling.ts'
 import { ASSIGNOR_KEY, assignorClassOf } from '../../base/kafka/settings/settings.ts'
@@ -13,6 +17,8 @@ import { suggestedKey, valueFor } from './suggestedKey.ts'
 import { changeTo } from './trial.ts'
 import { intendedValue, unitFixesOf } from './units.ts'
 
+type Candidate = readonly SettingChange[]
+
 const REQUEST = 'request.timeout.ms'
 const DELIVERY = 'delivery.timeout.ms'
 const SESSION = 'session.timeout.ms'
@@ -20,62 +26,47 @@ const HEARTBEAT = 'heartbeat.interval.ms'
 const LINGER = 'linger.ms'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 
-const typeMaximums: { readonly [type: string]: string } = {
+// The `shape` of a rejection is its kind. Our recordings of Kafka have these names for conflicts between settings.
+const DELIVERY_TOO_SHORT = 'X2'
+const CONSUMER_REQUEST_TOO_SHORT = 'X3'
+const HEARTBEAT_TOO_LONG = 'X4'
+const API_TIMEOUT_TOO_SHORT = 'X5'
+const IDEMPOTENCE_CONFLICT = 'X6'
+
+/** A fixed request timeout is this much longer than the waits that it must outlast. */
+const REQUEST_MARGIN_MS = 5000
+/** Kafka's documentation recommends a heartbeat interval of at most a third of the session timeout. */
+const HEARTBEATS_PER_SESSION = 3
+/** A delivery timeout was chosen to fail fast if it is at least 1 s, and below this share of the least one allowed. */
+const FAIL_FAST_SHARE = 0.9
+const MIN_FAIL_FAST_MS = 1000
+/** A shorter word is not taken for a typo. */
+const MIN_TYPO_LENGTH = 4
+
+const MAXIMUM_BY_TYPE: { readonly [type: string]: string } = {
   short: '32767',
   int: '2147483647',
   long: '9223372036854775807',
 }
+/** Matches the settings for which a user may want no limit. */
+const KEY_OF_LIMIT = /timeout|max|retries|retention/
+/** Matches `infinite`, `max` or `Integer.MAX_VALUE`. */
+const WORD_FOR_NO_LIMIT = /^\W*(infinite|max|(integer|long)\.max_value)\W*$/i
 
-/** The words of the settings whose definitions list none. */
-const offsetResets = ['earliest', 'latest', 'none']
-const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd']
-
-/** Words of other clients and formats, with Kafka's word for each. */
-const synonyms: { readonly [word: string]: string } = {
-  true: 'yes y on 1 enabled',
-  false: 'no n off 0 disabled',
-  earliest: 'smallest beginning',
-  latest: 'largest end',
-  smallest: 'earliest beginning',
-  largest: 'latest end',
-  none: 'error uncompressed',
-  uncompressed: 'none',
+/** For each of Kafka's words, the words that other clients and formats have for it. */
+const SYNONYMS: { readonly [kafkaWord: string]: readonly string[] } = {
+  true: ['yes', 'y', 'on', '1', 'enabled'],
+  false: ['no', 'n', 'off', '0', 'disabled'],
+  earliest: ['smallest', 'beginning'],
+  latest: ['largest', 'end'],
+  smallest: ['earliest', 'beginning'],
+  largest: ['latest', 'end'],
+  none: ['error', 'uncompressed'],
+  uncompressed: ['none'],
 }
 
-/** The allowed word that a text means. */
-function intendedWord(text: string, words: readonly string[]): string | undefined {
-  const written = /[\w-]+/.exec(text)?.[0].toLowerCase() ?? ''
-  const exact = matchWord(written, words) ?? words.find((word) => synonyms[word]?.split(' ').includes(written))
-  return exact ?? (written.length > 3 ? similarWord(written, words) : undefined)
-}
-
-/** The value that was probably meant, such as no limit. A minimum is valid but rarely works, so it is not offered. */
-function valueChanges(config: Configuration, key: string): SettingChange[] {
-  const text = config.given[key] ?? ''
-  const { type = '', max, words } = definitionIn(config, key) ?? {}
-  const allowed = key === 'auto.offset.reset' ? offsetResets : key === 'compression.type' ? codecs : ['true', 'false']
-  const greatest = max ?? typeMaximums[type]
-  const isUnlimited = Number(text) >= Number(greatest) || /^\W*(infinite|max|(integer|long)\.max_value)\W*$/i.test(text)
-  // A list keeps all its items.
-  const items = (type === 'list' ? text.split(',') : [text]).map((item) => intendedWord(item, words ?? allowed))
-  return [
-    intendedValue(key, text),
-    items.includes(undefined) ? undefined : items.join(),
-    /timeout|max|retries|retention/.test(key) && isUnlimited ? greatest : undefined,
-    ...(key.endsWith('acks') ? ['all', '-1'] : []),
-  ].flatMap((value) => (value === undefined ? [] : [changeTo(key, value)]))
-}
-
-/** A file that only sets a much shorter delivery timeout wants to fail fast, so its request timeout is lowered. */
-function deliveryChanges(config: Configuration): SettingChange[] {
-  const newest = { ...config, kafka: releasesOf('producer').at(-1) ?? config.kafka }
-  const delivery = numberIn(config, DELIVERY)
-  const sum = numberIn(newest, LINGER) + numberIn(config, REQUEST)
-  const failsFast = !(REQUEST in config.given) && delivery >= 1000 && delivery < 0.9 * sum
-  return [...(failsFast ? [changeTo(REQUEST, Math.floor(delivery / 2))] : []), changeTo(DELIVERY, sum)]
-}
-
-const idempotenceChanges: readonly SettingChange[] = [
+/** Each of these can end a conflict with idempotence. */
+const IDEMPOTENCE_CHANGES: readonly SettingChange[] = [
   changeTo('acks', 'all'),
   { key: 'retries' },
   changeTo(IN_FLIGHT, 5),
@@ -83,54 +74,136 @@ const idempotenceChanges: readonly SettingChange[] = [
   changeTo('enable.idempotence', 'true'),
 ]
 
-function singleChanges(config: Configuration, { shape, involved }: Rejection): readonly SettingChange[] {
-  const number = (key: string): number => numberIn(config, key)
+/** From Kafka 3.6, each of the 2 new limits falls back on the old one (LogConfig.getMessageTimestampBeforeMaxMs). */
+const SUCCESSORS = new Map([
+  ['message.timestamp.difference.max.ms', ['message.timestamp.before.max.ms', 'message.timestamp.after.max.ms']],
+])
+
+/** Returns the candidates for a rejection, the best first. The last one removes all of its settings from the file. */
+export function repairCandidates(config: Configuration, rejection: Rejection): Candidate[] {
+  const keysInFile = rejection.involved.filter((key) => isSetByFile(config, key))
+  const removals = keysInFile.map((key) => ({ key }))
+  if (rejection.shape === 'name-unknown') {
+    const renames = keysInFile.map((key) => findRename(config, key)).filter((rename) => rename !== undefined)
+    return [...renames, removals]
+  }
+  if (rejection.shape === 'group-protocol') {
+    const removalsThatKeepProtocol = removals.filter(({ key }) => key !== 'group.protocol')
+    return [removalsThatKeepProtocol, removals]
+  }
+
+  // One of the rejected timeouts may have been meant in seconds.
+  const rejectedSettings = Object.fromEntries(keysInFile.map((key) => [key, config.given[key]]))
+  const unitFixes = unitFixesOf({ ...config, given: rejectedSettings })
+  const singleChanges = [...listSingleChanges(config, rejection), ...removals]
+  return [...unitFixes, ...singleChanges.map((change) => [change]), removals]
+}
+
+/** Returns the changes that move the value of an unknown key to the settings that were meant, if that is possible. */
+function findRename(config: Configuration, key: string): Candidate | undefined {
+  const removal = { key }
+  const successors = SUCCESSORS.get(key)
+  if (successors) {
+    const value = config.given[key]
+    if (!value) return undefined
+    const unsetSuccessors = successors.filter((successor) => !(successor in config.given))
+    return [removal, ...unsetSuccessors.map((successor) => changeTo(successor, value))]
+  }
+
+  const intendedKey = suggestedKey(config, key)
+  if (!intendedKey || intendedKey in config.given) return undefined
+  const value = valueFor(config, key, intendedKey)
+  return value ? [removal, changeTo(intendedKey, value)] : undefined
+}
+
+/** Returns alternatives, of which each one alone may remove the rejection. */
+function listSingleChanges(config: Configuration, { shape, involved }: Rejection): readonly SettingChange[] {
   switch (shape) {
-    case 'X2':
-      return deliveryChanges(config)
-    case 'X3':
-      return [changeTo(REQUEST, Math.max(number(SESSION), number('fetch.max.wait.ms')) + 5000)]
-    case 'X4':
-      return number(SESSION) < 3
-        ? []
-        : [changeTo(HEARTBEAT, Math.floor(number(SESSION) / 3)), changeTo(SESSION, 3 * number(HEARTBEAT))]
-    case 'X5':
-      return [changeTo(REQUEST, number('default.api.timeout.ms'))]
-    case 'X6':
-      return idempotenceChanges.filter(({ key }) => key in config.given)
-    case 'class-not-found': {
-      // The name of a custom class is not kept, so a list with one cannot be written again.
-      const names = itemsOf(config.given[ASSIGNOR_KEY])
-      return names.includes('…') ? [] : [changeTo(ASSIGNOR_KEY, names.map(assignorClassOf).join())]
+    case DELIVERY_TOO_SHORT:
+      return listDeliveryChanges(config)
+    case CONSUMER_REQUEST_TOO_SHORT: {
+      const longestWaitMs = Math.max(numberIn(config, SESSION), numberIn(config, 'fetch.max.wait.ms'))
+      return [changeTo(REQUEST, longestWaitMs + REQUEST_MARGIN_MS)]
     }
+    case HEARTBEAT_TOO_LONG:
+      return listHeartbeatChanges(config)
+    case API_TIMEOUT_TOO_SHORT:
+      return [changeTo(REQUEST, numberIn(config, 'default.api.timeout.ms'))]
+    case IDEMPOTENCE_CONFLICT:
+      return IDEMPOTENCE_CHANGES.filter(({ key }) => key in config.given)
+    case 'class-not-found':
+      return listAssignorChanges(config)
     case 'ordering':
       // A value at its bound is valid but leaves no margin, so the default is the better fix.
       return []
     default:
-      return involved.slice(0, 1).flatMap((key) => valueChanges(config, key))
+      return involved.length > 0 ? guessIntendedValues(config, involved[0]) : []
   }
 }
 
-/** From Kafka 3.6, each of the 2 new limits falls back on the old one (LogConfig.getMessageTimestampBeforeMaxMs). */
-const successors = new Map([
-  ['message.timestamp.difference.max.ms', ['message.timestamp.before.max.ms', 'message.timestamp.after.max.ms']],
-])
+/** Kafka requires delivery.timeout.ms to be at least linger.ms + request.timeout.ms. */
+function listDeliveryChanges(config: Configuration): SettingChange[] {
+  const inNewestRelease = { ...config, kafka: releasesOf('producer').at(-1) ?? config.kafka }
+  const leastDeliveryMs = numberIn(inNewestRelease, LINGER) + numberIn(config, REQUEST)
+  const raiseDelivery = changeTo(DELIVERY, leastDeliveryMs)
 
-function renamesOf(config: Configuration, key: string): SettingChange[][] {
-  const unset = successors.get(key)?.filter((each) => !(each in config.given))
-  if (unset) return config.given[key] ? [[{ key }, ...unset.map((each) => changeTo(each, config.given[key]))]] : []
-  const meant = suggestedKey(config, key)
-  const value = meant && !(meant in config.given) && valueFor(config, key, meant)
-  return meant && value ? [[{ key }, changeTo(meant, value)]] : []
+  // A file that only sets a much shorter delivery timeout wants to fail fast, so its request timeout is lowered.
+  const deliveryMs = numberIn(config, DELIVERY)
+  const failsFast = deliveryMs >= MIN_FAIL_FAST_MS && deliveryMs < FAIL_FAST_SHARE * leastDeliveryMs
+  if (!failsFast || REQUEST in config.given) return [raiseDelivery]
+  return [changeTo(REQUEST, Math.floor(deliveryMs / 2)), raiseDelivery]
 }
 
-/** The last candidates remove the settings, so that their defaults apply. */
-export function repairCandidates(config: Configuration, rejection: Rejection): (readonly SettingChange[])[] {
-  const keys = rejection.involved.filter((key) => isSetByFile(config, key))
-  const removals = keys.map((key) => ({ key }))
-  if (rejection.shape === 'name-unknown') return [...keys.flatMap((key) => renamesOf(config, key)), removals]
-  if (rejection.shape === 'group-protocol') return [removals.filter(({ key }) => key !== 'group.protocol'), removals]
-  const given = Object.fromEntries(keys.map((key) => [key, config.given[key]]))
-  const singles = [...singleChanges(config, rejection), ...removals].map((change) => [change])
-  return [...unitFixesOf({ ...config, given }), ...singles, removals]
+function listHeartbeatChanges(config: Configuration): SettingChange[] {
+  const shorterHeartbeatMs = Math.floor(numberIn(config, SESSION) / HEARTBEATS_PER_SESSION)
+  if (shorterHeartbeatMs < 1) return []
+  const longerSessionMs = HEARTBEATS_PER_SESSION * numberIn(config, HEARTBEAT)
+  return [changeTo(HEARTBEAT, shorterHeartbeatMs), changeTo(SESSION, longerSessionMs)]
+}
+
+/** Returns the change that gives each assignor the full name of its class. */
+function listAssignorChanges(config: Configuration): SettingChange[] {
+  const assignors = itemsOf(config.given[ASSIGNOR_KEY])
+  // The reader has replaced the name of a custom class by `…`, so a list with one cannot be written again.
+  if (assignors.includes('…')) return []
+  return [changeTo(ASSIGNOR_KEY, assignors.map(assignorClassOf).join())]
+}
+
+/** Returns the values that an invalid one probably means. A minimum is valid but rarely works, so it is not offered. */
+function guessIntendedValues(config: Configuration, key: string): SettingChange[] {
+  const text = config.given[key] ?? ''
+  const { type = '', max, words = listUsualWords(key) } = definitionIn(config, key) ?? {}
+  const values: (string | number)[] = []
+
+  const valueInKafkaFormat = intendedValue(key, text)
+  if (valueInKafkaFormat !== undefined) values.push(valueInKafkaFormat)
+
+  // A list keeps all its items.
+  const items = type === 'list' ? text.split(',') : [text]
+  const intendedWords = items.map((item) => findIntendedWord(item, words))
+  if (!intendedWords.includes(undefined)) values.push(intendedWords.join())
+
+  const maximum = max ?? MAXIMUM_BY_TYPE[type]
+  const meansNoLimit = Number(text) >= Number(maximum) || WORD_FOR_NO_LIMIT.test(text)
+  if (maximum !== undefined && meansNoLimit && KEY_OF_LIMIT.test(key)) values.push(maximum)
+
+  if (key.endsWith('acks')) values.push('all', '-1')
+  return values.map((value) => changeTo(key, value))
+}
+
+/** Returns the words to try for a setting whose definition lists none. */
+function listUsualWords(key: string): readonly string[] {
+  if (key === 'auto.offset.reset') return ['earliest', 'latest', 'none']
+  if (key === 'compression.type') return ['none', 'gzip', 'snappy', 'lz4', 'zstd']
+  return ['true', 'false']
+}
+
+/** Returns the allowed word that a text means: the same word, a synonym, or the one that it is a typo of. */
+function findIntendedWord(text: string, allowedWords: readonly string[]): string | undefined {
+  const firstWord = /[\w-]+/.exec(text)?.[0].toLowerCase() ?? ''
+  const sameWord = matchWord(firstWord, allowedWords)
+  if (sameWord !== undefined) return sameWord
+  const synonym = allowedWords.find((word) => SYNONYMS[word]?.includes(firstWord))
+  if (synonym !== undefined) return synonym
+  return firstWord.length >= MIN_TYPO_LENGTH ? similarWord(firstWord, allowedWords) : undefined
 }

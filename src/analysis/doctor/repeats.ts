@@ -1,87 +1,146 @@
-// States a finding once, if several topics, profiles or clients of a file have it.
+// Keeps the report on a configuration file from saying the same thing several times.
+//
+// A report has a section for each client, broker or topic of the file, and each section has its findings. There are two
+// kinds of repetition:
+//
+// - Several sections have the same finding, such as 20 topics with min.insync.replicas=1. `withoutRepeats` states it once.
+// - One section has several findings that the same change resolves. `joinedByFix` makes them one finding.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { joinRichText, type RichText } from '../../base/core/text/richText.ts'
+import type { SettingChange } from './check.ts'
 import type { Report, ReportedFinding, SectionReport } from './report.ts'
 
-/** What Kafka rejects is stated for each of its lines. */
-const identityOf = ({ id, severity, sentence, fix, line, mayBeBroken }: ReportedFinding): string =>
-  JSON.stringify([id, severity, sentence, fix, (severity === 'broken' || mayBeBroken) && line])
+/** Matches a piece of text that starts a further sentence, such as ` This is the default.` */
+const SENTENCE_START = /^ [A-Z]/
 
-const problemsOf = ({ findings }: SectionReport): string[] =>
-  findings.filter(({ severity }) => severity !== 'fine').map(identityOf)
-
-/** A topic has no timeouts to show, so those with equal findings need only 1 section. */
-function withTopicsJoined(sections: readonly SectionReport[]): SectionReport[] {
-  const equal = groupBy(sections, (each) =>
-    each.section.component === 'topic' && each.severity !== 'fine'
-      ? JSON.stringify([problemsOf(each), each.upgrade.map(({ sentence }) => sentence)])
-      : each,
+/** Leaves each finding only in the first section that has it. A later one keeps its severity, and its headline says where to look. */
+export function withoutRepeats(report: Report): Report {
+  const sectionTitlesByFinding = new Map<string, string>()
+  const sections = joinEqualTopics(report.sections).map((sectionReport) =>
+    removeStatedFindings(sectionReport, sectionTitlesByFinding),
   )
-  return [...equal.values()].map(([first, ...others]) => {
-    const copies = [...first.section.copies, ...others.flatMap(({ section }) => [section.entries, ...section.copies])]
+  return { ...report, sections }
+}
+
+/** Returns a section without the findings that earlier ones have stated, and adds its own to `sectionTitlesByFinding`. */
+function removeStatedFindings(
+  sectionReport: SectionReport,
+  sectionTitlesByFinding: Map<string, string>,
+): SectionReport {
+  const { component, title } = sectionReport.section
+  // A finding with a fix counts as a repeat only in the same kind of component.
+  const identifyInSection = (finding: ReportedFinding): string => identify(finding) + (finding.fix ? component : '')
+
+  const newFindings: ReportedFinding[] = []
+  const earlierTitles = new Set<string>()
+  for (const finding of sectionReport.findings) {
+    const earlierTitle = sectionTitlesByFinding.get(identifyInSection(finding))
+    if (earlierTitle === undefined) newFindings.push(finding)
+    else earlierTitles.add(earlierTitle)
+  }
+  for (const finding of newFindings) {
+    if (finding.severity !== 'fine') sectionTitlesByFinding.set(identifyInSection(finding), title)
+  }
+  if (earlierTitles.size === 0) return sectionReport
+
+  const repeatCount = sectionReport.findings.length - newFindings.length
+  const findingsAre = formatCount(repeatCount, 'finding is', 'findings are')
+  const headline = `${sectionReport.headline}. ${findingsAre} listed under ${formatList([...earlierTitles])}`
+  return { ...sectionReport, findings: newFindings, headline }
+}
+
+/** Returns a text that is the same for findings that repeat each other. What Kafka rejects is stated for each of its lines. */
+function identify(finding: ReportedFinding): string {
+  const { id, severity, sentence, fix, line } = finding
+  return JSON.stringify([id, severity, sentence, fix, mayBeRejected(finding) ? line : undefined])
+}
+
+function mayBeRejected({ severity, mayBeBroken }: ReportedFinding): boolean {
+  return severity === 'broken' || mayBeBroken === true
+}
+
+/** Gives all topics with the same problems one section. Nothing is lost, because a topic has no timeouts to show. */
+function joinEqualTopics(sections: readonly SectionReport[]): SectionReport[] {
+  const groups = groupBy(sections, (sectionReport) => {
+    const isTopicWithProblems = sectionReport.section.component === 'topic' && sectionReport.severity !== 'fine'
+    // Any other section is its own key, so it stays alone.
+    return isTopicWithProblems ? identifyProblems(sectionReport) : sectionReport
+  })
+  return [...groups.values()].map(([first, ...others]) => {
+    // The settings of the other topics become copies of the first, so that a fix changes them too.
+    const settingsOfOthers = others.flatMap(({ section }) => [section.entries, ...section.copies])
+    const copies = [...first.section.copies, ...settingsOfOthers]
     return { ...first, section: { ...first.section, copies } }
   })
 }
 
-/** A section keeps its severity, and its headline says where its other findings are. */
-export function withoutRepeats(report: Report): Report {
-  const statedIn = new Map<string, string>()
-  const sections = withTopicsJoined(report.sections).map((each) => {
-    const keyOf = (finding: ReportedFinding): string =>
-      identityOf(finding) + (finding.fix ? each.section.component : '')
-    const earlier = new Set(each.findings.flatMap((finding) => statedIn.get(keyOf(finding)) ?? []))
-    const findings = each.findings.filter((finding) => !statedIn.has(keyOf(finding)))
-    for (const finding of findings) if (finding.severity !== 'fine') statedIn.set(keyOf(finding), each.section.title)
-    if (earlier.size === 0) return each
-    const repeated = formatCount(each.findings.length - findings.length, 'finding is', 'findings are')
-    return { ...each, findings, headline: `${each.headline}. ${repeated} listed under ${formatList([...earlier])}` }
-  })
-  return { ...report, sections }
+function identifyProblems({ findings, upgrade }: SectionReport): string {
+  const problems = findings.filter(({ severity }) => severity !== 'fine').map(identify)
+  const upgradeSentences = upgrade.map(({ sentence }) => sentence)
+  return JSON.stringify([problems, upgradeSentences])
 }
 
-/** Findings that 1 change resolves are 1 finding, under the ID of the first. */
+/** Joins the findings that one change resolves. The result has the ID of the first, and the sentences of all. */
 export function joinedByFix(findings: readonly ReportedFinding[]): ReportedFinding[] {
-  const joinable = findings.filter(
-    ({ fix, scenario, severity, mayBeBroken }) =>
-      fix && !fix.action && scenario && severity !== 'broken' && !mayBeBroken,
-  )
-  const same = groupBy(findings, (finding) => {
-    if (!joinable.includes(finding)) return finding
-    // A fix can consist of the fixes of other findings.
-    const { changes = [] } = finding.fix ?? {}
-    const isSum = changes.every((change) => joinable.some(({ fix }) => isEqual(fix?.changes, [change])))
-    return JSON.stringify(isSum ? changes.slice(0, 1) : changes)
+  const joinableFindings = findings.filter(isJoinable)
+  const groups = groupBy(findings, (finding) => {
+    // Any other finding is its own key, so it stays alone.
+    return isJoinable(finding) ? identifyFix(finding, joinableFindings) : finding
   })
-  return [...same.values()].map((group) => ({
-    ...group[0],
-    keys: [...new Set(group.flatMap(({ keys }) => keys))],
-    sentence: joinRichText(
-      group.map(({ sentence }, n) => withoutEndOf(sentence, group[n + 1]?.sentence)),
-      ' ',
-    ),
-    ...(group.length > 1 && {
-      parts: group,
-      withFix: joinRichText(
-        group
-          .flatMap(({ withFix, fix }) => (withFix && isEqual(fix, group[0].fix) ? [withFix] : []))
-          .filter((text, n, all) => !all.slice(0, n).some((earlier) => isEqual(earlier, text)))
-          .map((text, n, all) => withoutEndOf(text, all[n + 1])),
-        ' ',
-      ),
-    }),
-  }))
+  return [...groups.values()].map(joinFindings)
 }
 
-/** Removes the last sentences if the next finding has them too, such as a remark on a framework's default. */
-function withoutEndOf(sentence: RichText, next: RichText = []): RichText {
-  // With the same run, the next finding starts with this one's last sentence.
-  if (typeof next[0] === 'string' && sentence.at(-1) === ` ${next[0]}`) return sentence.slice(0, -1)
-  const from = sentence.findIndex(
-    (part, n) =>
-      typeof part === 'string' && /^ [A-Z]/.test(part) && isEqual(sentence.slice(n), next.slice(n - sentence.length)),
-  )
-  return from < 0 ? sentence : sentence.slice(0, from)
+/** Returns whether a run shows the finding, and its fix only changes settings. An `action` is a step such as an upgrade. */
+function isJoinable(finding: ReportedFinding): boolean {
+  const { fix, scenario } = finding
+  if (!fix || fix.action) return false
+  return scenario !== undefined && !mayBeRejected(finding)
+}
+
+function identifyFix({ fix }: ReportedFinding, joinableFindings: readonly ReportedFinding[]): string {
+  const changes = fix?.changes ?? []
+  const isWholeFix = (change: SettingChange): boolean =>
+    joinableFindings.some((finding) => isEqual(finding.fix?.changes, [change]))
+  // A fix can consist of the fixes of other findings. It then goes with the finding that has its first change.
+  const consistsOfOtherFixes = changes.every(isWholeFix)
+  return JSON.stringify(consistsOfOtherFixes ? changes.slice(0, 1) : changes)
+}
+
+function joinFindings(findings: readonly ReportedFinding[]): ReportedFinding {
+  const [first] = findings
+  const keys = [...new Set(findings.flatMap((finding) => finding.keys))]
+  const sentence = joinTexts(findings.map((finding) => finding.sentence))
+  if (findings.length === 1) return { ...first, keys, sentence }
+
+  // `withFix` says what happens with a fix, so it holds only if that is the fix which the joined finding offers.
+  const effectsOfFix: RichText[] = []
+  for (const { withFix, fix } of findings) {
+    if (!withFix || !isEqual(fix, first.fix)) continue
+    const isRepeat = effectsOfFix.some((earlierEffect) => isEqual(earlierEffect, withFix))
+    if (!isRepeat) effectsOfFix.push(withFix)
+  }
+  return { ...first, keys, sentence, parts: findings, withFix: joinTexts(effectsOfFix) }
+}
+
+function joinTexts(texts: readonly RichText[]): RichText {
+  const shortenedTexts = texts.map((text, index) => removeRepeatedEnding(text, texts[index + 1]))
+  return joinRichText(shortenedTexts, ' ')
+}
+
+/** Removes the last sentences of a text if the next text has them too, such as a remark on a framework's default. */
+function removeRepeatedEnding(text: RichText, nextText: RichText = []): RichText {
+  // With the same run, the next text starts with this one's last sentence.
+  const [nextStart] = nextText
+  if (typeof nextStart === 'string' && text.at(-1) === ` ${nextStart}`) return text.slice(0, -1)
+
+  for (const [index, piece] of text.entries()) {
+    const startsSentence = typeof piece === 'string' && SENTENCE_START.test(piece)
+    if (!startsSentence) continue
+    const ending = text.slice(index)
+    if (isEqual(ending, nextText.slice(-ending.length))) return text.slice(0, index)
+  }
+  return text
 }

@@ -1,3 +1,8 @@
+// Finds the setting that a user probably meant by a key that Kafka does not know, for a hint such as "Did you mean …?".
+//
+// The key can be a typo (`lingre.ms`), or lack its unit (`request.timeout`). It can also be a real name from elsewhere,
+// such as a broker's log.retention.hours=2 in a topic. A fix then has to convert the value too, to retention.ms=7200000.
+
 import { matchWord, similarWord } from '../../base/core/text/spelling.ts'
 import { javaEquivalents } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { definitionOf, keysOf } from '../../base/kafka/verdicts/definitions.ts'
@@ -17,8 +22,8 @@ export const librdkafkaKeys = new Map<string, string | undefined>([
   ['batch.num.messages', undefined],
 ])
 
-/** Names from drafts, former names and abbreviations. */
-const aliases = new Map([
+/** Names from drafts, former names and abbreviations, each with the setting that it stands for. */
+const ALIASES = new Map([
   ['connections.setup.timeout.ms', 'socket.connection.setup.timeout.ms'],
   ['connection.timeout.ms', 'socket.connection.setup.timeout.ms'],
   ['raft.fetch.timeout.ms', 'controller.quorum.fetch.timeout.ms'],
@@ -37,48 +42,83 @@ const aliases = new Map([
   ['message.max.bytes', 'max.message.bytes'],
 ])
 
-const places = ['producer', 'consumer', 'admin', 'broker', 'topic'] as const
+const COMPONENTS = ['producer', 'consumer', 'admin', 'broker', 'topic'] as const
 
-export const ownersOf = (key: string): readonly string[] =>
-  places
-    .filter((place) => keysOf(place).includes(key) || isOtherKafkaKey(place, key))
-    .map((place) => (place === 'admin' ? 'admin clients' : `${place}s`))
-
-const sortedWords = (key: string): string => key.split('.').sort().join()
-
-function findSuggestion({ component, kafka }: Configuration, key: string): string | undefined {
-  const known = [
-    ...keysOf(component).filter((each) => definitionOf(component, kafka, each)),
-    ...otherKeysOf(component, kafka),
-  ]
-  const alias = librdkafkaKeys.get(key) ?? aliases.get(key)
-  const related = [alias, `controller.${key}`, `log.${key}`, key.replace(/^log\./, ''), `default.${key}`]
-  const exact = related.find((each) => each !== undefined && each !== key && known.includes(each))
-  // A real setting is no typo: retry.backoff.max.ms in Kafka 3.6 does not mean retry.backoff.ms.
-  if (exact || librdkafkaKeys.has(key) || keysOf(component).includes(key) || ownersOf(key).length > 0) return exact
-  const words = sortedWords(key)
-  return matchWord(`${key}.ms`, known) ?? known.find((each) => sortedWords(each) === words) ?? similarWord(key, known)
-}
+const MS_PER_UNIT = [
+  ['hours', 3_600_000],
+  ['minutes', 60_000],
+  ['seconds', 1000],
+] as const
+/** Matches one word or whole number, such as `all` or `-1`. */
+const SIMPLE_VALUE = /^[\w-]+$/
+/** Matches a number that is small enough to be multiplied exactly. */
+const SMALL_NUMBER = /^\d{1,9}$/
 
 /** A search takes about 2 ms, and a report needs its result several times. */
-const suggestions = new Map<string, string | undefined>()
-const MAX_SUGGESTIONS = 1000
+const cachedSuggestions = new Map<string, string | undefined>()
+const MAX_CACHED_SUGGESTIONS = 1000
 
-/** The setting of this component and release that an unknown key probably means. */
+/** Returns the setting of this component and release that an unknown key probably means, or undefined. */
 export function suggestedKey(config: Configuration, key: string): string | undefined {
-  const id = `${config.component} ${config.kafka} ${key}`
-  if (suggestions.size > MAX_SUGGESTIONS) suggestions.clear()
-  if (!suggestions.has(id)) suggestions.set(id, findSuggestion(config, key))
-  return suggestions.get(id)
+  const cacheKey = `${config.component} ${config.kafka} ${key}`
+  if (cachedSuggestions.size > MAX_CACHED_SUGGESTIONS) cachedSuggestions.clear()
+  if (!cachedSuggestions.has(cacheKey)) cachedSuggestions.set(cacheKey, findSuggestion(config, key))
+  return cachedSuggestions.get(cacheKey)
 }
 
-const msPerUnit: { readonly [unit: string]: number } = { hours: 3_600_000, minutes: 60_000, seconds: 1000 }
+function findSuggestion({ component, kafka }: Configuration, key: string): string | undefined {
+  // We have definitions for some settings, and know the others only by name.
+  const definedKeys = keysOf(component).filter((knownKey) => definitionOf(component, kafka, knownKey))
+  const knownKeys = [...definedKeys, ...otherKeysOf(component, kafka)]
 
-/** The value of `key` in the unit and format of `meant`. Undefined if it is hidden, or cannot be converted. */
-export function valueFor({ given }: Configuration, key: string, meant: string): string | undefined {
-  const value = intendedValue(meant, given[key]) ?? given[key].trim()
-  const [from, to] = [key, meant].map((name) => msPerUnit[/(hours|minutes|seconds)$/.exec(name)?.[0] ?? ''])
+  const relatedKey = listRelatedNames(key).find((name) => name !== key && knownKeys.includes(name))
+  if (relatedKey) return relatedKey
+
+  // A real setting is no typo: retry.backoff.max.ms in Kafka 3.6 does not mean retry.backoff.ms.
+  const isRealSetting = librdkafkaKeys.has(key) || keysOf(component).includes(key) || ownersOf(key).length > 0
+  if (isRealSetting) return undefined
+
+  const keyWithUnit = matchWord(`${key}.ms`, knownKeys)
+  if (keyWithUnit) return keyWithUnit
+  const sortedWords = sortWords(key)
+  const reorderedKey = knownKeys.find((knownKey) => sortWords(knownKey) === sortedWords)
+  return reorderedKey ?? similarWord(key, knownKeys)
+}
+
+/** Returns the other names that the same setting can have, the most likely first. */
+function listRelatedNames(key: string): string[] {
+  const namesWithOtherPrefix = [`controller.${key}`, `log.${key}`, key.replace(/^log\./, ''), `default.${key}`]
+  const alias = librdkafkaKeys.get(key) ?? ALIASES.get(key)
+  return alias === undefined ? namesWithOtherPrefix : [alias, ...namesWithOtherPrefix]
+}
+
+function sortWords(key: string): string {
+  return key.split('.').sort().join()
+}
+
+/** Returns the components that have a setting, as words for a sentence, such as `['producers', 'admin clients']`. */
+export function ownersOf(key: string): readonly string[] {
+  const owners = COMPONENTS.filter((component) => keysOf(component).includes(key) || isOtherKafkaKey(component, key))
+  return owners.map((component) => (component === 'admin' ? 'admin clients' : `${component}s`))
+}
+
+/** Returns the value of `key` in the unit and format of `intendedKey`. It is undefined if it is hidden, or cannot be converted. */
+export function valueFor({ given }: Configuration, key: string, intendedKey: string): string | undefined {
+  const writtenValue = given[key].trim()
+  const value = intendedValue(intendedKey, given[key]) ?? writtenValue
+  const msPerWrittenUnit = findMsPerUnit(key)
+  const hasOtherUnit = msPerWrittenUnit !== undefined && msPerWrittenUnit !== findMsPerUnit(intendedKey)
   // -1 means no limit in every unit.
-  if (!from || from === to || value === '-1') return /^[\w-]+$/.test(value) ? value : undefined
-  return meant.endsWith('.ms') && /^\d{1,9}$/.test(given[key].trim()) ? String(from * Number(given[key])) : undefined
+  if (!hasOtherUnit || value === '-1') return SIMPLE_VALUE.test(value) ? value : undefined
+
+  if (!intendedKey.endsWith('.ms') || !SMALL_NUMBER.test(writtenValue)) return undefined
+  return String(msPerWrittenUnit * Number(writtenValue))
+}
+
+/** Returns 60,000 for log.retention.minutes. Returns undefined unless the key ends in hours, minutes or seconds. */
+function findMsPerUnit(key: string): number | undefined {
+  for (const [unit, ms] of MS_PER_UNIT) {
+    if (key.endsWith(unit)) return ms
+  }
+  return undefined
 }

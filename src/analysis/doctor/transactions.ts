@@ -160,8 +160,8 @@ const ofBroker = (config: Configuration): Result[] =>
 
 export function transactionFindings(section: Section, config: Configuration, isJava: boolean): ReportedFinding[] {
   const { component, entries } = section
-  const results =
-    component === 'producer' ? ofProducer(section, config, isJava) : component === 'broker' ? ofBroker(config) : []
+  if (component !== 'producer' && component !== 'broker') return []
+  const results = component === 'producer' ? ofProducer(section, config, isJava) : ofBroker(config)
   return results.map((result) => {
     const line = result.keys.map((key) => entries.find((entry) => entry.key === key)?.line).find(Boolean)
     return {
