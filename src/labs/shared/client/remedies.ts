@@ -1,6 +1,14 @@
 // What an operator can set in a client. A measure that a lab does not have is ignored.
 
-import { adjustable, atLeast, atMost, only, type Present, type Remedy } from '../../../analysis/results/remedy.ts'
+import {
+  adjustable,
+  atLeast,
+  atMost,
+  only,
+  type Present,
+  type Remedy,
+  type RemedyValues,
+} from '../../../analysis/results/remedy.ts'
 import { faultsOf } from '../../../analysis/trials/faults.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
@@ -70,8 +78,10 @@ function javaRemedies(scenario: Scenario, now: Present): Remedy[] {
     ...shorterBackoffs(now),
     ...adjustable(now, REQUEST, {
       safe: [LEAST_REQUEST_MS, 120_000],
-      needs: (ms) =>
-        ms > now(REQUEST) ? atLeast(now, DELIVERY, 3 * ms) : canBeIdempotent ? { 'enable.idempotence': 'true' } : {},
+      needs(ms): RemedyValues {
+        if (ms > now(REQUEST)) return atLeast(now, DELIVERY, 3 * ms)
+        return canBeIdempotent ? { 'enable.idempotence': 'true' } : {}
+      },
       lower: shorterTimeout(now, REQUEST, 10_000),
       higher: { usual: [LEAST_REQUEST_MS, 120_000], avoids: [...avoids, ...duplicates], isLastResort, isDeadline },
     }),

@@ -1,271 +1,185 @@
-// Explains why an event happened. The chain of causes runs from the event back to an injected fault or the start of the
-// run, newest first. It includes the poll that detected a timeout and the event that armed the timer. Events that only
-// pass a cause on are skipped.
+// Explains why an event of a client happened, as a chain of causes. The chain starts with that event, the top event,
+// and leads back to its root cause: an injected fault or the start of the run. For example:
+//
+//   The client closes a connection, because its request has timed out.    the top event
+//   Its poll loop had slept until then.                                   the poll that detected the timeout
+//   It had sent the request 30 s before.                                  the event that armed the timer
+//   The broker was frozen.                                                the root cause
+//
+// Each event records its cause. This file follows those causes, replaces some with one that explains more, and skips
+// the events that only pass a cause on. causeLinks.ts writes the lines of each event that remains.
 
 import type { LabEvents } from '../../../../analysis/results/labModel.ts'
 import type { CauseLink } from '../../../../analysis/results/result.ts'
-import { type Rule, ruleByNumber } from '../../../../base/core/trace/rules.ts'
 import {
-  armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
-  hasKind,
   hasRule,
   kindOf,
-  ruleOf,
+  NO_EVENT,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
-import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
 import { POLL_EMPTY } from '../../../../simulation/client/trace/callRules.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import * as producerKind from '../../../../simulation/client/trace/producerEvents.ts'
-import * as producerRule from '../../../../simulation/client/trace/producerRules.ts'
 import * as rule from '../../../../simulation/client/trace/rules.ts'
 import { RECORD_TIMED_OUT } from '../../../../simulation/client/trace/sparseRules.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
-import {
-  type CauseText,
-  describeArmedTimer,
-  describeCause,
-  describeEvent,
-  describeExpiredMetadata,
-  describePollDelay,
-  isMetadata,
-} from './causeSentences.ts'
+import { createCauseLinks, findAttemptStart, isMetadataExpiredBy, isSynToCachedAddress } from './causeLinks.ts'
+import { isMetadata } from './causeSentences.ts'
 import { faultBefore } from './faultSentences.ts'
-import { previousPoll } from './previousPoll.ts'
-import { ruleTextIn } from './ruleTextIn.ts'
 
 /** Once a chain reaches this length, only its root cause is added. */
 const MAX_CHAIN_LENGTH = 40
 
-/** Finds a cause that explains `row` better than the recorded one, in the chain of `top`. undefined: there is none. */
-type CauseFinder = (trace: Trace, row: number, top: number) => number | undefined
+/** The calls of a consumer that cannot succeed while its partition has no leader. */
+const CALLS_THAT_NEED_LEADER: readonly string[] = ['poll()', 'position()', 'endOffsets()']
 
-/** The chain of causes of an event, starting with the event itself. */
+/** Returns a cause that explains `event` better than the recorded one, or undefined if there is none. */
+type CauseFinder = (trace: Trace, event: EventIndex, topEvent: EventIndex) => EventIndex | undefined
+
+/** Returns the chain of causes of an event, starting with the event itself. `sentence` describes an event. */
 export function causeChainOf(
   trace: Trace,
-  row: number,
+  topEvent: EventIndex,
   sentence: LabEvents['sentence'],
-  betterCause?: CauseFinder,
+  findBetterCause?: CauseFinder,
 ): CauseLink[] {
-  const chain = linksOf(sentence, trace, row, row)
-  let bottom = row
-  for (let at = nextCause(trace, row, row, betterCause); at >= 0; at = nextCause(trace, at, row, betterCause)) {
-    if (isPassThrough(trace, at)) continue
-    bottom = at
-    if (chain.length < MAX_CHAIN_LENGTH) chain.push(...linksOf(sentence, trace, at, row))
+  const chain = createCauseLinks(sentence, trace, topEvent, topEvent)
+  let rootCause = topEvent
+  let cause = findNextCause(trace, topEvent, topEvent, findBetterCause)
+  while (cause >= 0) {
+    if (!onlyPassesCauseOn(trace, cause)) {
+      rootCause = cause
+      if (chain.length < MAX_CHAIN_LENGTH) chain.push(...createCauseLinks(sentence, trace, cause, topEvent))
+    }
+    cause = findNextCause(trace, cause, topEvent, findBetterCause)
   }
-  if (chain.length >= MAX_CHAIN_LENGTH) chain.push(...linksOf(sentence, trace, bottom, row))
-  return newestFirst(withoutRepeats(chain), bottom)
+  if (chain.length >= MAX_CHAIN_LENGTH) chain.push(...createCauseLinks(sentence, trace, rootCause, topEvent))
+  return sortNewestFirst(removeRepeats(chain), rootCause)
 }
 
-/**
- * Sorts by descending row number, since causes and events that arm a timer precede their effects. A poll stays next to
- * the event it detected. The root cause (`bottom`) is always last, even if the fault began after the timer was armed.
- */
-function newestFirst(chain: readonly CauseLink[], bottom: number): CauseLink[] {
-  const place = (reason: CauseLink): number => {
-    if (reason.row === bottom) return -1
-    return reason.link === 'looked' ? (chain[chain.indexOf(reason) - 1]?.row ?? 0) - 0.5 : reason.row
+/** Keeps the first link of each event. The event that armed a timer can also be a cause, and would appear twice. */
+function removeRepeats(chain: readonly CauseLink[]): CauseLink[] {
+  return chain.filter((link, index) => chain.findIndex((other) => other.row === link.row) === index)
+}
+
+/** Sorts the links after the first by descending event index, since a cause precedes its effect in the trace. */
+function sortNewestFirst(chain: readonly CauseLink[], rootCause: EventIndex): CauseLink[] {
+  const sortKey = (link: CauseLink): number => {
+    // The root cause is always last, even if the fault began after the timer was armed.
+    if (link.row === rootCause) return -1
+    const isDetectingPoll = link.link === 'looked'
+    if (!isDetectingPoll) return link.row
+    // A poll stays directly after the event that it detected.
+    const detectedEvent = chain[chain.indexOf(link) - 1]?.row ?? 0
+    return detectedEvent - 0.5
   }
-  const [first, ...rest] = chain
-  return first ? [first, ...rest.sort((a, b) => place(b) - place(a))] : []
+  const [topLink, ...causes] = chain
+  return [topLink, ...causes.sort((a, b) => sortKey(b) - sortKey(a))]
 }
 
-/** The event that armed a timer can also be the cause, and would then appear twice. */
-const withoutRepeats = (chain: readonly CauseLink[]): CauseLink[] =>
-  chain.filter((reason, i) => chain.findIndex(({ row }) => row === reason.row) === i)
-
-/** The cause of `row` in the chain that starts at `top`, or -1 at the root cause. */
-function nextCause(trace: Trace, row: number, top: number, betterCause: CauseFinder | undefined): number {
-  if (hasRule(trace, row, rule.TOPIC_UNKNOWN)) return faultBefore(trace, row, ['no topic']) ?? -1
-  if (hasRule(trace, row, rule.OLD_ADDRESS_CACHED)) return faultBefore(trace, row, ['new address']) ?? -1
-  if (goesToCachedAddress(trace, row)) return attemptOf(trace, row)
-  // Only the age of the earlier metadata matters here, not how it was fetched.
-  if (isOutOfDate(trace, row, top)) return startOf(trace)
-  if (isCallerTimeout(trace, row)) return lastFailureBefore(trace, row)
-  return betterCause?.(trace, row, top) ?? causeOf(trace, row)
+/** Returns the event that follows `event` in the chain, or `NO_EVENT` at the root cause. */
+function findNextCause(
+  trace: Trace,
+  event: EventIndex,
+  topEvent: EventIndex,
+  findBetterCause: CauseFinder | undefined,
+): EventIndex {
+  if (hasRule(trace, event, rule.TOPIC_UNKNOWN)) return faultBefore(trace, event, ['no topic']) ?? NO_EVENT
+  if (hasRule(trace, event, rule.OLD_ADDRESS_CACHED)) return faultBefore(trace, event, ['new address']) ?? NO_EVENT
+  if (isSynToCachedAddress(trace, event)) return findAttemptStart(trace, event)
+  // Only the age of the earlier metadata matters here, and not how it was fetched.
+  if (isMetadataExpiredBy(trace, event, topEvent)) return findRunStart(trace)
+  if (isCallerTimeout(trace, event)) return findLastFailureBefore(trace, event) ?? causeOf(trace, event)
+  return findBetterCause?.(trace, event, topEvent) ?? causeOf(trace, event)
 }
 
-/** Whether `row` is a SYN to an old address from the JVM's cache. */
-const goesToCachedAddress = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.SYN && hasRule(trace, attemptOf(trace, row), rule.OLD_ADDRESS_CACHED)
-
-/** Whether `row` is an earlier metadata update that had reached its maximum age by the time of `top`. */
-const isOutOfDate = (trace: Trace, row: number, top: number): boolean =>
-  row !== top &&
-  isMetadata(trace, row, 'updated') &&
-  kindOf(trace, top) !== kind.UNBLOCKED &&
-  timeOfRow(trace, top) >= fieldOf(trace, row, 'retryAt')
-
-const startOf = (trace: Trace): number => (kindOf(trace, 0) === kind.RUN ? 0 : -1)
-
-/** Whether a caller timed out waiting for metadata. */
-const isCallerTimeout = (trace: Trace, row: number): boolean =>
-  (kindOf(trace, row) === kind.UNBLOCKED && wordAt(trace, row, 'outcome') === 'TimeoutException') ||
-  hasRule(trace, row, POLL_EMPTY) ||
-  hasRule(trace, row, RECORD_TIMED_OUT) ||
-  hasRule(trace, row, rule.SEND_TIMED_OUT_TOPIC) ||
-  ((kindOf(trace, row) === producerKind.CALLBACK || kindOf(trace, row) === producerKind.PARTITIONS) &&
-    (hasRule(trace, row, rule.SEND_TIMED_OUT) || hasRule(trace, row, rule.SEND_TIMED_OUT_FETCH)))
-
-const incidentRules = [rule.ADVERTISED_REFUSED, rule.TLS_MISMATCH, rule.TOPIC_UNKNOWN]
-
-const needsLeader = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.UNBLOCKED && ['poll()', 'position()', 'endOffsets()'].includes(wordAt(trace, row, 'what'))
-
-/**
- * The last failure before `row`: a lost SYN, a lost, queued or stalled request, an error response, or a failed
- * metadata update. Defaults to the recorded cause.
- */
-function lastFailureBefore(trace: Trace, row: number): number {
-  for (let r = row - 1; r >= 0; r--) {
-    const what = kindOf(trace, r)
-    if (incidentRules.some((why) => hasRule(trace, r, why))) return r
-    if (what === ATTEMPTED && kindOf(trace, causeOf(trace, r)) === kind.FAULT) return r
-    // A consumer keeps requesting metadata while its partition has no leader.
-    const leaderless =
-      isMetadata(trace, r, 'updated') && needsLeader(trace, row) && faultBefore(trace, r, ['no leader'])
-    if (leaderless && fieldOf(trace, leaderless, 'until') > timeOfRow(trace, r)) return leaderless
-    if (what === kind.LOST || isMetadata(trace, r, 'failed')) return r
-    if (what === kind.QUEUED && wordAt(trace, r, 'api') === 'METADATA') return r
-    if (what === kind.SYN && isSynLost(trace, r)) return r
-    if (what === kind.RETRANSMIT && wordAt(trace, r, 'fate') === 'lost') return r
-    if (what === kind.REACHED && wordAt(trace, r, 'fate') !== 'answers') return r
-  }
-  return causeOf(trace, row)
+function findRunStart(trace: Trace): EventIndex {
+  return kindOf(trace, 0) === kind.RUN ? 0 : NO_EVENT
 }
 
-/** Whether an event only connects a cause to its effect and explains nothing by itself. */
-function isPassThrough(trace: Trace, row: number): boolean {
-  const caused = causeOf(trace, row) >= 0
-  switch (kindOf(trace, row)) {
+/** Returns whether an event only connects a cause to its effect, and explains nothing by itself. */
+function onlyPassesCauseOn(trace: Trace, event: EventIndex): boolean {
+  const hasCause = causeOf(trace, event) !== NO_EVENT
+  switch (kindOf(trace, event)) {
     case kind.POLL:
     case kind.DRAW:
     case kind.STATE:
     case kind.RECEIVE:
-      return caused
+      return hasCause
     case kind.CONNECT:
-      return caused && !hasRule(trace, row, rule.OLD_ADDRESS_CACHED)
+      return hasCause && !hasRule(trace, event, rule.OLD_ADDRESS_CACHED)
     case kind.METADATA:
-      return caused && wordAt(trace, row, 'what') === 'requested'
+      return hasCause && wordAt(trace, event, 'what') === 'requested'
     case kind.REACHED:
-      return wordAt(trace, row, 'fate') === 'answers'
+      return wordAt(trace, event, 'fate') === 'answers'
     case kind.SYN:
-      return fieldOf(trace, row, 'nth') === 0 && !isSynLost(trace, row)
+      return fieldOf(trace, event, 'nth') === 0 && !isSynLost(trace, event)
     default:
       return false
   }
 }
 
-/** The chain entries for an event: the event, the poll that detected it, and the event that armed its timer. */
-function linksOf(sentence: LabEvents['sentence'], trace: Trace, row: number, top: number): CauseLink[] {
-  const isTop = row === top
-  const text =
-    isTop && kindOf(trace, row) === kind.SYN
-      ? describeEvent(sentence, trace, row)
-      : isOutOfDate(trace, row, top)
-        ? describeExpiredMetadata(trace, row)
-        : describeCause(sentence, trace, row)
-  const links = [reason(trace, row, 'happened', text, citedRule(trace, row))]
-  const poll = isDetectedByPoll(trace, row) ? previousPoll(trace, row) : -1
-  if (poll >= 0) links.push(reason(trace, poll, 'looked', describePollDelay(trace, poll), ruleOf(trace, poll)))
-  const armedBy = armingRowOf(trace, row, isTop)
-  if (armedBy >= 0)
-    links.push(
-      reason(trace, armedBy, 'armed', describeArmedTimer(sentence, trace, armedBy), armingRule(trace, armedBy)),
-    )
-  return links
+// A call that times out is explained by the last thing that went wrong while it waited.
+
+/** Returns whether a call of the application, or its record, timed out while it waited. */
+function isCallerTimeout(trace: Trace, event: EventIndex): boolean {
+  const eventKind = kindOf(trace, event)
+  if (eventKind === kind.UNBLOCKED && wordAt(trace, event, 'outcome') === 'TimeoutException') return true
+  if (hasAnyRule(trace, event, [POLL_EMPTY, RECORD_TIMED_OUT, rule.SEND_TIMED_OUT_TOPIC])) return true
+  const isResultOfProducerCall = eventKind === producerKind.CALLBACK || eventKind === producerKind.PARTITIONS
+  return isResultOfProducerCall && hasAnyRule(trace, event, [rule.SEND_TIMED_OUT, rule.SEND_TIMED_OUT_FETCH])
 }
 
-/** The row that armed the event's timer, or -1 if it adds no information. */
-function armingRowOf(trace: Trace, row: number, isTop: boolean): number {
-  const armedBy = armedByOf(trace, row)
-  if (armedBy < 0 || goesToCachedAddress(trace, row)) return -1
-  const cause = causeOf(trace, row)
-  // The cause already lists that row.
-  if (cause >= 0 && armedByOf(trace, cause) === armedBy) return -1
-  if (kindOf(trace, row) !== kind.SYN) return armsTimer(trace, armedBy) ? armedBy : -1
-  if (isTop) return armedBy
-  return attemptOf(trace, row)
+/** Returns the last failure before a call timed out, or undefined if there is none. */
+function findLastFailureBefore(trace: Trace, timeoutEvent: EventIndex): EventIndex | undefined {
+  const needsLeader =
+    kindOf(trace, timeoutEvent) === kind.UNBLOCKED &&
+    CALLS_THAT_NEED_LEADER.includes(wordAt(trace, timeoutEvent, 'what'))
+  for (let event = timeoutEvent - 1; event >= 0; event--) {
+    if (isFailure(trace, event)) return event
+    // A consumer keeps requesting metadata while its partition has no leader. Those updates succeed, but do not help.
+    if (needsLeader && isMetadata(trace, event, 'updated')) {
+      const fault = faultBefore(trace, event, ['no leader'])
+      if (fault && fieldOf(trace, fault, 'until') > timeOfRow(trace, event)) return fault
+    }
+  }
+  return undefined
 }
 
-/** The CONNECT row of the attempt that a SYN belongs to. */
-function attemptOf(trace: Trace, syn: number): number {
-  let row = syn
-  while (hasKind(trace, row, kind.SYN)) row = armedByOf(trace, row)
-  return row
-}
+const FAILURE_RULES = [rule.ADVERTISED_REFUSED, rule.TLS_MISMATCH, rule.TOPIC_UNKNOWN]
 
-const reason = (trace: Trace, row: number, link: CauseLink['link'], text: CauseText, why: Rule): CauseLink => ({
-  row,
-  at: timeOfRow(trace, row),
-  ...text,
-  source: ruleTextIn(trace, why).source || 'the scenario',
-  owner: why.owner,
-  link,
-})
-
-/**
- * The rule of an event that armed a timer. A SYN arms the kernel's next retransmission, with the same delay or twice
- * the delay.
- */
-function armingRule(trace: Trace, row: number): Rule {
-  if (kindOf(trace, row) !== kind.SYN) return citedRule(trace, row)
-  const before = armedByOf(trace, row)
-  const isLinear =
-    fieldOf(trace, row, 'nth') > 0 &&
-    fieldOf(trace, row, 'nextAt') - timeOfRow(trace, row) === timeOfRow(trace, row) - timeOfRow(trace, before)
-  return ruleByNumber(isLinear ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED)
-}
-
-/** The rule to cite for an event. An event without its own rule uses the rule of what led to it. */
-function citedRule(trace: Trace, row: number): Rule {
-  const cause = causeOf(trace, row)
-  switch (kindOf(trace, row)) {
-    case kind.CONNECT:
-      return cause < 0 || hasRule(trace, row, rule.OLD_ADDRESS_CACHED) ? ruleOf(trace, row) : ruleOf(trace, cause)
-    case producerKind.CALLBACK:
-      return hasRule(trace, row, rule.NO_RULE) && cause >= 0 ? ruleOf(trace, cause) : ruleOf(trace, row)
-    case kind.RECEIVE:
-      return ruleByNumber(rule.RESPONSE_HANDLED)
-    case kind.CHANNEL_READY:
-      return ruleByNumber(rule.TCP_UP)
+/** Returns whether an event is a lost packet, a queued or stalled request, an error, or a failed metadata update. */
+function isFailure(trace: Trace, event: EventIndex): boolean {
+  if (hasAnyRule(trace, event, FAILURE_RULES)) return true
+  switch (kindOf(trace, event)) {
+    case ATTEMPTED:
+      return kindOf(trace, causeOf(trace, event)) === kind.FAULT
+    case kind.LOST:
+      return true
+    case kind.METADATA:
+      return wordAt(trace, event, 'what') === 'failed'
+    case kind.QUEUED:
+      return wordAt(trace, event, 'api') === 'METADATA'
+    case kind.SYN:
+      return isSynLost(trace, event)
+    case kind.RETRANSMIT:
+      return wordAt(trace, event, 'fate') === 'lost'
+    case kind.REACHED:
+      return wordAt(trace, event, 'fate') !== 'answers'
     default:
-      return ruleOf(trace, row)
+      return false
   }
 }
 
-/** Whether Kafka detects this event only when its poll loop next wakes up. */
-function isDetectedByPoll(trace: Trace, row: number): boolean {
-  // librdkafka has threads and timers instead of a poll loop.
-  if (usesLibrdkafka(trace, 'producer')) return false
-  if (kindOf(trace, row) === kind.CHOSEN) {
-    const armedBy = armedByOf(trace, row)
-    return hasKind(trace, armedBy, kind.POLL)
+function hasAnyRule(trace: Trace, event: EventIndex, ruleNumbers: readonly number[]): boolean {
+  for (const ruleNumber of ruleNumbers) {
+    if (hasRule(trace, event, ruleNumber)) return true
   }
-  if (kindOf(trace, row) === producerKind.BATCH) return isExpiryDetectedLate(trace, row)
-  if (kindOf(trace, row) !== kind.CLOSE) return false
-  return [rule.SETUP_TIMED_OUT, rule.SETUP_TIMED_OUT_LAZY, rule.REQUEST_TIMED_OUT, rule.REBOOTSTRAP_TRIGGERED].some(
-    (why) => hasRule(trace, row, why),
-  )
-}
-
-/**
- * Before delivery.timeout.ms existed, batch expiry did not shorten the poll timeout. Another wait decided when expiry
- * was detected.
- */
-const isExpiryDetectedLate = (trace: Trace, row: number): boolean =>
-  hasRule(trace, row, producerRule.BATCH_EXPIRED_UNSENT)
-
-/** Whether an event armed a timer, rather than just being an earlier step of the same exchange. */
-function armsTimer(trace: Trace, row: number): boolean {
-  const what = kindOf(trace, row)
-  if (what === kind.METADATA) return wordAt(trace, row, 'what') === 'failed'
-  if (what === producerKind.BATCH) return wordAt(trace, row, 'from') === 'ABSENT'
-  return what === kind.CONNECT || what === kind.SEND || what === kind.BLOCKED || what === kind.STATE
+  return false
 }

@@ -1,14 +1,22 @@
-// Finds what decided the wait that an event ended, and the value of that setting in a variant.
+// Answers the question "which setting made the client wait this long?" for an event that ends a wait. For example, a
+// client gives up a connection attempt after 10 s. The answer is socket.connection.setup.timeout.ms, with its value in
+// the variant.
+//
+// Each event records the rule of Kafka or of the kernel that it follows, and many rules name a setting. But an event's
+// own rule is not always the answer. A new connection attempt has waited for the backoff that an earlier event started.
+// So this file follows two links of an event: to its cause, and to the event that armed (started) its timer.
 
 import { type DecidingFactor, type SettingWithOrigin, withSetting } from '../../../../analysis/results/result.ts'
 import { type Rule, ruleByNumber, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
   kindOf,
+  NO_EVENT,
   ruleOf,
   type Trace,
   timeOfRow,
@@ -23,81 +31,90 @@ import { describeLateDetection } from './lateDetection.ts'
 import { limitingKeyOf, settingInForce } from './settingValue.ts'
 import { explainUnfinishedAttempt } from './unfinishedAttempt.ts'
 
-/** What the requests lab adds: the rule that decided a batch's wait. */
-type RecordWaits = { ruleAt(row: number): Rule | undefined }
+/** The Requests lab also knows the rule that decided the wait of a batch of records. */
+type RecordWaits = { ruleAt(event: EventIndex): Rule | undefined }
 
 /**
- * What decided the wait that an event ended. For a connection attempt still in progress at the end of the run, what
- * would end it.
+ * Returns the rule and the setting that decided the wait that an event ended. For a connection attempt that is still in
+ * progress at the end of the run, it returns what would end it.
  */
 export function decidingSettingOf(
   trace: Trace,
-  row: number,
+  event: EventIndex,
   scenario: Scenario,
   variant: number,
   records?: RecordWaits,
 ): DecidingFactor {
-  const found = explainUnfinishedAttempt(trace, row, scenario, variant)
+  const unfinishedAttempt = explainUnfinishedAttempt(trace, event, scenario, variant)
   // A poll starts its own wait, regardless of what ended the previous one.
-  const own = kindOf(trace, row) === kind.POLL ? ruleOf(trace, row) : decidingRule(trace, row, records)
-  const rule = found?.rule ?? own
-  const description = found?.description ?? describeLateDetection(trace, row, scenario, variant)
-  const find = (key: string): SettingWithOrigin | undefined => settingInForce(scenario, variant, key)
-  const backoff = rule === rules[RECONNECT_BACKOFF] ? reconnectBackoffBefore(trace, row) : 0
-  return withSetting({ owner: rule.owner, rule, ...(description && { description }) }, (key) =>
-    find(limitingKeyOf(key, backoff, find)),
-  )
+  const isPoll = kindOf(trace, event) === kind.POLL
+  const ruleOfWait = isPoll ? ruleOf(trace, event) : findDecidingRule(trace, event, records)
+  const rule = unfinishedAttempt?.rule ?? ruleOfWait
+  const description = unfinishedAttempt?.description ?? describeLateDetection(trace, event, scenario, variant)
+  const factor = description ? { owner: rule.owner, rule, description } : { owner: rule.owner, rule }
+
+  // Once the reconnect backoff has grown to its maximum, the setting of that maximum decides it.
+  const backoffMs = rule === rules[RECONNECT_BACKOFF] ? measureReconnectBackoff(trace, event) : 0
+  const findSetting = (key: string): SettingWithOrigin | undefined => settingInForce(scenario, variant, key)
+  return withSetting(factor, (key) => findSetting(limitingKeyOf(key, backoffMs, findSetting)))
 }
 
-/** The length of the reconnect backoff that ends with an event, or with its cause at the same instant. 0 if none does. */
-function reconnectBackoffBefore(trace: Trace, row: number): number {
-  for (let r = row; r >= 0 && timeOfRow(trace, r) === timeOfRow(trace, row); r = causeOf(trace, r)) {
-    const start = armedByOf(trace, r)
-    if (hasKind(trace, start, kind.STATE)) return fieldOf(trace, start, 'until') - timeOfRow(trace, start)
+/** Returns the rule that decided the wait: that of the event's timer, its own, or that of a cause at the same instant. */
+function findDecidingRule(trace: Trace, event: EventIndex, records: RecordWaits | undefined): Rule {
+  const batchRule = records?.ruleAt(event)
+  if (batchRule) return batchRule
+
+  const isRetransmittedSyn = kindOf(trace, event) === kind.SYN && fieldOf(trace, event, 'nth') > 0
+  if (isRetransmittedSyn) return findSynRule(trace, event)
+
+  const armingEvent = armedByOf(trace, event)
+  // A backoff is decided by the event that started it: a metadata update, or a connection's change of state.
+  if (hasKind(trace, armingEvent, kind.METADATA)) return ruleOf(trace, armingEvent)
+  if (hasKind(trace, armingEvent, kind.STATE)) return ruleByNumber(RECONNECT_BACKOFF)
+  // Nothing woke the loop early, so the poll timeout decided.
+  if (hasKind(trace, armingEvent, kind.POLL)) return ruleOf(trace, armingEvent)
+
+  const eventRule = ruleOf(trace, event)
+  if (!startsNewWait(trace, event) && eventRule.setting !== undefined) return eventRule
+
+  const cause = causeOf(trace, event)
+  const hasImmediateCause = cause !== NO_EVENT && timeOfRow(trace, cause) === timeOfRow(trace, event)
+  if (!hasImmediateCause || kindOf(trace, cause) === kind.FAULT) return eventRule
+  return findDecidingRule(trace, cause, records)
+}
+
+/**
+ * Returns whether an event starts a new wait, as a failed metadata update, a lost connection, a new batch and a request
+ * do. Its own rule is then about that new wait, and its cause is what ended the previous one.
+ */
+function startsNewWait(trace: Trace, event: EventIndex): boolean {
+  const eventKind = kindOf(trace, event)
+  if (eventKind === producerKind.BATCH) return wordAt(trace, event, 'to') === 'OPEN'
+  return eventKind === kind.METADATA || eventKind === kind.STATE || hasRule(trace, event, PRODUCE_SENT)
+}
+
+/**
+ * Returns the rule by which the kernel retransmitted a SYN. In the linear phase, it repeats the first delay. After
+ * that it doubles the delay, which no sysctl controls.
+ */
+function findSynRule(trace: Trace, syn: EventIndex): Rule {
+  const isFirstRetransmission = fieldOf(trace, syn, 'nth') === 1
+  if (isFirstRetransmission) return ruleByNumber(SYN_DOUBLED)
+  const previousSyn = armedByOf(trace, syn)
+  const delayMs = timeOfRow(trace, syn) - timeOfRow(trace, previousSyn)
+  const previousDelayMs = timeOfRow(trace, previousSyn) - timeOfRow(trace, armedByOf(trace, previousSyn))
+  return ruleByNumber(delayMs === previousDelayMs ? SYN_RETRANSMITTED : SYN_DOUBLED)
+}
+
+/** Returns the length in ms of the reconnect backoff that ends with an event, or with a cause at the same instant, or 0. */
+function measureReconnectBackoff(trace: Trace, event: EventIndex): number {
+  const eventAt = timeOfRow(trace, event)
+  let current = event
+  while (current !== NO_EVENT && timeOfRow(trace, current) === eventAt) {
+    const armingEvent = armedByOf(trace, current)
+    const startsBackoff = hasKind(trace, armingEvent, kind.STATE)
+    if (startsBackoff) return fieldOf(trace, armingEvent, 'until') - timeOfRow(trace, armingEvent)
+    current = causeOf(trace, current)
   }
   return 0
-}
-
-/** The rule that decided the wait: the event's own rule, or that of its cause at the same instant. */
-function decidingRule(trace: Trace, row: number, records: RecordWaits | undefined): Rule {
-  const ofBatch = records?.ruleAt(row)
-  if (ofBatch) return ofBatch
-  const isLaterSyn = kindOf(trace, row) === kind.SYN && fieldOf(trace, row, 'nth') > 0
-  if (isLaterSyn) return synRule(trace, row)
-  const armedBy = armedByOf(trace, row)
-  if (armedBy >= 0) {
-    const what = kindOf(trace, armedBy)
-    // A backoff is decided by the event that started it.
-    if (what === kind.METADATA) return ruleOf(trace, armedBy)
-    if (what === kind.STATE) return ruleByNumber(RECONNECT_BACKOFF)
-    // Nothing woke the loop early, so the poll timeout decided.
-    if (what === kind.POLL) return ruleOf(trace, armedBy)
-  }
-  const own = ruleOf(trace, row)
-  if (endsWait(trace, row) && own.setting !== undefined) return own
-  const cause = causeOf(trace, row)
-  if (cause < 0 || timeOfRow(trace, cause) !== timeOfRow(trace, row) || kindOf(trace, cause) === kind.FAULT) return own
-  return decidingRule(trace, cause, records)
-}
-
-/**
- * The rule that retransmitted a SYN: the linear phase, which repeats the first delay, or the doubling after it, which
- * no sysctl controls.
- */
-function synRule(trace: Trace, row: number): Rule {
-  const before = armedByOf(trace, row)
-  const wait = timeOfRow(trace, row) - timeOfRow(trace, before)
-  const isLinear =
-    fieldOf(trace, row, 'nth') > 1 && wait === timeOfRow(trace, before) - timeOfRow(trace, armedByOf(trace, before))
-  return ruleByNumber(isLinear ? SYN_RETRANSMITTED : SYN_DOUBLED)
-}
-
-/**
- * A failed update, a lost connection, a new batch and a request each start a new wait. Their cause is what ended the
- * previous one.
- */
-const endsWait = (trace: Trace, row: number): boolean => {
-  const what = kindOf(trace, row)
-  if (what === producerKind.BATCH) return wordAt(trace, row, 'to') !== 'OPEN'
-  return what !== kind.METADATA && what !== kind.STATE && !hasRule(trace, row, PRODUCE_SENT)
 }

@@ -1,4 +1,6 @@
-// Looks up the value of a setting or sysctl in a variant.
+// Looks up the settings that an explanation names, so that it can say `request.timeout.ms=30000` and where that value
+// comes from. A key can be that of a Kafka setting, of a sysctl (a setting of the kernel), or of the JVM's DNS cache.
+// Where a wait has two limits, this file also chooses the key to name.
 
 import type { SettingWithOrigin } from '../../../../analysis/results/result.ts'
 import { settingValue } from '../../../../analysis/results/settingValue.ts'
@@ -13,11 +15,17 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { dnsTtlOf, worldOf } from '../../../../base/scenario/variantWorld.ts'
 import { isSysctl, sysctlInForce } from './sysctlValue.ts'
 
-/** The value and origin of a setting or sysctl in a variant. Undefined if the variant has no such key. */
-export const settingInForce = (scenario: Scenario, variant: number, key: string): SettingWithOrigin | undefined =>
-  key === DNS_TTL_KEY
-    ? dnsTtlInForce(scenario, variant)
-    : (isSysctl(key) ? sysctlInForce : settingValue)(scenario, variant, key)
+/** Jitter shortens a backoff to no less than this share of its length. */
+const MIN_JITTER_FACTOR = 0.8
+/** Matches the keys of waits that grow with each failure: `retry.backoff.ms`, `socket.connection.setup.timeout.ms`. */
+const GROWING_KEY = /(backoff|setup\.timeout)\.ms$/
+
+/** Returns the value that a key has in a variant, and its origin. Returns undefined if the variant has no such key. */
+export function settingInForce(scenario: Scenario, variant: number, key: string): SettingWithOrigin | undefined {
+  if (key === DNS_TTL_KEY) return dnsTtlInForce(scenario, variant)
+  if (isSysctl(key)) return sysctlInForce(scenario, variant, key)
+  return settingValue(scenario, variant, key)
+}
 
 function dnsTtlInForce(scenario: Scenario, variant: number): SettingWithOrigin {
   const value = dnsTtlOf(worldOf(scenario, variant))
@@ -25,37 +33,49 @@ function dnsTtlInForce(scenario: Scenario, variant: number): SettingWithOrigin {
   return { key: DNS_TTL_KEY, value: String(value), origin }
 }
 
-/** The setting that limits the growth of a backoff or timeout. Not every setting has one. */
-export const maximumKeyOf = (key: string): string => key.replace(/\.ms$/, '.max.ms')
+/** Formats a setting as code, such as `retries=0`. It is only the key if the variant has no value for it. */
+export function settingCode(scenario: Scenario, variant: number, key: string): TextPiece {
+  const setting = settingInForce(scenario, variant, key)
+  if (!setting) return code(keyFor(scenario.variants[variant], key))
+  return code(`${withoutPrefix(setting.key)}=${setting.value}`)
+}
 
-/** A setting, followed by its maximum if it grows with each failure. */
-export const withMaximumKey = (key: string): string[] =>
-  /(backoff|setup\.timeout)\.ms$/.test(key) ? [key, maximumKeyOf(key)] : [key]
+/** Returns the key that would limit the growth of a wait: `retry.backoff.max.ms` for `retry.backoff.ms`. It may not exist. */
+export function maximumKeyOf(key: string): string {
+  return key.replace(/\.ms$/, '.max.ms')
+}
 
-/** Jitter shortens a backoff to this share of its length at most. */
-const MIN_JITTER_FACTOR = 0.8
+/** Returns a key, followed by the key of its maximum if its wait grows with each failure. */
+export function withMaximumKey(key: string): string[] {
+  return GROWING_KEY.test(key) ? [key, maximumKeyOf(key)] : [key]
+}
 
-/** The setting to change for a wait of this length: `key`, or its maximum once a backoff has grown that far. */
+/**
+ * Returns the key to change for a wait of this length: `key` itself, or its maximum once a backoff has grown that far.
+ * For example, if the reconnect backoff grows from 50 ms to 1000 ms, the maximum decides a wait of 800 ms or more.
+ */
 export function limitingKeyOf(
   key: string,
   lengthMs: number,
-  find: (key: string) => SettingWithOrigin | undefined,
+  findSetting: (key: string) => SettingWithOrigin | undefined,
 ): string {
   if (!key.endsWith('.backoff.ms')) return key
-  const [base, max] = [key, maximumKeyOf(key)].map((each) => Number(find(each)?.value))
-  return max > base && lengthMs >= max * MIN_JITTER_FACTOR ? maximumKeyOf(key) : key
+  const maximumKey = maximumKeyOf(key)
+  const initialMs = Number(findSetting(key)?.value)
+  const maximumMs = Number(findSetting(maximumKey)?.value)
+  const hasReachedMaximum = maximumMs > initialMs && lengthMs >= maximumMs * MIN_JITTER_FACTOR
+  return hasReachedMaximum ? maximumKey : key
 }
 
-/** The id of the limit that a full queue of librdkafka has reached: that of its records, or that of its bytes. */
+/** Returns the key of the limit that a full queue of librdkafka has reached: that of its records, or that of its bytes. */
 export function fullQueueKeyOf(scenario: Scenario, variant: number): string {
   const { workload } = scenario.world
-  const value = effectiveSettings(scenario.variants[variant], componentOf(workload))
-  const [records, size] = [Number(value(QUEUE_RECORDS_KEY)), ('recordSize' in workload && workload.recordSize) || 1]
-  return records > 0 && records * size <= Number(value('buffer.memory')) ? QUEUE_RECORDS_KEY : 'buffer.memory'
-}
-
-/** `retries=0`, or only the key if the variant has no value for it. */
-export function settingCode(scenario: Scenario, variant: number, key: string): TextPiece {
-  const setting = settingInForce(scenario, variant, key)
-  return code(setting ? `${withoutPrefix(setting.key)}=${setting.value}` : keyFor(scenario.variants[variant], key))
+  const setting = effectiveSettings(scenario.variants[variant], componentOf(workload))
+  const maxRecords = Number(setting(QUEUE_RECORDS_KEY))
+  const maxBytes = Number(setting('buffer.memory'))
+  const recordSize = 'recordSize' in workload ? workload.recordSize : undefined
+  // A record without a size counts as 1 byte, and a limit of 0 records means that there is no such limit.
+  const bytesPerRecord = recordSize || 1
+  const reachesRecordLimitFirst = maxRecords > 0 && maxRecords * bytesPerRecord <= maxBytes
+  return reachesRecordLimitFirst ? QUEUE_RECORDS_KEY : 'buffer.memory'
 }

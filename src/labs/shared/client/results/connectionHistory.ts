@@ -86,8 +86,7 @@ export class ConnectionHistory {
     const [name, at, until] = [wordAt(trace, row, 'to'), timeOfRow(trace, row), fieldOf(trace, row, 'until')]
     const last = states.at(-1)
     const attempt = name === 'CONNECTING' ? undefined : last?.attempt
-    const isOpen = isReadyState(name) || name === 'CONNECTING' || name === 'CHECKING_API_VERSIONS'
-    const stage = isReadyState(name) && !attempt?.stalled ? 'ready' : isOpen ? 'opening' : 'closed'
+    const stage = findStage(name, attempt)
     const hasFailed = name === 'DISCONNECTED' ? last?.stage !== 'ready' : stage !== 'ready' && !!last?.hasFailed
     const state: ConnectionSnapshot = { name, row, at, stage, until, hasFailed, attempt, lossRow: -1, next: undefined }
     if (last) last.next = state
@@ -119,6 +118,11 @@ export class ConnectionHistory {
     this.open.delete(correlation)
     this.inFlight = this.inFlight.filter((sent) => sent !== request.row)
   }
+}
+
+function findStage(state: Word, attempt: ConnectionAttempt | undefined): ConnectionSnapshot['stage'] {
+  if (isReadyState(state)) return attempt?.stalled ? 'opening' : 'ready'
+  return state === 'CONNECTING' || state === 'CHECKING_API_VERSIONS' ? 'opening' : 'closed'
 }
 
 /** The history of each subject that is a connection, at the subject's index. */

@@ -1,60 +1,89 @@
-// Finds the events that results are about: the first metadata, the leader's connection and API calls.
+// Finds the one event of a client's trace that a result is about. For example, "metadata after 127 s" is about the
+// first successful metadata update. Other results are about the connection to the leader, or about a blocking call of
+// a consumer or an admin client. Each function returns `NO_EVENT` if the run has no such event.
 
 import { memoize } from '../../../../base/core/memoize.ts'
-import { fieldOf, kindOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventIndex, fieldOf, kindOf, NO_EVENT, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import { attemptsToLeader, connectionAttemptsIn, firstEndedAttempt } from './connectionAttempts.ts'
 
-/** The first row of a kind at or after `from`, or -1. */
-export function firstRowOfKind(trace: Trace, what: number, from = 0): number {
-  for (let row = from; row < trace.rows; row++) if (kindOf(trace, row) === what) return row
-  return -1
+/** Returns the first event of a kind, at or after the event `from`. */
+export function firstRowOfKind(trace: Trace, eventKind: number, from: EventIndex = 0): EventIndex {
+  for (let event = from; event < trace.rows; event++) {
+    if (kindOf(trace, event) === eventKind) return event
+  }
+  return NO_EVENT
 }
 
-/** The row of the first successful metadata update, or -1. */
-export function firstMetadataRow(trace: Trace): number {
-  let row = firstRowOfKind(trace, kind.METADATA)
-  while (row >= 0 && wordAt(trace, row, 'what') !== 'updated') row = firstRowOfKind(trace, kind.METADATA, row + 1)
-  return row
+/** Returns the first successful metadata update. */
+export function firstMetadataRow(trace: Trace): EventIndex {
+  for (let event = 0; event < trace.rows; event++) {
+    if (kindOf(trace, event) === kind.METADATA && wordAt(trace, event, 'what') === 'updated') return event
+  }
+  return NO_EVENT
 }
 
 /**
- * The row at which the first attempt to connect to the leader was abandoned. If that connection had been ready, the row
- * at which one is ready again. If none was abandoned or lost, the row at which one became ready. Refused and
- * unreachable attempts are skipped. Returns -1 if there is no such row.
+ * Returns the event that ends the client's wait for a connection to the leader, whose name is `leader`. Attempts that
+ * are refused, or whose host is unreachable, are skipped.
  */
-export function leaderHeadlineRow(trace: Trace, leader: string): number {
+export function leaderHeadlineRow(trace: Trace, leader: string): EventIndex {
   const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
-  const lost = firstEndedAttempt(attempts)
-  if (!lost) return attempts.find(({ readyAt }) => readyAt !== undefined)?.readyRow ?? -1
-  if (lost.readyAt === undefined) return lost.endRow
-  return attempts.find(({ at, readyAt }) => at >= lost.endAt && readyAt !== undefined)?.readyRow ?? -1
+  const readyAttempts = attempts.filter(({ readyAt }) => readyAt !== undefined)
+  const lostAttempt = firstEndedAttempt(attempts)
+
+  // If nothing was lost, the wait ends when a connection is ready.
+  if (!lostAttempt) return readyAttempts[0]?.readyRow ?? NO_EVENT
+  // If the attempt never became ready, the wait ends when it is abandoned.
+  if (lostAttempt.readyAt === undefined) return lostAttempt.endRow
+  // If a working connection was lost, the wait ends when another one is ready.
+  const replacement = readyAttempts.find(({ at }) => at >= lostAttempt.endAt)
+  return replacement?.readyRow ?? NO_EVENT
 }
 
-/** A call of a consumer or an admin client. `end` is -1 if it still blocks. */
-type ApiCallRows = { readonly row: number; end: number }
+/** A blocking call starts with the event `row`, and returns or throws with `end`. That is `NO_EVENT` if it still blocks. */
+type ApiCallEvents = { readonly row: EventIndex; end: EventIndex }
 
-export function apiCallsIn(trace: Trace): ApiCallRows[] {
-  const calls: ApiCallRows[] = []
-  for (let row = 0; row < trace.rows; row++) {
-    const what = kindOf(trace, row)
-    if ((what !== kind.BLOCKED && what !== kind.UNBLOCKED) || wordAt(trace, row, 'what') === 'send()') continue
-    if (what === kind.BLOCKED) calls.push({ row, end: -1 })
-    else calls[calls.length - 1].end = row
+/** Returns the blocking calls of a consumer or an admin client, in order. A producer's send() does not count. */
+export function apiCallsIn(trace: Trace): ApiCallEvents[] {
+  const calls: ApiCallEvents[] = []
+  for (let event = 0; event < trace.rows; event++) {
+    const eventKind = kindOf(trace, event)
+    if (eventKind !== kind.BLOCKED && eventKind !== kind.UNBLOCKED) continue
+    if (wordAt(trace, event, 'what') === 'send()') continue
+    if (eventKind === kind.BLOCKED) calls.push({ row: event, end: NO_EVENT })
+    else calls[calls.length - 1].end = event
   }
   return calls
 }
 
-/** The call that the result is about: one that throws, or else blocks, or else returns nothing. The longest of those. */
-const mainCallOf = memoize((trace: Trace): ApiCallRows => {
-  const rank = ({ end }: ApiCallRows): number =>
-    end < 0 ? 1 : ['empty result', 'response'].indexOf(wordAt(trace, end, 'outcome')) * 2 + 2
-  const waited = ({ end }: ApiCallRows): number => (end < 0 ? 0 : fieldOf(trace, end, 'waited'))
-  return apiCallsIn(trace).sort((a, b) => rank(a) - rank(b) || waited(b) - waited(a))[0] ?? { row: -1, end: -1 }
+/** Returns the event with which the main call starts. That is the call with the worst outcome, and the longest of those. */
+export const callStartRow = (trace: Trace): EventIndex => findMainCall(trace).row
+
+/** Returns the event with which the main call returns or throws. */
+export const callEndRow = (trace: Trace): EventIndex => findMainCall(trace).end
+
+const findMainCall = memoize((trace: Trace): ApiCallEvents => {
+  const worstFirst = apiCallsIn(trace).sort(
+    (a, b) => rankOutcome(trace, a) - rankOutcome(trace, b) || measureWaitMs(trace, b) - measureWaitMs(trace, a),
+  )
+  return worstFirst[0] ?? { row: NO_EVENT, end: NO_EVENT }
 })
 
-/** The row at which the main call of a consumer or admin client ended, or -1. */
-export const callEndRow = (trace: Trace): number => mainCallOf(trace).end
+/** The outcomes of a call, the worst first. */
+const THROWS = 0
+const STILL_BLOCKS = 1
+const RETURNS_NOTHING = 2
+const RETURNS_RESPONSE = 3
 
-/** The row at which that call started, or -1 if the run has no such call. */
-export const callStartRow = (trace: Trace): number => mainCallOf(trace).row
+function rankOutcome(trace: Trace, { end }: ApiCallEvents): number {
+  if (end === NO_EVENT) return STILL_BLOCKS
+  const outcome = wordAt(trace, end, 'outcome')
+  if (outcome === 'response') return RETURNS_RESPONSE
+  if (outcome === 'empty result') return RETURNS_NOTHING
+  return THROWS
+}
+
+function measureWaitMs(trace: Trace, { end }: ApiCallEvents): number {
+  return end === NO_EVENT ? 0 : fieldOf(trace, end, 'waited')
+}

@@ -1,47 +1,70 @@
-// Finds the steps in which a new idempotent producer gets its producer ID.
+// Finds out from a trace how a new idempotent producer gets its producer ID. It cannot send a record before it has one.
+// For example, it waits for a connection to any broker, sends InitProducerId, and has its ID when the response arrives.
+// If that broker is silent, the records wait too, even if their own leader is healthy.
 
 import { memoize } from '../../../../base/core/memoize.ts'
-import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  armedByOf,
+  type EventIndex,
+  fieldOf,
+  kindOf,
+  NO_EVENT,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import * as producerKind from '../../../../simulation/client/trace/producerEvents.ts'
 
-type ProducerIdRows = {
-  /** Waits for a node, sleeps, requests and their completions, in ascending order. Empty if no ID is needed. */
-  readonly steps: readonly number[]
-  /** The row at which the producer has its ID, or -1. */
-  readonly received: number
+type ProducerIdEvents = {
+  /** The waits for a broker, the sleeps, the requests and their completions, in order. Empty if no ID is needed. */
+  readonly steps: readonly EventIndex[]
+  /** The event with which the producer has its ID, or `NO_EVENT`. */
+  readonly received: EventIndex
 }
 
-export const producerIdRowsOf = memoize(readRows)
+/** Returns the events on the way to the producer ID. */
+export const producerIdRowsOf = memoize((trace: Trace): ProducerIdEvents => {
+  const steps: EventIndex[] = []
+  for (let event = 0; event < trace.rows; event++) {
+    const eventKind = kindOf(trace, event)
+    if (eventKind === producerKind.PRODUCER_ID) return { steps, received: event }
 
-function readRows(trace: Trace): ProducerIdRows {
-  const steps: number[] = []
-  for (let row = 0; row < trace.rows; row++) {
-    const what = kindOf(trace, row)
-    if (what === producerKind.PRODUCER_ID) return { steps, received: row }
-    const api = what === kind.SEND ? wordAt(trace, row, 'api') : undefined
-    if (api === 'PRODUCE') break
-    const isWait = what === producerKind.AWAITS_PRODUCER_ID || what === producerKind.SLEEP
-    if (isWait || api === 'INIT_PRODUCER_ID' || (what === kind.COMPLETED && steps.length > 0)) steps.push(row)
+    const sentRequest = eventKind === kind.SEND ? wordAt(trace, event, 'api') : undefined
+    // A producer that already sends records does not wait for an ID.
+    if (sentRequest === 'PRODUCE') break
+
+    const isWait = eventKind === producerKind.AWAITS_PRODUCER_ID || eventKind === producerKind.SLEEP
+    const isLaterCompletion = eventKind === kind.COMPLETED && steps.length > 0
+    if (isWait || sentRequest === 'INIT_PRODUCER_ID' || isLaterCompletion) steps.push(event)
   }
-  return { steps, received: -1 }
+  return { steps, received: NO_EVENT }
+})
+
+/** Returns whether the producer needs an ID in this run. */
+export function requestsProducerId(trace: Trace): boolean {
+  return producerIdRowsOf(trace).steps.length > 0
 }
 
-export const requestsProducerId = (trace: Trace): boolean => producerIdRowsOf(trace).steps.length > 0
-
-/** Whether the producer still waits for its ID at the end of the run. */
+/** Returns whether the producer still waits for its ID at the end of the run. */
 export function lacksProducerId(trace: Trace): boolean {
-  const { steps, received } = producerIdRowsOf(trace)
-  return steps.length > 0 && received < 0
+  return requestsProducerId(trace) && producerIdRowsOf(trace).received === NO_EVENT
 }
 
-/** Whether a BATCH row expires a batch whose deadline passed while the producer had no ID. */
-export function isExpiryPostponed(trace: Trace, row: number): boolean {
+/** Returns whether a batch expires late, because its deadline passed while the producer had no ID. */
+export function isExpiryPostponed(trace: Trace, expiryEvent: EventIndex): boolean {
   const { received } = producerIdRowsOf(trace)
-  const opened = armedByOf(trace, row)
-  return received >= 0 && opened >= 0 && timeOfRow(trace, received) > fieldOf(trace, opened, 'expiresAt')
+  // The creation of a batch starts its timer, and records the deadline.
+  const creationEvent = armedByOf(trace, expiryEvent)
+  if (received === NO_EVENT || creationEvent === NO_EVENT) return false
+  return timeOfRow(trace, received) > fieldOf(trace, creationEvent, 'expiresAt')
 }
 
-/** The subject of the connection that an AWAITS_PRODUCER_ID row waits for, or -1 if no node is available. */
-export const awaitedConnection = (trace: Trace, row: number): number =>
-  trace.subjects.findIndex(({ node }) => node === fieldOf(trace, row, 'node'))
+/**
+ * Returns the connection that an AWAITS_PRODUCER_ID event waits for, as an index in `trace.subjects`. Returns -1 if no
+ * broker is available.
+ */
+export function awaitedConnection(trace: Trace, waitEvent: EventIndex): number {
+  const nodeId = fieldOf(trace, waitEvent, 'node')
+  return trace.subjects.findIndex((subject) => subject.node === nodeId)
+}

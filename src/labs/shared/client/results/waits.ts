@@ -1,30 +1,19 @@
-// Divides the wait of a client for metadata or for its leader. The time of a connection attempt belongs to what ends
-// the attempt, and the rest to the rule that set the poll timeout.
+// Divides a client's wait for metadata or for its leader into parts, so that a result can say where the time went. Each
+// part has the rule of Kafka or of the kernel that ends it. For example, if the first broker is silent:
+//
+//   a connection        from 0 s to 10 s, ended by the setup timeout
+//   the timeout check   until the poll loop notices that this timeout has expired
+//   a backoff           until the client tries the next broker
+//   the network         until that connection is ready
+//
+// This file writes the parts of the connection attempts, and waitsBetweenAttempts.ts those in between. Times are in ms.
 
-import { endsAtLimit, partsWithin, type Wait, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
+import { endsAtLimit, type Wait, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../../base/core/trace/rules.ts'
-import {
-  causeOf,
-  fieldOf,
-  hasRule,
-  kindOf,
-  rowsOfKind,
-  ruleOf,
-  subjectAt,
-  type Trace,
-  timeOfRow,
-} from '../../../../base/core/trace/trace.ts'
-import { CHOSEN, POLL, SEND } from '../../../../simulation/client/trace/events.ts'
-import { SLEEP } from '../../../../simulation/client/trace/producerEvents.ts'
-import {
-  KERNEL_GAVE_UP,
-  UNBOUNDED_WAIT,
-  WAIT_BACKOFF,
-  WAIT_RECONNECT,
-} from '../../../../simulation/client/trace/rules.ts'
-import { CHOSEN_UNTRIED, WAIT_ATTEMPT_INTERVAL } from '../../../../simulation/client/trace/sparseRules.ts'
+import { type EventIndex, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import type { AttemptEnd } from '../../../../simulation/client/trace/connectionEnds.ts'
+import { KERNEL_GAVE_UP, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
-import { isBackoffDropped, isBackoffRule, stateAfter } from './backoffs.ts'
 import {
   attemptDeadlineOf,
   type ConnectionAttempt,
@@ -33,192 +22,127 @@ import {
   isSetupTimeoutFirst,
   setupDeadlineOf,
 } from './connectionAttempts.ts'
+import { listBackoffParts, listPartsBetweenAttempts, type WaitExtent } from './waitsBetweenAttempts.ts'
 
 /** `ended`: its rule ends an attempt. `late`: a deadline has passed unnoticed. `open`: the run ends first. */
 export type ConnectionPart = WaitPart & { readonly state?: 'ended' | 'late' | 'open' }
 
-/**
- * The first `rows` rows count, which end at `end` ms. `setupRule` is the rule by which a setup timeout would end an
- * attempt, if the client checks one.
- */
-type Extent = { readonly rows: number; readonly end: number; readonly setupRule: number | undefined }
+/** Besides the setup timeout and the request timeout, these ends of an attempt are decided by a timer. */
+const OTHER_TIMED_ENDS: readonly AttemptEnd[] = ['kernel', 'rebootstrap', 'idle timeout', 'unreachable']
 
-/** The parts of the first `rows` rows. With `lost`, only the attempts to its node and their backoffs since then. */
+/**
+ * Returns the parts of the wait that consists of the first `eventCount` events, in order.
+ *
+ * @param setupRule the rule by which a setup timeout would end an attempt, if the client checks one
+ * @param lostAttempt if given, only the later attempts to its node count, with their backoffs
+ */
 export function connectionPartsOf(
   trace: Trace,
-  rows: number,
+  eventCount: number,
   setupRule: number | undefined,
-  lost?: ConnectionAttempt,
+  lostAttempt?: ConnectionAttempt,
 ): ConnectionPart[] {
-  const extent = { rows, setupRule, end: rows < trace.rows ? timeOfRow(trace, rows - 1) : trace.until }
-  // If another attempt has reached the goal, nothing waited for one that is still connecting.
-  const attempts = connectionAttemptsIn(trace, rows).filter(({ name, at, end, readyAt }) =>
-    lost ? name === lost.name && at >= lost.endAt : rows === trace.rows || end !== 'open' || readyAt !== undefined,
-  )
-  const own = attempts.flatMap((attempt) => attemptParts(trace, attempt, extent))
-  const between = lost
-    ? backoffParts(trace, [lost, ...attempts], extent.end)
-    : withReconnectBackoffs(trace, withAttemptIntervals(trace, pollParts(trace, own, extent)), attempts)
-  return [...own, ...between].filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
+  const endAt = eventCount < trace.rows ? timeOfRow(trace, eventCount - 1) : trace.until
+  const extent = { eventCount, endAt }
+  const attempts = listAwaitedAttempts(trace, eventCount, lostAttempt)
+  const attemptParts = attempts.flatMap((attempt) => divideAttempt(trace, attempt, extent, setupRule))
+  const partsInBetween = lostAttempt
+    ? listBackoffParts(trace, [lostAttempt, ...attempts], endAt)
+    : listPartsBetweenAttempts(trace, attempts, attemptParts, extent)
+  return [...attemptParts, ...partsInBetween].filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
 }
 
-/** Adds the node of the wait's last connection, unless that connection times out or the wait fails. */
-export function withRespondingNode(trace: Trace, wait: Wait): Wait {
-  const last = wait.parts.findLast(({ row }) => row >= 0 && subjectAt(trace, row).kind === 'connection')
-  const hasResponded = last?.rule.owner === 'world' && !endsAtLimit(wait) && !wait.exhaustsRetries
-  return hasResponded ? { ...wait, respondingNode: subjectAt(trace, last.row).host } : wait
-}
-
-const backoff = { label: 'a backoff', tone: 'backoff' } as const
-
-const backoffParts = (trace: Trace, attempts: readonly ConnectionAttempt[], end: number): ConnectionPart[] =>
-  attempts.flatMap(({ end: how, endAt: from, endRow }, n) => {
-    const { at: to = end, row = endRow } = attempts[n + 1] ?? {}
-    if (how === 'open') return []
-    const isCutShort = endRow >= 0 && isBackoffDropped(trace, stateAfter(trace, attempts[n]))
-    return { ...backoff, from, to, row, rule: ruleByNumber(WAIT_RECONNECT), ...(isCutShort && { isCutShort }) }
-  })
-
-/**
- * A client without an available node polls again and again, each time for a short backoff. What it waits for is the
- * reconnect backoff of the node that it tries next. So that backoff replaces the polls, if it takes most of their time.
- */
-function withReconnectBackoffs(
+function listAwaitedAttempts(
   trace: Trace,
-  polls: readonly ConnectionPart[],
-  attempts: readonly ConnectionAttempt[],
+  eventCount: number,
+  lostAttempt: ConnectionAttempt | undefined,
+): ConnectionAttempt[] {
+  const attempts = connectionAttemptsIn(trace, eventCount)
+  if (lostAttempt) return attempts.filter(({ name, at }) => name === lostAttempt.name && at >= lostAttempt.endAt)
+  const lastsWholeRun = eventCount === trace.rows
+  if (lastsWholeRun) return attempts
+  // Another attempt has ended the wait, so nothing waited for one that is still connecting.
+  return attempts.filter(({ end, readyAt }) => end !== 'open' || readyAt !== undefined)
+}
+
+/** Returns the parts of one attempt. Some of them can be empty. */
+function divideAttempt(
+  trace: Trace,
+  attempt: ConnectionAttempt,
+  extent: WaitExtent,
+  setupRule: number | undefined,
 ): ConnectionPart[] {
-  const previous = new Map<string, ConnectionAttempt>()
-  const parts: ConnectionPart[] = []
-  let next = 0
-  for (const attempt of attempts) {
-    const failed = previous.get(attempt.name)
-    previous.set(attempt.name, attempt)
-    while (polls[next]?.to <= attempt.at) parts.push(polls[next++])
-    const row = failed && failed.endRow >= 0 ? stateAfter(trace, failed) : -1
-    if (row < 0) continue
-    let [first, from] = [parts.length, attempt.at]
-    while (parts[first - 1]?.tone === 'backoff' && parts[first - 1].to === from) from = parts[--first].from
-    const to = fieldOf(trace, row, 'until')
-    if (to > attempt.at || to - from <= attempt.at - to || isBackoffDropped(trace, row)) continue
-    const rest = partsWithin(parts.splice(first), { from: to, to: attempt.at })
-    parts.push(
-      {
-        ...backoff,
-        from,
-        to,
-        row: attempt.row,
-        rule: ruleByNumber(WAIT_RECONNECT),
-        backoff: to - timeOfRow(trace, row),
-      },
-      ...rest,
-    )
-  }
-  return [...parts, ...polls.slice(next)]
-}
-
-/**
- * librdkafka may start its next attempt only after an interval. If it has to wait for the end of that interval, the other
- * timers that have ended its polls since the previous attempt make no difference.
- */
-function withAttemptIntervals(trace: Trace, polls: ConnectionPart[]): ConnectionPart[] {
-  const rule = ruleByNumber(WAIT_ATTEMPT_INTERVAL)
-  if (!polls.some((part) => part.rule === rule)) return polls
-  const starts = rowsOfKind(trace, CHOSEN).filter((row) => hasRule(trace, row, CHOSEN_UNTRIED))
-  const previousStarts = new Map(starts.slice(1).map((row, n) => [timeOfRow(trace, row), timeOfRow(trace, starts[n])]))
-  const parts: ConnectionPart[] = []
-  for (const part of polls) {
-    const since = previousStarts.get(part.to)
-    if (since === undefined || part.rule !== rule) {
-      parts.push(part)
-      continue
-    }
-    let { from } = part
-    for (let last = parts.at(-1); last?.to === from && last.from >= since; last = parts.at(-1)) {
-      from = last.from
-      parts.pop()
-    }
-    parts.push({ ...part, from })
-  }
-  return parts
-}
-
-function attemptParts(trace: Trace, attempt: ConnectionAttempt, { rows, end, setupRule }: Extent): ConnectionPart[] {
-  const { at: from, readyAt, synAt, synRow, end: how, endRow } = attempt
-  const isOpen = how === 'open'
-  const whole = { label: 'a connection', from, to: isOpen ? end : attempt.endAt, row: isOpen ? attempt.row : endRow }
-  const rule = ruleByNumber(LATENCY)
-  if (readyAt !== undefined)
+  const { at: from, readyAt, synAt, synRow, readyRow } = attempt
+  if (readyAt !== undefined) {
+    // The time before the SYN that got through was spent on retransmissions.
     return [
       { label: 'a SYN retry', from, to: synAt, row: synRow, rule: ruleOf(trace, synRow) },
-      { label: 'the network', from: synAt, to: readyAt, row: attempt.readyRow, rule },
+      { label: 'the network', from: synAt, to: readyAt, row: readyRow, rule: ruleByNumber(LATENCY) },
     ]
-  const timed = (part: ConnectionPart, deadline: number, before: number): ConnectionPart[] => [
+  }
+  if (attempt.end === 'open') return divideUnfinishedAttempt(trace, attempt, extent, setupRule)
+  return divideFailedAttempt(trace, attempt)
+}
+
+function divideUnfinishedAttempt(
+  trace: Trace,
+  attempt: ConnectionAttempt,
+  { eventCount, endAt }: WaitExtent,
+  setupRule: number | undefined,
+): ConnectionPart[] {
+  const endRule = expectedEndRule(attempt, setupRule)
+  const part: ConnectionPart = {
+    label: 'a connection',
+    from: attempt.at,
+    to: endAt,
+    row: attempt.row,
+    rule: ruleByNumber(endRule === NO_RULE ? UNBOUNDED_WAIT : endRule),
+    state: 'open',
+  }
+  if (endRule !== setupRule) return [part]
+  return splitAtDeadline(trace, part, setupDeadlineOf(attempt), eventCount)
+}
+
+function divideFailedAttempt(trace: Trace, attempt: ConnectionAttempt): ConnectionPart[] {
+  const { end, endRow } = attempt
+  const span = { from: attempt.at, to: attempt.endAt, row: endRow }
+  const part: ConnectionPart = { label: 'a connection', ...span, rule: ruleOf(trace, endRow), state: 'ended' }
+  if (end === 'setup timeout' || end === 'request timeout') {
+    return splitAtDeadline(trace, part, attemptDeadlineOf(trace, attempt), endRow)
+  }
+  if (OTHER_TIMED_ENDS.includes(end)) return [part]
+  // No timer has ended it. For example, a refusal takes one round trip.
+  return [{ label: 'the network', ...span, rule: ruleByNumber(LATENCY) }]
+}
+
+/** Splits a part at its timeout's deadline. The time after that belongs to the last poll before `endEvent`. */
+function splitAtDeadline(trace: Trace, part: ConnectionPart, deadline: number, endEvent: EventIndex): ConnectionPart[] {
+  const pollRule = ruleOf(trace, previousPoll(trace, endEvent))
+  return [
     { ...part, to: Math.min(deadline, part.to) },
-    {
-      ...part,
-      label: 'the timeout check',
-      from: deadline,
-      rule: ruleOf(trace, previousPoll(trace, before)),
-      state: 'late',
-      isLate: true,
-    },
+    { ...part, label: 'the timeout check', from: deadline, rule: pollRule, state: 'late', isLate: true },
   ]
-  if (isOpen) {
-    const ender = expectedEndRule(attempt, setupRule)
-    const open = { ...whole, rule: ruleByNumber(ender === NO_RULE ? UNBOUNDED_WAIT : ender), state: 'open' } as const
-    return ender === setupRule ? timed(open, setupDeadlineOf(attempt), rows) : [open]
-  }
-  const ended = { ...whole, rule: ruleOf(trace, endRow), state: 'ended' } as const
-  if (how === 'setup timeout' || how === 'request timeout')
-    return timed(ended, attemptDeadlineOf(trace, attempt), endRow)
-  return ['kernel', 'rebootstrap', 'idle timeout', 'unreachable'].includes(how)
-    ? [ended]
-    : [{ ...whole, label: 'the network', rule }]
 }
 
-/** The rule that would end an unfinished attempt, or NO_RULE. */
+/** Returns the rule that would end an unfinished attempt, or NO_RULE if nothing would. */
 export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | undefined): number {
-  if (setupRule !== undefined && isSetupBeforeVersions(attempt)) return setupRule
-  if (attempt.asking) return Number.isFinite(attempt.expiresAt) ? attempt.expiryRule : NO_RULE
-  if (attempt.checking) return NO_RULE
-  if (setupRule !== undefined && isSetupTimeoutFirst(attempt)) return setupRule
-  return attempt.tcpUp || !Number.isFinite(attempt.kernelGivesUpAfter) ? NO_RULE : KERNEL_GAVE_UP
+  const hasSetupTimeout = setupRule !== undefined
+  if (hasSetupTimeout && isSetupBeforeVersions(attempt)) return setupRule
+
+  const { asking: hasRequestInFlight, checking: isCheckingApiVersions } = attempt
+  if (hasRequestInFlight) return Number.isFinite(attempt.expiresAt) ? attempt.expiryRule : NO_RULE
+  if (isCheckingApiVersions) return NO_RULE
+
+  if (hasSetupTimeout && isSetupTimeoutFirst(attempt)) return setupRule
+  const willKernelGiveUp = !attempt.tcpUp && Number.isFinite(attempt.kernelGivesUpAfter)
+  return willKernelGiveUp ? KERNEL_GAVE_UP : NO_RULE
 }
 
-/** When the request was sent whose response caused a row. Infinity if there is none. */
-function requestTimeOf(trace: Trace, row: number): number {
-  for (let cause = row; cause >= 0; cause = causeOf(trace, cause))
-    if (kindOf(trace, cause) === SEND) return timeOfRow(trace, cause)
-  return Infinity
-}
-
-/**
- * The polls and sleeps outside of the parts `busy`. A poll has waited for the network if it ends early, if the
- * request that ends the wait is in flight, or if it only checks an attempt and the next poll follows without an event.
- */
-function pollParts(trace: Trace, busy: readonly WaitPart[], { rows, end }: Extent): ConnectionPart[] {
-  const polls = rowsOfKind(trace, POLL, SLEEP).filter((row) => row < rows)
-  const sorted = busy.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
-  const parts: ConnectionPart[] = []
-  const askedAt = rows < trace.rows ? requestTimeOf(trace, rows - 1) : Infinity
-  const connectingFrom =
-    connectionAttemptsIn(trace, rows).find((each) => each.end === 'open' && each.readyAt === undefined)?.at ?? Infinity
-  let [from, next] = [0, 0]
-  for (const [n, row] of polls.entries()) {
-    for (from = Math.max(from, timeOfRow(trace, row)); sorted[next]?.from <= from; next++)
-      from = Math.max(from, sorted[next].to)
-    const isLast = n === polls.length - 1
-    const to = isLast ? end : timeOfRow(trace, polls[n + 1])
-    if (to <= from) continue
-    const isOpen = isLast && rows === trace.rows
-    const isEarly = !isOpen && kindOf(trace, row) === POLL && to < fieldOf(trace, row, 'wakesAt')
-    const onlyChecks = from >= connectingFrom && hasRule(trace, row, WAIT_BACKOFF) && polls[n + 1] === row + 1
-    const rule = isEarly || onlyChecks || from >= askedAt ? ruleByNumber(LATENCY) : ruleOf(trace, row)
-    const words = isBackoffRule(rule) ? backoff : { label: 'a response' }
-    const last = parts.at(-1)
-    if (last?.rule === rule && last.to === from) parts[parts.length - 1] = { ...last, to }
-    else parts.push({ ...words, from, to, row, rule, ...(isOpen && { state: 'open' }) })
-  }
-  return parts
+/** Adds the node whose response ends a wait. That is the node of its last connection, unless that or the wait fails. */
+export function withRespondingNode(trace: Trace, wait: Wait): Wait {
+  const lastPart = wait.parts.findLast(({ row }) => row >= 0 && subjectAt(trace, row).kind === 'connection')
+  // A rule that the world owns, such as the latency of the network, is not a timer.
+  if (lastPart?.rule.owner !== 'world') return wait
+  if (endsAtLimit(wait) || wait.exhaustsRetries) return wait
+  return { ...wait, respondingNode: subjectAt(trace, lastPart.row).host }
 }

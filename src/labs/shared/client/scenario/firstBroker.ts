@@ -1,4 +1,8 @@
-// The brokers that a scenario makes the client try first, and their inputs.
+// Kafka's client chooses its first broker at random, and that choice can decide the result. If one of three brokers is
+// silent, only a client that tries it first has to wait for a timeout. So a scenario can fix the choice:
+// `world.firstBroker` is the index of the broker to try first, and with `world.inOrder` the others follow as listed.
+//
+// This file reads those two fields, and declares the inputs with which the user edits them.
 
 import { firstBrokerField, inOrderField } from '../../../../base/scenario/declared/world.ts'
 import type { Choice, Input } from '../../../../base/scenario/inputs/input.ts'
@@ -6,30 +10,7 @@ import { type Scenario, type Workload, type World, withWorld } from '../../../..
 
 const RANDOM = 'random'
 
-/** Whether the client starts with the brokers of an earlier metadata response instead of its bootstrap servers. */
-export const knowsBrokers = (workload: Workload): boolean =>
-  workload.kind === 'leader' ||
-  workload.kind === 'refresh' ||
-  ('topicKnown' in workload && workload.topicKnown) ||
-  ('known' in workload && workload.known)
-
-/** Whether the first connection goes to any broker, and not to a leader or to the one that the workload names. */
-export const choosesFirstBroker = (workload: Workload): boolean =>
-  workload.kind === 'produce'
-    ? !workload.topicKnown || workload.newProducer === true
-    : !('node' in workload || 'replicas' in workload)
-
-/** The indexes of the brokers that the client knows at the start. */
-export const initialBrokers = ({ nodes, workload }: World): number[] =>
-  nodes.flatMap(({ bootstrap, membership }, index) =>
-    (knowsBrokers(workload) ? membership !== 'joined' : bootstrap) ? index : [],
-  )
-
-/** `world.firstBroker`, unless the client does not know that broker at the start. */
-export const firstBrokerOf = (world: World): number | undefined =>
-  initialBrokers(world).find((index) => index === world.firstBroker)
-
-/** The brokers of the first connection attempts, as far as the scenario fixes them. */
+/** Returns the indexes of the brokers that the client tries first, in order, as far as the scenario fixes them. */
 export function firstBrokersOf(world: World): number[] {
   if (!choosesFirstBroker(world.workload)) return []
   const first = firstBrokerOf(world)
@@ -37,24 +18,60 @@ export function firstBrokersOf(world: World): number[] {
   return first === undefined ? others : [first, ...others]
 }
 
-/** Its values count from 1, like the default names of brokers. */
+/** Returns whether the first connection goes to any broker, and not to a leader or to one that the workload names. */
+export function choosesFirstBroker(workload: Workload): boolean {
+  // A new producer can ask any broker for its producer ID, even if it knows the leaders of its topic.
+  if (workload.kind === 'produce') return !workload.topicKnown || workload.newProducer === true
+  const namesBroker = 'node' in workload || 'replicas' in workload
+  return !namesBroker
+}
+
+/** Returns `world.firstBroker`, unless the client does not know that broker at the start. */
+export function firstBrokerOf(world: World): number | undefined {
+  return initialBrokers(world).find((index) => index === world.firstBroker)
+}
+
+/** Returns the indexes of the brokers that the client knows at the start. */
+export function initialBrokers({ nodes, workload }: World): number[] {
+  const indexes = [...nodes.keys()]
+  // A broker that has joined the cluster since the client's last metadata response is still unknown.
+  if (knowsBrokers(workload)) return indexes.filter((index) => nodes[index].membership !== 'joined')
+  return indexes.filter((index) => nodes[index].bootstrap)
+}
+
+/** Returns whether the client starts with the brokers of an earlier metadata response, and not its bootstrap servers. */
+export function knowsBrokers(workload: Workload): boolean {
+  if (workload.kind === 'leader' || workload.kind === 'refresh') return true
+  if ('topicKnown' in workload && workload.topicKnown) return true
+  return 'known' in workload && workload.known
+}
+
+/** Returns the inputs for the choice of brokers. With only one broker, there is no order and no list to choose. */
+export function brokerInputs(scenario: Scenario): Input[] {
+  const brokerCount = scenario.world.nodes.length
+  if (brokerCount <= 1) return [firstBrokerInput]
+  return [firstBrokerInput, inOrderInput, createBootstrapServersInput(brokerCount)]
+}
+
+/** Its values count from 1, like the default names of brokers. So the value '1' stands for the index 0. */
 export const firstBrokerInput: Input = {
   id: 'firstBroker',
   label: firstBrokerField.label,
   help: firstBrokerField.help,
   isShared: true,
   path: () => 'world.firstBroker',
-  choices: ({ world }) => [
-    ...initialBrokers(world).map((index): Choice => [String(index + 1), world.nodes[index].name]),
-    [RANDOM, RANDOM],
-  ],
+  choices({ world }) {
+    const brokerChoices = initialBrokers(world).map((index): Choice => [String(index + 1), world.nodes[index].name])
+    return [...brokerChoices, [RANDOM, RANDOM]]
+  },
   get({ world }) {
     const index = firstBrokerOf(world)
     return index === undefined ? RANDOM : String(index + 1)
   },
-  set(scenario, _, value) {
-    const { firstBroker: __, ...world } = scenario.world
-    return { ...scenario, world: value === RANDOM ? world : { ...world, firstBroker: Number(value) - 1 } }
+  set(scenario, _variant, value) {
+    const { firstBroker: _removed, ...world } = scenario.world
+    if (value === RANDOM) return { ...scenario, world }
+    return { ...scenario, world: { ...world, firstBroker: Number(value) - 1 } }
   },
 }
 
@@ -69,24 +86,26 @@ const inOrderInput: Input = {
     ['no', RANDOM],
   ],
   get: ({ world }) => (world.inOrder ? 'yes' : 'no'),
-  set(scenario, _, value) {
-    const { inOrder: __, ...world } = scenario.world
-    return { ...scenario, world: value === 'yes' ? { ...world, inOrder: true } : world }
+  set(scenario, _variant, value) {
+    const { inOrder: _removed, ...world } = scenario.world
+    if (value !== 'yes') return { ...scenario, world }
+    return { ...scenario, world: { ...world, inOrder: true } }
   },
 }
 
-const bootstrapServersInput = (brokers: number): Input => ({
-  id: 'bootstrapServers',
-  label: 'Bootstrap servers',
-  help: 'The number of brokers in bootstrap.servers. Setting it lists the first ones.',
-  isShared: true,
-  isImplied: true,
-  bounds: { name: 'The number of bootstrap servers', min: 1, max: brokers, unit: '' },
-  path: () => 'world.nodes.0.bootstrap',
-  get: ({ world }) => world.nodes.filter(({ bootstrap }) => bootstrap).length,
-  set: (scenario, _, count) =>
-    withWorld(scenario, { nodes: scenario.world.nodes.map((node, n) => ({ ...node, bootstrap: n < Number(count) })) }),
-})
-
-export const brokerInputs = ({ world: { nodes } }: Scenario): Input[] =>
-  nodes.length > 1 ? [firstBrokerInput, inOrderInput, bootstrapServersInput(nodes.length)] : [firstBrokerInput]
+function createBootstrapServersInput(brokerCount: number): Input {
+  return {
+    id: 'bootstrapServers',
+    label: 'Bootstrap servers',
+    help: 'The number of brokers in bootstrap.servers. Setting it lists the first ones.',
+    isShared: true,
+    isImplied: true,
+    bounds: { name: 'The number of bootstrap servers', min: 1, max: brokerCount, unit: '' },
+    path: () => 'world.nodes.0.bootstrap',
+    get: ({ world }) => world.nodes.filter((node) => node.bootstrap).length,
+    set(scenario, _variant, count) {
+      const nodes = scenario.world.nodes.map((node, index) => ({ ...node, bootstrap: index < Number(count) }))
+      return withWorld(scenario, { nodes })
+    },
+  }
+}

@@ -1,7 +1,21 @@
-// The periods of a blocking call and of its attempts.
+// Finds the timers that run while the application is blocked in a call, so that the timeline can draw them. For example,
+// an admin client calls listTopics() at 0 s, and the broker does not answer its SYN. The API timeout runs for the whole
+// call, from 0 s to 60 s. Within it, a request timeout runs while an attempt waits for its connection, and a retry
+// backoff follows each failed attempt.
+//
+// periods.ts passes each event of the trace to this class, in order. `periods.arm` starts a period of a timer, and
+// returns undefined if its deadline is infinite. `periods.end` ignores that, and also a period that has already ended.
 
 import { rules } from '../../../../base/core/trace/rules.ts'
-import { fieldOf, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  NO_EVENT,
+  rowsOfKind,
+  subjectAt,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { isLocalMethod } from '../../../../simulation/client/input/consumerMethods.ts'
 import type { ApiCall, PlannedCall } from '../../../../simulation/client/input/world.ts'
 import { ATTEMPT, ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
@@ -12,88 +26,117 @@ import { RECORD_WAITS } from '../../../../simulation/client/trace/sparseRules.ts
 import { IN_HINDSIGHT, type OpenPeriod, type PeriodList } from './periodList.ts'
 
 export class CallPeriods {
-  private call: OpenPeriod | undefined
-  /** A consumer's blocking calls, and how many of them have begun. */
-  private readonly planned: readonly PlannedCall[]
-  private begun = 0
-  /** The attempts that wait for their connection, by what they ask for. */
-  private readonly unsent = new Map<string, OpenPeriod | undefined>()
+  /** The period that limits the latest call. */
+  private callPeriod: OpenPeriod | undefined
+  /** The calls of a consumer that can block, in order. */
+  private readonly plannedCalls: readonly PlannedCall[]
+  private startedCallCount = 0
+  /** The period in which the latest attempt waits for its connection, by what it asks for, such as `metadata`. */
+  private readonly connectionWaits = new Map<string, OpenPeriod | undefined>()
   /** The first attempt of an admin client's latest metadata call. */
-  private metadataRow = -1
-  /** A consumer or an admin client polls only during a call. This is its last event. */
-  private readonly lastRow: number | undefined
+  private firstMetadataAttempt: EventIndex = NO_EVENT
+  /** A consumer or an admin client polls only during a call, so none of its timers runs after this event. */
+  private readonly lastClientEvent: EventIndex | undefined
 
+  /** `apiCall` has the timeouts of a consumer or an admin client. It is undefined for a producer. */
   constructor(
-    private readonly list: PeriodList,
-    private readonly api: ApiCall | undefined,
+    private readonly periods: PeriodList,
+    private readonly apiCall: ApiCall | undefined,
   ) {
-    this.planned = api?.consumer?.calls.filter(({ what }) => !isLocalMethod(what)) ?? []
-    this.lastRow = api && rowsOfKind(list.trace, POLL, BLOCKED, UNBLOCKED).at(-1)
+    const consumerCalls = apiCall?.consumer?.calls ?? []
+    this.plannedCalls = consumerCalls.filter((call) => !isLocalMethod(call.what))
+    this.lastClientEvent = apiCall ? rowsOfKind(periods.trace, POLL, BLOCKED, UNBLOCKED).at(-1) : undefined
   }
 
-  row(row: number, at: number, what: number, why: number): void {
-    const { list, api } = this
-    const { trace } = list
-    if (what === BLOCKED) {
-      const planned = this.planned[this.begun++]
-      const more = api && { input: rules[why].setting ?? planned?.input }
-      this.call = list.arm(
-        api ? 'api' : why === RECORD_WAITS ? 'delivery' : 'max-block',
-        row,
-        fieldOf(trace, row, 'deadline'),
-        api ? 'the result' : 'metadata',
-        more,
-      )
-    } else if (what === UNBLOCKED) this.onReturn(row, at, why)
-    else if (api && what === ATTEMPT) this.onAttempt(row, at, api)
-    else if (api && what === ATTEMPTED) this.onAttemptEnd(row, at, why, api)
-    else if (what === SEND && why === USER_SENT)
-      for (const period of this.unsent.values()) if (period?.peer === subjectAt(trace, row).name) list.end(period, row)
+  /** Reads the next event of the trace, which happens at `at` ms. */
+  row(event: EventIndex, at: number, eventKind: number, rule: number): void {
+    const { apiCall } = this
+    if (eventKind === BLOCKED) this.onCallStart(event, rule)
+    else if (eventKind === UNBLOCKED) this.onCallEnd(event, at, rule)
+    else if (apiCall && eventKind === ATTEMPT) this.onAttemptStart(event, at, apiCall)
+    else if (apiCall && eventKind === ATTEMPTED) this.onAttemptEnd(event, at, rule, apiCall)
+    else if (eventKind === SEND && rule === USER_SENT) this.onRequestSent(event)
   }
 
-  private onReturn(row: number, at: number, why: number): void {
-    const { list, call } = this
-    const outcome = wordAt(list.trace, row, 'outcome')
-    const isExpired =
-      call && at >= call.deadline && why !== API_RETRIES_EXHAUSTED && outcome !== 'response' && outcome !== 'metadata'
-    list.end(call, row, isExpired ? 'expired' : 'stopped')
-    for (const period of this.unsent.values()) list.end(period, row)
-    if (row === this.lastRow) list.stopAll(row)
+  private onCallStart(event: EventIndex, rule: number): void {
+    const { periods } = this
+    const deadline = fieldOf(periods.trace, event, 'deadline')
+    if (!this.apiCall) {
+      // In librdkafka, the record waits for metadata instead of the call, so its delivery timeout is the limit.
+      const timer = rule === RECORD_WAITS ? 'delivery' : 'max-block'
+      this.callPeriod = periods.arm(timer, event, deadline, 'metadata')
+      return
+    }
+    const plannedCall = this.plannedCalls[this.startedCallCount]
+    this.startedCallCount += 1
+    // The limit is either a setting, or the argument of this call.
+    const input = rules[rule].setting ?? plannedCall?.input
+    this.callPeriod = periods.arm('api', event, deadline, 'the result', { input })
   }
 
-  /** request.timeout.ms also limits how long an attempt waits for its connection. */
-  private onAttempt(row: number, at: number, api: ApiCall): void {
-    const { list, unsent } = this
-    const { trace } = list
-    const what = wordAt(trace, row, 'what')
-    const limit = api.client === 'admin' ? api.readyTimeout : api.unsentTimeout
-    const peer = trace.subjects.find(({ node }) => node === fieldOf(trace, row, 'node'))?.name
-    if (what === 'metadata' && fieldOf(trace, row, 'attempt') === 1) this.metadataRow = row
-    list.end(unsent.get(what), row)
-    if (limit > 0) unsent.set(what, list.arm('request', row, at + limit, 'a connection', { peer }))
+  private onCallEnd(event: EventIndex, at: number, rule: number): void {
+    const { periods, callPeriod } = this
+    const outcome = wordAt(periods.trace, event, 'outcome')
+    const hasSucceeded = outcome === 'response' || outcome === 'metadata'
+    const isPastDeadline = callPeriod !== undefined && at >= callPeriod.deadline
+    const hasTimedOut = isPastDeadline && !hasSucceeded && rule !== API_RETRIES_EXHAUSTED
+    periods.end(callPeriod, event, hasTimedOut ? 'expired' : 'stopped')
+
+    for (const connectionWait of this.connectionWaits.values()) periods.end(connectionWait, event)
+    if (event === this.lastClientEvent) periods.stopAll(event)
   }
 
-  private onAttemptEnd(row: number, at: number, why: number, api: ApiCall): void {
-    const { list } = this
-    const { trace } = list
-    const what = wordAt(trace, row, 'what')
-    const period = this.unsent.get(what)
-    const isExpired = period && at >= period.deadline && wordAt(trace, row, 'outcome') === 'unsent'
-    list.end(period, row, isExpired ? 'expired' : 'stopped')
-    if (!isExpired && what === 'metadata' && why === ATTEMPT_UNSENT) this.expireMetadataCall(row, at, api)
-    list.arm('retry-backoff', row, fieldOf(trace, row, 'retryAt'), 'the next attempt')
+  /** Starts the attempt's wait for its connection, which request.timeout.ms also limits. */
+  private onAttemptStart(event: EventIndex, at: number, apiCall: ApiCall): void {
+    const { periods, connectionWaits } = this
+    const { trace } = periods
+    const request = wordAt(trace, event, 'what')
+    if (request === 'metadata' && fieldOf(trace, event, 'attempt') === 1) this.firstMetadataAttempt = event
+    periods.end(connectionWaits.get(request), event)
+
+    const limitMs = apiCall.client === 'admin' ? apiCall.readyTimeout : apiCall.unsentTimeout
+    if (limitMs > 0) {
+      const nodeId = fieldOf(trace, event, 'node')
+      const peer = trace.subjects.find((subject) => subject.node === nodeId)?.name
+      connectionWaits.set(request, periods.arm('request', event, at + limitMs, 'a connection', { peer }))
+    }
+  }
+
+  /** Ends the waits for the connection on which a request has been sent. */
+  private onRequestSent(event: EventIndex): void {
+    const { periods } = this
+    const peer = subjectAt(periods.trace, event).name
+    for (const connectionWait of this.connectionWaits.values()) {
+      if (connectionWait?.peer === peer) periods.end(connectionWait, event)
+    }
+  }
+
+  private onAttemptEnd(event: EventIndex, at: number, rule: number, apiCall: ApiCall): void {
+    const { periods } = this
+    const { trace } = periods
+    const request = wordAt(trace, event, 'what')
+    const connectionWait = this.connectionWaits.get(request)
+    const isPastDeadline = connectionWait !== undefined && at >= connectionWait.deadline
+    const hasWaitExpired = isPastDeadline && wordAt(trace, event, 'outcome') === 'unsent'
+    periods.end(connectionWait, event, hasWaitExpired ? 'expired' : 'stopped')
+
+    const hasMetadataCallExpired = !hasWaitExpired && request === 'metadata' && rule === ATTEMPT_UNSENT
+    if (hasMetadataCallExpired) this.addExpiredMetadataCall(event, at, apiCall.requestTimeout)
+    periods.arm('retry-backoff', event, fieldOf(trace, event, 'retryAt'), 'the next attempt')
   }
 
   /**
-   * An admin client's metadata call has one request.timeout.ms from its creation (KafkaAdminClient.makeMetadataCall).
-   * The creation has no event, and comes before the first attempt if no node is available. The start then follows from
-   * the expiry, which is 1 ms after the deadline.
+   * Adds the period of an admin client's metadata call, once it has expired. That call has one request.timeout.ms from
+   * its creation (KafkaAdminClient.makeMetadataCall). The creation has no event, and comes before the first attempt if
+   * no node is available. The start then follows from the expiry, which is 1 ms after the deadline.
    */
-  private expireMetadataCall(row: number, at: number, { requestTimeout }: ApiCall): void {
-    const { list, metadataRow } = this
-    const attemptAt = timeOfRow(list.trace, metadataRow)
-    const armedAt = Math.min(attemptAt, at - 1 - requestTimeout)
-    const start = { ...IN_HINDSIGHT, armedAt, armedRow: armedAt === attemptAt ? metadataRow : -1 }
-    list.end(list.arm('request', metadataRow, armedAt + requestTimeout, 'metadata', start), row, 'expired')
+  private addExpiredMetadataCall(expiryEvent: EventIndex, expiredAt: number, requestTimeoutMs: number): void {
+    const { periods, firstMetadataAttempt } = this
+    const firstAttemptAt = timeOfRow(periods.trace, firstMetadataAttempt)
+    const armedAt = Math.min(firstAttemptAt, expiredAt - 1 - requestTimeoutMs)
+    const armedRow = armedAt === firstAttemptAt ? firstMetadataAttempt : NO_EVENT
+    const start = { ...IN_HINDSIGHT, armedAt, armedRow }
+    const period = periods.arm('request', firstMetadataAttempt, armedAt + requestTimeoutMs, 'metadata', start)
+    periods.end(period, expiryEvent, 'expired')
   }
 }

@@ -1,4 +1,5 @@
-// Finds the request or the SYN that a client's timer waits for, and follows it to its response. Times are in ms.
+// Finds the exchange that a client's timer waits for, so that a picture can draw it next to the timer. An exchange is a
+// request or a SYN and its response, with four times in ms: sent, arrived at the broker, responded, and received.
 //
 // A timeout closes the connection, so a late response has no event. For example, a broker needs 40 s for a request with a
 // timeout of 30 s. The request's REACHED event records when the response would reach the client. Subtracting the link's
@@ -7,16 +8,27 @@
 import { countUpTo } from '../../../../base/core/binarySearch.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import type { TimerExchange, TimerPeriod } from '../../../../base/core/timers.ts'
-import { fieldOf, hasFieldNamed, hasKind, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  fieldOf,
+  hasFieldNamed,
+  hasKind,
+  NO_EVENT,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import type { ClientWorld, HostCondition } from '../../../../simulation/client/input/world.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import { activeCondition } from '../../../../simulation/network/conditions.ts'
 import { apiLabel } from '../explain/messageType.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
-import { type ConnectionHistory, connectionsOf } from '../results/connectionHistory.ts'
+import { type ConnectionHistory, type ConnectionStep, connectionsOf } from '../results/connectionHistory.ts'
 
+/** The conditions of the network between the client and one address over time, such as the latency each way. */
 type Link = readonly HostCondition[]
+
 type ExchangeReader = (
   trace: Trace,
   period: TimerPeriod,
@@ -24,8 +36,11 @@ type ExchangeReader = (
   variant: number,
 ) => TimerExchange | undefined
 
-/** The kind of event that arms each timer. */
-const starts: { readonly [timer: string]: number | undefined } = {
+/** The events of one connection during a period, and the index of the host's address that it goes to. */
+type PeriodEvents = { readonly events: readonly EventIndex[]; readonly address: number }
+
+/** The timers that wait for an exchange, each with the kind of event that starts it. */
+const startKindByTimer: { readonly [timer: string]: number | undefined } = {
   setup: kind.CONNECT,
   request: kind.SEND,
   'api-versions': kind.SEND,
@@ -33,84 +48,125 @@ const starts: { readonly [timer: string]: number | undefined } = {
 
 const NO_RESPONSE = { respondedAt: undefined, receivedAt: undefined }
 
-/** Creates a lab's `exchangeOf`. That returns undefined if the timer keeps running after a response is due in time. */
+/** Creates a lab's function that returns the exchange of a period. `compile` returns the simulation's input. */
 export function clientExchanges(compile: (scenario: Scenario, variant: number) => ClientWorld): ExchangeReader {
-  const worldOf = memoize((_: Trace, scenario: Scenario, variant: number) => compile(scenario, variant))
+  const compileOncePerTrace = memoize((_: Trace, scenario: Scenario, variant: number) => compile(scenario, variant))
   return (trace, period, scenario, variant) => {
-    const start = starts[period.timer]
-    if (start === undefined) return undefined
-    const world = worldOf(trace, scenario, variant)
-    for (const connection of connectionsOf(trace, world)) {
-      const found =
-        connection && connection.subject.name === period.peer && eventsFrom(trace, connection, period, start)
-      if (!found) continue
-      const { conditions } = world.hosts[connection.subject.host ?? 0]
-      const link = conditions[found.address] ?? conditions[0]
-      const sent = start === kind.SEND ? 0 : lastRequestIn(trace, found.rows, period)
-      const exchange =
-        sent < 0 ? followSyn(trace, found.rows, link) : followRequest(trace, found.rows.slice(sent), link)
-      const isDueBeforeEnd = (exchange.receivedAt ?? Infinity) < Math.min(period.endedAt, period.deadline)
-      return isDueBeforeEnd ? undefined : exchange
-    }
-    return undefined
+    const startKind = startKindByTimer[period.timer]
+    if (startKind === undefined) return undefined
+    const exchange = findExchange(trace, compileOncePerTrace(trace, scenario, variant), period, startKind)
+    // If the timer keeps running after the response is due, this exchange does not explain it.
+    const isDueBeforeEnd = (exchange?.receivedAt ?? Infinity) < Math.min(period.endedAt, period.deadline)
+    return isDueBeforeEnd ? undefined : exchange
   }
 }
 
-/** The setup timeout of librdkafka also waits for ApiVersions. Returns that request's index in `rows`, or -1. */
-const lastRequestIn = (trace: Trace, rows: readonly number[], { endedAt }: TimerPeriod): number =>
-  rows.findLastIndex((row) => hasKind(trace, row, kind.SEND) && timeOfRow(trace, row) < endedAt)
+function findExchange(
+  trace: Trace,
+  world: ClientWorld,
+  period: TimerPeriod,
+  startKind: number,
+): TimerExchange | undefined {
+  // The client can have several connections to one broker.
+  for (const connection of connectionsOf(trace, world)) {
+    if (!connection || connection.subject.name !== period.peer) continue
+    const periodEvents = findPeriodEvents(trace, connection, period, startKind)
+    if (!periodEvents) continue
 
-/** The rows of a connection from the start of a period to its end. Without `armedRow`, the start is found by its time. */
-function eventsFrom(
+    const { events, address } = periodEvents
+    const { conditions } = world.hosts[connection.subject.host ?? 0]
+    // A host has only one list of conditions if all of its addresses behave the same.
+    const link = conditions[address] ?? conditions[0]
+    if (startKind === kind.SEND) return followRequest(trace, events, link)
+
+    // A setup timeout waits for the SYN. That of librdkafka then also waits for ApiVersions.
+    const lastRequestIndex = events.findLastIndex(
+      (event) => hasKind(trace, event, kind.SEND) && timeOfRow(trace, event) < period.endedAt,
+    )
+    if (lastRequestIndex < 0) return followSyn(trace, events, link)
+    return followRequest(trace, events.slice(lastRequestIndex), link)
+  }
+  return undefined
+}
+
+/** Returns a connection's events from the start of a period to its end, or undefined if the period is not of this one. */
+function findPeriodEvents(
   trace: Trace,
   { steps }: ConnectionHistory,
   { armedAt, armedRow, endedAt }: TimerPeriod,
-  start: number,
-): { rows: number[]; address: number } | undefined {
-  const [from, to] = [armedAt - 1, endedAt].map((at) => countUpTo(steps, at, ({ row }) => timeOfRow(trace, row)))
-  const during = steps.slice(from, to)
-  const first = during.find(
-    ({ row }) => hasKind(trace, row, start) && (armedRow < 0 ? timeOfRow(trace, row) === armedAt : row === armedRow),
-  )
-  const attempt = first?.state.attempt
+  startKind: number,
+): PeriodEvents | undefined {
+  const timeOfStep = (step: ConnectionStep): number => timeOfRow(trace, step.row)
+  const stepsInPeriod = steps.slice(countUpTo(steps, armedAt - 1, timeOfStep), countUpTo(steps, endedAt, timeOfStep))
+
+  const firstStep = stepsInPeriod.find((step) => {
+    if (!hasKind(trace, step.row, startKind)) return false
+    // If the period does not name the event that starts it, that is found by its time.
+    return armedRow === NO_EVENT ? timeOfStep(step) === armedAt : step.row === armedRow
+  })
+  const attempt = firstStep?.state.attempt
   if (!attempt) return undefined
-  const rows = during.filter(({ row, state }) => row >= first.row && state.attempt === attempt).map(({ row }) => row)
-  return { rows, address: fieldOf(trace, attempt.row, 'address') }
+
+  const stepsOfAttempt = stepsInPeriod.filter((step) => step.row >= firstStep.row && step.state.attempt === attempt)
+  return { events: stepsOfAttempt.map((step) => step.row), address: fieldOf(trace, attempt.row, 'address') }
 }
 
-function followSyn(trace: Trace, rows: readonly number[], link: Link): TimerExchange {
-  const syn = rows.find((row) => hasKind(trace, row, kind.SYN) && !isSynLost(trace, row))
-  const sentAt = timeOfRow(trace, syn ?? rows[0])
+/** Returns the exchange of the first SYN that is not lost. */
+function followSyn(trace: Trace, events: readonly EventIndex[], link: Link): TimerExchange {
+  const syn = events.find((event) => hasKind(trace, event, kind.SYN) && !isSynLost(trace, event))
+  const sentAt = timeOfRow(trace, syn ?? events[0])
   if (syn === undefined) return { request: 'SYN', sentAt, arrivedAt: undefined, ...NO_RESPONSE }
-  const response = rows.find((row) => hasKind(trace, row, kind.CONNECTED) || hasKind(trace, row, kind.REFUSED))
-  const dueAt = sentAt + activeCondition(link, sentAt).latencyOut
-  const receivedAt =
-    response === undefined ? dueAt + activeCondition(link, dueAt).latencyBack : timeOfRow(trace, response)
+
+  const response = events.find((event) => hasKind(trace, event, kind.CONNECTED) || hasKind(trace, event, kind.REFUSED))
+  const dueAtBroker = sentAt + activeCondition(link, sentAt).latencyOut
+  const dueAtClient = dueAtBroker + activeCondition(link, dueAtBroker).latencyBack
+  const receivedAt = response === undefined ? dueAtClient : timeOfRow(trace, response)
   // If the link gets faster, a later SYN can overtake this one.
-  const arrivedAt = Math.min(dueAt, receivedAt)
+  const arrivedAt = Math.min(dueAtBroker, receivedAt)
   return { request: 'SYN', sentAt, arrivedAt, respondedAt: arrivedAt, receivedAt }
 }
 
-function followRequest(trace: Trace, [sent, ...later]: readonly number[], link: Link): TimerExchange {
-  const id = fieldOf(trace, sent, 'correlation')
-  const own = later.filter(
-    (row) => hasFieldNamed(trace, row, 'correlation') && fieldOf(trace, row, 'correlation') === id,
+/** Returns the exchange of the request that the first of these events sends. */
+function followRequest(trace: Trace, events: readonly EventIndex[], link: Link): TimerExchange {
+  const [sendEvent, ...laterEvents] = events
+  const correlationId = fieldOf(trace, sendEvent, 'correlation')
+  const requestEvents = laterEvents.filter(
+    (event) => hasFieldNamed(trace, event, 'correlation') && fieldOf(trace, event, 'correlation') === correlationId,
   )
-  const [queued, reached, received] = [kind.QUEUED, kind.REACHED, kind.RECEIVE].map((what) =>
-    own.find((row) => hasKind(trace, row, what)),
+  // A request is QUEUED if it arrives behind others of its connection. REACHED follows when the broker reads it.
+  const queuedEvent = requestEvents.find((event) => hasKind(trace, event, kind.QUEUED))
+  const reachedEvent = requestEvents.find((event) => hasKind(trace, event, kind.REACHED))
+  const receiveEvent = requestEvents.find((event) => hasKind(trace, event, kind.RECEIVE))
+  const receivedAt = timeOfOptionalEvent(trace, receiveEvent)
+  const outbound = {
+    request: apiLabel(wordAt(trace, sendEvent, 'api')),
+    sentAt: timeOfRow(trace, sendEvent),
+    arrivedAt: timeOfOptionalEvent(trace, queuedEvent ?? reachedEvent),
+  }
+  if (reachedEvent === undefined) return { ...outbound, ...NO_RESPONSE }
+
+  const lostResponse = requestEvents.find(
+    (event) => hasKind(trace, event, kind.LOST) && wordAt(trace, event, 'what') === 'answer',
   )
-  const [arrivedAt, receivedAt] = [queued ?? reached, received].map((row) =>
-    row === undefined ? undefined : timeOfRow(trace, row),
-  )
-  const request = { request: apiLabel(wordAt(trace, sent, 'api')), sentAt: timeOfRow(trace, sent), arrivedAt }
-  if (reached === undefined) return { ...request, ...NO_RESPONSE }
-  const lost = own.find((row) => hasKind(trace, row, kind.LOST) && wordAt(trace, row, 'what') === 'answer')
-  if (lost !== undefined) return { ...request, respondedAt: fieldOf(trace, lost, 'sentAt'), receivedAt }
+  if (lostResponse !== undefined)
+    return { ...outbound, respondedAt: fieldOf(trace, lostResponse, 'sentAt'), receivedAt }
+
   // If a write waits for replicas, its response time is not yet known when it reaches the broker.
-  const dueAt = Math.min(fieldOf(trace, reached, 'arrivesAt'), receivedAt ?? Infinity)
-  if (dueAt === Infinity) return { ...request, ...NO_RESPONSE }
-  const back =
-    link.find((each) => activeCondition(link, dueAt - each.latencyBack) === each) ?? activeCondition(link, dueAt)
-  const respondedAt = Math.max(timeOfRow(trace, reached), dueAt - back.latencyBack)
-  return { ...request, respondedAt, receivedAt: receivedAt ?? (back.returns ? dueAt : undefined) }
+  const dueAtClient = Math.min(fieldOf(trace, reachedEvent, 'arrivesAt'), receivedAt ?? Infinity)
+  if (dueAtClient === Infinity) return { ...outbound, ...NO_RESPONSE }
+
+  const wayBack = findConditionOfResponse(link, dueAtClient)
+  const respondedAt = Math.max(timeOfRow(trace, reachedEvent), dueAtClient - wayBack.latencyBack)
+  const wouldBeReceivedAt = wayBack.returns ? dueAtClient : undefined
+  return { ...outbound, respondedAt, receivedAt: receivedAt ?? wouldBeReceivedAt }
+}
+
+/** Returns the link's condition when the broker sent a response. That time depends on the condition's own latency. */
+function findConditionOfResponse(link: Link, dueAtClient: number): HostCondition {
+  const fitting = link.find((condition) => activeCondition(link, dueAtClient - condition.latencyBack) === condition)
+  return fitting ?? activeCondition(link, dueAtClient)
+}
+
+function timeOfOptionalEvent(trace: Trace, event: EventIndex | undefined): number | undefined {
+  return event === undefined ? undefined : timeOfRow(trace, event)
 }

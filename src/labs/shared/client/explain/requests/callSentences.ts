@@ -48,7 +48,10 @@ export function describeCallEnd(trace: Trace, row: number): string {
 
 const attemptName = (trace: Trace, row: number): string => {
   const what = wordAt(trace, row, 'what')
-  return `Attempt ${fieldOf(trace, row, 'attempt')} ${what === 'metadata' ? 'to fetch metadata' : what.endsWith('()') ? `of ${what}` : `(${what})`}`
+  const attempt = fieldOf(trace, row, 'attempt')
+  if (what === 'metadata') return `Attempt ${attempt} to fetch metadata`
+  const isMethod = what.endsWith('()')
+  return isMethod ? `Attempt ${attempt} of ${what}` : `Attempt ${attempt} (${what})`
 }
 
 const describeAttemptStart: RowDescriber = (trace, row) =>
