@@ -1,3 +1,15 @@
+// Lists what an operator can change for a consumer group, in any lab. For example, if a consumer crashes and the session
+// timeout is 45 s, a timeout of 20 s lets the others take over its partitions sooner. A remedy is only a candidate: the
+// analysis runs it, and offers it if it helps. Times are in ms.
+//
+// A remedy has `options`, the values to try for this scenario's faults, and a `range`, from which a search may choose.
+// `avoids` names the measures whose problem it can remove, and `reduces` those that it can make smaller. `exposes`
+// returns a fault that it makes worse.
+//
+// `adjustable` creates the remedies for a numeric setting, one for a `lower` value and one for a `higher` value. Round
+// values between the two bounds of `usual` become the options, and those within `safe` the range. If `usual` is false,
+// there are no options. `needs` returns the settings that must change together with a value.
+
 import {
   adjustable,
   atMost,
@@ -11,10 +23,9 @@ import {
 } from '../../../analysis/results/remedy.ts'
 import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
-import type { GroupWorld } from '../../../simulation/group/input/world.ts'
+import { endsProcess, type GroupFault, type GroupWorld } from '../../../simulation/group/input/world.ts'
 import { BLOCKING_CALL } from './explain/suspects.ts'
-import { checkBatches, recordsThatFit } from './scenario/batches.ts'
-// What an operator can set for a consumer group, in any lab. The formulas for batches give the safe values.
+import { type BatchCheck, checkBatches, recordsThatFit } from './scenario/batches.ts'
 
 /** The names that differ by lab: the ids of measures, and the kind of fault that pauses a consumer. */
 export type GroupNames = {
@@ -29,105 +40,212 @@ const LONG_BATCH_MS = 5000
 const SHORT_BATCH_MS = 2000
 /** The default before Kafka 3.0. It outlasts a pause of a few seconds. */
 export const LEAST_SESSION_MS = 10_000
+const LONGEST_SESSION_MS = 180_000
 export const LEAST_POLL_INTERVAL_MS = 20_000
+/** The poll interval to try if a consumer is stuck in a batch. */
+const SHORTER_POLL_INTERVAL_MS = 120_000
 /** A poll interval is at least this many full batches, because a real batch can be much slower than usual. */
 export const BATCHES_PER_INTERVAL = 4
+/** Kafka's documentation asks for at least this many heartbeats in a session. */
+const HEARTBEATS_PER_SESSION = 3
 
-/** `world` has the batches of a real consumer. `isDisturbed` says whether something else than its faults can delay a heartbeat. */
-export function consumerRemedies(world: GroupWorld, now: Present, names: GroupNames, isDisturbed = false): Remedy[] {
-  const { faults, config, timePerRecord } = world
-  const { needed, neededSession, verdict, fullBatch } = checkBatches(world)
-  const { sessionTimeout: session, heartbeatInterval: heartbeat } = keys
-  const { removals: avoids, unread: reduces } = names
-  const has = (kinds: RegExp, ends: boolean): boolean =>
-    faults.some(({ kind, until }) => kinds.test(kind) && Number.isFinite(until) === ends)
-  const isSlow = verdict !== 'enough'
-  const restarts = has(/crash|close/, true)
-  // A consumer that has ended its own session waits for its old member, like one that has restarted.
-  const leavesOldMember = world.behavior.endsOwnSession === true && (isDisturbed || has(/pause|cut/, true))
-  const isStatic = world.consumers[0].instance !== undefined
-  const outlasts =
-    isSlow || isDisturbed || has(/pause|cut|move|slow link/, true) || (restarts && isStatic) || faults.length === 0
-  const isGone =
-    restarts ||
-    has(/crash|close|pause|cut/, false) ||
-    faults.some(({ kind, at, until }) => /pause|cut/.test(kind) && until - at > config.sessionTimeout)
-  const outlastsSession = faults.some(({ kind, at, until }) => kind === 'close' && until - at > config.sessionTimeout)
-  const isStuck = faults.some(({ kind, at, until }) => kind === 'slow batch' && until - at > config.maxPollInterval)
-  const recordsFor = (ms: number): number => ROUND_COUNTS.findLast((count) => count * timePerRecord <= ms) ?? 1
-  // The brokers of the consumer protocol allow no heartbeat below their default.
-  const usualHeartbeat = config.protocol === 'consumer' ? 5000 : 3000
-  const fitting = Math.max(1, recordsThatFit(world))
-  const [fewerRecords] = adjustable(now, keys.maxPollRecords, {
-    safe: [Math.min(recordsFor(SHORT_BATCH_MS), fitting), fitting],
-    steps: ROUND_COUNTS,
-    lower: { usual: isSlow && [fitting / 4, fitting], avoids, reduces: [...avoids, ...reduces] },
-  })
+/**
+ * Returns the remedies for a group, in the order in which they are tried.
+ *
+ * @param world the group, with the batches of a real consumer
+ * @param current returns the present value of a setting
+ * @param isDisturbed whether something other than the group's own faults can delay a heartbeat
+ */
+export function consumerRemedies(
+  world: GroupWorld,
+  current: Present,
+  names: GroupNames,
+  isDisturbed = false,
+): Remedy[] {
+  const { config } = world
+  const { removals, unread, processedTwice } = names
+  const batches = checkBatches(world)
+  const problems = findProblems(world, batches, isDisturbed)
+  const group = { world, current, names, batches, problems }
+
+  const fewerRecords = adjustMaxPollRecords(group)
+  const fewestRecords = (fewerRecords.range ?? []).slice(-1)
+  const usesEagerRebalance = config.protocol === 'eager'
+  const neverCommits = config.autoCommitInterval === Infinity
   return [
     fewerRecords,
-    ...adjustable(now, keys.maxPollInterval, {
-      safe: [
-        Math.max(LEAST_POLL_INTERVAL_MS, 2 * BATCHES_PER_INTERVAL * timePerRecord),
-        isSlow ? Math.max(2 * needed, now(keys.maxPollInterval)) : now(keys.maxPollInterval),
-      ],
-      needs: (ms) =>
-        ms < now(keys.maxPollInterval) && BATCHES_PER_INTERVAL * fullBatch > ms
-          ? atMost(now, keys.maxPollRecords, recordsFor(ms / BATCHES_PER_INTERVAL))
-          : {},
-      lower: {
-        // A rebalance of the consumer protocol can take 4 batches, so only a search shortens its interval.
-        usual: isStuck && config.protocol !== 'consumer' && 2 * fullBatch < 120_000 && only(120_000),
-        reduces,
-        exposes: (ms) => lasting('if a batch takes', 'slow batch', ms + 10_000, avoids[0]),
-        noteFor: () => BLOCKING_CALL,
-      },
-      higher: { usual: isSlow && [needed, 2.5 * needed], avoids },
+    ...adjustPollInterval(group),
+    // Since 0.10.1, a thread sends heartbeats during a batch.
+    { options: problems.isSlow ? [{ kafka: '0.10.1' }] : [], avoids: removals, isDesign: true },
+    ...adjustable(current, keys.heartbeatInterval, {
+      safe: [1000, 3000],
+      lower: { usual: only(3000), avoids: removals, reduces: unread },
     }),
-    { options: isSlow ? [{ kafka: '0.10.1' }] : [], avoids, isDesign: true },
-    ...adjustable(now, heartbeat, { safe: [1000, 3000], lower: { usual: only(3000), avoids, reduces } }),
-    {
-      options: restarts || leavesOldMember ? [{ [keys.instanceId]: 'per-consumer' }] : [],
-      range: [{ [keys.instanceId]: 'per-consumer' }],
-      avoids: ['rebalances'],
-      avoidsOrdinary: true,
-      reduces,
-      exposes: () => lasting('if a consumer closes for', 'close', 120_000, 'unread'),
-    },
-    {
-      // A static member that is down for longer than its session saves no rebalance, and only delays it.
-      options: isStatic && outlastsSession ? [{ [keys.instanceId]: 'none' }] : [],
-      range: [],
-      avoids,
-      reduces,
-      noteFor: () =>
-        'A consumer without an ID leaves the group when it closes, so even a short restart causes rebalances.',
-    },
-    ...adjustable(now, session, {
-      safe: [Math.max(LEAST_SESSION_MS, MARGIN * neededSession), 180_000],
-      // Kafka's documentation asks for at least 3 heartbeats in a session.
-      needs: (ms) => (ms < now(session) ? atMost(now, heartbeat, Math.min(usualHeartbeat, roundTimeUpTo(ms / 3))) : {}),
-      lower: {
-        usual:
-          (isGone || leavesOldMember) &&
-          only(now(session) > 60_000 ? 45_000 : now(session) > 30_000 ? 20_000 : LEAST_SESSION_MS),
-        reduces,
-        exposes: (ms) => lasting('if a consumer pauses for', names.pause, ms, avoids[0]),
-      },
-      higher: { usual: outlasts && [3 * now(heartbeat), 180_000], avoids },
-    }),
-    { options: fullBatch >= LONG_BATCH_MS ? (fewerRecords.range ?? []).slice(-1) : [], range: [], reduces },
-    {
-      options: config.protocol === 'eager' ? [{ [keys.assignor]: 'CooperativeStickyAssignor' }] : [],
-      reduces: ['stopped'],
-    },
-    ...adjustable(now, keys.autoCommitInterval, {
+    addInstanceId(group),
+    removeInstanceId(group),
+    ...adjustSessionTimeout(group),
+    { options: batches.fullBatch >= LONG_BATCH_MS ? fewestRecords : [], range: [], reduces: unread },
+    { options: usesEagerRebalance ? [{ [keys.assignor]: 'CooperativeStickyAssignor' }] : [], reduces: ['stopped'] },
+    ...adjustable(current, keys.autoCommitInterval, {
       safe: [500, 5000],
-      lower: { usual: isGone && only(1000), reduces: [names.processedTwice] },
+      lower: { usual: problems.losesConsumer && only(1000), reduces: [processedTwice] },
     }),
-    {
-      options: config.autoCommitInterval === Infinity ? [{ [keys.autoCommitInterval]: 5000 }] : [],
-      reduces: [names.processedTwice],
-    },
+    { options: neverCommits ? [{ [keys.autoCommitInterval]: 5000 }] : [], reduces: [processedTwice] },
     { options: config.commitsUnfinished ? [{ [OFFSET_STORE_KEY]: 'false' }] : [], avoids: ['skipped'] },
   ]
 }
+
+/** What the remedies are chosen from. */
+type Group = {
+  readonly world: GroupWorld
+  readonly current: Present
+  readonly names: GroupNames
+  readonly batches: BatchCheck
+  readonly problems: Problems
+}
+
+/** What goes wrong in the scenario. */
+type Problems = {
+  /** The batches do not safely fit into the timeouts. */
+  readonly isSlow: boolean
+  /** A consumer's process ends, and starts again. */
+  readonly restarts: boolean
+  /** A consumer ends its own session. It then waits for its old member to expire, like one that has restarted. */
+  readonly leavesOldMember: boolean
+  /** A consumer restarts, never returns, or is away for longer than its session. */
+  readonly losesConsumer: boolean
+  /** A longer session might keep a consumer in the group. */
+  readonly mayNeedLongerSession: boolean
+}
+
+function findProblems(world: GroupWorld, batches: BatchCheck, isDisturbed: boolean): Problems {
+  const { faults, config, behavior } = world
+  const temporaryFaults = faults.filter(({ until }) => Number.isFinite(until))
+  const permanentFaults = faults.filter(({ until }) => !Number.isFinite(until))
+  const silencesConsumer = ({ kind }: GroupFault): boolean => kind === 'pause' || kind === 'cut link'
+
+  const isSlow = batches.verdict !== 'enough'
+  const restarts = temporaryFaults.some(({ kind }) => endsProcess(kind))
+  const missesHeartbeats = isDisturbed || temporaryFaults.some(silencesConsumer)
+  const hasLateHeartbeats = temporaryFaults.some(({ kind }) => kind === 'move coordinator' || kind === 'slow link')
+  const neverReturns = permanentFaults.some((fault) => endsProcess(fault.kind) || silencesConsumer(fault))
+  const outlastsSession = faults.some((fault) => silencesConsumer(fault) && lengthOf(fault) > config.sessionTimeout)
+  const restartsAsStaticMember = restarts && hasStaticMembers(world)
+  return {
+    isSlow,
+    restarts,
+    leavesOldMember: behavior.endsOwnSession === true && missesHeartbeats,
+    losesConsumer: restarts || neverReturns || outlastsSession,
+    mayNeedLongerSession:
+      isSlow || missesHeartbeats || hasLateHeartbeats || restartsAsStaticMember || faults.length === 0,
+  }
+}
+
+function adjustMaxPollRecords({ world, current, names, problems }: Group): Remedy {
+  const { removals, unread } = names
+  const fittingRecords = Math.max(1, recordsThatFit(world))
+  const [fewerRecords] = adjustable(current, keys.maxPollRecords, {
+    safe: [Math.min(findRoundRecordCount(world, SHORT_BATCH_MS), fittingRecords), fittingRecords],
+    steps: ROUND_COUNTS,
+    lower: {
+      usual: problems.isSlow && [fittingRecords / 4, fittingRecords],
+      avoids: removals,
+      reduces: [...removals, ...unread],
+    },
+  })
+  return fewerRecords
+}
+
+function adjustPollInterval({ world, current, names, batches, problems }: Group): Remedy[] {
+  const { faults, config, timePerRecord } = world
+  const { needed: neededMs, fullBatch: fullBatchMs } = batches
+  const currentMs = current(keys.maxPollInterval)
+  const leastSafeMs = Math.max(LEAST_POLL_INTERVAL_MS, 2 * BATCHES_PER_INTERVAL * timePerRecord)
+  const mostSafeMs = problems.isSlow ? Math.max(2 * neededMs, currentMs) : currentMs
+
+  const isStuck = faults.some((fault) => fault.kind === 'slow batch' && lengthOf(fault) > config.maxPollInterval)
+  // A rebalance of the consumer protocol can take 4 batches, so only a search shortens its interval.
+  const canBeShorter = config.protocol !== 'consumer' && 2 * fullBatchMs < SHORTER_POLL_INTERVAL_MS
+
+  return adjustable(current, keys.maxPollInterval, {
+    safe: [leastSafeMs, mostSafeMs],
+    needs(intervalMs) {
+      const needsSmallerBatches = intervalMs < currentMs && BATCHES_PER_INTERVAL * fullBatchMs > intervalMs
+      if (!needsSmallerBatches) return {}
+      return atMost(current, keys.maxPollRecords, findRoundRecordCount(world, intervalMs / BATCHES_PER_INTERVAL))
+    },
+    lower: {
+      usual: isStuck && canBeShorter && only(SHORTER_POLL_INTERVAL_MS),
+      reduces: names.unread,
+      exposes: (intervalMs) => lasting('if a batch takes', 'slow batch', intervalMs + 10_000, names.removals[0]),
+      noteFor: () => BLOCKING_CALL,
+    },
+    higher: { usual: problems.isSlow && [neededMs, 2.5 * neededMs], avoids: names.removals },
+  })
+}
+
+/** Makes the consumers static members, which take their old place in the group after a restart. */
+function addInstanceId({ names, problems }: Group): Remedy {
+  return {
+    options: problems.restarts || problems.leavesOldMember ? [{ [keys.instanceId]: 'per-consumer' }] : [],
+    range: [{ [keys.instanceId]: 'per-consumer' }],
+    avoids: ['rebalances'],
+    avoidsOrdinary: true,
+    reduces: names.unread,
+    exposes: () => lasting('if a consumer closes for', 'close', 120_000, 'unread'),
+  }
+}
+
+/** Undoes static membership. A static member that is down for longer than its session only delays the rebalance. */
+function removeInstanceId({ world, names }: Group): Remedy {
+  const { faults, config } = world
+  const staysClosedTooLong = faults.some((fault) => fault.kind === 'close' && lengthOf(fault) > config.sessionTimeout)
+  return {
+    options: hasStaticMembers(world) && staysClosedTooLong ? [{ [keys.instanceId]: 'none' }] : [],
+    range: [],
+    avoids: names.removals,
+    reduces: names.unread,
+    noteFor: () =>
+      'A consumer without an ID leaves the group when it closes, so even a short restart causes rebalances.',
+  }
+}
+
+function adjustSessionTimeout({ world, current, names, batches, problems }: Group): Remedy[] {
+  const currentMs = current(keys.sessionTimeout)
+  const waitsForSession = problems.losesConsumer || problems.leavesOldMember
+  // The brokers of the consumer protocol allow no heartbeat below their default.
+  const usualHeartbeatMs = world.config.protocol === 'consumer' ? 5000 : 3000
+  const leastForHeartbeatsMs = HEARTBEATS_PER_SESSION * current(keys.heartbeatInterval)
+
+  return adjustable(current, keys.sessionTimeout, {
+    safe: [Math.max(LEAST_SESSION_MS, MARGIN * batches.neededSession), LONGEST_SESSION_MS],
+    needs(sessionMs) {
+      const heartbeatMs = Math.min(usualHeartbeatMs, roundTimeUpTo(sessionMs / HEARTBEATS_PER_SESSION))
+      return sessionMs < currentMs ? atMost(current, keys.heartbeatInterval, heartbeatMs) : {}
+    },
+    lower: {
+      usual: waitsForSession && only(chooseShorterSession(currentMs)),
+      reduces: names.unread,
+      exposes: (sessionMs) => lasting('if a consumer pauses for', names.pause, sessionMs, names.removals[0]),
+    },
+    higher: {
+      usual: problems.mayNeedLongerSession && [leastForHeartbeatsMs, LONGEST_SESSION_MS],
+      avoids: names.removals,
+    },
+  })
+}
+
+function chooseShorterSession(currentMs: number): number {
+  if (currentMs > 60_000) return 45_000
+  if (currentMs > 30_000) return 20_000
+  return LEAST_SESSION_MS
+}
+
+/** Returns the largest round number of records that a consumer processes within this time, but at least 1. */
+function findRoundRecordCount({ timePerRecord }: GroupWorld, batchMs: number): number {
+  return ROUND_COUNTS.findLast((count) => count * timePerRecord <= batchMs) ?? 1
+}
+
+const hasStaticMembers = ({ consumers }: GroupWorld): boolean => consumers[0].instance !== undefined
+
+const lengthOf = ({ at, until }: GroupFault): number => until - at

@@ -21,7 +21,8 @@ export function sessionSuspectsOf(consumer: number, world: GroupWorld): string[]
   const [session, heartbeat] = [keys.sessionTimeout, keys.heartbeatInterval].map((key) => keyInForce(key, world))
   // Kafka's documentation asks for at least 3 heartbeats in a session.
   const isRare = 3 * world.config.heartbeatInterval > world.config.sessionTimeout
-  return hasEnded ? [session] : isRare ? [heartbeat, session] : [session, heartbeat]
+  if (hasEnded) return [session]
+  return isRare ? [heartbeat, session] : [session, heartbeat]
 }
 
 /** Whether a consumer's process ends and starts again, without the id that would let it replace its old member. */

@@ -1,4 +1,12 @@
-// Computes which batch size or timeout is enough, without a run. Times are in ms.
+// Computes without a run whether a consumer's batches fit into its timeouts, and which batch size or timeout is enough.
+// A batch is the records of one poll(). The application processes them before it polls again. Times are in ms.
+//
+// It is not enough that a batch is shorter than max.poll.interval.ms, because that is also the rebalance timeout. For
+// example, 500 records of 400 ms each take 200 s, which fits into 300 s. But in a rebalance, a member may need 3 s to
+// hear of it, and then two batches to do its part. That takes 403 s, so the coordinator removes the member.
+//
+// The protocols `eager` and `cooperative` are the classic ones, with JoinGroup and SyncGroup. `consumer` is that of
+// KIP-848. `behavior` has the switches of the consumer's release.
 
 import { ceilToSeconds } from '../../../../base/core/time.ts'
 import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'
@@ -15,130 +23,186 @@ export type BatchCheck = {
   readonly limitKey: string
   /** The time for max.poll.records records. 0 without a limit. */
   readonly fullBatch: number
-  /** The longest `slow batch` fault that ends, or 0. */
+  /** The length of the longest `slow batch` fault that ends, or 0. */
   readonly slowBatch: number
+  /** The longer of those two times. */
   readonly longest: number
   /** The most batches that a member processes before it has done its part of a rebalance. */
   readonly batches: number
   /** How long a consumer can take to learn of a rebalance: a late heartbeat and a round trip. */
   readonly heartbeat: number
-  /** The limit that is enough. */
+  /** The value of `limitKey` that is enough. */
   readonly needed: number
   /** The session timeout that is enough. A cooperative consumer processes a batch without heartbeats while it joins. */
   readonly neededSession: number
 }
 
-/** False in 0.9, and with the default of 0.10.0, which is the largest int. */
-export const hasRecordLimit = ({ config }: GroupWorld): boolean => config.maxPollRecords < INT_MAX
+/**
+ * Compares the batches with the limit on the time between polls. As the rebalance timeout, that limit must cover the
+ * heartbeat that reports a rebalance, and the batches until the member has responded. One more batch is the margin,
+ * which a rebalance needs if it follows another one.
+ */
+export function checkBatches(world: GroupWorld): BatchCheck {
+  const { config, behavior, timePerRecord } = world
+  const fullBatch = hasRecordLimit(world) ? config.maxPollRecords * timePerRecord : 0
+  const slowBatch = findLongestSlowBatchMs(world)
+  const longest = Math.max(fullBatch, slowBatch)
+  const batches = countPollsPerRebalance(world)
+  const heartbeat = findRebalanceNoticeMs(world)
+
+  // A fault slows down only one batch.
+  const rebalanceMs = longest + (batches - 1) * fullBatch + heartbeat
+  const needed = rebalanceMs + longest
+  const isLibrdkafka = Boolean(behavior.serveInterval)
+  const neededSession = readsWhileJoining(world) && !isLibrdkafka ? longest + heartbeat : 0
+
+  const limitKey = keyInForce(settingKeys.maxPollInterval, world)
+  const figures = { limitKey, fullBatch, slowBatch, longest, batches, heartbeat, needed, neededSession }
+  return { ...figures, verdict: chooseVerdict(world, figures, rebalanceMs) }
+}
+
+function chooseVerdict(
+  world: GroupWorld,
+  { longest, fullBatch, needed, neededSession }: Omit<BatchCheck, 'verdict'>,
+  rebalanceMs: number,
+): BatchCheck['verdict'] {
+  const { maxPollInterval, sessionTimeout } = world.config
+  const longestPollTimerMs = skipsPolls(world) ? longest + fullBatch : longest
+  if (longestPollTimerMs > maxPollInterval) return 'too long'
+  if (rebalanceMs > maxPollInterval || neededSession > sessionTimeout) return 'rebalance'
+  if (needed > maxPollInterval) return 'tight'
+  if (hasRecordLimit(world) || world.timePerRecord === 0) return 'enough'
+  return 'unbounded'
+}
+
+/** Returns whether a poll has a limit of records. It has none in 0.9, and the default of 0.10.0 is the largest int. */
+export function hasRecordLimit({ config }: GroupWorld): boolean {
+  return config.maxPollRecords < INT_MAX
+}
+
+/** Returns whether the poll timer restarts only in every second poll of a backlog. */
+export function skipsPolls({ config, behavior }: GroupWorld): boolean {
+  return config.protocol === 'consumer' && behavior.skipsPollEvent
+}
+
+/** Returns whether a consumer gets records while its JoinGroup is pending. It sends no heartbeats then. */
+export function readsWhileJoining({ config, behavior }: GroupWorld): boolean {
+  return config.protocol === 'cooperative' && behavior.nonBlockingPoll
+}
+
+function findLongestSlowBatchMs(world: GroupWorld): number {
+  let longestMs = 0
+  for (const { kind, at, until } of world.faults) {
+    const startsInRunAndEnds = at < world.until && Number.isFinite(until)
+    if (kind === 'slow batch' && startsInRunAndEnds) longestMs = Math.max(longestMs, until - at)
+  }
+  return longestMs
+}
+
+/** Returns how long a consumer can take to learn of a rebalance. */
+function findRebalanceNoticeMs({ config, behavior, latency }: GroupWorld): number {
+  // The classic heartbeat thread sleeps for retry.backoff.ms between its checks.
+  const hasClassicThread = config.protocol !== 'consumer' && behavior.heartbeatThread
+  const heartbeatDelayMs = hasClassicThread ? config.retryBackoff : 0
+  return config.heartbeatInterval + heartbeatDelayMs + 2 * latency
+}
+
+/** Returns the most polls that a member needs for its JoinGroup, or to acknowledge a revocation. A batch precedes each. */
+function countPollsPerRebalance({ config, behavior, hasListener, consumers }: GroupWorld): number {
+  const autoCommits = !consumers[0].commitsSync
+  if (config.protocol !== 'consumer') {
+    // If poll() returns records while it waits for the commit before a join, the JoinGroup needs a second poll.
+    const readsDuringCommit =
+      config.protocol === 'cooperative' ? behavior.nonBlockingPoll : behavior.eagerReadsDuringCommit
+    return autoCommits && behavior.asyncJoinCommit && readsDuringCommit ? 2 : 1
+  }
+
+  let polls = 0
+  const startsInPoll = autoCommits || behavior.revokesInPoll
+  if (startsInPoll) polls += behavior.skipsPollEvent ? 2 : 1
+  // A rebalance listener is called in one poll for the revocation, and in another for the assignment.
+  if (hasListener) polls += 2
+  else if (behavior.assignsInPoll) polls += 1
+  return Math.max(1, polls)
+}
+
+// What to change.
 
 /** Settings to change together. */
 export type BatchFix = readonly { readonly key: string; readonly value: number }[]
 
-/** Whether the poll timer restarts only in every second poll of a backlog. */
-export const skipsPolls = ({ config, behavior }: GroupWorld): boolean =>
-  config.protocol === 'consumer' && behavior.skipsPollEvent
-
-/** Whether a consumer gets records while its JoinGroup is pending. It sends no heartbeats then. */
-export const readsWhileJoining = ({ config, behavior }: GroupWorld): boolean =>
-  config.protocol === 'cooperative' && behavior.nonBlockingPoll
-
-/** The most polls that a member needs for its JoinGroup, or to acknowledge a revocation. A batch precedes each. */
-function pollsPerRebalance(world: GroupWorld): number {
-  const { config, behavior, hasListener, consumers } = world
-  const autoCommits = !consumers[0].commitsSync
-  if (config.protocol !== 'consumer') {
-    const reads = config.protocol === 'cooperative' ? behavior.nonBlockingPoll : behavior.eagerReadsDuringCommit
-    return autoCommits && behavior.asyncJoinCommit && reads ? 2 : 1
-  }
-  const toStart = autoCommits || behavior.revokesInPoll ? 1 + Number(behavior.skipsPollEvent) : 0
-  return Math.max(1, toStart + (hasListener ? 2 : Number(behavior.assignsInPoll)))
-}
-
-/**
- * Compares the batches with the limit. The limit is also the rebalance timeout, so it must cover the heartbeat that
- * reports a rebalance and the batches until the member has responded. 1 more batch is the margin, which a rebalance
- * needs if it follows another one.
- */
-export function checkBatches(world: GroupWorld): BatchCheck {
-  const { config, faults, timePerRecord, latency } = world
-  const isBounded = hasRecordLimit(world)
-  const fullBatch = isBounded ? config.maxPollRecords * timePerRecord : 0
-  const slow = faults.filter(
-    ({ kind, at, until }) => kind === 'slow batch' && at < world.until && Number.isFinite(until),
-  )
-  const slowBatch = Math.max(0, ...slow.map(({ at, until }) => until - at))
-  const longest = Math.max(fullBatch, slowBatch)
-  const batches = pollsPerRebalance(world)
-  const lateBy = config.protocol !== 'consumer' && world.behavior.heartbeatThread ? config.retryBackoff : 0
-  const heartbeat = config.heartbeatInterval + lateBy + 2 * latency
-  // A fault slows down only 1 batch.
-  const rebalance = longest + (batches - 1) * fullBatch + heartbeat
-  const needed = rebalance + longest
-  const neededSession = readsWhileJoining(world) && !world.behavior.serveInterval ? longest + heartbeat : 0
-  const limitKey = keyInForce(settingKeys.maxPollInterval, world)
-  const figures = { limitKey, fullBatch, slowBatch, longest, batches, heartbeat, needed, neededSession }
-  if (longest + (skipsPolls(world) ? fullBatch : 0) > config.maxPollInterval) return { ...figures, verdict: 'too long' }
-  if (rebalance > config.maxPollInterval || neededSession > config.sessionTimeout)
-    return { ...figures, verdict: 'rebalance' }
-  if (needed > config.maxPollInterval) return { ...figures, verdict: 'tight' }
-  return { ...figures, verdict: isBounded || timePerRecord === 0 ? 'enough' : 'unbounded' }
-}
-
-/** A sentence if `key` limits the batches or their time, and they fit only without the margin. */
-export function describeMissingMargin(world: GroupWorld, key: string): string | undefined {
-  const { verdict, needed, limitKey } = checkBatches(world)
-  const lacksMargin = (verdict === 'tight' || verdict === 'rebalance') && needed > world.config.maxPollInterval
-  return lacksMargin && [limitKey, settingKeys.maxPollRecords].includes(key)
-    ? `To be safe in a rebalance too, these batches need ${limitKey}=${ceilToSeconds(needed)}.`
-    : undefined
-}
-
-/** The longest batch for which the current timeouts are enough. */
-function timeThatFits(world: GroupWorld): number {
-  const { maxPollInterval, sessionTimeout } = world.config
-  const { heartbeat, batches } = checkBatches(world)
-  return Math.min(
-    (maxPollInterval - heartbeat) / (batches + 1),
-    readsWhileJoining(world) ? sessionTimeout - heartbeat : Infinity,
-  )
-}
-
-/** The largest batch that is processed in time, in records. Less than 1 if no batch fits. */
-export const recordsThatFit = (world: GroupWorld): number => Math.floor(timeThatFits(world) / world.timePerRecord)
-
-/** Smaller batches and longer timeouts, of which each is enough by itself. Empty if none is needed or possible. */
+/** Returns smaller batches and longer timeouts, of which each is enough by itself. Empty if none is needed or possible. */
 export function fixesFor(world: GroupWorld): readonly BatchFix[] {
   const { verdict, needed, neededSession, slowBatch, limitKey } = checkBatches(world)
   const { maxPollRecords, maxPollInterval, sessionTimeout } = world.config
   if (verdict === 'enough') return []
+
+  const fixes: BatchFix[] = []
   // A fault's batch takes its time regardless of its size.
-  const canShrink = Number.isFinite(maxPollRecords) && slowBatch <= timeThatFits(world)
-  const raise = (key: string, from: number, to: number): BatchFix =>
-    to > from ? [{ key, value: ceilToSeconds(to) }] : []
-  return [
-    canShrink ? [{ key: settingKeys.maxPollRecords, value: recordsThatFit(world) }] : [],
-    [...raise(limitKey, maxPollInterval, needed), ...raise(settingKeys.sessionTimeout, sessionTimeout, neededSession)],
-  ].filter((fix) => fix.length > 0 && fix.every(({ value }) => value >= 1 && value <= INT_MAX))
+  const canShrink = Number.isFinite(maxPollRecords) && slowBatch <= findLongestFittingBatchMs(world)
+  if (canShrink) fixes.push([{ key: settingKeys.maxPollRecords, value: recordsThatFit(world) }])
+
+  const longerTimeouts: BatchFix[number][] = []
+  if (needed > maxPollInterval) longerTimeouts.push({ key: limitKey, value: ceilToSeconds(needed) })
+  if (neededSession > sessionTimeout) {
+    longerTimeouts.push({ key: settingKeys.sessionTimeout, value: ceilToSeconds(neededSession) })
+  }
+  if (longerTimeouts.length > 0) fixes.push(longerTimeouts)
+
+  return fixes.filter((fix) => fix.every(({ value }) => value >= 1 && value <= INT_MAX))
 }
 
+/** Returns the most records of a batch that is processed in time. It is less than 1 if no batch fits. */
+export function recordsThatFit(world: GroupWorld): number {
+  return Math.floor(findLongestFittingBatchMs(world) / world.timePerRecord)
+}
+
+/** Returns the longest batch for which the current timeouts are enough. */
+function findLongestFittingBatchMs(world: GroupWorld): number {
+  const { maxPollInterval, sessionTimeout } = world.config
+  const { heartbeat, batches } = checkBatches(world)
+  const batchesWithMargin = batches + 1
+  const byPollIntervalMs = (maxPollInterval - heartbeat) / batchesWithMargin
+  const bySessionMs = readsWhileJoining(world) ? sessionTimeout - heartbeat : Infinity
+  return Math.min(byPollIntervalMs, bySessionMs)
+}
+
+/** Returns a sentence if `key` limits the batches or their time, and they fit only without the margin. */
+export function describeMissingMargin(world: GroupWorld, key: string): string | undefined {
+  const { verdict, needed, limitKey } = checkBatches(world)
+  if (key !== limitKey && key !== settingKeys.maxPollRecords) return undefined
+  const lacksMargin = (verdict === 'tight' || verdict === 'rebalance') && needed > world.config.maxPollInterval
+  if (!lacksMargin) return undefined
+  return `To be safe in a rebalance too, these batches need ${limitKey}=${ceilToSeconds(needed)}.`
+}
+
+// What a crash costs.
+
 /**
- * About the longest time in which a crashed consumer's partitions are unread: its session expires, the others learn
- * of it, and they process full batches until they have taken over.
+ * Returns about the longest time in which a crashed consumer's partitions are unread: its session expires, the others
+ * learn of it, and they process full batches until they have taken over.
  */
 export function unreadAfterCrash(world: GroupWorld): number {
   const { fullBatch, heartbeat } = checkBatches(world)
   return world.config.sessionTimeout + heartbeat + batchesAfterCrash(world) * fullBatch
 }
 
+/** Returns the most batches that the other consumers process until they have taken over from a crashed one. */
 export function batchesAfterCrash(world: GroupWorld): number {
   const { config, behavior, consumers } = world
-  // With auto-commit, a poll starts the reconciliation. Another one takes over the partitions.
-  if (config.protocol === 'consumer') return consumers[0].commitsSync ? 1 : 2 + Number(behavior.skipsPollEvent)
-  // Another batch follows the JoinGroup, and one the SyncGroup. Without its thread, the heartbeat waits for a batch.
-  return pollsPerRebalance(world) + (readsWhileJoining(world) ? 2 : Number(!behavior.heartbeatThread))
+  if (config.protocol === 'consumer') {
+    if (consumers[0].commitsSync) return 1
+    // With auto-commit, a poll starts the reconciliation. Another one takes over the partitions.
+    return behavior.skipsPollEvent ? 3 : 2
+  }
+  const batchesUntilJoin = countPollsPerRebalance(world)
+  // Another batch follows the JoinGroup, and one the SyncGroup.
+  if (readsWhileJoining(world)) return batchesUntilJoin + 2
+  // Without its thread, the heartbeat waits for a batch.
+  return behavior.heartbeatThread ? batchesUntilJoin : batchesUntilJoin + 1
 }
 
-/** The most batches that are processed twice after a crash, besides the work of an auto-commit interval. */
+/** Returns the most batches that are processed twice after a crash, besides the work of an auto-commit interval. */
 export function batchesRepeated(world: GroupWorld): number {
   const { config, behavior, consumers } = world
   if (consumers[0].commitsSync) return 1
