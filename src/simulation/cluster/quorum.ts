@@ -1,9 +1,16 @@
 // Models      whether the KRaft controllers have an active one, and when they get a new one.
 // Kafka       QuorumController.handleLeaderChange; KafkaRaftClient.shutdown.
 // Leaves out  the messages of an election, which the KRaft quorum lab has. scenario/electionTimers.ts has their time.
+//
+// Only the leader of the quorum is the active controller, and only that one can give a partition a new leader. For
+// example, the leader of three voters is killed. The quorum is `electing` until the others' fetch timers have expired
+// and they have voted, and is then `active` again. If a second voter fails too, it has `no majority` until one returns.
+//
+// A voter is identified by its index. The first ones can run inside the brokers with the same index. Times are in ms.
 
 import { scaleToInt, uniform } from '../../base/core/random.ts'
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
+import type { EventIndex } from '../../base/core/trace/trace.ts'
 import type { Context } from './context.ts'
 import type { Controller } from './controller.ts'
 import type { Controllers } from './input/world.ts'
@@ -11,29 +18,33 @@ import type { BrokerProcess } from './process.ts'
 import { NO_LEADER, QUORUM } from './trace/events.ts'
 import { CONTROLLER_ELECTED, QUORUM_STATE } from './trace/rules.ts'
 
-/** `resigned`: its process has ended in a controlled shutdown. */
-type Condition = 'working' | 'silent' | 'down' | 'resigned'
+/** A `silent` voter still runs, but does not reach the others. A `resigned` one has ended in a controlled shutdown. */
+type VoterCondition = 'working' | 'silent' | 'down' | 'resigned'
+type QuorumState = 'active' | 'electing' | 'no majority'
+/** A fault of a voter that has its own process. */
+type VoterOutage = Controllers['outages'][number]
 
-/** EndQuorumEpoch, and a round trip each for the votes and the first commit. */
+/** A leader that resigns sends EndQuorumEpoch. Then the votes and the first commit take one round trip each. */
 const HANDOVER_MESSAGES = 5
 
 export class ControllerQuorum {
-  /** It can still continue while it is only silent. */
+  /** The index of the leader, or `NO_LEADER`. A silent leader is kept, because it can still continue. */
   private leader: number
-  private state: 'active' | 'electing' | 'no majority' = 'active'
-  /** Its latest QUORUM row. */
-  private row = 0
-  private elections = 0
-  /** When the fetch timers expire that ran as the quorum stopped working. */
-  private timedOutAt = 0
+  private state: QuorumState = 'active'
+  /** The QUORUM event of the latest change of state, or at first the start of the run. */
+  private stateEvent: EventIndex = 0
+  private electionCount = 0
+  /** When the fetch timers expire that were running as the quorum stopped working. */
+  private fetchTimeoutAt = 0
+  /** Records the fetch timer for the timeline. It decides nothing. */
   private readonly fetchStopwatch: Stopwatch | undefined
 
   constructor(
     private readonly context: Context,
     private readonly setup: Controllers,
     private readonly controller: Controller,
-    private readonly processes: readonly BrokerProcess[],
-    private readonly faultRowOf: (fault: number) => number,
+    private readonly brokers: readonly BrokerProcess[],
+    private readonly eventOfFault: (fault: number) => EventIndex,
   ) {
     this.leader = setup.active
     this.fetchStopwatch = context.periods?.watch({
@@ -41,80 +52,141 @@ export class ControllerQuorum {
       node: 'controller',
       waitsFor: 'the active controller',
     })
-    for (const outage of setup.outages) for (const at of [outage.at, this.endOf(outage)]) context.at(at, () => {})
+    // A review follows each timer, so these empty ones let it notice the start and the end of an outage.
+    for (const outage of setup.outages) {
+      context.at(outage.at, () => {})
+      context.at(this.endOfOutage(outage), () => {})
+    }
   }
 
-  /** Call it after each timer. */
+  /** Updates the quorum from the condition of its voters. Call it after each timer. */
   review(): void {
-    const conditions = this.conditions()
-    const ofLeader = conditions[this.leader]
-    const hasMajority = 2 * conditions.filter((each) => each === 'working').length > conditions.length
-    const state = !hasMajority ? 'no majority' : ofLeader === 'working' ? 'active' : 'electing'
-    const failed =
-      ofLeader && ofLeader !== 'working' ? this.leader : conditions.findLastIndex((each) => each !== 'working')
-    if (ofLeader === 'down' || ofLeader === 'resigned') this.leader = NO_LEADER
-    const silent = [...conditions.keys()].filter((index) => conditions[index] === 'silent')
-    this.controller.setVoters({ leader: this.leader, silent })
-    if (state === this.state) return
-    const {
-      now,
-      input: { latency, seed, election },
-    } = this.context
-    if (this.state === 'active') this.timedOutAt = ofLeader === 'resigned' ? now : now + election.least
-    if (this.state === 'active' && ofLeader !== 'resigned' && this.setup.count > 1)
-      this.fetchStopwatch?.start(election.fetchTimeout, election.fetchTimeout - election.least)
-    const least = Math.max(this.timedOutAt - now, this.state === 'active' ? 0 : election.retry)
-    const row = this.enter(state, QUORUM_STATE, this.state === 'active' ? this.causeOf(failed) : this.row)
-    if (state === 'active') return this.controller.activate()
-    this.controller.deactivate(row)
-    const spread = scaleToInt(uniform(seed, 'controller', 'election', this.elections++), election.spread + 1)
-    const takes =
-      ofLeader === 'resigned'
-        ? HANDOVER_MESSAGES * latency
-        : ofLeader === 'working'
-          ? election.checkQuorum
-          : least + spread
-    // The only voter elects itself when it starts (KafkaRaftClient.initialize).
-    this.context.at(now + (this.setup.count > 1 ? takes : 0), () => row === this.row && this.elect())
+    const conditions = this.listConditions()
+    const leaderCondition = this.leader === NO_LEADER ? undefined : conditions[this.leader]
+    const hasLeaderFailed = leaderCondition !== undefined && leaderCondition !== 'working'
+    const failedVoter = hasLeaderFailed ? this.leader : conditions.findLastIndex((condition) => condition !== 'working')
+
+    if (leaderCondition === 'down' || leaderCondition === 'resigned') this.leader = NO_LEADER
+    const silentVoters = [...conditions.keys()].filter((voter) => conditions[voter] === 'silent')
+    this.controller.setVoters({ leader: this.leader, silent: silentVoters })
+
+    const newState = findQuorumState(conditions, leaderCondition)
+    if (newState !== this.state) this.changeState(newState, leaderCondition, failedVoter)
   }
 
-  private elect(): void {
-    const isPossible = this.state === 'electing'
-    // Without a majority, the old leader has resigned or lost its followers by now, unless it is the only voter.
-    if (this.setup.count > 1 || isPossible) this.leader = isPossible ? this.conditions().indexOf('working') : NO_LEADER
-    if (isPossible) this.controller.activate(this.enter('active', CONTROLLER_ELECTED, this.row))
-  }
+  private changeState(newState: QuorumState, leaderCondition: VoterCondition | undefined, failedVoter: number): void {
+    const wasActive = this.state === 'active'
+    if (wasActive) this.startFetchTimers(leaderCondition)
+    const cause = wasActive ? this.findFaultEvent(failedVoter) : this.stateEvent
+    const stateEvent = this.enter(newState, QUORUM_STATE, cause)
+    if (newState === 'active') {
+      this.controller.activate()
+      return
+    }
 
-  private enter(state: ControllerQuorum['state'], why: number, cause: number): number {
-    const running = this.conditions().filter((each) => each === 'working').length
-    const fields = [state === 'active' ? this.leader : NO_LEADER, running, this.setup.count]
-    this.state = state
-    this.row = this.context.recordChange(this.context.controllerSubject, QUORUM, why, cause, fields)
-    if (state === 'active') this.fetchStopwatch?.expire(this.row)
-    return this.row
-  }
-
-  private conditions(): Condition[] {
-    return Array.from({ length: this.setup.count }, (_, index) => {
-      if (index >= this.setup.combined) {
-        const outages = this.outagesOf(index)
-        return outages.length === 0 ? 'working' : outages.some(({ endsProcess }) => endsProcess) ? 'down' : 'silent'
-      }
-      const { isWorking, isReady, wasClean } = this.processes[index]
-      return isWorking ? 'working' : isReady ? 'silent' : wasClean ? 'resigned' : 'down'
+    this.controller.deactivate(stateEvent)
+    const electionMs = this.drawElectionMs(leaderCondition, wasActive)
+    this.context.at(this.context.now + electionMs, () => {
+      // Another change of state in the meantime cancels this election.
+      if (stateEvent === this.stateEvent) this.endElection()
     })
   }
 
-  private causeOf(index: number): number {
-    return this.faultRowOf(this.outagesOf(index)[0]?.index ?? this.processes[index]?.fault)
+  /** Notes when the followers will miss their leader. If it has resigned, they know at once. */
+  private startFetchTimers(leaderCondition: VoterCondition | undefined): void {
+    const { now, input } = this.context
+    if (leaderCondition === 'resigned') {
+      this.fetchTimeoutAt = now
+      return
+    }
+    const { least: remainingMs, fetchTimeout } = input.election
+    this.fetchTimeoutAt = now + remainingMs
+    if (this.setup.count > 1) this.fetchStopwatch?.start(fetchTimeout, fetchTimeout - remainingMs)
   }
 
-  private outagesOf(index: number): Controllers['outages'] {
+  /** Returns the time until the voters have a new leader or, without a majority, until they have lost the old one. */
+  private drawElectionMs(leaderCondition: VoterCondition | undefined, wasActive: boolean): number {
+    const { now, input } = this.context
+    const { latency, seed, election } = input
+    const fraction = uniform(seed, 'controller', 'election', this.electionCount++)
+
+    // The only voter elects itself when it starts (KafkaRaftClient.initialize).
+    if (this.setup.count <= 1) return 0
+    if (leaderCondition === 'resigned') return HANDOVER_MESSAGES * latency
+    // A working leader has lost its majority, and resigns when it notices that.
+    if (leaderCondition === 'working') return election.checkQuorum
+
+    const retryMs = wasActive ? 0 : election.retry
+    const leastMs = Math.max(this.fetchTimeoutAt - now, retryMs)
+    return leastMs + scaleToInt(fraction, election.spread + 1)
+  }
+
+  private endElection(): void {
+    if (this.state === 'electing') {
+      this.leader = this.listConditions().indexOf('working')
+      const electedEvent = this.enter('active', CONTROLLER_ELECTED, this.stateEvent)
+      this.controller.activate(electedEvent)
+    } else if (this.setup.count > 1) {
+      // Without a majority, the old leader has resigned or lost its followers by now, unless it is the only voter.
+      this.leader = NO_LEADER
+    }
+  }
+
+  /** Records a new state, and returns its event. */
+  private enter(state: QuorumState, rule: number, cause: EventIndex): EventIndex {
+    const activeLeader = state === 'active' ? this.leader : NO_LEADER
+    const fields = [activeLeader, countWorking(this.listConditions()), this.setup.count]
+    this.state = state
+    this.stateEvent = this.context.recordChange(this.context.controllerSubject, QUORUM, rule, cause, fields)
+    if (state === 'active') this.fetchStopwatch?.expire(this.stateEvent)
+    return this.stateEvent
+  }
+
+  private listConditions(): VoterCondition[] {
+    return Array.from({ length: this.setup.count }, (_, voter) => this.findCondition(voter))
+  }
+
+  private findCondition(voter: number): VoterCondition {
+    const runsInBroker = voter < this.setup.combined
+    if (runsInBroker) {
+      const broker = this.brokers[voter]
+      if (broker.isWorking) return 'working'
+      if (broker.isReady) return 'silent'
+      return broker.wasClean ? 'resigned' : 'down'
+    }
+    const outages = this.listCurrentOutages(voter)
+    if (outages.length === 0) return 'working'
+    return outages.some((outage) => outage.endsProcess) ? 'down' : 'silent'
+  }
+
+  /** Returns the event of the fault that keeps a voter from working: its own, or that of its broker. */
+  private findFaultEvent(voter: number): EventIndex {
+    const faultIndex = this.listCurrentOutages(voter)[0]?.index ?? this.brokers[voter]?.fault
+    return this.eventOfFault(faultIndex)
+  }
+
+  private listCurrentOutages(voter: number): VoterOutage[] {
     const { now } = this.context
-    return this.setup.outages.filter((each) => each.controller === index && each.at <= now && now < this.endOf(each))
+    return this.setup.outages.filter(
+      (outage) => outage.controller === voter && outage.at <= now && now < this.endOfOutage(outage),
+    )
   }
 
-  private endOf({ until, endsProcess }: Controllers['outages'][number]): number {
-    return until + (endsProcess ? this.context.input.workload.startupTime : 0)
+  /** Returns when a voter works again. If its process has ended, it has to start up first. */
+  private endOfOutage({ until, endsProcess }: VoterOutage): number {
+    return endsProcess ? until + this.context.input.workload.startupTime : until
   }
+}
+
+function findQuorumState(
+  conditions: readonly VoterCondition[],
+  leaderCondition: VoterCondition | undefined,
+): QuorumState {
+  const hasMajority = 2 * countWorking(conditions) > conditions.length
+  if (!hasMajority) return 'no majority'
+  return leaderCondition === 'working' ? 'active' : 'electing'
+}
+
+function countWorking(conditions: readonly VoterCondition[]): number {
+  return conditions.filter((condition) => condition === 'working').length
 }

@@ -172,7 +172,9 @@ export class Sends implements CallSource {
     // The steps end at different times, also those of the neighboring partitions that a consumer has.
     const offset = Math.floor(records * ((partition * GOLDEN_FRACTION) % 1))
     const rest = records - ((first + records - offset) % records)
-    stream.size = records < 2 ? 1 : rest < records / 2 ? rest + Math.floor(records / 2) : rest
+    if (records < 2) stream.size = 1
+    else if (rest < records / 2) stream.size = rest + Math.floor(records / 2)
+    else stream.size = rest
     stream.at = this.timeOf(stream, first + Math.floor((stream.size - 1) / 2))
   }
 

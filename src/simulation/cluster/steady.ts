@@ -1,7 +1,13 @@
-// Ends a run when each further record would only repeat the previous one.
+// Ends a failover run early when it has become steady: each further record would only repeat the previous one. For
+// example, a run of 10 minutes has recovered from its only fault after 40 s. Simulating the rest would cost time, and
+// would change no result.
+//
+// From the end of the last fault on, a check runs just before a send. Between two checks, each partition gets a record.
+// If those records succeed, and nothing else happens or is due, the run is steady. Times are in ms.
 
 import { RANK_WORLD } from '../../base/core/engine/engine.ts'
 import { instant } from '../../base/core/time.ts'
+import { NO_EVENT } from '../../base/core/trace/trace.ts'
 import { FETCH_WAIT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
 import type { Producer } from '../producer/producer.ts'
@@ -10,61 +16,87 @@ import type { Context } from './context.ts'
 import { nextTick } from './input/phases.ts'
 import { type FailoverInput, faultsEndIn, usualWaitOf } from './input/world.ts'
 
-type Parts = {
+type RunningFailover = {
   readonly context: Context
   readonly cluster: Cluster
   readonly client: PollingClient
   readonly producer: Producer
 }
 
-const SHORTEST_PERIOD_MS = 200
+const MIN_CHECK_INTERVAL_MS = 200
 
-/** Whether a record completes before the next one starts, no timeout is near, and all faults are those of the cluster. */
-function canBeSteady(input: FailoverInput): boolean {
-  const { config, workload, producer, world, faults } = input
-  const wait = usualWaitOf(input)
-  return (
-    producer.config.acknowledged &&
-    // An isolated leader acknowledges records that the cluster does not keep.
-    faults.every(({ kind, until }) => kind !== 'isolate' || until < Infinity) &&
-    !input.steps &&
-    workload.keys &&
-    Number.isInteger(workload.recordEvery) &&
-    faults.length === world.faults.filter(({ host }) => host !== undefined).length &&
-    wait <
-      Math.min(
-        workload.recordEvery / workload.partitions,
-        world.config.requestTimeout,
-        producer.config.deliveryTimeout,
-      ) &&
-    2 * config.heartbeatInterval <= config.sessionTimeout &&
-    2 * (FETCH_WAIT_MAX + wait) < config.lagTime
-  )
+/** Starts the checks. When the run is steady, it calls `onEnd` with about how many events it leaves out, and stops. */
+export function endWhenSteady(failover: RunningFailover, onEnd: (skippedEvents: number) => void): void {
+  const { engine, input, tracing } = failover.context
+  if (!canBeSteady(input)) return
+
+  // Each partition gets a record every `recordEvery` ms, so the interval is a multiple of that.
+  const { recordEvery } = input.workload
+  const checkIntervalMs = recordEvery * Math.ceil(MIN_CHECK_INTERVAL_MS / recordEvery)
+  const scheduleCheckAfter = (at: number): void => {
+    const checkAt = instant(nextTick(at, input.firstRecordAt, checkIntervalMs))
+    // Within its instant, this rank puts the check before the send. The two zeros are arguments that it does not use.
+    engine.schedule(checkAt, RANK_WORLD, check, 0, 0, NO_EVENT)
+  }
+
+  let previousFingerprint: string | undefined
+  let previousEventCount = 0
+  const check = engine.on(() => {
+    scheduleCheckAfter(engine.now)
+    const fingerprint = takeFingerprintIfQuiet(failover)
+    const eventCount = tracing.writer.rows
+    if (fingerprint !== undefined && fingerprint === previousFingerprint) {
+      const eventsPerInterval = eventCount - previousEventCount
+      const remainingMs = engine.until - engine.now
+      onEnd(Math.floor((eventsPerInterval * remainingMs) / checkIntervalMs))
+      engine.stop()
+    }
+    previousFingerprint = fingerprint
+    previousEventCount = eventCount
+  })
+  scheduleCheckAfter(faultsEndIn(input))
 }
 
 /**
- * Checks just before a send, from the end of the faults on. Between 2 checks, each partition gets a record. If those
- * succeed and nothing else happens or is due, it stops the engine and reports about how many events that leaves out.
+ * Returns a text that changes whenever a record fails, the cluster changes, or the client's metadata does. Returns
+ * undefined while a record is pending, or while the client or the cluster has something due.
  */
-export function endWhenSteady({ context, cluster, client, producer }: Parts, onEnd: (events: number) => void): void {
-  const { engine, input, tracing } = context
-  if (!canBeSteady(input)) return
-  const { recordEvery } = input.workload
-  const period = recordEvery * Math.ceil(SHORTEST_PERIOD_MS / recordEvery)
-  const checkAfter = (at: number): void =>
-    engine.schedule(instant(nextTick(at, input.firstRecordAt, period)), RANK_WORLD, onCheck, 0, 0, -1)
-  let previous = { state: '', rows: 0 }
-  const onCheck = engine.on(() => {
-    checkAfter(engine.now)
-    const failures = producer.failuresIfIdle()
-    const isQuiet = failures !== undefined && client.quietUntil() > engine.until && cluster.isSteady
-    const state = isQuiet ? [failures, context.lastChange, client.lastMetadataRow()].join() : ''
-    const { rows } = tracing.writer
-    if (isQuiet && state === previous.state) {
-      onEnd(Math.floor(((rows - previous.rows) * (engine.until - engine.now)) / period))
-      engine.stop()
-    }
-    previous = { state, rows }
-  })
-  checkAfter(faultsEndIn(input))
+function takeFingerprintIfQuiet({ context, cluster, client, producer }: RunningFailover): string | undefined {
+  const failedRecords = producer.failuresIfIdle()
+  if (failedRecords === undefined) return undefined
+  const isQuiet = client.quietUntil() > context.engine.until && cluster.isSteady
+  if (!isQuiet) return undefined
+  return [failedRecords, context.lastChange, client.lastMetadataRow()].join()
+}
+
+/** Returns whether two quiet checks are enough to show that nothing more will happen in this scenario. */
+function canBeSteady(input: FailoverInput): boolean {
+  return hasRegularSends(input) && hasOnlySimpleFaults(input) && hasTimeToSpare(input)
+}
+
+/** Returns whether each record is simulated and acknowledged, and the partitions get theirs in a fixed rhythm. */
+function hasRegularSends({ producer, steps, workload }: FailoverInput): boolean {
+  const isEachRecordSimulated = !steps
+  const hasFixedRhythm = workload.keys && Number.isInteger(workload.recordEvery)
+  return producer.config.acknowledged && isEachRecordSimulated && hasFixedRhythm
+}
+
+/** Returns whether all faults of brokers affect the cluster, and not just the client, and each isolation ends. */
+function hasOnlySimpleFaults({ faults: clusterFaults, world }: FailoverInput): boolean {
+  // An isolated leader acknowledges records that the cluster does not keep.
+  if (clusterFaults.some(({ kind, until }) => kind === 'isolate' && until === Infinity)) return false
+  const brokerFaults = world.faults.filter(({ host }) => host !== undefined)
+  return clusterFaults.length === brokerFaults.length
+}
+
+/** Returns whether, in a healthy cluster, a record completes before the next one starts, and no timeout is near. */
+function hasTimeToSpare(input: FailoverInput): boolean {
+  const { config, workload, producer, world } = input
+  const usualWaitMs = usualWaitOf(input)
+  const msBetweenRecords = workload.recordEvery / workload.partitions
+  const shortestLimitMs = Math.min(msBetweenRecords, world.config.requestTimeout, producer.config.deliveryTimeout)
+  const completesInTime = usualWaitMs < shortestLimitMs
+  const brokersKeepSessions = 2 * config.heartbeatInterval <= config.sessionTimeout
+  const followersStayInSync = 2 * (FETCH_WAIT_MAX + usualWaitMs) < config.lagTime
+  return completesInTime && brokersKeepSessions && followersStayInSync
 }

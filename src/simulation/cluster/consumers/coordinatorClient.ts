@@ -140,7 +140,9 @@ export class CoordinatorClient implements CoordinatorLink {
     const { broker, self, client, group } = this
     if (broker === undefined) return
     const isUnreplicated = reason === 'COORDINATOR_NOT_AVAILABLE'
-    const rule = reason === 'session' ? NO_HEARTBEAT_RESPONSE : isUnreplicated ? COMMIT_NOT_REPLICATED : LOOKUP
+    let rule: number = LOOKUP
+    if (reason === 'session') rule = NO_HEARTBEAT_RESPONSE
+    else if (isUnreplicated) rule = COMMIT_NOT_REPLICATED
     const cause = isUnreplicated
       ? Math.max(...group.input.offsetsReplicas.map((each) => client.faultRowOf(each)))
       : Math.max(client.expiredRow, client.faultRowOf(broker))
@@ -160,7 +162,8 @@ export class CoordinatorClient implements CoordinatorLink {
     if (isClassic(self) && node === undefined) return this.backOff()
     // Between 2 polls, the heartbeat thread forgets an unfinished lookup. commitSync() holds its lock.
     const repeats = isClassic(self) && self.state === 'STABLE'
-    this.lookupAt = !repeats ? Infinity : isInCommitSync(self) ? self.commitDeadline : group.now + POLL_TIMEOUT_MS
+    if (repeats) this.lookupAt = isInCommitSync(self) ? self.commitDeadline : group.now + POLL_TIMEOUT_MS
+    else this.lookupAt = Infinity
     this.latestLookup = call
     client.enqueue(call, node, (outcome) => {
       const { broker = NO_LEADER } = call

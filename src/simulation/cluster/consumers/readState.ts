@@ -1,6 +1,14 @@
-// Finds what keeps the group from reading a partition. No real component knows all of this.
+// Finds what keeps the consumer group from reading each partition, and records a READS event whenever that changes.
+// No real component knows all of this. It does not affect Kafka's behavior, but lets a result say where the time went.
+//
+// For example, a partition's leader freezes. Its state goes from `reading` to `leader failed`. Once there is a new
+// leader, it is `response`, because the consumer still waits for its fetch from the old one. When that request has
+// timed out, it is `metadata`, and finally `reading` again.
+//
+// Consumers and brokers are identified by their index. `client.self` is the state of a consumer's process.
 
 import { NO_RULE } from '../../../base/core/trace/rules.ts'
+import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { isInCommitSync, NOTABLE_MS } from '../../group/consumer/process.ts'
 import type { Coordinator } from '../../group/context.ts'
@@ -14,38 +22,33 @@ import type { ConsumerClient } from './client.ts'
 import type { ClusterGroupContext } from './context.ts'
 import type { OffsetsPartition } from './offsetsPartition.ts'
 
-/** The fields of a READS row. */
-type Reads = {
-  readonly state: ReadState
-  readonly consumer: number
-  readonly broker: number
-  readonly armedAt: number
-  readonly deadline: number
-  /** Of the timer. */
-  readonly rule: number
-}
+/** The timer that a consumer waits for, and the rule by which it expires. Times are in ms. */
+type AwaitedTimer = { readonly armedAt: number; readonly deadline: number; readonly rule: number }
 
-const reads = (state: ReadState, consumer = -1, broker = NO_LEADER, { armedAt, deadline, rule } = NO_TIMER): Reads => ({
-  state,
-  consumer,
-  broker,
-  armedAt,
-  deadline,
-  rule,
-})
-const NO_TIMER: Pick<Reads, 'armedAt' | 'deadline' | 'rule'> = { armedAt: 0, deadline: Infinity, rule: NO_RULE }
+/** The state of one partition, with the consumer and the broker that it is about. A READS event has these fields. */
+type Reads = AwaitedTimer & { readonly state: ReadState; readonly consumer: number; readonly broker: number }
+
+type MemberSession = ReturnType<Coordinator['sessions']>[number]
+
+const NO_CONSUMER = -1
+const NO_BROKER = NO_LEADER
+const NO_TIMER: AwaitedTimer = { armedAt: 0, deadline: Infinity, rule: NO_RULE }
+/** The first event of a trace is the cause of whatever has no other. */
+const RUN_EVENT: EventIndex = 0
 
 export class ReadStates {
-  private readonly latest: Reads[] = []
-  /** The number of partitions that are not read. It follows from `latest`, but each turn of a consumer needs it. */
-  private unread = 0
-  private lastChange = -1
-  /** By partition, with the offsets partition last: what holds up the high watermark. */
+  /** The last recorded state of each partition. */
+  private readonly recorded: Reads[] = []
+  /** The number of partitions that are not read. It follows from `recorded`, but each turn of a consumer needs it. */
+  private unreadCount = 0
+  /** The cluster's last change, as of the time when `writes` was computed. */
+  private lastClusterChange = -1
+  /** What holds up the high watermark of each partition. The partition of the group's offsets is last. */
   private writes: readonly Writes[] = []
-  /** During a review, once they are needed: the sessions of the members that have failed. */
-  private failed: ReturnType<Coordinator['sessions']> | undefined
-  /** By partition: its last reader. */
-  private readonly owners: (number | undefined)[] = []
+  /** The sessions of the members that have failed. A review computes them once, and only if it needs them. */
+  private failedSessions: readonly MemberSession[] | undefined
+  /** The consumer that last read each partition. */
+  private readonly lastReaders: (number | undefined)[] = []
 
   /** @param clients the latest process of each consumer that has started */
   constructor(
@@ -54,158 +57,215 @@ export class ReadStates {
     private readonly offsets: OffsetsPartition,
   ) {}
 
-  /** Call it after each timer of the cluster. Returns whether a review is needed. */
+  /** Takes note of the brokers' state, and returns whether a review is needed. Call it after each timer of the cluster. */
   noteCluster(): boolean {
     const { controller, replicas, context } = this.group.cluster
-    if (this.isHealthy && context.lastChange === this.lastChange) return false
-    this.lastChange = context.lastChange
-    this.writes = controller.metadata.partitions.map((state, partition) => writesOf(state, replicas[partition], true))
+    if (this.isHealthy && context.lastChange === this.lastClusterChange) return false
+    this.lastClusterChange = context.lastChange
+    // Consumers see only what all in-sync replicas have, whatever the producer's `acks` is.
+    const waitsForIsr = true
+    this.writes = controller.metadata.partitions.map((state, partition) =>
+      writesOf(state, replicas[partition], waitsForIsr),
+    )
     return true
   }
 
-  /** Whether a turn of a consumer needs a review. */
+  /** Returns whether a review is needed after a consumer has had its turn to run. */
   mayHaveChanged(client: ConsumerClient | undefined): boolean {
-    if (!client || !this.isHealthy || this.stalledCommit(client)) return true
-    return client.self.reading.some((partition) => this.ofReader(client, partition).state !== 'reading')
+    if (!client || !this.isHealthy || this.explainStalledCommit(client)) return true
+    return client.self.reading.some((partition) => this.explainReader(client, partition).state !== 'reading')
   }
 
+  /** Whether all partitions are read, and offsets can be committed. */
   get isHealthy(): boolean {
-    return this.unread === 0 && this.writes.at(-1)?.state === 'writable'
+    return this.unreadCount === 0 && this.writes.at(-1)?.state === 'writable'
   }
 
-  /** Records each change. */
+  /** Finds the state of each partition, and records those that have changed. */
   review(): void {
-    const { cluster, world, troubleRows } = this.group
-    const readers = this.readers()
-    this.failed = undefined
-    for (let partition = 0; partition < world.partitions; partition++) {
-      const before = this.latest.at(partition)
-      const after = this.readsOf(partition, readers[partition])
-      const { state, consumer, broker, armedAt, deadline } = after
-      if (
-        before?.state === state &&
-        before.consumer === consumer &&
-        before.broker === broker &&
-        before.armedAt === armedAt &&
-        (before.rule === OLD_MEMBER) === (after.rule === OLD_MEMBER)
-      )
-        continue
-      this.latest[partition] = after
-      this.unread += Number(state !== 'reading') - Number(before !== undefined && before.state !== 'reading')
-      if (before?.state === 'reading' && state !== 'processing') cluster.sends.sendNextRecord(partition)
-      const cause =
-        state === 'reading'
-          ? 0
-          : broker === NO_LEADER
-            ? (troubleRows[consumer] ?? 0)
-            : cluster.processes[broker].faultRow
-      // The state implies the timer, unless the client has a limit for each kind of request.
-      const rule = world.behavior.fetchesInBackground ? after.rule : NO_RULE
-      this.group.write(COORDINATOR_SUBJECT, READS, rule, cause, [
-        partition,
-        word(state),
-        consumer,
-        broker,
-        armedAt,
-        deadline,
-      ])
+    const readers = this.findReaders()
+    this.failedSessions = undefined
+    for (let partition = 0; partition < this.group.world.partitions; partition++) {
+      const before = this.recorded.at(partition)
+      const after = this.explainPartition(partition, readers[partition])
+      if (!before || hasChanged(before, after)) this.recordChange(partition, before, after)
     }
   }
 
-  /** By partition. A removed member reads on until it learns of that, so the newest reader counts. */
-  private readers(): (ConsumerClient | undefined)[] {
+  private recordChange(partition: number, before: Reads | undefined, after: Reads): void {
+    const { cluster, world } = this.group
+    const { state, consumer, broker, armedAt, deadline } = after
+    this.recorded[partition] = after
+    if (before && before.state !== 'reading') this.unreadCount -= 1
+    if (state !== 'reading') this.unreadCount += 1
+    if (before?.state === 'reading' && state !== 'processing') cluster.sends.sendNextRecord(partition)
+
+    // The state implies the timer, unless the client has a limit for each kind of request, as librdkafka does.
+    const rule = world.behavior.fetchesInBackground ? after.rule : NO_RULE
+    const fields = [partition, word(state), consumer, broker, armedAt, deadline]
+    this.group.write(COORDINATOR_SUBJECT, READS, rule, this.findCause(after), fields)
+  }
+
+  /** Returns the fault of the state's broker, or else the latest trouble of its consumer. */
+  private findCause({ state, consumer, broker }: Reads): EventIndex {
+    if (state === 'reading') return RUN_EVENT
+    if (broker !== NO_BROKER) return this.group.cluster.processes[broker].faultRow
+    return this.group.troubleRows[consumer] ?? RUN_EVENT
+  }
+
+  /** Returns each partition's reader. A removed member reads on until it learns of that, so the newest reader counts. */
+  private findReaders(): (ConsumerClient | undefined)[] {
     const readers: (ConsumerClient | undefined)[] = Array(this.group.world.partitions)
-    for (const client of this.clients.values())
-      for (const partition of client.self.reading)
-        if (client.self.assignedRow > (readers[partition]?.self.assignedRow ?? -1)) readers[partition] = client
+    for (const client of this.clients.values()) {
+      for (const partition of client.self.reading) {
+        const newestAssignment = readers[partition]?.self.assignedRow ?? NO_EVENT
+        if (client.self.assignedRow > newestAssignment) readers[partition] = client
+      }
+    }
     return readers
   }
 
-  private readsOf(partition: number, newest: ConsumerClient | undefined): Reads {
-    if (!newest) return this.withoutReader(partition)
-    this.owners[partition] = newest.self.host.index
-    return this.stalledCommit(newest) ?? this.ofReader(newest, partition)
+  private explainPartition(partition: number, reader: ConsumerClient | undefined): Reads {
+    if (!reader) return this.explainMissingReader(partition)
+    this.lastReaders[partition] = reader.self.host.index
+    return this.explainStalledCommit(reader) ?? this.explainReader(reader, partition)
   }
 
-  private withoutReader(partition: number): Reads {
-    const { coordinator, isWorking, leader } = this.offsets
-    if (this.group.world.lacksOffsetsTopic) return reads('no coordinator')
-    const { sessionTimeout } = this.group.world.config
-    const owner = this.owners[partition]
-    const { activity, state } = this.clients.get(owner ?? -1)?.self ?? {}
-    if (activity === 'processing' && state === 'STABLE') return reads('processing', owner)
-    // A rebalance waits for a failed member too.
-    this.failed ??= coordinator.sessions().filter(({ id }) => !this.isWorkingMember(id))
-    const awaited = this.failed.find(({ consumer }) => consumer === owner) ?? this.failed.at(0)
-    if (!isWorking) return reads('no coordinator', owner, leader.process.id)
-    const working = [...this.clients.values()].filter(
-      ({ self }) => self.running && !self.host.paused && !self.host.cutOff,
-    )
-    const isOld = working.some(({ self }) => self.abandonedMember === awaited?.id)
-    // Its old member holds up no consumer as long as none has found the coordinator.
-    const isLookingUp =
-      this.group.world.behavior.serveInterval !== undefined &&
-      working.length > 0 &&
-      working.every((client) => client.coordinator.broker !== leader.process.id)
-    if (awaited && !(isOld && isLookingUp))
-      return reads('session', awaited.consumer, NO_LEADER, {
-        armedAt: awaited.sessionStartedAt,
-        deadline: awaited.sessionStartedAt + sessionTimeout,
-        rule: isOld ? OLD_MEMBER : NO_RULE,
-      })
-    return (
-      working.map((client) => this.hangingCoordinator(client, 'no coordinator')).find(Boolean) ??
-      (isLookingUp
-        ? reads('no coordinator', working[0].self.host.index)
-        : reads(working.length > 0 ? 'rebalance' : 'no consumer'))
-    )
+  // A partition that has a reader.
+
+  /** Returns the state of a consumer that is stuck in commitSync(), or undefined if it is not. */
+  private explainStalledCommit(client: ConsumerClient): Reads | undefined {
+    const { self, coordinator } = client
+    if (!isInCommitSync(self)) return undefined
+    const { state, broker, leader } = this.writes[this.offsets.partition]
+    const canCommit = state === 'writable' && coordinator.broker === leader && this.offsets.isWorking
+    if (canCommit) return undefined
+    return this.explainSilentCoordinator(client, 'committing') ?? createReads('committing', self.host.index, broker)
   }
 
-  private isWorkingMember(id: number): boolean {
-    for (const { self } of this.clients.values())
-      if (self.member === id && self.running && !self.host.paused && !self.host.cutOff) return true
-    return false
+  private explainReader(client: ConsumerClient, partition: number): Reads {
+    const { self, network } = client
+    const consumer = self.host.index
+    const { state, broker, leader } = this.writes[partition]
+    if (state !== 'writable') return createReads(state, consumer, broker)
+
+    const knownLeaderId = network.topic.leader(partition)
+    if (knownLeaderId !== nodeId(leader)) return this.explainOutdatedLeader(client, knownLeaderId)
+    const isInLongBatch = self.batchEndsAt - self.polledAt >= NOTABLE_MS
+    return createReads(isInLongBatch ? 'processing' : 'reading', consumer)
   }
 
-  private hangingCoordinator(
-    { self, coordinator: { awaitedNode }, network }: ConsumerClient,
+  /** Returns the state of a consumer that does not know the partition's new leader yet. */
+  private explainOutdatedLeader({ self, network }: ConsumerClient, knownLeaderId: number | undefined): Reads {
+    const { cluster } = this.group
+    const consumer = self.host.index
+    const isolatedLeader = cluster.processes.find(({ id, isIsolated }) => isIsolated && knownLeaderId === nodeId(id))
+    if (!isolatedLeader) return this.explainWaitForSilentBroker(network, consumer)
+
+    // An isolated broker still answers its clients, unless a fetch includes a partition that it has locked.
+    const lockedPartition = cluster.lockedReplicaOf(isolatedLeader)?.partition
+    const fetchesLockedPartition =
+      lockedPartition !== undefined &&
+      self.owned.includes(lockedPartition) &&
+      network.topic.leader(lockedPartition) === knownLeaderId
+    const wait = fetchesLockedPartition ? network.waitFor(nodeId(isolatedLeader.id)) : undefined
+    if (wait) return createReads(wait.state, consumer, isolatedLeader.id, wait)
+    return createReads('metadata', consumer, isolatedLeader.id)
+  }
+
+  /** Returns the consumer's wait for a response from a silent broker, or for a connection to it, or else for metadata. */
+  private explainWaitForSilentBroker(network: ConsumerClient['network'], consumer: number): Reads {
+    for (const { id, faults } of this.group.cluster.processes) {
+      const wait = faults.silent > 0 ? network.waitFor(nodeId(id)) : undefined
+      if (wait) return createReads(wait.state, consumer, id, wait)
+    }
+    return createReads('metadata', consumer)
+  }
+
+  /** Returns `state` with the consumer's timer, if it waits for a coordinator that is silent. Otherwise undefined. */
+  private explainSilentCoordinator(
+    { self, coordinator, network }: ConsumerClient,
     state: ReadState,
   ): Reads | undefined {
+    const { awaitedNode } = coordinator
     if (awaitedNode === undefined) return undefined
     const broker = network.network.hosts.hostOf(awaitedNode)
     if (this.group.cluster.processes[broker].faults.silent === 0) return undefined
     const wait = network.waitFor(awaitedNode)
-    return reads(state, self.host.index, broker, wait?.state === 'response' ? wait : undefined)
+    return createReads(state, self.host.index, broker, wait?.state === 'response' ? wait : NO_TIMER)
   }
 
-  private stalledCommit(client: ConsumerClient): Reads | undefined {
-    const { self, coordinator } = client
-    if (!isInCommitSync(self)) return undefined
-    const { state, broker, leader } = this.writes[this.offsets.partition]
-    if (state === 'writable' && coordinator.broker === leader && this.offsets.isWorking) return undefined
-    return this.hangingCoordinator(client, 'committing') ?? reads('committing', self.host.index, broker)
+  // A partition that has no reader.
+
+  private explainMissingReader(partition: number): Reads {
+    const { offsets } = this
+    if (this.group.world.lacksOffsetsTopic) return createReads('no coordinator')
+
+    const lastReader = this.lastReaders[partition]
+    const lastProcess = this.clients.get(lastReader ?? NO_CONSUMER)?.self
+    const isInLongBatch = lastProcess?.activity === 'processing' && lastProcess.state === 'STABLE'
+    if (isInLongBatch) return createReads('processing', lastReader)
+
+    this.failedSessions ??= offsets.coordinator.sessions().filter(({ id }) => !this.isWorkingMember(id))
+    if (!offsets.isWorking) return createReads('no coordinator', lastReader, offsets.leader.process.id)
+
+    // A rebalance waits for any failed member, even if that one did not read this partition.
+    const sessionOfReader = this.failedSessions.find(({ consumer }) => consumer === lastReader)
+    return this.explainRebalance(sessionOfReader ?? this.failedSessions.at(0))
   }
 
-  private ofReader({ self, network }: ConsumerClient, partition: number): Reads {
-    const { state, broker, leader } = this.writes[partition]
-    const { index } = self.host
-    if (state !== 'writable') return reads(state, index, broker)
-    const node = network.topic.leader(partition)
-    if (node === nodeId(leader))
-      return reads(self.batchEndsAt - self.polledAt >= NOTABLE_MS ? 'processing' : 'reading', index)
-    const former = this.group.cluster.processes.find(({ id, isIsolated }) => isIsolated && node === nodeId(id))
-    if (!former) return this.withoutLeader(network, index)
-    const locked = this.group.cluster.lockedReplicaOf(former)?.partition
-    const fetchesLocked = locked !== undefined && self.owned.includes(locked) && network.topic.leader(locked) === node
-    const wait = fetchesLocked && network.waitFor(nodeId(former.id))
-    return wait ? reads(wait.state, index, former.id, wait) : reads('metadata', index, former.id)
+  /** Returns what the group waits for while its coordinator works. */
+  private explainRebalance(failedSession: MemberSession | undefined): Reads {
+    const { behavior, config } = this.group.world
+    const coordinatorBroker = this.offsets.leader.process.id
+    const workingClients = [...this.clients.values()].filter(isWorkingClient)
+    const isLibrdkafka = behavior.serveInterval !== undefined
+    const allSeekCoordinator =
+      isLibrdkafka &&
+      workingClients.length > 0 &&
+      workingClients.every((client) => client.coordinator.broker !== coordinatorBroker)
+
+    if (failedSession) {
+      // A consumer that has ended its own session leaves an old member behind. That holds up no consumer as long as
+      // none has found the coordinator.
+      const isOldMember = workingClients.some(({ self }) => self.abandonedMember === failedSession.id)
+      const holdsUpGroup = !isOldMember || !allSeekCoordinator
+      if (holdsUpGroup) {
+        const armedAt = failedSession.sessionStartedAt
+        const timer = { armedAt, deadline: armedAt + config.sessionTimeout, rule: isOldMember ? OLD_MEMBER : NO_RULE }
+        return createReads('session', failedSession.consumer, NO_BROKER, timer)
+      }
+    }
+
+    const waitForOldCoordinator = workingClients
+      .map((client) => this.explainSilentCoordinator(client, 'no coordinator'))
+      .find((reads) => reads !== undefined)
+    if (waitForOldCoordinator) return waitForOldCoordinator
+    if (allSeekCoordinator) return createReads('no coordinator', workingClients[0].self.host.index)
+    return createReads(workingClients.length > 0 ? 'rebalance' : 'no consumer')
   }
 
-  private withoutLeader(network: ConsumerClient['network'], index: number): Reads {
-    const hanging = this.group.cluster.processes.find(
-      ({ id, faults }) => faults.silent > 0 && network.waitFor(nodeId(id)),
-    )
-    const wait = hanging && network.waitFor(nodeId(hanging.id))
-    return wait ? reads(wait.state, index, hanging.id, wait) : reads('metadata', index)
+  private isWorkingMember(memberId: number): boolean {
+    for (const client of this.clients.values()) {
+      if (client.self.member === memberId && isWorkingClient(client)) return true
+    }
+    return false
   }
+}
+
+function createReads(state: ReadState, consumer = NO_CONSUMER, broker = NO_BROKER, timer = NO_TIMER): Reads {
+  return { state, consumer, broker, armedAt: timer.armedAt, deadline: timer.deadline, rule: timer.rule }
+}
+
+/** Returns whether a new event is needed. Another deadline or rule alone needs none, except for an old member's rule. */
+function hasChanged(before: Reads, after: Reads): boolean {
+  if (before.state !== after.state || before.armedAt !== after.armedAt) return true
+  if (before.consumer !== after.consumer || before.broker !== after.broker) return true
+  const wasOldMember = before.rule === OLD_MEMBER
+  const isOldMember = after.rule === OLD_MEMBER
+  return wasOldMember !== isOldMember
+}
+
+function isWorkingClient({ self }: ConsumerClient): boolean {
+  return self.running && !self.host.paused && !self.host.cutOff
 }
