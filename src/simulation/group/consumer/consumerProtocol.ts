@@ -1,9 +1,20 @@
 // Models      a member of the consumer protocol: it joins, reconciles and acknowledges with heartbeats.
 // Kafka       AbstractMembershipManager.maybeReconcile, AsyncKafkaConsumer.poll, KIP-848.
 // Leaves out  topic IDs and metadata; commits with a stale member epoch.
+//
+// With group.protocol=consumer, the response to a heartbeat brings a member's new assignment. To reconcile is to move
+// from the old assignment to the new one. For example, a member owns the partitions 0 and 1, and is told to keep only 0:
+//
+//   commit   It stops reading partition 1. With auto-commit, it commits and waits for the response.
+//   revoke   It gives up partition 1. A rebalance listener has to be called for that, which only poll() can do.
+//   assign   It takes over the new assignment, and acknowledges it with a heartbeat. A listener needs another poll.
+//
+// `self` is the state of the consumer's process. A task has the event (`row`) that asks for a step, and the time from
+// which it is due (`at`). Each step records its own event, and passes that on as the task of the next step.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
+import { NO_EVENT } from '../../../base/core/trace/trace.ts'
 import type { GroupResponse } from '../messages.ts'
 import { without } from '../partitions.ts'
 import {
@@ -20,96 +31,129 @@ import { assign, endsMembership, releaseAll, retryJoin, revokeOthers } from './m
 import { reportActivity, sendRequest, writeResponse } from './output.ts'
 import { type ConsumerTask, delayOf, isClassic, type Process, type Reconciliation } from './process.ts'
 
+/** Joins the group: it commits, gives up the partitions that it still has, and sends the first heartbeat. */
 export function joinWithHeartbeat(self: Process, rule: number, task: ConsumerTask): void {
   autoCommitNow(self)
-  sendRequest(self, 'ConsumerGroupHeartbeat', rule, releaseAll(self, NOT_A_MEMBER, task))
+  const nextTask = releaseAll(self, NOT_A_MEMBER, task)
+  sendRequest(self, 'ConsumerGroupHeartbeat', rule, nextTask)
   self.state = 'PREPARING_REBALANCE'
 }
 
 export function handleGroupHeartbeatResponse(self: Process, response: GroupResponse): void {
-  const { error, request, assignment } = response
-  const { config, hasListener } = self.context.world
+  const { error } = response
   if (self.state === 'STABLE') handleHeartbeatResponse(self, response)
-  else if (error === 'NONE') becomeStable(self)
-  else retryJoin(self, JOIN_BACKOFF, writeResponse(self, response, LATENCY).row, Math.max(1, config.retryBackoff))
-  // Without a listener, a fenced member has no callback to wait for.
-  if (endsMembership(error) && self.lost && self.join && !hasListener) {
-    const { join } = self
-    self.join = undefined
-    joinWithHeartbeat(self, join.rule, join)
-  }
+  else handleResponseToJoin(self, response)
+
+  if (endsMembership(error)) rejoinIfNoCallbackIsDue(self)
   if (error !== 'NONE') return
   self.member = response.member
   self.generation = response.generation
-  if (!assignment) return
-  if (request.isFull && isEqual(assignment, (self.assignment ?? self.reconciliation)?.partitions ?? self.owned)) return
-  const { row, at } = writeResponse(self, response, request.row < 0 ? HEARTBEAT_INTERVAL : LATENCY)
-  self.assignment = { row, at: at + delayOf(self, 'handover'), partitions: assignment }
+  acceptAssignment(self, response)
+}
+
+function handleResponseToJoin(self: Process, response: GroupResponse): void {
+  if (response.error === 'NONE') {
+    becomeStable(self)
+    return
+  }
+  const responseEvent = writeResponse(self, response, LATENCY).row
+  const backoffMs = Math.max(1, self.context.world.config.retryBackoff)
+  retryJoin(self, JOIN_BACKOFF, responseEvent, backoffMs)
+}
+
+/** Lets a fenced member join again at once if it has no listener, since it then has no callback to wait for. */
+function rejoinIfNoCallbackIsDue(self: Process): void {
+  const { join: pendingJoin, lost: hasLostPartitions } = self
+  if (!hasLostPartitions || !pendingJoin || self.context.world.hasListener) return
+  self.join = undefined
+  joinWithHeartbeat(self, pendingJoin.rule, pendingJoin)
+}
+
+/** Keeps the assignment of a response for the next reconciliation, if it has a new one. */
+function acceptAssignment(self: Process, response: GroupResponse): void {
+  const { request, assignment: partitions } = response
+  if (!partitions) return
+  // After a failed heartbeat, the next one is full. Its response has the assignment even if that has not changed.
+  const knownPartitions = self.assignment?.partitions ?? self.reconciliation?.partitions ?? self.owned
+  if (request.isFull && isEqual(partitions, knownPartitions)) return
+
+  const wasPeriodicHeartbeat = request.row === NO_EVENT
+  const { row, at } = writeResponse(self, response, wasPeriodicHeartbeat ? HEARTBEAT_INTERVAL : LATENCY)
+  self.assignment = { row, at: at + delayOf(self, 'handover'), partitions }
 }
 
 /**
  * Does the part of one poll in a reconciliation: it calls the listener once, or starts the reconciliation. The next
  * step needs another poll, so with a backlog each step costs a batch.
+ *
+ * @param hasPollEvent whether the network thread learns of this poll
  */
 export function reconcileInPoll(self: Process, hasPollEvent: boolean): void {
   const { reconciliation, assignment, context } = self
-  if (!reconciliation) {
-    if (hasPollEvent && assignment && assignment.at <= context.now) startReconciliation(self, assignment)
-  } else if (reconciliation.step === 'revoke') revoke(self, reconciliation)
-  else if (reconciliation.step === 'assign') acknowledge(self, reconciliation)
+  if (reconciliation) {
+    if (reconciliation.step === 'revoke') revoke(self, reconciliation)
+    else if (reconciliation.step === 'assign') assignAndAcknowledge(self, reconciliation)
+    return
+  }
+  const isAssignmentDue = assignment !== undefined && assignment.at <= context.now
+  if (hasPollEvent && isAssignmentDue) startReconciliation(self, assignment)
 }
 
 /** Does the steps that the network thread takes without a poll. */
 export function reconcileInBackground(self: Process): void {
   const { reconciliation, context } = self
-  if (reconciliation?.step === 'commit' && !self.awaitedCommit) afterCommit(self, reconciliation)
+  const hasCommitted = reconciliation?.step === 'commit' && !self.awaitedCommit
+  if (hasCommitted) continueAfterCommit(self, reconciliation)
   if (self.assignment && backgroundStartAt(self) <= context.now) startReconciliation(self, self.assignment)
 }
 
-/** When the network thread starts to reconcile a new assignment, or Infinity if only a poll can. */
+/** Returns when the network thread starts to reconcile a new assignment, or Infinity if it does not. */
 export function backgroundStartAt(self: Process): number {
   const { assignment, owned } = self
-  if (!assignment || self.reconciliation || !self.commitsSync || isClassic(self)) return Infinity
-  return self.context.world.behavior.revokesInPoll && without(owned, assignment.partitions).length > 0
-    ? Infinity
-    : assignment.at
+  if (!assignment || self.reconciliation || isClassic(self)) return Infinity
+  // Only a poll can start it if the consumer auto-commits, or if it has to revoke and its release does that in a poll.
+  if (!self.commitsSync) return Infinity
+  const mustRevokeInPoll = self.context.world.behavior.revokesInPoll && without(owned, assignment.partitions).length > 0
+  return mustRevokeInPoll ? Infinity : assignment.at
 }
 
 /** Stops reading the partitions that move, and commits. */
 function startReconciliation(self: Process, assignment: NonNullable<Process['assignment']>): void {
   const { partitions } = assignment
   const former = self.owned
-  const committing = commitFirst(self, assignment)
+  const commitTask = commitFirst(self, assignment)
   self.assignment = undefined
   self.revoking = without(former, partitions)
+  // From now on, its offsets can differ between its partitions.
   self.readTo = -1
-  reportActivity(self, INCREMENTAL_REVOKE, (committing ?? assignment).row)
-  self.reconciliation = { ...(committing ?? assignment), step: 'commit', partitions, former }
-  if (!committing) afterCommit(self, self.reconciliation)
+
+  const task = commitTask ?? assignment
+  reportActivity(self, INCREMENTAL_REVOKE, task.row)
+  self.reconciliation = { ...task, step: 'commit', partitions, former }
+  if (!commitTask) continueAfterCommit(self, self.reconciliation)
 }
 
-function afterCommit(self: Process, reconciliation: Reconciliation): void {
-  if (self.context.world.hasListener && self.revoking.length > 0)
-    self.reconciliation = { ...reconciliation, step: 'revoke' }
+function continueAfterCommit(self: Process, reconciliation: Reconciliation): void {
+  const needsPoll = self.context.world.hasListener && self.revoking.length > 0
+  if (needsPoll) self.reconciliation = { ...reconciliation, step: 'revoke' }
   else revoke(self, reconciliation)
 }
 
+/** Gives up the partitions that are not in the new assignment. */
 function revoke(self: Process, reconciliation: Reconciliation): void {
   const { hasListener, behavior } = self.context.world
-  self.reconciliation = {
-    ...reconciliation,
-    ...revokeOthers(self, reconciliation.partitions, reconciliation),
-    step: 'assign',
-  }
-  if (!hasListener && !behavior.assignsInPoll) acknowledge(self, self.reconciliation)
+  const nextTask = revokeOthers(self, reconciliation.partitions, reconciliation)
+  self.reconciliation = { ...reconciliation, ...nextTask, step: 'assign' }
+  const needsPoll = hasListener || behavior.assignsInPoll
+  if (!needsPoll) assignAndAcknowledge(self, self.reconciliation)
 }
 
 /** Takes over the assignment, and acknowledges it without waiting for the heartbeat interval. */
-function acknowledge(self: Process, reconciliation: Reconciliation): void {
-  const next = assign(self, reconciliation.partitions, ASSIGNMENT_COMPLETE, reconciliation)
+function assignAndAcknowledge(self: Process, reconciliation: Reconciliation): void {
+  const nextTask = assign(self, reconciliation.partitions, ASSIGNMENT_COMPLETE, reconciliation)
   self.reconciliation = undefined
   restartAutoCommit(self)
-  sendRequest(self, 'ConsumerGroupHeartbeat', ACKNOWLEDGE, next)
+  sendRequest(self, 'ConsumerGroupHeartbeat', ACKNOWLEDGE, nextTask)
   self.heartbeatsInFlight++
   restartHeartbeatInterval(self)
 }

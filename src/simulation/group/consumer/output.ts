@@ -1,5 +1,13 @@
-// What a consumer process puts out: trace rows and requests.
+// Records the events of a consumer's process in the trace, and sends its requests to the coordinator.
+//
+// Each event has a cause, and a rule that explains why it happens at this time. For example, a consumer learns of a
+// rebalance at 10 s, but is processing a batch until 25 s. Its JoinGroup at 25 s then gets the rule PROCESSING, and not
+// that of a join, because the batch decided its time.
+//
+// `self` is the state of the process. A task has the event (`row`) that asks for a step, and the time from which that
+// step is due (`at`). `host.healedRow` is the event that ended the consumer's latest pause or cut link.
 
+import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import type { GroupApi, GroupRequest, GroupResponse } from '../messages.ts'
 import { union } from '../partitions.ts'
@@ -7,11 +15,18 @@ import { ACTIVITY, type ConsumerActivity, FIRST_CONSUMER_SUBJECT, READING, REQUE
 import { HEARTBEAT_INTERVAL, PROCESSING } from '../trace/rules.ts'
 import { type ConsumerTask, NO_PARTITIONS, type Process, readable } from './process.ts'
 
-/** Writes a row about this consumer and returns its index. */
-export const write = (self: Process, kind: number, rule: number, cause: number, fields?: readonly number[]): number =>
-  self.context.write(FIRST_CONSUMER_SUBJECT + self.host.index, kind, rule, cause, fields)
+/** Records an event of this consumer, and returns its index. */
+export function write(
+  self: Process,
+  kind: number,
+  rule: number,
+  cause: EventIndex,
+  fields?: readonly number[],
+): EventIndex {
+  return self.context.write(FIRST_CONSUMER_SUBJECT + self.host.index, kind, rule, cause, fields)
+}
 
-/** Writes a step of a task, naming the batch or pause that held it up. Returns the task for the next step. */
+/** Records a step of a task, and names the batch or pause that held it up. Returns the task for the next step. */
 export function writeStep(
   self: Process,
   kind: number,
@@ -21,55 +36,80 @@ export function writeStep(
 ): ConsumerTask {
   const { now } = self.context
   const isLate = task.at < now
+  // Of two events, the later one has the higher index.
   const cause = isLate ? Math.max(task.row, self.host.healedRow) : task.row
-  return { row: write(self, kind, isLate && self.batchEndsAt > task.at ? PROCESSING : rule, cause, fields), at: now }
+  const waitedForBatch = isLate && self.batchEndsAt > task.at
+  const event = write(self, kind, waitedForBatch ? PROCESSING : rule, cause, fields)
+  return { row: event, at: now }
 }
 
-/** Writes the RESPONSE row. News from before the end of a pause or cut link had to wait for that end. */
-export function writeResponse(self: Process, { request, error, cause }: GroupResponse, rule: number): ConsumerTask {
-  const latest = Math.max(cause, request.row, self.host.healedRow)
-  const waitedForPoll = self.inboxWaited || (!self.context.world.behavior.heartbeatThread && latest < self.batchDoneRow)
-  const row = write(self, RESPONSE, waitedForPoll ? PROCESSING : rule, latest, [word(request.api), word(error)])
-  if (rule === HEARTBEAT_INTERVAL) self.stopwatches?.heartbeat.keepLast(row)
-  return { row, at: self.context.now }
+/** Records that the consumer handles a response. Returns the task for what follows from it. */
+export function writeResponse(self: Process, response: GroupResponse, rule: number): ConsumerTask {
+  const { request, error } = response
+  // The latest of these is the cause. News from before the end of a pause or cut link had to wait for that end.
+  const cause = Math.max(response.cause, request.row, self.host.healedRow)
+  // Without a heartbeat thread, the consumer hears nothing during a batch.
+  const wasMissedInBatch = !self.context.world.behavior.heartbeatThread && cause < self.batchDoneRow
+  const waitedForBatch = self.inboxWaited || wasMissedInBatch
+  const event = write(self, RESPONSE, waitedForBatch ? PROCESSING : rule, cause, [word(request.api), word(error)])
+  // The timeline keeps the heartbeat interval that brought this news.
+  if (rule === HEARTBEAT_INTERVAL) self.stopwatches?.heartbeat.keepLast(event)
+  return { row: event, at: self.context.now }
 }
 
-function activityOf(self: Process): ConsumerActivity {
+/** Records what the consumer does, and which partitions it reads, if either has changed. */
+export function reportActivity(self: Process, rule: number, cause: EventIndex): void {
+  const activity = findActivity(self)
+  if (activity !== self.activity) write(self, ACTIVITY, rule, cause, [word(activity)])
+  self.activity = activity
+
+  // It does not count as reading while it is unsure whether its session has expired.
+  const isReading = activity === 'polling' && !self.unconfirmedExpiry
+  const partitions = isReading ? readable(self) : NO_PARTITIONS
+  if (!areSamePartitions(partitions, self.reading)) {
+    write(self, READING, rule, cause, partitions)
+    self.context.progress?.noteReading(self.reading, partitions)
+  }
+  self.reading = partitions
+}
+
+function findActivity(self: Process): ConsumerActivity {
   if (!self.running) return 'down'
   if (self.host.paused) return 'paused'
   if (self.stalledBy) return 'committing'
-  return self.longBatchRow >= 0 ? 'processing' : self.standing
+  if (self.longBatchRow !== NO_EVENT) return 'processing'
+  // Otherwise it is joining, waiting or polling.
+  return self.standing
 }
 
-/** Writes what the consumer does and reads, if that has changed. */
-export function reportActivity(self: Process, rule: number, cause: number): void {
-  const activity = activityOf(self)
-  if (activity !== self.activity) write(self, ACTIVITY, rule, cause, [word(activity)])
-  self.activity = activity
-  const reading = activity === 'polling' && !self.unconfirmedExpiry ? readable(self) : NO_PARTITIONS
-  if (reading.length !== self.reading.length || reading.some((partition, n) => partition !== self.reading[n])) {
-    write(self, READING, rule, cause, reading)
-    self.context.progress?.noteReading(self.reading, reading)
-  }
-  self.reading = reading
+function areSamePartitions(first: readonly number[], second: readonly number[]): boolean {
+  return first.length === second.length && first.every((partition, index) => partition === second[index])
 }
 
-/** The coordinator must not pass on a partition that the member has not acknowledged as revoked, or can still take over. */
-function heldPartitions({ owned, assignment, reconciliation }: Process): readonly number[] {
+/** Sends a request as a step of a task, and returns its event. */
+export function sendRequest(self: Process, api: GroupApi, rule: number, task: ConsumerTask): EventIndex {
+  const requestEvent = writeStep(self, REQUEST, rule, task, [word(api)]).row
+  self.context.send(requestOf(self, api, requestEvent))
+  return requestEvent
+}
+
+/** Creates a request with the current membership. A routine one, such as a periodic heartbeat, has no event. */
+export function requestOf(
+  self: Process,
+  api: GroupApi,
+  event: EventIndex = NO_EVENT,
+  offsets?: GroupRequest['offsets'],
+): GroupRequest {
+  const { host, member, generation } = self
+  const owned = api === 'ConsumerGroupHeartbeat' ? listHeldPartitions(self) : self.owned
+  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row: event, offsets }
+}
+
+/**
+ * Returns the partitions that the coordinator must not pass on to another member. Those are the ones that this member
+ * has not acknowledged as revoked, and the ones that it can still take over.
+ */
+function listHeldPartitions({ owned, assignment, reconciliation }: Process): readonly number[] {
   const held = reconciliation ? union(reconciliation.former, reconciliation.partitions) : owned
   return assignment ? union(held, assignment.partitions) : held
-}
-
-/** A request with the current membership. */
-export function requestOf(self: Process, api: GroupApi, row = -1, offsets?: GroupRequest['offsets']): GroupRequest {
-  const { host, member, generation } = self
-  const owned = api === 'ConsumerGroupHeartbeat' ? heldPartitions(self) : self.owned
-  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row, offsets }
-}
-
-/** Sends a request as a step of a task, and returns its row. */
-export function sendRequest(self: Process, api: GroupApi, rule: number, task: ConsumerTask): number {
-  const { row } = writeStep(self, REQUEST, rule, task, [word(api)])
-  self.context.send(requestOf(self, api, row))
-  return row
 }
