@@ -1,6 +1,10 @@
 // Models      node selection for requests that can go to any node.
 // Kafka       clients/NetworkClient.leastLoadedNode (since 2.3: ready, preparing, connectable); LeastLoadedNode (3.8).
 // Leaves out  nothing.
+//
+// Any broker can answer a request for metadata, so the client has to choose one. It scans its list of nodes from a
+// random offset, and wraps around. For example, with the list [1, 2, 3] and the offset 1, it visits 2, 3 and 1. What it
+// looks for differs between releases, and the switch `nodeChoice` names each way.
 
 import type { Instant } from '../../base/core/time.ts'
 import { type Connection, canConnect, isDisconnected, isReady } from './connection.ts'
@@ -23,66 +27,108 @@ export type NodeSelectionContext = {
  */
 export type NodeSelection = { node: number | undefined; connectionReady: boolean }
 
-/** The candidate with the lowest rank is chosen. */
-const ranks: { readonly [choice in ClientBehavior['nodeChoice']]: (c: Connection, inFlight: number) => number } = {
-  'idle, or fewest in flight': (_, inFlight) => inFlight,
-  'fewest in flight': (_, inFlight) => inFlight,
-  'last visited': () => 0,
-  'fewest failures': (c) => c.failedAttempts,
-  'fewest failures, first visited': (c) => c.failedAttempts,
-  'oldest attempt': (c) => c.attemptAt,
-}
-
-/** Whether an idle node is returned early. From 0.11 to 2.2, no node counts as ready while an update is due. */
-function endsSinglePass(client: NodeSelectionContext, c: Connection, now: Instant): boolean {
-  if (client.behavior.nodeChoice === 'idle, or fewest in flight') return c.state === 'READY'
-  return client.sendable(c.node) && !client.updater.isUpdateDue(now)
-}
-
-/**
- * Scans the list from `offset`, wrapping around. In order of preference:
- * 1. An idle ready node.
- * 2. The ready node with the fewest in-flight requests (first visited on a tie).
- * 3. The last visited node in CONNECTING or CHECKING_API_VERSIONS.
- * 4. A connectable node, according to `nodeChoice`.
- */
+/** Chooses one of `nodes`, which are ids. The scan starts at the index `offset`. */
 export function leastLoadedNode(
   client: NodeSelectionContext,
-  list: readonly number[],
+  nodes: readonly number[],
   offset: number,
   now: Instant,
 ): NodeSelection {
   const { nodeChoice } = client.behavior
-  // Single pass, up to 2.2.
-  const onePass = nodeChoice === 'fewest in flight' || nodeChoice === 'idle, or fewest in flight'
+  const comparesOnlyLoad = nodeChoice === 'fewest in flight' || nodeChoice === 'idle, or fewest in flight'
+  if (comparesOnlyLoad) return chooseByLoad(client, nodes, offset, now)
+  return chooseByState(client, nodes, offset, now)
+}
+
+/**
+ * Chooses as the client does since 2.3. In order of preference:
+ * 1. The first ready node without a request in flight.
+ * 2. The ready node with the fewest requests in flight. On a tie, the first one wins.
+ * 3. The last node that is preparing its connection.
+ * 4. The node with the lowest rank of those that the client can connect to.
+ */
+function chooseByState(
+  client: NodeSelectionContext,
+  nodes: readonly number[],
+  offset: number,
+  now: Instant,
+): NodeSelection {
+  const { nodeChoice } = client.behavior
   const lastWinsTies = nodeChoice === 'last visited' || nodeChoice === 'fewest failures'
-  let ready: number | undefined
-  let readyInFlight = Number.POSITIVE_INFINITY
-  let preparing: number | undefined
-  let candidate: number | undefined
-  let candidateRank = Number.POSITIVE_INFINITY
+  let readyNode: number | undefined
+  let fewestInFlight = Infinity
+  let preparingNode: number | undefined
+  let connectableNode: number | undefined
+  let lowestRank = Infinity
   let connectionReady = false
-  for (let i = 0; i < list.length; i++) {
-    const node = list[(offset + i) % list.length]
-    const c = client.connection(node)
-    if (isReady(c, now) && client.network.isChannelReady(node)) connectionReady = true
+
+  for (let step = 0; step < nodes.length; step++) {
+    const node = nodes[(offset + step) % nodes.length]
+    const connection = client.connection(node)
+    if (isReady(connection, now) && client.network.isChannelReady(node)) connectionReady = true
     const inFlight = client.inFlightTo(node)
-    if (onePass && inFlight === 0 && endsSinglePass(client, c, now)) return { node, connectionReady }
-    if (!onePass && client.sendable(node)) {
+
+    if (client.sendable(node)) {
       if (inFlight === 0) return { node, connectionReady: true }
-      if (inFlight < readyInFlight) {
-        ready = node
-        readyInFlight = inFlight
+      if (inFlight < fewestInFlight) {
+        readyNode = node
+        fewestInFlight = inFlight
       }
-    } else if (!onePass && (c.state === 'CONNECTING' || c.state === 'CHECKING_API_VERSIONS')) {
-      preparing = node
-    } else if (canConnect(c, now) || (onePass && !isDisconnected(c))) {
-      const rank = ranks[nodeChoice](c, inFlight)
-      if (candidate === undefined || rank < candidateRank || (rank === candidateRank && lastWinsTies)) {
-        candidate = node
-        candidateRank = rank
+    } else if (connection.state === 'CONNECTING' || connection.state === 'CHECKING_API_VERSIONS') {
+      preparingNode = node
+    } else if (canConnect(connection, now)) {
+      const rank = rankConnectableNode(nodeChoice, connection)
+      const winsTie = rank === lowestRank && lastWinsTies
+      if (connectableNode === undefined || rank < lowestRank || winsTie) {
+        connectableNode = node
+        lowestRank = rank
       }
     }
   }
-  return { node: ready ?? preparing ?? candidate, connectionReady }
+  return { node: readyNode ?? preparingNode ?? connectableNode, connectionReady }
+}
+
+function rankConnectableNode(nodeChoice: ClientBehavior['nodeChoice'], connection: Connection): number {
+  // Up to 2.6, all nodes are equal.
+  if (nodeChoice === 'last visited') return 0
+  // Since 2.7 (KIP-601), the node that was tried longest ago wins.
+  if (nodeChoice === 'oldest attempt') return connection.attemptAt
+  // The draft of KIP-601 counted failures instead.
+  return connection.failedAttempts
+}
+
+/**
+ * Chooses as the client does up to 2.2: the first ready node without a request in flight, or else the first node with
+ * the fewest requests in flight, whether it is connected or not.
+ */
+function chooseByLoad(
+  client: NodeSelectionContext,
+  nodes: readonly number[],
+  offset: number,
+  now: Instant,
+): NodeSelection {
+  let bestNode: number | undefined
+  let fewestInFlight = Infinity
+  let connectionReady = false
+
+  for (let step = 0; step < nodes.length; step++) {
+    const node = nodes[(offset + step) % nodes.length]
+    const connection = client.connection(node)
+    if (isReady(connection, now) && client.network.isChannelReady(node)) connectionReady = true
+    const inFlight = client.inFlightTo(node)
+
+    if (inFlight === 0 && countsAsReady(client, connection, now)) return { node, connectionReady }
+    const isBackingOff = !canConnect(connection, now) && isDisconnected(connection)
+    if (!isBackingOff && inFlight < fewestInFlight) {
+      bestNode = node
+      fewestInFlight = inFlight
+    }
+  }
+  return { node: bestNode, connectionReady }
+}
+
+/** Returns whether an idle node ends the scan. From 0.11 to 2.2, no node counts as ready while a metadata update is due. */
+function countsAsReady(client: NodeSelectionContext, connection: Connection, now: Instant): boolean {
+  if (client.behavior.nodeChoice === 'idle, or fewest in flight') return connection.state === 'READY'
+  return client.sendable(connection.node) && !client.updater.isUpdateDue(now)
 }

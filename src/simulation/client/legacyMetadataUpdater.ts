@@ -99,7 +99,8 @@ export class LegacyMetadataUpdater {
       return { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: this.metadataRow }
     }
     if (this.fetchInProgress) return { wait: ms(wait), rule: rule.WAIT_RESPONSE, armedBy: this.fetchRow }
-    const why = toNode > toNext ? rule.WAIT_NO_NODE : this.isHeldByRetry(now, toNext) ? rule.WAIT_RETRY : rule.WAIT_AGE
+    if (toNode > toNext) return { wait: ms(wait), rule: rule.WAIT_NO_NODE, armedBy: this.metadataRow }
+    const why = this.isHeldByRetry(now, toNext) ? rule.WAIT_RETRY : rule.WAIT_AGE
     return { wait: ms(wait), rule: why, armedBy: this.metadataRow }
   }
 

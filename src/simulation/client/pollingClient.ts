@@ -271,11 +271,17 @@ export abstract class PollingClient {
     this.wakeupPending = false
     // Each iteration of a busy loop takes 1 ms, except in the replay of a recording.
     const spins = timeout === 0 && !atOnce && !caller.once && !world.scripted && this.wouldSpin()
-    const full = plus(plus(now, timeout), spins ? ms(1) : timeout > 0 ? world.selectOvershoot : ms(0))
+    const overshoot = timeout > 0 ? world.selectOvershoot : ms(0)
+    let wakesAt = plus(plus(now, timeout), spins ? ms(1) : overshoot)
+    let why = spins ? rule.WAIT_SPIN : winner.rule
     const nextCallAt = this.caller?.nextCallAt?.() ?? NEVER
-    const called = nextCallAt < full
-    const wakesAt = atOnce ? now : called ? nextCallAt : full
-    const why = atOnce ? rule.WAIT_NOTHING : called ? rule.WAIT_CALL : spins ? rule.WAIT_SPIN : winner.rule
+    if (atOnce) {
+      wakesAt = now
+      why = rule.WAIT_NOTHING
+    } else if (nextCallAt < wakesAt) {
+      wakesAt = nextCallAt
+      why = rule.WAIT_CALL
+    }
     this.pollRow = tracing.writer.row(now, CLIENT_SUBJECT, POLL, why, cause, winner.armedBy)
     tracing.writer.threeFields(caller.wait, timeout, wakesAt)
     this.selectAt = now

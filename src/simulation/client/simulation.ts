@@ -53,11 +53,16 @@ export function simulate(world: ClientWorld, random: RandomSource, create?: Crea
   client.onMetadataUpdate = (row) => application.metadataArrived(row)
   start(engine, tracing, client, application)
   let ended: RunEndReason | undefined
+  const findEndReason = (isJammed: boolean): RunEndReason => {
+    if (client.thrown) return 'thrown'
+    if (isJammed) return 'events an instant'
+    return isFull ? 'rows' : 'until'
+  }
   return {
     advance(entries) {
       const progress = ended === undefined ? engine.advance(entries) : 'done'
       if (progress === 'more') return false
-      ended ??= client.thrown ? 'thrown' : progress === 'jammed' ? 'events an instant' : isFull ? 'rows' : 'until'
+      ended ??= findEndReason(progress === 'jammed')
       return true
     },
     now: () => engine.now,

@@ -11,34 +11,49 @@ import { type Instant, START } from '../../base/core/time.ts'
 import type { ClientWorld } from '../client/input/world.ts'
 
 export class DnsCache {
-  /** By host: when DNS was last queried, and when the client last looked up the name. */
+  /** When DNS was last queried for each host, by the host's index. Undefined if it has never been. */
   private readonly queriedAt: (Instant | undefined)[]
-  private readonly usedAt: Instant[] = []
+  /** When the client last looked up each host, whether the cache answered or DNS did. */
+  private readonly lookedUpAt: Instant[] = []
 
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,
   ) {
     // A new client resolves its bootstrap servers (ClientUtils.parseAndValidateAddresses).
-    const isNew = world.metadata.known === 'bootstrap'
-    this.queriedAt = world.hosts.map(({ boot }) => (isNew && boot !== undefined ? START : undefined))
+    const isNewClient = world.metadata.known === 'bootstrap'
+    this.queriedAt = world.hosts.map((host) => {
+      const isBootstrapServer = host.boot !== undefined
+      return isNewClient && isBootstrapServer ? START : undefined
+    })
   }
 
-  /** Looks up the name of a host now. Returns when DNS gave that address. */
+  /** Looks up the name of a host now. Returns its address, as the time at which DNS gave it. */
   lookUp(host: number): Instant {
     const { now } = this.engine
-    const { dnsTtl } = this.world
-    const cached = this.queriedAt[host]
-    const queriedAt = cached !== undefined && dnsTtl !== undefined && now - cached <= dnsTtl ? cached : now
+    const queriedAt = this.findCachedAddress(host) ?? now
     this.queriedAt[host] = queriedAt
-    this.usedAt[host] = now
+    this.lookedUpAt[host] = now
     return queriedAt
   }
 
-  /** Whether the address of `resolvedAt` has just come from the cache, although DNS has a newer one. */
+  /** Returns the time of a host's last query, or undefined if the cache has no entry that is still valid. */
+  private findCachedAddress(host: number): Instant | undefined {
+    const { dnsTtl } = this.world
+    const queriedAt = this.queriedAt[host]
+    if (queriedAt === undefined || dnsTtl === undefined) return undefined
+    const ageMs = this.engine.now - queriedAt
+    return ageMs <= dnsTtl ? queriedAt : undefined
+  }
+
+  /** Returns whether the cache has just given the address from `resolvedAt`, although DNS has a newer one. */
   hasGivenOldAddress(host: number, resolvedAt: Instant): boolean {
     const { now } = this.engine
-    if (this.usedAt[host] !== now || this.queriedAt[host] !== resolvedAt) return false
-    return this.world.hosts[host].formerAddresses?.some(({ until }) => resolvedAt < until && until <= now) ?? false
+    const hasJustGivenIt = this.lookedUpAt[host] === now && this.queriedAt[host] === resolvedAt
+    if (!hasJustGivenIt) return false
+
+    const { formerAddresses } = this.world.hosts[host]
+    if (!formerAddresses) return false
+    return formerAddresses.some(({ until: changedAt }) => resolvedAt < changedAt && changedAt <= now)
   }
 }

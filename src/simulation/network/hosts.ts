@@ -78,7 +78,8 @@ export class Hosts {
   private conditionsOf({ host, address, node, tcpUp, resolvedAt = NEVER }: HostAddress): readonly HostCondition[] {
     const { conditions: own, advertised, formerAddresses, broker } = this.all[host]
     const former = formerAddresses && formerConditions(formerAddresses, resolvedAt)
-    const conditions = tcpUp ? own : advertised && node === broker ? advertised : (former ?? own)
+    const whileConnecting = advertised && node === broker ? advertised : (former ?? own)
+    const conditions = tcpUp ? own : whileConnecting
     return (conditions[address] ?? conditions[0]) as readonly HostCondition[]
   }
 

@@ -341,7 +341,10 @@ export class Selector {
     const { fate, fault, outcomeAt } = synOutcomeOf(channel, leaving, engine.now, world, hosts, this.unreachables)
     const next = syns[nth + 1]
     const nextAt = next === undefined ? NEVER : plus(channel.startedAt, next)
-    const why = fate === lost ? rule.SYN_LOST : fate === ignored ? rule.SYN_IGNORED : synRule(syns, nth)
+    let why: number
+    if (fate === lost) why = rule.SYN_LOST
+    else if (fate === ignored) why = rule.SYN_IGNORED
+    else why = synRule(syns, nth)
     const cause = fate === answered ? channel.row : hosts.faultRow(fault, channel.row)
     channel.row = tracing.writer.row(engine.now, tracing.connection(channel.node), event.SYN, why, cause, channel.row)
     tracing.writer.field(nth)

@@ -384,9 +384,10 @@ export class Accumulator {
     tracing.writer.field(batch.number)
     tracing.writer.field(stateWords[from])
     tracing.writer.field(stateWords[batch.state])
-    tracing.writer.field(
-      batch.state === 'OPEN' ? batch.createdAt + linger : batch.state === 'RETRYING' ? this.backoffEndOf(batch) : NEVER,
-    )
+    let waitEndsAt: number = NEVER
+    if (batch.state === 'OPEN') waitEndsAt = batch.createdAt + linger
+    else if (batch.state === 'RETRYING') waitEndsAt = this.backoffEndOf(batch)
+    tracing.writer.field(waitEndsAt)
     tracing.writer.field(batch.attempts)
     tracing.writer.field(done ? NEVER : expiresAt(batch, false, this.producer.behavior, this.expiryConfig))
     if (done && this.incomplete.delete(batch) && --this.batchCounts[batch.partition] === 0)

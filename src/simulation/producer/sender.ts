@@ -265,6 +265,13 @@ export class Sender {
     return code === errorCodes.NOT_LEADER_OR_FOLLOWER ? notLeader[this.producer.behavior.notLeader] : failures[code]
   }
 
+  /** Returns the rule by which a batch fails instead of being retried. */
+  private findFailureRule(batch: Batch, failed: Failure): number {
+    if (!failed.retriable) return producing.NOT_RETRIABLE
+    if (this.accumulator.hasReachedDeliveryTimeout(batch)) return producing.BATCH_EXPIRED
+    return producing.RETRIES_EXHAUSTED
+  }
+
   private retryOrFail(batch: Batch, failed: Failure, cause: number): void {
     const { accumulator } = this
     const isOutOfOrder = failed === failures[errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER]
@@ -273,11 +280,7 @@ export class Sender {
       this.removeInFlightBatch(batch)
       accumulator.reenqueue(batch, this.client.callbackClock(), cause)
     } else {
-      const why = !failed.retriable
-        ? producing.NOT_RETRIABLE
-        : accumulator.hasReachedDeliveryTimeout(batch)
-          ? producing.BATCH_EXPIRED
-          : producing.RETRIES_EXHAUSTED
+      const why = this.findFailureRule(batch, failed)
       // After the last retry, the broker may have the batch, so its sequence number stays in use.
       const leavesGap = isOutOfOrder || batch.attempts < this.producer.config.retries
       if (!isDone(batch) || this.producer.behavior.lateFailureBumpsEpoch)
@@ -327,7 +330,9 @@ export class Sender {
     const c = this.client.connection(node)
     const up = c.state === 'READY' || c.state === 'CONNECTED'
     const busy = up && (this.client.inFlight.get(node)?.length ?? 0) >= this.world.config.maxInFlight
-    const why = !up ? producing.HELD_BY_CONNECTION : busy ? producing.HELD_BY_REQUESTS : producing.HELD_BY_UPDATE
+    let why: number = producing.HELD_BY_UPDATE
+    if (!up) why = producing.HELD_BY_CONNECTION
+    else if (busy) why = producing.HELD_BY_REQUESTS
     const cause = why === producing.HELD_BY_UPDATE ? this.client.lastMetadataRow() : c.row
     const keeper = why === producing.HELD_BY_UPDATE ? NONE : node
     for (const batch of this.accumulator.readyFor(node)) this.accumulator.hold(batch, why, cause, keeper)

@@ -342,7 +342,8 @@ export function simulateQuorum(world: QuorumWorld, random: RandomSource): Simula
     advance(entries) {
       const progress = ended === undefined ? clock.advance(entries) : 'done'
       if (progress === 'more') return false
-      ended ??= progress === 'jammed' ? 'events an instant' : quorum.isFull ? 'rows' : 'until'
+      if (progress === 'jammed') ended ??= 'events an instant'
+      else ended ??= quorum.isFull ? 'rows' : 'until'
       return true
     },
     now: () => clock.now,

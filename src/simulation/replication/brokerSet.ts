@@ -44,6 +44,10 @@ export function filterList(list: number, set: number): number {
   return kept
 }
 
-/** Appends a broker to a packed list. */
-export const appendToList = (list: number, broker: number): number =>
-  list | ((broker + 1) << (list === 0 ? 0 : list < 4 ? 2 : 4))
+/** Appends a broker to a packed list of up to two brokers. */
+export function appendToList(list: number, broker: number): number {
+  const entry = broker + 1
+  if (list === 0) return entry
+  const usedBits = list < 4 ? 2 : 4
+  return list | (entry << usedBits)
+}

@@ -212,7 +212,8 @@ function emitAcks(p: Partition, before: State, after: State, emit: Emit): void {
   const acked = after.acked & ~before.acked
   if (acked === 0) return
   if (p.acks === 0) return emit(kind.ACKNOWLEDGED, 'sent-blindly', idsIn(acked))
+  if (p.acks === 1) return emit(kind.ACKNOWLEDGED, 'acked-at-append', idsIn(acked), after.leader)
   const byAll = p.behavior.minInsyncReplicas ? 'acked-by-all' : 'acked-by-in-sync'
-  const rule = p.acks === 1 ? 'acked-at-append' : p.acks === -1 ? byAll : 'acked-by-number'
+  const rule = p.acks === -1 ? byAll : 'acked-by-number'
   emit(kind.ACKNOWLEDGED, rule, idsIn(acked), after.leader)
 }

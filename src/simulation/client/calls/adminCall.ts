@@ -253,7 +253,9 @@ export class AdminCall implements Caller {
       call.place = 'pending'
       this.readyDeadlines.delete(call.node)
       const { row } = this.client.connection(call.node)
-      const cause = outcome === 'disconnected' ? row : outcome === 'metadata' ? this.metadataRow : call.row
+      let cause = call.row
+      if (outcome === 'disconnected') cause = row
+      else if (outcome === 'metadata') cause = this.metadataRow
       call.row = this.caller.recordAttemptResult(call.what, call.assigned, outcome, this.engine.now, why, cause)
     }
   }

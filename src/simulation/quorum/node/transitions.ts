@@ -23,10 +23,11 @@ export function toUnattached(node: RaftNode, epoch: number, why: number): void {
   const voted = epoch === node.epoch ? node.voted : UNSET
   const left = Math.max(0, electionDeadline - node.now)
   // An observer has an election timer only in its initial state.
-  const timeout = !node.isVoter ? NEVER : inherits ? left : node.drawElectionTimeout()
+  let timeout: number = NEVER
+  if (node.isVoter) timeout = inherits ? left : node.drawElectionTimeout()
   node.become(UNATTACHED, epoch, UNSET, voted, why)
-  const timer = !node.isVoter ? rule.ELECTION_NEVER : inherits ? rule.ELECTION_INHERITED : rule.ELECTION_DRAWN
-  node.setElectionTimer(node.now + timeout, timer)
+  const voterRule = inherits ? rule.ELECTION_INHERITED : rule.ELECTION_DRAWN
+  node.setElectionTimer(node.now + timeout, node.isVoter ? voterRule : rule.ELECTION_NEVER)
   node.slots.resetAll()
 }
 
@@ -35,13 +36,8 @@ export function storeVote(node: RaftNode, candidate: number): void {
   const { votedState } = node.context.behavior
   const { role, epoch, leader } = node
   const timeout = node.drawElectionTimeout()
-  node.become(
-    role === PROSPECTIVE ? PROSPECTIVE : votedState === 'its own' ? VOTED : UNATTACHED,
-    epoch,
-    leader,
-    candidate,
-    rule.VOTE_STORED,
-  )
+  const votedRole = votedState === 'its own' ? VOTED : UNATTACHED
+  node.become(role === PROSPECTIVE ? PROSPECTIVE : votedRole, epoch, leader, candidate, rule.VOTE_STORED)
   node.setElectionTimer(node.now + timeout, rule.ELECTION_DRAWN)
   if (role === PROSPECTIVE) {
     node.store()
@@ -84,7 +80,9 @@ export function toProspective(node: RaftNode, why: number): void {
 /** transitionToCandidate, in the next epoch. */
 export function toCandidate(node: RaftNode, why: number): void {
   const { epoch, role } = node
-  const retries = role === CANDIDATE ? node.retries + 1 : role === PROSPECTIVE ? node.retries : 1
+  let retries = 1
+  if (role === CANDIDATE) retries = node.retries + 1
+  else if (role === PROSPECTIVE) retries = node.retries
   const timeout = node.drawElectionTimeout()
   node.become(CANDIDATE, epoch + 1, UNSET, node.index, why)
   node.retries = retries

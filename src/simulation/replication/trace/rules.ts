@@ -290,7 +290,8 @@ const rule = defineRulesFrom(1024)
 const numbers = new Map(
   (Object.keys(partitionRules) as PartitionRuleId[]).map((id) => {
     const { setting }: PartitionRule = partitionRules[id]
-    const owner = scheduleRules.includes(id) ? 'world' : setting === undefined ? 'client' : 'setting'
+    const ownerInKafka = setting === undefined ? 'client' : 'setting'
+    const owner = scheduleRules.includes(id) ? 'world' : ownerInKafka
     return [id, rule(id, owner, setting)] as const
   }),
 )
