@@ -1,4 +1,5 @@
-// The help of a timer: its lab's texts, and its default from the settings' tables.
+// Puts together the help of a timer. The lab has written its texts, such as when it starts and stops. The default
+// differs between releases, so it is read from the table of settings: for the session timeout, it is "45 s since 3.0".
 
 import { formatPreciseDuration } from '../core/text/duration.ts'
 import type { TimerHelp, TimerHelps } from '../core/timerHelp.ts'
@@ -17,30 +18,53 @@ declare module './labs.ts' {
   }
 }
 
-/** The part `timerHelp` of the lab must be loaded. Undefined if the lab has no such timer. */
+/**
+ * Returns the help of a timer in a variant, or undefined if the lab has no such timer. The texts load on demand, so the
+ * caller must have loaded the lab's part `timerHelp`.
+ */
 export function helpOf(scenario: Scenario, variant: number, timer: Timer): TimerHelp | undefined {
-  const help = partOf(scenario.lab, 'timerHelp')?.(scenario, variant)[timer.id]
-  return help && { ...help, default: help.default ?? defaultOf(scenario, variant, timer) }
+  const writeTimerHelps = partOf(scenario.lab, 'timerHelp')
+  const help = writeTimerHelps?.(scenario, variant)[timer.id]
+  if (!help) return undefined
+  return { ...help, default: help.default ?? describeDefault(scenario, variant, timer) }
 }
 
-/** `30 s`, `45 s since 3.0`, or `10 s, doubling up to 30 s`. Undefined if the release has no setting for the timer. */
-function defaultOf(scenario: Scenario, variant: number, { input, maximum }: Timer): string | undefined {
-  const of = variantOf(scenario, variant)
-  const lengthOf = (key = ''): number => Number(settingOf(of, key, componentOf(scenario.world.workload))?.default)
-  const [first, last] = [lengthOf(input), lengthOf(maximum?.key)]
-  if (Number.isNaN(first)) return undefined
-  if (first === 0 && input?.endsWith('connections.max.idle.ms')) return 'no limit'
-  const since =
-    input && !of.clients ? releaseOfDefault(of.kafka, input, componentOf(scenario.world.workload)) : undefined
-  const doubling = last > first ? `, doubling up to ${formatPreciseDuration(last)}` : ''
-  return formatPreciseDuration(first) + (since ? ` since ${since}` : '') + doubling
+/**
+ * Returns a text such as `30 s`, `45 s since 3.0`, or `10 s, doubling up to 30 s`. Returns undefined if the release has
+ * no setting for the timer.
+ */
+function describeDefault(scenario: Scenario, variantIndex: number, timer: Timer): string | undefined {
+  const variant = variantOf(scenario, variantIndex)
+  const component = componentOf(scenario.world.workload)
+  const key = timer.input
+  if (!key) return undefined
+  const defaultMs = Number(settingOf(variant, key, component)?.default)
+  if (Number.isNaN(defaultMs)) return undefined
+  if (defaultMs === 0 && key.endsWith('connections.max.idle.ms')) return 'no limit'
+
+  let text = formatPreciseDuration(defaultMs)
+  // A variant with `clients` can run librdkafka, whose defaults do not depend on Kafka's release.
+  const changedIn = variant.clients ? undefined : findReleaseThatChangedDefault(variant.kafka, key, component)
+  if (changedIn) text += ` since ${changedIn}`
+
+  if (!timer.maximum) return text
+  const maximumMs = Number(settingOf(variant, timer.maximum.key, component)?.default)
+  if (maximumMs > defaultMs) text += `, doubling up to ${formatPreciseDuration(maximumMs)}`
+  return text
 }
 
-/** The label of the release that has changed a setting's default to its present value. Undefined if it never had another. */
-function releaseOfDefault(kafka: string, key: string, component: Component): string | undefined {
-  const exact = releaseById(kafka)?.settingsRelease ?? kafka
-  const releases = clientReleases.filter((release) => !release.draft && !isAfterVersion(release, exact))
-  const defaultIn = (id: string) => settingOf(id, key, component)?.default
-  const before = releases.findLastIndex(({ id }) => (defaultIn(id) ?? defaultIn(kafka)) !== defaultIn(kafka))
-  return before < 0 ? undefined : releases.at(before + 1)?.label
+/**
+ * Returns the label of the release that gave a setting the default that it has in the release `kafka`. Returns undefined
+ * if the setting never had another default.
+ */
+function findReleaseThatChangedDefault(kafka: string, key: string, component: Component): string | undefined {
+  const exactVersion = releaseById(kafka)?.settingsRelease ?? kafka
+  const releasesSoFar = clientReleases.filter((release) => !release.draft && !isAfterVersion(release, exactVersion))
+  const currentDefault = settingOf(kafka, key, component)?.default
+  const lastWithOtherDefault = releasesSoFar.findLastIndex((release) => {
+    const earlierDefault = settingOf(release.id, key, component)?.default
+    return earlierDefault !== undefined && earlierDefault !== currentDefault
+  })
+  if (lastWithOtherDefault < 0) return undefined
+  return releasesSoFar.at(lastWithOtherDefault + 1)?.label
 }

@@ -1,4 +1,6 @@
-// Resolves the effective world and seed of a variant.
+// The variants of a scenario share one world, but each can override a few of its values. For example, a variant with
+// `world: { latency: 200, faults: [[0, false]] }` has a latency of 200 ms, and the first fault does not happen in it.
+// This file applies those overrides, and turns a variant into a scenario of its own.
 
 import { assert } from '../core/assert.ts'
 import { DEFAULT_DNS_TTL } from '../kafka/dnsCache.ts'
@@ -7,33 +9,45 @@ import type { Lab } from './lab.ts'
 import { labOf } from './labs.ts'
 import type { Scenario, Variant, World } from './scenario.ts'
 
-/** The shared world with the variant's overrides applied. */
+type Overrides = NonNullable<Variant['world']>
+
+/** Returns the shared world with the variant's overrides applied. */
 export function worldOf(scenario: Scenario, variant: number): World {
-  const { world } = scenario
+  const shared = scenario.world
   const overrides = variantOf(scenario, variant).world
-  if (!overrides) return world
-  const { kernel, latency, jitter, dnsCacheTtl, faults = [] } = overrides
-  const own = new Map(faults)
-  return {
-    ...world,
-    kernel: kernel ?? world.kernel,
-    latency: latency ?? world.latency,
-    jitter: jitter ?? world.jitter,
-    ...(dnsCacheTtl !== undefined && { dnsCacheTtl }),
-    faults: own.size === 0 ? world.faults : world.faults.map((fault, i) => ({ ...fault, on: own.get(i) ?? fault.on })),
+  if (!overrides) return shared
+  const world = {
+    ...shared,
+    kernel: overrides.kernel ?? shared.kernel,
+    latency: overrides.latency ?? shared.latency,
+    jitter: overrides.jitter ?? shared.jitter,
+    faults: applyFaultOverrides(shared.faults, overrides.faults),
   }
+  if (overrides.dnsCacheTtl !== undefined) world.dnsCacheTtl = overrides.dnsCacheTtl
+  return world
 }
 
-/** In seconds. */
+function applyFaultOverrides(faults: readonly Fault[], overrides: Overrides['faults'] = []): readonly Fault[] {
+  if (overrides.length === 0) return faults
+  const isEnabledByIndex = new Map(overrides)
+  return faults.map((fault, index) => ({ ...fault, on: isEnabledByIndex.get(index) ?? fault.on }))
+}
+
+/** Returns how long the client's JVM caches a DNS answer, in seconds. */
 export const dnsTtlOf = ({ dnsCacheTtl = DEFAULT_DNS_TTL }: World): number => dnsCacheTtl
 
-/** Whether a fault is enabled in a variant. */
-export const isFaultEnabledIn = ({ world }: Variant, index: number, { on }: Fault): boolean =>
-  world?.faults?.find(([fault]) => fault === index)?.[1] ?? on
+/** Returns whether the fault at `index` of the shared world happens in a variant. */
+export function isFaultEnabledIn(variant: Variant, index: number, fault: Fault): boolean {
+  const override = variant.world?.faults?.find(([faultIndex]) => faultIndex === index)
+  if (!override) return fault.on
+  const [, isEnabled] = override
+  return isEnabled ?? fault.on
+}
 
-/** The random seed of a variant. */
-export const seedOf = (scenario: Scenario, variant: number): number =>
-  variantOf(scenario, variant).world?.seed ?? scenario.seed
+/** Returns the random seed of a variant. */
+export function seedOf(scenario: Scenario, variant: number): number {
+  return variantOf(scenario, variant).world?.seed ?? scenario.seed
+}
 
 export function variantOf(scenario: Scenario, index: number): Variant {
   const variant = scenario.variants[index]
@@ -41,36 +55,30 @@ export function variantOf(scenario: Scenario, index: number): Variant {
   return variant
 }
 
-/** The fields that a variant can override in a lab, besides settings and behavior. */
-export const overridableFieldsOf = ({ world }: Pick<Lab, 'world'>): readonly (keyof NonNullable<Variant['world']>)[] =>
-  world === 'none'
-    ? []
-    : ['latency', 'seed', 'faults', ...(world === 'all' ? (['kernel', 'jitter', 'dnsCacheTtl'] as const) : [])]
+/** Returns the fields of the world that a variant can override. `lab.world` says how much of the world the lab uses. */
+export function overridableFieldsOf(lab: Pick<Lab, 'world'>): readonly (keyof Overrides)[] {
+  if (lab.world === 'none') return []
+  if (lab.world === 'nodes') return ['latency', 'seed', 'faults']
+  return ['latency', 'seed', 'faults', 'kernel', 'jitter', 'dnsCacheTtl']
+}
 
-/** The fields that say what a run does not know, and what may not change. Each scenario that is made from this one needs them. */
-export const qualificationsOf = ({
-  unsimulated,
-  unsimulatedValues,
-  assume,
-  keep,
-  targets,
-}: Scenario): Partial<Scenario> => ({
-  ...(unsimulated && { unsimulated }),
-  ...(unsimulatedValues && { unsimulatedValues }),
-  ...(assume && { assume }),
-  ...(keep && { keep }),
-  ...(targets && { targets }),
-})
+/** Returns whether some variant overrides the jitter. All tested cases then keep the jitter of their variant. */
+export function comparesJitter({ variants }: Scenario): boolean {
+  return variants.some(({ world }) => world?.jitter !== undefined)
+}
 
-/** Whether a variant has a jitter of its own. All tested cases then keep the jitter of their variant. */
-export const comparesJitter = ({ variants }: Scenario): boolean =>
-  variants.some(({ world }) => world?.jitter !== undefined)
-
-/** A variant as a scenario of its own, without an end. The faults keep their indexes. */
+/**
+ * Returns a variant as a scenario of its own, with its overrides applied to the world. The faults keep their indexes. It
+ * runs until its outcome is known, except in a lab that counts steps instead of time.
+ */
 export function variantAlone(scenario: Scenario, variant: number): Scenario {
   const { v, lab, title, until } = scenario
-  const { world: _, ...own } = scenario.variants[variant]
+  const { world: _, ...withoutOverrides } = scenario.variants[variant]
   const world = worldOf(scenario, variant)
+  // The jitter stays an override, so that `comparesJitter` is true of the new scenario too.
+  const onlyVariant = comparesJitter(scenario)
+    ? { ...withoutOverrides, world: { jitter: world.jitter } }
+    : withoutOverrides
   return {
     v,
     lab,
@@ -78,13 +86,21 @@ export function variantAlone(scenario: Scenario, variant: number): Scenario {
     seed: seedOf(scenario, variant),
     until: labOf(scenario).steps ? until : 'auto',
     world,
-    variants: [comparesJitter(scenario) ? { ...own, world: { jitter: world.jitter } } : own],
+    variants: [onlyVariant],
     ...qualificationsOf(scenario),
   }
 }
 
-/** Like `variantAlone`, but with the end of the scenario. */
-export const withOnlyVariant = (scenario: Scenario, variant: number): Scenario => ({
-  ...variantAlone(scenario, variant),
-  until: scenario.until,
-})
+/** Returns the same as `variantAlone`, but with the end time of the scenario. */
+export function withOnlyVariant(scenario: Scenario, variant: number): Scenario {
+  return { ...variantAlone(scenario, variant), until: scenario.until }
+}
+
+/** The fields of a scenario that say what a run does not know, and what a proposed fix may not change. */
+const QUALIFYING_FIELDS = ['unsimulated', 'unsimulatedValues', 'assume', 'keep', 'targets'] as const
+
+/** Returns those of the qualifying fields that a scenario has. Each scenario that is made from this one needs them. */
+export function qualificationsOf(scenario: Scenario): Partial<Scenario> {
+  const presentFields = QUALIFYING_FIELDS.filter((field) => scenario[field])
+  return Object.fromEntries(presentFields.map((field) => [field, scenario[field]]))
+}

@@ -1,4 +1,5 @@
-// Decides how a setting from a file applies to a librdkafka client, and which warning the user gets.
+// Decides how a setting from a file applies to a librdkafka client, and which warning the user gets. The answer is an
+// "account" of the setting: the key and value that the scenario stores, and its "fate", which says whether the run uses it.
 //
 // A name can belong to librdkafka, to the Java client or to both. For example, for a librdkafka producer:
 //
@@ -10,8 +11,8 @@
 //   request.timeout.ms      topic.request.timeout.ms       applied
 //   request.timeout.ms      socket.timeout.ms              equivalent, if the file is for a Java client
 //
-// A client is inherited if only the scenario's `targets` makes it librdkafka (parse/clients.ts). A Java key then keeps
-// its name and its Java meaning here, and `parse` converts it later.
+// A client is "inherited" if the variant does not name it, and only the scenario's field `targets` makes it librdkafka.
+// A Java key then keeps its name and its Java meaning here, and `parse` converts it later (parse/clients.ts).
 
 import type { Problem } from '../../core/problem.ts'
 import { type ClientRole, type Clients, usesLibrdkafka } from '../../kafka/clients.ts'
@@ -28,6 +29,7 @@ import { librdkafkaSettingIn, roleOfSetting } from '../../kafka/settings/setting
 import type { Component } from '../../kafka/settings/types.ts'
 import { parseSettingNumber } from '../parse/settingValues.ts'
 
+/** A setting as the file has it. */
 export type GivenSetting = {
   readonly key: string
   readonly value: unknown
@@ -37,6 +39,7 @@ export type GivenSetting = {
   readonly isLibrdkafka?: boolean
 }
 
+/** The variant that gets the setting. */
 export type ClientTarget = {
   readonly component: Component
   /** The clients of the variant. A librdkafka client gets its settings under its own keys. */
@@ -59,57 +62,104 @@ export type LibrdkafkaAccount = {
   readonly warning?: Warning
 }
 
-const onlyOfJava: Warning = { what: 'Only the Java client uses this setting, so it has no effect.', hint: 'Remove it.' }
+/** The names of a setting that is given to a librdkafka client. */
+type ClientSetting = {
+  /** The name in the file, without the prefix `consumer.`. */
+  readonly name: string
+  /** That name as a key of the scenario. It has the prefix if the producer and the consumers both have the setting. */
+  readonly writtenKey: string
+  /** The key under which the scenario stores librdkafka's setting of that name: `linger.ms` for `queue.buffering.max.ms`. */
+  readonly storedKey: string
+  /** Whether some release of the Java client has a setting of that name. */
+  readonly isJavaKey: boolean
+  readonly isInherited: boolean
+}
 
-const cacheLifetime: Warning = {
+const JAVA_ONLY_WARNING: Warning = {
+  what: 'Only the Java client uses this setting, so it has no effect.',
+  hint: 'Remove it.',
+}
+
+const CACHE_LIFETIME_WARNING: Warning = {
   what: 'In librdkafka, this setting is the lifetime of cached metadata, which is not simulated.',
   hint: 'For the time between metadata requests, use topic.metadata.refresh.interval.ms.',
 }
 
-const readAsJava = (key: string): Warning => ({
-  what: `This is read as the setting of the Java client, so it sets ${withoutPrefix(key)} of librdkafka.`,
-  hint:
-    key === 'socket.timeout.ms'
-      ? `For librdkafka’s own request.timeout.ms, write ${ACK_TIMEOUT_KEY}, or give the variant its "clients".`
-      : 'Use that name.',
-})
-
-/** Undefined unless the setting belongs to a client of the variant that is librdkafka, and some client simulates it. */
+/** Returns the account of a setting. Returns undefined if it is not for a librdkafka client, or if no client simulates it. */
 export function librdkafkaAccountOf(given: GivenSetting, target: ClientTarget): LibrdkafkaAccount | undefined {
-  const { component, javaRoles = [] } = target
-  const { roles, value } = given
-  if (!target.clients || roles.some((role) => role !== 'producer' && role !== 'consumer')) return undefined
-  const isOfConsumer = component === 'cluster' && (roles.includes('consumer') || given.key.startsWith('consumer.'))
-  const name = isOfConsumer ? withoutPrefix(given.key) : given.key
-  const [written, stored] = isOfConsumer
-    ? [consumerKey(name), consumerKey(storedKeyOf(name))]
-    : [name, storedKeyOf(name)]
-  const isJavaKey = settingInAnyRelease(written, component) !== undefined
-  const role = roleOfSetting(settingIdOf(isJavaKey ? written : stored), component)
-  if (!role || !usesLibrdkafka(target, role)) return undefined
-  const isGivenToOtherRole = role === 'producer' ? isOfConsumer : roles.includes('producer')
-  if (isGivenToOtherRole) return undefined
-  const isInherited = javaRoles.includes(role)
+  const setting = identifyClientSetting(given, target)
+  if (!setting) return undefined
+  const { name, writtenKey, storedKey, isJavaKey, isInherited } = setting
+  const { value } = given
+
   const hasJavaMeaning = isJavaKey && (isInherited || given.isLibrdkafka === false)
-  const key = librdkafkaSettingIn(hasJavaMeaning ? written : stored, component)?.key
-  // librdkafka accepts acks=2, but a broker rejects it.
-  const isOptional = (isInherited && !isJavaKey) || (key === 'acks' && Number(value) > 1)
   if (!hasJavaMeaning && name === 'metadata.max.age.ms')
-    return { fate: 'no effect', key: written, value, warning: cacheLifetime }
-  const isOtherSetting = !hasJavaMeaning && keysWithOtherMeaning.includes(name) && key !== ACK_TIMEOUT_KEY
-  if (!key || isOtherSetting)
-    return isJavaKey
-      ? { fate: isInherited ? 'applied' : 'no effect', key: written, value, warning: onlyOfJava }
-      : undefined
-  const isConvertedByParse = isInherited && isJavaKey && key !== written
-  if (key === stored && !isConvertedByParse) return { fate: 'applied', key, value, isOptional }
-  const warning = key === stored ? {} : { warning: readAsJava(key) }
-  if (isInherited) return { fate: 'applied', key: written, value, ...(!target.isStored && warning) }
-  const number = parseSettingNumber(String(value), written, written, '')
-  return {
-    fate: 'equivalent',
-    key,
-    value: 'value' in number ? toLibrdkafkaValue(written, number.value) : value,
-    ...warning,
+    return { fate: 'no effect', key: writtenKey, value, warning: CACHE_LIFETIME_WARNING }
+
+  // This lookup also takes a Java key, and then finds librdkafka's nearest setting.
+  const simulatedKey = librdkafkaSettingIn(hasJavaMeaning ? writtenKey : storedKey, target.component)?.key
+  // Of librdkafka's settings that only share their name with one of Java, only the producer's ack timeout is simulated.
+  const isOnlySameName = !hasJavaMeaning && keysWithOtherMeaning.includes(name) && simulatedKey !== ACK_TIMEOUT_KEY
+  if (!simulatedKey || isOnlySameName) {
+    if (!isJavaKey) return undefined
+    return { fate: isInherited ? 'applied' : 'no effect', key: writtenKey, value, warning: JAVA_ONLY_WARNING }
   }
+
+  if (simulatedKey === storedKey) return accountForLibrdkafkaName(setting, value)
+  return accountForJavaName(setting, simulatedKey, value, target)
+}
+
+/** Returns the names of a setting, or undefined if it is not given to a client of the variant that is librdkafka. */
+function identifyClientSetting({ key, roles }: GivenSetting, target: ClientTarget): ClientSetting | undefined {
+  const { component, javaRoles = [] } = target
+  const isOnlyForClients = roles.every((role) => role === 'producer' || role === 'consumer')
+  if (!target.clients || !isOnlyForClients) return undefined
+
+  // Only the component `cluster` has both a producer and consumers.
+  const isGivenToConsumer = component === 'cluster' && (roles.includes('consumer') || key.startsWith('consumer.'))
+  const name = isGivenToConsumer ? withoutPrefix(key) : key
+  const writtenKey = isGivenToConsumer ? consumerKey(name) : name
+  const storedKey = isGivenToConsumer ? consumerKey(storedKeyOf(name)) : storedKeyOf(name)
+  const isJavaKey = settingInAnyRelease(writtenKey, component) !== undefined
+
+  const role = roleOfSetting(settingIdOf(isJavaKey ? writtenKey : storedKey), component)
+  if (!role || !usesLibrdkafka(target, role)) return undefined
+  const isGivenToOtherRole = role === 'producer' ? isGivenToConsumer : roles.includes('producer')
+  if (isGivenToOtherRole) return undefined
+  return { name, writtenKey, storedKey, isJavaKey, isInherited: javaRoles.includes(role) }
+}
+
+/** Returns the account of a name that librdkafka itself has for the setting, such as `queue.buffering.max.ms`. */
+function accountForLibrdkafkaName(setting: ClientSetting, value: unknown): LibrdkafkaAccount {
+  const { writtenKey, storedKey, isJavaKey, isInherited } = setting
+  const isConvertedByParse = isInherited && isJavaKey && storedKey !== writtenKey
+  if (isConvertedByParse) return { fate: 'applied', key: writtenKey, value }
+
+  // librdkafka accepts acks=2, but a broker rejects it.
+  const isRejectedByBroker = storedKey === 'acks' && Number(value) > 1
+  const isOptional = (isInherited && !isJavaKey) || isRejectedByBroker
+  return { fate: 'applied', key: storedKey, value, isOptional }
+}
+
+/** Returns the account of a Java setting, such as `buffer.memory`, whose job librdkafka does with `librdkafkaKey`. */
+function accountForJavaName(
+  { writtenKey, isInherited }: ClientSetting,
+  librdkafkaKey: string,
+  value: unknown,
+  target: ClientTarget,
+): LibrdkafkaAccount {
+  if (isInherited && target.isStored) return { fate: 'applied', key: writtenKey, value }
+  const warning = warnAboutJavaMeaning(librdkafkaKey)
+  if (isInherited) return { fate: 'applied', key: writtenKey, value, warning }
+
+  const parsed = parseSettingNumber(String(value), writtenKey, writtenKey, '')
+  const convertedValue = 'value' in parsed ? toLibrdkafkaValue(writtenKey, parsed.value) : value
+  return { fate: 'equivalent', key: librdkafkaKey, value: convertedValue, warning }
+}
+
+function warnAboutJavaMeaning(librdkafkaKey: string): Warning {
+  const what = `This is read as the setting of the Java client, so it sets ${withoutPrefix(librdkafkaKey)} of librdkafka.`
+  if (librdkafkaKey !== 'socket.timeout.ms') return { what, hint: 'Use that name.' }
+  const hint = `For librdkafka’s own request.timeout.ms, write ${ACK_TIMEOUT_KEY}, or give the variant its "clients".`
+  return { what, hint }
 }

@@ -15,8 +15,11 @@ export const kernelOptions = (kernel: Kernel): readonly (readonly [option: strin
   ['never', 'No timeout'],
 ]
 
-export const optionOf = (kernel: Kernel): string =>
-  'release' in kernel ? kernel.release : kernel.giveUpAfter === null ? 'never' : 'after'
+/** Returns the option of the list that stands for a kernel. */
+export function optionOf(kernel: Kernel): string {
+  if ('release' in kernel) return kernel.release
+  return kernel.giveUpAfter === null ? 'never' : 'after'
+}
 
 /** The kernel after an option was chosen or a version was typed. */
 export function kernelOf(shape: string, before: Kernel): Kernel {

@@ -1,4 +1,10 @@
-// The inputs for Kafka settings.
+// Builds the input for a Kafka setting. An input is the object through which the forms and the command line read, parse
+// and change one value of a scenario, in all of its variants.
+//
+// The variants can have different releases and clients, so one input can stand for different settings. For example, the
+// input `acks` sets request.required.acks in Kafka 0.8.1. The input `buffer.memory` counts bytes, but for librdkafka it
+// stores 1048576 as queue.buffering.max.kbytes=1024. So each method first finds the setting of its variant. That is a
+// `SettingRow`, which has the key, the default and the range in one release.
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'
@@ -7,7 +13,7 @@ import { declaredSetting } from '../../kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
 import { QUEUE_KBYTES_KEY, toJavaValue, toLibrdkafkaValue } from '../../kafka/settings/librdkafkaKeys.ts'
 import { ASSIGNOR_KEY, formerNames, type SettingRow, settingOf, settingPath } from '../../kafka/settings/settings.ts'
-import type { Value } from '../../kafka/settings/types.ts'
+import type { Component, Value } from '../../kafka/settings/types.ts'
 import { setSetting } from '../edit/edit.ts'
 import { asSimulatedChoice, ownersOf } from '../file/settingSections.ts'
 import { componentOf, labOf } from '../labs.ts'
@@ -20,7 +26,7 @@ import {
   smallestValueOf,
 } from '../parse/settingValues.ts'
 import type { Scenario } from '../scenario.ts'
-import type { Input } from './input.ts'
+import type { Choice, Input } from './input.ts'
 import { optionsFor, unlessDefault } from './settingValues.ts'
 
 type Options = {
@@ -30,138 +36,206 @@ type Options = {
   readonly isLiteral?: boolean
 }
 
-/** The input for a declared setting. It follows a setting to its former name, and to the broker under the consumer protocol. */
+type SliderRange = readonly [from: number, to: number]
+
+/** The name of `acks` in Kafka 0.8.1, where it is a number and not a word. */
+const OLD_ACKS_KEY = formerNames.acks
+const OLD_ACKS_CHOICES = ['-1', '0', '1', '2', '3']
+
+/** Returns the input for a declared setting. */
 export function settingInput(
   scenario: Scenario,
   key: string,
   { counterpart = formerNames[key], isLiteral = false }: Options = {},
 ): Input {
   const component = componentOf(scenario.world.workload)
-  const { unit, slider, ...declared } = declaredSetting(key)
-  const hasLibrdkafka = scenario.variants.some((each) => usesLibrdkafka(each, 'producer'))
-  const rowIn = ({ variants }: Scenario, variant: number): SettingRow | undefined => {
-    const { config } = variants[variant]
-    if (
-      declared.librdkafkaLabs?.includes(scenario.lab) &&
-      hasLibrdkafka &&
-      !usesLibrdkafka(variants[variant], 'producer')
-    )
-      return undefined
-    const own = settingOf(variants[variant], keyUnderProtocol(key, config.group ?? config.cluster), component)
-    return own ?? (counterpart ? settingOf(variants[variant], counterpart, component) : undefined)
-  }
-  const storedIn = (of: Scenario, variant: number, row: SettingRow): Value =>
-    of.variants[variant].config[component]?.[row.key] ?? row.default
-  // All variants share the unit of the input.
-  const isScaled = (row: SettingRow | undefined): boolean => row?.key === QUEUE_KBYTES_KEY && key !== row.key
-  const rows = scenario.variants.flatMap((_, variant) => rowIn(scenario, variant) ?? [])
-  const labelOf = (own: readonly SettingRow[]): string =>
-    (own.length > 0 && own.every(({ client }) => client) && librdkafkaLabels[own[0].key]) || declared.label
-  const label = labelOf(rows)
+  const declared = declaredSetting(key)
+  // Some labs offer the setting only because a variant runs librdkafka. The other variants then do not have the input.
+  const hasLibrdkafka = scenario.variants.some((variant) => usesLibrdkafka(variant, 'producer'))
+  const isOnlyForLibrdkafka = hasLibrdkafka && declared.librdkafkaLabs?.includes(scenario.lab)
 
-  // With more than a client and its broker, it matters where a setting belongs.
-  const note =
-    unit === 'bytes'
-      ? key === QUEUE_KBYTES_KEY
-        ? 'kilobytes'
-        : unit
-      : component === 'cluster' && !/^Consumer |\(/.test(label) && ownersOf(component, key)[0]
+  /** Returns the setting behind this input in a variant. Under the consumer protocol, that can be a setting of the broker. */
+  function findSetting({ variants }: Scenario, variantIndex: number): SettingRow | undefined {
+    const variant = variants[variantIndex]
+    if (isOnlyForLibrdkafka && !usesLibrdkafka(variant, 'producer')) return undefined
+    const groupConfig = variant.config.group ?? variant.config.cluster
+    const setting = settingOf(variant, keyUnderProtocol(key, groupConfig), component)
+    if (setting) return setting
+    return counterpart ? settingOf(variant, counterpart, component) : undefined
+  }
+
+  function readStoredValue({ variants }: Scenario, variant: number, setting: SettingRow): Value {
+    return variants[variant].config[component]?.[setting.key] ?? setting.default
+  }
+
+  function listChoices(current: Scenario, variant: number): Choice[] {
+    const setting = findSetting(current, variant)
+    if (!setting) return []
+    const words = listWords(setting, readStoredValue(current, variant, setting))
+    return words.map((word) => [word, word])
+  }
+
+  const settings = scenario.variants.map((_, variant) => findSetting(scenario, variant)).filter(isDefined)
+  const label = chooseLabel(key, settings)
+  const note = chooseNote(key, label, component)
+
   return {
     id: key,
     label,
     ...(note && { note }),
-    ...(slider && { range: sliderOf(slider, rows, isScaled) }),
-    ...(rows.some(hasWords)
-      ? {
-          choices(of, variant) {
-            const row = rowIn(of, variant)
-            return row ? wordsOf(row, storedIn(of, variant, row)).map((word) => [word, word]) : []
-          },
-        }
-      : {
-          bounds: {
-            name: key,
-            unit: unitOfSetting(key),
-            ...rangeOfAll(rows.filter((row) => !isScaled(row))),
-            ...(rows.length > 0 && rows.every((row) => row.allowsFraction) && { allowsFraction: true }),
-          },
-        }),
-    labelIn(of, variants) {
-      const own = labelOf(variants.flatMap((variant) => rowIn(of, variant) ?? []))
-      return own === declared.label || own === label ? undefined : own
+    ...(declared.slider && { range: fitSliderToLibrdkafka(declared.slider, key, settings) }),
+    ...(settings.some(hasWords) ? { choices: listChoices } : { bounds: findSharedBounds(key, settings) }),
+
+    labelIn(current, variants) {
+      const theirSettings = variants.map((variant) => findSetting(current, variant)).filter(isDefined)
+      const theirLabel = chooseLabel(key, theirSettings)
+      return theirLabel === declared.label || theirLabel === label ? undefined : theirLabel
     },
-    keyIn: (of, variant) => rowIn(of, variant)?.key,
-    writtenIn: (of, variant, value) => (isScaled(rowIn(of, variant)) ? toLibrdkafkaValue(key, value) : value),
-    path: (of, variant) => settingPath(variant, rowIn(of, variant)?.key ?? key, component),
-    get(of, variant) {
-      if (labOf(of).ignoresSetting?.(of, variant, key)) return undefined
-      const row = rowIn(of, variant)
-      if (row && isScaled(row)) return toJavaValue(key, storedIn(of, variant, row))
-      return row && (hasWords(row) ? toShown(storedIn(of, variant, row)) : storedIn(of, variant, row))
+
+    keyIn: (current, variant) => findSetting(current, variant)?.key,
+
+    writtenIn(current, variant, value) {
+      return storesBytesAsKilobytes(key, findSetting(current, variant)) ? toLibrdkafkaValue(key, value) : value
     },
-    set: (before, variants, value) =>
-      variants.reduce((after, variant) => {
-        const row = rowIn(before, variant)
-        if (!row || value === undefined) return after
-        const stored =
-          isScaled(row) || (row.client && key === ASSIGNOR_KEY) ? toLibrdkafkaValue(key, value) : toStored(row, value)
-        return setSetting(after, variant, row.key, isLiteral ? stored : unlessDefault(row, stored))
-      }, before),
-    parse(of, variant, typed, path) {
-      const row = rowIn(of, variant)
-      if (!row) return { problem: notInRelease(of.variants[variant], key, path, component) }
-      const text =
-        row.key === formerNames.acks ? typed.replace(/^all$/i, '-1') : asSimulatedChoice(key, typed, row.client)
-      if (isScaled(row)) return parseBytes(row, key, text, path)
-      return isLiteral
-        ? parseAlone(row, text, path)
-        : parseSetting(of.variants[variant], row.key, text, path, component)
+
+    path: (current, variant) => settingPath(variant, findSetting(current, variant)?.key ?? key, component),
+
+    get(current, variant) {
+      if (labOf(current).ignoresSetting?.(current, variant, key)) return undefined
+      const setting = findSetting(current, variant)
+      if (!setting) return undefined
+      return toInputValue(key, setting, readStoredValue(current, variant, setting))
+    },
+
+    set(before, variants, value) {
+      if (value === undefined) return before
+      let after = before
+      for (const variant of variants) {
+        const setting = findSetting(before, variant)
+        if (!setting) continue
+        const stored = toStoredValue(key, setting, value)
+        after = setSetting(after, variant, setting.key, isLiteral ? stored : unlessDefault(setting, stored))
+      }
+      return after
+    },
+
+    parse(current, variant, typedText, path) {
+      const setting = findSetting(current, variant)
+      if (!setting) return { problem: notInRelease(current.variants[variant], key, path, component) }
+      const text = normalizeTypedText(key, setting, typedText)
+      if (storesBytesAsKilobytes(key, setting)) return parseBytes(key, setting, text, path)
+      if (isLiteral) return parseIgnoringOtherSettings(setting, text, path)
+      return parseSetting(current.variants[variant], setting.key, text, path, component)
     },
   }
 }
 
-/** A slider reaches the default of librdkafka, and stays within its range. */
-function sliderOf(
-  [from, to]: readonly [number, number],
-  rows: readonly SettingRow[],
-  isScaled: (row: SettingRow) => boolean,
-): readonly [number, number] {
-  const native = rows.find(({ client }) => client)
-  if (!native) return [from, to]
-  const inUnit = (value: Value = 0): number => Number(isScaled(native) ? toJavaValue('buffer.memory', value) : value)
-  const usual = native.key === 'retries' || native.key.startsWith('max.in.flight') ? 0 : inUnit(native.default)
-  return [Math.max(from, inUnit(native.min)), Math.min(Math.max(to, usual), inUnit(native.max))]
+const isDefined = (setting: SettingRow | undefined): setting is SettingRow => setting !== undefined
+
+const isOfLibrdkafka = (setting: SettingRow): boolean => setting.client === 'librdkafka'
+
+/** Returns whether the user chooses the value from a list of words, and does not type a number. */
+const hasWords = (setting: SettingRow): boolean => setting.words !== undefined || setting.key === OLD_ACKS_KEY
+
+/** Returns whether an input that counts bytes stands for librdkafka's queue size, which counts kilobytes. */
+function storesBytesAsKilobytes(inputKey: string, setting: SettingRow | undefined): boolean {
+  return setting?.key === QUEUE_KBYTES_KEY && inputKey !== QUEUE_KBYTES_KEY
 }
 
-const hasWords = ({ key, words }: SettingRow): boolean => words !== undefined || key === formerNames.acks
+/** Returns librdkafka's label for the setting if all variants run that client, and otherwise the usual label. */
+function chooseLabel(inputKey: string, settings: readonly SettingRow[]): string {
+  const usualLabel = declaredSetting(inputKey).label
+  if (settings.length === 0 || !settings.every(isOfLibrdkafka)) return usualLabel
+  return librdkafkaLabels[settings[0].key] || usualLabel
+}
 
-const wordsOf = (row: SettingRow, stored: Value): string[] => [
-  ...new Set([...(row.words ? optionsFor(row, stored) : ['-1', '0', '1', '2', '3']), stored].map(toShown)),
-]
+/** Returns the word after the label: the unit of a size, or the process that has the setting, such as `broker`. */
+function chooseNote(inputKey: string, label: string, component: Component): string | undefined {
+  if (declaredSetting(inputKey).unit === 'bytes') return inputKey === QUEUE_KBYTES_KEY ? 'kilobytes' : 'bytes'
+  // Only with more than a client and its broker does it matter where a setting belongs.
+  if (component !== 'cluster') return undefined
+  const isLabelSpecific = label.startsWith('Consumer ') || label.includes('(')
+  return isLabelSpecific ? undefined : ownersOf(component, inputKey)[0]
+}
 
-/** The values that all these releases accept. Other settings can narrow them. */
-const rangeOfAll = (rows: readonly SettingRow[]): Pick<Bounds, 'min' | 'max'> => ({
-  min: Math.max(0, ...rows.map((row) => smallestValueOf(row) ?? 0)),
-  max: Math.min(Number.MAX_SAFE_INTEGER, ...rows.flatMap(({ max }) => max ?? [])),
-})
+/** Returns a slider's range that reaches the default of librdkafka, and stays within the values that librdkafka accepts. */
+function fitSliderToLibrdkafka(
+  [from, to]: SliderRange,
+  inputKey: string,
+  settings: readonly SettingRow[],
+): SliderRange {
+  const setting = settings.find(isOfLibrdkafka)
+  if (!setting) return [from, to]
+  const toInputUnit = (value: Value = 0): number =>
+    Number(storesBytesAsKilobytes(inputKey, setting) ? toJavaValue('buffer.memory', value) : value)
 
-/** acks=-1 and acks=all are the same, and Kafka 0.8.1 accepts only the number. */
-const toShown = (word: Value): string => (String(word) === '-1' ? 'all' : String(word))
+  // The defaults of these two are a million or more, which is too far for a slider.
+  const hasHugeDefault = setting.key === 'retries' || setting.key.startsWith('max.in.flight')
+  const wantedEnd = Math.max(to, hasHugeDefault ? 0 : toInputUnit(setting.default))
+  return [Math.max(from, toInputUnit(setting.min)), Math.min(wantedEnd, toInputUnit(setting.max))]
+}
 
-const toStored = ({ key }: SettingRow, value: Value): Value =>
-  key === formerNames.acks ? Number(value === 'all' ? -1 : value) : value
+/** Returns the numbers that all variants accept. Other settings can narrow them. */
+function findSharedBounds(inputKey: string, settings: readonly SettingRow[]): Bounds {
+  let min = 0
+  let max = Number.MAX_SAFE_INTEGER
+  for (const setting of settings) {
+    if (storesBytesAsKilobytes(inputKey, setting)) continue
+    min = Math.max(min, smallestValueOf(setting) ?? min)
+    max = Math.min(max, setting.max ?? max)
+  }
+  const bounds = { name: inputKey, unit: unitOfSetting(inputKey), min, max }
+  const allowsFraction = settings.length > 0 && settings.every((setting) => setting.allowsFraction)
+  return allowsFraction ? { ...bounds, allowsFraction } : bounds
+}
 
-function parseAlone(row: SettingRow, text: string, path: string): Parsed<Value> {
-  const parsed = row.words
-    ? { value: row.words.find((word) => word.toLowerCase() === text.toLowerCase()) ?? text }
-    : parseSettingNumber(text, 'The value', row.key, path, row.allowsFraction)
-  const problem = 'value' in parsed && settingProblem(row, parsed.value, path)
+/** Returns the words that a list offers, which always include the stored value. */
+function listWords(setting: SettingRow, stored: Value): string[] {
+  const offered = setting.words ? optionsFor(setting, stored) : OLD_ACKS_CHOICES
+  const words = [...offered, stored].map(toListedWord)
+  return [...new Set(words)]
+}
+
+/** acks=-1 and acks=all are the same, so a list has only `all`. */
+const toListedWord = (value: Value): string => (String(value) === '-1' ? 'all' : String(value))
+
+/** Converts a value of the scenario to one of the input. */
+function toInputValue(inputKey: string, setting: SettingRow, stored: Value): Value {
+  if (storesBytesAsKilobytes(inputKey, setting)) return toJavaValue(inputKey, stored)
+  return hasWords(setting) ? toListedWord(stored) : stored
+}
+
+/** Converts a value of the input to one of the scenario. */
+function toStoredValue(inputKey: string, setting: SettingRow, value: Value): Value {
+  const isLibrdkafkaAssignor = isOfLibrdkafka(setting) && inputKey === ASSIGNOR_KEY
+  if (storesBytesAsKilobytes(inputKey, setting) || isLibrdkafkaAssignor) return toLibrdkafkaValue(inputKey, value)
+  if (setting.key === OLD_ACKS_KEY) return value === 'all' ? -1 : Number(value)
+  return value
+}
+
+/** Returns a typed text as the setting spells it. For example, Kafka 0.8.1 accepts only `-1` for acks=all. */
+function normalizeTypedText(inputKey: string, setting: SettingRow, text: string): string {
+  if (setting.key === OLD_ACKS_KEY) return text.replace(/^all$/i, '-1')
+  return asSimulatedChoice(inputKey, text, setting.client)
+}
+
+function parseIgnoringOtherSettings(setting: SettingRow, text: string, path: string): Parsed<Value> {
+  if (setting.words) {
+    const matchingWord = setting.words.find((word) => word.toLowerCase() === text.toLowerCase())
+    const value = matchingWord ?? text
+    const problem = settingProblem(setting, value, path)
+    return problem ? { problem } : { value }
+  }
+  const parsed = parseSettingNumber(text, 'The value', setting.key, path, setting.allowsFraction)
+  if ('problem' in parsed) return parsed
+  const problem = settingProblem(setting, parsed.value, path)
   return problem ? { problem } : parsed
 }
 
-/** Reads bytes for a row that counts kilobytes. */
-function parseBytes(row: SettingRow, id: string, text: string, path: string): Parsed<Value> {
-  const parsed = parseSettingNumber(text, 'The value', id, path)
-  const problem = 'value' in parsed && settingProblem(row, toLibrdkafkaValue(id, parsed.value), path)
+/** Reads a number of bytes, and checks it against a setting that counts kilobytes. */
+function parseBytes(inputKey: string, setting: SettingRow, text: string, path: string): Parsed<Value> {
+  const parsed = parseSettingNumber(text, 'The value', inputKey, path)
+  if ('problem' in parsed) return parsed
+  const problem = settingProblem(setting, toLibrdkafkaValue(inputKey, parsed.value), path)
   return problem ? { problem } : parsed
 }

@@ -139,8 +139,10 @@ function overridable<Field extends OverrideField>(
   return {
     get: (scenario, variant) => read(valuesIn(scenario, variant)[field]),
     // The first variant uses the shared path, so that the path of a field does not change with its value.
-    path: (_, variant) =>
-      variant > 0 ? `variants.${variant}.world.${field}` : field === 'seed' ? field : `world.${field}`,
+    path(_, variant) {
+      if (variant > 0) return `variants.${variant}.world.${field}`
+      return field === 'seed' ? field : `world.${field}`
+    },
     set(before, variants, value) {
       const changeOf = (variant: number): Partial<Overridable> => ({
         [field]: write(value, valuesIn(before, variant)[field]),

@@ -264,12 +264,14 @@ function parseParam(piece: string): readonly [string, string] {
   return [key, percentDecode(text)]
 }
 
-/** The first problem, and how many more there are. */
+/** Describes the first problem, and says how many more there are. */
 function summarizeProblems(problems: readonly Problem[]): string {
-  const [first] = problems
-  const others = problems.length - 1
-  const more = others === 0 ? '' : others === 1 ? ' There is 1 more problem.' : ` There are ${others} more problems.`
-  return first ? `This link is not valid. ${describeProblem(first)}${more}` : ''
+  if (problems.length === 0) return ''
+  const summary = `This link is not valid. ${describeProblem(problems[0])}`
+  const otherCount = problems.length - 1
+  if (otherCount === 0) return summary
+  if (otherCount === 1) return `${summary} There is 1 more problem.`
+  return `${summary} There are ${otherCount} more problems.`
 }
 
 function decodeCompressed(text: string, rest: string, parseStored: typeof parse): Decoded {

@@ -77,6 +77,12 @@ const looksLikeSetting = (key: string): boolean => key.includes('.') || settingK
 /** Variant keys that contain a dot but are not settings. */
 const notSettings = new RegExp(`^(?:knob\\.|clients\\.|parked\\.|kernel\\.(?:${Object.keys(kernelParams).join('|')})$)`)
 
+function booleanOrText(text: string): boolean | string {
+  if (text === 'true') return true
+  if (text === 'false') return false
+  return text
+}
+
 /** Reads the parameters with the variant's prefix `at`, and removes them from `left`. */
 function variantIn(left: Map<string, string>, at: string, component: Component): Input {
   const own = [...left]
@@ -88,9 +94,7 @@ function variantIn(left: Map<string, string>, at: string, component: Component):
     own.filter(([key]) => key.startsWith(prefix)).map(([key, value]) => [key.slice(prefix.length), value] as const)
   const settings = (of: readonly (readonly [string, string])[]) =>
     of.map(([key, value]) => [key, isLongText(value) ? value : numberOrText(value)] as const)
-  const knobs = under('knob.').map(
-    ([knob, value]) => [knob, value === 'true' ? true : value === 'false' ? false : value] as const,
-  )
+  const knobs = under('knob.').map(([knob, value]) => [knob, booleanOrText(value)] as const)
   const parked = settings(under('parked.'))
   const config = settings(own.filter(([key]) => looksLikeSetting(key) && !notSettings.test(key)))
   const world = takeFields(overrideFields, '', (key) => flat.get(key))

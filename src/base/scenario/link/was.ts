@@ -1,9 +1,11 @@
-// The scenario before the user's edits, as the key `was` of a view stores it.
+// Writes and reads the baseline in a link, so that whoever opens the link sees the same comparison of before and after.
+// The baseline is the scenario before the user's edits. The view stores it under the key `was`, in one of two forms:
 //
-//   was=frozen.1                                   a preset and its revision
-//   was=latency:5+v2.request.timeout.ms:           the parameters (params.ts) that differed. An empty one was not set.
+//   was=frozen.1                            a preset and its revision
+//   was=latency:5+v2.request.timeout.ms:    the link parameters (params.ts) in which the baseline differs
 //
-// Only values count: the seed, the length, the world and the variants. A text that cannot be read means no "was".
+// The second says that the latency was 5 ms, and that variant 2 did not set request.timeout.ms. A `+` is a link's space.
+// Only the "values" of a scenario count: the seed, the length, the world and the variants.
 
 import { memoize } from '../../core/memoize.ts'
 import { toLibrdkafkaValue } from '../../kafka/settings/librdkafkaKeys.ts'
@@ -20,89 +22,134 @@ import { percentDecode } from './checksum.ts'
 import { diffParams, type LinkParams, linkParamsOf, mergeParams } from './params.ts'
 import { inputFromParams } from './readParams.ts'
 
-const valueParamsOf = memoize(
+/** Returns the text of `was` for the view of `scenario`, or undefined if it would be too long. */
+export function writeWas(baseline: Scenario, scenario: Scenario): string | undefined {
+  const equalPreset = labOf(baseline).presets.find((preset) => diffValues(baseline, preset.scenario).size === 0)
+  if (equalPreset) return formatPresetName(equalPreset)
+
+  const differences = diffValues(withCurrentNames(baseline, scenario), scenario)
+  const pieces = [...differences].map(([key, value]) => `${key}:${escapeValue(value)}`)
+  const text = pieces.sort().join(' ')
+  return text.length <= limits.wasLength ? text : undefined
+}
+
+/** Returns the baseline that the view names. Returns undefined if there is none, or if it cannot be read, run or compared. */
+export function readWas({ view, ...scenario }: Scenario): Scenario | undefined {
+  if (!view?.was) return undefined
+  const namedPreset = labOf(scenario).presets.find((preset) => formatPresetName(preset) === view.was)
+  const baseline = namedPreset?.scenario ?? applyDifferences(scenario, view.was)
+  if (!baseline || !isComparable(baseline, scenario)) return undefined
+  const canRun = configRejectionsOf(baseline).length === 0
+  return canRun ? baseline : undefined
+}
+
+/** Returns whether the results of two scenarios can be compared variant by variant. */
+export const isComparable = (a: Scenario, b: Scenario): boolean =>
+  a.lab === b.lab && a.world.workload.kind === b.world.workload.kind && a.variants.length === b.variants.length
+
+/** Matches `v2.name`. */
+const VARIANT_NAME_PARAM = /^v\d+\.name$/
+
+/** Returns whether two scenarios differ in a value other than the name of a variant. */
+export function differsInValues(a: Scenario, b: Scenario): boolean {
+  const differentParams = [...diffValues(a, b).keys()]
+  return differentParams.some((param) => !VARIANT_NAME_PARAM.test(param))
+}
+
+/** Returns a scenario with the values of another. Its title, steps and requirements stay. */
+export function withValuesOf(scenario: Scenario, { seed, until, world, variants }: Scenario): Scenario {
+  return { ...scenario, seed, until, world, variants }
+}
+
+/** Returns the link parameters of a scenario's values. */
+const toValueParams = memoize(
   ({ v, lab, seed, until, world, variants }: Scenario): LinkParams =>
     linkParamsOf({ v, lab, title: '', seed, until, world, variants }),
 )
 
-const differences = (was: Scenario, scenario: Scenario): LinkParams =>
-  diffParams(valueParamsOf(was), valueParamsOf(scenario))
-
-/** Whether 2 scenarios differ in a value. The name of a variant is none. */
-export const differsInValues = (a: Scenario, b: Scenario): boolean =>
-  [...differences(a, b).keys()].some((key) => !/^v\d+\.name$/.test(key))
-
-/** A scenario with the values of another. Its title, steps and requirements stay. */
-export const withValuesOf = (scenario: Scenario, { seed, until, world, variants }: Scenario): Scenario => ({
-  ...scenario,
-  seed,
-  until,
-  world,
-  variants,
-})
-
-/** Whether the results of 2 scenarios can be compared variant by variant. */
-export const isComparable = (a: Scenario, b: Scenario): boolean =>
-  a.lab === b.lab && a.world.workload.kind === b.world.workload.kind && a.variants.length === b.variants.length
-
-const nameOf = ({ link, revision }: Preset): string => `${link}.${revision}`
-
-/** People rename their hosts before they share a link, so the earlier names must not travel in it. */
-function withPresentNames(was: Scenario, scenario: Scenario): Scenario {
-  const { nodes: named } = setNodeCount(scenario, Math.max(was.world.nodes.length, scenario.world.nodes.length)).world
-  const nodes = was.world.nodes.map((node, n) => ({ ...node, name: named[n].name }))
-  const variants = was.variants.map((variant, n) => ({ ...variant, name: scenario.variants[n].name }))
-  return renameOutdatedVariants(scenario, { ...was, world: { ...was.world, nodes }, variants })
+/** Returns the parameters that turn the values of `scenario` into those of `baseline`. */
+function diffValues(baseline: Scenario, scenario: Scenario): LinkParams {
+  return diffParams(toValueParams(baseline), toValueParams(scenario))
 }
 
-/** The text that stands for `was` in the view of `scenario`. Undefined if it would be too long. */
-export function writeWas(was: Scenario, scenario: Scenario): string | undefined {
-  const preset = labOf(was).presets.find((each) => differences(was, each.scenario).size === 0)
-  if (preset) return nameOf(preset)
-  const text = [...differences(withPresentNames(was, scenario), scenario)]
-    .map(([key, value]) => `${key}:${value.replace(/[%\s]/g, encodeURIComponent)}`)
-    .sort()
-    .join(' ')
-  return text.length <= limits.wasLength ? text : undefined
+const formatPresetName = ({ link, revision }: Preset): string => `${link}.${revision}`
+
+/** Escapes `%` and white space, because a space separates the parameters: `zone A` becomes `zone%20A`. */
+const escapeValue = (value: string): string => value.replace(/[%\s]/g, encodeURIComponent)
+
+/**
+ * Returns the baseline with the names that the hosts and variants have now. People rename their hosts before they share
+ * a link, so the earlier names must not travel in it.
+ */
+function withCurrentNames(baseline: Scenario, scenario: Scenario): Scenario {
+  const nodeCount = Math.max(baseline.world.nodes.length, scenario.world.nodes.length)
+  const currentNodes = setNodeCount(scenario, nodeCount).world.nodes
+  const nodes = baseline.world.nodes.map((node, index) => ({ ...node, name: currentNodes[index].name }))
+  const variants = baseline.variants.map((variant, index) => ({ ...variant, name: scenario.variants[index].name }))
+  return renameOutdatedVariants(scenario, { ...baseline, world: { ...baseline.world, nodes }, variants })
 }
 
-/** The earlier scenario that the view names. Undefined if there is none, or if it cannot run or be compared. */
-export function readWas({ view, ...scenario }: Scenario): Scenario | undefined {
-  if (!view?.was) return undefined
-  const preset = labOf(scenario).presets.find((each) => nameOf(each) === view.was)
-  const was = preset?.scenario ?? withDifferences(scenario, view.was)
-  return was && isComparable(was, scenario) && configRejectionsOf(was).length === 0 ? was : undefined
-}
+/** Returns the scenario with the differences in a text such as `latency:5 seed:7`, or undefined if they are not valid. */
+function applyDifferences(scenario: Scenario, text: string): Scenario | undefined {
+  const differences = withLibrdkafkaKeys(parseDifferences(text), scenario)
+  if (changesLabOrWorkload(differences, scenario)) return undefined
 
-/** A text of 1.4 has Java's keys for a librdkafka client. One that changes the client has the keys of the earlier one. */
-function withLibrdkafkaParams(change: LinkParams, { variants, world }: Scenario): LinkParams {
-  const component = componentOf(world.workload)
-  const entries = [...change].flatMap(([param, text]): [string, string][] => {
-    const [, at = '', n, id = ''] = /^(v(\d+)\.)(.*)$/.exec(param) ?? []
-    const variant = variants[Number(n) - 1]
-    const isOfJava = variant?.clients && settingOf(variant.kafka, id, component)
-    if (!isOfJava || [...change.keys()].some((each) => each.startsWith(`${at}clients.`) || each === `${at}kafka`))
-      return [[param, text]]
-    const key = settingOf(variant, id, component)?.key
-    if (key === undefined) return [[`${at}parked.${id}`, text]]
-    return [[at + key, text && key !== id ? String(toLibrdkafkaValue(id, Number(text))) : text]]
-  })
-  return new Map(entries)
-}
-
-function withDifferences(scenario: Scenario, text: string): Scenario | undefined {
-  const written = new Map(
-    text.split(' ').map((piece) => {
-      const [key, ...value] = piece.split(':')
-      return [key, percentDecode(value.join(':'))]
-    }),
-  )
-  const change = withLibrdkafkaParams(written, scenario)
-  // These parameters can name another lab, which the page has not loaded.
-  const [kind] = (change.get('workload') ?? '').split(',')
-  if (change.has('lab') || (kind && kind !== valueParamsOf(scenario).get('workload')?.split(',')[0])) return undefined
-  const { input, unknownKeys } = inputFromParams(mergeParams(valueParamsOf(scenario), change))
+  const { input, unknownKeys } = inputFromParams(mergeParams(toValueParams(scenario), differences))
   // A variant keeps its choice of Java only next to the `targets` that it overrides.
   const parsed = parse({ ...(input as object), targets: scenario.targets })
-  return 'scenario' in parsed && unknownKeys.length === 0 ? withValuesOf(scenario, parsed.scenario) : undefined
+  if (!('scenario' in parsed) || unknownKeys.length > 0) return undefined
+  return withValuesOf(scenario, parsed.scenario)
+}
+
+function parseDifferences(text: string): LinkParams {
+  const differences = new Map<string, string>()
+  for (const piece of text.split(' ')) {
+    const [param, ...valueParts] = piece.split(':')
+    differences.set(param, percentDecode(valueParts.join(':')))
+  }
+  return differences
+}
+
+/** Such differences must not be parsed, because they can name another lab, which the page has not loaded. */
+function changesLabOrWorkload(differences: LinkParams, scenario: Scenario): boolean {
+  if (differences.has('lab')) return true
+  // The parameter starts with the kind of workload, as in `leader,2`.
+  const newKind = differences.get('workload')?.split(',')[0]
+  if (!newKind) return false
+  return newKind !== toValueParams(scenario).get('workload')?.split(',')[0]
+}
+
+/**
+ * Converts the differences in a link of version 1.4, which had Java's keys even for a librdkafka client. For example,
+ * `v1.request.timeout.ms` becomes `v1.socket.timeout.ms`.
+ */
+function withLibrdkafkaKeys(differences: LinkParams, scenario: Scenario): LinkParams {
+  return new Map([...differences].map(([param, text]) => convertJavaParam(param, text, differences, scenario)))
+}
+
+/** Splits `v2.linger.ms` into `v2.`, `2` and `linger.ms`. */
+const VARIANT_PARAM = /^(v(\d+)\.)(.*)$/
+
+function convertJavaParam(
+  param: string,
+  text: string,
+  differences: LinkParams,
+  scenario: Scenario,
+): [param: string, text: string] {
+  const match = VARIANT_PARAM.exec(param)
+  if (!match) return [param, text]
+  const [, prefix, variantNumber, javaKey] = match
+  const variant = scenario.variants[Number(variantNumber) - 1]
+  const component = componentOf(scenario.world.workload)
+  if (!variant?.clients || !settingOf(variant.kafka, javaKey, component)) return [param, text]
+
+  // If the baseline had another client or release, the differences already have the keys of that one.
+  const changesClient = [...differences.keys()].some((other) => other.startsWith(`${prefix}clients.`))
+  if (changesClient || differences.has(`${prefix}kafka`)) return [param, text]
+
+  const clientKey = settingOf(variant, javaKey, component)?.key
+  // A scenario "parks" a setting that its client lacks: the value is kept, but has no effect.
+  if (clientKey === undefined) return [`${prefix}parked.${javaKey}`, text]
+  if (clientKey === javaKey || text === '') return [prefix + clientKey, text]
+  return [prefix + clientKey, String(toLibrdkafkaValue(javaKey, Number(text)))]
 }

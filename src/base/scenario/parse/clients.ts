@@ -1,8 +1,11 @@
-// Reads a variant's clients, and migrates the scenarios that named librdkafka only in `targets`.
+// Reads which client library a variant runs, as in `"clients": { "producer": "librdkafka" }`. It also migrates the older
+// scenarios that named librdkafka only in the scenario's field `targets`.
 //
-// Up to 1.4, the Java client simulated librdkafka. A scenario stored Java's keys, and `targets` had the 3 values that
-// Java lacks. So a role that has librdkafka only through `targets` is read as a Java client, and then converted:
-// request.timeout.ms=5000 becomes socket.timeout.ms=5000. The result has its own `clients`, so this happens only once.
+// Up to version 1.4 of this project, the Java client simulated librdkafka. A scenario stored Java's keys, and `targets`
+// had the 3 values that Java lacks: ackTimeout, socketTimeout and queueRecords. So a producer or consumer that has
+// librdkafka only through `targets` is read as a Java client, and then converted: request.timeout.ms=5000 becomes
+// socket.timeout.ms=5000, and the 3 values move into the settings. The result has its own `clients`, so this happens
+// only once.
 
 import {
   type Client,
@@ -13,28 +16,62 @@ import {
   usesLibrdkafka,
 } from '../../kafka/clients.ts'
 import { ACK_TIMEOUT_KEY, QUEUE_RECORDS_KEY } from '../../kafka/settings/librdkafkaKeys.ts'
+import type { Value } from '../../kafka/settings/types.ts'
 import type { Values } from '../edit/clientSettings.ts'
 import { componentOf } from '../labs.ts'
 import type { Scenario } from '../scenario.ts'
 import { childPath, describeUnknown, type Reader } from './reader.ts'
 
-/** The libraries and languages that people name in place of librdkafka. */
-const BINDINGS = /python|^go(lang)?$|confluent|\.?net$|^c(#|\+\+)?$|rdkafka.|.-rdkafka|^rdkafka|rust|node|kcat/i
+/** Matches the libraries and languages that people name in place of librdkafka: `python`, `.NET`, `C++`, `node-rdkafka`. */
+const BINDING_NAME = /python|^go(lang)?$|confluent|\.?net$|^c(#|\+\+)?$|rdkafka.|.-rdkafka|^rdkafka|rust|node|kcat/i
+const BINDING_NAME_LENGTH_LIMIT = 40
+
+/** librdkafka's default of linger.ms. */
+const DEFAULT_LINGER_MS = 5
+
+/**
+ * Reads the clients that a variant names. `allowedRoles` are the roles (producer, consumers) whose client it can choose.
+ * Problems are reported to `reader`.
+ */
+export function readClients(
+  input: unknown,
+  path: string,
+  allowedRoles: readonly ClientRole[],
+  reader: Reader,
+): Clients {
+  const clientsByRole: { [role in ClientRole]?: Client } = {}
+
+  // In a file, one word stands for all roles. Only the reader of files ignores case.
+  if (typeof input === 'string' && reader.ignoresCase) {
+    const client = readClient(input, path, allowedRoles[0] ?? 'producer', allowedRoles, reader)
+    if (!client) return {}
+    for (const role of allowedRoles) clientsByRole[role] = client
+    return clientsByRole
+  }
+
+  const fields = reader.fields(input, path, clientRoles)
+  for (const role of clientRoles) {
+    if (!fields?.has(role)) continue
+    const client = readClient(fields.get(role), childPath(path, role), role, allowedRoles, reader)
+    if (client && allowedRoles.includes(role)) clientsByRole[role] = client
+  }
+  return clientsByRole
+}
 
 function readClient(
   input: unknown,
   path: string,
   role: ClientRole,
-  roles: readonly ClientRole[],
+  allowedRoles: readonly ClientRole[],
   reader: Reader,
 ): Client | undefined {
-  if (typeof input === 'string' && input.length < 40 && BINDINGS.test(input.trim())) {
+  if (isBindingName(input)) {
     const hint = 'For Confluent’s Python, Go and .NET clients, use "librdkafka". Other libraries are not simulated.'
     reader.add(path, describeUnknown(input), hint)
     return undefined
   }
   const client = reader.oneOf(input, path, clients)
-  if (client === 'librdkafka' && !roles.includes(role))
+  if (client === 'librdkafka' && !allowedRoles.includes(role))
     reader.add(
       path,
       `This workload cannot run librdkafka as its ${role}.`,
@@ -43,79 +80,83 @@ function readClient(
   return client
 }
 
-/** The clients that a variant names. `roles` are those that it can choose. In a file, 1 word stands for all of them. */
-export function readClients(input: unknown, path: string, roles: readonly ClientRole[], reader: Reader): Clients {
-  if (typeof input === 'string' && reader.ignoresCase) {
-    const client = readClient(input, path, roles[0] ?? 'producer', roles, reader)
-    return Object.fromEntries(client ? roles.map((role) => [role, client]) : [])
-  }
-  const fields = reader.fields(input, path, clientRoles)
-  const entries = clientRoles.flatMap((role) => {
-    const client = fields?.has(role) && readClient(fields.get(role), childPath(path, role), role, roles, reader)
-    return client && roles.includes(role) ? [[role, client]] : []
-  })
-  return Object.fromEntries(entries)
+function isBindingName(input: unknown): boolean {
+  return typeof input === 'string' && input.length < BINDING_NAME_LENGTH_LIMIT && BINDING_NAME.test(input.trim())
 }
 
 type Targets = NonNullable<Scenario['targets']>
 
-let migrates = true
+/** This is false only during a call of `withoutMigration`. */
+let isMigrationOn = true
 
-/** The `targets` that choose the clients of the variants which are being read. */
-export const targetsToMigrate = (targets: Targets | undefined): Targets | undefined => (migrates ? targets : undefined)
+/** Returns the `targets` that choose the clients of the variants which are being read. */
+export function targetsToMigrate(targets: Targets | undefined): Targets | undefined {
+  return isMigrationOn ? targets : undefined
+}
 
 /** Calls a synchronous reader of links or files, in which `targets` then chooses no client. Never run such a scenario. */
 export function withoutMigration<Read>(read: () => Read): Read {
-  migrates = false
+  isMigrationOn = false
   try {
     return read()
   } finally {
-    migrates = true
+    isMigrationOn = true
   }
 }
 
+/** Each value of `targets` that the migration moves, with the setting that it becomes. */
+const settingKeysByTarget = {
+  ackTimeout: ACK_TIMEOUT_KEY,
+  socketTimeout: 'socket.timeout.ms',
+  queueRecords: QUEUE_RECORDS_KEY,
+}
+
 /**
- * Adds the values that `targets` has for a librdkafka producer. The variant's own values take precedence, with 1 exception.
+ * Adds the values of `targets` to the settings of a librdkafka producer. The variant's own values take precedence, with
+ * one exception.
  *
  * The Java producer requires that the request timeout plus linger.ms fits into the delivery timeout. So a scenario for
  * message.timeout.ms=30000 and socket.timeout.ms=60000 stored a request timeout of 29995. The user never set that value,
  * so the one in `targets` replaces it.
  */
 export function withValuesOfTargets(values: Values, { ackTimeout, socketTimeout, queueRecords }: Targets): Values {
-  const longestForJava = Number(values['message.timeout.ms']) - Number(values['linger.ms'] ?? 5)
-  const stored = Number(values['socket.timeout.ms'] ?? longestForJava)
-  const isShortened = socketTimeout !== undefined && stored === longestForJava && stored < socketTimeout
-  return {
-    ...(ackTimeout !== undefined && { [ACK_TIMEOUT_KEY]: ackTimeout }),
-    ...(queueRecords !== undefined && { [QUEUE_RECORDS_KEY]: queueRecords }),
-    ...(socketTimeout !== undefined && { 'socket.timeout.ms': socketTimeout }),
-    ...values,
-    ...(isShortened && { 'socket.timeout.ms': socketTimeout }),
-  }
+  const targetValues: { [key: string]: number } = {}
+  if (ackTimeout !== undefined) targetValues[ACK_TIMEOUT_KEY] = ackTimeout
+  if (queueRecords !== undefined) targetValues[QUEUE_RECORDS_KEY] = queueRecords
+  if (socketTimeout !== undefined) targetValues['socket.timeout.ms'] = socketTimeout
+  const merged = { ...targetValues, ...values }
+  if (socketTimeout === undefined) return merged
+
+  const longestForJavaMs = Number(values['message.timeout.ms']) - Number(values['linger.ms'] ?? DEFAULT_LINGER_MS)
+  const storedTimeoutMs = Number(values['socket.timeout.ms'] ?? longestForJavaMs)
+  const wasShortenedForJava = storedTimeoutMs === longestForJavaMs && storedTimeoutMs < socketTimeout
+  return wasShortenedForJava ? { ...merged, 'socket.timeout.ms': socketTimeout } : merged
 }
 
-/** The scenario without the values of `targets` that were moved into the settings of its librdkafka producers. */
+/** Returns the scenario without the values of `targets` that were moved into the settings of its librdkafka producers. */
 export function withoutMovedTargets(scenario: Scenario): Scenario {
-  if (!scenario.targets?.producer || !scenario.variants.some((each) => usesLibrdkafka(each, 'producer')))
-    return scenario
-  const { ackTimeout: _, socketTimeout: __, queueRecords: ___, ...targets } = scenario.targets
-  return { ...scenario, targets }
+  if (!scenario.targets?.producer) return scenario
+  const hasLibrdkafkaProducer = scenario.variants.some((variant) => usesLibrdkafka(variant, 'producer'))
+  if (!hasLibrdkafkaProducer) return scenario
+  const { ackTimeout: _, socketTimeout: __, queueRecords: ___, ...remainingTargets } = scenario.targets
+  return { ...scenario, targets: remainingTargets }
 }
-
-const movedKeys = { ackTimeout: ACK_TIMEOUT_KEY, socketTimeout: 'socket.timeout.ms', queueRecords: QUEUE_RECORDS_KEY }
 
 /**
- * The scenario as a result has it. Scripts read the moved values from `targets`, so it repeats those on which all
+ * Returns the scenario as a result has it. Scripts read the moved values from `targets`, so it repeats those on which all
  * librdkafka producers agree. Parsing it gives the same scenario again.
  */
 export function withMovedTargets(scenario: Scenario): Scenario {
   const { targets, variants, world } = scenario
   if (!targets?.producer) return scenario
   const component = componentOf(world.workload)
-  const producers = variants.filter((each) => usesLibrdkafka(each, 'producer'))
-  const shared = Object.entries(movedKeys).flatMap(([field, key]) => {
-    const [value, ...others] = new Set(producers.map(({ config }) => config[component]?.[key]))
-    return value === undefined || others.length > 0 ? [] : [[field, value]]
-  })
-  return { ...scenario, targets: { ...targets, ...Object.fromEntries(shared) } }
+  const librdkafkaVariants = variants.filter((variant) => usesLibrdkafka(variant, 'producer'))
+
+  const agreedValues: { [target: string]: Value } = {}
+  for (const [target, key] of Object.entries(settingKeysByTarget)) {
+    const distinctValues = new Set(librdkafkaVariants.map(({ config }) => config[component]?.[key]))
+    const [value] = distinctValues
+    if (distinctValues.size === 1 && value !== undefined) agreedValues[target] = value
+  }
+  return { ...scenario, targets: { ...targets, ...agreedValues } }
 }

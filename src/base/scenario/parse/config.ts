@@ -1,4 +1,12 @@
-// Reads the settings of a variant: those in force, and those that are parked (kept for another release or client).
+// Reads the Kafka settings of a variant from untrusted input, such as `{ "producer": { "linger.ms": 5 } }`. A setting
+// that is not valid is reported to the reader and left out, so that the user learns of all problems at once.
+//
+// A variant has two sets of settings. Those in `config` are in force. Those in `parked` are settings that its release or
+// client lacks. They have no effect, and are kept in case the user changes the release or the client back.
+//
+// A client is "inherited" if the variant does not name it, and only the scenario's field `targets` makes it librdkafka.
+// Older scenarios are like that, and have Java's keys. So those keys are accepted here, and `withSettingsOfTargets`
+// converts them afterwards: request.timeout.ms=5000 becomes socket.timeout.ms=5000.
 
 import type { Problem } from '../../core/problem.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'
@@ -13,169 +21,229 @@ import { withValuesOfTargets } from './clients.ts'
 import { excerpt, type ReadClients, type Reader } from './reader.ts'
 import { conflictProblem, isLongText, notInRelease, rangeHint, settingProblem } from './settingValues.ts'
 
-/** The variant whose settings are read. `own` has the clients that it names itself. `clients` includes those of `targets`. */
-type Owner = ReadClients & { readonly kafka: string; readonly component: Component }
+/** The variant whose settings are read. `own` has the clients that it names itself. `clients` includes the inherited ones. */
+type ReadVariant = ReadClients & { readonly kafka: string; readonly component: Component }
+
+/** A setting of the input, with the path at which its problems are reported. */
+type InputSetting = { readonly key: string; readonly value: Value; readonly path: string }
 
 type Pair = readonly [key: string, value: Value]
 
-/** Reads a component's settings as [key, value, path]. Only checks that each value is a number, string or boolean. */
-function readSettings(
-  input: unknown,
-  path: string,
-  of: Omit<Owner, 'kafka'>,
-  reader: Reader,
-): [string, Value, string][] {
-  return reader.settings(input, path, of.component, of).flatMap(([key, value]) => {
-    const at = reader.settingPath(path, of.component, key)
-    if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return [[key, value, at]]
-    reader.add(at, 'A setting must be a number, a string or a boolean.', 'Remove it to use the default.')
-    return []
-  })
+/** The longest text that is kept although it was not checked against the definition of its setting. */
+const MAX_UNCHECKED_LENGTH = limits.nameLength * 2
+
+/** Reads the settings that are in force. Each is checked by itself, and then against the others. */
+export function readConfig(input: unknown, path: string, variant: ReadVariant, reader: Reader): Config {
+  const { component } = variant
+  const validPairs: Pair[] = []
+  for (const setting of readSettings(input, path, variant, reader)) {
+    const pair = checkSetting(setting, variant, reader)
+    if (pair) validPairs.push(pair)
+  }
+  if (reader.keepsRejectedValues) return toConfig(validPairs, component)
+
+  const values = Object.fromEntries(validPairs)
+  const acceptedPairs: Pair[] = []
+  for (const [key, value] of validPairs) {
+    const conflict = findConflict(variant, values, key, reader.settingPath(path, component, key))
+    if (conflict) reader.problems.push(conflict)
+    else acceptedPairs.push([key, value])
+  }
+  return toConfig(acceptedPairs, component)
+}
+
+/** Reads the settings that are kept for other releases and clients. Returns undefined if there are none. */
+export function readParked(input: unknown, path: string, variant: ReadVariant, reader: Reader): Config | undefined {
+  const { component } = variant
+  const pairs: Pair[] = []
+  for (const setting of readSettings(input, path, { component, isParked: true }, reader)) {
+    const problem = findParkedProblem(setting, variant)
+    if (problem) {
+      reader.problems.push(problem)
+      continue
+    }
+    const { key, value } = setting
+    // Adding 0 turns -0 into 0.
+    if (typeof value === 'number') pairs.push([key, value + 0])
+    else if (typeof value === 'boolean') pairs.push([key, value])
+    else if (reader.text(value, setting.path, MAX_UNCHECKED_LENGTH, '') === value) pairs.push([key, value])
+  }
+  return pairs.length > 0 ? toConfig(pairs, component) : undefined
 }
 
 /** Checks each setting against the newest release that has it, so that a wrong release hides no other problem. */
 export function checkWithoutRelease(input: unknown, path: string, component: Component, reader: Reader): void {
-  for (const [key, value, at] of readSettings(input, path, { component }, reader)) {
-    const row = settingInAnyRelease(key, component)
-    const problem = row && settingProblem(row, value, at)
+  for (const setting of readSettings(input, path, { component }, reader)) {
+    const definition = settingInAnyRelease(setting.key, component)
+    if (!definition) continue
+    const problem = settingProblem(definition, setting.value, setting.path)
     if (problem) reader.problems.push(problem)
   }
 }
 
-const placeOf = (key: string): number => settingKeys.indexOf(settingIdOf(key))
+/** Reads a component's settings. It only checks that each value is a number, a string or a boolean. */
+function readSettings(
+  input: unknown,
+  configPath: string,
+  variant: Omit<ReadVariant, 'kafka'>,
+  reader: Reader,
+): InputSetting[] {
+  const settings: InputSetting[] = []
+  for (const [key, value] of reader.settings(input, configPath, variant.component, variant)) {
+    const path = reader.settingPath(configPath, variant.component, key)
+    const isScalar = typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean'
+    if (isScalar) settings.push({ key, value, path })
+    else reader.add(path, 'A setting must be a number, a string or a boolean.', 'Remove it to use the default.')
+  }
+  return settings
+}
 
-/** Sorts settings in table order, so that equal configurations serialize identically. */
-const configOf = (pairs: readonly Pair[], component: Component): Config =>
-  pairs.length > 0 ? { [component]: Object.fromEntries(pairs.toSorted(([a], [b]) => placeOf(a) - placeOf(b))) } : {}
+/** Returns a setting as the scenario stores it. If it is not valid, reports why and returns undefined. */
+function checkSetting({ key, value, path }: InputSetting, variant: ReadVariant, reader: Reader): Pair | undefined {
+  const definition = findDefinition(variant, key, value)
+  if (!definition) {
+    reader.problems.push(notInRelease(variant, key, path, variant.component))
+    return undefined
+  }
 
-/** Whether the client that has a setting is librdkafka only through `targets`. A Java key then keeps its meaning. */
-function isInherited({ clients, own, component }: Owner, key: string): boolean {
+  // A number or boolean in a file may be a string in Kafka, as in acks=1. A huge number is kept as text too.
+  const isStoredAsText = definition.words !== undefined || isLongText(value)
+  if (!isStoredAsText && typeof value !== 'number') {
+    const hint = typeof value === 'string' ? 'Write it without quotes.' : rangeHint(definition)
+    reader.add(path, `${key} must be a number.`, hint)
+    return undefined
+  }
+
+  const problem = settingProblem(definition, value, path)
+  if (problem) {
+    const isKeptForDraft = reader.keepsRejectedValues && canFormShow(value)
+    if (!isKeptForDraft) {
+      reader.problems.push(problem)
+      return undefined
+    }
+  }
+  // Adding 0 turns -0 into 0.
+  return [definition.key, isStoredAsText ? String(value) : Number(value) + 0]
+}
+
+/** Returns whether a form can show a value that its setting rejects. */
+function canFormShow(value: Value): boolean {
+  if (typeof value === 'string') return excerpt(value, MAX_UNCHECKED_LENGTH) === value
+  return Number.isFinite(Number(value))
+}
+
+/**
+ * Returns the definition against which a value is checked, or undefined if the variant has no such setting.
+ *
+ * A client that the variant names itself accepts only its own keys. For librdkafka, request.timeout.ms is then the
+ * setting that is stored as topic.request.timeout.ms. An inherited client accepts Java's keys too. If both clients have
+ * the key, librdkafka's definition is used, unless only Java's accepts the value.
+ */
+function findDefinition(variant: ReadVariant, key: string, value: Value): SettingRow | undefined {
+  const { kafka, component } = variant
+  // For librdkafka and a Java key, this is the nearest setting, which can have another key.
+  const definition = settingOf(variant, key, component)
+
+  if (!isForInheritedClient(variant, key)) {
+    const isAckTimeout = definition?.client === 'librdkafka' && key === documentedKeyOf(ACK_TIMEOUT_KEY)
+    if (isAckTimeout) return settingOf(variant, ACK_TIMEOUT_KEY, component)
+    return definition?.key === key ? definition : undefined
+  }
+
+  const javaDefinition = settingOf(kafka, key, component)
+  if (!definition) return javaDefinition
+  if (definition.key !== key) return javaDefinition ?? settingInAnyRelease(key, component)
+  const isValidOnlyInJava =
+    javaDefinition && settingProblem(definition, value, '') && !settingProblem(javaDefinition, value, '')
+  return isValidOnlyInJava ? javaDefinition : definition
+}
+
+function isForInheritedClient({ clients, own, component }: ReadVariant, key: string): boolean {
   const role = roleOfSetting(settingIdOf(key), component)
   return role !== undefined && usesLibrdkafka({ clients }, role) && !own?.[role]
 }
 
-/**
- * The row of the settings table against which a value is checked.
- *
- * A client that the variant names itself accepts only its own keys. For librdkafka, request.timeout.ms is then the
- * setting that is stored as topic.request.timeout.ms. An inherited client accepts Java's keys too. If both clients have
- * the key, librdkafka's row is used, unless only Java's accepts the value.
- */
-function rowFor(of: Owner, key: string, value: Value): SettingRow | undefined {
-  const { kafka, component } = of
-  const row = settingOf(of, key, component)
-  if (!isInherited(of, key)) {
-    if (row?.client && key === documentedKeyOf(ACK_TIMEOUT_KEY)) return settingOf(of, ACK_TIMEOUT_KEY, component)
-    return row?.key === key ? row : undefined
+/** Returns the problem with the value of `key`, if the client rejects it because of the other `values`. */
+function findConflict(variant: ReadVariant, values: Values, key: string, path: string): Problem | undefined {
+  const { kafka, component, own } = variant
+  if (!variant.clients) return conflictProblem(kafka, component, values, key, path)
+
+  // An inherited client has a conflict only if the Java client has it too. `withSettingsOfTargets` resolves the others.
+  if (isForInheritedClient(variant, key)) {
+    const javaPairs = Object.entries(values).filter(([otherKey]) => settingOf(kafka, otherKey, component) !== undefined)
+    const javaConflict = conflictProblem(kafka, component, Object.fromEntries(javaPairs), key, path)
+    if (!javaConflict) return undefined
   }
-  const java = settingOf(kafka, key, component)
-  if (row?.key !== key) return java ?? (row && settingInAnyRelease(key, component))
-  const isValidOnlyInJava = java && settingProblem(row, value, '') && !settingProblem(java, value, '')
-  return isValidOnlyInJava ? java : row
+  const translated = translatedValues(values, { kafka, clients: own }, variant, component)
+  return conflictProblem(variant, component, translated, key, path)
 }
 
-/** An inherited client has a conflict only if the Java client has it too. withSettingsOfTargets resolves the others. */
-function conflictOf(of: Owner, given: Values, key: string, path: string): Problem | undefined {
-  const { kafka, component, own } = of
-  if (!of.clients) return conflictProblem(kafka, component, given, key, path)
-  const hasRow = ([each]: Pair): boolean => settingOf(kafka, each, component) !== undefined
-  const ofJava = Object.fromEntries(Object.entries(given).filter(hasRow))
-  if (isInherited(of, key) && !conflictProblem(kafka, component, ofJava, key, path)) return undefined
-  const values = translatedValues(given, { kafka, clients: own }, of, component)
-  return conflictProblem(of, component, values, key, path)
+/** A parked setting must be a known setting that this variant lacks. Returns the problem if it is not. */
+function findParkedProblem({ key, value, path }: InputSetting, variant: ReadVariant): Problem | undefined {
+  const { kafka, component } = variant
+  if (indexInSettingsTable(key) < 0) return notInRelease(variant, key, path, component)
+  // The keys of an inherited client are those of the Java client, which the release alone decides.
+  const definition = settingOf(isForInheritedClient(variant, key) ? kafka : variant, key, component)
+  if (definition) return { path, what: 'This release has the setting.', hint: 'Move it to "config".' }
+  if (String(value).length > MAX_UNCHECKED_LENGTH) return { path, what: 'This value is too long.', hint: 'Remove it.' }
+  if (typeof value === 'number' && !Number.isSafeInteger(value))
+    return { path, what: 'The value must be a whole number.', hint: 'Remove it.' }
+  return undefined
 }
 
-/** Whether a form can show a value that was not checked against its setting. */
-const fitsField = (value: Value): boolean =>
-  typeof value === 'string' ? excerpt(value, limits.nameLength * 2) === value : Number.isFinite(Number(value))
+/** Returns -1 for a key that no lab simulates. */
+const indexInSettingsTable = (key: string): number => settingKeys.indexOf(settingIdOf(key))
 
-export function readConfig(input: unknown, path: string, of: Owner, reader: Reader): Config {
-  const { component } = of
-  const pairs = readSettings(input, path, of, reader).flatMap(([key, value, at]): Pair[] => {
-    const row = rowFor(of, key, value)
-    if (!row) reader.problems.push(notInRelease(of, key, at, component))
-    else if (!row.words && typeof value !== 'number' && !isLongText(value))
-      reader.add(
-        at,
-        `${key} must be a number.`,
-        typeof value === 'string' ? 'Write it without quotes.' : rangeHint(row),
-      )
-    else {
-      const problem = settingProblem(row, value, at)
-      // A number or boolean in a file may be a string in Kafka, as in acks=1. Adding 0 turns -0 into 0.
-      if (!problem || (reader.keepsRejectedValues && fitsField(value)))
-        return [[row.key, row.words || isLongText(value) ? String(value) : Number(value) + 0]]
-      reader.problems.push(problem)
-    }
-    return []
-  })
-  if (reader.keepsRejectedValues) return configOf(pairs, component)
-  const given = Object.fromEntries(pairs)
-  const accepted = pairs.filter(([key]) => {
-    const problem = conflictOf(of, given, key, reader.settingPath(path, component, key))
-    if (problem) reader.problems.push(problem)
-    return !problem
-  })
-  return configOf(accepted, component)
+/** Sorts settings in the order of the table, so that equal configurations serialize identically. */
+function toConfig(pairs: readonly Pair[], component: Component): Config {
+  if (pairs.length === 0) return {}
+  const sortedPairs = pairs.toSorted(([a], [b]) => indexInSettingsTable(a) - indexInSettingsTable(b))
+  return { [component]: Object.fromEntries(sortedPairs) }
 }
 
-/** Reads the values kept for other releases and clients. Each must be a known setting that this variant lacks. */
-export function readParked(input: unknown, path: string, of: Owner, reader: Reader): Config | undefined {
-  const { component } = of
-  const pairs = readSettings(input, path, { component, isParked: true }, reader).flatMap(([key, value, at]): Pair[] => {
-    if (placeOf(key) < 0) reader.problems.push(notInRelease(of, key, at, component))
-    else if (settingOf(isInherited(of, key) ? of.kafka : of, key, component))
-      reader.add(at, 'This release has the setting.', 'Move it to "config".')
-    else if (String(value).length > limits.nameLength * 2) reader.add(at, 'This value is too long.', 'Remove it.')
-    else if (typeof value === 'number' && !Number.isSafeInteger(value))
-      reader.add(at, 'The value must be a whole number.', 'Remove it.')
-    else if (typeof value === 'string' && reader.text(value, at, limits.nameLength * 2, '') !== value) return []
-    else return [[key, typeof value === 'number' ? value + 0 : value]]
-    return []
-  })
-  return pairs.length > 0 ? configOf(pairs, component) : undefined
-}
-
-type Settings = { readonly config: Config; readonly parked?: Config | undefined }
+type VariantSettings = { readonly config: Config; readonly parked?: Config | undefined }
 
 /**
- * Converts the settings of the clients that are librdkafka only through `targets` (clients.ts). Such a scenario opened
- * with Java's ranges and rules, so a value that librdkafka rejects becomes the nearest that it accepts.
+ * Converts the settings of the inherited clients to librdkafka's keys. Such a scenario used to open with Java's ranges
+ * and rules, so a value that librdkafka rejects becomes the nearest that it accepts.
  */
 export function withSettingsOfTargets(
-  settings: Settings,
+  settings: VariantSettings,
   path: string,
-  of: Owner,
+  variant: ReadVariant,
   targets: Scenario['targets'],
   reader: Reader,
-): Settings {
-  const { kafka, component, own } = of
-  if (!targets || !of.clients) return settings
-  const written = { ...settings.parked?.[component], ...settings.config[component] }
-  const translated = translatedValues(written, { kafka, clients: own }, of, component)
-  const all = usesLibrdkafka(of, 'producer') && targets.producer ? withValuesOfTargets(translated, targets) : translated
-  const accepted = reader.keepsRejectedValues ? all : acceptedByLibrdkafka(all, of, component)
-  const pairs = Object.entries(accepted)
-  const isInForce = ([key]: Pair): boolean => settingOf(of, key, component)?.key === key
-  const inForce = pairs.filter(isInForce)
-  const parked = pairs.filter((pair) => !isInForce(pair))
+): VariantSettings {
+  const { kafka, component, own } = variant
+  if (!targets || !variant.clients) return settings
 
-  warnAboutReplacedValues(all, accepted, path, of, reader)
-  const newlyParked = parked.filter(([key]) => settings.config[component]?.[key] !== undefined)
-  for (const [key, value] of newlyParked) {
-    const what = `${describeNewClient(key, component)}, which has no such setting. The run leaves out ${key}=${value}.`
-    reader.warnInLink(
-      reader.settingPath(path, component, key),
-      what,
-      'Choose the Java client if you need this setting.',
-    )
+  const written = { ...settings.parked?.[component], ...settings.config[component] }
+  const translated = translatedValues(written, { kafka, clients: own }, variant, component)
+  const hasProducerTargets = usesLibrdkafka(variant, 'producer') && targets.producer
+  const wanted = hasProducerTargets ? withValuesOfTargets(translated, targets) : translated
+  const accepted = reader.keepsRejectedValues ? wanted : acceptedByLibrdkafka(wanted, variant, component)
+  warnAboutReplacedValues(wanted, accepted, path, component, reader)
+
+  const inForce: Pair[] = []
+  const parked: Pair[] = []
+  for (const [key, value] of Object.entries(accepted)) {
+    const clientHasSetting = settingOf(variant, key, component)?.key === key
+    if (clientHasSetting) inForce.push([key, value])
+    else parked.push([key, value])
   }
-  return { config: configOf(inForce, component), parked: parked.length > 0 ? configOf(parked, component) : undefined }
+  const newlyParked = parked.filter(([key]) => settings.config[component]?.[key] !== undefined)
+  warnAboutParkedValues(newlyParked, path, component, reader)
+  return { config: toConfig(inForce, component), parked: parked.length > 0 ? toConfig(parked, component) : undefined }
 }
 
 /** Reports each of the `wanted` values that librdkafka does not accept as it is. */
-function warnAboutReplacedValues(wanted: Values, accepted: Values, path: string, of: Owner, reader: Reader): void {
-  const { component } = of
+function warnAboutReplacedValues(
+  wanted: Values,
+  accepted: Values,
+  path: string,
+  component: Component,
+  reader: Reader,
+): void {
   for (const key of Object.keys({ ...wanted, ...accepted })) {
     if (wanted[key] === accepted[key]) continue
     const rejected = wanted[key] === undefined ? `its default of ${key}` : `${key}=${wanted[key]}`
@@ -184,6 +252,16 @@ function warnAboutReplacedValues(wanted: Values, accepted: Values, path: string,
       reader.settingPath(path, component, key),
       `${describeNewClient(key, component)}, which rejects ${rejected} with these settings. The run has ${replacement}.`,
       'Set a value that librdkafka accepts, or choose the Java client.',
+    )
+  }
+}
+
+function warnAboutParkedValues(pairs: readonly Pair[], path: string, component: Component, reader: Reader): void {
+  for (const [key, value] of pairs) {
+    reader.warnInLink(
+      reader.settingPath(path, component, key),
+      `${describeNewClient(key, component)}, which has no such setting. The run leaves out ${key}=${value}.`,
+      'Choose the Java client if you need this setting.',
     )
   }
 }

@@ -1,116 +1,149 @@
-// Parses faults and the variants' fault overrides from untrusted input.
+// Reads the faults of a scenario from untrusted input, such as `{ "kind": "pause", "node": 0, "at": 2000, "length": 500 }`.
+// Each lab declares its own kinds of faults, and the fields of each kind.
+//
+// A fault that is not valid is reported and dropped, so the later faults move up in the list. A variant turns faults on
+// or off by their indexes, so those "overrides" are renumbered to match: if fault 0 is dropped, [1, false] becomes [0, false].
 
 import { faultOverrideField } from '../declared/world.ts'
 import { faultFieldsOf, faultKindsWith, storedFault } from '../faultFields.ts'
+import type { FaultKindRecord } from '../faultKind.ts'
 import { type Fault, faultLengthField } from '../faults.ts'
-import { type FieldSet, type Place, placeIn, refuse } from '../fields/field.ts'
+import { type FieldSet, type FieldValues, type Place, placeIn, refuse } from '../fields/field.ts'
 import { readFields, withoutFields } from '../fields/fieldSet.ts'
 import type { Lab } from '../lab.ts'
 import { loadedLabs } from '../labs.ts'
 import { limits } from '../limits.ts'
 import type { Workload } from '../scenario.ts'
-import { childPath, formatChoices, type Reader, readIfValid } from './reader.ts'
+import type { Bounds } from './bounds.ts'
+import { childPath, type Fields, formatChoices, type Reader, readIfValid } from './reader.ts'
 
 /** Maps a fault's index in the input to its index in the parsed list. Undefined if the fault was dropped. */
 export type FaultIndexMap = readonly (number | undefined)[]
 
+/** Reads the list of faults. Problems are reported to `reader`. */
 export function readFaults(
   input: unknown,
   path: string,
   { lab, workload }: { readonly lab: Lab; readonly workload: Workload },
   reader: Reader,
-): { readonly faults: readonly Fault[]; readonly places: FaultIndexMap } {
+): { readonly faults: readonly Fault[]; readonly newIndexes: FaultIndexMap } {
   const faults: Fault[] = []
-  const places = reader.list(input, path, 0, limits.faults, 'faults').map((each, i) => {
-    const fault = readIfValid(reader, () => readFault(each, childPath(path, i), lab, workload, reader))
-    return fault && faults.push(fault) - 1
-  })
-  return { faults, places }
+  const newIndexes: (number | undefined)[] = []
+  const items = reader.list(input, path, 0, limits.faults, 'faults')
+  for (const [index, item] of items.entries()) {
+    const fault = readIfValid(reader, () => readFault(item, { reader, path: childPath(path, index) }, lab, workload))
+    newIndexes.push(fault ? faults.length : undefined)
+    if (fault) faults.push(fault)
+  }
+  return { faults, newIndexes }
 }
 
-/** The fault's node does not have to exist. The fault applies once the node is added. */
-function readFault(input: unknown, path: string, lab: Lab, workload: Workload, reader: Reader): Fault | undefined {
-  const place = { reader, path }
-  // A file must not lose another lab's field with only a warning.
-  const names = [...new Set([lab, ...loadedLabs()].flatMap((each) => Object.keys(faultFieldsOf(each)))), 'length']
-  const given = reader.fields(input, path, names)
+/** Reads one fault. Its node does not have to exist, because the fault applies once the node is added. */
+function readFault(input: unknown, place: Place, lab: Lab, workload: Workload): Fault | undefined {
+  const fieldNames = listFieldNamesOfAllLabs(lab)
+  const given = place.reader.fields(input, place.path, fieldNames)
   if (!given) return undefined
+
   const kind = readKind(given.get('kind'), placeIn(place, 'kind'), lab)
-  const fields = faultFieldsOf(lab, kind)
-  const typed = { ...withoutFields(fields, ['kind']), ...('until' in fields && { length: faultLengthField }) }
-  for (const name of names.filter((each) => given.has(each) && !(each in typed || each in fields))) {
-    const kinds = formatChoices(faultKindsWith(lab, name))
-    const elsewhere = kinds
-      ? `This field applies only to faults of kind ${kinds}.`
-      : `Faults in this lab have no field "${name}".`
-    const what = ['until', 'length'].includes(name) ? `A fault of kind "${kind}" has no duration.` : elsewhere
-    refuse(placeIn(place, name), what, 'Remove this field.')
+  const storedFields = faultFieldsOf(lab, kind)
+  // The input may have a `length` in place of the end time `until`. Only `until` is stored.
+  let fieldsToRead: FieldSet = withoutFields(storedFields, ['kind'])
+  if ('until' in storedFields) fieldsToRead = { ...fieldsToRead, length: faultLengthField }
+
+  for (const name of fieldNames) {
+    const isAllowed = name in fieldsToRead || name in storedFields
+    if (given.has(name) && !isAllowed)
+      refuse(placeIn(place, name), describeForeignField(name, kind, lab), 'Remove this field.')
   }
-  const { length, ...fault } = readFields<FieldSet>(typed, given, place)
-  const until = length ? Number(fault.at) + Number(length) : fault.until
-  if (fault.until && fault.until !== until)
+
+  const { length, ...values } = readFields(fieldsToRead, given, place)
+  const until = length ? Number(values.at) + Number(length) : values.until
+  if (values.until && values.until !== until)
     refuse(
       placeIn(place, 'length'),
-      `With this length, the fault ends at ${until} ms, not at ${fault.until} ms.`,
+      `With this length, the fault ends at ${until} ms, not at ${values.until} ms.`,
       'Use either "length" or "until".',
     )
-  const numberedBy = kind && lab.faults[kind].wording?.numberedBy
-  const node =
-    numberedBy && given.has('node') && !given.has(numberedBy)
-      ? reader.integer(
-          given.get('node'),
-          childPath(path, 'node'),
-          { name: 'The node of a fault', unit: '', min: 0, max: (fields[numberedBy].bounds?.max ?? 1) - 1 },
-          0,
-        )
-      : 0
-  // A complete scenario has a node in each fault. Only in a file that a person wrote can it stand for a zone.
-  const byNode =
-    reader.ignoresCase &&
-    kind &&
-    !given.has('zone') &&
-    lab.faults[kind].fromNode?.(Number(given.get('node')) || 0, workload)
-  return storedFault(fields, {
-    kind,
-    ...fault,
-    ...byNode,
-    until,
-    ...(numberedBy && node > 0 && { [numberedBy]: node + 1 }),
-  })
+
+  const targetNumber = kind ? readNodeAsTargetNumber(given, place, kind, lab) : {}
+  const zone = kind ? readNodeAsZone(given, place.reader, lab.faults[kind], workload) : {}
+  return storedFault(storedFields, { kind, ...values, ...zone, until, ...targetNumber })
 }
 
-/** If only other labs have the kind, the problem names them. */
+/** The fields of the other labs are included, so that a file gets an error for one, and not only a warning. */
+function listFieldNamesOfAllLabs(lab: Lab): string[] {
+  const names = [lab, ...loadedLabs()].flatMap((anyLab) => Object.keys(faultFieldsOf(anyLab)))
+  return [...new Set(names), 'length']
+}
+
+/** Reads the kind of a fault. If only other labs have the kind, the problem names them. */
 function readKind(input: unknown, place: Place, lab: Lab): string | undefined {
   const kinds = Object.keys(lab.faults)
-  const owners = loadedLabs().filter(({ faults }) => typeof input === 'string' && Object.hasOwn(faults, input))
-  if (owners.length === 0 || kinds.length === 0 || owners.includes(lab))
-    return place.reader.oneOf(input, place.path, kinds)
-  const others = formatChoices(owners.map(({ name }) => name))
-  return refuse(
-    place,
-    `This lab has no fault "${input}".`,
-    `Use the lab ${others}, or the fault ${formatChoices(kinds)}.`,
-  )
+  const labsWithKind = loadedLabs().filter(({ faults }) => typeof input === 'string' && Object.hasOwn(faults, input))
+  const isOnlyInOtherLabs = labsWithKind.length > 0 && !labsWithKind.includes(lab)
+  if (!isOnlyInOtherLabs || kinds.length === 0) return place.reader.oneOf(input, place.path, kinds)
+
+  const labNames = formatChoices(labsWithKind.map(({ name }) => name))
+  const hint = `Use the lab ${labNames}, or the fault ${formatChoices(kinds)}.`
+  return refuse(place, `This lab has no fault "${input}".`, hint)
 }
 
-/** Reads a variant's [fault index, enabled] pairs. Each fault may appear once. */
-export function readFaultOverrides(
-  input: unknown,
-  place: Place,
-  indexes: FaultIndexMap,
-): (readonly [number, boolean])[] {
-  const seen = new Set<number>()
-  const pairs = place.reader.list(input, place.path, 0, limits.faults, 'pairs').flatMap((each, i) => {
-    const [fault, on = true] = faultOverrideField.read(each, placeIn(place, i)) ?? []
-    if (fault === undefined) return []
-    const hint =
-      indexes.length === 0 ? 'Add a fault, or remove this entry.' : `Use an index from 0 to ${indexes.length - 1}.`
-    if (fault >= indexes.length) refuse(placeIn(place, `${i}.0`), `There is no fault with index ${fault}.`, hint)
-    const index = seen.has(fault)
-      ? refuse(placeIn(place, i), `Fault ${fault + 1} is listed twice.`, 'List each fault once.')
-      : indexes[fault]
-    seen.add(fault)
-    return index === undefined ? [] : [[index, on] as const]
-  })
-  return pairs.sort(([a], [b]) => a - b)
+/** Says why a fault of this kind cannot have a field that other faults have. */
+function describeForeignField(name: string, kind: string | undefined, lab: Lab): string {
+  if (name === 'until' || name === 'length') return `A fault of kind "${kind}" has no duration.`
+  const kindsWithField = formatChoices(faultKindsWith(lab, name))
+  if (kindsWithField) return `This field applies only to faults of kind ${kindsWithField}.`
+  return `Faults in this lab have no field "${name}".`
+}
+
+/**
+ * Some faults affect a consumer or a controller, which has a field of its own and is numbered from 1. The input can give
+ * its index as `node` instead. So for the fault of a consumer, `"node": 1` returns `{ consumer: 2 }`.
+ */
+function readNodeAsTargetNumber(given: Fields, { reader, path }: Place, kind: string, lab: Lab): FieldValues {
+  const numberField = lab.faults[kind].wording?.numberedBy
+  if (!numberField || !given.has('node') || given.has(numberField)) return {}
+  const maxNumber = faultFieldsOf(lab, kind)[numberField].bounds?.max ?? 1
+  const bounds: Bounds = { name: 'The node of a fault', unit: '', min: 0, max: maxNumber - 1 }
+  const node = reader.integer(given.get('node'), childPath(path, 'node'), bounds, 0)
+  return node > 0 ? { [numberField]: node + 1 } : {}
+}
+
+/**
+ * Returns the zone of the given node, such as `{ zone: 'B' }`, for the fault of a zone that names none. A complete scenario
+ * has a node in each fault, so only in a file that a person wrote can the node stand for a zone.
+ */
+function readNodeAsZone(given: Fields, reader: Reader, kind: FaultKindRecord, workload: Workload): Partial<Fault> {
+  const isWrittenByPerson = reader.ignoresCase
+  if (!isWrittenByPerson || given.has('zone') || !kind.fromNode) return {}
+  const node = Number(given.get('node')) || 0
+  return kind.fromNode(node, workload)
+}
+
+type FaultOverride = readonly [faultIndex: number, isEnabled: boolean]
+
+/** Reads a variant's overrides, and returns them renumbered and sorted. Each fault may appear once. */
+export function readFaultOverrides(input: unknown, place: Place, newIndexes: FaultIndexMap): FaultOverride[] {
+  const overrides: FaultOverride[] = []
+  const seenIndexes = new Set<number>()
+  const items = place.reader.list(input, place.path, 0, limits.faults, 'pairs')
+  for (const [position, item] of items.entries()) {
+    const [inputIndex, isEnabled = true] = faultOverrideField.read(item, placeIn(place, position)) ?? []
+    if (inputIndex === undefined) continue
+    if (inputIndex >= newIndexes.length)
+      refuseMissingFault(placeIn(place, `${position}.0`), inputIndex, newIndexes.length)
+    if (seenIndexes.has(inputIndex)) {
+      refuse(placeIn(place, position), `Fault ${inputIndex + 1} is listed twice.`, 'List each fault once.')
+      continue
+    }
+    seenIndexes.add(inputIndex)
+    const newIndex = newIndexes[inputIndex]
+    if (newIndex !== undefined) overrides.push([newIndex, isEnabled])
+  }
+  return overrides.sort(([a], [b]) => a - b)
+}
+
+function refuseMissingFault(place: Place, index: number, faultCount: number): void {
+  const hint = faultCount === 0 ? 'Add a fault, or remove this entry.' : `Use an index from 0 to ${faultCount - 1}.`
+  refuse(place, `There is no fault with index ${index}.`, hint)
 }

@@ -1,5 +1,7 @@
-// Parses Kafka and Linux versions, for the form, links, files and the command line.
+// Parses Kafka and Linux versions, for the form, links, files and the command line. People paste them in many spellings,
+// such as `kafka_2.13-3.5.1` for Kafka 3.5.1. If a lab cannot run a version, the problem says why, and which ones it can run.
 
+import type { Problem } from '../../core/problem.ts'
 import { formatList } from '../../core/text/grammar.ts'
 import { kernelVersionIn } from '../../kafka/kernel/releases.ts'
 import { listedRelease, type Release } from '../../kafka/releases.ts'
@@ -14,48 +16,61 @@ export type OfferedReleases = {
   readonly notOffered?: readonly { readonly label: string; readonly reason: string }[]
 }
 
-const MAX_LENGTH = 80
+const MAX_VERSION_LENGTH = 80
 
-/** Empty if the input cannot be a version. */
-function textOf(input: unknown): string {
-  if (typeof input === 'number') return Number.isInteger(input) ? `${input}.0` : String(input)
-  return typeof input === 'string' && input.length <= MAX_LENGTH ? input.trim() : ''
-}
-
-/** The id of a release or draft that the lab can run, from any spelling: `kafka_2.13-3.5.1` is `3.5.1`. */
-export function parseKafkaVersion(
-  input: unknown,
-  path: string,
-  { releases, notOffered = [] }: OfferedReleases,
-): Parsed<string> {
-  // As a number, 0.10 is 0.1.
-  const text = input === 0.1 ? '0.10' : textOf(input)
+/** Returns the id of a release that the lab can run, such as `3.5.1`, or that of a KIP's draft. */
+export function parseKafkaVersion(input: unknown, path: string, offered: OfferedReleases): Parsed<string> {
+  // JSON reads the version 0.10 as the number 0.1.
+  const text = input === 0.1 ? '0.10' : toVersionText(input)
   const version = kafkaVersionIn(text)
+  // A text without a version can still name a draft: `KIP-601 draft` has the id `kip-601-draft`.
   const id = version ?? text.toLowerCase().replace(' ', '-')
-  if (listedRelease(releases, id)) return { value: id }
-  const drafts = releases.flatMap((each) => (each.draft ? [`"${each.id}"`] : []))
-  const range = `a version from ${releases[0].id} to ${releases.at(-1)?.id} (such as 3.9 or 3.9.1)`
-  const refuse = (what: string, allowed = [range, ...drafts]) => ({
-    problem: { path, what, hint: `Use ${formatList(allowed, 'or')}.` },
-  })
-  if (version === undefined) return refuse(describeUnknown(input))
-  const exists = knownPatchOf(version) !== undefined
-  const excluded = notOffered.find(({ label }) => label === version || (exists && covers(label, minorOf(version))))
-  if (excluded) return refuse(`Kafka ${version} is not supported. ${excluded.reason}`)
-  if (exists) return refuse(`Kafka ${version} is too old for this lab.`)
-  const patches = patchesOf(minorOf(version)).filter((patch) => listedRelease(releases, patch))
-  return refuse(`Kafka ${version} is not known.`, patches.length > 0 ? patches : undefined)
+  if (listedRelease(offered.releases, id)) return { value: id }
+
+  if (version === undefined)
+    return { problem: { path, what: describeUnknown(input), hint: suggestReleases(offered.releases) } }
+  return { problem: explainRefusedVersion(version, path, offered) }
 }
 
-/** Whether a label such as `2.0` or `2.8 to 3.2` includes a minor version. */
-function covers(label: string, minor: string): boolean {
-  const [from, to = from] = label.split(' to ')
-  return compareVersions(from, minor) <= 0 && compareVersions(minor, to) <= 0
-}
-
-/** The version of a Linux kernel, from any spelling: `4.18.0-553.el8` is `4.18.0`. */
+/** Returns the version of a Linux kernel, from any spelling: `4.18.0-553.el8` is `4.18.0`. */
 export function parseKernelVersion(input: unknown, path: string): Parsed<string> {
-  const value = kernelVersionIn(textOf(input))
+  const version = kernelVersionIn(toVersionText(input))
+  if (version !== undefined) return { value: version }
   const hint = 'Use a Linux version from 2.6 to 7.x, such as 5.15, or the output of uname -r.'
-  return value === undefined ? { problem: { path, what: describeUnknown(input), hint } } : { value }
+  return { problem: { path, what: describeUnknown(input), hint } }
+}
+
+/** Returns the input as a text, in which the number 4 is `4.0`. The text is empty if the input cannot be a version. */
+function toVersionText(input: unknown): string {
+  if (typeof input === 'number') return Number.isInteger(input) ? `${input}.0` : String(input)
+  if (typeof input !== 'string' || input.length > MAX_VERSION_LENGTH) return ''
+  return input.trim()
+}
+
+/** Returns the problem with a version that the lab does not offer: it is not supported, too old, or not known. */
+function explainRefusedVersion(version: string, path: string, { releases, notOffered = [] }: OfferedReleases): Problem {
+  const hint = suggestReleases(releases)
+  const minor = minorOf(version)
+  const wasReleased = knownPatchOf(version) !== undefined
+
+  const exclusion = notOffered.find(({ label }) => label === version || (wasReleased && coversMinor(label, minor)))
+  if (exclusion) return { path, what: `Kafka ${version} is not supported. ${exclusion.reason}`, hint }
+  if (wasReleased) return { path, what: `Kafka ${version} is too old for this lab.`, hint }
+
+  const what = `Kafka ${version} is not known.`
+  const offeredPatches = patchesOf(minor).filter((patch) => listedRelease(releases, patch))
+  if (offeredPatches.length === 0) return { path, what, hint }
+  return { path, what, hint: `Use ${formatList(offeredPatches, 'or')}.` }
+}
+
+function suggestReleases(releases: readonly Release[]): string {
+  const range = `a version from ${releases[0].id} to ${releases.at(-1)?.id} (such as 3.9 or 3.9.1)`
+  const draftIds = releases.filter((release) => release.draft).map((draft) => `"${draft.id}"`)
+  return `Use ${formatList([range, ...draftIds], 'or')}.`
+}
+
+/** Returns whether a label such as `2.0` or `2.8 to 3.2` includes a minor version. */
+function coversMinor(label: string, minor: string): boolean {
+  const [first, last = first] = label.split(' to ')
+  return compareVersions(first, minor) <= 0 && compareVersions(minor, last) <= 0
 }

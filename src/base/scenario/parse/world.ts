@@ -1,4 +1,8 @@
-// Parses a scenario's world from untrusted input. Each lab declares its own fields.
+// Reads the world of a scenario from untrusted input: its nodes, network, workload and faults. It also reads what a variant
+// overrides in that world, such as `{ "latency": 200 }`.
+//
+// Each lab declares its own nodes and workload. Its `world` says which of the other fields it uses: `all` if it simulates
+// a client, `nodes` if it needs only the latency and the faults, or `none`. The input may leave out the unused ones.
 
 import { networkFields, optionalClientFields, overrideFields } from '../declared/world.ts'
 import { type FieldValues, type Place, placeIn, readField } from '../fields/field.ts'
@@ -7,42 +11,57 @@ import type { Lab } from '../lab.ts'
 import { noClientDefaults, type Variant, type World } from '../scenario.ts'
 import { overridableFieldsOf } from '../variantWorld.ts'
 import { type FaultIndexMap, readFaultOverrides, readFaults } from './faults.ts'
-import { childPath, Reader } from './reader.ts'
+import { childPath, type Fields, Reader } from './reader.ts'
 
-const worldKeys = ['nodes', ...Object.keys(networkFields), 'faults', 'workload']
+const commonKeys = ['nodes', ...Object.keys(networkFields), 'faults', 'workload']
 
-/** A parsed world, and the new index of each input fault. */
-export type WorldRead = { readonly world: World; readonly places: FaultIndexMap }
-
-export function readWorld(input: unknown, path: string, lab: Lab, reader: Reader): WorldRead {
-  const hasClient = lab.world === 'all'
-  const fields = reader.fields(
-    input,
-    path,
-    hasClient ? [...worldKeys, ...Object.keys(optionalClientFields)] : worldKeys,
-  )
-  if (!fields) return readWorld({}, path, lab, new Reader())
-  // The fields that the lab does not use may be missing.
-  const unused: FieldValues = hasClient
-    ? {}
-    : { ...noClientDefaults, ...(lab.world === 'none' && { latency: 0, faults: [] }) }
-  const get = (key: string): unknown => (fields.get(key) === undefined ? unused[key] : fields.get(key))
-  const nodes = readField(lab.nodes, get('nodes'), placeIn({ reader, path }, 'nodes')) ?? []
-  const place = { reader, path, nodes }
-  const network = readFields(networkFields, { has: fields.has, get }, place)
-  const workload = readField(lab.workload, get('workload'), placeIn(place, 'workload')) ?? lab.blank.world.workload
-  const { faults, places } = readFaults(get('faults'), childPath(path, 'faults'), { lab, workload }, reader)
-  const first = hasClient && readFields(optionalClientFields, fields, place)
-  return { world: { nodes, ...network, faults, workload, ...first }, places }
+type ParsedWorld = {
+  readonly world: World
+  /** The index that each fault of the input has in `world`, since a fault that is not valid is dropped. */
+  readonly places: FaultIndexMap
 }
 
-/** Reads a variant's overrides, or returns undefined if there are none. */
-export function readVariantWorld(input: unknown, place: Place, indexes: FaultIndexMap, lab: Lab): Variant['world'] {
+/** Reads a world, and reports its problems to `reader`. Even then it returns a world, with defaults in place of the errors. */
+export function readWorld(input: unknown, path: string, lab: Lab, reader: Reader): ParsedWorld {
+  const hasClient = lab.world === 'all'
+  const allowedKeys = hasClient ? [...commonKeys, ...Object.keys(optionalClientFields)] : commonKeys
+  const given = reader.fields(input, path, allowedKeys)
+  // The input is not an object, and that has been reported. The problems of the new reader are thrown away.
+  if (!given) return readWorld({}, path, lab, new Reader())
+  const fields = withDefaultsForUnusedFields(given, lab)
+
+  const nodes = readField(lab.nodes, fields.get('nodes'), placeIn({ reader, path }, 'nodes')) ?? []
+  // The other fields can refer to nodes, so they are read with the nodes at hand.
+  const place = { reader, path, nodes }
+  const network = readFields(networkFields, fields, place)
+  const validWorkload = readField(lab.workload, fields.get('workload'), placeIn(place, 'workload'))
+  const workload = validWorkload ?? lab.blank.world.workload
+  const { faults, newIndexes } = readFaults(fields.get('faults'), childPath(path, 'faults'), { lab, workload }, reader)
+  const clientOptions = hasClient ? readFields(optionalClientFields, given, place) : {}
+  return { world: { nodes, ...network, faults, workload, ...clientOptions }, places: newIndexes }
+}
+
+function withDefaultsForUnusedFields(given: Fields, lab: Lab): Fields {
+  if (lab.world === 'all') return given
+  const defaults: FieldValues =
+    lab.world === 'none' ? { ...noClientDefaults, latency: 0, faults: [] } : noClientDefaults
+  return { has: given.has, get: (key) => (given.get(key) === undefined ? defaults[key] : given.get(key)) }
+}
+
+/** Reads a variant's overrides of the world, or returns undefined if there are none. */
+export function readVariantWorld(
+  input: unknown,
+  place: Place,
+  newFaultIndexes: FaultIndexMap,
+  lab: Lab,
+): Variant['world'] {
   const given = place.reader.fields(input, place.path, overridableFieldsOf(lab))
-  const faults = {
+  if (!given) return undefined
+  // An override names a fault by its index in the input, so this field needs a reader that renumbers it.
+  const faultsField = {
     ...overrideFields.faults,
-    read: (pairs: unknown, at: Place) => readFaultOverrides(pairs, at, indexes),
+    read: (pairs: unknown, faultsPlace: Place) => readFaultOverrides(pairs, faultsPlace, newFaultIndexes),
   }
-  const world = given ? readFields({ ...overrideFields, faults }, given, place) : {}
-  return Object.keys(world).length > 0 ? world : undefined
+  const overrides = readFields({ ...overrideFields, faults: faultsField }, given, place)
+  return Object.keys(overrides).length > 0 ? overrides : undefined
 }

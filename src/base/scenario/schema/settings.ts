@@ -1,4 +1,9 @@
-// The schema of Kafka settings. It allows what any supported release allows.
+// Builds the JSON Schema of the Kafka settings in a scenario file, with which an editor completes and checks them.
+// The schema does not know the release of a variant, so it allows what any supported release or client allows. For
+// example, a number may go from the lowest minimum of all releases to the highest maximum.
+//
+// A component is whose settings they are, such as `producer` or `controller`. A `SettingRow` is the definition of a
+// setting in one release or client.
 
 import { settingKeys } from '../../kafka/settings/form.ts'
 import { librdkafkaKeyOf } from '../../kafka/settings/librdkafkaKeys.ts'
@@ -19,57 +24,84 @@ import { sectionsOf } from '../file/settingSections.ts'
 import type { Lab } from '../lab.ts'
 import { settingProblem } from '../parse/settingValues.ts'
 
-/** Only the labs of a producer can run librdkafka. */
-const librdkafkaRowsOf = (key: string, component: Component): SettingRow[] =>
-  component === 'producer' || component === 'cluster'
-    ? [librdkafkaSettingIn(key, component) ?? []].flat().filter((row) => row.key === key)
-    : []
-
-const rowsOf = (key: string, component: Component): SettingRow[] => [
-  ...releasesWith(component).flatMap(({ id }) => settingOf(id, key, component) ?? []),
-  ...librdkafkaRowsOf(key, component),
-]
-
+/** The keys that a scenario can store: those of Java, and librdkafka's names for them. */
 const storedKeys = [...new Set([...settingKeys, ...settingKeys.map(librdkafkaKeyOf)])]
 
-const keysOf = (component: Component): string[] => storedKeys.filter((key) => rowsOf(key, component).length > 0)
-
-/** Words such as "1" and "true" need no quotes. */
-const spellingsOf = (word: string): unknown[] =>
-  /^(?:-?\d+|true|false)$/.test(word) ? [JSON.parse(word), word] : [word]
-
-function valuesOf(rows: readonly SettingRow[]): Schema {
-  const words = [...new Set(rows.flatMap((row) => row.words ?? []))].flatMap(spellingsOf)
-  if (rows[0].key in simulatedChoices) return { type: 'string', examples: words }
-  const takesReplicaCount = rows.some((row) => row.orInteger && !settingProblem(row, 2, ''))
-  if (words.length > 0) return takesReplicaCount ? { anyOf: [{ enum: words }, typedNumber] } : { enum: words }
-  const minimum = Math.min(...rows.map(({ min = -Infinity }) => min))
-  const maximum = Math.max(...rows.map(({ max = Number.MAX_SAFE_INTEGER }) => max))
-  const number = rows.some((row) => row.allowsFraction) ? { ...typedNumber, type: ['number', 'string'] } : typedNumber
-  return { ...number, ...(minimum > -Infinity && { minimum }), maximum }
-}
-
-/** The settings of a component. `configSchema` expects them as a definition with the component's name. */
+/** Returns the schema of a component's settings. `configSchema` expects it as a definition with the component's name. */
 export function settingsSchema(component: Component): Schema {
-  const settings = keysOf(component).map((key) => [
-    key,
-    { description: settingText(key, component).help, ...valuesOf(rowsOf(key, component)) },
-  ])
-  return described(`The ${component} settings, by their names in Kafka.`, objectSchema(Object.fromEntries(settings)))
+  const properties: { [key: string]: Schema } = {}
+  for (const key of storedKeys) {
+    const rows = listRowsOfAllReleases(key, component)
+    if (rows.length === 0) continue
+    properties[key] = { description: settingText(key, component).help, ...buildValueSchema(rows) }
+  }
+  return described(`The ${component} settings, by their names in Kafka.`, objectSchema(properties))
 }
 
-/** Settings under the name of their component, or directly in the object. */
+/**
+ * Returns the schema of a variant's `config`. A setting can be in a section, as in `{ "producer": { "linger.ms": 5 } }`,
+ * or directly in the object, as in `{ "linger.ms": 5 }`.
+ */
 export function configSchema(lab: Lab): Schema {
   const components = [...new Set(Object.values(lab.workloads))]
-  const asFaults = brokerSettingsOf(lab).map(({ key, field }) => [key, schemaOf(field)])
-  const broker = described('The broker settings that are read as faults.', objectSchema(Object.fromEntries(asFaults)))
-  const direct = storedKeys.flatMap((key) => {
-    const component = components.find((each) => rowsOf(key, each).length > 0)
-    return component ? [[key, definition(`${component}/properties/${key}`)]] : []
-  })
-  const nested = components.flatMap((component) => sectionsOf(component).map((name) => [name, definition(component)]))
-  return described(
-    'The settings that differ from the defaults of the release.',
-    objectSchema(Object.fromEntries([...nested, ...(asFaults.length > 0 ? [['broker', broker]] : []), ...direct])),
-  )
+  const properties: { [name: string]: Schema } = {}
+
+  for (const component of components) {
+    for (const section of sectionsOf(component)) properties[section] = definition(component)
+  }
+
+  const faultSettings = brokerSettingsOf(lab).map(({ key, field }) => [key, schemaOf(field)])
+  if (faultSettings.length > 0) {
+    const brokerSchema = objectSchema(Object.fromEntries(faultSettings))
+    properties.broker = described('The broker settings that are read as faults.', brokerSchema)
+  }
+
+  for (const key of storedKeys) {
+    const owner = components.find((component) => listRowsOfAllReleases(key, component).length > 0)
+    if (owner) properties[key] = definition(`${owner}/properties/${key}`)
+  }
+  return described('The settings that differ from the defaults of the release.', objectSchema(properties))
+}
+
+/** Returns the definitions of a setting in each release that has it, and in librdkafka. */
+function listRowsOfAllReleases(key: string, component: Component): SettingRow[] {
+  const rows = releasesWith(component)
+    .map((release) => settingOf(release.id, key, component))
+    .filter((row) => row !== undefined)
+
+  // The schema has librdkafka's settings only for the components with a producer.
+  if (component !== 'producer' && component !== 'cluster') return rows
+  const librdkafkaRow = librdkafkaSettingIn(key, component)
+  if (librdkafkaRow?.key === key) rows.push(librdkafkaRow)
+  return rows
+}
+
+/** Returns the schema of the values that any of these definitions of one setting accepts. */
+function buildValueSchema(rows: readonly SettingRow[]): Schema {
+  const words = new Set(rows.flatMap((row) => row.words ?? []))
+  const spellings = [...words].flatMap(listSpellings)
+  // A file can have any assignor class or instance ID, so the simulator's choices are only examples.
+  if (rows[0].key in simulatedChoices) return { type: 'string', examples: spellings }
+  if (spellings.length === 0) return buildNumberSchema(rows)
+
+  // Some releases accept a number of replicas, such as acks=2.
+  const takesReplicaCount = rows.some((row) => row.orInteger && !settingProblem(row, 2, ''))
+  return takesReplicaCount ? { anyOf: [{ enum: spellings }, typedNumber] } : { enum: spellings }
+}
+
+function buildNumberSchema(rows: readonly SettingRow[]): Schema {
+  const allowsFraction = rows.some((row) => row.allowsFraction)
+  const numberSchema = allowsFraction ? { ...typedNumber, type: ['number', 'string'] } : typedNumber
+  const minimum = Math.min(...rows.map((row) => row.min ?? -Infinity))
+  const maximum = Math.max(...rows.map((row) => row.max ?? Number.MAX_SAFE_INTEGER))
+  if (minimum === -Infinity) return { ...numberSchema, maximum }
+  return { ...numberSchema, minimum, maximum }
+}
+
+/** Matches the words that need no quotes in JSON, such as `-1` and `true`. */
+const JSON_LITERAL = /^(?:-?\d+|true|false)$/
+
+/** Returns the ways to write a word in a file: `1` and `"1"`, but only `"all"`. */
+function listSpellings(word: string): unknown[] {
+  return JSON_LITERAL.test(word) ? [JSON.parse(word), word] : [word]
 }
