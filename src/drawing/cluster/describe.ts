@@ -1,97 +1,136 @@
-// The parts of a cluster's state in words, for screen readers and for the details of a selected part.
+// The cluster view draws each node as a card, with links and messages between the cards. This file says the same in
+// words, for screen readers and for the details of a selected part. For example, a card can become
+// "n2: Follower; Fetch timeout: 1.2 s left". It also writes the time left that the picture shows beside a timer.
+//
+// `Words` is a text, or a list of ways to say it with the longest first. A "strong" timer is the one that its card
+// emphasizes. All times are in ms.
 
 import { textOfMessage } from '../../analysis/results/sequence.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
-import { declarationOf, fieldOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
-import type { CardRow, RunningTimer, TimerRow, Words } from './card.ts'
+import { declarationOf, type EventIndex, fieldOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
+import type { CardLogRow, CardRow, CardSection, Chip, RunningTimer, TimerRow, Words } from './card.ts'
 import type { ClusterMessage } from './cluster.ts'
 import type { ShownLink, ShownMessage, ShownNode } from './state.ts'
 import { longest } from './words.ts'
 
-const HOUR = 3_600_000
+const HOUR_MS = 3_600_000
 
-/** `12 s left`, rounded up. A calm timer has fewer digits, so that its text changes less often. */
-export function timeLeft({ armedAt, deadline, isInterval }: RunningTimer, at: number, isStrong: boolean): Words {
-  const left = deadline - at
-  if (left <= 0) return isInterval ? 'due' : 'expired'
-  if (left === Infinity) return 'no limit'
-  const time = formatTimeLeft(left, isStrong, isStrong && (left < 100 || deadline - armedAt < 1000))
-  return [`${time} left`, time]
+/** Above these, the time left is in whole seconds. A timer that is not strong has fewer digits, so its text changes less often. */
+const WHOLE_SECONDS_ABOVE_MS = { strong: 9900, calm: 3000 }
+
+/** Returns all that a node's card says at an instant, with its further facts. */
+export function describeNode(shownNode: ShownNode, at: number, separator = '; '): string {
+  const { fault, status, sections, facts = [] } = shownNode.card
+  const state = joinNonEmpty([fault ?? status, shownNode.node.note], ', ')
+  const sectionTexts = sections.map((section) => describeSection(section, shownNode, at))
+  const content = joinNonEmpty([state, ...sectionTexts, ...facts], separator)
+  return joinNonEmpty([titleOf(shownNode), content], ': ')
 }
 
-/** Rounds up. By default, it has the digits of a strong timer. */
-export function formatTimeLeft(ms: number, isStrong = true, isExact = false): string {
-  if (ms > 2 * HOUR) return formatDuration(Math.ceil(ms / HOUR) * HOUR)
-  if (ms > (isStrong ? 9900 : 3000)) return `${Math.ceil(ms / 1000)} s`
-  return isExact ? `${Math.ceil(ms)} ms` : `${(Math.ceil(Math.max(ms, 0) / 100) / 10).toFixed(1)} s`
+/** Returns the name of a node as a heading. An id such as `n1` stays as it is. */
+export function titleOf({ node }: ShownNode): string {
+  const isId = /^n\d/.test(node.name)
+  return isId ? node.name : capitalize(node.title ?? node.name)
 }
 
-/** What a timeout says after its deadline, until its process checks it. Otherwise undefined. */
-export const unnoticedExpiry = ({ running, hasEnded }: TimerRow, at: number): Words | undefined =>
-  running && !running.isInterval && !hasEnded && running.deadline < at
-    ? ['expired, not noticed yet', 'not noticed yet']
-    : undefined
-
-const joined = (parts: readonly (Words | undefined)[], separator: string): string =>
-  parts.map(longest).filter(Boolean).join(separator)
+function describeSection({ heading, machineId, rows }: CardSection, shownNode: ShownNode, at: number): string {
+  const machineState = machineId === undefined ? undefined : shownNode.machine?.state
+  const rowTexts = rows.map((row) => describeRow(row, at))
+  const content = joinNonEmpty([machineState, ...rowTexts], ', ')
+  if (content === '') return ''
+  return joinNonEmpty([heading, content], ': ')
+}
 
 function describeRow(row: CardRow, at: number): string {
   switch (row.kind) {
-    case 'text':
-      return joined([row.text, row.outdated && `(${longest(row.outdated)})`], ' ')
-    case 'records':
-      return joined([formatNumber(row.count), row.label ?? (row.count === 1 ? 'record' : 'records')], ' ')
-    case 'timer':
-      if (row.running)
-        return joined(
-          [row.label ?? row.running.name, unnoticedExpiry(row, at) ?? timeLeft(row.running, at, true)],
-          ': ',
-        )
-      return longest(row.instead) && joined([row.label, row.instead], ': ')
-    case 'chips':
-      return row.chips
-        .map(({ name, text, isOutdated }) => joined([name, text, isOutdated ? '(outdated)' : ''], ' '))
-        .join(', ')
-    case 'log': {
-      const records = row.cells.map(({ label }) => label).join(' ')
-      const mark = row.highWatermark === undefined ? '' : `high watermark ${row.highWatermark}`
-      return joined([records ? `log ${records}` : 'empty log', mark], ', ')
+    case 'text': {
+      const outdatedMark = row.outdated ? `(${longest(row.outdated)})` : ''
+      return joinNonEmpty([row.text, outdatedMark], ' ')
     }
+    case 'records': {
+      const noun = row.count === 1 ? 'record' : 'records'
+      return joinNonEmpty([formatNumber(row.count), row.label ?? noun], ' ')
+    }
+    case 'timer':
+      return describeTimerRow(row, at)
+    case 'chips':
+      return row.chips.map(describeChip).join(', ')
+    case 'log':
+      return describeLog(row)
   }
 }
 
-/** The name of a node as a heading. An id such as `n1` stays as it is. */
-export const titleOf = ({ node: { name, title = name } }: ShownNode): string =>
-  /^n\d/.test(name) ? name : capitalize(title)
+function describeTimerRow(row: TimerRow, at: number): string {
+  if (row.running) {
+    const time = unnoticedExpiry(row, at) ?? timeLeft(row.running, at, true)
+    return joinNonEmpty([row.label ?? row.running.name, time], ': ')
+  }
+  // While no timer runs, the row can have a text in its place, such as `fenced at 18 s`.
+  if (longest(row.instead) === '') return ''
+  return joinNonEmpty([row.label, row.instead], ': ')
+}
 
-/** All that a card says at an instant in ms, with its further facts. */
-export function describeNode(shown: ShownNode, at: number, separator = '; '): string {
-  const { fault, status, sections, facts = [] } = shown.card
-  const parts = sections.map(({ heading, machineId, rows }) => {
-    const machineState = machineId === undefined ? undefined : shown.machine?.state
-    const content = joined([machineState, ...rows.map((row) => describeRow(row, at))], ', ')
-    return content && joined([heading, content], ': ')
-  })
-  const state = joined([fault ?? status, shown.node.note], ', ')
-  return joined([titleOf(shown), joined([state, ...parts, ...facts], separator)], ': ')
+function describeChip({ name, text, isOutdated }: Chip): string {
+  return joinNonEmpty([name, text, isOutdated ? '(outdated)' : ''], ' ')
+}
+
+function describeLog({ cells, highWatermark }: CardLogRow): string {
+  const records = cells.map((cell) => cell.label).join(' ')
+  const log = records ? `log ${records}` : 'empty log'
+  return highWatermark === undefined ? log : `${log}, high watermark ${highWatermark}`
+}
+
+/** Joins the longest form of each part that has a text. */
+function joinNonEmpty(parts: readonly (Words | undefined)[], separator: string): string {
+  return parts.map(longest).filter(Boolean).join(separator)
+}
+
+/** Returns the time until a timer's deadline, such as `12 s left`, with `12 s` as its short form. */
+export function timeLeft({ armedAt, deadline, isInterval }: RunningTimer, at: number, isStrong: boolean): Words {
+  const leftMs = deadline - at
+  if (leftMs <= 0) return isInterval ? 'due' : 'expired'
+  if (leftMs === Infinity) return 'no limit'
+  const areTenthsTooCoarse = leftMs < 100 || deadline - armedAt < 1000
+  const time = formatTimeLeft(leftMs, isStrong, isStrong && areTenthsTooCoarse)
+  return [`${time} left`, time]
+}
+
+/** Rounds a time up to hours, seconds or tenths of a second: `12 s`, `1.3 s`. With `showsMs`, a short one is `80 ms`. */
+export function formatTimeLeft(ms: number, isStrong = true, showsMs = false): string {
+  if (ms > 2 * HOUR_MS) return formatDuration(Math.ceil(ms / HOUR_MS) * HOUR_MS)
+  if (ms > WHOLE_SECONDS_ABOVE_MS[isStrong ? 'strong' : 'calm']) return `${Math.ceil(ms / 1000)} s`
+  if (showsMs) return `${Math.ceil(ms)} ms`
+  const tenths = Math.ceil(Math.max(ms, 0) / 100)
+  return `${(tenths / 10).toFixed(1)} s`
+}
+
+/** Returns what a timeout says after its deadline, until its process checks it. At any other time, returns undefined. */
+export function unnoticedExpiry({ running, hasEnded }: TimerRow, at: number): Words | undefined {
+  if (!running || running.isInterval || hasEnded) return undefined
+  return running.deadline < at ? ['expired, not noticed yet', 'not noticed yet'] : undefined
 }
 
 export const describeLink = ({ link, state }: ShownLink): string => `Link between ${link.ends.join(' and ')}: ${state}`
 
-export const describeMessage = ({ message, isLost }: Pick<ShownMessage, 'message' | 'isLost'>): string =>
-  `${textOfMessage(message)} from ${message.from} to ${message.to}${isLost ? ', lost' : ''}`
+export function describeMessage({ message, isLost }: Pick<ShownMessage, 'message' | 'isLost'>): string {
+  const description = `${textOfMessage(message)} from ${message.from} to ${message.to}`
+  return isLost ? `${description}, lost` : description
+}
 
 /** Fields that only number a message, or that its text and its ends already say. */
 const UNLISTED_FIELDS = ['message', 'api', 'to', 'nth', 'fate', 'half', 'request', 'lost']
 
-/** The fields of a message's event that have a value: `epoch 5`. */
-export function messageFields(trace: Trace, { row, detail }: ClusterMessage): string[] {
-  const fields = declarationOf(trace, row).fields.flatMap(([name, type]) => {
-    const value = fieldOf(trace, row, name)
-    if (UNLISTED_FIELDS.includes(name) || !Number.isFinite(value)) return []
-    return type === 'count' ? `${name} ${value}` : type === 'word' ? `${name} ${wordAt(trace, row, name)}` : []
-  })
-  return fields.filter((field) => field !== detail && field !== 'error NONE')
+/** Returns the fields of a message's event that have a value and tell something new, such as `epoch 5`. */
+export function messageFields(trace: Trace, message: ClusterMessage): string[] {
+  const event: EventIndex = message.row
+  const texts: string[] = []
+  for (const [name, type] of declarationOf(trace, event).fields) {
+    const value = fieldOf(trace, event, name)
+    if (UNLISTED_FIELDS.includes(name) || !Number.isFinite(value)) continue
+    if (type === 'count') texts.push(`${name} ${value}`)
+    if (type === 'word') texts.push(`${name} ${wordAt(trace, event, name)}`)
+  }
+  return texts.filter((text) => text !== message.detail && text !== 'error NONE')
 }

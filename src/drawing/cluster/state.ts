@@ -1,4 +1,9 @@
-// The state of a cluster at an instant, as the picture and its description show it.
+// The cluster view plays a run like a film. This file computes one frame of it: what each node believes at an instant,
+// which links exist, and how far each message has come. For example, a request that is sent at 1000 ms and arrives at
+// 1040 ms has a progress of 0.25 at 1010 ms. The picture and its description for screen readers both use the result.
+//
+// A `Card` is what the box of a node says at an instant. A "routine" message is one that a healthy system sends all the
+// time, such as a heartbeat. Times are in ms.
 
 import type { Machine } from '../../analysis/results/machine.ts'
 import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
@@ -7,9 +12,10 @@ import { groupBy } from '../../base/core/groupBy.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Card, CardMachine, RunningTimer } from './card.ts'
 import type { ClusterHistory, ClusterLink, ClusterMessage, ClusterNode, LinkState } from './cluster.ts'
-import { chosenTimers, nextTimeout } from './emphasis.ts'
+import { chooseEmphasizedTimer, findChosenTimers } from './emphasis.ts'
 import { withExpiry } from './withExpiry.ts'
 
+/** What the user or a lesson has chosen to see. */
 export type ClusterChoice = {
   /** Selects a state machine to draw beside the cards, unless a card has its own. By default, there is none. */
   readonly machine?: MachineChoice | undefined
@@ -31,7 +37,7 @@ export type ShownNode = {
 
 export type ShownMessage = {
   readonly message: ClusterMessage
-  /** The fraction of its way. */
+  /** How much of its way it has traveled, from 0 to 1. */
   readonly progress: number
   /** A message is shown as lost only once it has failed to arrive. */
   readonly isLost: boolean
@@ -54,78 +60,143 @@ const MAX_MESSAGES = 4
 /** A lost message stays this long. On a dashed link, it stays until the next one. */
 const LOSS_SHOWN_MS = 500
 
-const keyOf = (ends: readonly string[]): string => ends.toSorted().join('\n')
+/** The messages of a run, indexed for the frames. */
+type Traffic = {
+  /** By `linkKey`, in the order in which they are sent. */
+  readonly messagesByLink: ReadonlyMap<string, readonly ClusterMessage[]>
+  /** The APIs that have at least one routine message. */
+  readonly routineApis: ReadonlySet<string>
+}
 
-/** Prepares a cluster for queries at any instant in ms. A fraction of a ms only moves the messages. */
+/** Returns a function that gives the state of a cluster at any instant. A fraction of a ms only moves the messages. */
 export function stateReader(cluster: ClusterHistory): (at: number, choice: ClusterChoice) => ClusterState {
-  const traffic = new Map(cluster.links.map(({ ends }) => [keyOf(ends), [] as ClusterMessage[]]))
-  for (const message of cluster.messages.toSorted((a, b) => a.sentAt - b.sentAt))
-    traffic.get(keyOf([message.from, message.to]))?.push(message)
-  // A lab counts no lost message as routine. On its way, it must still look like the others of its API.
-  const routineApis = new Set(cluster.messages.filter(({ isRoutine }) => isRoutine).map(({ api }) => api))
-  const inner = cluster.nodes.flatMap(({ name, place }) => (place === 'middle' || place === 'top' ? name : []))
-  const hasInnerLinks = cluster.links.some(({ ends }) => ends.every((end) => inner.includes(end)))
+  const traffic = indexTraffic(cluster)
+  const innerNodes = cluster.nodes.filter(({ place }) => place === 'middle' || place === 'top')
+  const innerNames = innerNodes.map((node) => node.name)
+  const hasInnerLinks = cluster.links.some(({ ends }) => ends.every((end) => innerNames.includes(end)))
 
-  return (exact, choice) => {
-    const at = Math.floor(exact)
-    const links = cluster.links.flatMap((link) => {
+  return (exactAt, choice) => {
+    const at = Math.floor(exactAt)
+    const links: ShownLink[] = []
+    for (const link of cluster.links) {
       const state = link.stateAt(at)
-      if (!state) return []
-      const messages = messagesAt(traffic.get(keyOf(link.ends)) ?? [], exact, state).flatMap((shown) => {
-        const { message, isLost } = shown
-        const isRoutine = message.isRoutine || (message.isLost && !isLost && routineApis.has(message.api))
-        if ((choice.hideRoutine && isRoutine) || choice.messages?.(message) === false) return []
-        return { ...shown, isNamed: !isRoutine || choice.messages !== undefined }
-      })
-      return { ...state, link, messages }
-    })
-    const nodes = nodesAt(cluster, at, links, choice)
-    const hasOwnMachine = nodes.some((shown) => shown.machine)
-    const machine = choice.machine && !hasOwnMachine ? cluster.machineAt(at, choice.machine) : undefined
+      if (state) links.push({ ...state, link, messages: chooseMessages(traffic, link, state, exactAt, choice) })
+    }
+    const nodes = readNodes(cluster, at, links, choice.timers)
+    const isMachineOnCard = nodes.some((node) => node.machine)
+    const machine = choice.machine && !isMachineOnCard ? cluster.machineAt(at, choice.machine) : undefined
     return { at, nodes, links, hasInnerLinks, machine }
   }
 }
 
-/** The periods of timeouts, by the instant at which they expire. */
-const expiriesOf = memoize(({ timers }: ClusterHistory) =>
-  groupBy(
-    timers.flatMap(({ isInterval, periods }) => (isInterval ? [] : periods.filter(({ end }) => end === 'expired'))),
-    ({ endedAt }) => endedAt,
-  ),
-)
+/** Returns the same key for both directions between two nodes. */
+const linkKey = (ends: readonly string[]): string => ends.toSorted().join('\n')
 
-function nodesAt(cluster: ClusterHistory, at: number, links: readonly ShownLink[], { timers }: ClusterChoice) {
-  // An expired timer could take the row of one that a lesson has chosen.
-  const expired = timers || at === 0 ? undefined : expiriesOf(cluster).get(at)
-  const cards = cluster.nodes.map((node) => {
-    const card = node.cardAt(at, timers)
-    return { node, card: expired ? withExpiry(card, node.cardAt(at - 1), expired) : card }
-  })
-  const awaited = cluster.activities.flatMap((activity) => activity.stateAt(at).wait?.timer ?? [])
-  const failedNodes = cards.flatMap(({ node, card }) => (card.fault && !card.isReachable ? node.name : []))
-  const linkTones = new Map(links.map(({ link, tone }) => [keyOf(link.ends), tone]))
-  return cards.map(({ node, card }): ShownNode => {
-    // A node with a fault can still send its heartbeats, as in a slow batch.
-    const isUnreachable = (peer: string): boolean => {
-      const tone = linkTones.get(keyOf([node.name, peer]))
-      return tone === 'failed' || (tone !== 'healthy' && failedNodes.includes(peer))
-    }
-    // While the timeout of one of several equals expires, the timers of the others do not compete with it.
-    const isBystander = node.place === 'around' && expired?.every((period) => period.node !== node.name) === true
-    const next = isBystander ? [] : nextTimeout(card, at, { awaited, isUnreachable })
-    const strong = timers ? chosenTimers(card, timers) : next
-    const machineId = card.sections.find((section) => section.machineId !== undefined)?.machineId
-    return { node, card, strong, machine: machineId === undefined ? undefined : node.machineAt?.(machineId, at) }
-  })
+function indexTraffic({ links, messages }: ClusterHistory): Traffic {
+  const messagesByLink = new Map<string, ClusterMessage[]>(links.map(({ ends }) => [linkKey(ends), []]))
+  for (const message of messages.toSorted((a, b) => a.sentAt - b.sentAt))
+    messagesByLink.get(linkKey([message.from, message.to]))?.push(message)
+  const routineMessages = messages.filter((message) => message.isRoutine)
+  return { messagesByLink, routineApis: new Set(routineMessages.map((message) => message.api)) }
 }
 
-function messagesAt(all: readonly ClusterMessage[], at: number, link: LinkState): Omit<ShownMessage, 'isNamed'>[] {
-  const end = countUpTo(all, at, ({ sentAt }) => sentAt)
-  const recent = all.slice(Math.max(end - MAX_MESSAGES, 0), end)
-  return recent.flatMap((message) => {
-    const { sentAt, endsAt, isLost } = message
-    if (at < endsAt) return { message, progress: (at - sentAt) / (endsAt - sentAt), isLost: false }
-    const stays = isLost && message === recent.at(-1) && (link.isDashed || at < endsAt + LOSS_SHOWN_MS)
-    return stays ? { message, progress: 1, isLost: true } : []
+/** Returns the messages to draw on a link. */
+function chooseMessages(
+  { messagesByLink, routineApis }: Traffic,
+  link: ClusterLink,
+  linkState: LinkState,
+  at: number,
+  choice: ClusterChoice,
+): ShownMessage[] {
+  const allMessages = messagesByLink.get(linkKey(link.ends)) ?? []
+  const chosen: ShownMessage[] = []
+  for (const { message, progress, isLost } of findMessagesOnLink(allMessages, linkState, at)) {
+    // A lab counts no lost message as routine. On its way, it must still look like the others of its API.
+    const willBeLost = message.isLost && !isLost
+    const looksRoutine = message.isRoutine || (willBeLost && routineApis.has(message.api))
+    if (looksRoutine && choice.hideRoutine) continue
+    if (choice.messages?.(message) === false) continue
+    chosen.push({ message, progress, isLost, isNamed: !looksRoutine || choice.messages !== undefined })
+  }
+  return chosen
+}
+
+/** Returns the messages that are on their way at an instant, and the last one if it has just been lost. */
+function findMessagesOnLink(
+  allMessages: readonly ClusterMessage[],
+  linkState: LinkState,
+  at: number,
+): Omit<ShownMessage, 'isNamed'>[] {
+  const sentCount = countUpTo(allMessages, at, (message) => message.sentAt)
+  const latestMessages = allMessages.slice(Math.max(sentCount - MAX_MESSAGES, 0), sentCount)
+  const found: Omit<ShownMessage, 'isNamed'>[] = []
+  for (const message of latestMessages) {
+    const { sentAt, endsAt } = message
+    if (at < endsAt) {
+      found.push({ message, progress: (at - sentAt) / (endsAt - sentAt), isLost: false })
+      continue
+    }
+    const isLastAndLost = message.isLost && message === latestMessages.at(-1)
+    const isStillShown = linkState.isDashed || at < endsAt + LOSS_SHOWN_MS
+    if (isLastAndLost && isStillShown) found.push({ message, progress: 1, isLost: true })
+  }
+  return found
+}
+
+/** Returns each node with its card and its emphasized timers. `chosenTimerIds` are those that a lesson is about. */
+function readNodes(
+  cluster: ClusterHistory,
+  at: number,
+  links: readonly ShownLink[],
+  chosenTimerIds: readonly string[] | undefined,
+): ShownNode[] {
+  // A timeout that expires at this very instant stays on its card. In a lesson, it could take the row of a chosen timer.
+  const showsExpiries = !chosenTimerIds && at !== 0
+  const expiredPeriods = showsExpiries ? indexExpiriesByTime(cluster).get(at) : undefined
+  const cards = cluster.nodes.map((node) => {
+    const card = node.cardAt(at, chosenTimerIds)
+    return { node, card: expiredPeriods ? withExpiry(card, node.cardAt(at - 1), expiredPeriods) : card }
   })
+
+  const awaited = cluster.activities
+    .map((activity) => activity.stateAt(at).wait?.timer)
+    .filter((timer) => timer !== undefined)
+  const failedNames = cards.filter(({ card }) => card.fault && !card.isReachable).map(({ node }) => node.name)
+  const tonesByLink = new Map(links.map(({ link, tone }) => [linkKey(link.ends), tone]))
+
+  function isUnreachableFrom(node: ClusterNode, peer: string): boolean {
+    const linkTone = tonesByLink.get(linkKey([node.name, peer]))
+    if (linkTone === 'failed') return true
+    // A node with a fault can still send its heartbeats, as in a slow batch.
+    if (linkTone === 'healthy') return false
+    return failedNames.includes(peer)
+  }
+
+  function chooseStrongTimers(node: ClusterNode, card: Card): RunningTimer[] {
+    if (chosenTimerIds) return findChosenTimers(card, chosenTimerIds)
+    // Equal nodes, such as voters, have the place `around`. While a timeout of one expires, the others stay calm.
+    const isBystander = node.place === 'around' && expiredPeriods?.every((period) => period.node !== node.name)
+    if (isBystander) return []
+    return chooseEmphasizedTimer(card, at, { awaited, isUnreachable: (peer) => isUnreachableFrom(node, peer) })
+  }
+
+  return cards.map(({ node, card }) => ({
+    node,
+    card,
+    strong: chooseStrongTimers(node, card),
+    machine: readCardMachine(node, card, at),
+  }))
+}
+
+/** Returns the periods of all timeouts that expire, by the instant at which they do. */
+const indexExpiriesByTime = memoize(({ timers }: ClusterHistory) => {
+  const timeoutPeriods = timers.filter((timer) => !timer.isInterval).flatMap((timer) => timer.periods)
+  const expiredPeriods = timeoutPeriods.filter((period) => period.end === 'expired')
+  return groupBy(expiredPeriods, (period) => period.endedAt)
+})
+
+/** Returns the state machine that a section of the card draws, if one does. */
+function readCardMachine(node: ClusterNode, card: Card, at: number): CardMachine | undefined {
+  const machineId = card.sections.find((section) => section.machineId !== undefined)?.machineId
+  return machineId === undefined ? undefined : node.machineAt?.(machineId, at)
 }

@@ -24,9 +24,11 @@ const emsOf = memoizeByValue((text: string) => [...text].reduce((ems, letter) =>
 /** `textWidth` allows for any font, and would leave a fifth of each card empty. */
 export const widthOf = (text: string, { size, isBold }: Font): number => emsOf(text) * size * (isBold ? BOLD_FACTOR : 1)
 
-/** The ways to say something, the longest first. There is at least one, which can be empty. */
-export const formsOf = (words: Words = ''): readonly string[] =>
-  typeof words === 'string' ? [words] : words.length > 0 ? words : ['']
+/** Returns the ways to say something, the longest first. There is at least one, which can be empty. */
+export function formsOf(words: Words = ''): readonly string[] {
+  if (typeof words === 'string') return [words]
+  return words.length > 0 ? words : ['']
+}
 
 export const longest = (words: Words | undefined): string => formsOf(words)[0]
 

@@ -1,8 +1,9 @@
-// Draws the replicas or partitions of a card as chips.
+// Draws the replicas or partitions on a node's card. Each is a "chip": a small rounded box with a bold name and a text,
+// such as "p0 leader" or "12 in sync". Its "tone" is the kind of state that decides its colors. Sizes are in pixels.
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Palette } from '../../svg/palette.ts'
-import { rect } from '../../svg/shapes.ts'
+import { type Rect, rect } from '../../svg/shapes.ts'
 import { colorsOf } from '../../svg/tones.ts'
 import { type Chip, type ChipsRow, MAX_CHIPS } from '../card.ts'
 import { ROW_WIDTH } from '../layout/cardPlan.ts'
@@ -10,45 +11,76 @@ import { type ClusterShape, centerOf, FONT, LINE_HEIGHT, textLines } from '../sh
 import { fitted, widthOf } from '../words.ts'
 import type { RowFrame } from './row.ts'
 
-/** A chip that is narrower than `oneLine` has its text below its name. */
-const WIDTH = { oneLine: 100, most: 170 }
+/** The most that a chip takes of its row, with the gap after it. */
+const MAX_SLOT_WIDTH = 170
+/** A narrower chip has the small font and less padding, and its text is below its name if there is room. */
+const SMALL_CHIP_WIDTH = 100
+const GAP = { narrowRow: 3, wideRow: 8, stacked: 2, afterName: 3 }
+const PADDING = { small: 3, normal: 8 }
 
-/** The colors of a chip or of a log's cell. What is healthy or waits is pale. */
-export function lookOf(tone: Tone, palette: Palette) {
-  const { fill, ink, stroke } = colorsOf(tone, palette)
-  const isPale = ['healthy', 'pending', 'backoff', 'changing'].includes(tone)
-  const edge = tone === 'plain' ? palette.backoff : isPale ? 'none' : stroke
-  return { ink: isPale ? palette.ink : ink, look: { fill, stroke: edge, 'fill-opacity': isPale ? 0.3 : 1 } }
+/** What is healthy or only waits is pale, and has no outline. */
+const PALE_TONES: readonly Tone[] = ['healthy', 'pending', 'backoff', 'changing']
+const PALE_OPACITY = 0.3
+
+/** Draws a row of chips. They stand side by side, or below each other if the row is too narrow for that. */
+export function drawChips({ chips }: ChipsRow, frame: RowFrame): ClusterShape[] {
+  return chips.flatMap((chip, index) => {
+    const box = placeChip(frame.box, index, chips.length)
+    return drawChip(chip, { ...frame, key: `${frame.key} chip ${index}`, box })
+  })
 }
 
-function drawChip({ name, text, tone, isOutdated }: Chip, { key, box, font, palette }: RowFrame): ClusterShape[] {
-  const { ink, look } = lookOf(isOutdated ? 'plain' : tone, palette)
-  const stroke = isOutdated ? colorsOf(tone, palette).stroke : look.stroke
-  const isSmall = box.width < WIDTH.oneLine
-  const hasTwoLines = isSmall && box.height >= 2 * LINE_HEIGHT
-  const style = { ...(isSmall ? FONT : font), color: ink }
-  const bold = { ...style, isBold: true }
-  const padding = isSmall ? 3 : 8
-  const room = box.width - 2 * padding
-  const start = { x: box.x + padding, y: centerOf(box).y - (hasTwoLines ? 1 : 0.5) * LINE_HEIGHT }
-  const indent = hasTwoLines || !name ? 0 : widthOf(name, bold) + 3
-  const next = { x: start.x + indent, y: start.y + (hasTwoLines ? LINE_HEIGHT : 0) }
+function placeChip(rowBox: Rect, index: number, chipCount: number): Rect {
+  const isStacked = rowBox.width < ROW_WIDTH.chips
+  if (isStacked) {
+    const slotHeight = rowBox.height / MAX_CHIPS
+    return { ...rowBox, y: rowBox.y + index * slotHeight, height: slotHeight - GAP.stacked }
+  }
+  const gap = rowBox.width < ROW_WIDTH.wideChips ? GAP.narrowRow : GAP.wideRow
+  const slotWidth = Math.min((rowBox.width + gap) / chipCount, MAX_SLOT_WIDTH)
+  return { ...rowBox, x: rowBox.x + index * slotWidth, width: slotWidth - gap }
+}
+
+/** A chip whose node has an outdated belief is plain, and only its dashed outline has the color of its tone. */
+function drawChip(chip: Chip, frame: RowFrame): ClusterShape[] {
+  const { key, box, palette } = frame
+  const { ink, look } = lookOf(chip.isOutdated ? 'plain' : chip.tone, palette)
+  const outline = chip.isOutdated
+    ? { stroke: colorsOf(chip.tone, palette).stroke, 'stroke-dasharray': '4 3' }
+    : { stroke: look.stroke, 'stroke-dasharray': 'none' }
+  return [rect(key, box, { rx: 5, ...look, ...outline }), ...drawNameAndText(chip, ink, frame)]
+}
+
+function drawNameAndText({ name, text }: Chip, color: string, { key, box, font }: RowFrame): ClusterShape[] {
+  const isSmall = box.width < SMALL_CHIP_WIDTH
+  const textStyle = { ...(isSmall ? FONT : font), color }
+  const nameStyle = { ...textStyle, isBold: true }
+  const padding = isSmall ? PADDING.small : PADDING.normal
+  const innerWidth = box.width - 2 * padding
+
+  const isTextBelow = isSmall && box.height >= 2 * LINE_HEIGHT
+  const contentHeight = isTextBelow ? 2 * LINE_HEIGHT : LINE_HEIGHT
+  const nameStart = { x: box.x + padding, y: centerOf(box).y - contentHeight / 2 }
+  const isTextAfterName = !isTextBelow && name !== ''
+  const textIndent = isTextAfterName ? widthOf(name, nameStyle) + GAP.afterName : 0
+  const textStart = { x: nameStart.x + textIndent, y: isTextBelow ? nameStart.y + LINE_HEIGHT : nameStart.y }
   return [
-    rect(key, box, { rx: 5, ...look, stroke, 'stroke-dasharray': isOutdated ? '4 3' : 'none' }),
-    ...textLines(`${key} name`, fitted(name, bold, [room]), start, bold),
-    ...textLines(`${key} text`, fitted(text, style, [room - indent]), next, style),
+    ...textLines(`${key} name`, fitted(name, nameStyle, [innerWidth]), nameStart, nameStyle),
+    ...textLines(`${key} text`, fitted(text, textStyle, [innerWidth - textIndent]), textStart, textStyle),
   ]
 }
 
-export function drawChips({ chips }: ChipsRow, frame: RowFrame): ClusterShape[] {
-  const { key, box } = frame
-  const gap = box.width < ROW_WIDTH.wideChips ? 3 : 8
-  const [across, down] = [Math.min((box.width + gap) / chips.length, WIDTH.most), box.height / MAX_CHIPS]
-  return chips.flatMap((chip, n) => {
-    const place =
-      box.width < ROW_WIDTH.chips
-        ? { y: box.y + n * down, height: down - 2 }
-        : { x: box.x + n * across, width: across - gap }
-    return drawChip(chip, { ...frame, key: `${key} chip ${n}`, box: { ...box, ...place } })
-  })
+type BoxColors = {
+  /** The color of the text. */
+  readonly ink: string
+  /** The SVG attributes of the box. */
+  readonly look: { readonly fill: string; readonly stroke: string; readonly 'fill-opacity': number }
+}
+
+/** Returns the colors of a chip, or of a cell in a node's log. */
+export function lookOf(tone: Tone, palette: Palette): BoxColors {
+  const { fill, ink, stroke } = colorsOf(tone, palette)
+  if (PALE_TONES.includes(tone))
+    return { ink: palette.ink, look: { fill, stroke: 'none', 'fill-opacity': PALE_OPACITY } }
+  return { ink, look: { fill, stroke: tone === 'plain' ? palette.backoff : stroke, 'fill-opacity': 1 } }
 }

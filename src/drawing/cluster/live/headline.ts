@@ -1,4 +1,11 @@
-// The headline of a running system at an instant, and the sentence below it. Times are in ms.
+// Writes the headline of a system that the user watches while it runs, and the sentence below it. For example:
+//
+//   The quorum has had no working leader for 1.5 s so far
+//   The next timeout is in 0.5 s with Kafka 3.9, and in 1.2 s with Kafka 4.0.
+//
+// A variant has "activities", which are what it does for its users, such as writes and reads. At each instant, an
+// activity works, waits or fails, and `says` so in a sentence. If it waits, the length of the wait completes that
+// sentence. Times are in ms.
 
 import type { Headline } from '../../../analysis/results/result.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -8,94 +15,159 @@ import { termOf } from '../../../base/core/timers.ts'
 import type { Activity, PresentWait } from '../cluster.ts'
 import { formatTimeLeft } from '../describe.ts'
 import { recoveriesUpTo } from './phases.ts'
-import { announcedAt, keepsExpiring, type RunningVariant, recentExpiryOf } from './timeouts.ts'
+import { findRecentExpiry, keepsExpiring, listAnnouncedTimeouts, type RunningVariant } from './timeouts.ts'
 
 export type LiveVariant = RunningVariant & { readonly name: string }
 
 export type LiveHeadline = Headline & { readonly details: string }
 
-type Waiting = PresentWait & { readonly variant: LiveVariant; readonly says: string }
+/** The wait of a variant's first activity that waits. */
+type VariantWait = PresentWait & { readonly variant: LiveVariant; readonly says: string }
 
-/** A figure that counts keeps its unit and its decimal, so that the text around it stays still. */
-const formatCounting = (ms: number): string => `${formatNumber(Math.max(ms, 0) / 1000, Number(ms < 9950))} s`
+/** The length of a wait so far, which the headline highlights in the color of whoever owns the wait's timer. */
+type WaitFigure = Exclude<Headline['sentence'][number], string>
 
-/** `variants` are the 1 or 2 that are compared. An `invitation` is the headline while nothing waits. */
+/** A shorter wait is written with tenths of a second. From here on, it would be rounded to 10.0 s. */
+const WHOLE_SECONDS_FROM_MS = 9950
+
+/** Returns the headline for the one or two variants that are compared. An `invitation` is the headline while all is well. */
 export function liveHeadlineOf(variants: readonly LiveVariant[], at: number, invitation?: string): LiveHeadline {
-  const waits = variants.flatMap((variant) => waitOf(variant, at) ?? [])
-  if (waits.length > 0)
-    return { sentence: describeWaits(waits, variants.length, at), details: explainWaits(waits, variants, at) }
-  const [first, second = first] = variants.map((variant) => describeWork(variant, at))
-  const state = first === second ? first : `${first} with ${variants[0].name}`
-  const other = first === second ? '' : `${second} with ${variants[1].name}. `
-  if (variants.some((variant) => fails(variant, at))) return { sentence: [state], details: other.trim() }
-  if (invitation) return { sentence: [invitation], details: `${state}. Which timeout will notice a failure first?` }
-  return { sentence: [state], details: other + describeLastWaits(variants, at) }
+  const waits = variants.map((variant) => findWait(variant, at)).filter((wait) => wait !== undefined)
+  if (waits.length === 0) return writeHeadlineWithoutWait(variants, at, invitation)
+  return { sentence: describeWaits(waits, variants.length, at), details: explainWaits(waits, variants, at) }
 }
 
-/** `Writes work, and reads work`. */
-const describeWork = ({ activities }: LiveVariant, at: number): string =>
-  activities.map((activity) => activity.stateAt(at).says).reduce((all, says) => `${all}, and ${lowerFirst(says)}`)
-
-const fails = ({ activities }: LiveVariant, at: number): boolean =>
-  activities.some((activity) => activity.stateAt(at).tone === 'failed')
-
-function waitOf(variant: LiveVariant, at: number): Waiting | undefined {
-  const state = variant.activities.map((activity) => activity.stateAt(at)).find(({ wait }) => wait)
-  return state?.wait && { ...state.wait, variant, says: state.says }
-}
-
-function describeWaits(waits: readonly Waiting[], variants: number, at: number): Headline['sentence'] {
-  const [first, second = first] = waits
-  const [a, b] = [first, second].map(
-    ({ since, timer }) => ({ text: formatCounting(at - since), tone: timer?.owner ?? 'plain' }) as const,
-  )
-  const start = `${first.says} ${waits.some(({ isLongest }) => isLongest) ? 'up to ' : ''}`
-  if (waits.length < variants || first.says !== second.says) return [start, a, ` so far with ${first.variant.name}`]
-  // Equal figures are no criterion, because those of 2 waits that began 300 ms apart would differ once in each second.
-  if (first.since === second.since) return [start, a.tone === b.tone ? a : { ...a, tone: 'plain' }, ' so far']
-  return [start, a, ` with ${first.variant.name}, and `, b, ` with ${second.variant.name}`]
-}
-
-function explainWaits(waits: readonly Waiting[], variants: readonly LiveVariant[], at: number): string {
-  const [{ reason, variant: waiting }] = waits
-  const other = variants.find((variant) => variant !== waiting)
-  if (!other) return reason
-  if (waits.length === 1) {
-    if (fails(other, at)) return `${reason} With ${other.name}, ${lowerFirst(describeWork(other, at))}.`
-    const last = lastWaitOf(other.activities, at)
-    return `${reason} With ${other.name}, ${last ? `the last wait took ${last}` : 'nothing waits'}.`
+function findWait(variant: LiveVariant, at: number): VariantWait | undefined {
+  for (const activity of variant.activities) {
+    const { wait, says } = activity.stateAt(at)
+    if (wait) return { ...wait, variant, says }
   }
-  const expired = variants.map((variant) => describeExpiries(variant, at))
-  if (expired.some(Boolean))
-    return waits.map((wait, n) => `${wait.variant.name}: ${expired[n] ?? wait.reason}`).join(' ')
-  const timeouts = announcedAt(variants, at).flatMap((timer, n) =>
-    timer ? `in ${formatTimeLeft(timer.deadline - at)} with ${variants[n].name}` : [],
-  )
-  const unlimited = waits.find(({ timer }) => !timer)
-  const remark = unlimited ? ` With ${unlimited.variant.name}, none ends this wait.` : ''
-  if (timeouts.length > 0) return `The next timeout is ${timeouts.join(', and ')}.${remark}`
-  return reason === waits[1].reason ? reason : waits.map((wait) => `${wait.variant.name}: ${wait.reason}`).join(' ')
+  return undefined
+}
+
+function writeHeadlineWithoutWait(
+  variants: readonly LiveVariant[],
+  at: number,
+  invitation: string | undefined,
+): LiveHeadline {
+  const [firstState, secondState = firstState] = variants.map((variant) => describeActivities(variant, at))
+  const differ = firstState !== secondState
+  const mainSentence = differ ? `${firstState} with ${variants[0].name}` : firstState
+  const otherSentence = differ ? `${secondState} with ${variants[1].name}. ` : ''
+
+  if (variants.some((variant) => isFailing(variant, at)))
+    return { sentence: [mainSentence], details: otherSentence.trim() }
+  if (invitation)
+    return { sentence: [invitation], details: `${mainSentence}. Which timeout will notice a failure first?` }
+  return { sentence: [mainSentence], details: otherSentence + describeLastWaits(variants, at) }
+}
+
+/** Returns a sentence without its period, such as `Writes work, and reads work`. */
+function describeActivities({ activities }: LiveVariant, at: number): string {
+  const [first, ...others] = activities.map((activity) => activity.stateAt(at).says)
+  return [first, ...others.map((sentence) => lowerFirst(sentence))].join(', and ')
+}
+
+function isFailing({ activities }: LiveVariant, at: number): boolean {
+  return activities.some((activity) => activity.stateAt(at).tone === 'failed')
+}
+
+/** Returns the headline while at least one variant waits. */
+function describeWaits(waits: readonly VariantWait[], variantCount: number, at: number): Headline['sentence'] {
+  const [first, second = first] = waits
+  // If partitions have stopped at different times, the figure is that of the longest wait.
+  const isUpperBound = waits.some((wait) => wait.isLongest)
+  const opening = isUpperBound ? `${first.says} up to ` : `${first.says} `
+  const firstFigure = toWaitFigure(first, at)
+  const secondFigure = toWaitFigure(second, at)
+
+  const allWaitForSameThing = waits.length === variantCount && first.says === second.says
+  if (!allWaitForSameThing) return [opening, firstFigure, ` so far with ${first.variant.name}`]
+
+  // Equal figures are no criterion, because those of two waits that began 300 ms apart would differ once in each second.
+  if (first.since === second.since) {
+    const tone = firstFigure.tone === secondFigure.tone ? firstFigure.tone : 'plain'
+    return [opening, { ...firstFigure, tone }, ' so far']
+  }
+  return [opening, firstFigure, ` with ${first.variant.name}, and `, secondFigure, ` with ${second.variant.name}`]
+}
+
+/** The figure keeps its unit and its decimal while it counts up, so that the text around it stays still. */
+function toWaitFigure({ since, timer }: VariantWait, at: number): WaitFigure {
+  const waitedMs = Math.max(at - since, 0)
+  const decimals = waitedMs < WHOLE_SECONDS_FROM_MS ? 1 : 0
+  return { text: `${formatNumber(waitedMs / 1000, decimals)} s`, tone: timer?.owner ?? 'plain' }
+}
+
+/** Returns the text below the headline while at least one variant waits. */
+function explainWaits(waits: readonly VariantWait[], variants: readonly LiveVariant[], at: number): string {
+  const [firstWait] = waits
+  const otherVariant = variants.find((variant) => variant !== firstWait.variant)
+  if (!otherVariant) return firstWait.reason
+  if (waits.length === 1) return `${firstWait.reason} ${describeVariantWithoutWait(otherVariant, at)}`
+
+  // Both variants wait, so `waits` is in the order of `variants`.
+  const expiryTexts = variants.map((variant) => describeExpiries(variant, at))
+  if (expiryTexts.some((text) => text !== undefined))
+    return waits.map((wait, index) => `${wait.variant.name}: ${expiryTexts[index] ?? wait.reason}`).join(' ')
+
+  const announcement = announceNextTimeouts(waits, variants, at)
+  if (announcement) return announcement
+  if (firstWait.reason === waits[1].reason) return firstWait.reason
+  return waits.map((wait) => `${wait.variant.name}: ${wait.reason}`).join(' ')
+}
+
+function describeVariantWithoutWait(variant: LiveVariant, at: number): string {
+  if (isFailing(variant, at)) return `With ${variant.name}, ${lowerFirst(describeActivities(variant, at))}.`
+  const lastWait = formatLastWait(variant.activities, at)
+  if (lastWait) return `With ${variant.name}, the last wait took ${lastWait}.`
+  return `With ${variant.name}, nothing waits.`
 }
 
 function describeExpiries(variant: LiveVariant, at: number): string | undefined {
   if (keepsExpiring(variant, at)) return 'The same timeout keeps expiring.'
-  const expiry = recentExpiryOf(variant, at)
+  const expiry = findRecentExpiry(variant, at)
   return expiry && `The ${termOf(expiry.timed.timer)} has just expired.`
 }
 
-function lastWaitOf(activities: readonly Activity[], at: number): string | undefined {
-  const last = recoveriesUpTo(activities, at).at(-1)
-  return last && formatResultDuration(last.waited)
+/** Says when the next timeout of each variant expires. Returns undefined if that is known for none of them. */
+function announceNextTimeouts(
+  waits: readonly VariantWait[],
+  variants: readonly LiveVariant[],
+  at: number,
+): string | undefined {
+  const clauses: string[] = []
+  for (const [index, timer] of listAnnouncedTimeouts(variants, at).entries()) {
+    if (timer) clauses.push(`in ${formatTimeLeft(timer.deadline - at)} with ${variants[index].name}`)
+  }
+  if (clauses.length === 0) return undefined
+
+  const sentence = `The next timeout is ${clauses.join(', and ')}.`
+  const unlimitedWait = waits.find((wait) => !wait.timer)
+  return unlimitedWait ? `${sentence} With ${unlimitedWait.variant.name}, none ends this wait.` : sentence
 }
 
+/** Says how long the last wait took in each variant. With only one variant, it says so for each activity. */
 function describeLastWaits(variants: readonly LiveVariant[], at: number): string {
-  const parts =
+  const lastWaits =
     variants.length > 1
-      ? variants.map(({ name, activities }) => ({ words: `with ${name}`, activities }))
-      : variants[0].activities.map((each) => ({ words: `for ${lowerFirst(each.name)}`, activities: [each] }))
-  const lengths = parts.map(({ activities }) => lastWaitOf(activities, at))
-  if (new Set(lengths).size === 1)
-    return lengths[0] ? `The last wait took ${lengths[0]}.` : 'Nothing has had to wait so far.'
-  const named = lengths.flatMap((length, n) => (length ? `${length} ${parts[n].words}` : []))
-  return `The last wait took ${named.join(', and ')}.`
+      ? variants.map(({ name, activities }) => ({ duration: formatLastWait(activities, at), whose: `with ${name}` }))
+      : variants[0].activities.map((activity) => ({
+          duration: formatLastWait([activity], at),
+          whose: `for ${lowerFirst(activity.name)}`,
+        }))
+
+  const distinctDurations = new Set(lastWaits.map(({ duration }) => duration))
+  if (distinctDurations.size === 1) {
+    const [duration] = distinctDurations
+    return duration ? `The last wait took ${duration}.` : 'Nothing has had to wait so far.'
+  }
+  const clauses = lastWaits.filter(({ duration }) => duration).map(({ duration, whose }) => `${duration} ${whose}`)
+  return `The last wait took ${clauses.join(', and ')}.`
+}
+
+/** Returns the length of the last wait that has ended by `at`, or undefined if there was none. */
+function formatLastWait(activities: readonly Activity[], at: number): string | undefined {
+  const lastRecovery = recoveriesUpTo(activities, at).at(-1)
+  return lastRecovery && formatResultDuration(lastRecovery.waited)
 }
