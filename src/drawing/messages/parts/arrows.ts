@@ -1,4 +1,8 @@
-// Names the messages of a diagram, and folds lost repeats: seven SYNs become "SYN, lost" and "6 more SYNs are lost".
+// Turns the messages of a sequence diagram into arrows with labels. Times are in ms.
+//
+// A diagram usually tells a "story": only the few messages that explain a result, with short labels such as
+// "Response, too late". Lost repeats are folded, so seven SYNs become "SYN, lost" and "6 more SYNs are lost".
+// A "bar" is a running timer beside the line of its node. An arrow `isExtra` if the story does not need it.
 
 import { isReply, nameOfMessage, seriesKeyOf, textOfMessage } from '../../../analysis/results/sequence.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -9,96 +13,112 @@ import type { Arrow, LifelineBar } from './parts.ts'
 
 /** Returns the arrows for the messages of a story, in the order in which they are sent. */
 export function storyArrowsOf(messages: readonly ClusterMessage[], bars: readonly LifelineBar[]): Arrow[] {
-  const sorted = messages.toSorted(bySendTime)
-  const arrows = seriesOf(sorted, bars).flatMap(([first, ...repeats]) => {
-    const arrow = storyArrowOf(first, sorted, bars)
-    if (repeats.length > 1) return [arrow, foldedArrowOf(repeats)]
-    return [arrow, ...repeats.map((repeat) => ({ ...fullArrowOf(repeat), isExtra: false }))]
-  })
+  const sortedMessages = messages.toSorted(bySendTime)
+  const arrows: Arrow[] = []
+  for (const [first, ...lostRepeats] of groupLostRepeats(sortedMessages, bars)) {
+    arrows.push(toStoryArrow(first, sortedMessages, bars))
+    if (lostRepeats.length === 1) arrows.push({ ...fullArrowOf(lostRepeats[0]), isExtra: false })
+    if (lostRepeats.length > 1) arrows.push(foldIntoOneArrow(lostRepeats))
+  }
   return arrows.sort((a, b) => bySendTime(a.message, b.message))
 }
 
+/** Matches the space in `epoch 1` or `2 records`. */
+const SPACE_NEXT_TO_NUMBER = / (?=\d)|(?<=\d) /g
+const NO_BREAK_SPACE = '\u00a0'
+
 /** Returns the arrow of a message with all of its details: `Fetch response, 2 records`. */
 export function fullArrowOf(message: ClusterMessage): Arrow {
-  // A detail such as `epoch 1` stays on one line.
-  const detail = message.detail?.replace(/ (?=\d)|(?<=\d) /g, '\u00a0')
+  const detail = message.detail?.replace(SPACE_NEXT_TO_NUMBER, NO_BREAK_SPACE)
   const text = capitalize(textOfMessage({ ...message, detail }))
-  const { isLost = false, endsAt, sentAt } = message
-  const label = isLost ? `${text}, lost` : text
-  return { message, label, isFailure: isLost, knownAt: isLost ? endsAt : sentAt, isExtra: true }
+  if (!message.isLost) return { message, label: text, isFailure: false, knownAt: message.sentAt, isExtra: true }
+  // A loss is known only when the message fails to arrive.
+  return { message, label: `${text}, lost`, isFailure: true, knownAt: message.endsAt, isExtra: true }
 }
 
-/** Groups the lost messages that repeat each other. A timer that starts at the sender begins a new attempt, and so a new series. */
-function seriesOf(messages: readonly ClusterMessage[], bars: readonly LifelineBar[]): ClusterMessage[][] {
-  const series: ClusterMessage[][] = []
-  const openSeries = new Map<string, ClusterMessage[]>()
+/** Returns groups that each have a message, followed by the lost messages that repeat it. */
+function groupLostRepeats(messages: readonly ClusterMessage[], bars: readonly LifelineBar[]): ClusterMessage[][] {
+  const groups: ClusterMessage[][] = []
+  const latestGroupByKey = new Map<string, ClusterMessage[]>()
   for (const message of messages) {
-    const startsAttempt = bars.some(({ node, from }) => node === message.from && from === message.sentAt)
-    const earlier = openSeries.get(seriesKeyOf(message))
-    if (earlier && message.isLost && !startsAttempt) {
-      earlier.push(message)
+    const key = seriesKeyOf(message)
+    const latestGroup = latestGroupByKey.get(key)
+    // A timer that starts at the sender begins a new attempt, and so a new group.
+    const startsAttempt = bars.some((bar) => bar.node === message.from && bar.from === message.sentAt)
+    if (latestGroup && message.isLost && !startsAttempt) {
+      latestGroup.push(message)
       continue
     }
-    const started = [message]
-    openSeries.set(seriesKeyOf(message), started)
-    series.push(started)
+    const newGroup = [message]
+    latestGroupByKey.set(key, newGroup)
+    groups.push(newGroup)
   }
-  return series
+  return groups
 }
 
-function foldedArrowOf(repeats: readonly ClusterMessage[]): Arrow {
-  const knownAt = repeats[repeats.length - 1].endsAt
-  return { message: repeats[0], label: describeLosses(repeats), isFailure: true, knownAt, isExtra: false }
+function foldIntoOneArrow(lostRepeats: readonly ClusterMessage[]): Arrow {
+  const knownAt = lostRepeats[lostRepeats.length - 1].endsAt
+  return { message: lostRepeats[0], label: describeLosses(lostRepeats), isFailure: true, knownAt, isExtra: false }
 }
 
-function describeLosses(repeats: readonly ClusterMessage[]): string {
-  const [first] = repeats
-  const count = formatNumber(repeats.length)
-  if (repeats.every(({ detail }) => detail === 'retransmitted')) return `${count} retransmissions are lost`
+function describeLosses(lostRepeats: readonly ClusterMessage[]): string {
+  const [first] = lostRepeats
+  const count = formatNumber(lostRepeats.length)
+  if (lostRepeats.every(({ detail }) => detail === 'retransmitted')) return `${count} retransmissions are lost`
   if (first.kind === 'request' && first.api !== '') return `${count} more ${first.api} requests are lost`
   return `${count} more ${nameOfMessage(first)}s are lost`
 }
 
-function storyArrowOf(message: ClusterMessage, all: readonly ClusterMessage[], bars: readonly LifelineBar[]): Arrow {
-  const { isLost = false, error, sentAt, endsAt } = message
-  const request = requestAmong(all, message)
-  const isLate = request !== undefined && bars.some((bar) => expiresBetween(bar, request, message))
-  const name = capitalize(shortNameOf(message, request !== undefined))
-  const fate = isLost ? 'lost' : isLate && 'too late'
+/** Returns an arrow whose label has the short name of the message, its error, and whether it is lost or too late. */
+function toStoryArrow(
+  message: ClusterMessage,
+  drawnMessages: readonly ClusterMessage[],
+  bars: readonly LifelineBar[],
+): Arrow {
+  const { isLost = false, error } = message
+  const request = findDrawnRequest(drawnMessages, message)
+  const isTooLate = request !== undefined && bars.some((bar) => timesOutBeforeResponse(bar, request, message))
+
+  const name = capitalize(chooseShortName(message, request !== undefined))
+  const labelParts = [name, error]
+  if (isLost) labelParts.push('lost')
+  else if (isTooLate) labelParts.push('too late')
+
+  const missesItsGoal = isLost || isTooLate
   return {
     message,
-    label: [name, error, fate].filter(Boolean).join(', '),
-    isFailure: isLost || isLate || error !== undefined,
-    knownAt: fate ? endsAt : sentAt,
+    label: labelParts.filter(Boolean).join(', '),
+    isFailure: missesItsGoal || error !== undefined,
+    knownAt: missesItsGoal ? message.endsAt : message.sentAt,
     isExtra: false,
   }
 }
 
-/** Returns the drawn request that a response answers. */
-function requestAmong(all: readonly ClusterMessage[], response: ClusterMessage): ClusterMessage | undefined {
+/** Returns the drawn request that a message answers, or undefined if it is no response or its request is not drawn. */
+function findDrawnRequest(
+  drawnMessages: readonly ClusterMessage[],
+  response: ClusterMessage,
+): ClusterMessage | undefined {
   if (response.kind !== 'response') return undefined
-  return all.findLast(
-    (each) =>
-      !isReply(each) &&
-      each.api === response.api &&
-      each.from === response.to &&
-      each.to === response.from &&
-      each.endsAt <= response.sentAt,
-  )
+  return drawnMessages.findLast((request) => {
+    if (isReply(request) || request.api !== response.api) return false
+    const goesOtherWay = request.from === response.to && request.to === response.from
+    return goesOtherWay && request.endsAt <= response.sentAt
+  })
 }
 
-/** Whether a timer that runs when a request is sent expires before the response is back. */
-const expiresBetween = (bar: LifelineBar, request: ClusterMessage, response: ClusterMessage): boolean =>
-  bar.end === 'expired' &&
-  bar.tone !== 'backoff' &&
-  bar.node === request.from &&
-  bar.from <= request.sentAt &&
-  request.sentAt < bar.to &&
-  bar.to <= response.endsAt
+/** Returns whether a timeout that runs when a request is sent expires before the response is back. */
+function timesOutBeforeResponse(bar: LifelineBar, request: ClusterMessage, response: ClusterMessage): boolean {
+  const isExpiredTimeout = bar.end === 'expired' && bar.tone !== 'backoff'
+  if (!isExpiredTimeout || bar.node !== request.from) return false
+  const runsAtSendTime = bar.from <= request.sentAt && request.sentAt < bar.to
+  return runsAtSendTime && bar.to <= response.endsAt
+}
 
-/** A response needs no API if its request is drawn. A lab can have a better word for it, such as `granted`. */
-function shortNameOf(message: ClusterMessage, hasRequest: boolean): string {
+/** A response needs no API in its name if its request is drawn. A lab can have a better word for it, such as `granted`. */
+function chooseShortName(message: ClusterMessage, isRequestDrawn: boolean): string {
+  // The lab's label is absent, one text, or several with the shortest last.
   const labels = [message.label ?? []].flat()
-  if (hasRequest) return labels.at(-1) ?? 'response'
+  if (isRequestDrawn) return labels.at(-1) ?? 'response'
   return labels.findLast((label) => label.startsWith(message.api)) ?? nameOfMessage(message)
 }

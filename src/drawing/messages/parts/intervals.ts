@@ -1,41 +1,63 @@
-// Finds the interval behind a step of a story, such as the BeginQuorumEpoch timer behind a repeat. Times are in ms.
+// Some timers are intervals at which a node checks its peers. For example, a KRaft leader has a timer after which it
+// repeats BeginQuorumEpoch to the voters that have not fetched. If such a check is a step in the explanation of a result
+// (its "story"), this file finds what the sequence diagram draws for it: the bar of the timer, the last Fetch of the peer,
+// and the request that the node sends. Times are in ms.
 
 import type { StoryStep } from '../../../analysis/results/story/story.ts'
+import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { ClusterMessage } from '../../cluster/cluster.ts'
-import { routineWithin } from '../../cluster/periods.ts'
+import { routineWithin, type TimerInRun } from '../../cluster/periods.ts'
 import { type MessageHistory, participantAt } from '../history.ts'
 import { timerBar } from './bars.ts'
 import { sentWithin } from './exchanges.ts'
 import type { LifelineBar } from './parts.ts'
 
-/** `bar` is the period that expires with the step. It is absent for the step that first starts the timer. */
-export type IntervalParts = { readonly bar: LifelineBar | undefined; readonly messages: readonly ClusterMessage[] }
+export type IntervalParts = {
+  /** The period that expires with the step. It is undefined for the step that first starts the timer. */
+  readonly bar: LifelineBar | undefined
+  readonly messages: readonly ClusterMessage[]
+}
 
 /**
- * Returns the parts for a step at which a timer of the question checks its peers: the request that it sends, and the last
- * Fetch of that peer, which is what it checks. Undefined for any other step.
+ * Returns the parts for a step at which such a timer starts or ends, if the scenario's question is about that timer.
+ * Returns undefined for any other step.
  */
-export function intervalPartsOf(
-  history: MessageHistory,
-  { role, row, at, text }: StoryStep,
-): IntervalParts | undefined {
+export function findIntervalParts(history: MessageHistory, step: StoryStep): IntervalParts | undefined {
+  const { row: event, at } = step
   const timer = history.timers.find(({ isAsked, checks }) => isAsked && checks)
-  if (!timer || role !== 'change' || row < 0) return undefined
-  const node = participantAt(history, row)
-  const periods = timer.periods
-    .filter((entry) => entry.node === node)
-    .flatMap((entry) => [...routineWithin(entry, timer, { from: at, to: at }), entry])
-  if (!periods.some(({ armedRow, endRow }) => row === armedRow || row === endRow)) return undefined
-  const expired = periods.find(({ end, endedAt }) => end === 'expired' && endedAt === at)
-  const sent = sentWithin(history, { from: at, to: at }).find(({ from, api }) => from === node && api === timer.name)
-  const fetches = sentWithin(history, { from: 0, to: at }).filter(
-    ({ to, api, kind, isLost, endsAt }) =>
-      to === node && api === 'Fetch' && kind === 'request' && !isLost && endsAt < at,
-  )
-  const peer = sent?.to ?? fetches.at(0)?.from
-  const checked = fetches.findLast(({ from }) => from === peer)
-  return {
-    bar: expired && timerBar(history, timer, expired, [{ text, color: 'ink' }]),
-    messages: [checked, sent].filter((message) => message !== undefined),
-  }
+  if (!timer || step.role !== 'change' || event < 0) return undefined
+
+  const node = participantAt(history, event)
+  const periods = listPeriodsOfNode(timer, node, at)
+  const isEventOfTimer = periods.some((period) => period.armedRow === event || period.endRow === event)
+  if (!isEventOfTimer) return undefined
+
+  const expiredPeriod = periods.find((period) => period.end === 'expired' && period.endedAt === at)
+  const bar = expiredPeriod && timerBar(history, timer, expiredPeriod, [{ text: step.text, color: 'ink' }])
+  return { bar, messages: findMessagesOfCheck(history, timer, node, at) }
+}
+
+/** A recorded period can stand for routine ones before it. The list includes those of them that touch the instant `at`. */
+function listPeriodsOfNode(timer: TimerInRun, node: string, at: number): TimerPeriod[] {
+  const recordedPeriods = timer.periods.filter((period) => period.node === node)
+  return recordedPeriods.flatMap((period) => [...routineWithin(period, timer, { from: at, to: at }), period])
+}
+
+/** Returns the peer's last Fetch, which is what the node checks, and the request that the node sends. Either can be missing. */
+function findMessagesOfCheck(history: MessageHistory, timer: TimerInRun, node: string, at: number): ClusterMessage[] {
+  // The timer is named after the API of its request.
+  const sentNow = sentWithin(history, { from: at, to: at })
+  const request = sentNow.find((message) => message.from === node && message.api === timer.name)
+
+  const sentSoFar = sentWithin(history, { from: 0, to: at })
+  const fetches = sentSoFar.filter((message) => isFetchReceivedBefore(message, node, at))
+  const peer = request ? request.to : fetches.at(0)?.from
+  const lastFetch = fetches.findLast((fetchRequest) => fetchRequest.from === peer)
+  return [lastFetch, request].filter((message) => message !== undefined)
+}
+
+function isFetchReceivedBefore(message: ClusterMessage, receiver: string, at: number): boolean {
+  const isFetch = message.api === 'Fetch' && message.kind === 'request'
+  const hasArrived = !message.isLost && message.endsAt < at
+  return isFetch && message.to === receiver && hasArrived
 }

@@ -1,45 +1,76 @@
-// Reads the states of the participants from their cards. Times are in ms.
+// A sequence diagram has a vertical "lifeline" for each node. This file says which state a node is in at an instant, and
+// where a change of state needs a note. For example, if a response to a pre-vote makes a node a candidate, the note
+// "Candidate" stands where that arrow arrives.
+//
+// The states come from the cluster view, in which a node's "card" says what it believes. A state's "tone" is its kind,
+// which decides its color. Times are in ms.
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import type { ClusterNode } from '../../cluster/cluster.ts'
+import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
+import type { ClusterMessage, ClusterNode } from '../../cluster/cluster.ts'
 import { longest } from '../../cluster/words.ts'
 import type { MessageHistory } from '../history.ts'
 import { messagesBehind } from './exchanges.ts'
-import type { Arrow, DiagramNote, LifelineBar } from './parts.ts'
+import type { Arrow, DiagramNote, LifelineBar, Phrase } from './parts.ts'
 
 export type LifelineState = { readonly label: string; readonly tone: Tone }
 
-export function stateOf(node: ClusterNode, at: number): LifelineState {
-  const { fault, status, summary, tone = 'plain' } = node.cardAt(Math.max(at, 0))
-  return fault ? { label: longest(fault), tone: 'fault' } : { label: summary ?? longest(status), tone }
-}
-
-type Parts = {
+/** What the diagram already has. A bar is a running timer, or a request that a node holds. */
+type DrawnParts = {
   readonly arrows: readonly Arrow[]
   readonly bars: readonly LifelineBar[]
   readonly notes: readonly DiagramNote[]
 }
 
-/**
- * Returns a note for each state that a response of the story starts on the way to the outcome, such as `Candidate`.
- * A moment that already has words at that node gets none.
- */
-export function stateNotesOf(history: MessageHistory, { arrows, bars, notes }: Parts): DiagramNote[] {
-  const added: DiagramNote[] = []
-  for (const { message, isExtra } of arrows) {
-    const { to, endsAt: at, kind, isLost } = message
-    const node = history.nodes.find(({ name }) => name === to)
-    if (!node || isExtra || isLost || kind !== 'response') continue
-    const hasNote = [...notes, ...added].some((note) => note.node === to && note.at === at)
-    if (hasNote || bars.some((bar) => bar.node === to && bar.to === at)) continue
-    const { label, tone } = stateOf(node, at)
-    if (tone !== 'changing' || label === stateOf(node, at - 1).label) continue
-    if (!messagesBehind(history, node.rowAt(at), at).includes(message)) continue
-    added.push({ node: to, at, row: -1, phrases: [{ text: capitalize(label), color: 'ink', isBold: true }] })
-  }
-  return added
+/** Returns the state of a node at an instant. A fault, such as `killed`, replaces its usual state. */
+export function stateOf(node: ClusterNode, at: number): LifelineState {
+  const card = node.cardAt(Math.max(at, 0))
+  if (card.fault) return { label: longest(card.fault), tone: 'fault' }
+  return { label: card.summary ?? longest(card.status), tone: card.tone ?? 'plain' }
 }
 
-/** Whether a state has its own color on a lifeline. Only a leader and a fault do, so that they stand out. */
+/** Returns whether a state has its own color on a lifeline. Only a leader and a fault do, so that they stand out. */
 export const isMarked = ({ tone }: LifelineState): boolean => tone === 'leads' || tone === 'fault'
+
+/** Returns a note for each passing state, such as `Candidate`, that one of the drawn responses starts. */
+export function stateNotesOf(history: MessageHistory, { arrows, bars, notes }: DrawnParts): DiagramNote[] {
+  const stateNotes: DiagramNote[] = []
+  for (const { message, isExtra } of arrows) {
+    // An extra arrow is drawn only because the user asks for all messages.
+    if (isExtra || message.isLost || message.kind !== 'response') continue
+    const receiver = history.nodes.find((node) => node.name === message.to)
+    if (!receiver) continue
+
+    const at = message.endsAt
+    if (hasWordsAt(receiver.name, at, [...notes, ...stateNotes], bars)) continue
+    const label = findStateStartedBy(message, receiver, history)
+    if (label === undefined) continue
+    const phrase: Phrase = { text: capitalize(label), color: 'ink', isBold: true }
+    stateNotes.push({ node: receiver.name, at, row: NO_EVENT, phrases: [phrase] })
+  }
+  return stateNotes
+}
+
+/** Returns whether a lifeline already has a note or the end of a bar at an instant. */
+function hasWordsAt(node: string, at: number, notes: readonly DiagramNote[], bars: readonly LifelineBar[]): boolean {
+  if (notes.some((note) => note.node === node && note.at === at)) return true
+  return bars.some((bar) => bar.node === node && bar.to === at)
+}
+
+/** Returns the label of the passing state that a message causes when it arrives, or undefined if it causes none. */
+function findStateStartedBy(
+  message: ClusterMessage,
+  receiver: ClusterNode,
+  history: MessageHistory,
+): string | undefined {
+  const at = message.endsAt
+  const state = stateOf(receiver, at)
+  if (state.tone !== 'changing') return undefined
+  const previousState = stateOf(receiver, at - 1)
+  if (state.label === previousState.label) return undefined
+
+  const stateEvent: EventIndex = receiver.rowAt(at)
+  const isCausedByMessage = messagesBehind(history, stateEvent, at).includes(message)
+  return isCausedByMessage ? state.label : undefined
+}

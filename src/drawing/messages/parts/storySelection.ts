@@ -1,16 +1,29 @@
-// Selects what a diagram needs to tell the story of a result, which is the story of the Why panel. Times are in ms.
+// A run can have thousands of messages. This file selects the few that a sequence diagram needs to tell the "story" of a
+// result, which is the list of steps in the Why panel: for example, a leader freezes, a fetch timeout expires, and
+// another node is elected. Times are in ms.
 //
-// A step about a timer becomes a bar, with the request that the timer waits for. Any other step becomes a note, with the
-// few messages that lead to it. For example, a new leader has the votes that elect it.
+// A step about a timer becomes a bar beside its node, with the request that the timer waits for. Any other step becomes a
+// note, with the few messages that lead to it. For example, a new leader has the votes that elect it.
+//
+// A step's `role` is its kind, such as `fault`, `expiry`, `election`, `change` (of a state) or `end` (of the wait). A `miss`
+// is a timer that stops in time. A step can stand for several events that are `alike`, and it tells the first of them.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
+import type { TimedPeriod } from '../../../analysis/results/story/milestones.ts'
 import type { Story, StoryStep } from '../../../analysis/results/story/story.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import type { ClusterMessage } from '../../cluster/cluster.ts'
 import { type MessageHistory, participantAt } from '../history.ts'
 import { holdBar, timerBar, usualEndingOf } from './bars.ts'
-import { exchangeOf, handshakeBefore, holdOf, messagesBehind, requestOf, sentWithin } from './exchanges.ts'
-import { intervalPartsOf } from './intervals.ts'
+import {
+  findAnsweredRequest,
+  findFetchHold,
+  findHandshakeBefore,
+  findMessagesOfPeriod,
+  messagesBehind,
+  sentWithin,
+} from './exchanges.ts'
+import { findIntervalParts } from './intervals.ts'
 import type { DiagramNote, DiagramParts, LifelineBar, Phrase } from './parts.ts'
 
 /** An election has two rounds, each with a request and a response. Any other step has only the last message that leads to it. */
@@ -20,103 +33,146 @@ const MAX_OTHER_LOSSES = 2
 /** A story that needs no message gets this many, which show what the nodes usually exchange. */
 const USUAL_MESSAGES = 4
 
+/** Returns the messages, bars and notes that tell a story. */
 export function selectStory(history: MessageHistory, { steps, remark }: Story): DiagramParts {
-  const endsAt = steps.at(-1)?.at ?? history.trace.until
-  const ofTimers = steps.flatMap(({ alike: [{ timed }] }) => (timed ? exchangeOf(history, timed.period, endsAt) : []))
-  const ofSteps = steps.flatMap((step, n) => causesOf(history, step, steps.slice(0, n), n === steps.length - 1))
-  const intervals = steps.map((step) => intervalPartsOf(history, step))
-  const sent = intervals.flatMap((parts) => parts?.messages ?? [])
-  const needed = withHandshakes(history, [...ofTimers, ...ofSteps, ...sent, ...fewLosses(history, endsAt)])
-  const messages = needed.length > 0 ? needed : usualMessages(history, steps)
-  const timers = steps.map((step, n) => intervals[n]?.bar ?? barOf(history, step)).filter((bar) => bar !== undefined)
-  // That a request is held matters only while its sender's timer runs.
-  const awaited = messages.filter(({ from, sentAt }) =>
-    timers.some((bar) => bar.node === from && bar.from <= sentAt && sentAt < bar.to),
-  )
-  const holds = [...new Set(awaited.map((message) => holdOf(history, message)))]
-    .filter((hold) => hold !== undefined)
-    .map(holdBar)
+  // At some steps, a node checks its peers at an interval. Such a step has its own bar and messages.
+  const intervalsByStep = steps.map((step) => findIntervalParts(history, step))
+  const intervalMessages = intervalsByStep.flatMap((parts) => parts?.messages ?? [])
+  const messages = selectMessages(history, steps, intervalMessages)
+
+  const barsByStep = steps.map((step, index) => intervalsByStep[index]?.bar ?? createTimerBar(history, step))
+  const timerBars = barsByStep.filter((bar) => bar !== undefined)
+  const holdBars = createHoldBars(history, messages, timerBars)
+
   // A bar tells the step of a timer or of a held request, and an arrow tells that of a lost response.
-  const toldRows = [...holds.map(({ startRow }) => startRow), ...messages.filter(isLostResponse).map(({ row }) => row)]
-  const needsNote = ({ alike, row }: StoryStep, n: number): boolean =>
-    !alike[0].timed && !intervals[n]?.bar && !toldRows.includes(row)
-  return {
-    messages,
-    bars: [...timers, ...holds],
-    notes: steps.filter(needsNote).map((step) => noteOf(history, step)),
-    remark,
-  }
+  const lostResponses = messages.filter((message) => message.isLost && isReply(message))
+  const toldEvents = [...holdBars.map((bar) => bar.startRow), ...lostResponses.map((message) => message.row)]
+  const untoldSteps = steps.filter((step, index) => !barsByStep[index] && !toldEvents.includes(step.row))
+  const notes = untoldSteps.map((step) => createNote(history, step))
+
+  return { messages, bars: [...timerBars, ...holdBars], notes, remark }
 }
 
-const isLostResponse = (message: ClusterMessage): boolean => message.isLost === true && isReply(message)
+/** Returns the timer and its period that end with a step, or undefined if the step is not about a timer. */
+const timedPeriodOfStep = (step: StoryStep): TimedPeriod | undefined => step.alike[0].timed
+
+function selectMessages(
+  history: MessageHistory,
+  steps: readonly StoryStep[],
+  intervalMessages: readonly ClusterMessage[],
+): ClusterMessage[] {
+  const storyEndsAt = steps.at(-1)?.at ?? history.trace.until
+  const messages: ClusterMessage[] = []
+  for (const step of steps) {
+    const timed = timedPeriodOfStep(step)
+    if (timed) messages.push(...findMessagesOfPeriod(history, timed.period, storyEndsAt))
+  }
+  for (const index of steps.keys()) messages.push(...findMessagesLeadingTo(history, steps, index))
+  messages.push(...intervalMessages)
+
+  const lostMessages = sentWithin(history, { from: 0, to: storyEndsAt }).filter((message) => message.isLost)
+  if (lostMessages.length <= MAX_OTHER_LOSSES) messages.push(...lostMessages)
+
+  if (messages.length === 0) return findUsualMessages(history, steps)
+  return [...new Set([...messages, ...findSuccessfulHandshakes(history, messages)])]
+}
+
+const isFaultOrExpiry = ({ role }: StoryStep): boolean => role === 'expiry' || role === 'fault'
 
 /** Returns the messages that lead to a step since the last fault or expiry, each response with its request. */
-function causesOf(
-  history: MessageHistory,
-  step: StoryStep,
-  earlier: readonly StoryStep[],
-  isLast: boolean,
-): ClusterMessage[] {
-  const { role, row, at, alike } = step
-  const isRepeatedElection = role === 'election' && earlier.some((each) => each.role === 'election')
-  if (role === 'expiry' || role === 'fault' || isRepeatedElection) return []
-  const trigger = earlier.findLast((each) => each.role === 'expiry' || each.role === 'fault')
-  const since = alike[0].timed ? at : (trigger?.at ?? at)
+function findMessagesLeadingTo(history: MessageHistory, steps: readonly StoryStep[], index: number): ClusterMessage[] {
+  const step = steps[index]
+  const { role, row: event, at } = step
+  const earlierSteps = steps.slice(0, index)
+  const isRepeatedElection = role === 'election' && earlierSteps.some((earlier) => earlier.role === 'election')
+  if (isFaultOrExpiry(step) || isRepeatedElection) return []
+
+  const trigger = timedPeriodOfStep(step) ? undefined : earlierSteps.findLast(isFaultOrExpiry)
+  const allCauses = messagesBehind(history, event, trigger?.at ?? at)
   // ApiVersions only repeats what the handshake shows, which is that the connection works.
-  const behind = messagesBehind(history, row, since).filter(({ api, isLost }) => api !== 'ApiVersions' || isLost)
-  const causes = behind.slice(0, role === 'election' ? ELECTION_MESSAGES : 1)
-  if (role === 'end' && causes.length === 0) causes.push(...responseAt(history, participantAt(history, row), at))
+  const tellingCauses = allCauses.filter((message) => message.api !== 'ApiVersions' || message.isLost)
+  let causes = tellingCauses.slice(0, role === 'election' ? ELECTION_MESSAGES : 1)
+
+  if (role === 'end' && causes.length === 0) {
+    const response = findResponseAt(history, participantAt(history, event), at)
+    if (response) causes = [response]
+  }
   // On the way to the outcome, a response that succeeds is routine.
-  const isRoutine = (message: ClusterMessage): boolean => isReply(message) && !message.error && !message.isLost
-  const telling = role === 'change' && !isLast ? causes.filter((message) => !isRoutine(message)) : causes
-  return telling.flatMap((message) => [message, requestOf(history, message) ?? message])
+  const isOnTheWay = role === 'change' && index < steps.length - 1
+  if (isOnTheWay) causes = causes.filter((message) => !isSuccessfulResponse(message))
+  return causes.flatMap((message) => withItsRequest(history, message))
 }
 
-/** Returns the response that a node gets at an instant, if there is one. */
-const responseAt = ({ messages }: MessageHistory, node: string, at: number): ClusterMessage[] =>
-  messages.filter((each) => each.endsAt === at && each.to === node && isReply(each) && !each.isLost).slice(-1)
+const isSuccessfulResponse = (message: ClusterMessage): boolean => isReply(message) && !message.error && !message.isLost
 
-function fewLosses(history: MessageHistory, until: number): ClusterMessage[] {
-  const lost = sentWithin(history, { from: 0, to: until }).filter(({ isLost }) => isLost)
-  return lost.length <= MAX_OTHER_LOSSES ? lost : []
+function withItsRequest(history: MessageHistory, message: ClusterMessage): ClusterMessage[] {
+  const request = findAnsweredRequest(history, message)
+  return request ? [message, request] : [message]
 }
 
-/** Adds the attempt to connect that succeeds, if the story has one that fails. */
-function withHandshakes(history: MessageHistory, messages: readonly ClusterMessage[]): ClusterMessage[] {
-  const failed = messages.findLast(({ kind, isLost }) => kind === 'tcp' && isLost)
-  const requests = messages.filter((each) => each.kind === 'request' && !each.isLost)
-  const handshakes = failed ? requests.flatMap((request) => handshakeBefore(history, request, failed.sentAt)) : []
-  return [...new Set([...messages, ...handshakes])]
+/** Returns the last response that a node gets at an instant, if there is one. */
+function findResponseAt({ messages }: MessageHistory, node: string, at: number): ClusterMessage | undefined {
+  return messages.findLast(
+    (message) => message.endsAt === at && message.to === node && isReply(message) && !message.isLost,
+  )
+}
+
+/** If the messages have an attempt to connect that fails, returns the later ones that succeed. */
+function findSuccessfulHandshakes(history: MessageHistory, messages: readonly ClusterMessage[]): ClusterMessage[] {
+  const lastFailedAttempt = messages.findLast((message) => message.kind === 'tcp' && message.isLost)
+  if (!lastFailedAttempt) return []
+  const deliveredRequests = messages.filter((message) => message.kind === 'request' && !message.isLost)
+  return deliveredRequests.flatMap((request) => findHandshakeBefore(history, request, lastFailedAttempt.sentAt))
 }
 
 /** Returns the first messages between two nodes during the story, or else the last before it, or else the first after it. */
-function usualMessages(history: MessageHistory, steps: readonly StoryStep[]): ClusterMessage[] {
-  const [from, to] = [steps.at(0)?.at ?? 0, steps.at(-1)?.at ?? Infinity]
-  const during = sentWithin(history, { from, to })
-  const before = sentWithin(history, { from: 0, to }).slice(-USUAL_MESSAGES / 2)
-  const candidates = [during, before].find((messages) => messages.length > 0) ?? history.messages
-  const pair = candidates.slice(0, 1).flatMap((first) => [first.from, first.to])
-  return candidates.filter((each) => pair.includes(each.from) && pair.includes(each.to)).slice(0, USUAL_MESSAGES)
+function findUsualMessages(history: MessageHistory, steps: readonly StoryStep[]): ClusterMessage[] {
+  const from = steps.at(0)?.at ?? 0
+  const to = steps.at(-1)?.at ?? Infinity
+  let candidates: readonly ClusterMessage[] = sentWithin(history, { from, to })
+  if (candidates.length === 0) candidates = sentWithin(history, { from: 0, to }).slice(-USUAL_MESSAGES / 2)
+  if (candidates.length === 0) candidates = history.messages
+  if (candidates.length === 0) return []
+
+  const twoNodes = [candidates[0].from, candidates[0].to]
+  const betweenThem = candidates.filter((message) => twoNodes.includes(message.from) && twoNodes.includes(message.to))
+  return betweenThem.slice(0, USUAL_MESSAGES)
 }
 
-function barOf(history: MessageHistory, step: StoryStep): LifelineBar | undefined {
-  const { timed } = step.alike[0]
-  return timed && timerBar(history, timed.timer, timed.period, [...endingOf(step), ...countsOf(step)])
+/** Returns the bars of the requests that their receivers hold. That matters only while a timer of the sender runs. */
+function createHoldBars(
+  history: MessageHistory,
+  messages: readonly ClusterMessage[],
+  timerBars: readonly LifelineBar[],
+): LifelineBar[] {
+  const awaitedMessages = messages.filter(({ from: sender, sentAt }) =>
+    timerBars.some((bar) => bar.node === sender && bar.from <= sentAt && sentAt < bar.to),
+  )
+  const holds = awaitedMessages.map((message) => findFetchHold(history, message)).filter((hold) => hold !== undefined)
+  return [...new Set(holds)].map(holdBar)
+}
+
+function createTimerBar(history: MessageHistory, step: StoryStep): LifelineBar | undefined {
+  const timed = timedPeriodOfStep(step)
+  if (!timed) return undefined
+  return timerBar(history, timed.timer, timed.period, [...describeEndOfBar(step, timed), ...describeCounts(step)])
 }
 
 /** Returns the words at the end of a step's bar. The bar has the timer's limit, so they only say what happens. */
-function endingOf({ alike: [milestone], text }: StoryStep): Phrase[] {
-  const { timed, role, effect, expiryText } = milestone
-  const [title] = timed ? usualEndingOf(timed.timer, timed.period) : []
-  if (!title) return [{ text, color: role === 'miss' ? 'good' : 'ink' }]
+function describeEndOfBar(step: StoryStep, { timer, period }: TimedPeriod): Phrase[] {
+  const { role, effect, expiryText } = step.alike[0]
+  const [title] = usualEndingOf(timer, period)
+  if (!title) return [{ text: step.text, color: role === 'miss' ? 'good' : 'ink' }]
   if (role === 'miss') return [title]
   if (expiryText) return [title, { text: expiryText, color: 'ink' }]
-  const result = effect ?? (timed?.timer.owner === 'kernel' ? undefined : timed?.period.outcome)
-  return result ? [title, { text: `${capitalize(result)}.`, color: 'ink' }] : [title]
+
+  const periodOutcome = timer.owner === 'kernel' ? undefined : period.outcome
+  const consequence = effect ?? periodOutcome
+  return consequence ? [title, { text: `${capitalize(consequence)}.`, color: 'ink' }] : [title]
 }
 
-/** Returns the lines that count what a step stands for besides itself. */
-function countsOf({ repeats, omitted }: StoryStep): Phrase[] {
+/** Returns the lines that count what a step stands for besides itself, such as `(4 times)`. */
+function describeCounts({ repeats, omitted }: StoryStep): Phrase[] {
   const lines: string[] = []
   if (repeats) lines.push(`(${repeats})`)
   if (omitted > 0) lines.push(`(after ${formatCount(omitted, 'other step')})`)
@@ -132,8 +188,8 @@ const NOTE_COLORS: { readonly [tone in StoryStep['tone']]: Phrase['color'] } = {
   plain: 'ink',
 }
 
-function noteOf(history: MessageHistory, step: StoryStep): DiagramNote {
-  const { at, row, text, tone } = step
-  const phrases = [{ text, color: NOTE_COLORS[tone], isBold: tone !== 'plain' }, ...countsOf(step)]
-  return { node: participantAt(history, row), at, row, phrases }
+function createNote(history: MessageHistory, step: StoryStep): DiagramNote {
+  const { at, row: event, text, tone } = step
+  const phrases = [{ text, color: NOTE_COLORS[tone], isBold: tone !== 'plain' }, ...describeCounts(step)]
+  return { node: participantAt(history, event), at, row: event, phrases }
 }
