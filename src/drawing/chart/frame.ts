@@ -71,14 +71,13 @@ export const edgesOf = (positions: readonly number[], scale: ChartScale, start: 
   end,
 ]
 
-/** About `count` whole numbers, all in the same unit. */
+/** Returns about `count` ticks at whole numbers, all in the same unit. */
 export function numberTicks({ from, to }: Span, count: number, isTime: boolean): [at: number, label: string][] {
   const ticks = scaleLinear([from, to], [0, 1]).ticks(Math.max(2, count)).filter(Number.isInteger)
-  const isSeconds = ticks.every((at) => at % 1000 === 0)
-  return ticks.map((at) => [
-    at,
-    isTime ? (isSeconds ? `${formatNumber(at / 1000)} s` : `${formatNumber(at)} ms`) : formatNumber(at),
-  ])
+  if (!isTime) return ticks.map((at) => [at, formatNumber(at)])
+  const areWholeSeconds = ticks.every((at) => at % 1000 === 0)
+  if (areWholeSeconds) return ticks.map((at) => [at, `${formatNumber(at / 1000)} s`])
+  return ticks.map((at) => [at, `${formatNumber(at)} ms`])
 }
 
 export function ticksOf(axis: SweepAxis, count: number): [at: number, label: string][] {

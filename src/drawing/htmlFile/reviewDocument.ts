@@ -1,4 +1,9 @@
-// The document of a review, as the HTML file shows it before the page starts, without scripts, and in print.
+// A review can be saved as one HTML file. That file must be readable before the page's script starts, without scripts,
+// and in print. So this file writes the review as plain HTML.
+//
+// The content comes as a list of blocks (headings, paragraphs, tables and so on), which the other formats of a review
+// share. For example, `{ kind: 'heading', level: 2, text: ['Results'] }` becomes `<h2>Results</h2>`. A link to a run
+// is only a fragment (`#…`) that encodes its scenario, so it opens in the file itself.
 
 import {
   type Block,
@@ -19,116 +24,154 @@ import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { fontElement } from '../image/font.ts'
 import type { RowImage } from '../image/rowImages.ts'
-import { element, escapeXml } from '../svg/xml.ts'
+import { type Attributes, element, escapeXml } from '../svg/xml.ts'
 import { STYLE } from './reviewStyle.ts'
 
-/** In pixels. A wait of a few milliseconds is still a line. */
-const BAR = { width: 80, height: 10, leastWidth: 2 }
+/** The small bar that shows the length of a wait in a table's cell, in pixels. A wait of a few milliseconds is still a line. */
+const BAR = { width: 80, height: 10, minWidth: 2 }
 
-/** The links open in the file itself. `urlOf` is only for the link to the team's page. `images` are from `rowImagesOf`. */
+/** Returns the `<main>` element. `options.urlOf` is only for the link to the team's page. `images` are from `rowImagesOf`. */
 export function reviewDocumentOf(review: Review, options: DocumentOptions, images: readonly RowImage[]): string {
-  const open = fragmentOf(sharedSystemOf(review))
-  const parts = [
-    `<style>${STYLE}</style>`,
-    open ? `<nav>Timeout Lab ${element('a', { href: open }, 'Open the review')}</nav>` : '',
-    ...outlineWithPicturesOf(review, options).flatMap((block) =>
-      block.kind === 'pictures'
-        ? images
-            .filter(({ variant }) => variant === block.variant)
-            .map((image) => writeFigure(image, rowNotesOf(review.variants[image.variant], image.failure), block))
-        : writeBlock(block, options),
-    ),
+  const reviewLink = toFragmentLink(sharedSystemOf(review))
+  const navigation = reviewLink ? `<nav>Timeout Lab ${element('a', { href: reviewLink }, 'Open the review')}</nav>` : ''
+  const parts = [`<style>${STYLE}</style>`, navigation]
+
+  for (const block of outlineWithPicturesOf(review, options)) {
+    if (block.kind === 'pictures') parts.push(...writePictures(block, review, images))
+    else parts.push(writeBlock(block, options))
+  }
+
+  parts.push(
     '<noscript><p class="in-file">To open a run or change the system, use a browser with JavaScript.</p></noscript>',
-    // The labels of a picture are placed for this font.
-    images.length > 0 ? fontElement : '',
-  ]
-  // Without a link to click, the page must start by itself.
-  return element('main', { id: open && DOCUMENT_ID }, parts.join('\n'))
+  )
+  // The labels of a picture are placed for this font.
+  parts.push(images.length > 0 ? fontElement : '')
+  // With this id, the page starts only when a link is followed. Without a link to click, it must start by itself.
+  const id = reviewLink ? DOCUMENT_ID : undefined
+  return element('main', { id }, parts.join('\n'))
 }
 
-function fragmentOf(scenario: Scenario): string | undefined {
+/** Returns the link that opens a scenario in the file itself, or undefined if it would be too long. */
+function toFragmentLink(scenario: Scenario): string | undefined {
   const link = encode(scenario)
   return link.length <= limits.linkLength ? `#${link}` : undefined
 }
 
-const inline = (text: RichText): string =>
-  text
-    .map((part) => {
-      if (typeof part === 'string') return escapeXml(part)
-      return part.as === 'code' || part.as === 'strong' ? tag(part.as, escapeXml(part.text)) : escapeXml(part.text)
-    })
-    .join('')
+/** Writes an element around HTML that is already escaped. HTML does not close an element with `/>`, so an empty one gets a space. */
+function tag(name: string, content: string, attributes: Attributes = {}): string {
+  return element(name, attributes, content || ' ')
+}
 
-/** HTML does not close an element with `/>`, so an empty one gets a space. */
-const tag = (name: string, content: string, attributes = {}): string => element(name, attributes, content || ' ')
+function writeRichText(text: RichText): string {
+  const htmlParts = text.map((part) => {
+    if (typeof part === 'string') return escapeXml(part)
+    const html = escapeXml(part.text)
+    return part.as === 'code' || part.as === 'strong' ? tag(part.as, html) : html
+  })
+  return htmlParts.join('')
+}
 
 function writeBlock(block: Block, { urlOf }: DocumentOptions): string {
   switch (block.kind) {
     case 'heading':
-      return tag(`h${block.level}`, inline(block.text))
+      return tag(`h${block.level}`, writeRichText(block.text))
     case 'paragraph':
-      return tag('p', inline(block.text))
-    case 'list':
-      return tag('ul', block.items.map((item) => tag('li', inline(item.text))).join(''))
+      return tag('p', writeRichText(block.text))
+    case 'list': {
+      const items = block.items.map((item) => tag('li', writeRichText(item.text)))
+      return tag('ul', items.join(''))
+    }
     case 'code':
       return tag('pre', block.lines.map(escapeXml).join('\n'))
     case 'table':
       return writeTable(block)
-    case 'link': {
-      const href = urlOf(block.scenario)
-      if (href) return tag('p', tag('a', `${block.text} at ${escapeXml(href.split('#')[0])}`, { href }))
-      return fragmentOf(block.scenario) ? '' : tag('p', NO_LINK)
-    }
+    case 'link':
+      return writeLinkToPage(block.text, block.scenario, urlOf(block.scenario))
   }
 }
 
-function writeValue({ text, tone }: DocumentCell): string {
-  // A long key can break after a dot, and a number stays with its unit.
-  const shown = inline(text)
-    .replace(/(?<=[a-z]\.)(?=[a-z])/g, '<wbr>')
-    .replace(/(?<=\d) (?=m?s\b)/g, '&nbsp;')
-  return tone ? tag('span', shown, { class: tone }) : shown
-}
-
-/** On a phone, a row is a block, and each value has the `label` of its column. */
-function writeCell(cell: DocumentCell, column: number, label: string): string {
-  const { before, note, scenario } = cell
-  const href = scenario && fragmentOf(scenario)
-  const shown = (before ? `${writeValue(before)}&nbsp;→ ` : '') + writeValue(cell)
-  const content =
-    drawBar(cell) + (href ? tag('a', shown, { href }) : shown) + (note ? tag('small', escapeXml(note)) : '')
-  return column === 0
-    ? tag('th', content, { scope: 'row' })
-    : tag('td', content, { 'data-label': content ? label : undefined })
+/** Writes the link to the team's page. Without its `url`, there is only a remark if the file has no link of its own either. */
+function writeLinkToPage(text: string, scenario: Scenario, url: string | undefined): string {
+  if (!url) return toFragmentLink(scenario) ? '' : tag('p', NO_LINK)
+  const [pageAddress] = url.split('#')
+  return tag('p', tag('a', `${text} at ${escapeXml(pageAddress)}`, { href: url }))
 }
 
 function writeTable({ header, rows }: DocumentTable): string {
-  const head = header.map((text) => tag('th', escapeXml(text), { scope: 'col' }))
-  const body = rows.map(({ cells }) => tag('tr', cells.map((cell, n) => writeCell(cell, n, header[n])).join('')))
-  const parts = [tag('thead', tag('tr', head.join(''))), tag('tbody', body.join('\n'))]
-  return tag('section', tag('table', parts.join('')), { tabindex: 0 })
+  const headerCells = header.map((text) => tag('th', escapeXml(text), { scope: 'col' }))
+  const bodyRows = rows.map((row) => {
+    const cells = row.cells.map((cell, column) => writeCell(cell, column, header[column]))
+    return tag('tr', cells.join(''))
+  })
+  const head = tag('thead', tag('tr', headerCells.join('')))
+  const body = tag('tbody', bodyRows.join('\n'))
+  return tag('section', tag('table', head + body), { tabindex: 0 })
 }
 
-/** A gap near its end shows that a bar is cut. The figure is in the text of the cell. */
-function drawBar({ bar, earlier, tone }: DocumentCell): string {
-  if (!bar || (bar.share === 0 && !earlier)) return ''
-  const { width, height, leastWidth } = BAR
-  const box = ({ share }: WaitBar) => ({ width: Math.max(leastWidth, share * (width - 1)), height: height - 1, rx: 3 })
-  const shapes = [
-    bar.share > 0 ? element('rect', { class: tone === 'failed' ? tone : undefined, ...box(bar) }) : '',
-    earlier ? element('rect', { class: 'earlier', ...box(earlier) }) : '',
-    bar.isCut || earlier?.isCut ? element('path', { d: `M${width - 14} ${height}l5 ${-height - 1}` }) : '',
-  ]
-  return tag('svg', shapes.join(''), { class: 'bar', viewBox: `-0.5 -0.5 ${width} ${height}`, 'aria-hidden': 'true' })
+function writeCell(cell: DocumentCell, column: number, columnLabel: string): string {
+  let value = writeValue(cell)
+  if (cell.before) value = `${writeValue(cell.before)}&nbsp;→ ${value}`
+  const href = cell.scenario && toFragmentLink(cell.scenario)
+  if (href) value = tag('a', value, { href })
+
+  let content = drawWaitBar(cell) + value
+  if (cell.note) content += tag('small', escapeXml(cell.note))
+
+  if (column === 0) return tag('th', content, { scope: 'row' })
+  // On a phone, a row is a block, and each value has the label of its column.
+  return tag('td', content, { 'data-label': content ? columnLabel : undefined })
 }
 
-/** The caveats are the notes of the table. */
-function writeFigure({ failure, runs, svg }: RowImage, notes: readonly RowNote[], { said }: Pictures): string {
-  const problems = notes.filter(({ kind, text }) => kind === 'problem' && !said.some((each) => each.includes(text)))
-  const parts = [
-    tag('figcaption', `${tag('strong', escapeXml(failure.title))}. ${escapeXml(runs)}`),
-    tag('div', svg, { tabindex: 0 }),
-    ...problems.map(({ band, text }) => tag('p', (band ? `${tag('strong', `${band}:`)} ` : '') + escapeXml(text))),
-  ]
-  return tag('figure', parts.join('\n'))
+/** Matches after each dot of `request.timeout.ms`, where a long key may break. */
+const AFTER_DOT_IN_KEY = /(?<=[a-z]\.)(?=[a-z])/g
+/** Matches the space in `30 s` or `500 ms`, which must not break. */
+const SPACE_BEFORE_UNIT = /(?<=\d) (?=m?s\b)/g
+
+function writeValue({ text, tone }: DocumentCell): string {
+  const html = writeRichText(text).replace(AFTER_DOT_IN_KEY, '<wbr>').replace(SPACE_BEFORE_UNIT, '&nbsp;')
+  return tone ? tag('span', html, { class: tone }) : html
+}
+
+/** Draws the bar of a wait, with the `earlier` wait before the changes as an outline. The figure is in the cell's text. */
+function drawWaitBar({ bar, earlier, tone }: DocumentCell): string {
+  if (!bar) return ''
+  if (bar.share === 0 && !earlier) return ''
+  const { width, height } = BAR
+
+  let shapes = ''
+  if (bar.share > 0) shapes += drawBarRect(bar, tone === 'failed' ? 'failed' : undefined)
+  if (earlier) shapes += drawBarRect(earlier, 'earlier')
+  // A slanted gap near its end shows that a bar is cut.
+  if (bar.isCut || earlier?.isCut) shapes += element('path', { d: `M${width - 14} ${height}l5 ${-height - 1}` })
+  return tag('svg', shapes, { class: 'bar', viewBox: `-0.5 -0.5 ${width} ${height}`, 'aria-hidden': 'true' })
+}
+
+function drawBarRect({ share }: WaitBar, className: string | undefined): string {
+  const width = Math.max(BAR.minWidth, share * (BAR.width - 1))
+  return element('rect', { class: className, width, height: BAR.height - 1, rx: 3 })
+}
+
+/** Writes a figure for each failure of a variant that has a picture. */
+function writePictures({ variant, said }: Pictures, review: Review, images: readonly RowImage[]): string[] {
+  const imagesOfVariant = images.filter((image) => image.variant === variant)
+  return imagesOfVariant.map((image) => {
+    const notes = rowNotesOf(review.variants[variant], image.failure)
+    // Only problems stand below a picture, unless the document has already said them. The caveats are the notes of the table.
+    const problems = notes.filter((note) => note.kind === 'problem')
+    const newProblems = problems.filter((problem) => !said.some((sentence) => sentence.includes(problem.text)))
+    return writeFigure(image, newProblems)
+  })
+}
+
+function writeFigure({ failure, runs, svg }: RowImage, problems: readonly RowNote[]): string {
+  const caption = tag('figcaption', `${tag('strong', escapeXml(failure.title))}. ${escapeXml(runs)}`)
+  const picture = tag('div', svg, { tabindex: 0 })
+  return tag('figure', [caption, picture, ...problems.map(writeProblem)].join('\n'))
+}
+
+/** `band` names the part of the picture that the problem is about. */
+function writeProblem({ band, text }: RowNote): string {
+  if (!band) return tag('p', escapeXml(text))
+  const prefix = tag('strong', `${band}:`)
+  return tag('p', `${prefix} ${escapeXml(text)}`)
 }

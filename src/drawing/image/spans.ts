@@ -1,4 +1,6 @@
-// Sets a text whose parts have different styles, such as a headline with its results, and wraps it. Sizes are in pixels.
+// SVG cannot wrap text. So for an exported image, this file breaks a styled text into lines, and writes each line as a
+// `<text>` element. The text is a list of "spans", each with its own style. For example, the headline "Writes stop for
+// 30 s" has a plain span, and one for "30 s" on a colored box. Sizes are in pixels.
 
 import { widthInImage } from '../svg/interWidths.ts'
 import { type TextStyle, textAttributes, wrap } from '../svg/text.ts'
@@ -19,70 +21,102 @@ export type TextColumn = { readonly x: number; readonly width: number; readonly 
 /** The part of a span that is in one line. `x` is its distance from the start of the line. */
 type Piece = { readonly span: TextSpan; readonly x: number; text: string }
 
-const GROUND_PADDING = 6
+/** The box behind a text. Its height is a multiple of the font size. */
+const GROUND = { padding: 6, radius: 6, heightInEms: 1.2 }
+/** Code is a little smaller than the text around it. The width of a letter is in ems. */
 const CODE = { family: "Menlo, Consolas, 'Liberation Mono', monospace", scale: 0.92, letterWidth: 0.6 }
-/** Before a space, except between a number and its unit. */
+
+/** Matches before a space, except between a number and its unit. It splits `for 30 s` into `for` and ` 30 s`. */
 const BEFORE_WORD = /(?= )(?!(?<=\d) (?:ms|s|min|h)\b)/
+/** Matches a word that is only a punctuation mark, such as `,`. It must not start a line. */
+const PUNCTUATION = /^[,.:;] ?$/
 
-const widthOf = (text: string, span: TextSpan): number =>
-  span.isCode ? text.length * span.size * CODE.scale * CODE.letterWidth : widthInImage(text, span)
-
-/** The width of spans in one line. */
-export const spansWidth = (spans: readonly TextSpan[]): number =>
-  spans.reduce((total, span) => total + widthOf(span.text, span), 0)
-
-export const spansBlock = (spans: readonly TextSpan[], column: TextColumn): ImageBlock =>
-  stack(linesOf(spans, column.width).map((line) => ({ xml: lineXml(line, column), height: column.lineHeight })))
-
-/** A line ends before a space, or within a word that is longer than a line. A text on a box stays together if it can. */
-function wordsOf(span: TextSpan, width: number): string[] {
-  const fits = (text: string): boolean => widthOf(text, span) <= width
-  if (span.ground && fits(span.text)) return [span.text]
-  return span.text.split(BEFORE_WORD).flatMap((word) => (fits(word) ? word : wrap(word, span, width)))
+/** Returns the spans as lines that fit into the column. */
+export function spansBlock(spans: readonly TextSpan[], column: TextColumn): ImageBlock {
+  const lines = breakIntoLines(spans, column.width)
+  return stack(lines.map((line) => ({ xml: writeLine(line, column), height: column.lineHeight })))
 }
 
-function linesOf(spans: readonly TextSpan[], width: number): Piece[][] {
-  const lines: Piece[][] = [[]]
+/** Returns the width of spans in one line. */
+export function spansWidth(spans: readonly TextSpan[]): number {
+  return spans.reduce((total, span) => total + measure(span.text, span), 0)
+}
+
+/** Returns the width of a text in the style of a span. */
+function measure(text: string, span: TextSpan): number {
+  return span.isCode ? text.length * span.size * CODE.scale * CODE.letterWidth : widthInImage(text, span)
+}
+
+function breakIntoLines(spans: readonly TextSpan[], maxWidth: number): Piece[][] {
+  let line: Piece[] = []
+  const lines = [line]
   let x = 0
-  for (const span of spans.filter(({ text }) => text)) {
-    const padding = span.ground ? GROUND_PADDING : 0
-    x += (x > 0 ? (span.indent ?? 0) : 0) + padding
-    for (const word of wordsOf(span, width)) {
-      const wraps = x > padding && x + widthOf(word, span) > width && !/^[,.:;] ?$/.test(word)
-      if (wraps) {
-        lines.push([])
+  for (const span of spans) {
+    if (!span.text) continue
+    const padding = span.ground ? GROUND.padding : 0
+    const indent = x > 0 ? (span.indent ?? 0) : 0
+    x += indent + padding
+
+    for (const word of splitIntoWords(span, maxWidth)) {
+      const canBreak = x > padding && !PUNCTUATION.test(word)
+      if (canBreak && x + measure(word, span) > maxWidth) {
+        line = []
+        lines.push(line)
         x = padding
       }
-      const line = lines[lines.length - 1]
       const text = line.length === 0 ? word.trimStart() : word
-      if (line.at(-1)?.span === span) line[line.length - 1].text += text
+      const lastPiece = line.at(-1)
+      if (lastPiece?.span === span) lastPiece.text += text
       else line.push({ span, x, text })
-      x += widthOf(text, span)
+      x += measure(text, span)
     }
     x += padding
   }
-  return lines.filter((line) => line.length > 0)
+  return lines.filter((pieces) => pieces.length > 0)
 }
 
-/** Only a piece beside a box or after an indent has its own position. The others follow in any font. */
-function lineXml(line: readonly Piece[], { x: left, lineHeight }: TextColumn): string {
-  const [first] = line
-  const base = textAttributes(left + first.x, lineHeight / 2, first.span)
-  const grounds = line.flatMap(({ span, x, text }) => {
-    const [width, height] = [widthOf(text, span) + 2 * GROUND_PADDING, 1.2 * span.size]
-    const box = { x: left + x - GROUND_PADDING, y: (lineHeight - height) / 2, width, height, rx: 6 }
-    return span.ground ? element('rect', { ...box, fill: span.ground }) : []
+/**
+ * Returns the parts of a span between which a line may end, each with the space before it. A word that is longer than a
+ * line is split too. A text on a box stays together if it can.
+ */
+function splitIntoWords(span: TextSpan, maxWidth: number): string[] {
+  const fits = (text: string): boolean => measure(text, span) <= maxWidth
+  if (span.ground && fits(span.text)) return [span.text]
+  return span.text.split(BEFORE_WORD).flatMap((word) => (fits(word) ? [word] : wrap(word, span, maxWidth)))
+}
+
+/** Returns the XML of a line: first the boxes, and then the text on top of them. */
+function writeLine(line: readonly Piece[], column: TextColumn): string {
+  const grounds = line.filter((piece) => piece.span.ground).map((piece) => writeGround(piece, column))
+  const tspans = line.map((_, index) => writePiece(line, index, column))
+  const [firstPiece] = line
+  const { x, y } = textAttributes(column.x + firstPiece.x, column.lineHeight / 2, firstPiece.span)
+  return grounds.join('') + element('text', { x, y }, tspans.join(''))
+}
+
+function writeGround({ span, x, text }: Piece, column: TextColumn): string {
+  const height = GROUND.heightInEms * span.size
+  return element('rect', {
+    x: column.x + x - GROUND.padding,
+    y: (column.lineHeight - height) / 2,
+    width: measure(text, span) + 2 * GROUND.padding,
+    height,
+    rx: GROUND.radius,
+    fill: span.ground,
   })
-  const pieces = line.map(({ span, x, text }, n) => {
-    const isPlaced = n > 0 && (span.ground || span.indent || line[n - 1].span.ground)
-    const attributes = {
-      x: isPlaced ? left + x : undefined,
-      'font-family': span.isCode ? CODE.family : undefined,
-      'font-size': span.size * (span.isCode ? CODE.scale : 1),
-      'font-weight': span.isBold ? 'bold' : undefined,
-      fill: span.color,
-    }
-    return element('tspan', attributes, escapeXml(n === line.length - 1 ? text.trimEnd() : text))
-  })
-  return grounds.join('') + element('text', { x: base.x, y: base.y }, pieces.join(''))
+}
+
+function writePiece(line: readonly Piece[], index: number, column: TextColumn): string {
+  const { span, x, text } = line[index]
+  // Only a piece beside a box or after an indent has its own position. The others follow each other in any font.
+  const hasOwnPosition = index > 0 && (span.ground || span.indent || line[index - 1].span.ground)
+  const attributes = {
+    x: hasOwnPosition ? column.x + x : undefined,
+    'font-family': span.isCode ? CODE.family : undefined,
+    'font-size': span.isCode ? span.size * CODE.scale : span.size,
+    'font-weight': span.isBold ? 'bold' : undefined,
+    fill: span.color,
+  }
+  const isLast = index === line.length - 1
+  return element('tspan', attributes, escapeXml(isLast ? text.trimEnd() : text))
 }

@@ -1,91 +1,157 @@
-// Chooses the arrows of a state machine, and arranges them so that none cross.
+// Chooses the arrows in the diagram of a state machine, and arranges them so that none cross.
 //
-// The states are below each other. A transition to the next state is a short arrow between their boxes. Any other is an
-// arc on the right: a line out of its state, along a vertical rail, and into its target. Arcs with the same target share
-// a rail. Raft has more than 20 transitions, which cannot all be drawn. So a state has at most 1 arc out of it, and an
-// arc that would cross a more important one is left out. The last transition is the most important. Then come those
-// that occur in the run, and then the others in the order of the diagram.
+// The states are below each other. A transition to the next state is a short arrow between their boxes, and those arrows
+// are the "spine". Any other transition is an "arc" on the right: a line out of its state, along a vertical "rail", and
+// into its target. Arcs with the same target share a rail. A "port" is where such a line touches a state.
 //
 //   DISCONNECTED  <--------------------+
 //     v connect        setup timeout   |
 //   CONNECTING    ---------------------+
+//
+// Raft has more than 20 transitions, which cannot all be drawn. So a state has at most one arc out of it, and an arc that
+// would cross a more important one is left out. The last transition is the most important. Then come those that occur
+// in the run, and then the others in the order of the diagram.
 
 import type { Machine, MachineStep } from '../../analysis/results/machine.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { memoize } from '../../base/core/memoize.ts'
 
-/** `from` and `to` are indexes of states. */
+/** `from` and `to` are indexes of states, from the top. */
 export type TransitionArrow = {
   readonly from: number
   readonly to: number
   readonly label: string
+  /** It is the transition that has led to the present state. */
   readonly isLast: boolean
 }
 
 /**
- * `start` and `end` are ports: the index of a state, or a little less or more if it has 2 lines. Rail 0 is the
- * innermost.
+ * `start` and `end` are the heights of its ports: the index of a state, or a little less or more if that has two ports.
+ * Rail 0 is the nearest to the states.
  */
 export type Arc = TransitionArrow & { readonly start: number; readonly end: number; readonly rail: number }
 
-/** The distance of a port from the middle of its state, if that has 2 ports. */
-const PORT = 0.25
+type RankedArrow = TransitionArrow & { readonly rank: number }
 
-/** The steps of each transition that occurs. */
-const occurrencesOf = memoize(({ steps }: Machine) => groupBy(steps, ({ from, state }) => `${from}>${state}`))
-
-/** Each has the label of its latest occurrence, or else of its first. The most important come first. */
-function arrowsOf(machine: Machine, last: MachineStep): TransitionArrow[] {
-  const { diagram } = machine
-  const states = Object.keys(diagram)
-  const all = states.flatMap((state, from) =>
-    [...new Set([...Object.keys(diagram[state]), ...states])].flatMap((next) => {
-      const steps = occurrencesOf(machine).get(`${state}>${next}`) ?? []
-      const label = (steps.findLast(({ row }) => row <= last.row) ?? steps.at(0))?.label ?? diagram[state][next]
-      const isLast = last.from === state && last.state === next
-      const isSpine = states[from + 1] === next
-      // Such an arc is a rare form of the arrow to the next state.
-      const isRare = !isSpine && steps.length === 0 && label === diagram[state][states[from + 1]]
-      const rank = isLast ? 0 : state === next || isRare ? 3 : steps.length > 0 ? 1 : 2
-      return label && rank < 3 ? { from, to: states.indexOf(next), label, isLast, rank } : []
-    }),
-  )
-  return all.sort((a, b) => a.rank - b.rank)
+/** The vertical line of the arcs with one target. It reaches from the highest of their ports to the lowest. */
+type Rail = {
+  readonly arcs: readonly Omit<Arc, 'rail'>[]
+  readonly ports: readonly number[]
+  readonly top: number
+  readonly bottom: number
 }
 
-/** Undefined if some of the arrows would cross. */
-function arranged(arrows: readonly TransitionArrow[], count: number): Arc[] | undefined {
-  // From top to bottom, the lines of a state lead up to near states, up to far ones, down to far ones, and down to near ones.
-  const turn = (state: number, other: number): number => (state - other + count) % count
-  const shiftOf = (state: number): number => {
-    const out = arrows.find(({ from }) => from === state)
-    const into = arrows.find(({ to }) => to === state)
-    return out && into ? (turn(state, out.to) <= turn(state, into.from) ? -PORT : PORT) : 0
-  }
-  const ends = arrows.map((arrow) => ({
-    ...arrow,
-    start: arrow.from + shiftOf(arrow.from),
-    end: arrow.to - shiftOf(arrow.to),
-  }))
-  const rails = [...groupBy(ends, ({ to }) => to).values()].map((arcs) => {
-    const ports = [arcs[0].end, ...arcs.map(({ start }) => start)]
-    return { arcs, ports, top: Math.min(...ports), bottom: Math.max(...ports) }
-  })
-  type Rail = (typeof rails)[number]
-  const passes = (rail: Rail, other: Rail): boolean => other.ports.some((port) => rail.top < port && port < rail.bottom)
-  if (rails.some((a) => rails.some((b) => a !== b && passes(a, b) && passes(b, a)))) return undefined
-  const levelOf = (rail: Rail): number =>
-    Math.max(-1, ...rails.filter((other) => other !== rail && passes(rail, other)).map(levelOf)) + 1
-  return rails.flatMap((rail) => rail.arcs.map((arc) => ({ ...arc, rail: levelOf(rail) })))
-}
+/** The distance of a port from the middle of its state, if that has two ports. */
+const PORT_OFFSET = 0.25
 
-/** `spine` has the arrows from a state to the next. */
-export function layOutArrows(machine: Machine, last: MachineStep): { spine: TransitionArrow[]; arcs: Arc[] } {
-  const all = arrowsOf(machine, last)
-  const count = Object.keys(machine.diagram).length
+/** A lower rank is more important. */
+const RANK = { last: 0, occursInRun: 1, onlyInDiagram: 2 }
+
+/** Returns the arrows to draw while `lastStep` is the latest step of the machine. */
+export function layOutArrows(machine: Machine, lastStep: MachineStep): { spine: TransitionArrow[]; arcs: Arc[] } {
+  const stateCount = Object.keys(machine.diagram).length
+  const spine: TransitionArrow[] = []
   let arcs: Arc[] = []
-  for (const arrow of all)
-    if (arrow.to !== arrow.from + 1 && arcs.every(({ from }) => from !== arrow.from))
-      arcs = arranged([...arcs, arrow], count) ?? arcs
-  return { spine: all.filter(({ from, to }) => to === from + 1), arcs }
+  for (const arrow of listArrowsByImportance(machine, lastStep)) {
+    if (arrow.to === arrow.from + 1) {
+      spine.push(arrow)
+      continue
+    }
+    const stateHasArc = arcs.some((arc) => arc.from === arrow.from)
+    if (stateHasArc) continue
+    const withNewArc = arrangeWithoutCrossing([...arcs, arrow], stateCount)
+    if (withNewArc) arcs = withNewArc
+  }
+  return { spine, arcs }
+}
+
+function listArrowsByImportance(machine: Machine, lastStep: MachineStep): RankedArrow[] {
+  const states = Object.keys(machine.diagram)
+  const arrows: RankedArrow[] = []
+  for (const source of states) {
+    // A run can have a transition that the diagram lacks, so each state is tried as a target.
+    const targets = new Set([...Object.keys(machine.diagram[source]), ...states])
+    for (const target of targets) {
+      const arrow = createArrow(machine, states, source, target, lastStep)
+      if (arrow) arrows.push(arrow)
+    }
+  }
+  return arrows.sort((a, b) => a.rank - b.rank)
+}
+
+/** Returns the steps of a run by their transition, such as `CONNECTING>DISCONNECTED`. */
+const groupStepsByTransition = memoize(({ steps }: Machine) => groupBy(steps, ({ from, state }) => `${from}>${state}`))
+
+/** Returns the arrow from one state to another, or undefined if there is no such transition or it is not worth drawing. */
+function createArrow(
+  machine: Machine,
+  states: readonly string[],
+  source: string,
+  target: string,
+  lastStep: MachineStep,
+): RankedArrow | undefined {
+  const labelsByTarget = machine.diagram[source]
+  const occurrences = groupStepsByTransition(machine).get(`${source}>${target}`) ?? []
+  // The label is that of the latest occurrence so far, or else of the first one to come, or else that of the diagram.
+  const occurrence = occurrences.findLast((step) => step.row <= lastStep.row) ?? occurrences.at(0)
+  const label = occurrence?.label ?? labelsByTarget[target]
+  if (!label) return undefined
+
+  const from = states.indexOf(source)
+  const isLast = lastStep.from === source && lastStep.state === target
+  const arrow = { from, to: states.indexOf(target), label, isLast }
+  if (isLast) return { ...arrow, rank: RANK.last }
+  if (source === target) return undefined
+  if (occurrences.length > 0) return { ...arrow, rank: RANK.occursInRun }
+
+  // An arc with the label of the arrow to the next state is only a rare form of that arrow.
+  const nextState = states[from + 1]
+  const repeatsSpine = target !== nextState && label === labelsByTarget[nextState]
+  return repeatsSpine ? undefined : { ...arrow, rank: RANK.onlyInDiagram }
+}
+
+/** Gives each arrow its ports and its rail. Returns undefined if some of them would cross. */
+function arrangeWithoutCrossing(arrows: readonly TransitionArrow[], stateCount: number): Arc[] | undefined {
+  // If a state has two ports, they are on opposite sides of its middle.
+  const arcs = arrows.map((arrow) => ({
+    ...arrow,
+    start: arrow.from + findExitOffset(arrow.from, arrows, stateCount),
+    end: arrow.to - findExitOffset(arrow.to, arrows, stateCount),
+  }))
+  const arcsByTarget = groupBy(arcs, (arc) => arc.to)
+  const rails = [...arcsByTarget.values()].map(buildRail)
+
+  const hasCrossing = rails.some((a) => rails.some((b) => mustBeOutside(a, b) && mustBeOutside(b, a)))
+  if (hasCrossing) return undefined
+  return rails.flatMap((rail) => rail.arcs.map((arc) => ({ ...arc, rail: findLevel(rail, rails) })))
+}
+
+/** Returns how far below the middle of a state its outgoing line is. That is 0 unless it has an incoming line too. */
+function findExitOffset(state: number, arrows: readonly TransitionArrow[], stateCount: number): number {
+  const outgoing = arrows.find((arrow) => arrow.from === state)
+  const incoming = arrows.find((arrow) => arrow.to === state)
+  if (!outgoing || !incoming) return 0
+
+  // From top to bottom, the lines of a state lead up to near states, up to far ones, down to far ones, and down to near
+  // ones. That is the order of the number of steps upward to the other state, if the top wraps around to the bottom.
+  const countStepsUpTo = (other: number): number => (state - other + stateCount) % stateCount
+  const isExitAbove = countStepsUpTo(outgoing.to) <= countStepsUpTo(incoming.from)
+  return isExitAbove ? -PORT_OFFSET : PORT_OFFSET
+}
+
+function buildRail(arcs: Rail['arcs']): Rail {
+  const ports = [arcs[0].end, ...arcs.map((arc) => arc.start)]
+  return { arcs, ports, top: Math.min(...ports), bottom: Math.max(...ports) }
+}
+
+/** A rail that passes a port of another must be farther from the states, or it would cut the line to that port. */
+function mustBeOutside(rail: Rail, other: Rail): boolean {
+  return other !== rail && other.ports.some((port) => rail.top < port && port < rail.bottom)
+}
+
+/** Returns 0 for a rail with no other inside it, and otherwise one more than the outermost of those. */
+function findLevel(rail: Rail, rails: readonly Rail[]): number {
+  const innerRails = rails.filter((other) => mustBeOutside(rail, other))
+  if (innerRails.length === 0) return 0
+  return 1 + Math.max(...innerRails.map((inner) => findLevel(inner, rails)))
 }

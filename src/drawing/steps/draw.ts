@@ -49,7 +49,8 @@ export function drawHeadings(layout: StepsLayout, { palette, cursor, isEditable 
     const { step, isFailure, lines } = column
     const box = headingBoxOf(layout, column)
     const color = isFailure ? palette.fail : palette.ink
-    const stroke = step === cursor ? palette.act : isFailure ? palette.fail : palette.backoff
+    const unselectedStroke = isFailure ? palette.fail : palette.backoff
+    const stroke = step === cursor ? palette.act : unselectedStroke
     const fill = isFailure ? palette['fail-soft'] : palette.card
     const arrowY = box.y + (box.height - (lines.length - 1) * LINE_HEIGHT) / 2
     const arrow = `M${box.x + box.width - padding - 7} ${arrowY - 2}h7l-3.5 4.5z`
@@ -111,7 +112,8 @@ function drawSpan(
   const box = { ...cell, x, width: cell.x + cell.width - x }
   const room = box.width - 2 * padding
   const isRoomy = textWidth(texts[0], LARGE) <= room - padding
-  const font = kind !== 'result' ? SMALL : isRoomy ? LARGE : BOLD
+  const resultFont = isRoomy ? LARGE : BOLD
+  const font = kind === 'result' ? resultFont : SMALL
   const style = { ...font, color: kind !== 'result' && tone === 'plain' ? palette.ink2 : ink }
   return [
     rect(key, boxOf(cell), { rx: RADIUS, fill }),

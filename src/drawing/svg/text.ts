@@ -1,4 +1,6 @@
-// Measures, wraps and writes text. The reader's font is not known, so widths are estimates for the widest common one.
+// Measures, wraps and writes the texts of SVG pictures. SVG cannot wrap a text by itself, and the pictures are also
+// drawn in Node, where no font can be measured. So a width is an estimate for the widest common font. For example, a
+// narrow box can wrap "The request times out after 30 s" before "30 s", but not between the number and its unit.
 
 import { estimateWidth } from '../timeline/laneNames.ts'
 import { type Attributes, element, escapeXml } from './xml.ts'
@@ -12,46 +14,76 @@ const BOLD_FACTOR = 1.07
 /** The distance from the middle of a line to its baseline, in ems. Not all programs support `dominant-baseline`. */
 const BASELINE = 0.33
 
-/** Reads a font of the timeline's theme, such as `600 13px sans-serif`. */
-export const fontOf = (css: string): Font => ({ size: Number(/([\d.]+)px/.exec(css)?.[1]), isBold: /^\d+ /.test(css) })
-
-/** The estimated width in pixels. */
-export const textWidth = (text: string, { size, isBold }: Font): number =>
-  estimateWidth(text, size) * (isBold ? BOLD_FACTOR : 1)
-
-/** The attributes of a line of text that is centered vertically on `y`. */
-export function textAttributes(x: number, y: number, { size, isBold, color, anchor }: TextStyle): Attributes {
-  const font = { 'font-size': size, 'font-weight': isBold ? 'bold' : undefined, 'text-anchor': anchor }
-  return { x, y: y + BASELINE * size, ...font, fill: color }
+/** Reads a CSS font of the timeline's theme. For example, `600 13px sans-serif` is bold, with a size of 13. */
+export function fontOf(css: string): Font {
+  const sizeText = /([\d.]+)px/.exec(css)?.[1]
+  const startsWithWeight = /^\d+ /.test(css)
+  return { size: Number(sizeText), isBold: startsWithWeight }
 }
 
-export const textElement = (text: string, x: number, y: number, style: TextStyle, more: Attributes = {}): string =>
-  text && element('text', { ...textAttributes(x, y, style), ...more }, escapeXml(text))
+/** Returns the estimated width in pixels. */
+export function textWidth(text: string, { size, isBold }: Font): number {
+  const regularWidth = estimateWidth(text, size)
+  return isBold ? regularWidth * BOLD_FACTOR : regularWidth
+}
 
-/** A space, except between a number and its unit or the rest of its digits. */
-const BREAK = /(?<!\d) | (?!(?:ms|s|min|h|\d{3})\b)/
+/** Returns the attributes of a line of text that is centered vertically on `y`. */
+export function textAttributes(x: number, y: number, { size, isBold, color, anchor }: TextStyle): Attributes {
+  return {
+    x,
+    y: y + BASELINE * size,
+    'font-size': size,
+    'font-weight': isBold ? 'bold' : undefined,
+    'text-anchor': anchor,
+    fill: color,
+  }
+}
 
-/** Between the words of a key or a class name. */
+/** Returns the XML of one line of text, or nothing for an empty text. */
+export function textElement(
+  text: string,
+  x: number,
+  y: number,
+  style: TextStyle,
+  moreAttributes: Attributes = {},
+): string {
+  if (!text) return ''
+  return element('text', { ...textAttributes(x, y, style), ...moreAttributes }, escapeXml(text))
+}
+
+/** Matches a space, except between a number and its unit or the rest of its digits, as in `30 s` and `10 000`. */
+const BETWEEN_WORDS = /(?<!\d) | (?!(?:ms|s|min|h|\d{3})\b)/
+
+/** Matches between the words of a key or a class name: `linger.|ms=|5`, `Timeout|Exception`. */
 const WITHIN_NAME = /(?<=[._=])|(?<=[a-z])(?=[A-Z])/
 
 /** Breaks a text into lines of at most `width` pixels: at spaces, and within a word that is longer than a line. */
 export function wrap(text: string, font: Font, width: number, measure = textWidth): string[] {
+  if (!text) return []
+  const fits = (line: string): boolean => measure(line, font) <= width
   const lines: string[] = []
-  const append = (part: string, separator: string): void => {
-    const joined = `${lines.at(-1)}${separator}${part}`
-    if (lines.length > 0 && measure(joined, font) <= width) lines[lines.length - 1] = joined
-    else lines.push(part)
-  }
-  for (const word of text ? text.split(BREAK) : []) {
-    const fits = (part: string): boolean => measure(part, font) <= width
-    const parts = fits(word) ? [word] : word.split(WITHIN_NAME).flatMap((part) => (fits(part) ? part : [...part]))
-    for (const [i, part] of parts.entries()) append(part, i === 0 ? ' ' : '')
+  for (const word of text.split(BETWEEN_WORDS)) {
+    for (const [index, part] of splitLongWord(word, fits).entries()) {
+      const lastLine = lines.at(-1)
+      const separator = index === 0 ? ' ' : ''
+      if (lastLine !== undefined && fits(lastLine + separator + part)) lines[lines.length - 1] += separator + part
+      else lines.push(part)
+    }
   }
   return lines
 }
 
-/** The first line of `wrap`, with an ellipsis if there are more. */
+/** Returns a word in parts that each fit into a line: whole, or as the words of a name, or as single letters. */
+function splitLongWord(word: string, fits: (line: string) => boolean): string[] {
+  if (fits(word)) return [word]
+  return word.split(WITHIN_NAME).flatMap((part) => (fits(part) ? [part] : [...part]))
+}
+
+/** Returns the first line of a wrapped text, with an ellipsis if there are more. */
 export function firstLine(text: string, font: Font, width: number): string {
-  const [first = '', ...rest] = wrap(text, font, width)
-  return rest.length === 0 ? first : `${wrap(first, font, width - font.size)[0]}…`
+  const lines = wrap(text, font, width)
+  if (lines.length <= 1) return lines[0] ?? ''
+  const ellipsisWidth = font.size
+  const [shortenedLine] = wrap(lines[0], font, width - ellipsisWidth)
+  return `${shortenedLine}…`
 }

@@ -1,4 +1,9 @@
-// The header of a group and the names of its lanes, next to or above the lanes.
+// The timeline draws its lanes on a canvas. This component puts their names over it as HTML, so that they can be buttons
+// and a screen reader can read them. It does so for one "group", which is the lanes of one variant: for example, the
+// header "Kafka 4.0", and the names "Request timeout" and "broker 1" next to or above their lanes.
+//
+// A screen reader cannot see the canvas, so each name also has a hidden text that says what its lane draws.
+// Positions are in pixels. The layout measures them from the top of the timeline, and the styles from the top of the group.
 
 import { memo, type ReactNode } from 'react'
 import { labelText } from '../../base/core/lanes/label.ts'
@@ -16,13 +21,15 @@ export type TimelineGroup = {
 }
 
 type GroupNamesProps = {
+  /** The position of the group in the timeline. */
   readonly index: number
   readonly group: TimelineGroup
   readonly box: GroupBox
   readonly layout: Layout
-  /** The position of the group in an overlay. */
+  /** In an overlay, two groups share their lanes, and each has one half of them. */
   readonly half: 'upper' | 'lower' | undefined
   readonly hasHeader: boolean
+  /** Returns a control that stands with the name of a lane. */
   readonly tool: ((lane: Lane, group: number) => ReactNode) | undefined
   readonly selectedTimer: string | undefined
   /** With it, the name of a timer is a button. */
@@ -31,7 +38,43 @@ type GroupNamesProps = {
 
 export const GroupNames = memo(function Names(props: GroupNamesProps) {
   const { index, group, box, layout, half, hasHeader, tool, selectedTimer, onOpen } = props
-  const marker = half && <b className="timeline-marker">{OVERLAY_MARKERS[Number(half === 'lower')]}</b>
+  const { lanes } = group.group
+  const [upperMarker, lowerMarker] = OVERLAY_MARKERS
+  const marker = half && <b className="timeline-marker">{half === 'lower' ? lowerMarker : upperMarker}</b>
+
+  function renderLaneName(lane: Lane, laneIndex: number): ReactNode {
+    const laneBox = box.lanes[laneIndex]
+    const top = laneBox.isNameAbove ? laneBox.top : nameTop(laneBox, layout.scale, lane)
+    const canOpen = onOpen && lane.timer
+    return (
+      <LaneName
+        key={lane.id}
+        name={lane.name}
+        about={lane.about}
+        kind={lane.node ? 'node' : lane.kind}
+        className={chooseNameClasses(lane, laneBox)}
+        top={top - box.top}
+        width={laneBox.isNameAbove ? undefined : layout.left}
+        spokenText={describeForScreenReader(lane)}
+        isSelected={lane.timer?.id === selectedTimer}
+        onOpen={canOpen ? () => onOpen(index, laneIndex) : undefined}
+        marker={marker}
+        tool={tool?.(lane, index)}
+      />
+    )
+  }
+
+  /** A timer's lane can have an extra row, its "race", with the request that the timer waits for. */
+  function renderRaceName(lane: Lane, laneIndex: number): ReactNode {
+    const raceName = raceNameOf(lane, box.lanes[laneIndex])
+    if (!raceName) return undefined
+    return (
+      <p key={lane.id} className="timeline-race" aria-hidden="true" style={{ top: raceName.top - box.top }}>
+        {raceName.text}
+      </p>
+    )
+  }
+
   return (
     <div className={half ? `timeline-group ${half}` : 'timeline-group'} style={{ top: box.top, height: box.height }}>
       {hasHeader && (
@@ -45,71 +88,62 @@ export const GroupNames = memo(function Names(props: GroupNamesProps) {
           {group.name}
         </p>
       )}
-      <OutlineMarks lanes={group.group.lanes} box={box} />
-      <ul>
-        {group.group.lanes.map((lane, i) => {
-          const { top, isNameAbove } = box.lanes[i]
-          return (
-            <LaneName
-              key={lane.id}
-              name={lane.name}
-              about={lane.about}
-              kind={lane.node ? 'node' : lane.kind}
-              form={formOf(lane, box.lanes[i])}
-              top={(isNameAbove ? top : nameTop(box.lanes[i], layout.scale, lane)) - box.top}
-              width={isNameAbove ? undefined : layout.left}
-              spoken={[...spokenPlaceOf(lane), spokenOf(lane) ?? []].flat().join('; ')}
-              isSelected={lane.timer?.id === selectedTimer}
-              onOpen={onOpen && lane.timer && (() => onOpen(index, i))}
-              marker={marker}
-              tool={tool?.(lane, index)}
-            />
-          )
-        })}
-      </ul>
-      {group.group.lanes.map((lane, i) => {
-        const name = raceNameOf(lane, box.lanes[i])
-        return (
-          name && (
-            <p key={lane.id} className="timeline-race" aria-hidden="true" style={{ top: name.top - box.top }}>
-              {name.text}
-            </p>
-          )
-        )
-      })}
+      <OutlineMarks lanes={lanes} box={box} />
+      <ul>{lanes.map(renderLaneName)}</ul>
+      {lanes.map(renderRaceName)}
     </div>
   )
 })
 
-/** The classes of a name, each after a space. */
-const formOf = (lane: Lane, { isNameAbove }: LaneBox): string =>
-  (isNameAbove ? ' above' : lane.isBrief ? ' brief' : '') +
-  (lane.hasKey ? ' keyed' : '') +
-  (lane.hasKey && isNameAbove && hasKeyBelow(lane) ? ' stacked' : '') +
-  (lane.outline?.within ? ' indented' : '')
+/** Returns the CSS classes of a lane's name. */
+function chooseNameClasses(lane: Lane, { isNameAbove }: LaneBox): string {
+  const classes = ['timeline-name']
+  if (isNameAbove) classes.push('above')
+  else if (lane.isBrief) classes.push('brief')
+  // The subtitle of such a lane is the key of a setting.
+  if (lane.hasKey) classes.push('keyed')
+  if (lane.hasKey && isNameAbove && hasKeyBelow(lane)) classes.push('stacked')
+  if (lane.outline?.within) classes.push('indented')
+  return classes.join(' ')
+}
 
-const spokenPlaceOf = ({ outline, timer }: Lane): string[] =>
-  outline && timer ? [timer.group, ...(outline.within ? [`within the ${outline.within.term}`] : [])] : []
+/** Says where a timer stands in the outline, such as `Kafka client; within the delivery timeout`, and what the lane draws. */
+function describeForScreenReader(lane: Lane): string {
+  const { outline, timer } = lane
+  const parts: string[] = []
+  if (outline && timer) {
+    parts.push(timer.group)
+    if (outline.within) parts.push(`within the ${outline.within.term}`)
+  }
+  const drawing = describeDrawing(lane)
+  if (drawing !== undefined) parts.push(drawing)
+  return parts.join('; ')
+}
 
 /** A screen reader gets this many labels of a lane of state. */
-const SPOKEN_LABELS = 8
+const MAX_SPOKEN_LABELS = 8
 
-function spokenOf({ note, kind, captions, placeholder, labels, timer, result }: Lane): string | undefined {
+function describeDrawing({ note, kind, captions, placeholder, labels, timer, result }: Lane): string | undefined {
+  // The lane of a node has no kind.
   if (note || !kind) return note
-  if (!captions) return placeholder ?? labels.slice(0, SPOKEN_LABELS).map(labelText).join(', ')
-  const own = timer?.periodCaptions ?? [captions]
-  const steps = timer?.race?.steps.map((step) => step.labels) ?? []
-  const error = result?.error ? [result.error] : undefined
-  return [...own, error, ...steps, timer?.race?.captions].flatMap((forms) => forms?.[0] ?? []).join('; ')
+  if (!captions) return placeholder ?? labels.slice(0, MAX_SPOKEN_LABELS).map(labelText).join(', ')
+
+  // Each caption is a list of forms, from long to short. A screen reader gets the longest.
+  const allCaptions = [...(timer?.periodCaptions ?? [captions])]
+  if (result?.error) allCaptions.push([result.error])
+  for (const step of timer?.race?.steps ?? []) allCaptions.push(step.labels)
+  if (timer?.race?.captions) allCaptions.push(timer.race.captions)
+  const longestForms = allCaptions.map((forms) => forms.at(0)).filter((form) => form !== undefined)
+  return longestForms.join('; ')
 }
 
 type LaneNameProps = Pick<Lane, 'name' | 'about'> & {
   readonly kind: Lane['kind'] | 'node'
-  readonly form: string
+  readonly className: string
   readonly top: number
   readonly width: number | undefined
   /** What the lane draws, for screen readers. */
-  readonly spoken: string | undefined
+  readonly spokenText: string
   readonly marker: ReactNode
   readonly tool: ReactNode
   readonly isSelected: boolean
@@ -117,9 +151,9 @@ type LaneNameProps = Pick<Lane, 'name' | 'about'> & {
 }
 
 const LaneName = memo(function Name(props: LaneNameProps) {
-  const { name, about, kind, form, top, width, spoken, marker, tool, isSelected, onOpen } = props
+  const { name, about, kind, className, top, width, spokenText, marker, tool, isSelected, onOpen } = props
   return (
-    <li className={`timeline-name${form}`} data-kind={kind} style={{ top, width }}>
+    <li className={className} data-kind={kind} style={{ top, width }}>
       <span>
         {marker}
         {onOpen ? (
@@ -131,7 +165,7 @@ const LaneName = memo(function Name(props: LaneNameProps) {
         )}
       </span>
       {about && <small>{about}</small>}
-      {spoken && <p className="unseen">{spoken}</p>}
+      {spokenText && <p className="unseen">{spokenText}</p>}
       {tool}
     </li>
   )
