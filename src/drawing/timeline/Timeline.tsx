@@ -169,7 +169,7 @@ export function Timeline(props: TimelineProps) {
                 group={group}
                 box={layout.groups[i]}
                 layout={layout}
-                half={overlay?.[0] === i ? 'upper' : overlay?.[1] === i ? 'lower' : undefined}
+                half={findOverlayHalf(overlay, i)}
                 hasHeader={!isCompact}
                 tool={props.tool}
                 selectedTimer={selectedTimer}
@@ -196,6 +196,12 @@ export function Timeline(props: TimelineProps) {
       <div className="timeline-tip" role="tooltip" hidden />
     </section>
   )
+}
+
+/** Returns whether a group is the upper or the lower one of two overlaid groups, or undefined if it is neither. */
+function findOverlayHalf(overlay: TimelineProps['overlay'], group: number): 'upper' | 'lower' | undefined {
+  if (overlay?.[0] === group) return 'upper'
+  return overlay?.[1] === group ? 'lower' : undefined
 }
 
 function createHandle(

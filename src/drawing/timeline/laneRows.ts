@@ -1,28 +1,43 @@
-// The rows of one lane, from top to bottom. A lane has only the rows that its tracks need.
+// Divides one lane of the timeline into rows, and gives each row its top and height in pixels. A track is a list of marks of
+// one kind, such as spans or messages, and is drawn in one of these rows.
 //
-//   ████ state ████ ▓▓▓      the state row
-//   ▒▒ waiting ▒▒            a smaller row for each further track of spans
-//    ╲  ✕  ✕  label          messages and labels
+// The lane of a node has only the rows that its tracks need. With the usual spacing, those are:
+//
+//   ████ state ████ ▓▓▓      the state row, 24 px
+//   ▒▒ waiting ▒▒            a smaller row for each further track of spans, 18 px
+//    ╲  ✕  ✕  label          the row of words, for messages and labels, 15 px
+//
+// The lane of a result, a timer or a state has rows whose sizes depend on its `kind`. See `pictureRowsOf`.
 
-import type { Lane, Track } from '../../base/core/lanes/lane.ts'
+import type { Lane, Mark, Track } from '../../base/core/lanes/lane.ts'
 
 export type Box = { readonly top: number; readonly height: number }
 
-/** The row of the request that a timer waits for. With `hasName`, it is low enough for a name of its own. */
+/** The row below a timer, for the request that races against it. With `hasName`, there is room for a name beside it. */
 export type RaceBox = Box & { readonly hasName: boolean }
 
 export type LaneRows = {
+  /** The first row, which has the main bars. */
   readonly states: Box
   /** The row for messages and for labels that do not fit in the state row. */
   readonly words: Box | undefined
-  /** One box per track, in track order. */
+  /** The row of each track, in track order. */
   readonly tracks: readonly Box[]
   readonly race?: RaceBox
   readonly bottom: number
 }
 
 /** The heights of the rows, and the space above and below a lane. In pixels, at the default font size. */
-export type Spacing = Readonly<Record<'span' | 'smallSpan' | 'density' | 'words' | 'padding', number>>
+export type Spacing = {
+  /** The state row. */
+  readonly span: number
+  /** Each further row of spans. */
+  readonly smallSpan: number
+  /** The state row, if it has a chart: a curve, or the number of active marks at each instant. */
+  readonly density: number
+  readonly words: number
+  readonly padding: number
+}
 
 export const USUAL_SPACING: Spacing = { span: 24, smallSpan: 18, density: 40, words: 15, padding: 6 }
 
@@ -35,7 +50,7 @@ export const SPACINGS: readonly Spacing[] = [
   { span: 18, smallSpan: 16, density: 28, words: 13, padding: 2 },
 ]
 
-/** From the tallest, for a picture that would leave much of its space empty. */
+/** Taller spacings, from the tallest down, for a picture that would otherwise leave much of its space empty. */
 export const TALL_SPACINGS: readonly Spacing[] = [
   { span: 48, smallSpan: 34, density: 80, words: 26, padding: 28 },
   { span: 42, smallSpan: 30, density: 72, words: 23, padding: 22 },
@@ -46,83 +61,126 @@ export const TALL_SPACINGS: readonly Spacing[] = [
 const ROW_GAP = 2
 /** With the gap, the bar of a fault is a target of 24 px. */
 const FAULT_HEIGHT = 22
-
-type RowOptions = { readonly scale: number; readonly isLast: boolean; readonly spacing: Spacing }
-
-/** Stacks the rows of a lane from `top` down. `scale` is the browser's font size relative to the default. */
-export function laneRowsOf(
-  { tracks, isBrief, note, hasLabelRow, bars: faults }: Lane,
-  top: number,
-  { scale, isLast, spacing }: RowOptions,
-): LaneRows {
-  let bottom = top - ROW_GAP
-  const addRow = (height: number): Box => {
-    const box = { top: bottom + ROW_GAP, height: Math.round(height * scale) }
-    bottom = box.top + box.height
-    return box
-  }
-  const has = (...marks: Track['mark'][]): boolean => tracks.some(({ mark }) => marks.includes(mark))
-  const bars = tracks.filter(({ mark }) => mark === 'span')
-  const small = faults ? FAULT_HEIGHT : spacing.smallSpan
-  const states = addRow(has('density', 'curve') ? spacing.density : faults || bars[0]?.within ? small : spacing.span)
-  const further = bars.slice(has('density') ? 0 : 1)
-  const spans = new Map(further.map((track) => [track, addRow(small)]))
-  // Arrows are labeled between lanes, so they need no row below the last.
-  const needsWords = has('message') || (has('dot') && has('span', 'density')) || (has('arrow') && !isLast)
-  const words = note || hasLabelRow || (needsWords && !isBrief) ? addRow(spacing.words) : undefined
-  // With several rows of spans, a dot on the first would seem to belong to that row.
-  const dots = further.length > 0 || has('density') ? (words ?? states) : states
-
-  const boxOf = (track: Track): Box | undefined => {
-    if (track.mark === 'dot') return dots
-    return track.mark === 'message' ? words : spans.get(track)
-  }
-  return { states, words, bottom, tracks: tracks.map((track) => boxOf(track) ?? states) }
-}
-
-/** The rows of a result, a timer or a lane of state, with the space around them. Their sizes follow from the spacing. */
-export function pictureRowsOf({ kind, tracks, timer }: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
-  const { span, smallSpan, words, padding } = spacing
-  const count = kind === 'state' ? Math.max(tracks.length, 1) : 1
-  // Only the tall spacings have a timer of more than 20 px.
-  const timerHeight = Math.min(smallSpan, Math.max(20, span - 12))
-  const sizes = {
-    result: [padding / 2 + 3, span + padding, padding / 2 + 3],
-    // The space below has the resets and losses, and the second line of the name.
-    timer: [padding / 2 + 4, timerHeight, padding / 2 + 9],
-    // The space above has the labels of the gaps.
-    events: [padding + 14, 10, padding / 2 + 4],
-    state: [padding / 2 + 1, count > 1 ? words + 1 : span - 2, padding / 2 + 1],
-  }
-  if (timer?.checks) sizes.timer = [padding / 2 + 2, timerHeight, padding + VERDICT_HEIGHT]
-  const [above, height, below] = sizes[kind ?? 'state'].map((size) => Math.round(size * scale))
-  const rows = Array.from({ length: count }, (_, n) => ({ top: top + above + n * (height + ROW_GAP), height }))
-  const plain = {
-    states: rows[0],
-    words: undefined,
-    tracks: tracks.map((_, n) => rows[n] ?? rows[0]),
-    bottom: rows[count - 1].top + height + below,
-  }
-  if (timer?.racesWith && padding >= MIN_PADDING_FOR_RACE) {
-    const race = {
-      top: plain.bottom - Math.round((padding / 2) * scale),
-      height: Math.round(RACE_HEIGHT * scale),
-      hasName: true,
-    }
-    return { ...plain, race, bottom: plain.bottom + race.height }
-  }
-  return timer?.race || timer?.racesWith ? withRaceInside(plain, scale) : plain
-}
-
-/** A tighter spacing has no height to spare for the request. */
-const MIN_PADDING_FOR_RACE = 4
 const RACE_HEIGHT = 16
-/** The row of the verdicts below a timer that checks something. */
-const VERDICT_HEIGHT = 15
 const LOW_RACE_HEIGHT = 13
+/** A tighter spacing has no height to spare for an extra row with the request. */
+const MIN_PADDING_FOR_RACE = 4
+/** Some timers make a node check something. The row below them says what it did, such as "Sent again". */
+const VERDICT_HEIGHT = 15
 
-/** A slow response comes and goes during a drag. Its row takes the space around the timer, so that no other lane moves. */
-function withRaceInside(rows: LaneRows, scale: number): LaneRows {
+type RowOptions = {
+  /** The browser's font size relative to the default. */
+  readonly scale: number
+  /** Whether the lane is the last one of its group. */
+  readonly isLast: boolean
+  readonly spacing: Spacing
+}
+
+/** Returns the rows of a node's lane or of the lane of faults, stacked from `top` down. */
+export function laneRowsOf(lane: Lane, top: number, { scale, isLast, spacing }: RowOptions): LaneRows {
+  let bottom = top - ROW_GAP
+  function addRow(height: number): Box {
+    const row = { top: bottom + ROW_GAP, height: Math.round(height * scale) }
+    bottom = row.top + row.height
+    return row
+  }
+
+  const spanTracks = lane.tracks.filter(({ mark }) => mark === 'span')
+  const isFaultLane = lane.bars !== undefined
+  const smallHeight = isFaultLane ? FAULT_HEIGHT : spacing.smallSpan
+  const hasDensity = hasMark(lane, 'density')
+
+  let stateHeight = spacing.span
+  if (hasDensity || hasMark(lane, 'curve')) stateHeight = spacing.density
+  else if (isFaultLane || spanTracks[0]?.within) stateHeight = smallHeight
+  const states = addRow(stateHeight)
+
+  // The first track of spans is in the state row, unless a density chart takes that.
+  const furtherTracks = hasDensity ? spanTracks : spanTracks.slice(1)
+  const furtherRows = new Map<Track, Box>()
+  for (const track of furtherTracks) furtherRows.set(track, addRow(smallHeight))
+
+  const words = needsRowOfWords(lane, isLast) ? addRow(spacing.words) : undefined
+
+  // With several rows of spans, a dot on the first would seem to belong to that row.
+  const putsDotsBelow = furtherTracks.length > 0 || hasDensity
+  const tracks = lane.tracks.map((track) => {
+    const belongsWithWords = track.mark === 'message' || (track.mark === 'dot' && putsDotsBelow)
+    const row = belongsWithWords ? words : furtherRows.get(track)
+    return row ?? states
+  })
+  return { states, words, bottom, tracks }
+}
+
+const hasMark = (lane: Lane, mark: Mark): boolean => lane.tracks.some((track) => track.mark === mark)
+
+function needsRowOfWords(lane: Lane, isLast: boolean): boolean {
+  if (lane.note || lane.hasLabelRow) return true
+  if (lane.isBrief) return false
+  if (hasMark(lane, 'message')) return true
+  const hasBars = hasMark(lane, 'span') || hasMark(lane, 'density')
+  if (hasBars && hasMark(lane, 'dot')) return true
+  // Arrows are labeled between lanes, so they need no row below the last.
+  return hasMark(lane, 'arrow') && !isLast
+}
+
+/** Returns the rows of a result, a timer or a lane of state. Their `bottom` includes the space below them. */
+export function pictureRowsOf(lane: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
+  // A lane of state can have a thin row for each voter or member.
+  const rowCount = lane.kind === 'state' ? Math.max(lane.tracks.length, 1) : 1
+  const sizes = choosePictureSizes(lane, rowCount, spacing)
+  const height = Math.round(sizes.height * scale)
+  const firstTop = top + Math.round(sizes.above * scale)
+  const boxes = Array.from({ length: rowCount }, (_, index) => ({ top: firstTop + index * (height + ROW_GAP), height }))
+  const rows: LaneRows = {
+    states: boxes[0],
+    words: undefined,
+    tracks: lane.tracks.map((_, index) => boxes[index] ?? boxes[0]),
+    bottom: boxes[rowCount - 1].top + height + Math.round(sizes.below * scale),
+  }
+
+  const { timer } = lane
+  if (timer?.racesWith && spacing.padding >= MIN_PADDING_FOR_RACE) return addRaceBelow(rows, scale, spacing)
+  if (timer?.race || timer?.racesWith) return addRaceInside(rows, scale)
+  return rows
+}
+
+/** The height of each row, and the space above the first and below the last. In pixels, at the default font size. */
+type PictureSizes = { readonly above: number; readonly height: number; readonly below: number }
+
+function choosePictureSizes({ kind, timer }: Lane, rowCount: number, spacing: Spacing): PictureSizes {
+  const { span, smallSpan, words, padding } = spacing
+  const halfPadding = padding / 2
+  switch (kind) {
+    case 'result':
+      return { above: halfPadding + 3, height: span + padding, below: halfPadding + 3 }
+    case 'timer': {
+      // Only the tall spacings have a timer of more than 20 px.
+      const height = Math.min(smallSpan, Math.max(20, span - 12))
+      if (timer?.checks) return { above: halfPadding + 2, height, below: padding + VERDICT_HEIGHT }
+      // The space below has the resets and losses, and the second line of the name.
+      return { above: halfPadding + 4, height, below: halfPadding + 9 }
+    }
+    case 'events':
+      // The space above has the labels of the gaps between the events.
+      return { above: padding + 14, height: 10, below: halfPadding + 4 }
+    default:
+      return { above: halfPadding + 1, height: rowCount > 1 ? words + 1 : span - 2, below: halfPadding + 1 }
+  }
+}
+
+/** Adds a row for the request below the timer, which makes the lane taller. */
+function addRaceBelow(rows: LaneRows, scale: number, { padding }: Spacing): LaneRows {
+  const top = rows.bottom - Math.round((padding / 2) * scale)
+  const race = { top, height: Math.round(RACE_HEIGHT * scale), hasName: true }
+  return { ...rows, race, bottom: rows.bottom + race.height }
+}
+
+/**
+ * Adds a low row for the request in the space around the timer, and moves the timer up. A slow response comes and goes
+ * during a drag, and no other lane should move then.
+ */
+function addRaceInside(rows: LaneRows, scale: number): LaneRows {
   const height = Math.round(LOW_RACE_HEIGHT * scale)
   const race = { top: rows.bottom - height, height, hasName: false }
   const states = { ...rows.states, top: race.top - ROW_GAP - rows.states.height }

@@ -118,7 +118,7 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     if (first === overlay?.[1]) continue
     const members = first === overlay?.[0] ? overlay : [first]
     const entries = interleave(members.map((i) => upper[i] ?? []))
-    const padding = narrow && entries.length > 0 ? 2 * GROUP_PADDING : entries.length > 1 ? GROUP_PADDING : 0
+    const padding = chooseGroupPadding(entries.length, narrow)
     const lanes = members.map((): LaneBox[] => [])
     const top = bottom
     if (entries.length > 0) bottom += Math.ceil(members.length * header) + padding
@@ -147,6 +147,12 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
   }
   const left = narrow ? NARROW_LEFT_MARGIN : nameColumnWidth(groups) + (overlay ? MARKER_WIDTH : 0)
   return { scale, header, left: Math.ceil(left * scale), groups: boxes, faults, height: bottom }
+}
+
+/** Returns the space above the first lane of a group and below the last. */
+function chooseGroupPadding(laneCount: number, isNarrow: boolean): number {
+  if (isNarrow && laneCount > 0) return 2 * GROUP_PADDING
+  return laneCount > 1 ? GROUP_PADDING : 0
 }
 
 /** The lanes up to the result, and a real run directly below it, whose note compares the two. */

@@ -57,8 +57,8 @@ describe('the path of an arrow', () => {
   })
 
   test('has its label in the first gap that it crosses', () => {
-    expect(arrowPathOf(box, 1, 3)?.air).toBe(1)
-    expect(arrowPathOf(box, 3, 1)?.air).toBe(2)
+    expect(arrowPathOf(box, 1, 3)?.labelLane).toBe(1)
+    expect(arrowPathOf(box, 3, 1)?.labelLane).toBe(2)
     for (const lane of [1, 2]) expect(box.lanes[lane]?.rows.words).toBeDefined()
   })
 

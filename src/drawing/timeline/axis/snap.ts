@@ -33,10 +33,12 @@ export function nearestSnapTarget(axis: Scale, at: number, near: FindSnapTargets
 /** The largest of 1, 2, 5, 10, 20, 50 ... ms that fits in so many pixels at an instant. At least 1. */
 export function roundingStepAt(axis: Scale, at: number, pixels = 1): number {
   const x = axis.x(at)
-  const worth = (pixels * Math.abs(axis.at(x + 1) - axis.at(x - 1))) / 2
-  let size = 1
-  while (size * 10 <= worth) size *= 10
-  return size * (worth >= 5 * size ? 5 : worth >= 2 * size ? 2 : 1)
+  const maxStepMs = (pixels * Math.abs(axis.at(x + 1) - axis.at(x - 1))) / 2
+  let powerOfTen = 1
+  while (powerOfTen * 10 <= maxStepMs) powerOfTen *= 10
+  if (maxStepMs >= 5 * powerOfTen) return 5 * powerOfTen
+  if (maxStepMs >= 2 * powerOfTen) return 2 * powerOfTen
+  return powerOfTen
 }
 
 /** Rounds an instant to a multiple of `roundingStepAt`. Within 3 steps of a much rounder one, it is that: 20 s for 19.98 s. */

@@ -168,10 +168,17 @@ function foldLabelOf(
   widthOf: WidthOf,
   covered: readonly CoveredRange[],
 ): FoldLabel {
-  const unit = to - from < 1000 ? 'ms' : to - from < 1_000_000 ? 's' : 'min'
-  const title = `skips ${formatInUnit(to - from, unit, unit === 's' && to - from < 9950 ? 1 : 0)}`
+  const title = `skips ${formatFoldLength(to - from)}`
   const width = widthOf(title)
   const textX = (left + right - width) / 2
   const fits = textX >= left - INSET && isClear(covered, textX, textX + width)
   return { left, right, length: to - from, title, text: fits ? title : '', textX }
+}
+
+function formatFoldLength(lengthMs: number): string {
+  if (lengthMs < 1000) return formatInUnit(lengthMs, 'ms', 0)
+  // From 9950 ms on, one decimal would round to 10.0 s.
+  if (lengthMs < 9950) return formatInUnit(lengthMs, 's', 1)
+  if (lengthMs < 1_000_000) return formatInUnit(lengthMs, 's', 0)
+  return formatInUnit(lengthMs, 'min', 0)
 }

@@ -41,7 +41,8 @@ export class FaultBarControl {
   }
 
   partOf(target: EventTarget | null): BarPart {
-    return target === this.end ? 'end' : target === this.start && this.fault.lasts ? 'start' : 'whole'
+    if (target === this.end) return 'end'
+    return target === this.start && this.fault.lasts ? 'start' : 'whole'
   }
 
   /** The place of the bar in the plot. Undefined if it is out of view. */

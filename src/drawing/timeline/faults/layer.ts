@@ -124,13 +124,12 @@ export class FaultLayer implements TimelineLayer {
     if (!control || ctrlKey || metaKey) return
     if (key === 'Delete' || key === 'Backspace') this.actions.remove(control.bar.faults)
     else if (key === 'Escape' && this.keyGesture) this.actions.cancelGesture(this.keyGesture)
-    else if (key === 'ArrowLeft' || key === 'ArrowRight')
-      this.nudge(
-        control,
-        shiftKey || control.fault.hasFixedStart ? 'end' : altKey ? 'start' : 'whole',
-        key === 'ArrowRight',
-      )
-    else return
+    else if (key === 'ArrowLeft' || key === 'ArrowRight') {
+      let part: BarPart = 'whole'
+      if (shiftKey || control.fault.hasFixedStart) part = 'end'
+      else if (altKey) part = 'start'
+      this.nudge(control, part, key === 'ArrowRight')
+    } else return
     event.preventDefault()
     event.stopPropagation()
   }

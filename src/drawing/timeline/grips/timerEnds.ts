@@ -1,17 +1,23 @@
-// Finds the ends of the timers that a setting decides, and chooses the one that gets the setting's grip.
+// Decides where the grips of the timeline go. A grip is a handle on a timer's deadline, and dragging it changes the setting
+// behind that timer.
+//
+// A timer can run many times, but gets only one grip in each variant. For example, the timer of max.poll.interval.ms starts
+// again with each poll. This file lists the ends of all those periods, and gives the grip to the first one that expires. If
+// none expires, the grip goes to the one that had the least time left.
 
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
-import type { Axis } from '../axis/axis.ts'
+import type { Axis, AxisView } from '../axis/axis.ts'
 import type { PlotPoint } from '../gestures.ts'
 import type { Box } from '../laneRows.ts'
 import type { Layout } from '../layout.ts'
 import { centerY } from '../marks/mark.ts'
 
-/** The size of a grip's target, in pixels. */
-const GRIP_TARGET = 24
+/** The size of the area in which a grip can be pressed, in pixels. Two grips are at least this far apart. */
+const GRIP_TARGET_SIZE = 24
 
-/** Times are in ms. */
+/** The end of one period of a timer, where a grip can go. Times are in ms. */
 export type TimerEnd = {
+  /** The index of its group, which has the lanes of one variant. */
   readonly group: number
   /** The id of its lane. */
   readonly lane: string
@@ -25,75 +31,91 @@ export type TimerEnd = {
   readonly stoppedAt: number
   /** In pixels, from the top of the first group. */
   readonly y: number
-  /** The top of its lane's row of states, measured like `y`. */
+  /** The top of the row that has the timer's bars, measured like `y`. */
   readonly statesTop: number
 }
 
-/** Identifies the grip of a timer's lane. */
-export const gripKeyOf = ({ group, setting, timerName = '' }: Candidate): string => `${group} ${setting} ${timerName}`
-
-type Place = Pick<TimerEnd, 'group' | 'lane' | 'statesTop'>
-
-/** The ends that are in view, from the top lane to the bottom one. */
-export function timerEndsOf(groups: readonly LaneGroup[], layout: Layout, axis: Axis): TimerEnd[] {
+/** Returns the ends of all timers that are in view, from the top lane to the bottom one. */
+export function timerEndsOf(groups: readonly LaneGroup[], layout: Layout, { view }: Axis): TimerEnd[] {
   return groups.flatMap(({ lanes }, group) =>
-    lanes.flatMap((lane, l) => {
-      const { states } = layout.groups[group].lanes[l]
-      return lane.timer ? limitsIn(lane, states, axis, { group, lane: lane.id, statesTop: states.top }) : []
-    }),
+    lanes.flatMap((lane, laneIndex) => listEndsInLane(lane, group, layout.groups[group].lanes[laneIndex].states, view)),
   )
 }
 
-/** The limits that the lane of a timer draws, however little of their time is used. */
-function limitsIn({ timer, hasKey, tracks: [{ to }] }: Lane, box: Box, { view }: Axis, place: Place): TimerEnd[] {
+/** Returns an end for each deadline that a lane draws. A lane has none unless it shows a timer that an input can change. */
+function listEndsInLane(lane: Lane, group: number, barRow: Box, view: AxisView): TimerEnd[] {
+  const { timer } = lane
   if (timer?.input === undefined) return []
-  const common = { ...place, timerName: timer.name, setting: timer.input, y: centerY(box) }
-  // A nested picture cuts a period at the end of the wait. What it has left then is no near miss.
-  const endsUntil = (until: number): TimerEnd[] =>
-    timer.periods.flatMap(({ armedAt: start, deadline, endedAt, end, input }, i) =>
-      deadline > start && start <= view.to && deadline >= view.from && deadline <= Math.min(to[i], until)
-        ? {
-            ...common,
-            setting: input ?? common.setting,
-            start,
-            deadline,
-            stoppedAt: hasKey && end === 'running' ? deadline : endedAt,
-          }
-        : [],
-    )
-  const inView = endsUntil(view.to)
-  // In a nested picture, a limit beyond the axis has its grip at the end of the axis.
-  return inView.length === 0 && hasKey ? endsUntil(Number.MAX_VALUE) : inView
+  // A nested picture draws each timer below the one that bounds it. Only its lanes show the key of a setting.
+  const isNested = lane.hasKey === true
+  const barEnds = lane.tracks[0].to
+
+  const ends: TimerEnd[] = []
+  for (const [index, { armedAt, deadline, endedAt, end, input }] of timer.periods.entries()) {
+    const hasLength = deadline > armedAt
+    const overlapsView = armedAt <= view.to && deadline >= view.from
+    const isDrawnToDeadline = deadline <= barEnds[index]
+    if (!hasLength || !overlapsView || !isDrawnToDeadline) continue
+
+    // A nested picture cuts a period off at the end of the wait. The time that it has left then is not a near miss.
+    const isCutOff = isNested && end === 'running'
+    ends.push({
+      group,
+      lane: lane.id,
+      statesTop: barRow.top,
+      timerName: timer.name,
+      setting: input ?? timer.input,
+      y: centerY(barRow),
+      start: armedAt,
+      deadline,
+      stoppedAt: isCutOff ? deadline : endedAt,
+    })
+  }
+
+  const endsInView = ends.filter(({ deadline }) => deadline <= view.to)
+  if (endsInView.length > 0 || !isNested) return endsInView
+  // In a nested picture, a deadline beyond the axis still gets a grip, at the end of the axis.
+  return ends.filter(({ deadline }) => Number.isFinite(deadline))
 }
 
-/** An end from an earlier run, moved to where its lane is now. It stays if the lane is gone. */
+/** Returns the ends that get a grip, from top to bottom. An end is skipped if its grip would overlap another one. */
+export function gripEndsOf(ends: readonly TimerEnd[], axis: Axis): TimerEnd[] {
+  const closestToExpiryFirst = ends.toSorted((a, b) => timeLeftMs(a) - timeLeftMs(b) || a.deadline - b.deadline)
+  const chosenEnds: TimerEnd[] = []
+  for (const end of closestToExpiryFirst) {
+    const isRuledOut = chosenEnds.some(
+      (chosen) => gripKeyOf(chosen) === gripKeyOf(end) || gripsOverlap(chosen, end, axis),
+    )
+    if (!isRuledOut) chosenEnds.push(end)
+  }
+  return chosenEnds.sort((a, b) => a.y - b.y || a.deadline - b.deadline)
+}
+
+/** Returns a key that is the same for all ends that compete for one grip. */
+export const gripKeyOf = ({ group, setting, timerName }: TimerEnd): string => `${group} ${setting} ${timerName}`
+
+const timeLeftMs = ({ deadline, stoppedAt }: TimerEnd): number => Math.max(deadline - stoppedAt, 0)
+
+function gripsOverlap(a: TimerEnd, b: TimerEnd, axis: Axis): boolean {
+  return Math.hypot(axis.x(a.deadline) - axis.x(b.deadline), a.y - b.y) < GRIP_TARGET_SIZE
+}
+
+/** Returns an end from an earlier run, moved up or down to where its lane is now. It stays if the lane is gone. */
 export function movedWithLane(end: TimerEnd, groups: readonly LaneGroup[], layout: Layout): TimerEnd {
-  const lane = groups[end.group]?.lanes.findIndex(({ id }) => id === end.lane) ?? -1
-  const statesTop = layout.groups[end.group]?.lanes[lane]?.states.top ?? end.statesTop
+  const laneIndex = groups[end.group]?.lanes.findIndex(({ id }) => id === end.lane) ?? -1
+  const laneBox = layout.groups[end.group]?.lanes[laneIndex]
+  const statesTop = laneBox?.states.top ?? end.statesTop
   return { ...end, statesTop, y: end.y + statesTop - end.statesTop }
 }
 
-type Candidate = Pick<TimerEnd, 'group' | 'setting' | 'deadline' | 'stoppedAt' | 'y'> & { readonly timerName?: string }
-
-const timeLeftOn = ({ deadline, stoppedAt }: Candidate): number => Math.max(deadline - stoppedAt, 0)
-
-/**
- * One end for each grip: the first that expires, or else the one that comes closest to it. An end is
- * passed over if its grip would overlap another.
- */
-export function gripEndsOf<End extends Candidate>(ends: readonly End[], { x }: Pick<Axis, 'x'>): End[] {
-  const chosen: End[] = []
-  for (const end of ends.toSorted((a, b) => timeLeftOn(a) - timeLeftOn(b) || a.deadline - b.deadline)) {
-    const excludes = (other: End): boolean =>
-      gripKeyOf(other) === gripKeyOf(end) ||
-      Math.hypot(x(other.deadline) - x(end.deadline), other.y - end.y) < GRIP_TARGET
-    if (!chosen.some(excludes)) chosen.push(end)
-  }
-  return chosen.sort((a, b) => a.y - b.y || a.deadline - b.deadline)
-}
-
-/** The end that is nearest to a point, if one is within `reach` pixels. */
-export function endNear(ends: readonly TimerEnd[], { x }: Axis, point: PlotPoint, reach: number): TimerEnd | undefined {
-  const distanceTo = (end: TimerEnd): number => Math.hypot(x(end.deadline) - point.x, end.y - point.y)
-  return ends.filter((end) => distanceTo(end) <= reach).sort((a, b) => distanceTo(a) - distanceTo(b))[0]
+/** Returns the end that is nearest to a point, if one is within `maxDistance` pixels. */
+export function endNear(
+  ends: readonly TimerEnd[],
+  axis: Axis,
+  point: PlotPoint,
+  maxDistance: number,
+): TimerEnd | undefined {
+  const distanceTo = (end: TimerEnd): number => Math.hypot(axis.x(end.deadline) - point.x, end.y - point.y)
+  const nearEnds = ends.filter((end) => distanceTo(end) <= maxDistance)
+  return nearEnds.sort((a, b) => distanceTo(a) - distanceTo(b))[0]
 }

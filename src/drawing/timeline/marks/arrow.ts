@@ -49,17 +49,14 @@ const CHANGING = tones.indexOf('changing')
 const LEADS = tones.indexOf('leads')
 const FAILED = tones.indexOf('failed')
 
-/** The color of a tone for thin lines and labels. */
-const colorOf = (theme: Theme, tone: number): string =>
-  tone === HEALTHY
-    ? theme.good
-    : tone === CHANGING
-      ? theme.ink2
-      : tone === LEADS
-        ? theme.leads
-        : tone === FAILED
-          ? theme.fail
-          : theme.ink3
+/** Returns the color of a tone for thin lines and labels. */
+function colorOf(theme: Theme, tone: number): string {
+  if (tone === HEALTHY) return theme.good
+  if (tone === CHANGING) return theme.ink2
+  if (tone === LEADS) return theme.leads
+  if (tone === FAILED) return theme.fail
+  return theme.ink3
+}
 
 /** An arrow track with its path and the number of its arrows in view. */
 type ArrowTrack = {
@@ -214,8 +211,10 @@ const ROUTINE = new Set([HEALTHY, tones.indexOf('plain')])
 const isDashed = (tone: number): boolean => ![HEALTHY, CHANGING, LEADS, FAILED].includes(tone)
 
 /** Lost and failed messages are labeled first, and messages that change nothing last. */
-const rankOf = (tone: number, lost: number): LabelRank =>
-  lost > 0 || tone === FAILED ? LABEL_RANK.moment : isDashed(tone) ? LABEL_RANK.last : LABEL_RANK.beside
+function rankOf(tone: number, lost: number): LabelRank {
+  if (lost > 0 || tone === FAILED) return LABEL_RANK.moment
+  return isDashed(tone) ? LABEL_RANK.last : LABEL_RANK.beside
+}
 
 /** Records the arrow as an obstacle for labels in the lanes that it crosses. */
 function addLabelObstacles({ box, labels }: GroupDrawing, ends: ArrowGeometry): void {
@@ -245,7 +244,7 @@ function requestLabel(
   label: Label,
   { rank, tone, lost, theme, width }: LabelOptions,
 ): void {
-  const { words, rows } = labels[ends.course.air] ?? {}
+  const { words, rows } = labels[ends.course.labelLane] ?? {}
   const y = rows?.words
   if (!words || y === undefined) return
   const slope = Math.abs((ends.endX - ends.startX) / (ends.course.endY - ends.course.startY))

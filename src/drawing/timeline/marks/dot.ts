@@ -111,7 +111,8 @@ const addDiamond: Shape = (canvas, x, y, radius) => {
 
 function colorOf({ good, act, ink2, fail }: Theme, tone: number): string {
   if (tone === PLAIN || tone === CHANGING) return ink2
-  return tone === HEALTHY ? good : tone === SETTING ? act : fail
+  if (tone === HEALTHY) return good
+  return tone === SETTING ? act : fail
 }
 
 /** Whether the next dot is close and has another label. That label needs the right side, to keep both in time order. */

@@ -1,41 +1,62 @@
-// Hit testing for arrows between lanes.
+// Finds the arrow that the pointer is on. An arrow is a message from one lane to another, and stands for two events. Pointing
+// at its first two thirds selects the sending, and pointing at the last third selects the arrival.
+//
+// A place on an arrow is given as a fraction of its path, from 0 at the sender's lane to 1 at the receiver's.
 
 import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { GroupBox } from '../layout.ts'
 import { arrowTracksOf } from './arrow.ts'
 import { lostFractionOf, pathFractionAt } from './arrowPath.ts'
 import { HIT_TOLERANCE, type MarkRef, marksNear } from './nearMarks.ts'
 
-/** The arrowhead starts at this fraction of the path. Pointing at it selects the arrival event. */
+/** From this fraction of the drawn line on, the pointer counts as being on the arrowhead. */
 const HEAD_FRACTION = 2 / 3
+/** The value in a track's column `lost` for a message that is lost on its way. Its line stops early, at a cross. */
+const LOST_IN_TRANSIT = 1
 
-/** The arrow at a point. An arrow cannot be hit where it passes behind a state row. */
+/** The indexes of an arrow's lane, track and mark. `row` is the event that a click on it selects. */
+type PickedArrow = Omit<MarkRef, 'group'>
+
+/** Returns the arrow that is nearest to the point (x, y), if one is within `HIT_TOLERANCE` pixels. */
 export function pickArrow(
   lanes: readonly Lane[],
   box: GroupBox,
   axis: Axis,
   x: number,
   y: number,
-): Omit<MarkRef, 'group'> | undefined {
-  if (box.lanes.some(({ states }) => y >= states.top && y <= states.top + states.height)) return undefined
-  let best: Omit<MarkRef, 'group'> | undefined
-  let least = HIT_TOLERANCE
-  for (const { lane, track, course, hops } of arrowTracksOf({ axis }, lanes, box).apart) {
-    const share = pathFractionAt(course, y)
-    if (hops || share < 0 || share > 1) continue
+): PickedArrow | undefined {
+  // Arrows pass behind the bars of a lane's states, so they cannot be hit there.
+  const isOnStateRow = box.lanes.some(({ states }) => y >= states.top && y <= states.top + states.height)
+  if (isOnStateRow) return undefined
+
+  // The other tracks have too many messages to draw an arrow for each.
+  const { apart: tracksWithArrows } = arrowTracksOf({ axis }, lanes, box)
+  let nearestArrow: PickedArrow | undefined
+  let nearestDistance = HIT_TOLERANCE
+  for (const { lane, track, course: path, hops: staysInLane } of tracksWithArrows) {
+    const pointerFraction = pathFractionAt(path, y)
+    if (staysInLane || pointerFraction < 0 || pointerFraction > 1) continue
+
     for (const index of marksNear(track, axis, x)) {
-      const start = axis.x(track.from[index])
-      const end = axis.x(track.to[index])
-      const drawn = track.lost[index] === 1 ? lostFractionOf(box, course) : 1
-      const nearest = track.crossOnly?.[index] ? drawn : Math.min(share, drawn)
-      const away = Math.hypot(start + (end - start) * nearest - x, (nearest - share) * (course.endY - course.startY))
-      if (away > least) continue
-      least = away
+      const drawnFraction = track.lost[index] === LOST_IN_TRANSIT ? lostFractionOf(box, path) : 1
+      // Take the drawn point at the pointer's height, or else the last one. Some lost messages have only their cross.
+      const hitFraction = track.crossOnly?.[index] ? drawnFraction : Math.min(pointerFraction, drawnFraction)
+      const startX = axis.x(track.from[index])
+      const endX = axis.x(track.to[index])
+      const distanceX = startX + (endX - startX) * hitFraction - x
+      const distanceY = (hitFraction - pointerFraction) * (path.endY - path.startY)
+      const distance = Math.hypot(distanceX, distanceY)
+      if (distance > nearestDistance) continue
+
+      nearestDistance = distance
       const place = { lane: lanes.indexOf(lane), track: lane.tracks.indexOf(track), index }
-      const arrival = nearest >= HEAD_FRACTION * drawn ? (track.arrival?.[index] ?? -1) : -1
-      best = arrival < 0 ? { ...place, row: track.row[index] } : { ...place, row: arrival, head: true }
+      const arrivalEvent: EventIndex = track.arrival?.[index] ?? NO_EVENT
+      const isOnHead = hitFraction >= HEAD_FRACTION * drawnFraction
+      if (isOnHead && arrivalEvent >= 0) nearestArrow = { ...place, row: arrivalEvent, head: true }
+      else nearestArrow = { ...place, row: track.row[index] }
     }
   }
-  return best
+  return nearestArrow
 }

@@ -1,5 +1,8 @@
-// Scrolls the lanes to an event that was selected in another panel. It shows the whole group if that fits, or else as
-// much above the mark as fits.
+// Decides how far the timeline scrolls when the user selects an event in another panel, such as the list of events.
+//
+// The event's mark must become visible, with as much context above it as fits. Say that the mark is in the third lane of a
+// variant. If the window is tall enough, the variant's first lane goes to its top. Otherwise the third lane does, or, if
+// even that does not fit, the mark itself. All positions are in pixels from the top of the timeline.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { markOfRow } from '../hitTest.ts'
@@ -10,39 +13,55 @@ import type { SelectedRow } from './highlight.ts'
 /** The margin between a mark and the edge of the visible area. */
 const SCROLL_MARGIN = 10
 
-/**
- * The scroll offset that brings the mark of an event into view, or undefined if it is already within `seen`. For an
- * event without a mark, it scrolls to the group's header.
- */
+type ScrollTarget = {
+  readonly mark: Box
+  /** The positions that could go to the top of the window, from the one with the most context to the one with the least. */
+  readonly contextTops: readonly number[]
+}
+
+/** Returns the position to scroll to the top of the visible area, or undefined if the event's mark is visible already. */
 export function scrollOffsetFor(
   groups: readonly LaneGroup[],
   layout: Layout,
-  chosen: SelectedRow,
-  seen: { readonly from: number; readonly to: number },
+  selected: SelectedRow,
+  visible: { readonly from: number; readonly to: number },
 ): number | undefined {
-  const [mark, ...around] = boxesOf(groups, layout, chosen)
-  if (!mark) return undefined
-  const room = seen.to - seen.from
-  const bottom = mark.top + mark.height
-  if (mark.top >= seen.from && bottom <= seen.to) return undefined
+  const target = findScrollTarget(groups, layout, selected)
+  if (!target) return undefined
+  const { mark, contextTops } = target
+  const markBottom = mark.top + mark.height
+  const visibleHeight = visible.to - visible.from
+
+  const isFullyVisible = mark.top >= visible.from && markBottom <= visible.to
+  if (isFullyVisible) return undefined
   // A mark that is taller than the visible area counts as visible if any part of it is.
-  if (mark.height > room && mark.top < seen.to && bottom > seen.from) return undefined
-  const fits = [...around].reverse().find(({ top }) => bottom + SCROLL_MARGIN - top <= room)
-  return fits ? fits.top : mark.top - SCROLL_MARGIN
+  const isPartlyVisible = mark.top < visible.to && markBottom > visible.from
+  if (isPartlyVisible && mark.height > visibleHeight) return undefined
+
+  const contextTop = contextTops.find((top) => markBottom + SCROLL_MARGIN - top <= visibleHeight)
+  return contextTop ?? mark.top - SCROLL_MARGIN
 }
 
-/** The boxes of an event's mark, lane and group. The group's box excludes its header. */
-function boxesOf(groups: readonly LaneGroup[], layout: Layout, { group, row }: SelectedRow): Box[] {
-  const box = layout.groups[group]
-  if (!box) return []
-  const lanes = { top: box.top + layout.header, height: box.height - layout.header }
-  const spot = markOfRow(groups, group, row)
-  const lane = spot && box.lanes[spot.lane]
-  const columns = spot && groups[group]?.lanes[spot.lane]?.tracks[spot.track]
-  if (!lane || !columns) return [{ ...lanes, height: 0 }, lanes]
-  const course = columns.mark === 'arrow' ? arrowPathOf(box, spot.lane, columns.other ?? spot.lane) : undefined
-  const mark = course
-    ? { top: Math.min(course.startY, course.endY), height: Math.abs(course.endY - course.startY) }
-    : (lane.tracks[spot.track] ?? lane)
-  return [mark, lane, lanes]
+/** Returns where an event is drawn. An event without a mark counts as being directly below the header of its group. */
+function findScrollTarget(
+  groups: readonly LaneGroup[],
+  layout: Layout,
+  { group, row: event }: SelectedRow,
+): ScrollTarget | undefined {
+  const groupBox = layout.groups[group]
+  if (!groupBox) return undefined
+  const firstLaneTop = groupBox.top + layout.header
+
+  const markRef = markOfRow(groups, group, event)
+  const laneBox = markRef && groupBox.lanes[markRef.lane]
+  if (!laneBox) return { mark: { top: firstLaneTop, height: 0 }, contextTops: [firstLaneTop] }
+
+  const contextTops = [firstLaneTop, laneBox.top]
+  const track = groups[group].lanes[markRef.lane].tracks[markRef.track]
+  const arrowPath = track.mark === 'arrow' && arrowPathOf(groupBox, markRef.lane, track.other ?? markRef.lane)
+  if (!arrowPath) return { mark: laneBox.tracks[markRef.track] ?? laneBox, contextTops }
+
+  // An arrow reaches into another lane, which can be above or below its own.
+  const { startY, endY } = arrowPath
+  return { mark: { top: Math.min(startY, endY), height: Math.abs(endY - startY) }, contextTops }
 }

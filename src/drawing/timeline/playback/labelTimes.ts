@@ -1,51 +1,70 @@
-// Finds when the thing happens that a label tells. Until then, playback draws the label pale.
+// Finds the time from which a label on the timeline is true. Until then, playback draws the label pale.
 //
 // The place of a label does not say that. "254 s, spent on 2 kernel timeouts" stands at the start of its bar, but is
-// true only at the end. "Connecting to broker 1" is true as soon as its bar begins.
+// true only at the end. "Connecting to broker 1" is true as soon as its bar begins. So each kind of lane has its own rule.
 
 import { upperBound } from '../../../base/core/binarySearch.ts'
-import type { Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
+import type { CheckedGap, Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import { marksEndingAfter } from '../marks/visibleMarks.ts'
 import type { DrawnLabel } from '../scene.ts'
 
-/** Returns the time in ms from which a label is true. Infinity if only the whole run shows that. */
+/** Returns the time in ms from which a label is true. Returns Infinity if only the whole run shows that. */
 export function timeOfLabel(label: DrawnLabel, axis: Axis): number {
-  const { lane, laneBox, x, y, width } = label
-  const middle = axis.at(x + width / 2)
-  if (lane.result) return endOfResult(lane)
-  if (lane.gaps) return lane.gaps.find(({ from, to }) => from <= middle && middle <= to)?.to ?? 0
-  if (!lane.timer) return startOfMarkAt(lane, middle) ?? axis.at(x)
-  const isBelowBar = y > laneBox.states.top + laneBox.states.height
-  if (!isBelowBar) return endOfPeriodAt(lane.timer, middle, axis)
-  if (lane.timer.checks) return nearestExpiry(lane.timer, middle)
-  // The parts of a request have their labels on them, and its response has one after it.
-  return Math.min(axis.at(x), lane.timer.race?.to ?? Infinity)
+  const { lane, laneBox } = label
+  const leftEdgeAt = axis.at(label.x)
+  const centerAt = axis.at(label.x + label.width / 2)
+  if (lane.result) return findEndOfResult(lane)
+  if (lane.gaps) return findEndOfGap(lane.gaps, centerAt)
+  if (!lane.timer) return findStartOfMark(lane, centerAt) ?? leftEdgeAt
+
+  const isBelowTimerBar = label.y > laneBox.states.top + laneBox.states.height
+  if (!isBelowTimerBar) return findEndOfPeriod(lane.timer, centerAt, axis.view.to)
+  // Such a label says what a node did when the timer expired, such as "Sent again". It is centered below that expiry.
+  if (lane.timer.checks) return findNearestPeriodEnd(lane.timer, centerAt)
+  // The label is about the request that the timer waits for. It stands on a part of the request, or after its response.
+  const requestEndAt = lane.timer.race?.to ?? Infinity
+  return Math.min(leftEdgeAt, requestEndAt)
 }
 
-/** Returns the time of the expiry that a verdict is centered below. */
-function nearestExpiry({ periods }: TimerMarks, instant: number): number {
-  const ends = periods.map(({ endedAt }) => endedAt)
-  return ends.reduce((best, at) => (Math.abs(at - instant) < Math.abs(best - instant) ? at : best), Infinity)
+/** Returns the end of a result's last mark. A result without a mark, such as "no elections", needs the whole run. */
+function findEndOfResult({ tracks }: Lane): number {
+  return tracks[0].to.at(-1) ?? Infinity
 }
 
-/** A result without a mark, such as "no elections", is known only at the end of the run. */
-const endOfResult = ({ tracks: [{ to }] }: Lane): number => to.at(-1) ?? Infinity
-
-/**
- * Returns the end of the period that a label stands on or follows. A label before all periods is about all that are in
- * view. A timer that never runs, as in a release without it, has its label from the start.
- */
-function endOfPeriodAt({ periods }: TimerMarks, instant: number, { view }: Axis): number {
-  const lastArmedBy = (at: number) => periods.findLast(({ armedAt }) => armedAt <= at)
-  const period = lastArmedBy(instant) ?? lastArmedBy(view.to) ?? periods.at(0)
-  return period?.endedAt ?? 0
+/** Returns the end of the gap between two events that has the label. A label outside all gaps is true from the start. */
+function findEndOfGap(gaps: readonly CheckedGap[], labelAt: number): number {
+  const gap = gaps.find(({ from, to }) => from <= labelAt && labelAt <= to)
+  return gap?.to ?? 0
 }
 
-/** Returns the start of the latest mark that lasts at an instant, if there is one. */
-function startOfMarkAt({ tracks }: Lane, instant: number): number | undefined {
-  const starts = tracks.flatMap((track) =>
-    marksEndingAfter(track, upperBound(track.from, instant), instant).map((index) => track.from[index]),
-  )
-  return starts.length > 0 ? Math.max(...starts) : undefined
+/** Returns the start of the latest mark that lasts at the label's place, if there is one. */
+function findStartOfMark({ tracks }: Lane, labelAt: number): number | undefined {
+  let latestStartAt: number | undefined
+  for (const track of tracks) {
+    const startedCount = upperBound(track.from, labelAt)
+    for (const index of marksEndingAfter(track, startedCount, labelAt)) {
+      latestStartAt = Math.max(latestStartAt ?? -Infinity, track.from[index])
+    }
+  }
+  return latestStartAt
+}
+
+/** Returns the end of the timer's period that a label stands on or follows. */
+function findEndOfPeriod({ periods }: TimerMarks, labelAt: number, viewEndAt: number): number {
+  // A timer that never runs, as in a release without it, has its label from the start.
+  if (periods.length === 0) return 0
+  const periodAtLabel = periods.findLast(({ armedAt }) => armedAt <= labelAt)
+  if (periodAtLabel) return periodAtLabel.endedAt
+  // A label before all periods is about all that are in view.
+  const lastPeriodInView = periods.findLast(({ armedAt }) => armedAt <= viewEndAt) ?? periods[0]
+  return lastPeriodInView.endedAt
+}
+
+function findNearestPeriodEnd({ periods }: TimerMarks, labelAt: number): number {
+  let nearestAt = Infinity
+  for (const { endedAt } of periods) {
+    if (Math.abs(endedAt - labelAt) < Math.abs(nearestAt - labelAt)) nearestAt = endedAt
+  }
+  return nearestAt
 }
