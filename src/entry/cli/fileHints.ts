@@ -17,70 +17,91 @@ import { STDIN, streamText } from './readText.ts'
 /** How much of a file is looked at, in bytes or characters. */
 const START_LENGTH = 200_000
 
-const commandFor = { scenario: 'run', configuration: 'doctor', log: 'diagnose', recording: 'replay' } as const
+/** The argument that stands for standard input. */
+const STDIN_ARGUMENT = '-'
 
-/** Standard input can be read only once, so this terminal copies its first chunks to `start`. */
-export const keepingStdin = (terminal: Terminal, start: Uint8Array[]): Terminal => ({
-  ...terminal,
-  async *stdin() {
-    let size = 0
-    for await (const chunk of terminal.stdin()) {
-      if (size < START_LENGTH) start.push(chunk)
-      size += chunk.length
-      yield chunk
-    }
-  },
-})
+const commandByKind = { scenario: 'run', configuration: 'doctor', log: 'diagnose', recording: 'replay' } as const
 
-/** The hints for a command that has ended. `stdin` is the start of its standard input. */
+/** Matches a path that a shell accepts without quotes, such as logs/app-1.log or C:\app.log. */
+const PLAIN_PATH = /^[\p{L}\w./\\:-]+$/u
+
+/** Returns the hints for a command that has ended. `stdin` is the start of its standard input. */
 export async function fileHints(
   args: readonly string[],
   command: Command,
   { hasFailed, stdin }: { readonly hasFailed: boolean; readonly stdin: readonly Uint8Array[] },
 ): Promise<string[]> {
-  const { positionals, given } = parseArguments(args, command.options)
-  const files = new Map(positionals.map((file) => [file, command.takes]))
-  for (const { name, value } of given) {
-    const takes = command.options[name]?.takes
-    if (takes && value) files.set(value, takes)
-  }
   const hints: string[] = []
-  for (const [file, expected] of files) {
+  for (const [file, expectedKind] of findFileArguments(args, command)) {
     // Almost any text is accepted as a log or a configuration, so success proves nothing there.
-    if (!hasFailed && expected !== 'log' && expected !== 'configuration') continue
-    const kind = await unexpectedKindOfArgument(file, expected, stdin)
-    if (kind) hints.push(fileHint(file, kind, command))
+    const acceptsAnyText = expectedKind === 'log' || expectedKind === 'configuration'
+    if (!hasFailed && !acceptsAnyText) continue
+    const actualKind = await unexpectedKindOfArgument(file, expectedKind, stdin)
+    if (actualKind) hints.push(fileHint(file, actualKind, command))
   }
   return hints
 }
 
-/** The kind of a file, a preset or a link, unless it is the expected one. */
+/** Returns each argument or value of an option that can name a file, with the kind of file that the command expects there. */
+function findFileArguments(args: readonly string[], command: Command): Map<string, FileKind | undefined> {
+  const { positionals, given: givenOptions } = parseArguments(args, command.options)
+  const expectedKinds = new Map<string, FileKind | undefined>()
+  for (const file of positionals) expectedKinds.set(file, command.takes)
+  for (const { name, value } of givenOptions) {
+    const expectedKind = command.options[name]?.takes
+    if (expectedKind && value) expectedKinds.set(value, expectedKind)
+  }
+  return expectedKinds
+}
+
+/** Returns the kind of a file, a preset or a link. Returns undefined if that is the expected kind, or is not known. */
 export async function unexpectedKindOfArgument(
   argument: string,
-  expected?: FileKind,
+  expectedKind?: FileKind,
   stdin: readonly Uint8Array[] = [],
 ): Promise<FileKind | undefined> {
-  if (argument === '-') return unexpectedKindOf(await startOf(Readable.from(stdin)), undefined, expected)
-  if (!existsSync(argument))
-    return expected !== 'scenario' && (presetNamed(argument) || hasLink(argument)) ? 'scenario' : undefined
+  if (argument === STDIN_ARGUMENT) {
+    const start = await readStart(Readable.from(stdin))
+    return unexpectedKindOf(start, undefined, expectedKind)
+  }
+  if (!existsSync(argument)) {
+    if (expectedKind === 'scenario') return undefined
+    const isPresetOrLink = presetNamed(argument) !== undefined || hasLink(argument)
+    return isPresetOrLink ? 'scenario' : undefined
+  }
   // Opening a named pipe again would block.
   if (!statSync(argument).isFile()) return undefined
-  return unexpectedKindOf(await startOf(createReadStream(argument)), basename(argument), expected)
+  const start = await readStart(createReadStream(argument))
+  return unexpectedKindOf(start, basename(argument), expectedKind)
 }
 
-/** Suggests the same command if another of its arguments accepts this kind of file. */
+/** Returns the hint for a file of some kind. `command` is the one that the user has tried, if any. */
 export function fileHint(file: string, kind: FileKind, command?: Command): string {
-  const option = Object.entries(command?.options ?? {}).find(([, { takes }]) => takes === kind)?.[0]
-  const name = command && (option || command.takes === kind) ? command.name : commandFor[kind]
-  const source = file === '-' ? STDIN : existsSync(file) ? `The file '${file}'` : 'The argument'
-  const quoted = /^[\p{L}\w./\\:-]+$/u.test(file) ? file : `"${file}"`
-  // Recordings are not read from standard input.
-  const argument = file === '-' && kind === 'recording' ? 'FILE' : quoted
-  return `${source} looks like a ${kind}. Use: timeout-lab ${name} ${option ? `--${option} ` : ''}${argument}`
+  const suggestion = `timeout-lab ${suggestCommand(kind, command)} ${formatArgument(file, kind)}`
+  return `${describeSource(file)} looks like a ${kind}. Use: ${suggestion}`
 }
 
-/** As much of the start as is readable text. */
-async function startOf(stream: Readable): Promise<string> {
+/** Returns the words that go before the file. The user keeps the same command if it accepts this kind in another place. */
+function suggestCommand(kind: FileKind, command: Command | undefined): string {
+  if (!command) return commandByKind[kind]
+  const option = Object.keys(command.options).find((name) => command.options[name].takes === kind)
+  if (option) return `${command.name} --${option}`
+  return command.takes === kind ? command.name : commandByKind[kind]
+}
+
+function formatArgument(file: string, kind: FileKind): string {
+  // Recordings are not read from standard input.
+  if (file === STDIN_ARGUMENT && kind === 'recording') return 'FILE'
+  return PLAIN_PATH.test(file) ? file : `"${file}"`
+}
+
+function describeSource(file: string): string {
+  if (file === STDIN_ARGUMENT) return STDIN
+  return existsSync(file) ? `The file '${file}'` : 'The argument'
+}
+
+/** Returns the start of a stream, as far as it is readable text. */
+async function readStart(stream: Readable): Promise<string> {
   let start = ''
   try {
     for await (const text of streamText(stream, 'The file')) {
@@ -93,4 +114,17 @@ async function startOf(stream: Readable): Promise<string> {
     stream.destroy()
   }
   return start.slice(0, START_LENGTH)
+}
+
+/** Returns a terminal that copies the first chunks of standard input to `firstChunks`, because it can be read only once. */
+export function keepingStdin(terminal: Terminal, firstChunks: Uint8Array[]): Terminal {
+  async function* stdin(): AsyncIterable<Uint8Array> {
+    let bytesRead = 0
+    for await (const chunk of terminal.stdin()) {
+      if (bytesRead < START_LENGTH) firstChunks.push(chunk)
+      bytesRead += chunk.length
+      yield chunk
+    }
+  }
+  return { ...terminal, stdin }
 }

@@ -1,4 +1,8 @@
-// The question of `sweep`, `verify` and `review`: that of the scenario, with the command's options in its place.
+// Reads the question that the commands `sweep`, `verify` and `review` answer. A question says which settings to vary, and
+// what must hold, such as `lost=0`.
+//
+// A scenario can have both, as `vary` and `requirements`, and the options --vary and --require replace them. A mistake is
+// reported where the user has made it: under `--require` if that option was given, and else under its path in the file.
 
 import type { CardOptions } from '../../analysis/sweep/card.ts'
 import { type Question, readQuestion } from '../../analysis/sweep/question.ts'
@@ -18,29 +22,47 @@ export const requireOption = {
   help: "what must hold, such as 'lost=0' or 'outage<=10s with fault 1' (repeatable). It replaces the scenario's.",
 } as const
 
-type Given = { readonly vary?: readonly string[] | undefined; readonly require?: readonly string[] | undefined }
-
-export const withGiven = (scenario: Scenario, { vary, require }: Given): Scenario =>
-  setQuestion(scenario, { ...(vary && { vary }), ...(require && { requirements: require }) })
-
-/** Returns what was read, or throws an InputError that lists all problems, each under its option or its place in the file. */
-export function accepted<Read extends object>(
-  read: Read | { readonly problems: readonly Problem[] },
-  { vary, require }: Given,
-): Read {
-  if (!('problems' in read)) return read
-  const placeOf = (path: string): string =>
-    (path.startsWith('vary') ? vary && '--vary' : path.startsWith('requirements') ? require && '--require' : path) ??
-    path
-  throw new InputError(
-    read.problems.map((each) => describeProblem({ ...each, path: placeOf(each.path) }).trim()).join('\n'),
-  )
+/** The values of --vary and --require. Each is undefined if that option is absent. */
+type QuestionOptions = {
+  readonly vary?: readonly string[] | undefined
+  readonly require?: readonly string[] | undefined
 }
 
-export const questionOf = (scenario: Scenario, given: Given): Question =>
-  accepted(readQuestion(partOf(scenario.lab, 'model'), scenario), given)
+/** Returns the scenario with the options in the place of its own lists. A list without an option stays as it is. */
+export function withGiven(scenario: Scenario, { vary, require }: QuestionOptions): Scenario {
+  const replacements: { vary?: readonly string[]; requirements?: readonly string[] } = {}
+  if (vary) replacements.vary = vary
+  if (require) replacements.requirements = require
+  return setQuestion(scenario, replacements)
+}
 
-export const cardOptionsOf = (base: string | undefined): CardOptions => ({
-  date: today(),
-  urlOf: (scenario) => shareableUrlOf(encode(scenario), base),
-})
+/** Returns the question of a scenario that already has the options. Throws an InputError if it is not valid. */
+export function questionOf(scenario: Scenario, options: QuestionOptions): Question {
+  const model = partOf(scenario.lab, 'model')
+  return accepted(readQuestion(model, scenario), options)
+}
+
+/** Returns the result of a reader if it has succeeded. Otherwise it throws an InputError with a line for each problem. */
+export function accepted<Result extends object>(
+  result: Result | { readonly problems: readonly Problem[] },
+  options: QuestionOptions,
+): Result {
+  if (!('problems' in result)) return result
+  const lines = result.problems.map((problem) => {
+    const path = locateProblem(problem.path, options)
+    return describeProblem({ ...problem, path }).trim()
+  })
+  throw new InputError(lines.join('\n'))
+}
+
+/** Returns the option that has supplied the value at a path of the scenario, or the path itself if none has. */
+function locateProblem(path: string, { vary, require }: QuestionOptions): string {
+  if (vary && path.startsWith('vary')) return '--vary'
+  if (require && path.startsWith('requirements')) return '--require'
+  return path
+}
+
+/** Returns what a written answer needs: today's date, and a way to link to a scenario on the page at `pageAddress`. */
+export function cardOptionsOf(pageAddress: string | undefined): CardOptions {
+  return { date: today(), urlOf: (scenario) => shareableUrlOf(encode(scenario), pageAddress) }
+}

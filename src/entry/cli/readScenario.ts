@@ -1,4 +1,10 @@
-// Reads what a SCENARIO argument names: a preset, a link, a file or stdin.
+// Reads the SCENARIO argument of a command. The user does not say what kind of argument it is, so this file finds out:
+//
+//   two-dead               the name of a preset
+//   outage.json            a file, which can also be an exported result, or contain a link
+//   {"lab": "quorum"}      the text of such a file
+//   c1.two-dead.1          a link, with or without the page's address before it
+//   -                      standard input, with any of these texts
 
 import { createReadStream, existsSync } from 'node:fs'
 import type { CheckSource } from '../../analysis/export/compareCheck.ts'
@@ -18,30 +24,29 @@ import { readText, STDIN } from './readText.ts'
 export const SCENARIO_HELP =
   "A SCENARIO is a preset's name, a link in quotes, a file (also exported CSV, JSON or HTML), or - for standard input."
 
-const EXPECTED = "a scenario, a link or a preset's name"
+/** For the message about an input that cannot be read as text. */
+const EXPECTED_INPUT = "a scenario, a link or a preset's name"
+/** An argument is cut to this many characters in a message. */
+const MAX_QUOTED_LENGTH = 80
 
-/** A scenario, and the result check that came with it. */
+/** Matches what is probably a damaged link: it has # or ://, or starts like c1.two-dead. But c1.json is a file. */
+const PROBABLE_LINK = /#|:\/\/|^c\d+\.(?!json)/
+/** Matches an argument with a dot or a slash, such as outage.json. */
+const PROBABLE_PATH = /[./\\]/
+/** Matches a line that starts with "//" or "# ". A # without a space can start a link. */
+const COMMENT_LINE = /^(?:\/\/|# )/
+/** Matches each string in JSON, such as "a {b}". */
+const JSON_STRINGS = /"(?:[^"\\]|\\.){0,1000}"/g
+
+/** A scenario, and what came with it. */
 export type Opened = {
   readonly scenario: Scenario
+  /** A short code for the result that its author saw, with which a new run can be compared. */
   readonly check?: string | undefined
   readonly source?: CheckSource
   /** The text of a file that a person wrote. */
   readonly text?: string
 }
-
-const isExport = (text: string): boolean => readExport(text) !== undefined
-
-const readInput = (stream: AsyncIterable<Uint8Array>, source: string): Promise<string> =>
-  readText(stream, source, EXPECTED, { isEnough: isExport })
-
-export function presetNamed(text: string): Preset | undefined {
-  const name = text.trim().toLowerCase()
-  return allPresets().find(({ id }) => id === name) ?? allPresets().find(({ link }) => link === name)
-}
-
-/** Whether the text is a preset's name, a link or the path of a file. */
-export const namesScenario = (text: string): boolean =>
-  presetNamed(text) !== undefined || hasLink(text) || existsSync(text)
 
 /** Reads the only argument. Throws a UsageError if there is not exactly one. */
 export function readOnlyScenario(args: readonly string[], terminal: Terminal): Promise<Opened> {
@@ -53,54 +58,39 @@ export function readOnlyScenario(args: readonly string[], terminal: Terminal): P
   throw new UsageError(`Specify 1 preset, link or file. ${hint}`)
 }
 
-/** A preset comes before a file of the same name. Throws an InputError, also for a link that is readable in part. */
+/**
+ * Returns the scenario that an argument names. A preset comes before a file of the same name. Throws an InputError if
+ * there is no valid scenario, also for a link that is readable in part.
+ */
 export async function readScenario(argument: string, terminal: Terminal): Promise<Opened> {
   if (argument === '-') return parseText(await readStdin(terminal), STDIN, terminal)
+
   const preset = presetNamed(argument)
   if (preset) return { scenario: preset.scenario }
+
   if (existsSync(argument)) {
-    const source = `The file '${argument}'`
-    return parseText(await readInput(createReadStream(argument), source), source, terminal)
+    const sourceName = `The file '${argument}'`
+    const text = await readStream(createReadStream(argument), sourceName)
+    return parseText(text, sourceName, terminal)
   }
-  if (argument.includes('{') || isExport(argument)) return parseText(argument, 'The text', terminal)
-  if (hasLink(argument) || /#|:\/\/|^c\d+\.(?!json)/.test(argument)) return parseLink(argument, terminal)
-  if (/[./\\]/.test(argument)) throw new InputError(`The file '${argument}' cannot be read. It does not exist.`)
-  throw unknownPreset(argument)
+  if (looksLikeFileText(argument)) return parseText(argument, 'The text', terminal)
+  if (hasLink(argument) || PROBABLE_LINK.test(argument)) return parseLink(argument, terminal)
+
+  if (PROBABLE_PATH.test(argument)) throw new InputError(`The file '${argument}' cannot be read. It does not exist.`)
+  throw new InputError(describeUnknownPreset(argument))
 }
 
-/** All of stdin. Throws an InputError if it is empty, too large or unreadable. */
-export const readStdin = (terminal: Terminal): Promise<string> => readInput(terminal.stdin(), STDIN)
-
-/** Whether a text has a scenario on each line, as opposed to one file or one link that spans several lines. */
-export function isList(text: string): boolean {
-  const lines = text
-    .trim()
-    .split('\n')
-    .map((line) => line.trim())
-  if (lines.length > 1 && isExport(text)) return false
-  if (lines.length === 1 || !(text.includes('{') || hasLink(text))) return true
-  const entries = lines.filter((line) => isObject(line) || (!/^(?:\/\/|# )/.test(line) && namesScenario(line)))
-  // Next to a complete link, a single word is a misspelled name and not the rest of the link.
-  if (entries.length === 1) return !lines.some((line) => /[\s{`,]/.test(line)) && 'scenario' in decode(entries[0])
-  // The lines of one file can be objects too, but a later line closes the brace before them.
-  return entries.length > 1 && (isObject(lines[0]) || lines.every((line) => openBraces(line) >= 0))
-}
-
-const isObject = (line: string): boolean => line.startsWith('{') && line.endsWith('}') && openBraces(line) === 0
-
-function openBraces(line: string): number {
-  const outsideStrings = line.replace(/"(?:[^"\\]|\\.){0,1000}"/g, '')
-  return outsideStrings.split('{').length - outsideStrings.split('}').length
-}
-
-function parseText(text: string, source: string, terminal: Terminal): Opened {
+/** Returns the scenario in the text of a file, of standard input or of an argument. `sourceName` starts an error message. */
+function parseText(text: string, sourceName: string, terminal: Terminal): Opened {
   const preset = presetNamed(text)
   if (preset) return { scenario: preset.scenario }
-  if (!text.includes('{') && !isExport(text) && hasLink(text)) return parseLink(text, terminal)
-  const read = readFileText(text)
-  for (const warning of read.warnings ?? []) terminal.warn(describeProblem(warning))
-  if ('scenario' in read) return { scenario: read.scenario, check: read.check, source: 'file', text }
-  throw new InputError([`${source} is not a valid scenario.`, ...read.problems.map(describeProblem)].join('\n  '))
+  if (!looksLikeFileText(text) && hasLink(text)) return parseLink(text, terminal)
+
+  const parsed = readFileText(text)
+  for (const warning of parsed.warnings ?? []) terminal.warn(describeProblem(warning))
+  if ('scenario' in parsed) return { scenario: parsed.scenario, check: parsed.check, source: 'file', text }
+  const lines = [`${sourceName} is not a valid scenario.`, ...parsed.problems.map(describeProblem)]
+  throw new InputError(lines.join('\n  '))
 }
 
 function parseLink(link: string, terminal: Terminal): Opened {
@@ -110,11 +100,79 @@ function parseLink(link: string, terminal: Terminal): Opened {
   return { scenario: decoded.scenario, check: checkIn(link), source: 'link' }
 }
 
-const quote = (text: string): string => `'${text.length > 80 ? `${text.slice(0, 80)}...` : text}'`
-
-function unknownPreset(name: string): InputError {
+function describeUnknownPreset(name: string): string {
   const ids = allPresets().map(({ id }) => id)
-  const similar = similarWord(name, ids) ?? ids.find((id) => id.includes(name))
-  const hint = similar ? ` Did you mean ${similar}?` : ''
-  return new InputError(`There is no preset ${quote(name)}.${hint} 'timeout-lab presets' lists the presets.`)
+  const similarId = similarWord(name, ids) ?? ids.find((id) => id.includes(name))
+  const hint = similarId ? ` Did you mean ${similarId}?` : ''
+  return `There is no preset ${quote(name)}.${hint} 'timeout-lab presets' lists the presets.`
+}
+
+function quote(text: string): string {
+  if (text.length <= MAX_QUOTED_LENGTH) return `'${text}'`
+  return `'${text.slice(0, MAX_QUOTED_LENGTH)}...'`
+}
+
+/** Returns the preset with this id, or else the one that has this name in links. */
+export function presetNamed(text: string): Preset | undefined {
+  const name = text.trim().toLowerCase()
+  return allPresets().find(({ id }) => id === name) ?? allPresets().find(({ link }) => link === name)
+}
+
+/** Returns whether the text is a preset's name, a link or the path of a file. */
+export function namesScenario(text: string): boolean {
+  return presetNamed(text) !== undefined || hasLink(text) || existsSync(text)
+}
+
+const isExport = (text: string): boolean => readExport(text) !== undefined
+
+const looksLikeFileText = (text: string): boolean => text.includes('{') || isExport(text)
+
+/** Returns all of standard input. Throws an InputError if it is empty, too large or unreadable. */
+export const readStdin = (terminal: Terminal): Promise<string> => readStream(terminal.stdin(), STDIN)
+
+function readStream(stream: AsyncIterable<Uint8Array>, sourceName: string): Promise<string> {
+  // An export may be larger than the limit, because its start has the scenario.
+  return readText(stream, sourceName, EXPECTED_INPUT, { isEnough: isExport })
+}
+
+/**
+ * Returns whether a text has a scenario on each line. Otherwise it is one scenario that spans several lines, such as
+ * indented JSON, or a link that an email has wrapped.
+ */
+export function isList(text: string): boolean {
+  const lines = text
+    .trim()
+    .split('\n')
+    .map((line) => line.trim())
+  if (lines.length === 1) return true
+  if (isExport(text)) return false
+  const hasOnlyNames = !text.includes('{') && !hasLink(text)
+  if (hasOnlyNames) return true
+
+  const scenarioLines = lines.filter(isScenarioLine)
+  if (scenarioLines.length === 0) return false
+  if (scenarioLines.length === 1) {
+    // Next to a complete link, a single word is a misspelled name and not the rest of the link.
+    const hasProseOrJson = lines.some((line) => /[\s{`,]/.test(line))
+    return !hasProseOrJson && 'scenario' in decode(scenarioLines[0])
+  }
+  if (isWholeObject(lines[0])) return true
+  // The lines of one file can be objects too, but then a later line closes the brace before them.
+  const closesEarlierBrace = lines.some((line) => countOpenBraces(line) < 0)
+  return !closesEarlierBrace
+}
+
+function isScenarioLine(line: string): boolean {
+  if (COMMENT_LINE.test(line)) return false
+  return isWholeObject(line) || namesScenario(line)
+}
+
+function isWholeObject(line: string): boolean {
+  return line.startsWith('{') && line.endsWith('}') && countOpenBraces(line) === 0
+}
+
+/** Returns how many more braces a line opens than it closes. Those in strings do not count. */
+function countOpenBraces(line: string): number {
+  const outsideStrings = line.replace(JSON_STRINGS, '')
+  return outsideStrings.split('{').length - outsideStrings.split('}').length
 }

@@ -30,6 +30,13 @@ type Assignment = readonly [id: string, text: string]
 /** These decide which other inputs exist, so they come first. */
 const FIRST = ['kafka', ...Object.values(clientInputIds), PROTOCOL_KEY, 'nodes', 'kernel']
 
+/** Returns the place of an assignment in the order in which they are applied. */
+function rankAssignment([id]: Assignment): number {
+  if (matchWord(id, FIRST)) return 0
+  // A fault's end is checked against its start, so an id that ends in `.end` comes last.
+  return /\.end$/i.test(id) ? 2 : 1
+}
+
 /** Applies each `id=value`. */
 export function withInputs(
   scenario: Scenario,
@@ -37,15 +44,13 @@ export function withInputs(
   reader: Reader,
   warn: Terminal['warn'],
 ): Scenario {
-  // A fault's end is checked against its start.
-  const rankOf = ([id]: Assignment): number => (matchWord(id, FIRST) ? 0 : /\.end$/i.test(id) ? 2 : 1)
   return texts
     .flatMap((text): Assignment[] => {
       const [id, ...rest] = text.split('=').map((part) => part.trim())
       if (rest.length === 0) reader.add(OPTION, `'${id}' has no value.`, 'Use ID=VALUE, such as request.timeout.ms=5s.')
       return rest.length > 0 ? [[id, rest.join('=')]] : []
     })
-    .sort((a, b) => rankOf(a) - rankOf(b))
+    .sort((a, b) => rankAssignment(a) - rankAssignment(b))
     .reduce((before, [id, text]) => {
       const input = findInput(before, id, reader, warn)
       return input ? withValue(before, input, text, reader) : before

@@ -1,5 +1,10 @@
-// A run as the page shows it. The page's worker also simulates the scenario before the user's edits, and the rest of an
-// axis that is longer than the run. So the command does that too, if the view asks for it.
+// Prepares a run so that the command can export the same picture as the page. The result is a snapshot, which is the input
+// of such exports.
+//
+// A plain run has only traces and readings. The page's worker adds three things, so the command must add them too:
+// - The lanes of each variant.
+// - The run of the baseline, which is drawn as a dashed outline. The scenario's view stores the baseline as `was`.
+// - The rest of the time axis. If the run ends at 19 s and the view shows 38 s, a longer run fills the lane of state.
 
 import { checkedLink } from '../../analysis/export/resultCheck.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
@@ -17,39 +22,63 @@ import { differsInValues, isComparable, readWas, writeWas } from '../../base/sce
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { shareableUrlOf } from './pageAddress.ts'
 
-export const today = (): string => new Date().toISOString().slice(0, 10)
+/** Returns the snapshot of a run. Its link points to the page at `pageAddress`. */
+export function takeSnapshot(run: Run, pageAddress: string | undefined): Snapshot {
+  const baselineRun = runBaseline(run.scenario)
+  const url = shareableUrlOf(checkedLink(run), pageAddress)
+  const drawnRun = fillToAxisEnd(addLanes(run))
+  return snapshotOf(drawnRun, { url, date: today(), was: baselineRun })
+}
 
-function withLanes(run: Run): ShownRun {
+/** Returns the run of the scenario before the user's edits, or undefined if the view names none that differs. */
+function runBaseline(scenario: Scenario): Run | undefined {
+  const baselineScenario = readWas(scenario)
+  if (!baselineScenario || !differsInValues(baselineScenario, scenario)) return undefined
+  return runScenario(baselineScenario)
+}
+
+function addLanes(run: Run): ShownRun {
   const { scenario, model, traces } = run
   const variants = traces.map((trace, variant) => {
     const input = model.compile(asSimulated(scenario, trace), variant)
-    const { builder, opens } = partOf(scenario.lab, 'engine').lanes(trace, input)
-    return { group: buildLanes(builder), opens }
+    const { builder, opens: initialView } = partOf(scenario.lab, 'engine').lanes(trace, input)
+    return { group: buildLanes(builder), opens: initialView }
   })
   return { ...run, variants }
 }
 
-/** The run with the question that the page asks, so that its cause is tested for the same measure. */
-export const withPageQuestion = (run: Run): Run => ({ ...run, question: withViewQuestion(withLanes(run)).question })
-
-/** An option of the command is an edit. So the view names the scenario that was opened, unless it names an earlier one. */
-export function asEditOf(opened: Scenario, scenario: Scenario): Scenario {
-  const isEdit = !scenario.view?.was && isComparable(opened, scenario) && differsInValues(opened, scenario)
-  const was = isEdit && writeWas(opened, scenario)
-  return was ? { ...scenario, view: { ...scenario.view, was } } : scenario
-}
-
-function filledToAxisEnd(run: ShownRun): ShownRun {
+/** Returns the run with lanes of state that last to the end of the view's range, if the run itself ends before that. */
+function fillToAxisEnd(run: ShownRun): ShownRun {
   const { scenario, model } = run
-  const longer = planToTime(model, scenario, planOf(model, scenario), scenario.view?.range?.[1] ?? 0)
-  const own = { outcome: run, variants: run.variants.map(({ group, opens }) => ({ group, ...(opens && { opens }) })) }
-  const { variants, drawnUntil } = finish(continuedTo(partOf(scenario.lab, 'engine'), own, longer))
+  const axisEndMs = scenario.view?.range?.[1] ?? 0
+  const planToAxisEnd = planToTime(model, scenario, planOf(model, scenario), axisEndMs)
+  const variantLanes = run.variants.map(({ group, opens }) => (opens ? { group, opens } : { group }))
+  // This is the worker's code, which is a generator so that it can pause. `finish` runs it to its end.
+  const work = continuedTo(partOf(scenario.lab, 'engine'), { outcome: run, variants: variantLanes }, planToAxisEnd)
+  const { variants, drawnUntil } = finish(work)
   return { ...run, variants, drawnUntil }
 }
 
-export function takeSnapshot(run: Run, base: string | undefined): Snapshot {
-  const earlier = readWas(run.scenario)
-  const was = earlier && differsInValues(earlier, run.scenario) ? runScenario(earlier) : undefined
-  const url = shareableUrlOf(checkedLink(run), base)
-  return snapshotOf(filledToAxisEnd(withLanes(run)), { url, date: today(), was })
+/**
+ * Returns the run with the page's question, which is the measure and the timers that the page would draw. The command then
+ * tests the cause for the same measure as the page.
+ */
+export function withPageQuestion(run: Run): Run {
+  const { question } = withViewQuestion(addLanes(run))
+  return { ...run, question }
 }
+
+/**
+ * Returns `edited` with `opened` as its baseline, because an option such as --set counts as an edit. A scenario that has a
+ * baseline already keeps it.
+ */
+export function asEditOf(opened: Scenario, edited: Scenario): Scenario {
+  if (edited.view?.was) return edited
+  if (!isComparable(opened, edited) || !differsInValues(opened, edited)) return edited
+  const storedBaseline = writeWas(opened, edited)
+  if (!storedBaseline) return edited
+  return { ...edited, view: { ...edited.view, was: storedBaseline } }
+}
+
+/** Returns the date in UTC, such as 2025-03-31. */
+export const today = (): string => new Date().toISOString().slice(0, 'YYYY-MM-DD'.length)

@@ -1,3 +1,8 @@
+// The command `open`, which is also the default. It serves the built page on this computer, and opens it in the browser.
+//
+// The server only hands out files. A scenario reaches the page in the address, after the #. So `timeout-lab open two-dead`
+// prints an address that ends in the link of that preset.
+
 import { spawn } from 'node:child_process'
 import type { AddressInfo } from 'node:net'
 import { networkInterfaces } from 'node:os'
@@ -13,6 +18,9 @@ import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { addressesOf, serve } from '../server.ts'
 import { fragmentOf } from './link.ts'
 
+const MAX_PORT = 65_535
+const PARENT_CHECK_INTERVAL_MS = 500
+
 const options = {
   port: { value: 'N', help: `the port, or 0 for any (default: the first free port from ${DEFAULT_PORT})` },
   host: { value: 'ADDRESS', help: 'serves other computers too: an address of this one, or 0.0.0.0 for all' },
@@ -27,52 +35,87 @@ export const open: Command = {
   takes: 'scenario',
   summary: 'serves the page and opens it in the browser (default)',
   help: `Serves the page and opens it in the browser. Without --host, only this computer can reach it.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
-  async run(args, terminal) {
-    const { values, positionals } = parseArguments(args, options)
-    const port = values.port === undefined ? undefined : parsePort(values.port)
-    const named = positionals.length > 0 ? await readOnlyScenario(positionals, terminal) : undefined
-    const hasScenario = named || Object.keys(scenarioOptions).some((name) => name in values)
-    const fragment = hasScenario ? `#${fragmentOf(asInPage(named ?? allPresets()[0], values, terminal), terminal)}` : ''
-    const host = values.host?.replace(/^\[(.*)\]$/, '$1')
-    if (host?.trim() === '') throw new UsageError('--host needs an address of this computer, or 0.0.0.0 for all.')
-    const server = await serve(builtPage(), { port, host, teamAddress: addressFromEnvironment() })
-    const [address, ...others] = addressesOf(server.address() as AddressInfo, networkInterfaces()).map(
-      (each) => each + fragment,
-    )
-    const forOthers = others.map((each) => `Other computers can open ${each}\n`).join('')
-    terminal.write(`Timeout Lab is running at ${address} (press Ctrl+C to stop)\n${forOthers}`)
-    if (!values['no-browser']) openBrowser(address)
-    stopWithNpm()
-    return EXIT.fine
-  },
+  run: serveAndOpen,
 }
 
-/** Returns the scenario with the options. As when it is dropped on the page, a file without a run length gets `auto`. */
-function asInPage(opened: Opened, values: OptionValues<typeof options>, terminal: Terminal): Opened {
-  return applyOptions(opened, isLengthOpen(opened, values) ? { ...values, until: 'auto' } : values, terminal)
+async function serveAndOpen(args: readonly string[], terminal: Terminal): Promise<number> {
+  const { values, positionals } = parseArguments(args, options)
+  const port = values.port === undefined ? undefined : parsePort(values.port)
+  const fragment = await buildFragment(positionals, values, terminal)
+  const host = values.host === undefined ? undefined : parseHost(values.host)
+
+  const server = await serve(builtPage(), { port, host, teamAddress: addressFromEnvironment() })
+  const [mainAddress, ...otherAddresses] = addressesOf(server.address() as AddressInfo, networkInterfaces())
+  let message = `Timeout Lab is running at ${mainAddress}${fragment} (press Ctrl+C to stop)\n`
+  for (const address of otherAddresses) message += `Other computers can open ${address}${fragment}\n`
+  terminal.write(message)
+
+  if (!values['no-browser']) openBrowser(mainAddress + fragment)
+  exitTogetherWithNpm()
+  return EXIT.fine
+}
+
+/** Returns the end of the address, from the # on. It is empty if the arguments say nothing about a scenario. */
+async function buildFragment(
+  positionals: readonly string[],
+  values: OptionValues<typeof options>,
+  terminal: Terminal,
+): Promise<string> {
+  const hasScenarioArgument = positionals.length > 0
+  const hasScenarioOption = Object.keys(scenarioOptions).some((name) => name in values)
+  if (!hasScenarioArgument && !hasScenarioOption) return ''
+
+  // Options without a scenario change the first preset.
+  const opened: Opened = hasScenarioArgument ? await readOnlyScenario(positionals, terminal) : allPresets()[0]
+  // A file without a run length gets `auto`, as it does when it is dropped on the page.
+  const valuesWithLength = isLengthOpen(opened, values) ? { ...values, until: 'auto' } : values
+  const edited = applyOptions(opened, valuesWithLength, terminal)
+  return `#${fragmentOf(edited, terminal)}`
 }
 
 function parsePort(text: string): number {
-  if (/^\d+$/.test(text) && Number(text) <= 65_535) return Number(text)
-  throw new UsageError(`--port must be a whole number from 0 to 65535, not '${text}'.`)
+  const isPort = /^\d+$/.test(text) && Number(text) <= MAX_PORT
+  if (!isPort) throw new UsageError(`--port must be a whole number from 0 to ${MAX_PORT}, not '${text}'.`)
+  return Number(text)
 }
 
-/** npm and npx forward signals to a shell, but not every shell forwards them to this process. */
-function stopWithNpm(): void {
-  if (!['start', 'npx'].includes(process.env.npm_lifecycle_event ?? '')) return
-  const parent = process.ppid
-  setInterval(() => process.ppid === parent || process.exit(), 500).unref()
+/** Returns the address without the brackets that an IPv6 address can have, as in [::1]. */
+function parseHost(text: string): string {
+  const host = text.replace(/^\[(.*)\]$/, '$1')
+  if (host.trim() === '') throw new UsageError('--host needs an address of this computer, or 0.0.0.0 for all.')
+  return host
 }
 
-/** Failure is harmless, because the address is also printed. */
+/** Opens the address if there is a desktop. A failure is harmless, because the address is also printed. */
 function openBrowser(address: string): void {
   const { platform, env } = process
   const hasDesktop = platform === 'darwin' || platform === 'win32' || env.DISPLAY || env.WAYLAND_DISPLAY
-  if (!hasDesktop || env.CI || env.BROWSER === 'none') return
+  const isUnwanted = env.CI || env.BROWSER === 'none'
+  if (!hasDesktop || isUnwanted) return
+
+  const [program, ...args] = chooseBrowserCommand(address)
+  const child = spawn(program, args, { detached: true, stdio: 'ignore' })
+  child.on('error', () => undefined)
+  child.unref()
+}
+
+function chooseBrowserCommand(address: string): string[] {
+  if (process.platform === 'darwin') return ['open', address]
   // Not `cmd /c start`, which interprets the & and % of a link.
-  const [program, ...args] =
-    platform === 'darwin' ? ['open'] : platform === 'win32' ? ['rundll32', 'url.dll,FileProtocolHandler'] : ['xdg-open']
-  spawn(program, [...args, address], { detached: true, stdio: 'ignore' })
-    .on('error', () => undefined)
-    .unref()
+  if (process.platform === 'win32') return ['rundll32', 'url.dll,FileProtocolHandler', address]
+  return ['xdg-open', address]
+}
+
+/**
+ * If npm or npx has started this process, makes it exit when its parent is gone. They forward signals to a shell, but not
+ * every shell forwards them to this process.
+ */
+function exitTogetherWithNpm(): void {
+  const npmCommand = process.env.npm_lifecycle_event
+  if (npmCommand !== 'start' && npmCommand !== 'npx') return
+  const parentId = process.ppid
+  const timer = setInterval(() => {
+    if (process.ppid !== parentId) process.exit()
+  }, PARENT_CHECK_INTERVAL_MS)
+  timer.unref()
 }

@@ -90,6 +90,7 @@ function toText(sweep: Sweep, base?: string): string {
   const faults = world.faults.map(
     (fault, n) => `Fault ${n + 1}: ${describeFault(fault, world.nodes, lab)}${fault.on ? '' : ' (off by default)'}.`,
   )
-  const setup = labOf({ lab }).steps ? [] : faults.length > 0 ? faults : ['The scenario has no faults.']
+  if (faults.length === 0) faults.push('The scenario has no faults.')
+  const setup = labOf({ lab }).steps ? [] : faults
   return `${[...lines, ...referrals, ...notes, '', ...setup].join('\n')}\n${describeTests(sweep).join(' ')}\n`
 }

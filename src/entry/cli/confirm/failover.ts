@@ -45,7 +45,8 @@ function stepsOf(given: readonly ClusterFault[], processOf: (index: number) => s
     if (kind === 'rolling restart') return [{ at, process, does: 'roll', brokers: fault.brokers }]
     const isPause = kind === 'pause'
     const same = faults.filter((other) => other.broker === broker && (other.kind === 'pause') === isPause)
-    const first: PlanStep = { at, process, does: isPause ? 'SIGSTOP' : kind === 'kill' ? 'SIGKILL' : 'SIGTERM' }
+    const stopSignal = kind === 'kill' ? 'SIGKILL' : 'SIGTERM'
+    const first: PlanStep = { at, process, does: isPause ? 'SIGSTOP' : stopSignal }
     return endsEffect(fault, same) ? [first, { at: until, process, does: isPause ? 'SIGCONT' : 'start' }] : [first]
   })
 }

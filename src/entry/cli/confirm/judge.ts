@@ -96,12 +96,10 @@ export function judgeRun(
   const slowStart =
     startup &&
     `A broker started in ${formatResultDuration(startup)} instead of ${formatDuration(plan.startupTime)}. ${isComparable ? 'The tolerance includes the difference' : `To compare, use --set startupTime=${startup}`}.`
+  const allMeasuresAgree = measures.every(([, { agrees }]) => agrees)
+  const verdictOfDifference = disturbance || !isComparable ? 'disturbed' : 'differs'
   return {
-    verdict: measures.every(([, { agrees }]) => agrees)
-      ? 'agrees'
-      : disturbance || !isComparable
-        ? 'disturbed'
-        : 'differs',
+    verdict: allMeasuresAgree ? 'agrees' : verdictOfDifference,
     measures: Object.fromEntries(measures),
     notes: [disturbance, slowStart].flatMap((note) => note || []),
     lane,

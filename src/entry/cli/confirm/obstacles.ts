@@ -1,4 +1,9 @@
-// What a run on 1 machine cannot reproduce.
+// Says why a variant cannot be run with real Kafka. The command `confirm` checks a simulated result by starting real brokers
+// and clients on this machine, where they talk over loopback. It can kill or pause a process, but it cannot drop packets or
+// add a latency of 50 ms, and the machine must hold everything at once.
+//
+// An obstacle is one sentence for the user, such as "The run is too large: it has 12 brokers, and the limit is 9."
+// A variant is run only if it has none.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -9,102 +14,144 @@ import { namedNode } from '../../../base/scenario/declared/nodes.ts'
 import { faultWordingOf, targetNameOf } from '../../../base/scenario/faultFields.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { Scenario, Variant, World } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { describeMissingOffsets } from '../../../labs/failover/scenario/offsetsTopic.ts'
 import { clientProcessesOf, type RealLab, type RealPlan } from './plan.ts'
 
-/** Up to this many ms, a latency changes the results by much less than the tolerance. */
-const MAX_LATENCY = 5
-const MAX_LENGTH = 1_800_000
-
-/** Such a variant is about its old release, so a newer one cannot stand in for it. */
-export const isBeforeKRaft = (kafka: string): boolean => compareVersions(kafka, '3.3') < 0
-
-function sizeObstacles(plan: RealPlan): string[] {
-  const { brokers, producers, partitions, recordEvery, recordSize, backlog } = plan.workload
-  const records = partitions * (backlog + plan.until / recordEvery)
-  const sizes: readonly [string, number, number][] = [
-    ['brokers', brokers, 9],
-    ['producers', producers, 20],
-    ['partitions', partitions, 100],
-    ['records per second', (1000 * partitions) / recordEvery, 2000],
-    ['records', records, 500_000],
-    ['MB of records', (records * recordSize) / 1e6, 100],
-    [
-      'starts of consumers',
-      plan.steps.filter((step) => step.does === 'command' && step.line.startsWith('join')).length,
-      40,
-    ],
-    ['consumers that crash or pause', clientProcessesOf(plan).length - 1, 8],
-  ]
-  return sizes.flatMap(([what, size, limit]) =>
-    size > limit
-      ? `The run is too large: it has ${formatNumber(Math.ceil(size))} ${what}, and the limit is ${formatNumber(limit)}.`
-      : [],
-  )
-}
-
+/** A latency up to this one changes the results by much less than the tolerance of the comparison. */
+const MAX_LATENCY_MS = 5
+const MAX_RUN_MS = 1_800_000
 /** Each send() that blocks takes a thread. */
 const MAX_BLOCKED_CALLS = 6000
 
-/** A sentence if an application with many threads would need too many. `blocked` is the longest send() in ms. */
-export function threadObstacles(
-  { workload: { partitions, recordEvery, oneThread } }: RealPlan,
-  blocked: number,
-): string[] {
-  const calls = oneThread ? 0 : Math.ceil((blocked * partitions) / recordEvery)
-  return calls > MAX_BLOCKED_CALLS
-    ? [
-        `About ${formatNumber(calls)} calls of send() would block at the same time, and the limit is ${formatNumber(MAX_BLOCKED_CALLS)}. Lower max.block.ms, or use --set oneThread=true.`,
-      ]
-    : []
-}
-
-/** A sentence for each reason not to run a variant with the jars of `release`. */
+/**
+ * Returns a sentence for each reason not to run a variant. `lab` says which faults a real run has, `plan` is what this run
+ * would do, and `jarRelease` is the release of Kafka that is installed.
+ */
 export function obstaclesOf(
   scenario: Scenario,
   variant: number,
   lab: RealLab,
   plan: RealPlan,
-  release: string,
+  jarRelease: string,
 ): string[] {
-  const { kafka, clients = {}, knobs = {} } = scenario.variants[variant]
-  const { faults, nodes, latency, service } = worldOf(scenario, variant)
-  const active = faults.filter(({ on, at, node }) => on && at < plan.until && node < nodes.length)
-  const switches = Object.entries(knobs).flatMap(([name, value]) => (value === 'KRaft' ? [] : name))
-  const processOf = (fault: Fault): string | number =>
-    (faultWordingOf(scenario, fault.kind)?.numberedBy && targetNameOf(scenario, fault)) ?? fault.node
-  const pauses = active.filter(({ kind }) => kind === 'pause' || kind === 'pause consumer')
-  const startsInPause = active.some((fault) => {
-    const start = fault.kind === 'start' ? fault.at : fault.until
-    if (start === undefined || fault.kind === 'slow batch' || pauses.includes(fault)) return false
-    return pauses.some(
-      (pause) => processOf(pause) === processOf(fault) && pause.at < start && start < (pause.until ?? Infinity),
-    )
-  })
+  const obstacles = listSoftwareObstacles(scenario.variants[variant], jarRelease)
+
+  const world = worldOf(scenario, variant)
+  const activeFaults = world.faults.filter(({ on, at, node }) => on && at < plan.until && node < world.nodes.length)
+  for (const fault of activeFaults) {
+    if (lab.faults.includes(fault.kind)) continue
+    const name = describeFault(fault, world.nodes, scenario.lab)
+    obstacles.push(`The fault "${name}" needs root, a proxy or more brokers. A real run has ${formatList(lab.faults)}.`)
+  }
+
+  const { withoutKeys, recordSize } = plan.workload
+  if (withoutKeys && recordSize === 0) obstacles.push('The partitioner counts bytes. Use --set recordSize=100.')
+  const missingOffsetsTopic = describeMissingOffsets(scenario, variant)
+  if (missingOffsetsTopic) obstacles.push(missingOffsetsTopic)
+  if (startsPausedProcess(scenario, activeFaults)) obstacles.push('A process would start during its pause.')
+
+  return [...obstacles, ...listLoopbackObstacles(world), ...listSizeObstacles(plan)]
+}
+
+/** Returns the ways in which a variant differs from the installed Kafka and its Java clients. */
+function listSoftwareObstacles({ kafka, clients = {}, knobs = {} }: Variant, jarRelease: string): string[] {
+  const obstacles: string[] = []
+  if (minorOf(kafka) !== minorOf(jarRelease)) {
+    const advice = isBeforeKRaft(kafka) ? 'A real run needs 3.7 or later' : 'Use other jars, or --same-release'
+    obstacles.push(`It is for Kafka ${kafka}, but the jars are of ${jarRelease}. ${advice}.`)
+  }
+  if (Object.values(clients).includes('librdkafka')) {
+    obstacles.push('It has a librdkafka client. A real run has the Java clients.')
+  }
+  // `knobs` has the switches that the variant sets. Choosing KRaft is fine, because a real run uses that anyway.
+  const switches = Object.entries(knobs)
+    .filter(([, value]) => value !== 'KRaft')
+    .map(([name]) => name)
+  if (switches.length > 0) {
+    obstacles.push(`It changes the behavior of the release (${formatList(switches)}). A real run has plain KRaft.`)
+  }
+  return obstacles
+}
+
+/** Returns whether a release is older than 3.3. Such a variant is about its old release, so a newer one cannot stand in for it. */
+export const isBeforeKRaft = (kafka: string): boolean => compareVersions(kafka, '3.3') < 0
+
+/** Returns whether one fault would start a process while another has it paused. */
+function startsPausedProcess(scenario: Scenario, faults: readonly Fault[]): boolean {
+  const pauses = faults.filter(({ kind }) => kind === 'pause' || kind === 'pause consumer')
+  for (const fault of faults) {
+    const startsNoProcess = fault.kind === 'slow batch' || pauses.includes(fault)
+    if (startsNoProcess) continue
+    // A fault such as a kill starts its process again when it ends.
+    const startAt = fault.kind === 'start' ? fault.at : fault.until
+    if (startAt === undefined) continue
+    const pausesAtStart = pauses.filter(({ at, until }) => at < startAt && startAt < (until ?? Infinity))
+    if (pausesAtStart.some((pause) => identifyProcess(scenario, pause) === identifyProcess(scenario, fault)))
+      return true
+  }
+  return false
+}
+
+/** Returns the process that a fault affects: a name such as "consumer 2", or else the index of a node. */
+function identifyProcess(scenario: Scenario, fault: Fault): string | number {
+  const hasNumberedTarget = faultWordingOf(scenario, fault.kind)?.numberedBy
+  if (!hasNumberedTarget) return fault.node
+  return targetNameOf(scenario, fault) ?? fault.node
+}
+
+function listLoopbackObstacles({ latency, service, nodes }: World): string[] {
+  const obstacles: string[] = []
+  if (latency > MAX_LATENCY_MS) {
+    obstacles.push(`Loopback has no latency of ${formatDuration(latency)}. Use --set latency=1.`)
+  }
+  if (service > MAX_LATENCY_MS) {
+    obstacles.push(`A real broker has no response time of ${formatDuration(service)}. Use --set service=1.`)
+  }
+  const hasSpecialNode = nodes.some((node) => !isEqual(node, namedNode(node.name)))
+  if (hasSpecialNode) obstacles.push('A node has its own latency, addresses or role. On loopback, all are equal.')
+  return obstacles
+}
+
+function listSizeObstacles(plan: RealPlan): string[] {
+  const obstacles: string[] = []
+  if (plan.until > MAX_RUN_MS) {
+    obstacles.push(`The run is too long: the limit is ${formatDuration(MAX_RUN_MS)}. Use --until.`)
+  }
+
+  const { brokers, producers, partitions, recordEvery, recordSize, backlog } = plan.workload
+  const records = partitions * (backlog + plan.until / recordEvery)
+  const consumerStarts = plan.steps.filter((step) => step.does === 'command' && step.line.startsWith('join'))
+  // The clients share one process, apart from each consumer that gets a signal.
+  const separateConsumers = clientProcessesOf(plan).length - 1
+  const sizes = [
+    { what: 'brokers', size: brokers, limit: 9 },
+    { what: 'producers', size: producers, limit: 20 },
+    { what: 'partitions', size: partitions, limit: 100 },
+    { what: 'records per second', size: (1000 * partitions) / recordEvery, limit: 2000 },
+    { what: 'records', size: records, limit: 500_000 },
+    { what: 'MB of records', size: (records * recordSize) / 1e6, limit: 100 },
+    { what: 'starts of consumers', size: consumerStarts.length, limit: 40 },
+    { what: 'consumers that crash or pause', size: separateConsumers, limit: 8 },
+  ]
+  for (const { what, size, limit } of sizes) {
+    if (size > limit) {
+      obstacles.push(
+        `The run is too large: it has ${formatNumber(Math.ceil(size))} ${what}, and the limit is ${formatNumber(limit)}.`,
+      )
+    }
+  }
+  return obstacles
+}
+
+/** Returns an obstacle if the application would need too many threads. `longestSendMs` comes from the simulation. */
+export function threadObstacles({ workload }: RealPlan, longestSendMs: number): string[] {
+  if (workload.oneThread) return []
+  const blockedCalls = Math.ceil((longestSendMs * workload.partitions) / workload.recordEvery)
+  const needsTooManyThreads = blockedCalls > MAX_BLOCKED_CALLS
+  if (!needsTooManyThreads) return []
   return [
-    minorOf(kafka) !== minorOf(release) &&
-      `It is for Kafka ${kafka}, but the jars are of ${release}. ${isBeforeKRaft(kafka) ? 'A real run needs 3.7 or later' : 'Use other jars, or --same-release'}.`,
-    Object.values(clients).includes('librdkafka') && 'It has a librdkafka client. A real run has the Java clients.',
-    switches.length > 0 &&
-      `It changes the behavior of the release (${formatList(switches)}). A real run has plain KRaft.`,
-    ...active
-      .filter(({ kind }) => !lab.faults.includes(kind))
-      .map(
-        (fault) =>
-          `The fault "${describeFault(fault, nodes, scenario.lab)}" needs root, a proxy or more brokers. A real run has ${formatList(lab.faults)}.`,
-      ),
-    plan.workload.withoutKeys &&
-      plan.workload.recordSize === 0 &&
-      'The partitioner counts bytes. Use --set recordSize=100.',
-    describeMissingOffsets(scenario, variant),
-    startsInPause && 'A process would start during its pause.',
-    latency > MAX_LATENCY && `Loopback has no latency of ${formatDuration(latency)}. Use --set latency=1.`,
-    service > MAX_LATENCY && `A real broker has no response time of ${formatDuration(service)}. Use --set service=1.`,
-    nodes.some((node) => !isEqual(node, namedNode(node.name))) &&
-      'A node has its own latency, addresses or role. On loopback, all are equal.',
-    plan.until > MAX_LENGTH && `The run is too long: the limit is ${formatDuration(MAX_LENGTH)}. Use --until.`,
-    ...sizeObstacles(plan),
-  ].flatMap((text) => text || [])
+    `About ${formatNumber(blockedCalls)} calls of send() would block at the same time, and the limit is ${formatNumber(MAX_BLOCKED_CALLS)}. Lower max.block.ms, or use --set oneThread=true.`,
+  ]
 }

@@ -1,6 +1,8 @@
-// Finds the sessions of brokers that expired in a real run. A controller logs "Fencing broker" before it writes its
-// decision, and without checking whether the broker is fenced already (ReplicationControlManager.maybeFenceOneStaleBroker).
-// So 3 kinds of these lines change nothing:
+// Finds the sessions of brokers that expired in a run of real Kafka, so that their number can be compared with the simulation.
+//
+// The evidence is a controller's log line, such as "Fencing broker 2 because its session has timed out". But a controller
+// logs that before it writes its decision, and without checking whether the broker is fenced already
+// (ReplicationControlManager.maybeFenceOneStaleBroker). So three kinds of these lines change nothing, and are left out:
 // - A paused controller resumes, and checks its old sessions before it learns that it was replaced. It cannot commit.
 // - In Kafka 4, the session of a broker ends after a controlled shutdown has fenced it.
 // - In Kafka 4.0, a new controller starts a session for a fenced broker, and that session ends too.
@@ -8,33 +10,47 @@
 import { eventsOfKind, type RealEvent } from './events.ts'
 import { brokerProcess } from './plan.ts'
 
-const brokerOf = ({ text }: RealEvent): string => brokerProcess(Number(/Fencing broker (\d+)/.exec(text)?.[1]))
+/** Returns the log lines with which the active controller fenced a broker. `events` has log lines and the signals that we sent. */
+export function expiredSessions(events: readonly RealEvent[]): RealEvent[] {
+  const expiries: RealEvent[] = []
+  const lastExpiryAtByBroker = new Map<string, number>()
+  for (const line of eventsOfKind(events, 'expired')) {
+    const earlierEvents = events.filter(({ at }) => at < line.at)
+    const lastTakeover = earlierEvents.findLast(({ kind }) => kind === 'active')
+    const isFromReplacedController = lastTakeover !== undefined && lastTakeover.process !== line.process
+    if (isFromReplacedController) continue
 
-const lastOf = (events: readonly RealEvent[], ...kinds: readonly string[]): RealEvent | undefined =>
-  events.findLast(({ kind }) => kinds.includes(kind))
+    const broker = readFencedBroker(line)
+    const brokerEvents = earlierEvents.filter(({ process }) => process === broker)
+    const lastExpiryAt = lastExpiryAtByBroker.get(broker) ?? -Infinity
+    if (isAlreadyFenced(brokerEvents, lastExpiryAt)) continue
 
-/** `own` has the events of a broker so far. `expiredAt` is when its session last expired. */
-function isFenced(own: readonly RealEvent[], expiredAt: number): boolean {
-  const sinceRegistration = own.slice(own.findLastIndex(({ kind }) => kind === 'registered') + 1)
-  // Signals after the next start reach a process that has no session yet.
-  const nextStart = sinceRegistration.find(({ kind }) => kind === 'start')?.at ?? Infinity
-  const signals = sinceRegistration.filter(({ at }) => at < nextStart)
-  const stop = [lastOf(signals, 'SIGSTOP', 'SIGCONT'), lastOf(signals, 'SIGKILL')].find(
-    (signal) => signal && signal.kind !== 'SIGCONT',
-  )
-  return stop ? stop.at < expiredAt : lastOf(signals, 'SIGTERM') !== undefined
+    expiries.push(line)
+    lastExpiryAtByBroker.set(broker, line.at)
+  }
+  return expiries
 }
 
-/** The log lines with which the active controller fenced a broker. */
-export function expiredSessions(events: readonly RealEvent[]): RealEvent[] {
-  const expired: RealEvent[] = []
-  for (const line of eventsOfKind(events, 'expired')) {
-    const broker = brokerOf(line)
-    const before = events.filter(({ at }) => at < line.at)
-    const own = before.filter(({ process }) => process === broker)
-    const expiredAt = expired.findLast((each) => brokerOf(each) === broker)?.at ?? -Infinity
-    const isReplaced = (lastOf(before, 'active') ?? line).process !== line.process
-    if (!isReplaced && !isFenced(own, expiredAt)) expired.push(line)
-  }
-  return expired
+/** Returns the name of the process that a line is about: `broker-2` for "Fencing broker 2". */
+function readFencedBroker({ text }: RealEvent): string {
+  const brokerId = /Fencing broker (\d+)/.exec(text)?.[1]
+  return brokerProcess(Number(brokerId))
+}
+
+/** Returns whether a broker is fenced after these events of its own. Its session last expired at `lastExpiryAt`. */
+function isAlreadyFenced(brokerEvents: readonly RealEvent[], lastExpiryAt: number): boolean {
+  const registrationIndex = brokerEvents.findLastIndex(({ kind }) => kind === 'registered')
+  const sinceRegistration = brokerEvents.slice(registrationIndex + 1)
+  // Signals after the next start reach a process that has no session yet.
+  const nextStartAt = sinceRegistration.find(({ kind }) => kind === 'start')?.at ?? Infinity
+  const sessionEvents = sinceRegistration.filter(({ at }) => at < nextStartAt)
+
+  // A paused or killed broker is fenced if its session has expired since it stopped.
+  const lastPauseOrResume = sessionEvents.findLast(({ kind }) => kind === 'SIGSTOP' || kind === 'SIGCONT')
+  if (lastPauseOrResume?.kind === 'SIGSTOP') return lastPauseOrResume.at < lastExpiryAt
+  const kill = sessionEvents.findLast(({ kind }) => kind === 'SIGKILL')
+  if (kill) return kill.at < lastExpiryAt
+
+  // SIGTERM starts a controlled shutdown, which fences the broker.
+  return sessionEvents.some(({ kind }) => kind === 'SIGTERM')
 }

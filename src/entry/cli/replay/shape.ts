@@ -1,105 +1,116 @@
-// Validators for the input of a recorded case. Each reports the first error. Extra fields are allowed, but every field
-// that a replay reads must have the expected type.
+// Checks that the input of a recorded case has the shape that its replay expects. A recording is JSON from a file, so a wrong
+// field should give a clear message, and not a crash in the simulation.
+//
+// A shape is a function, and larger shapes are built from smaller ones. For example:
+//
+//   const input = object({ hosts: listOf(object({ ips: number })) })
+//   input({ hosts: [{ ips: 'two' }] }, 'input')     // 'input.hosts[0].ips: expected a number, got "two".'
+//
+// A shape reports only its first error. Extra fields are allowed, but each field that a replay reads must have its type.
 
-/** Returns an error message for the value at `path`, or undefined if it is valid. */
-export type ShapeCheck = (value: unknown, path: string) => string | undefined
+/** Returns an error message for the value, or undefined if it is valid. `path` says where the value is, for that message. */
+export type ShapeCheck = (actual: unknown, path: string) => string | undefined
 
-const formatValue = (value: unknown): string => {
-  const text = value === undefined ? 'nothing' : JSON.stringify(value)
-  return text.length > 60 ? `${text.slice(0, 60)}…` : text
+/** A wrong value is cut to this many characters in a message. */
+const MAX_PRINTED_LENGTH = 60
+
+/** Accepts a value for which `isValid` is true. `expected` describes such a value, as in "a number". */
+export function satisfying(isValid: (actual: unknown) => boolean, expected: string): ShapeCheck {
+  return (actual, path) => (isValid(actual) ? undefined : describeMismatch(path, expected, actual))
 }
 
-const mismatch = (what: string): ShapeCheck => {
-  return (value, path) => `${path}: expected ${what}, got ${formatValue(value)}.`
-}
+export const text = satisfying((actual) => typeof actual === 'string', 'a text')
 
-/** Accepts a value that satisfies a predicate. */
-export const satisfying =
-  (holds: (value: unknown) => boolean, what: string): ShapeCheck =>
-  (value, path) =>
-    holds(value) ? undefined : mismatch(what)(value, path)
+export const flag = satisfying((actual) => typeof actual === 'boolean', 'true or false')
 
-const childPath = (path: string, part: string): string => (path === '' ? part : `${path}.${part}`)
+export const number = satisfying(Number.isFinite, 'a number')
 
-/** A string. */
-export const text = satisfying((value) => typeof value === 'string', 'a text')
-
-/** A number, a string, a boolean or null. */
+/** Accepts a number, a string, a boolean or null. */
 export const value = satisfying(
-  (each) => each === null || ['number', 'string', 'boolean'].includes(typeof each),
+  (actual) => actual === null || ['number', 'string', 'boolean'].includes(typeof actual),
   'a value',
 )
 
-/** A boolean. */
-export const flag = satisfying((value) => typeof value === 'boolean', 'true or false')
-
-export const integerAtLeast = (least: number): ShapeCheck =>
-  satisfying((value) => Number.isInteger(value) && Number(value) >= least, `a whole number of at least ${least}`)
-
-/** A finite number. */
-export const number = satisfying((value) => typeof value === 'number' && Number.isFinite(value), 'a number')
-
-/** One of the given strings or numbers. The error message lists them all. */
-export const oneOf = <Known extends string | number>(known: readonly Known[]): ShapeCheck =>
-  satisfying((value) => known.some((each) => each === value), `one of ${known.join(', ')}`)
-
-/** The given shape, or null. */
-export const orNull =
-  (shape: ShapeCheck): ShapeCheck =>
-  (value, path) =>
-    value === null ? undefined : shape(value, path)
-
-/** The given shape, null or undefined. */
-export const optional =
-  (shape: ShapeCheck): ShapeCheck =>
-  (value, path) =>
-    value === undefined || value === null ? undefined : shape(value, path)
-
-function firstError<Item>(
-  items: readonly Item[],
-  errorOf: (item: Item, index: number) => string | undefined,
-): string | undefined {
-  for (const [index, item] of items.entries()) {
-    const error = errorOf(item, index)
-    if (error !== undefined) return error
-  }
-  return undefined
+export function integerAtLeast(min: number): ShapeCheck {
+  return satisfying((actual) => Number.isInteger(actual) && Number(actual) >= min, `a whole number of at least ${min}`)
 }
 
-/** A list whose entries all have the given shape. */
-export const listOf =
-  (shape: ShapeCheck): ShapeCheck =>
-  (value, path) =>
-    Array.isArray(value)
-      ? firstError<unknown>(value, (each, n) => shape(each, `${path}[${n}]`))
-      : mismatch('a list')(value, path)
+/** Accepts one of the given strings or numbers. The error message lists them all. */
+export function oneOf(choices: readonly (string | number)[]): ShapeCheck {
+  return satisfying((actual) => choices.some((choice) => choice === actual), `one of ${choices.join(', ')}`)
+}
 
-/** A list with one shape per position. Extra entries are allowed. */
-export const tuple =
-  (...shapes: readonly ShapeCheck[]): ShapeCheck =>
-  (value, path) =>
-    Array.isArray(value)
-      ? firstError(shapes, (shape, n) => shape(value[n], `${path}[${n}]`))
-      : mismatch('a list')(value, path)
+/** Accepts the given shape, or null. */
+export function orNull(shape: ShapeCheck): ShapeCheck {
+  return (actual, path) => (actual === null ? undefined : shape(actual, path))
+}
 
-export const isObject = (value: unknown): value is { readonly [key: string]: unknown } =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
+/** Accepts the given shape, null or undefined. */
+export function optional(shape: ShapeCheck): ShapeCheck {
+  return (actual, path) => {
+    const isAbsent = actual === undefined || actual === null
+    return isAbsent ? undefined : shape(actual, path)
+  }
+}
 
-/** An object with the given fields. Extra fields are allowed. */
-export const object =
-  (fields: { readonly [key: string]: ShapeCheck }): ShapeCheck =>
-  (value, path) =>
-    isObject(value)
-      ? firstError(Object.entries(fields), ([key, shape]) => shape(value[key], childPath(path, key)))
-      : mismatch('an object')(value, path)
+/** Accepts a list whose entries all have the given shape. */
+export function listOf(entryShape: ShapeCheck): ShapeCheck {
+  return (actual, path) => {
+    if (!Array.isArray(actual)) return describeMismatch(path, 'a list', actual)
+    for (const [index, entry] of actual.entries()) {
+      const error = entryShape(entry, `${path}[${index}]`)
+      if (error !== undefined) return error
+    }
+    return undefined
+  }
+}
 
-/** An object whose values all have the given shape. If `known` is given, it lists the allowed keys. */
-export const fieldsOf =
-  (shape: ShapeCheck, known?: readonly string[]): ShapeCheck =>
-  (value, path) =>
-    isObject(value)
-      ? firstError(
-          Object.entries(value),
-          ([key, each]) => (known && oneOf(known)(key, `${path}: a field`)) ?? shape(each, childPath(path, key)),
-        )
-      : mismatch('an object')(value, path)
+/** Accepts a list with one shape for each position. Extra entries are allowed. */
+export function tuple(...entryShapes: readonly ShapeCheck[]): ShapeCheck {
+  return (actual, path) => {
+    if (!Array.isArray(actual)) return describeMismatch(path, 'a list', actual)
+    for (const [index, entryShape] of entryShapes.entries()) {
+      const error = entryShape(actual[index], `${path}[${index}]`)
+      if (error !== undefined) return error
+    }
+    return undefined
+  }
+}
+
+/** Accepts an object with the given fields. Extra fields are allowed. */
+export function object(fieldShapes: { readonly [key: string]: ShapeCheck }): ShapeCheck {
+  return (actual, path) => {
+    if (!isObject(actual)) return describeMismatch(path, 'an object', actual)
+    for (const [key, fieldShape] of Object.entries(fieldShapes)) {
+      const error = fieldShape(actual[key], appendKey(path, key))
+      if (error !== undefined) return error
+    }
+    return undefined
+  }
+}
+
+/** Accepts an object whose values all have the given shape. Without `allowedKeys`, it can have any keys. */
+export function fieldsOf(fieldShape: ShapeCheck, allowedKeys?: readonly string[]): ShapeCheck {
+  return (actual, path) => {
+    if (!isObject(actual)) return describeMismatch(path, 'an object', actual)
+    for (const [key, field] of Object.entries(actual)) {
+      const keyError = allowedKeys && oneOf(allowedKeys)(key, `${path}: a field`)
+      if (keyError !== undefined) return keyError
+      const fieldError = fieldShape(field, appendKey(path, key))
+      if (fieldError !== undefined) return fieldError
+    }
+    return undefined
+  }
+}
+
+export function isObject(actual: unknown): actual is { readonly [key: string]: unknown } {
+  return typeof actual === 'object' && actual !== null && !Array.isArray(actual)
+}
+
+const appendKey = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`)
+
+function describeMismatch(path: string, expected: string, actual: unknown): string {
+  let printed = actual === undefined ? 'nothing' : JSON.stringify(actual)
+  if (printed.length > MAX_PRINTED_LENGTH) printed = `${printed.slice(0, MAX_PRINTED_LENGTH)}…`
+  return `${path}: expected ${expected}, got ${printed}.`
+}

@@ -177,13 +177,15 @@ const responsesByMode: { readonly [mode in HostMode]?: HostCondition['answers'] 
   hang: 'all but PRODUCE',
 }
 
+const channelByMode: { readonly [mode in HostMode]?: HostCondition['channel'] } = { stall: 'stalls', auth: 'rejects' }
+
 function conditionOf(entry: HostChange, mode: HostMode): HostCondition {
   return {
     at: instant(entry.at),
     reaches: mode !== 'dark',
     returns: true,
     listener: mode === 'refuse' ? 'refuses' : 'accepts',
-    channel: mode === 'stall' ? 'stalls' : mode === 'auth' ? 'rejects' : 'ready',
+    channel: channelByMode[mode] ?? 'ready',
     answers: responsesByMode[mode] ?? 'none',
     pausedUntil: instant(0),
     connect: ms(entry.connectMs ?? 0),

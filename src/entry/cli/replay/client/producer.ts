@@ -338,12 +338,13 @@ function batchEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [s
   const batch = fieldOf(trace, row, 'batch')
   const to = newBatchState(trace, row)
   if (to === 'RETRYING') return ['RETRY', batch, fieldOf(trace, row, 'attempts')]
-  const from = wordAt(trace, row, 'from')
-  const where = from !== 'IN_FLIGHT' ? 'queued' : drained.has(batch) ? 'drained' : 'inFlight'
-  if (to === 'ABORTED') return ['ABORT', batch, where === 'queued' ? where : 'inFlight']
+  const wasInFlight = wordAt(trace, row, 'from') === 'IN_FLIGHT'
+  if (to === 'ABORTED') return ['ABORT', batch, wasInFlight ? 'inFlight' : 'queued']
   const { id } = ruleOf(trace, row)
   const isExpiry = isCausedByTimer(trace, row) && (id === 'batch-expired' || id === 'batch-expired-unsent')
-  return to === 'FAILED' && isExpiry ? ['EXPIRE', batch, where] : undefined
+  if (to !== 'FAILED' || !isExpiry) return undefined
+  if (!wasInFlight) return ['EXPIRE', batch, 'queued']
+  return ['EXPIRE', batch, drained.has(batch) ? 'drained' : 'inFlight']
 }
 
 /** Whether the batch failed in an expiry check, rather than on a response that arrived after its deadline. */

@@ -1,7 +1,13 @@
-// Compares the run of a group with its recording.
+// Compares a simulated consumer group with a recording of a real one, while broker A fails. All times are in ms since that
+// fault.
+//
+// Real timing varies, so the two need only be close. For example, if the simulated group gets no records from 0 s to 9 s,
+// a recorded outage that ends between 8 s and 11 s agrees with it. The trace is first reduced to what the recording has
+// (`GroupSeen`). Then three things are compared: the outages, the times of some events, and the counts of records.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import {
+  type EventIndex,
   fieldOf,
   hasKind,
   rowsOfKind,
@@ -15,85 +21,176 @@ import { COMMIT_FAILED, LOST, REMOVED, REPEATED, REVOKED } from '../../../../sim
 import { isNear, mismatch, type RecordedGap } from '../failover/layer.ts'
 import { FAULT_AT, type GroupSeen, type RecordedGroup } from './run.ts'
 
-const SHORTEST_GAP_MS = 1000
-const JOINED_WITHIN_MS = 500
-const COMPARED_GAP_MS = 4000
+/** A recorded time may be this much before the simulated one, or this much after it. */
+const MAX_EARLY_MS = 1000
+const MAX_LATE_MS = 2000
 
-const exceptions: { readonly [error: string]: string | undefined } = {
+/** A gap is a time of at least this length in which the group gets no records. */
+const MIN_GAP_MS = 1000
+/** Gaps that are closer together than this are one outage. */
+const MIN_TIME_BETWEEN_OUTAGES_MS = 500
+/** A shorter outage need not have a counterpart. */
+const MIN_COMPARED_OUTAGE_MS = 4000
+
+/** After a rebalance, the number of records that are read twice may differ by this many, plus this share of the real one. */
+const REPEAT_TOLERANCE_RECORDS = 10
+const REPEAT_TOLERANCE_SHARE = 0.2
+
+/** What the real consumer throws for the error of a commit. For any other error, it is a CommitFailedException. */
+const exceptionByError: { readonly [error: string]: string | undefined } = {
   TimeoutException: 'TimeoutException',
   REBALANCE_IN_PROGRESS: 'RebalanceInProgressException',
 }
 
-function observe(trace: Trace): GroupSeen {
-  const at = (row: number): number => timeOfRow(trace, row) - FAULT_AT
-  const deliveries = rowsOfKind(trace, DELIVERED)
-  const times = deliveries.map(at)
-  const changes = rowsOfKind(trace, COORDINATOR_LOST, COORDINATOR_FOUND).filter(
-    (row) => subjectAt(trace, row).name === 'consumer 1',
-  )
-  const last = changes.at(-1) ?? -1
-  const failed = groupBy(
-    rowsOfKind(trace, COMMIT_FAILED).filter((row) => fieldOf(trace, row, 'sync')),
-    (row) => exceptions[wordAt(trace, row, 'error')] ?? 'CommitFailedException',
-  )
-  const end = Math.max(0, ...deliveries.map((row) => fieldOf(trace, row, 'to')))
-  const distinct = deliveries.reduce((sum, row) => sum + fieldOf(trace, row, 'to') - fieldOf(trace, row, 'newFrom'), 0)
-  return {
-    gaps: times
-      .map((from, n): RecordedGap => [from, times[n + 1] ?? null])
-      .filter(([from, to]) => (to ?? trace.until - FAULT_AT) - from >= SHORTEST_GAP_MS),
-    coordinator: [last < 0 ? null : [at(changes[0]), hasKind(trace, last, COORDINATOR_FOUND) ? at(last) : null]],
-    removed: rowsOfKind(trace, REMOVED).map(at),
-    rebalances: rowsOfKind(trace, LOST, REVOKED).map((row) => [at(row), 'revoked']),
-    commitFailed: Object.fromEntries([...failed].map(([name, rows]) => [name, [rows.length, at(rows[0])]])),
-    twice: rowsOfKind(trace, REPEATED).reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0),
-    skipped: Math.max(0, end - distinct),
-    truncated: Math.max(0, distinct - end),
-  }
-}
+type Outage = [from: number, to: number]
 
-function outagesIn({ gaps = [] }: GroupSeen, until: number): number[][] {
-  const joined: number[][] = []
-  for (const [from, to] of gaps) {
-    const last = joined.at(-1)
-    if (last && from - last[1] < JOINED_WITHIN_MS) last[1] = to ?? until
-    else joined.push([from, to ?? until])
-  }
-  return joined
-}
+/** When each thing first happens, by its name in a message. The time is null or undefined if it does not happen. */
+type FirstTimes = { [name: string]: number | null | undefined }
 
-/** The first difference, if any. A missing time counts as `until`. */
-export function groupProblem({ seen, offsets }: RecordedGroup, trace: Trace, until: number): string | undefined {
+/** Returns a message about the first difference, if there is one. What never happens counts as happening at `until`. */
+export function groupProblem(group: RecordedGroup, trace: Trace, until: number): string | undefined {
+  const recorded = group.seen
   const simulated = observe(trace)
-  const near = (recorded: number, own: number): boolean => isNear(recorded, own, 1000, 2000)
-  const [real, own] = [seen, simulated].map((side) => outagesIn(side, until))
-  const match = (a: number[], b: number[]): boolean => near(a[0], b[0]) && near(a[1], b[1])
-  const isShort = ([from, to]: number[]): boolean => to - from < COMPARED_GAP_MS
-  if (
-    !real.every((a) => isShort(a) || own.some((b) => match(a, b))) ||
-    !own.every((b) => isShort(b) || real.some((a) => match(a, b)))
+  // `offsets` lists the replicas of the group's offsets partition. The first is its leader, and so the coordinator.
+  const losesCoordinator = group.offsets[0] === 'A'
+  return (
+    compareOutages(listOutages(recorded, until), listOutages(simulated, until)) ??
+    compareTimes(listFirstTimes(recorded, losesCoordinator), listFirstTimes(simulated, losesCoordinator), until) ??
+    compareRecordCounts(recorded, simulated)
   )
-    return mismatch('gaps', real, own)
-  const lossOf = ({ rebalances }: GroupSeen): number | undefined =>
-    rebalances?.find(([, what]) => what !== 'assigned')?.[0]
-  const timesOf = (side: GroupSeen): { readonly [what: string]: number | null | undefined } => ({
-    ...(offsets[0] === 'A' && {
-      'coordinator lost': side.coordinator?.[0]?.[0],
-      'coordinator found': side.coordinator?.[0]?.[1],
-    }),
-    removed: side.removed?.[0],
-    rebalance: lossOf(side),
-    ...Object.fromEntries(Object.entries(side.commitFailed ?? {}).map(([name, each]) => [name, each?.[1]])),
-  })
-  const [recorded, times] = [seen, simulated].map(timesOf)
-  const late = Object.keys({ ...recorded, ...times }).find(
-    (what) => !near(recorded[what] ?? until, times[what] ?? until),
-  )
-  if (late) return mismatch(late, recorded[late] ?? null, times[late] ?? null)
-  const hasRebalanced = (lossOf(seen) ?? lossOf(simulated) ?? seen.removed) !== undefined
+}
+
+const isCloseTime = (recordedAt: number, simulatedAt: number): boolean =>
+  isNear(recordedAt, simulatedAt, MAX_EARLY_MS, MAX_LATE_MS)
+
+/** Each long outage, whether recorded or simulated, must have a counterpart on the other side. */
+function compareOutages(recorded: readonly Outage[], simulated: readonly Outage[]): string | undefined {
+  const isLong = ([from, to]: Outage): boolean => to - from >= MIN_COMPARED_OUTAGE_MS
+  const areAllSimulated = recorded.filter(isLong).every((real) => simulated.some((model) => isSameOutage(real, model)))
+  const areAllRecorded = simulated.filter(isLong).every((model) => recorded.some((real) => isSameOutage(real, model)))
+  return areAllSimulated && areAllRecorded ? undefined : mismatch('gaps', recorded, simulated)
+}
+
+function isSameOutage([recordedFrom, recordedTo]: Outage, [simulatedFrom, simulatedTo]: Outage): boolean {
+  return isCloseTime(recordedFrom, simulatedFrom) && isCloseTime(recordedTo, simulatedTo)
+}
+
+function listOutages({ gaps = [] }: GroupSeen, until: number): Outage[] {
+  const outages: Outage[] = []
+  for (const [from, to] of gaps) {
+    const endAt = to ?? until
+    const previous = outages.at(-1)
+    if (previous && from - previous[1] < MIN_TIME_BETWEEN_OUTAGES_MS) previous[1] = endAt
+    else outages.push([from, endAt])
+  }
+  return outages
+}
+
+function compareTimes(recorded: FirstTimes, simulated: FirstTimes, until: number): string | undefined {
+  const names = Object.keys({ ...recorded, ...simulated })
+  const differingName = names.find((name) => !isCloseTime(recorded[name] ?? until, simulated[name] ?? until))
+  if (!differingName) return undefined
+  return mismatch(differingName, recorded[differingName] ?? null, simulated[differingName] ?? null)
+}
+
+function listFirstTimes(seen: GroupSeen, losesCoordinator: boolean): FirstTimes {
+  const times: FirstTimes = {}
+  if (losesCoordinator) {
+    const [lostAt, foundAt] = seen.coordinator?.[0] ?? []
+    times['coordinator lost'] = lostAt
+    times['coordinator found'] = foundAt
+  }
+  times.removed = seen.removed?.[0]
+  times.rebalance = findFirstLossOfPartitions(seen)
+  for (const [exception, failures] of Object.entries(seen.commitFailed ?? {})) {
+    const firstFailureAt = failures?.[1]
+    times[exception] = firstFailureAt
+  }
+  return times
+}
+
+/** Returns the first time at which a rebalance takes partitions from a consumer. */
+function findFirstLossOfPartitions({ rebalances }: GroupSeen): number | undefined {
+  const [lostAt] = rebalances?.find(([, change]) => change !== 'assigned') ?? []
+  return lostAt
+}
+
+/** Compares how many records are read twice, skipped, or read and then truncated. Usually only "some or none" must agree. */
+function compareRecordCounts(recorded: GroupSeen, simulated: GroupSeen): string | undefined {
+  const hasRebalanced =
+    findFirstLossOfPartitions(recorded) !== undefined ||
+    findFirstLossOfPartitions(simulated) !== undefined ||
+    recorded.removed !== undefined
   for (const name of ['twice', 'skipped', 'truncated'] as const) {
-    const [a, b] = [seen[name] ?? 0, simulated[name] ?? 0]
-    if (name === 'twice' && hasRebalanced ? Math.abs(a - b) > 10 + 0.2 * a : !a !== !b) return mismatch(name, a, b)
+    const recordedCount = recorded[name] ?? 0
+    const simulatedCount = simulated[name] ?? 0
+    const comparesAmounts = name === 'twice' && hasRebalanced
+    const tolerance = REPEAT_TOLERANCE_RECORDS + REPEAT_TOLERANCE_SHARE * recordedCount
+    const isTooFarApart = Math.abs(recordedCount - simulatedCount) > tolerance
+    const isOnlyOneZero = Boolean(recordedCount) !== Boolean(simulatedCount)
+    const differs = comparesAmounts ? isTooFarApart : isOnlyOneZero
+    if (differs) return mismatch(name, recordedCount, simulatedCount)
   }
   return undefined
+}
+
+/** Returns what a recording of the simulated group would have. */
+function observe(trace: Trace): GroupSeen {
+  // A delivery hands records to the application, up to the offset `to`. Those from `newFrom` on are read for the first time.
+  const deliveries = rowsOfKind(trace, DELIVERED)
+  let endOffset = 0
+  let distinctRecords = 0
+  for (const event of deliveries) {
+    endOffset = Math.max(endOffset, fieldOf(trace, event, 'to'))
+    distinctRecords += fieldOf(trace, event, 'to') - fieldOf(trace, event, 'newFrom')
+  }
+  let repeatedRecords = 0
+  for (const event of rowsOfKind(trace, REPEATED)) repeatedRecords += fieldOf(trace, event, 'records')
+
+  return {
+    gaps: findGaps(trace, deliveries),
+    coordinator: [findTimeWithoutCoordinator(trace)],
+    removed: rowsOfKind(trace, REMOVED).map((event) => timeSinceFault(trace, event)),
+    rebalances: rowsOfKind(trace, LOST, REVOKED).map((event) => [timeSinceFault(trace, event), 'revoked']),
+    commitFailed: countFailedCommits(trace),
+    twice: repeatedRecords,
+    skipped: Math.max(0, endOffset - distinctRecords),
+    truncated: Math.max(0, distinctRecords - endOffset),
+  }
+}
+
+const timeSinceFault = (trace: Trace, event: EventIndex): number => timeOfRow(trace, event) - FAULT_AT
+
+/** Returns the long times between two deliveries. As in a recording, a gap that never ends has null as its end. */
+function findGaps(trace: Trace, deliveries: readonly EventIndex[]): RecordedGap[] {
+  const times = deliveries.map((event) => timeSinceFault(trace, event))
+  const runEndAt = trace.until - FAULT_AT
+  const gaps: RecordedGap[] = []
+  for (const [index, from] of times.entries()) {
+    const to = times.at(index + 1) ?? null
+    if ((to ?? runEndAt) - from >= MIN_GAP_MS) gaps.push([from, to])
+  }
+  return gaps
+}
+
+/** Returns when the first consumer first loses its coordinator, and when it has one for good. Null if it never loses it. */
+function findTimeWithoutCoordinator(trace: Trace): [lostAt: number, foundAt: number | null] | null {
+  const allChanges = rowsOfKind(trace, COORDINATOR_LOST, COORDINATOR_FOUND)
+  const changes = allChanges.filter((event) => subjectAt(trace, event).name === 'consumer 1')
+  const lastChange = changes.at(-1)
+  if (lastChange === undefined) return null
+  const foundAt = hasKind(trace, lastChange, COORDINATOR_FOUND) ? timeSinceFault(trace, lastChange) : null
+  return [timeSinceFault(trace, changes[0]), foundAt]
+}
+
+/** Returns, for each exception of commitSync(), how often it is thrown, and when it is first thrown. */
+function countFailedCommits(trace: Trace): { [exception: string]: [count: number, firstAt: number] } {
+  const failures = rowsOfKind(trace, COMMIT_FAILED).filter((event) => fieldOf(trace, event, 'sync'))
+  const nameException = (event: EventIndex): string =>
+    exceptionByError[wordAt(trace, event, 'error')] ?? 'CommitFailedException'
+  const counts: { [exception: string]: [count: number, firstAt: number] } = {}
+  for (const [exception, events] of groupBy(failures, nameException)) {
+    counts[exception] = [events.length, timeSinceFault(trace, events[0])]
+  }
+  return counts
 }

@@ -119,8 +119,11 @@ const HANDOVER_MS = 100
 /** The first SyncGroup of a member is sometimes so late that the next rebalance has already begun. */
 const LATE_SYNC = { ms: 10, oneIn: 4 }
 
-const delayOf: Required<GroupWorld>['delayOf'] = (step, draw) =>
-  step === 'handover' ? draw(HANDOVER_MS + 1) : draw(LATE_SYNC.oneIn) === 0 ? LATE_SYNC.ms : 0
+const delayOf: Required<GroupWorld>['delayOf'] = (step, draw) => {
+  if (step === 'handover') return draw(HANDOVER_MS + 1)
+  const isLate = draw(LATE_SYNC.oneIn) === 0
+  return isLate ? LATE_SYNC.ms : 0
+}
 
 /** When a member's first request goes out. Undefined if it is in the stable group from the start. */
 function startOf(recording: GroupCase, member: MemberScript, seed: number): number | undefined {

@@ -208,7 +208,8 @@ function reachesViolation(partition: Partition, schedule: readonly string[], pro
     })
   }
   const blockage = new BlockedWritesCheck(partition)
-  return states.some((s) =>
-    property === 'blocked' ? blockage.isBlocked(s) : property === 'ackedLoss' ? hasAckedLoss(s) : hasVisibleLoss(s),
-  )
+  return states.some((state) => {
+    if (property === 'blocked') return blockage.isBlocked(state)
+    return property === 'ackedLoss' ? hasAckedLoss(state) : hasVisibleLoss(state)
+  })
 }

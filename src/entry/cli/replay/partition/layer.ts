@@ -90,13 +90,11 @@ function replayModel(
  */
 function exceededLimit({ next, epoch }: PlainState, index: number, bounds = unbounded): NotBuilt | undefined {
   const { records, epochs } = partitionLimits
-  const limit =
-    next >= records && (bounds === unbounded || bounds.records > records)
-      ? `more than ${records} records`
-      : epoch >= epochs
-        ? `a leader epoch above ${epochs}`
-        : undefined
-  return limit === undefined ? undefined : { what: 'not built', reason: `${limit}, from event ${index} on` }
+  const notBuilt = (limit: string): NotBuilt => ({ what: 'not built', reason: `${limit}, from event ${index} on` })
+  const allowsMoreRecords = bounds === unbounded || bounds.records > records
+  if (next >= records && allowsMoreRecords) return notBuilt(`more than ${records} records`)
+  if (epoch >= epochs) return notBuilt(`a leader epoch above ${epochs}`)
+  return undefined
 }
 
 /** Converts a state to the format of the recordings. */
