@@ -1,10 +1,16 @@
-// The card of a broker, or of several that share one, and the client's link to it. Times are in ms.
+// Builds a broker's card for the Cluster view, and the line that links the client to it. Both show one instant, `at`, in ms.
+//
+// For example, the card says "Leads p0, p1" and has 12 written records, and its link turns red with "no response" while the
+// broker is frozen. In a large cluster, several brokers share one card, such as "5 more brokers".
+//
+// A host is a broker's index in the simulated world. A list of texts has the same message from long to short, and the
+// picture takes the first that fits.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { subjectOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { NO_EVENT, subjectOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../base/core/trace/words.ts'
 import { stateNameFor } from '../../../base/kafka/vocabulary.ts'
 import { hostIdOf } from '../../../base/scenario/faultSubjects.ts'
@@ -14,31 +20,27 @@ import type { ClusterLink, ClusterNode, LinkState } from '../../../drawing/clust
 import { FaultTarget, faultWords } from '../../../drawing/cluster/faults.ts'
 import type { History } from '../../../drawing/cluster/history.ts'
 import { firstToExpire } from '../../../drawing/cluster/timers.ts'
+import type { Leaders } from '../../../simulation/client/input/world.ts'
 import { faultTargetOf } from '../../shared/client/faults.ts'
 import { logsOf, writesOf } from './brokerLogs.ts'
 import { CLIENT, type Client, RETRY_WITHIN_MS } from './client.ts'
 import type { Connection } from './connectionHistory.ts'
 import { lastExpiry } from './expiries.ts'
 
-/** More partitions than this are a count. */
+/** A card names up to this many partitions, and only counts more. */
 const MAX_NAMED_PARTITIONS = 3
-/** The lines of a log that shows its batches. */
+/** The number of lines in which a card shows the batches of a log. */
 const LOG_LINES = 3
 /** With these faults, a link has no responses even before a request is overdue. */
-const SILENCING = ['black hole', 'unreachable', 'pause']
+const SILENCING_FAULTS = ['black hole', 'unreachable', 'pause']
 
-/** The expired idle limits of load balancers, by the subject of their connection. */
-const idleDropsOf = memoize(({ source: { timers, trace } }: Client) =>
-  groupBy(
-    timers.find(({ id }) => id === 'idle-limit')?.periods.filter(({ end }) => end === 'expired') ?? [],
-    ({ armedRow }) => subjectOf(trace, armedRow),
-  ),
-)
-
+/** The brokers that share one card. Usually that is a single broker. */
 export class Brokers {
   readonly node: ClusterNode
   readonly link: ClusterLink
+  /** The faults of these hosts, and those that are not about any single host. */
   private readonly faults: FaultTarget
+  /** The client's connections to these hosts, over time. */
   private readonly connections: readonly History<Connection>[]
 
   constructor(
@@ -46,130 +48,202 @@ export class Brokers {
     readonly hosts: readonly number[],
   ) {
     const { source, world } = client
+    this.faults = new FaultTarget(source, ({ node, kind }) => hosts.includes(node) || faultTargetOf(kind) !== undefined)
+    this.connections = client.connections.filter(({ latest }) => hosts.includes(latest.host))
+
+    // A site says which faults the user can add from the menu of a card or a link.
     const members = hosts.map((host) => ({
       name: world.hosts[host].name,
       site: { subjects: [hostIdOf(source.scenario, host)] },
     }))
-    this.faults = new FaultTarget(source, ({ node, kind }) => hosts.includes(node) || faultTargetOf(kind) !== undefined)
-    this.connections = client.connections.filter(({ latest }) => hosts.includes(latest.host))
+    const identity = hosts.length > 1 ? { name: `${hosts.length} more brokers`, members } : members[0]
     this.node = {
-      ...(hosts.length > 1 ? { name: `${hosts.length} more brokers`, members } : members[0]),
+      ...identity,
       place: 'middle',
-      cardAt: (at) => this.cardAt(at),
-      rowAt: (at) => Math.max(-1, ...this.connections.map((each) => each.at(at).row)),
+      cardAt: (at) => this.buildCard(at),
+      // A click on the card selects the latest change of a connection's state.
+      rowAt: (at) => Math.max(NO_EVENT, ...this.connectionsAt(at).map(({ row }) => row)),
     }
-    this.link = {
-      ends: [CLIENT, this.node.name],
-      stateAt: (at) => this.linkAt(at),
-      ...(this.node.site && { site: { ...this.node.site, link: {} } }),
+
+    const { name, site } = this.node
+    const link: ClusterLink = { ends: [CLIENT, name], stateAt: (at) => this.describeLink(at) }
+    this.link = site ? { ...link, site: { ...site, link: {} } } : link
+  }
+
+  private connectionsAt(at: number): Connection[] {
+    return this.connections.map((history) => history.at(at))
+  }
+
+  private buildCard(at: number): Card {
+    // A fault of the link, or one that has no words for a card, leaves the broker itself healthy.
+    const faults = this.faults.at(at).filter((fault) => !isLinkFault(fault) && faultWords([fault]))
+    const failedCount = new Set(faults.map(({ node }) => node)).size
+    const countsFailures = this.hosts.length > 1 && failedCount > 0
+    const faultsOfOneAddress = faults.filter(({ address }) => address)
+    return {
+      fault: countsFailures ? `${failedCount} failed` : faultWords(faults),
+      status: this.faults.hasEnded('new address', at) ? ['has a new address', 'new IP'] : undefined,
+      sections: [{ rows: this.buildRows(at) }],
+      facts: faultsOfOneAddress.map(({ address }) => `Only address ${address} has the fault`),
     }
   }
 
-  private cardAt(at: number): Card {
-    const { world } = this.client
-    const faults = this.faults.at(at).filter((fault) => !isLinkFault(fault) && faultWords([fault]))
-    const failed = new Set(faults.map(({ node }) => node)).size
+  private buildRows(at: number): CardRow[] {
+    const { world, keepsSending } = this.client
+    const rows: CardRow[] = [{ kind: 'text', text: this.describeRole(at) }]
+    if (world.producer) {
+      rows.push(this.buildRecordsRow(at))
+      // The card of an only broker is as tall as that of the client, so it has room for a few batches.
+      if (world.hosts.length === 1 && !keepsSending) rows.push(this.buildBatchesRow(at))
+    }
     const hasIdleLimit = this.hosts.some(
       (host) => world.hosts[host].idleLimits?.length || world.hosts[host].ownIdleLimits?.length,
     )
-    const rows: CardRow[] = [{ kind: 'text', text: this.roleAt(at) }]
-    if (world.producer) rows.push(this.logAt(at))
-    // The card of an only broker is as tall as that of the client, so it has room for a few batches.
-    if (world.producer && world.hosts.length === 1 && !this.client.keepsSending) rows.push(this.batchesAt(at))
-    if (hasIdleLimit) rows.push(this.idleTimerAt(at))
-    return {
-      fault: this.hosts.length > 1 && failed > 0 ? `${failed} failed` : faultWords(faults),
-      status: this.faults.hasEnded('new address', at) ? ['has a new address', 'new IP'] : undefined,
-      sections: [{ rows }],
-      facts: faults.flatMap(({ address }) => (address ? `Only address ${address} has the fault` : [])),
-    }
+    if (hasIdleLimit) rows.push(this.buildIdleTimerRow(at))
+    return rows
   }
 
-  private roleAt(at: number): Words {
-    const { world } = this.client
-    const hosts = this.hosts.map((host) => world.hosts[host])
-    const has = (id: number | undefined): boolean => id !== undefined && hosts.some(({ broker }) => broker === id)
+  /** Returns what these brokers are to the client, such as "Leads p0" or "Bootstrap server". */
+  private describeRole(at: number): Words {
     const topic = this.client.leadersAt(at)
     if (topic?.isMissing) return ['The topic does not exist', 'No such topic']
-    if (has(world.caller.leader)) return 'Leader'
-    if (!topic) {
-      const count = hosts.filter(({ boot }) => boot !== undefined).length
-      if (world.metadata.known === 'brokers' || count === 0) return 'In the metadata'
-      return hosts.length > 1 ? [formatCount(count, 'bootstrap server'), `${count} for bootstrap`] : 'Bootstrap server'
-    }
-    const led = topic.leaders.flatMap((leader, partition) => (has(leader) ? `p${partition}` : []))
-    const partitions =
-      led.length > MAX_NAMED_PARTITIONS ? formatCount(led.length, 'partition') : led.join(', ') || 'no partition'
-    const leads = `${hosts.length > 1 ? 'Lead' : 'Leads'} ${partitions}`
-    if (!has(world.apiCall?.consumer?.coordinator)) return [leads, partitions]
+    // A scenario without a topic can still name one broker as the leader that the client needs.
+    if (this.hasBroker(this.client.world.caller.leader)) return 'Leader'
+    return topic ? this.describeRoleForTopic(topic, at) : this.describeHowClientKnowsThem()
+  }
+
+  private describeRoleForTopic({ leaders }: Leaders, at: number): Words {
+    const ledPartitions = [...leaders.keys()].filter((partition) => this.hasBroker(leaders[partition]))
+    const partitionsText = formatPartitions(ledPartitions)
+    const leadsText = this.hosts.length > 1 ? `Lead ${partitionsText}` : `Leads ${partitionsText}`
+
+    const isCoordinator = this.hasBroker(this.client.world.apiCall?.consumer?.coordinator)
+    if (!isCoordinator) return [leadsText, partitionsText]
     if (this.faults.at(at).some(({ kind }) => kind === 'no coordinator')) return 'No coordinator'
-    return led.length > 0 ? [`${leads}, coordinator`, leads] : 'Coordinator'
+    return ledPartitions.length > 0 ? [`${leadsText}, coordinator`, leadsText] : 'Coordinator'
   }
 
-  private logAt(at: number): RecordsRow {
-    const logs = this.hosts.map((host) => logsOf(this.client)[host].at(at))
-    const [count, duplicates, ignored] = (['records', 'duplicates', 'ignored'] as const).map((key) =>
-      logs.reduce((sum, log) => sum + log[key], 0),
-    )
-    const remark =
-      duplicates > 0
-        ? formatCount(duplicates, 'duplicate')
-        : ignored > 0 && `${formatCount(ignored, 'retry', 'retries')} ignored`
+  private describeHowClientKnowsThem(): Words {
+    const { world } = this.client
+    const bootstrapCount = this.hosts.filter((host) => world.hosts[host].boot !== undefined).length
+    if (world.metadata.known === 'brokers' || bootstrapCount === 0) return 'In the metadata'
+    if (this.hosts.length === 1) return 'Bootstrap server'
+    return [formatCount(bootstrapCount, 'bootstrap server'), `${bootstrapCount} for bootstrap`]
+  }
+
+  private hasBroker(brokerId: number | undefined): boolean {
+    if (brokerId === undefined) return false
+    return this.hosts.some((host) => this.client.world.hosts[host].broker === brokerId)
+  }
+
+  /** Returns the row with the number of records that these brokers have written. */
+  private buildRecordsRow(at: number): RecordsRow {
+    let records = 0
+    let duplicates = 0
+    // Idempotence keeps these retries out of the log.
+    let ignoredRetries = 0
+    for (const host of this.hosts) {
+      const log = logsOf(this.client)[host].at(at)
+      records += log.records
+      duplicates += log.duplicates
+      ignoredRetries += log.ignored
+    }
+
+    let remark: string | undefined
+    if (duplicates > 0) remark = formatCount(duplicates, 'duplicate')
+    else if (ignoredRetries > 0) remark = `${formatCount(ignoredRetries, 'retry', 'retries')} ignored`
     const label = remark ? [`written, ${remark}`, `(${remark})`] : 'written'
-    return { kind: 'records', count, tone: duplicates > 0 ? 'failed' : 'healthy', label }
+    return { kind: 'records', count: records, tone: duplicates > 0 ? 'failed' : 'healthy', label }
   }
 
-  private batchesAt(at: number): CardLogRow {
+  private buildBatchesRow(at: number): CardLogRow {
     const writes = writesOf(this.client)
-    const written = countUpTo(writes, at, (write) => write.at)
-    return { kind: 'log', cells: writes.slice(0, written), lines: LOG_LINES }
+    const writtenCount = countUpTo(writes, at, (write) => write.at)
+    return { kind: 'log', cells: writes.slice(0, writtenCount), lines: LOG_LINES }
   }
 
-  private idleTimerAt(at: number): TimerRow {
+  /** Returns the row with the timer after which a load balancer or the broker closes an idle connection. */
+  private buildIdleTimerRow(at: number): TimerRow {
     const { client } = this
-    const running = firstToExpire(
-      this.hosts.flatMap((host) =>
-        client.running(at, ['idle-limit', 'broker-idle'], undefined, client.world.hosts[host].name),
-      ),
+    const idleTimers = this.hosts.flatMap((host) =>
+      client.runningTimers(at, ['idle-limit', 'broker-idle'], { node: client.world.hosts[host].name }),
     )
-    const label = running?.id === 'idle-limit' ? ['Load balancer’s idle limit', running.name] : undefined
-    const isDropped = this.connections.some((each) => this.isDropped(each.at(at), at))
+    const running = firstToExpire(idleTimers)
+    const isDropped = this.connectionsAt(at).some((connection) => this.isDropped(connection, at))
     return {
       kind: 'timer',
       running,
-      label,
+      label: running?.id === 'idle-limit' ? ['Load balancer’s idle limit', running.name] : undefined,
       instead: isDropped ? ['Idle connection was dropped', 'Dropped when idle'] : undefined,
     }
   }
 
-  /** Whether a load balancer has dropped a connection that the client still takes for open. */
-  private isDropped({ phase, row }: Connection, at: number): boolean {
-    if (phase !== 'open') return false
+  /** Returns the state of the link, or undefined if there is no connection and nothing has gone wrong. */
+  private describeLink(at: number): LinkState | undefined {
+    const stateByFault = this.faults.linkStateAt(at)
+    if (stateByFault) return stateByFault
+
+    const connections = this.connectionsAt(at)
+    const failing = connections.find((connection) => this.client.isFailing(connection, at))
+    if (failing?.error) return brokenLink(failing.error)
+
+    const active = connections.filter(({ phase }) => phase !== 'closed')
+    if (active.length === 0) {
+      const hasTimedOut = connections.some((connection) => this.hasJustTimedOut(connection, at))
+      return hasTimedOut ? brokenLink('timed out') : undefined
+    }
+    if (active.some((connection) => this.isDropped(connection, at))) return brokenLink('dropped')
+    if (active.some((connection) => this.isSilent(connection, at))) return brokenLink('no response')
+
     const { trace } = this.client.source
-    const drops = idleDropsOf(this.client).get(subjectOf(trace, row)) ?? []
-    return drops[countUpTo(drops, at, ({ deadline }) => deadline) - 1]?.deadline >= timeOfRow(trace, row)
+    const ready = active.find(({ state, phase }) => phase === 'open' && isReadyState(state))
+    if (ready) return { state: stateNameFor(trace, ready.state), tone: 'healthy' }
+    return { state: stateNameFor(trace, active[0].state), tone: 'pending', isDashed: true }
   }
 
-  private linkAt(at: number): LinkState | undefined {
-    const { client } = this
-    const all = this.connections.map((each) => each.at(at))
-    const active = all.filter(({ phase }) => phase !== 'closed')
-    const broken = (state: string): LinkState => ({ state, tone: 'failed', isDashed: true })
-    const fault = this.faults.linkStateAt(at)
-    const error = all.find((each) => client.isFailing(each, at))?.error
-    if (fault) return fault
-    if (error) return broken(error)
-    if (active.length === 0) {
-      const left = (['network', 'kernel'] as const).map((layer) => lastExpiry(client, layer, at, RETRY_WITHIN_MS)?.peer)
-      return all.some(({ broker }) => left.includes(broker)) ? broken('timed out') : undefined
-    }
-    if (active.some((each) => this.isDropped(each, at))) return broken('dropped')
-    const isSilent = ({ host, since, heardAt }: Connection): boolean =>
-      at >= Math.max(since, heardAt) + client.overdueAfter + (client.world.hosts[host].conditions[0][0].produce ?? 0) ||
-      this.faults.at(at).some(({ kind, node, address }) => node === host && !address && SILENCING.includes(kind))
-    if (active.some(isSilent)) return broken('no response')
-    const ready = active.find(({ state, phase }) => phase === 'open' && isReadyState(state))
-    const state = stateNameFor(client.source.trace, (ready ?? active[0]).state)
-    return ready ? { state, tone: 'healthy' } : { state, tone: 'pending', isDashed: true }
+  /** Returns whether the client or its kernel has given up on this broker a moment ago. */
+  private hasJustTimedOut({ broker }: Connection, at: number): boolean {
+    const clientExpiry = lastExpiry(this.client, 'network', at, RETRY_WITHIN_MS)
+    const kernelExpiry = lastExpiry(this.client, 'kernel', at, RETRY_WITHIN_MS)
+    return clientExpiry?.peer === broker || kernelExpiry?.peer === broker
+  }
+
+  /** Returns whether a load balancer has dropped a connection that the client still takes for open. */
+  private isDropped({ phase, row: stateEvent }: Connection, at: number): boolean {
+    if (phase !== 'open') return false
+    const { trace } = this.client.source
+    const drops = groupIdleDrops(this.client).get(subjectOf(trace, stateEvent)) ?? []
+    const dropCount = countUpTo(drops, at, ({ deadline }) => deadline)
+    if (dropCount === 0) return false
+    // A drop from before the connection reached its state was that of an earlier connection.
+    return drops[dropCount - 1].deadline >= timeOfRow(trace, stateEvent)
+  }
+
+  /** Returns whether a response is overdue, or a fault keeps the whole broker from responding. */
+  private isSilent({ host, since: waitingSince, heardAt }: Connection, at: number): boolean {
+    const { world, overdueAfter } = this.client
+    const [initialCondition] = world.hosts[host].conditions[0]
+    const produceMs = initialCondition.produce ?? 0
+    const overdueAt = Math.max(waitingSince, heardAt) + overdueAfter + produceMs
+    if (at >= overdueAt) return true
+    return this.faults
+      .at(at)
+      .some(({ kind, node, address }) => node === host && !address && SILENCING_FAULTS.includes(kind))
   }
 }
+
+const brokenLink = (state: string): LinkState => ({ state, tone: 'failed', isDashed: true })
+
+/** Returns "no partition", "p0, p2" or "5 partitions". */
+function formatPartitions(partitions: readonly number[]): string {
+  if (partitions.length === 0) return 'no partition'
+  if (partitions.length > MAX_NAMED_PARTITIONS) return formatCount(partitions.length, 'partition')
+  return partitions.map((partition) => `p${partition}`).join(', ')
+}
+
+/** Returns the periods in which a load balancer's idle limit has expired, by the id of their connection in the trace. */
+const groupIdleDrops = memoize(({ source: { timers, trace } }: Client) => {
+  const periods = timers.find(({ id }) => id === 'idle-limit')?.periods ?? []
+  const expiredPeriods = periods.filter(({ end }) => end === 'expired')
+  return groupBy(expiredPeriods, ({ armedRow }) => subjectOf(trace, armedRow))
+})

@@ -1,121 +1,171 @@
-// The card of a client: its application, the state machine of its connection, and the kernel.
+// Builds the client's card for the Cluster view. The card shows one instant, `at`, in ms, and has a section for each layer:
+//
+//   Application     3 records wait for broker 1        with the timers of the records and of the call
+//   Kafka client    its connection to broker 1         see connectionSection.ts
+//   Linux kernel    Has sent the data again 2 times
+//
+// A list of texts has the same message from long to short, and the picture takes the first that fits. A queue has the
+// counts of one partition's records.
 
-import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { errorPhrase, isError } from '../../../base/kafka/vocabulary.ts'
-import type { Card, CardRow, TextRow, Words } from '../../../drawing/cluster/card.ts'
+import type { Card, CardRow, TextRow, TimerRow, Words } from '../../../drawing/cluster/card.ts'
 import { QUEUED_RECORD } from '../../shared/client/results/blockedCall.ts'
-import type { Queue } from './applicationHistory.ts'
+import type { BlockedCall, Calls, Queue } from './applicationHistory.ts'
 import { type Client, type ClientWait, RETRY_WITHIN_MS } from './client.ts'
 import { connectionSection } from './connectionSection.ts'
 import { lastExpiry, orLastExpiry } from './expiries.ts'
 
-const text = (words: Words): TextRow => ({ kind: 'text', text: words })
-
-const total = (queues: readonly Queue[], key: 'waiting' | 'succeeded' | 'failed'): number =>
-  queues.reduce((sum, queue) => sum + queue[key], 0)
+type RecordCounts = { waiting: number; succeeded: number; failed: number }
 
 export function clientCard(client: Client, at: number): Card {
   const wait = client.waitAt(at)
-  const queues = client.queues.map((each) => each.at(at))
-  const [waiting, succeeded, failed] = (['waiting', 'succeeded', 'failed'] as const).map((key) => total(queues, key))
-  const { producer, apiCall, caller } = client.world
-  const { call, records } = wait.timers
-  const application: CardRow[] = [applicationRow(client, wait, queues, at)]
-  if (producer) {
-    const label = waiting > 0 && client.calls.at(at).sending === waiting ? 'in send()' : 'pending'
-    application.push({ kind: 'records', count: waiting, tone: 'pending', label, isDetail: true })
-    const neverExpire = wait.queues.length > 0 && client.lacks('delivery') && !client.lacks('request')
-    const instead = neverExpire ? ['Records have no timeout', 'No record expires'] : undefined
-    application.push(orLastExpiry({ kind: 'timer', running: records, instead }, client, 'records', at))
-  }
-  if (producer || apiCall || caller.maxBlock !== undefined) {
-    const instead = wait.call && ['This call has no timeout', 'No timeout']
-    application.push(orLastExpiry({ kind: 'timer', running: call, instead }, client, 'call', at))
-  }
+  const allQueues = client.queues.map((history) => history.at(at))
+  const counts = countRecords(allQueues)
+  const summary = summarizeWait(wait)
+  const kernelRow: CardRow = { kind: 'text', text: describeKernel(client, wait, at), isDetail: true }
   return {
-    status: statusWords(client, { waiting, succeeded, failed }),
-    summary: wait.call ? blocksText(wait.call.name) : wait.queues.length > 0 ? 'records wait' : undefined,
-    tone: wait.call || wait.queues.length > 0 ? 'pending' : undefined,
+    status: describeFinishedRecords(client, counts),
+    summary,
+    tone: summary ? 'pending' : undefined,
     sections: [
-      { heading: 'Application', rows: application },
+      { heading: 'Application', rows: buildApplicationRows(client, wait, allQueues, at) },
       connectionSection(client, wait, at),
-      { heading: 'Linux kernel', rows: [{ ...text(kernelWords(client, wait, at)), isDetail: true }] },
+      { heading: 'Linux kernel', rows: [kernelRow] },
     ],
-    facts: producer && [`${formatCount(succeeded, 'record')} succeeded`, `${formatCount(failed, 'record')} failed`],
+    facts: client.world.producer
+      ? [`${formatCount(counts.succeeded, 'record')} succeeded`, `${formatCount(counts.failed, 'record')} failed`]
+      : undefined,
   }
 }
 
-/** Returns the outcome of the finished records. One that succeeded is in the broker's log, and could be taken for one that waits. */
-function statusWords(client: Client, counts: Record<'waiting' | 'succeeded' | 'failed', number>): Words | undefined {
-  const { waiting, succeeded, failed } = counts
+function countRecords(queues: readonly Queue[]): RecordCounts {
+  const counts = { waiting: 0, succeeded: 0, failed: 0 }
+  for (const { waiting, succeeded, failed } of queues) {
+    counts.waiting += waiting
+    counts.succeeded += succeeded
+    counts.failed += failed
+  }
+  return counts
+}
+
+/** Returns the application's wait in two words, or undefined if it does not wait. */
+function summarizeWait({ call, queues }: ClientWait): string | undefined {
+  if (call) return summarizeCall(call)
+  return queues.length > 0 ? 'records wait' : undefined
+}
+
+/** In librdkafka, no call blocks and only the record waits. That wait is listed as a call with the name `QUEUED_RECORD`. */
+const summarizeCall = ({ name }: BlockedCall): string => (name === QUEUED_RECORD ? 'record waits' : `${name} blocks`)
+
+function describeFinishedRecords(client: Client, { waiting, succeeded, failed }: RecordCounts): Words | undefined {
   if (failed > 0) return [`${formatCount(failed, 'record')} failed`, `${formatNumber(failed)} failed`]
-  if (client.keepsSending || waiting === 0 || succeeded === 0) return undefined
-  return [`${formatCount(succeeded, 'other record')} succeeded`, '']
+  // A record that has succeeded is in the broker's log, where it could be taken for the one that still waits.
+  const couldConfuse = !client.keepsSending && waiting > 0 && succeeded > 0
+  return couldConfuse ? [`${formatCount(succeeded, 'other record')} succeeded`, ''] : undefined
 }
 
-/** It follows `wait for`. */
-export const targetOf = ({ world }: Client, { obstacle, host }: Queue): string =>
-  obstacle ?? world.hosts[host]?.name ?? 'the Kafka client'
+/** Returns the rows of the first section. In a timer's row, `instead` is the text that stands there while no timer runs. */
+function buildApplicationRows(client: Client, wait: ClientWait, allQueues: readonly Queue[], at: number): CardRow[] {
+  const { producer, apiCall, caller } = client.world
+  const rows: CardRow[] = [buildActivityRow(client, wait, allQueues, at)]
 
-const blocksText = (name: string): string => (name === QUEUED_RECORD ? 'record waits' : `${name} blocks`)
+  if (producer) {
+    const { waiting } = countRecords(allQueues)
+    const areAllInSend = waiting > 0 && client.calls.at(at).sending === waiting
+    const label = areAllInSend ? 'in send()' : 'pending'
+    rows.push({ kind: 'records', count: waiting, tone: 'pending', label, isDetail: true })
 
-function applicationRow(client: Client, { call, queues }: ClientWait, all: readonly Queue[], at: number): TextRow {
-  if (call)
-    return text([
-      `${call.name} waits for ${call.waitsFor ?? 'its result'}`,
-      blocksText(call.name),
-      call.name === QUEUED_RECORD ? 'Waits' : 'The call blocks',
-    ])
-  if (queues.length === 0) return text(outcomeWords(client, all, at))
-  const target = targetOf(client, queues[0])
-  const count = total(
-    queues.filter((each) => targetOf(client, each) === target),
-    'waiting',
-  )
-  const records = formatCount(count, 'record waits', 'records wait')
+    const recordsNeverExpire = wait.queues.length > 0 && client.lacks('delivery') && !client.lacks('request')
+    const instead = recordsNeverExpire ? ['Records have no timeout', 'No record expires'] : undefined
+    const recordsTimerRow: TimerRow = { kind: 'timer', running: wait.timers.records, instead }
+    rows.push(orLastExpiry(recordsTimerRow, client, 'records', at))
+  }
+
+  const makesCalls = producer || apiCall || caller.maxBlock !== undefined
+  if (makesCalls) {
+    const instead = wait.call ? ['This call has no timeout', 'No timeout'] : undefined
+    const callTimerRow: TimerRow = { kind: 'timer', running: wait.timers.call, instead }
+    rows.push(orLastExpiry(callTimerRow, client, 'call', at))
+  }
+  return rows
+}
+
+/** Returns the row that says what the application waits for, or else what has last happened to it. */
+function buildActivityRow(client: Client, wait: ClientWait, allQueues: readonly Queue[], at: number): TextRow {
+  if (wait.call) return { kind: 'text', text: describeBlockedCall(wait.call) }
+  const oldestQueue = wait.queues.at(0)
+  if (!oldestQueue) return { kind: 'text', text: describeLastOutcome(client, allQueues, at) }
+
+  const target = targetOf(client, oldestQueue)
+  const queuesWithSameTarget = wait.queues.filter((queue) => targetOf(client, queue) === target)
+  const recordsWait = formatCount(countRecords(queuesWithSameTarget).waiting, 'record waits', 'records wait')
   return {
-    ...text([`${records} for ${target}`, `Waits for ${target}`, records]),
-    outdated: client.hasOldLeader(queues[0], at) ? ['old leader', 'outdated'] : undefined,
+    kind: 'text',
+    text: [`${recordsWait} for ${target}`, `Waits for ${target}`, recordsWait],
+    outdated: client.hasOldLeader(oldestQueue, at) ? ['old leader', 'outdated'] : undefined,
   }
 }
 
-function outcomeWords({ calls, keepsSending, world }: Client, queues: readonly Queue[], at: number): Words {
-  const { ended, isClosed } = calls.at(at)
-  const exception = queues.find((each) => each.exception)?.exception
-  const succeeded = total(queues, 'succeeded')
+/** Returns what a queue's records wait for, such as "broker 1", "a leader" or "a producer ID". */
+export function targetOf({ world }: Client, { obstacle, host }: Queue): string {
+  return obstacle ?? world.hosts[host]?.name ?? 'the Kafka client'
+}
+
+function describeBlockedCall(call: BlockedCall): Words {
+  const { name, waitsFor = 'its result' } = call
+  const shortest = name === QUEUED_RECORD ? 'Waits' : 'The call blocks'
+  return [`${name} waits for ${waitsFor}`, summarizeCall(call), shortest]
+}
+
+function describeLastOutcome({ calls, keepsSending, world }: Client, queues: readonly Queue[], at: number): Words {
+  const exception = queues.find((queue) => queue.exception)?.exception
   if (exception) return [`A record failed: ${exception}`, exception, 'A record failed']
+
+  const { ended: lastCall, isClosed } = calls.at(at)
+  const { succeeded, waiting } = countRecords(queues)
   if (isClosed) return 'close() returned'
   if (succeeded > 0) return [`${formatCount(succeeded, 'record')} succeeded`, `${formatNumber(succeeded)} succeeded`]
-  if (ended?.name === 'send()' && isError(ended.outcome))
+  if (lastCall) return describeEndedCall(lastCall)
+
+  // Nothing has ended yet. A scenario without calls can name a leader that the client needs.
+  const leader = world.hosts.find(({ broker }) => broker !== undefined && broker === world.caller.leader)
+  if (leader) return [`Has records for ${leader.name}`, 'Has records']
+  return keepsSending && waiting > 0 ? 'Sends records' : 'Makes no call'
+}
+
+function describeEndedCall({ name, outcome }: NonNullable<Calls['ended']>): Words {
+  if (isError(outcome)) {
+    if (name !== 'send()') return [`${name} failed: ${outcome}`, `${name} failed`, 'The call failed']
     return [
-      `send() returned a future with ${errorPhrase(ended.outcome)}`,
+      `send() returned a future with ${errorPhrase(outcome)}`,
       'send() returned a failed future',
       'The future failed',
     ]
-  if (ended && isError(ended.outcome))
-    return [`${ended.name} failed: ${ended.outcome}`, `${ended.name} failed`, 'The call failed']
-  if (ended?.name === QUEUED_RECORD) return ['The record has metadata', 'Has metadata']
-  if (ended) return [`${ended.name} returned${ended.outcome === 'empty result' ? ' nothing' : ''}`, 'The call returned']
-  const leader = world.hosts.find(({ broker }) => broker !== undefined && broker === world.caller.leader)
-  if (leader) return [`Has records for ${leader.name}`, 'Has records']
-  return keepsSending && total(queues, 'waiting') > 0 ? 'Sends records' : 'Makes no call'
+  }
+  if (name === QUEUED_RECORD) return ['The record has metadata', 'Has metadata']
+  if (outcome === 'empty result') return [`${name} returned nothing`, 'The call returned']
+  return [`${name} returned`, 'The call returned']
 }
 
-const errorWords = {
+const wordsByError = {
   refused: ['The connection is refused', 'Connection refused'],
   unreachable: ['The host is unreachable', 'Host unreachable'],
   rejected: ['The broker closes the connection', 'Connection closed'],
 }
 
-function kernelWords(client: Client, { connection, timers }: ClientWait, at: number): Words {
-  if (connection?.error && client.isFailing(connection, at)) return errorWords[connection.error]
+/** Returns what the kernel does for the connection that the client waits for. */
+function describeKernel(client: Client, { connection, timers }: ClientWait, at: number): Words {
+  if (connection?.error && client.isFailing(connection, at)) return wordsByError[connection.error]
   if (timers.kernel?.id === 'arp') return ['Waits for an ARP reply', 'Waits for ARP']
-  const left = lastExpiry(client, 'kernel', at, RETRY_WITHIN_MS)?.peer
-  if (left && !connection) return [`Gave up on ${left}`, 'Gave up']
+  const abandonedBroker = lastExpiry(client, 'kernel', at, RETRY_WITHIN_MS)?.peer
+  if (abandonedBroker && !connection) return [`Gave up on ${abandonedBroker}`, 'Gave up']
   if (!connection || !timers.kernel) return ['Has nothing to send again', 'Nothing to resend']
-  const { phase, retransmissions } = connection
-  if (retransmissions === 0) return phase === 'syn' ? 'Waits for SYN-ACK' : 'Waits for an ACK'
-  const [what, times] = [phase === 'syn' ? 'SYN' : 'data', formatCount(retransmissions, 'time')]
-  return [`Has sent the ${what} again ${times}`, `${capitalize(what)} resent ${times}`, `Resent ${times}`]
+
+  const isConnecting = connection.phase === 'syn'
+  if (connection.retransmissions === 0) return isConnecting ? 'Waits for SYN-ACK' : 'Waits for an ACK'
+  const times = formatCount(connection.retransmissions, 'time')
+  if (isConnecting) return [`Has sent the SYN again ${times}`, `SYN resent ${times}`, `Resent ${times}`]
+  return [`Has sent the data again ${times}`, `Data resent ${times}`, `Resent ${times}`]
 }

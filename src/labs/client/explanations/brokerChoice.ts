@@ -1,70 +1,37 @@
-// Explains how the client gets to another broker or address, or why it does not.
+// Explains how the client gets to another broker or address, or why it does not. The page shows the explanation below the
+// result. For example: "An address refuses the connection at once. The client tries the next address of the same name".
+//
+// Each function that takes `ConnectionFacts` is one case. It returns its text if the run fits, and else undefined. table.ts
+// tries the cases in order. `timers` lists the timers that a text names, so that the picture draws them.
+//
+// Two of the facts occur in most cases. `hasEnded` says that the client has got what it waits for, such as metadata.
+// `setback` is the connection problem that takes most of that wait, and has the connection attempt that it is about.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
-import { fieldOf, hasRule } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { REBOOTSTRAP_TRIGGERED } from '../../../simulation/client/trace/rules.ts'
 import { settingCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
+import type { ConnectionAttempt } from '../../shared/client/results/connectionAttempts.ts'
 import type { ConnectionFacts } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
+import type { Setback } from './setbacks.ts'
 
 type Explanation = WrittenExplanation | undefined
 
-const LOOKUP = 'client.dns.lookup'
-const RECOVERY = 'metadata.recovery.strategy'
-const TRIGGER = 'metadata.recovery.rebootstrap.trigger.ms'
+const DNS_LOOKUP = 'client.dns.lookup'
+const RECOVERY_STRATEGY = 'metadata.recovery.strategy'
+const REBOOTSTRAP_TRIGGER = 'metadata.recovery.rebootstrap.trigger.ms'
 
-/** `key` is the setting that makes the client return. */
-export const describeRebootstrap = (scenario: Scenario, key: string): RichText => [
-  'The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (',
-  settingCode(scenario, 0, key),
-  ').',
-]
+/** The scenario of an explanation has only the variant that is explained. */
+const ONLY_VARIANT = 0
 
-export const describeMissingRebootstrap = (scenario: Scenario): RichText => [
-  'The client keeps trying the brokers that it knows, and never returns to its bootstrap servers (',
-  settingCode(scenario, 0, RECOVERY),
-  ').',
-]
-
-export const describeNextAddress = (scenario: Scenario): RichText => [
-  'The client tries the next address of the same name (',
-  settingCode(scenario, 0, LOOKUP),
-  ').',
-]
-
-export const describeOnlyAddress = (scenario: Scenario): RichText => [
-  'The name has several addresses, but the client tries only the first one (',
-  settingCode(scenario, 0, LOOKUP),
-  ').',
-]
-
-export const describeOnlyTarget = (broker: string): string =>
-  `The client picks ${broker} for every attempt in this run, and does not try the other brokers.`
-
-export const CONNECTS_IN_PARALLEL =
-  'The client does not wait for a broker that is silent. It also connects to other brokers, and uses the first one that responds.'
-
-export function clientRebootstraps({ trace, scenario, analysis, hasEnded }: ConnectionFacts): Explanation {
-  const row = analysis.rebootstrapRow
-  if (row < 0 || !hasEnded || !hasDepartedBroker(scenario)) return undefined
-  if (!hasRule(trace, row, REBOOTSTRAP_TRIGGERED)) return { text: toPlainText(describeRebootstrap(scenario, RECOVERY)) }
-  return { text: toPlainText(describeRebootstrap(scenario, TRIGGER)), timers: ['rebootstrap'] }
-}
-
-const hasDepartedBroker = ({ world }: Scenario): boolean => world.nodes.some(({ membership }) => membership === 'left')
-
-export function clientKeepsOldBrokers({ scenario, analysis, hasEnded }: ConnectionFacts): Explanation {
-  if (hasEnded || analysis.goal !== 'metadata' || !hasDepartedBroker(scenario)) return undefined
-  if (settingInForce(scenario, 0, RECOVERY)?.value !== 'none') return undefined
-  return { text: toPlainText(describeMissingRebootstrap(scenario)) }
-}
-
+/** These faults keep a broker from answering. */
 const BLOCKING_KINDS = [
   'black hole',
   'unreachable',
@@ -78,75 +45,156 @@ const BLOCKING_KINDS = [
   'tls mismatch',
 ]
 
-/** Whether a fault keeps a broker from answering on any of its addresses. */
-const blocksBroker = ({ on, kind, address, answers }: Fault): boolean =>
-  on && address === undefined && answers === undefined && BLOCKING_KINDS.includes(kind)
+/** Fits if brokers have left the cluster, and the client gets metadata by returning to its bootstrap servers. */
+export function clientRebootstraps({ trace, scenario, analysis, hasEnded }: ConnectionFacts): Explanation {
+  const rebootstrapEvent = analysis.rebootstrapRow
+  if (rebootstrapEvent === NO_EVENT || !hasEnded || !hasDepartedBroker(scenario)) return undefined
+  const isTriggeredByTimer = hasRule(trace, rebootstrapEvent, REBOOTSTRAP_TRIGGERED)
+  if (!isTriggeredByTimer) return { text: toPlainText(describeRebootstrap(scenario, RECOVERY_STRATEGY)) }
+  return { text: toPlainText(describeRebootstrap(scenario, REBOOTSTRAP_TRIGGER)), timers: ['rebootstrap'] }
+}
 
+/** Fits if brokers have left the cluster, and the client never gets metadata because it may not return to its bootstrap servers. */
+export function clientKeepsOldBrokers({ scenario, analysis, hasEnded }: ConnectionFacts): Explanation {
+  const stillNeedsMetadata = analysis.goal === 'metadata' && !hasEnded
+  if (!stillNeedsMetadata || !hasDepartedBroker(scenario)) return undefined
+  const strategy = settingInForce(scenario, ONLY_VARIANT, RECOVERY_STRATEGY)?.value
+  if (strategy !== 'none') return undefined
+  return { text: toPlainText(describeMissingRebootstrap(scenario)) }
+}
+
+const hasDepartedBroker = ({ world }: Scenario): boolean => world.nodes.some(({ membership }) => membership === 'left')
+
+/** Fits if the client never gets metadata, because each broker has a fault during the whole run. */
 export function noBrokerWorks({ trace, scenario, measure, hasEnded }: ConnectionFacts): Explanation {
   if (hasEnded || measure !== 'metadata') return undefined
   const { nodes, faults } = scenario.world
-  const lasting = faults.filter(
-    (fault) => blocksBroker(fault) && fault.at === 0 && (fault.until ?? Infinity) > trace.until,
-  )
-  if (!nodes.every((_, index) => lasting.some(({ node }) => node === index))) return undefined
-  if (nodes.length === 1)
+  const lastsWholeRun = ({ at, until }: Fault): boolean => at === 0 && (until ?? Infinity) > trace.until
+  const permanentFaults = faults.filter(blocksBroker).filter(lastsWholeRun)
+  const areAllBlocked = nodes.every((_, index) => permanentFaults.some(({ node }) => node === index))
+  if (!areAllBlocked) return undefined
+
+  if (nodes.length === 1) {
     return {
       text: `The client can only ask ${nodes[0].name} for metadata, and that broker does not work. So no timeout can help.`,
     }
+  }
   return {
     text: 'None of the brokers works, so no timeout can help. Whichever broker the client tries, it does not get metadata.',
   }
 }
 
+/** Returns whether a fault keeps a broker from answering any request on any of its addresses. */
+function blocksBroker({ on, kind, address, answers }: Fault): boolean {
+  const isPartial = address !== undefined || answers !== undefined
+  return on && !isPartial && BLOCKING_KINDS.includes(kind)
+}
+
+/** Fits if a broker's name has several addresses, and a Java client keeps trying the first, which does not work. */
 export function clientStaysAtFirstAddress({ trace, scenario, setback, attempts }: ConnectionFacts): Explanation {
   if (!setback || usesLibrdkafka(trace, 'producer')) return undefined
   const { host } = setback.attempt
   const { nodes, faults } = scenario.world
-  const affectsAllAddresses = faults.some((fault) => fault.node === host && blocksBroker(fault))
-  const own = attempts.filter((attempt) => attempt.host === host)
-  const repeatsFirst = own.length > 1 && own.every(({ row }) => fieldOf(trace, row, 'address') === 0)
-  if (affectsAllAddresses || !repeatsFirst || (nodes[host]?.addresses ?? 1) < 2) return undefined
+  const addressCount = nodes[host]?.addresses ?? 1
+  const areAllAddressesBlocked = faults.some((fault) => fault.node === host && blocksBroker(fault))
+  if (addressCount < 2 || areAllAddressesBlocked) return undefined
+
+  const attemptsToHost = attempts.filter((attempt) => attempt.host === host)
+  const usesOnlyFirstAddress = attemptsToHost.every((attempt) => readAddressIndex(trace, attempt) === 0)
+  if (attemptsToHost.length < 2 || !usesOnlyFirstAddress) return undefined
   return { text: `${toPlainText(describeOnlyAddress(scenario))} That address does not work.` }
 }
 
+/** Fits if one address of a broker fails, and a Java client then goes on to a later one. */
 export function clientTriesNextAddress({ trace, scenario, setback, attempts, hasEnded }: ConnectionFacts): Explanation {
   if (!setback || !hasEnded || usesLibrdkafka(trace, 'producer')) return undefined
-  const failed = setback.attempt
-  const isOtherAddress = (row: number): boolean =>
-    fieldOf(trace, row, 'address') > fieldOf(trace, failed.row, 'address')
-  if (!attempts.some(({ host, row }) => host === failed.host && row > failed.row && isOtherAddress(row)))
-    return undefined
-  const next = toPlainText(describeNextAddress(scenario))
-  const length = formatResultDuration(lengthOf(setback))
-  if (setback.end === 'refused') return { text: `An address refuses the connection at once. ${next}` }
-  if (setback.end === 'request timeout' && setback.problem !== 'slow response')
+  const failedAttempt = setback.attempt
+  // An attempt's `row` is the index of the event that starts it.
+  const laterAttempts = attempts.filter(({ host, row }) => host === failedAttempt.host && row > failedAttempt.row)
+  const triesLaterAddress = laterAttempts.some(
+    (attempt) => readAddressIndex(trace, attempt) > readAddressIndex(trace, failedAttempt),
+  )
+  if (!triesLaterAddress) return undefined
+
+  const failure = explainFailedAddress(setback)
+  if (!failure) return undefined
+  return { ...failure, text: `${failure.text} ${toPlainText(describeNextAddress(scenario))}` }
+}
+
+/** Returns how the attempt at an address fails, or undefined if there is no sentence for that. */
+function explainFailedAddress(setback: Setback): Explanation {
+  const { problem, end } = setback
+  if (end === 'refused') return { text: 'An address refuses the connection at once.' }
+  if (end === 'request timeout' && problem !== 'slow response') {
     return {
-      text: `An address accepts the connection, but does not respond within the request timeout. ${next}`,
+      text: 'An address accepts the connection, but does not respond within the request timeout.',
       timers: ['request'],
     }
-  if (setback.problem !== 'unanswered SYN') return undefined
-  if (setback.end === 'kernel')
-    return { text: `An address does not answer, and Linux gives up after ${length}. ${next}`, timers: ['syn-retries'] }
-  if (setback.end !== 'setup timeout') return undefined
-  return { text: `An address does not answer within the setup timeout. ${next}`, timers: ['setup'] }
+  }
+  if (problem !== 'unanswered SYN') return undefined
+  if (end === 'kernel') {
+    const duration = formatResultDuration(lengthOf(setback))
+    return { text: `An address does not answer, and Linux gives up after ${duration}.`, timers: ['syn-retries'] }
+  }
+  if (end === 'setup timeout')
+    return { text: 'An address does not answer within the setup timeout.', timers: ['setup'] }
+  return undefined
 }
 
-export function clientConnectsInParallel({
-  analysis,
-  setback,
-  attempts,
-  hasEnded,
-  wait,
-}: ConnectionFacts): Explanation {
-  if (!hasEnded || analysis.goal !== 'metadata' || !setback || setback.to <= wait.to) return undefined
-  const isOvertaken = attempts.some(
+/** Returns which of the broker's addresses an attempt uses, from 0. */
+const readAddressIndex = (trace: Trace, attempt: ConnectionAttempt): number => fieldOf(trace, attempt.row, 'address')
+
+/** Fits if the client gets metadata from one broker while another is still silent. */
+export function clientConnectsInParallel(facts: ConnectionFacts): Explanation {
+  const { analysis, setback, attempts, hasEnded, wait } = facts
+  const getsMetadata = analysis.goal === 'metadata' && hasEnded
+  if (!getsMetadata || !setback) return undefined
+  const outlastsWait = setback.to > wait.to
+  const endsWithError = setback.end === 'refused' || setback.end === 'unreachable' || setback.end === 'reset'
+  if (!outlastsWait || endsWithError) return undefined
+
+  const isOtherBrokerReady = attempts.some(
     ({ host, readyAt = Infinity }) => host !== setback.attempt.host && readyAt <= wait.to,
   )
-  const isSilent = setback.end !== 'refused' && setback.end !== 'unreachable' && setback.end !== 'reset'
-  return isOvertaken && isSilent ? { text: CONNECTS_IN_PARALLEL } : undefined
+  return isOtherBrokerReady ? { text: CONNECTS_IN_PARALLEL } : undefined
 }
 
+/** Fits if each attempt goes to the same broker without success, although the cluster has others. */
 export function clientPicksOnlyOneBroker({ trace, analysis, setback }: ConnectionFacts): Explanation {
   if (analysis.onlyTarget === undefined || !setback) return undefined
   return { text: `${describeSetback(trace, setback)} ${describeOnlyTarget(analysis.onlyTarget)}` }
 }
+
+// The following sentences also describe a tested cause, in results/statements.ts. `settingCode` writes a setting with its
+// value, such as metadata.recovery.strategy=none.
+
+/** `key` is the setting that makes the client return. */
+export const describeRebootstrap = (scenario: Scenario, key: string): RichText => [
+  'The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (',
+  settingCode(scenario, ONLY_VARIANT, key),
+  ').',
+]
+
+export const describeMissingRebootstrap = (scenario: Scenario): RichText => [
+  'The client keeps trying the brokers that it knows, and never returns to its bootstrap servers (',
+  settingCode(scenario, ONLY_VARIANT, RECOVERY_STRATEGY),
+  ').',
+]
+
+export const describeNextAddress = (scenario: Scenario): RichText => [
+  'The client tries the next address of the same name (',
+  settingCode(scenario, ONLY_VARIANT, DNS_LOOKUP),
+  ').',
+]
+
+export const describeOnlyAddress = (scenario: Scenario): RichText => [
+  'The name has several addresses, but the client tries only the first one (',
+  settingCode(scenario, ONLY_VARIANT, DNS_LOOKUP),
+  ').',
+]
+
+export const describeOnlyTarget = (broker: string): string =>
+  `The client picks ${broker} for every attempt in this run, and does not try the other brokers.`
+
+export const CONNECTS_IN_PARALLEL =
+  'The client does not wait for a broker that is silent. It also connects to other brokers, and uses the first one that responds.'

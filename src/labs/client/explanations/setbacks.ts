@@ -1,16 +1,22 @@
-// Lists what keeps a client from its brokers, so that an explanation can name what took most of a wait.
+// Lists what keeps a client from its brokers, so that an explanation can name what took most of a wait. A setback is a time
+// in which one connection does not work, with the problem and the way in which it ends. Times are in ms.
 //
 // For example, a broker freezes from 1 s to 41 s. A request at 2 s is one setback until it times out at 32 s. The first
 // request of the next connection is another one, until the broker answers it at 41 s.
+//
+// A `ConnectionAttempt` covers the whole life of a connection, from its first SYN to its end. Its fields named `row`, `endRow`
+// and `requestRow` are indexes of events.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import {
   armedByOf,
+  type EventIndex,
   fieldOf,
   hasKind,
   hasRule,
+  NO_EVENT,
   rowsOfKind,
   subjectAt,
   subjectOf,
@@ -35,142 +41,186 @@ type ConnectingProblem =
   | 'cached address'
   | 'tls mismatch'
 
-/** A time in which one connection does not work. After an immediate error, it includes the pause until the next attempt. */
+/** After an immediate error, such as a refusal, a setback includes the pause until the next attempt. */
 export type Setback = Range & {
   readonly problem: ConnectingProblem | RequestFate | 'slow response' | 'reset'
   readonly attempt: ConnectionAttempt
-  /** `recovered`: the same connection works again, without a timeout. */
+  /** `recovered`: the same connection works again, without a timeout. `open`: the run ends first. */
   readonly end: AttemptEnd | 'recovered'
 }
 
+/** `host` is the index of the broker that has the fault. */
 export type FaultPeriod = Range & { readonly kind: string; readonly host: number | undefined }
-
-export const faultPeriodsOf = memoize((trace: Trace): readonly FaultPeriod[] =>
-  rowsOfKind(trace, FAULT).map((row) => ({
-    kind: wordAt(trace, row, 'what'),
-    host: subjectAt(trace, row).host,
-    from: timeOfRow(trace, row),
-    to: fieldOf(trace, row, 'until'),
-  })),
-)
-
-/** Returns the fault of one of these kinds that the setback's broker has during the setback. */
-export const faultBehind = (
-  trace: Trace,
-  { attempt, from, to }: Setback,
-  ...kinds: string[]
-): FaultPeriod | undefined =>
-  faultPeriodsOf(trace).find(
-    (fault) => kinds.includes(fault.kind) && fault.host === attempt.host && fault.from <= to && from < fault.to,
-  )
 
 /** A problem that takes a smaller share of a wait does not explain it. */
 const NOTABLE_SHARE = 0.2
 
 /** Returns the longest setback of the problem that takes most of a wait. With `brokers`, only setbacks with those brokers count. */
 export function mainSetbackIn(trace: Trace, wait: Range, brokers?: ReadonlySet<string>): Setback | undefined {
-  const overlapOf = ({ from, to }: Range): number => Math.min(to, wait.to) - Math.max(from, wait.from)
-  const during = setbacksOf(trace).filter((each) => overlapOf(each) > 0 && (!brokers || brokers.has(each.attempt.name)))
-  let main: readonly Setback[] = []
-  let mainMs = NOTABLE_SHARE * lengthOf(wait)
-  for (const alike of groupBy(during, ({ problem }) => problem).values()) {
-    const totalMs = alike.reduce((sum, each) => sum + overlapOf(each), 0)
-    if (totalMs < mainMs) continue
-    main = alike
-    mainMs = totalMs
-  }
+  let setbacks = setbacksOf(trace).filter((setback) => overlapMs(setback, wait) > 0)
+  if (brokers) setbacks = setbacks.filter(({ attempt }) => brokers.has(attempt.name))
+  const mainSetbacks = keepMainProblem(setbacks, wait)
+
   // A setback that has ended says more than one that the end of the wait cuts off.
-  const ended = main.filter(({ end, to }) => end !== 'open' && to <= wait.to)
-  const candidates = ended.length > 0 ? ended : main
-  return candidates.reduce<Setback | undefined>((a, b) => (a && overlapOf(a) >= overlapOf(b) ? a : b), undefined)
+  const endedSetbacks = mainSetbacks.filter(({ end, to }) => end !== 'open' && to <= wait.to)
+  const candidates = endedSetbacks.length > 0 ? endedSetbacks : mainSetbacks
+  let longest: Setback | undefined
+  for (const setback of candidates) {
+    if (!longest || overlapMs(setback, wait) > overlapMs(longest, wait)) longest = setback
+  }
+  return longest
 }
 
+/** Returns the setbacks of the problem that takes most of the wait in total, or none if no problem is notable. */
+function keepMainProblem(setbacks: readonly Setback[], wait: Range): readonly Setback[] {
+  let mainSetbacks: readonly Setback[] = []
+  let msToBeat = NOTABLE_SHARE * lengthOf(wait)
+  for (const withSameProblem of groupBy(setbacks, ({ problem }) => problem).values()) {
+    const totalMs = withSameProblem.reduce((sum, setback) => sum + overlapMs(setback, wait), 0)
+    if (totalMs < msToBeat) continue
+    mainSetbacks = withSameProblem
+    msToBeat = totalMs
+  }
+  return mainSetbacks
+}
+
+const overlapMs = (a: Range, b: Range): number => Math.min(a.to, b.to) - Math.max(a.from, b.from)
+
+/** Returns all setbacks of a run. A connection can have them while it connects, during its requests, and at its end. */
 export const setbacksOf = memoize((trace: Trace): readonly Setback[] => {
   const attempts = connectionAttemptsIn(trace, trace.rows)
-  const troubledRequests = firstTroubledRequestsOf(trace)
+  const troubledRequests = groupTroubledRequests(trace)
   const setbacks: Setback[] = []
-  for (const [n, attempt] of attempts.entries()) {
-    const pauseEndsAt = Math.max(attempt.endAt, attempts[n + 1]?.at ?? 0)
-    const found = [
-      connectingSetbackOf(trace, attempt, pauseEndsAt),
-      ...requestSetbacksOf(trace, attempt, troubledRequests.get(attempt.row) ?? []),
-      lossOf(trace, attempt, pauseEndsAt),
-    ]
-    for (const setback of found) if (setback) setbacks.push(setback)
+  for (const [index, attempt] of attempts.entries()) {
+    const nextAttemptAt = attempts[index + 1]?.at ?? 0
+    const pauseEndsAt = Math.max(attempt.endAt, nextAttemptAt)
+
+    const connectingSetback = findConnectingSetback(trace, attempt, pauseEndsAt)
+    if (connectingSetback) setbacks.push(connectingSetback)
+    setbacks.push(...listRequestSetbacks(trace, attempt, troubledRequests.get(attempt.row) ?? []))
+    const closingSetback = findClosingSetback(trace, attempt, pauseEndsAt)
+    if (closingSetback) setbacks.push(closingSetback)
   }
   return setbacks
 })
 
-/** Returns the SEND rows of the requests that meet a fault, by the CONNECT row of their connection. Those that wait behind such a request are left out. */
-function firstTroubledRequestsOf(trace: Trace): Map<number, number[]> {
-  const byConnection = new Map<number, number[]>()
-  const connections = new Map<number, { readonly row: number; troubledUntilRow: number }>()
-  for (const row of rowsOfKind(trace, CONNECT, SEND)) {
-    if (hasKind(trace, row, CONNECT)) {
-      connections.set(subjectOf(trace, row), { row, troubledUntilRow: -1 })
-      continue
-    }
-    const connection = connections.get(subjectOf(trace, row))
-    if (!connection || row < connection.troubledUntilRow || !requestFateOf(trace, row)) continue
-    connection.troubledUntilRow = responseRowOf(trace, row) ?? Infinity
-    byConnection.set(connection.row, [...(byConnection.get(connection.row) ?? []), row])
-  }
-  return byConnection
-}
-
-function connectingSetbackOf(trace: Trace, attempt: ConnectionAttempt, pauseEndsAt: number): Setback | undefined {
-  const { at: from, endAt, end, tcpUp, synsLost, synAt } = attempt
+function findConnectingSetback(trace: Trace, attempt: ConnectionAttempt, pauseEndsAt: number): Setback | undefined {
+  const { at: from, endAt, end, synAt: lastSynAt } = attempt
+  const hasLostSyn = attempt.synsLost > 0
   if (attempt.stalled) return { problem: 'stalled handshake', attempt, from, to: endAt, end }
-  if (tcpUp && synsLost > 0) return { problem: 'unanswered SYN', attempt, from, to: synAt, end: 'recovered' }
-  if (tcpUp) return undefined
-  const addressProblem = addressProblemOf(trace, attempt)
-  if (end === 'refused' || end === 'unreachable')
-    return { problem: addressProblem ?? end, attempt, from, to: pauseEndsAt, end }
-  if (synsLost > 0) return { problem: addressProblem ?? 'unanswered SYN', attempt, from, to: endAt, end }
+  if (attempt.tcpUp) {
+    return hasLostSyn ? { problem: 'unanswered SYN', attempt, from, to: lastSynAt, end: 'recovered' } : undefined
+  }
+
+  // TCP never connects.
+  const addressProblem = findAddressProblem(trace, attempt)
+  const failsAtOnce = end === 'refused' || end === 'unreachable'
+  if (failsAtOnce) return { problem: addressProblem ?? end, attempt, from, to: pauseEndsAt, end }
+  if (hasLostSyn) return { problem: addressProblem ?? 'unanswered SYN', attempt, from, to: endAt, end }
   const hasTimedOut = end === 'setup timeout' || end === 'kernel'
   return hasTimedOut ? { problem: 'slow handshake', attempt, from, to: endAt, end } : undefined
 }
 
 /** Returns what is wrong with the address of a failed attempt, if the broker has another one. */
-function addressProblemOf(trace: Trace, { row, host, at }: ConnectionAttempt): ConnectingProblem | undefined {
-  if (hasRule(trace, row, OLD_ADDRESS_CACHED)) return 'cached address'
+function findAddressProblem(
+  trace: Trace,
+  { row: connectEvent, host, at }: ConnectionAttempt,
+): ConnectingProblem | undefined {
+  if (hasRule(trace, connectEvent, OLD_ADDRESS_CACHED)) return 'cached address'
   const faults = faultPeriodsOf(trace)
-  if (!faults.some(({ kind }) => kind === 'wrong address' || kind === 'new address')) return undefined
-  const begun = faults.filter((fault) => fault.host === host && fault.from <= at)
-  const active = begun.filter(({ to }) => at < to)
-  // Bootstrap servers have negative ids.
-  const usesAdvertisedAddress = (subjectAt(trace, row).node ?? -1) >= 0
-  if (usesAdvertisedAddress && active.some(({ kind }) => kind === 'wrong address')) return 'wrong address'
-  return active.length === 0 && begun.some(({ kind }) => kind === 'new address') ? 'old address' : undefined
+  const hasAddressFault = faults.some(({ kind }) => kind === 'wrong address' || kind === 'new address')
+  if (!hasAddressFault) return undefined
+
+  const startedFaults = faults.filter((fault) => fault.host === host && fault.from <= at)
+  const activeFaults = startedFaults.filter(({ to }) => at < to)
+  // Bootstrap servers have negative ids. The address of any other node comes from the metadata.
+  const usesAdvertisedAddress = (subjectAt(trace, connectEvent).node ?? -1) >= 0
+  if (usesAdvertisedAddress && activeFaults.some(({ kind }) => kind === 'wrong address')) return 'wrong address'
+  const worksAtNewAddress = activeFaults.length === 0 && startedFaults.some(({ kind }) => kind === 'new address')
+  return worksAtNewAddress ? 'old address' : undefined
 }
 
-function requestSetbacksOf(trace: Trace, attempt: ConnectionAttempt, troubledRows: readonly number[]): Setback[] {
-  const { end, endAt, endRow } = attempt
-  const setbacks = troubledRows.map((row): Setback => {
-    const start = { problem: requestFateOf(trace, row) ?? 'lost', attempt, from: timeOfRow(trace, row) }
-    const responseRow = responseRowOf(trace, row)
-    if (responseRow === undefined) return { ...start, to: endAt, end }
-    return { ...start, to: timeOfRow(trace, responseRow), end: 'recovered' }
+/**
+ * Returns the SEND events of the troubled requests, by the CONNECT event of their connection. A request is troubled if it is
+ * lost, or the broker does not read or answer it. The requests that wait behind such a request are left out.
+ */
+function groupTroubledRequests(trace: Trace): Map<EventIndex, EventIndex[]> {
+  const sendsByConnect = new Map<EventIndex, EventIndex[]>()
+  // The subject of these events is the node that the client talks to. Each has one connection at a time.
+  const connectionBySubject = new Map<number, { readonly connectEvent: EventIndex; troubleEndEvent: EventIndex }>()
+  for (const event of rowsOfKind(trace, CONNECT, SEND)) {
+    const subject = subjectOf(trace, event)
+    if (hasKind(trace, event, CONNECT)) {
+      connectionBySubject.set(subject, { connectEvent: event, troubleEndEvent: NO_EVENT })
+      continue
+    }
+    const connection = connectionBySubject.get(subject)
+    if (!connection) continue
+    const waitsBehindOther = event < connection.troubleEndEvent
+    if (waitsBehindOther || !requestFateOf(trace, event)) continue
+
+    connection.troubleEndEvent = responseRowOf(trace, event) ?? Infinity
+    const sends = sendsByConnect.get(connection.connectEvent) ?? []
+    sends.push(event)
+    sendsByConnect.set(connection.connectEvent, sends)
+  }
+  return sendsByConnect
+}
+
+function listRequestSetbacks(
+  trace: Trace,
+  attempt: ConnectionAttempt,
+  troubledSends: readonly EventIndex[],
+): Setback[] {
+  const { end, endAt } = attempt
+  const setbacks = troubledSends.map((sendEvent): Setback => {
+    const problem = requestFateOf(trace, sendEvent) ?? 'lost'
+    const from = timeOfRow(trace, sendEvent)
+    const responseEvent = responseRowOf(trace, sendEvent)
+    if (responseEvent === undefined) return { problem, attempt, from, to: endAt, end }
+    return { problem, attempt, from, to: timeOfRow(trace, responseEvent), end: 'recovered' }
   })
-  const isExplained = attempt.stalled || setbacks.some((setback) => setback.end === end)
-  if (isExplained || !attempt.tcpUp) return setbacks
-  if (end === 'setup timeout')
-    return [...setbacks, { problem: 'slow handshake', attempt, from: attempt.at, to: endAt, end }]
-  if (end !== 'request timeout') return setbacks
-  return [
-    ...setbacks,
-    { problem: 'slow response', attempt, from: timeOfRow(trace, armedByOf(trace, endRow)), to: endAt, end },
-  ]
+
+  const isEndExplained = attempt.stalled || setbacks.some((setback) => setback.end === end)
+  if (isEndExplained || !attempt.tcpUp) return setbacks
+
+  // If a timeout still ends the connection, the broker was only slow.
+  if (end === 'setup timeout') setbacks.push({ problem: 'slow handshake', attempt, from: attempt.at, to: endAt, end })
+  if (end === 'request timeout') {
+    const timerStartAt = timeOfRow(trace, armedByOf(trace, attempt.endRow))
+    setbacks.push({ problem: 'slow response', attempt, from: timerStartAt, to: endAt, end })
+  }
+  return setbacks
 }
 
-/** Returns the setback of an open connection that the broker closes or resets. */
-function lossOf(trace: Trace, attempt: ConnectionAttempt, pauseEndsAt: number): Setback | undefined {
-  const { end, endRow, endAt, at, tcpUp } = attempt
-  if (!tcpUp || endRow < 0) return undefined
-  if (hasRule(trace, endRow, TLS_MISMATCH)) return { problem: 'tls mismatch', attempt, from: at, to: pauseEndsAt, end }
-  if (end !== 'reset' || hasRule(trace, endRow, BROKER_CLOSED_IDLE)) return undefined
-  // The reset comes at the end of the wait of a request that it cancels.
-  const from = attempt.asking ? timeOfRow(trace, attempt.requestRow) : endAt
-  const hasEarlierProblem = attempt.asking && requestFateOf(trace, attempt.requestRow) !== undefined
-  return { problem: 'reset', attempt, from: hasEarlierProblem ? endAt : from, to: pauseEndsAt, end }
+/** Returns the setback of an open connection that the broker closes or resets, unless it does so because it is idle. */
+function findClosingSetback(trace: Trace, attempt: ConnectionAttempt, pauseEndsAt: number): Setback | undefined {
+  const { end, endRow: endEvent, requestRow: lastRequestEvent, asking: hasRequestInFlight } = attempt
+  if (!attempt.tcpUp || endEvent === NO_EVENT) return undefined
+  if (hasRule(trace, endEvent, TLS_MISMATCH))
+    return { problem: 'tls mismatch', attempt, from: attempt.at, to: pauseEndsAt, end }
+  if (end !== 'reset' || hasRule(trace, endEvent, BROKER_CLOSED_IDLE)) return undefined
+
+  // The wait of a request that the reset cancels is part of this setback, unless that request has a problem of its own.
+  const includesRequest = hasRequestInFlight && requestFateOf(trace, lastRequestEvent) === undefined
+  const from = includesRequest ? timeOfRow(trace, lastRequestEvent) : attempt.endAt
+  return { problem: 'reset', attempt, from, to: pauseEndsAt, end }
+}
+
+/** Returns the faults of a run, as its trace has recorded them. */
+export const faultPeriodsOf = memoize((trace: Trace): readonly FaultPeriod[] =>
+  rowsOfKind(trace, FAULT).map((event) => ({
+    kind: wordAt(trace, event, 'what'),
+    host: subjectAt(trace, event).host,
+    from: timeOfRow(trace, event),
+    to: fieldOf(trace, event, 'until'),
+  })),
+)
+
+/** Returns the fault of one of these kinds that the setback's broker has during the setback. */
+export function faultBehind(trace: Trace, setback: Setback, ...kinds: string[]): FaultPeriod | undefined {
+  return faultPeriodsOf(trace).find(({ kind, host, from, to }) => {
+    const overlapsSetback = from <= setback.to && setback.from < to
+    return kinds.includes(kind) && host === setback.attempt.host && overlapsSetback
+  })
 }

@@ -1,159 +1,253 @@
-// Divides the time of each connection into phases, for the lane of state.
+// Divides the time of each of a client's connections into phases, such as connecting, ready or silent. The lane that shows
+// the client's state (state.ts) then draws, at each instant, the phase that matters most. Times are in ms.
+//
+// For example, a connection is ready from 0.1 s, and a request at 2 s gets no response until it times out at 32 s:
+//
+//   opening     ▪
+//   ready        ██████████████████
+//   silent         ████████████████
+//   given up                       ██   until the next attempt
+//
+// So the phases of one connection can overlap.
 
 import type { TimerPeriod } from '../../../base/core/timers.ts'
-import { kindOf, rowsOfKind, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  type EventIndex,
+  kindOf,
+  NO_EVENT,
+  rowsOfKind,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { ClientWorld } from '../../../simulation/client/input/world.ts'
 import * as kind from '../../../simulation/client/trace/events.ts'
 import { CLOSED } from '../../../simulation/client/trace/producerEvents.ts'
 import { isRequestTimeout } from '../../../simulation/client/trace/timeoutRules.ts'
-import { type ConnectionHistory, connectionsOf } from '../../shared/client/results/connectionHistory.ts'
+import {
+  type ConnectionHistory,
+  type ConnectionSnapshot,
+  connectionsOf,
+} from '../../shared/client/results/connectionHistory.ts'
 
-/**
- * `silent`: a request gets no response in the usual time. `dropped`: a load balancer has dropped the connection.
- * `failing`: attempts fail at once, or back off. `opening`: an attempt succeeds in the usual time, or is to a bootstrap
- * server, which the client no longer needs once another broker is ready. `unused`: see unusedPhases.ts.
- * `given up`: the client has closed the connection after a request timeout, and does not open it again yet.
- */
 export type PhaseKind =
+  /** The application has closed the whole client. */
   | 'closed'
+  /** A request gets no response in the usual time. */
   | 'silent'
+  /** An attempt takes longer than usual. */
   | 'connecting'
+  /** Attempts fail at once, or back off. */
   | 'failing'
+  /** A load balancer has dropped the idle connection, and the client does not know it. */
   | 'dropped'
+  /** The connection to a faulty broker is ready, but has nothing to send. unusedPhases.ts adds these phases. */
   | 'unused'
   | 'ready'
+  /** An attempt succeeds in the usual time, or is to a bootstrap server, which is not needed once another broker is ready. */
   | 'opening'
+  /** The client has closed the connection after a request timeout, and does not open it again yet. */
   | 'given up'
 
-/** Times are in ms. The phases of a connection can overlap. */
 export type Phase = {
   kind: PhaseKind
   readonly broker: string
   readonly from: number
   to: number
-  row: number
+  /** The event that a click on the phase selects. */
+  row: EventIndex
   /** It belongs to one of librdkafka's overlapping attempts to get any connection, so a ready connection replaces it. */
   readonly isSpare?: boolean
   /** A silence follows a request timeout that has closed the previous connection, without a response in between. */
   readonly isReopened?: boolean
 }
 
+/** `order` is the event at which the phase becomes known. */
+type OrderedPhase = Phase & { readonly order: EventIndex }
+
 /** A response is overdue after twice its usual time and this many ms. */
 const TOLERANCE_MS = 100
 /** An attempt that follows a backoff within this many ms continues the series of attempts. */
 const RETRY_WITHIN_MS = 1000
 
-/** The time in ms after which a request no longer counts as working. */
-export function overdueAfterIn({ hosts }: ClientWorld): number {
-  const times = hosts.flatMap(({ conditions }) =>
-    conditions[0].map((each) => each.latencyOut + each.latencyBack + each.service),
-  )
-  return 2 * Math.min(...times) + TOLERANCE_MS
-}
-
-/** The phases of all connections. Of 2 phases of a kind that start together, the later one in the list is drawn. */
+/** Returns the phases of all connections. Of two phases of a kind that start together, the later one in the list is drawn. */
 export function phasesOf(trace: Trace, world: ClientWorld, periods: readonly TimerPeriod[]): Phase[] {
-  const overdueAfter = overdueAfterIn(world)
-  const phases = connectionsOf(trace, world)
-    .flatMap((each) => {
-      if (!each) return []
-      const own = [
-        ...stagesOf(trace, each, overdueAfter),
-        ...silencesOf(trace, each, overdueAfter),
-        ...timesGivenUp(trace, each),
-      ]
-      return usesLibrdkafka(trace, 'producer') && !isLeader(world, each.subject.node) ? withSpareAttempts(own) : own
+  const overdueAfterMs = overdueAfterIn(world)
+  const connections = connectionsOf(trace, world).filter((connection) => connection !== undefined)
+  const phases = connections.flatMap((connection) => listPhasesOfConnection(trace, world, connection, overdueAfterMs))
+  phases.sort((a, b) => a.order - b.order)
+
+  for (const event of rowsOfKind(trace, CLOSED)) {
+    phases.push({
+      kind: 'closed',
+      broker: '',
+      from: timeOfRow(trace, event),
+      to: trace.until,
+      row: event,
+      order: event,
     })
-    .sort((a, b) => a.order - b.order)
-  for (const row of rowsOfKind(trace, CLOSED))
-    phases.push({ kind: 'closed', broker: '', from: timeOfRow(trace, row), to: trace.until, row, order: row })
-  for (const { timer, end, endedAt, armedRow } of periods) {
-    if (timer !== 'idle-limit' || end !== 'expired') continue
-    const ready = phases.findLast(
-      (each) =>
-        each.kind === 'ready' && each.from <= endedAt && subjectOf(trace, each.row) === subjectOf(trace, armedRow),
-    )
-    if (ready) phases.push({ ...ready, kind: 'dropped', from: endedAt })
   }
+  addDroppedPhases(phases, trace, periods)
   return phases.filter(({ from, to }) => to > from)
 }
 
-/** `order` is the row at which the phase becomes known. */
-type OrderedPhase = Phase & { readonly order: number }
-
-/** Whether the caller or the producer can need this node. */
-const isLeader = ({ caller, producer }: ClientWorld, node: number | undefined): boolean =>
-  caller.leader === node || (producer?.leaders.some(({ leaders }) => leaders.includes(node)) ?? false)
-
-/** Marks the phases in which the connection is not ready. */
-function withSpareAttempts(phases: readonly OrderedPhase[]): OrderedPhase[] {
-  const ready = phases.filter((phase) => phase.kind === 'ready')
-  return phases.map((phase) =>
-    ready.some(({ from, to }) => from <= phase.from && phase.from < to) ? phase : { ...phase, isSpare: true },
-  )
+/** Returns the time in ms after which a response is overdue. The usual time is that of the fastest broker. */
+export function overdueAfterIn({ hosts }: ClientWorld): number {
+  // `conditions` has a list for each address of a host, with an entry for each change during the run.
+  const conditions = hosts.flatMap((host) => host.conditions[0])
+  const responseTimesMs = conditions.map(({ latencyOut, latencyBack, service }) => latencyOut + latencyBack + service)
+  return 2 * Math.min(...responseTimesMs) + TOLERANCE_MS
 }
 
-/** Each attempt with its backoff, and the times in which the connection is ready. */
-function stagesOf({ until }: Trace, { states, subject }: ConnectionHistory, overdueAfter: number): OrderedPhase[] {
+function listPhasesOfConnection(
+  trace: Trace,
+  world: ClientWorld,
+  connection: ConnectionHistory,
+  overdueAfterMs: number,
+): OrderedPhase[] {
+  const phases = [
+    ...listAttemptAndReadyPhases(trace, connection, overdueAfterMs),
+    ...listSilentPhases(trace, connection, overdueAfterMs),
+    ...listGivenUpPhases(trace, connection),
+  ]
+  const hasSpareAttempts = usesLibrdkafka(trace, 'producer') && !isEverLeader(world, connection.subject.node)
+  return hasSpareAttempts ? markAttemptsAsSpare(phases) : phases
+}
+
+/** Returns whether a node is at any time a leader that the client can need. */
+function isEverLeader({ caller, producer }: ClientWorld, node: number | undefined): boolean {
+  if (caller.leader === node) return true
+  const leaderChanges = producer?.leaders ?? []
+  return leaderChanges.some(({ leaders }) => leaders.includes(node))
+}
+
+/** Returns the phases, with a mark on each that starts while the connection is not ready. */
+function markAttemptsAsSpare(phases: readonly OrderedPhase[]): OrderedPhase[] {
+  const readyPhases = phases.filter((phase) => phase.kind === 'ready')
+  return phases.map((phase) => {
+    const startsWhileReady = readyPhases.some(({ from, to }) => from <= phase.from && phase.from < to)
+    return startsWhileReady ? phase : { ...phase, isSpare: true }
+  })
+}
+
+/** Returns a phase for each attempt, for the backoff after a failed one, and for each time in which the connection is ready. */
+function listAttemptAndReadyPhases(
+  trace: Trace,
+  { states, subject }: ConnectionHistory,
+  overdueAfterMs: number,
+): OrderedPhase[] {
+  // An attempt starts with CONNECTING. Its later states, such as CHECKING_API_VERSIONS, start no new phase.
   const changes = states.filter(({ name, stage }) => stage !== 'opening' || name === 'CONNECTING')
-  return changes.flatMap(({ stage, at: from, row }, n) => {
-    if (stage === 'closed') return []
-    const end = changes.at(n + 1)
-    const what = stage === 'ready' ? stage : (subject.node ?? 0) < 0 ? 'opening' : 'connecting'
-    const phase: OrderedPhase = { kind: what, broker: subject.name, from, to: end?.at ?? until, row, order: row }
-    if (stage === 'ready' || !end) return phase
-    phase.row = end.row
-    if (end.at - from <= overdueAfter) phase.kind = end.stage === 'ready' ? 'opening' : 'failing'
-    if (end.stage === 'ready' || end.name === 'ABSENT') return phase
-    let retry = end.next
-    while (retry?.stage === 'closed') retry = retry.next
-    const backoffEnd = Math.min(Math.max(end.at, end.until), until)
-    const to = retry && retry.at - backoffEnd <= RETRY_WITHIN_MS ? retry.at : backoffEnd
-    return [phase, { ...phase, from: end.at, to, order: end.row }]
-  })
+  // Bootstrap servers have negative ids.
+  const isBootstrapServer = (subject.node ?? 0) < 0
+  const slowAttemptKind = isBootstrapServer ? 'opening' : 'connecting'
+
+  const phases: OrderedPhase[] = []
+  for (const [index, { stage, at: from, row: event }] of changes.entries()) {
+    if (stage === 'closed') continue
+    const nextState = changes.at(index + 1)
+    const phase: OrderedPhase = {
+      kind: stage === 'ready' ? 'ready' : slowAttemptKind,
+      broker: subject.name,
+      from,
+      to: nextState?.at ?? trace.until,
+      row: event,
+      order: event,
+    }
+    phases.push(phase)
+    if (stage === 'ready' || !nextState) continue
+
+    // This is an attempt with a known outcome, so a click on it selects that outcome.
+    phase.row = nextState.row
+    const hasSucceeded = nextState.stage === 'ready'
+    const isQuick = nextState.at - from <= overdueAfterMs
+    if (isQuick) phase.kind = hasSucceeded ? 'opening' : 'failing'
+    const backsOff = !hasSucceeded && nextState.name !== 'ABSENT'
+    if (backsOff)
+      phases.push({ ...phase, from: nextState.at, to: findEndOfBackoff(trace, nextState), order: nextState.row })
+  }
+  return phases
 }
 
-/** Returns the time from each request timeout that closes the connection until the next attempt. */
-function timesGivenUp(trace: Trace, { states, subject }: ConnectionHistory): OrderedPhase[] {
-  const timedOut = states.filter(
-    ({ lossRow }) => lossRow >= 0 && kindOf(trace, lossRow) === kind.CLOSE && isRequestTimeout(ruleOf(trace, lossRow)),
-  )
-  return timedOut.map(({ lossRow: row, next }) => {
-    let attempt = next
-    while (attempt?.stage === 'closed') attempt = attempt.next
-    const to = attempt?.at ?? trace.until
-    return { kind: 'given up', broker: subject.name, from: timeOfRow(trace, row), to, row, order: row }
-  })
+/** Returns when the backoff after a failed attempt ends, or when the next attempt starts if it follows soon after that. */
+function findEndOfBackoff(trace: Trace, closedState: ConnectionSnapshot): number {
+  const backoffEndAt = Math.min(Math.max(closedState.at, closedState.until), trace.until)
+  const nextAttempt = findNextOpenState(closedState)
+  const retriesSoon = nextAttempt !== undefined && nextAttempt.at - backoffEndAt <= RETRY_WITHIN_MS
+  return retriesSoon ? nextAttempt.at : backoffEndAt
 }
 
-/** The long times since a request or since the last response. With acks=0, they last from a loss to the next arrival. */
-function silencesOf(trace: Trace, { steps, subject }: ConnectionHistory, overdueAfter: number): OrderedPhase[] {
-  const silences: OrderedPhase[] = []
-  let start: number | undefined
+function findNextOpenState(state: ConnectionSnapshot): ConnectionSnapshot | undefined {
+  let next = state.next
+  while (next?.stage === 'closed') next = next.next
+  return next
+}
+
+/** Returns a phase from each request timeout that closes the connection until the next attempt. */
+function listGivenUpPhases(trace: Trace, { states, subject }: ConnectionHistory): OrderedPhase[] {
+  const phases: OrderedPhase[] = []
+  for (const state of states) {
+    const lossEvent = state.lossRow
+    if (lossEvent === NO_EVENT || !isCloseByRequestTimeout(trace, lossEvent)) continue
+    const from = timeOfRow(trace, lossEvent)
+    const to = findNextOpenState(state)?.at ?? trace.until
+    phases.push({ kind: 'given up', broker: subject.name, from, to, row: lossEvent, order: lossEvent })
+  }
+  return phases
+}
+
+function isCloseByRequestTimeout(trace: Trace, event: EventIndex): boolean {
+  return kindOf(trace, event) === kind.CLOSE && isRequestTimeout(ruleOf(trace, event))
+}
+
+/**
+ * Returns the long silences. A silence starts with a request, or with the last response if more are missing. With acks=0,
+ * there are no responses, so it lasts from a lost packet until the next one reaches the broker.
+ */
+function listSilentPhases(trace: Trace, { steps, subject }: ConnectionHistory, overdueAfterMs: number): OrderedPhase[] {
+  const phases: OrderedPhase[] = []
+  let startEvent: EventIndex | undefined
   let isReopened = false
-  const end = (order: number, to: number, hasTimedOut: boolean): void => {
-    if (start !== undefined && (hasTimedOut || to - timeOfRow(trace, start) > overdueAfter))
-      silences.push({
-        kind: 'silent',
-        broker: subject.name,
-        from: timeOfRow(trace, start),
-        to,
-        row: start,
-        order,
-        isReopened,
-      })
-    start = undefined
-    isReopened ||= hasTimedOut
+
+  /** Ends the current silence, if there is one. It gets a phase if it was long, or has led to a timeout. */
+  function endSilence(endEvent: EventIndex, to: number, hasTimedOut: boolean): void {
+    if (startEvent === undefined) return
+    const from = timeOfRow(trace, startEvent)
+    if (hasTimedOut || to - from > overdueAfterMs) {
+      phases.push({ kind: 'silent', broker: subject.name, from, to, row: startEvent, order: endEvent, isReopened })
+    }
+    startEvent = undefined
   }
-  for (const { row, state, unanswered } of steps) {
-    const what = kindOf(trace, row)
-    const hasArrived = what === kind.RECEIVE || (what === kind.REACHED && unanswered <= 0)
-    if (hasArrived || what === kind.CLOSE || (row === state.row && state.stage !== 'opening'))
-      end(row, timeOfRow(trace, row), what === kind.CLOSE && isRequestTimeout(ruleOf(trace, row)))
+
+  // A step is one event of the connection, with the state and the number of unanswered requests after it.
+  for (const { row: event, state, unanswered } of steps) {
+    const eventKind = kindOf(trace, event)
+    const hasArrived = eventKind === kind.RECEIVE || (eventKind === kind.REACHED && unanswered <= 0)
+    const becomesReadyOrClosed = event === state.row && state.stage !== 'opening'
+    const hasTimedOut = isCloseByRequestTimeout(trace, event)
+    if (hasArrived || eventKind === kind.CLOSE || becomesReadyOrClosed)
+      endSilence(event, timeOfRow(trace, event), hasTimedOut)
+
+    if (hasTimedOut) isReopened = true
     if (hasArrived) isReopened = false
-    if (unanswered > 0 || (what === kind.LOST && state.stage !== 'closed')) start ??= row
+
+    const losesPacket = eventKind === kind.LOST && state.stage !== 'closed'
+    if (unanswered > 0 || losesPacket) startEvent ??= event
   }
-  end(trace.rows, trace.until, false)
-  return silences
+  endSilence(trace.rows, trace.until, false)
+  return phases
+}
+
+/** Adds a phase for each connection that a load balancer drops. It lasts as long as the client takes it for ready. */
+function addDroppedPhases(phases: OrderedPhase[], trace: Trace, periods: readonly TimerPeriod[]): void {
+  for (const { timer, end, endedAt: droppedAt, armedRow: armingEvent } of periods) {
+    if (timer !== 'idle-limit' || end !== 'expired') continue
+    const isOfSameConnection = (phase: Phase): boolean => subjectOf(trace, phase.row) === subjectOf(trace, armingEvent)
+    const readyPhase = phases.findLast(
+      (phase) => phase.kind === 'ready' && phase.from <= droppedAt && isOfSameConnection(phase),
+    )
+    if (readyPhase) phases.push({ ...readyPhase, kind: 'dropped', from: droppedAt })
+  }
 }
