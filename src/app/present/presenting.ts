@@ -7,6 +7,8 @@ import './present.css'
 
 type StepMoves = { next(): void; back(): void }
 
+const ARROW_KEYS = ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']
+
 /** Matches the elements that use the arrow keys themselves: fields, and the timers and faults that can be moved. */
 const ARROW_KEY_USERS = 'input, select, textarea, .timeline-timer, .fault-label'
 
@@ -57,7 +59,7 @@ export function useStepKeys(moves: StepMoves): void {
 /** Returns what a key does. Left and Right always work, and the others only during a presentation. */
 function findKeyAction({ key, target }: KeyboardEvent, { next, back }: StepMoves): (() => void) | undefined {
   const targetUsesArrows = target instanceof Element && target.matches(ARROW_KEY_USERS)
-  if (targetUsesArrows && key.startsWith('Arrow')) return undefined
+  if (targetUsesArrows && ARROW_KEYS.includes(key)) return undefined
   if (key === 'ArrowRight') return next
   if (key === 'ArrowLeft') return back
 
