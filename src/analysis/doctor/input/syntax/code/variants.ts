@@ -1,140 +1,94 @@
-// Works out which settings of a map in source code apply together.
+// Works out which settings of a map in source code apply together. The settings of two branches may never meet, so a
+// conflict between them is no mistake. For example:
+//
+//   props.put("acks", "all");
+//   if (fast) props.put("linger.ms", 0);
+//   if (secure) props.put("ssl.protocol", "TLS");
+//
+// This gives two lists of settings, which are called variants here: one with linger.ms and one without it. Both have acks
+// and ssl.protocol, because a branch with only such a security setting is not worth a variant of its own.
+//
+// Each entry has the path of its `branches`, such as `['if 2']` for the condition in line 2, or `['function 7', 'else 9']`.
 
 import { groupBy } from '../../../../../base/core/groupBy.ts'
-import { memoize } from '../../../../../base/core/memoize.ts'
-import { functionAround, functionName } from './blocks.ts'
-import type { Base, CodeMap, MapChange, MapEntry } from './maps.ts'
+import type { MapEntry } from './codeMap.ts'
 
-export const ADDRESS = /^(bootstrap\.?servers|metadata\.broker\.list)$/i
-/** Settings that no rule relates to others. A branch that has only these is no configuration of its own. */
-const INDEPENDENT = /ssl|sasl|secur|serializer|servers|broker.?list|(client|group).?id|debug|schema|interceptor/i
-const MAX_BRANCHES = 20
-const MAX_BASES = 4
-const MAX_BASE_DEPTH = 3
+/** Matches `bootstrap.servers`, `BootstrapServers` or `metadata.broker.list`. */
+export const ADDRESS_KEY = /^(bootstrap\.?servers|metadata\.broker\.list)$/i
+/** Matches the settings that no rule relates to others, such as `ssl.protocol` or `client.id`. */
+const INDEPENDENT_KEY = /ssl|sasl|secur|serializer|servers|broker.?list|(client|group).?id|debug|schema|interceptor/i
+const MAX_MERGED_BRANCHES = 20
+/** The path of the entries that are in no branch. */
+const NO_BRANCH = ''
 
-/** `entries` and the settings of `base` that they do not override. */
-function over(base: readonly MapEntry[], entries: readonly MapEntry[]): MapEntry[] {
-  const keys = new Set(entries.map(({ key }) => key))
-  return [...base.filter(({ key }) => !keys.has(key)), ...entries]
+/** Returns one list of settings for each way through the branches that is worth checking. */
+export function splitIntoVariants(entries: readonly MapEntry[]): MapEntry[][] {
+  const entriesByPath = groupBy(entries, joinPath)
+  const setupPath = findSetupPath(entries)
+  const branches = [...entriesByPath.values()].filter(([first]) => ![NO_BRANCH, setupPath].includes(joinPath(first)))
+
+  let common = override(entriesByPath.get(NO_BRANCH) ?? [], entriesByPath.get(setupPath) ?? [])
+  const minorBranches = branches.filter((branch) => !branch.some(isWorthChecking))
+  for (const branch of minorBranches.slice(0, MAX_MERGED_BRANCHES)) common = mergeMinorBranch(common, branch)
+
+  const majorBranches = branches.filter((branch) => branch.some(isWorthChecking))
+  const variants = majorBranches.map(([first]) => followPath(common, first.branches, entriesByPath))
+
+  // The common settings are a variant too, unless a branch is always taken or they have nothing to check.
+  const hasElse = branches.some(([first]) => joinPath(first).startsWith('else'))
+  if (variants.length > 1 && hasElse) return variants
+  if (variants.length > 0 && !common.some(isWorthChecking)) return variants
+  return [common, ...variants]
 }
 
-const withUnknownValue = (entry: MapEntry): MapEntry => ({ ...entry, value: undefined, isOverridable: false })
+/** Returns an entry whose value other code replaces with one that is not known. */
+export const markAsUnknown = (entry: MapEntry): MapEntry => ({ ...entry, value: undefined, isOverridable: false })
 
-const asOverridable = (entry: MapEntry): MapEntry => ({ ...entry, isOverridable: true })
+/** Returns an entry whose value other code may replace, but need not. */
+export const markAsOverridable = (entry: MapEntry): MapEntry => ({ ...entry, isOverridable: true })
 
-/** One list of settings for each branch, because the settings of two branches may never apply together. */
-function variantsOf(entries: readonly MapEntry[]): MapEntry[][] {
-  const branches = groupBy(entries, (entry) => entry.branches.join())
-  // The one function that sets the address of a field also sets it up.
-  const setups = entries.filter(({ key }) => ADDRESS.test(key)).map((entry) => entry.branches.join())
-  const main = setups.length === 1 && /^function \d+$/.test(setups[0]) ? setups[0] : ''
-  let common = over(branches.get('') ?? [], branches.get(main) ?? [])
-  const others = [...branches].filter(([path]) => path !== '' && path !== main)
-  const isOwn = ([, own]: [string, MapEntry[]]) => own.some(({ key, value }) => value && !INDEPENDENT.test(key))
-  for (const [, own] of others.filter((branch) => !isOwn(branch)).slice(0, MAX_BRANCHES)) {
-    const afterBranch = (entry: MapEntry): MapEntry => {
-      const rivals = own.filter(({ key }) => key === entry.key)
-      if (rivals.length > 0 && ADDRESS.test(entry.key)) return withUnknownValue(entry)
-      return rivals.some(({ value }) => !value) ? asOverridable(entry) : entry
-    }
-    common = over(own, common.map(afterBranch))
-  }
-  const variants = others
-    .filter(isOwn)
-    .map(([, [{ branches: path }]]) =>
-      path.reduce((all, _, i) => over(all, branches.get(path.slice(0, i + 1).join()) ?? []), common),
-    )
-  const isExhaustive = variants.length > 1 && others.some(([path]) => path.startsWith('else'))
-  const isIncomplete = variants.length > 0 && common.every(({ key, value }) => !value || INDEPENDENT.test(key))
-  return isExhaustive || isIncomplete ? variants : [common, ...variants]
+const joinPath = (entry: MapEntry): string => entry.branches.join()
+
+function isWorthChecking({ key, value }: MapEntry): boolean {
+  return Boolean(value) && !INDEPENDENT_KEY.test(key)
 }
 
-/** A setting with the offset at which it enters a map. */
-type Timed = MapEntry & { readonly at: number }
-
-type Source = { readonly source: CodeMap; readonly at: number }
-
-type Configuration = {
-  readonly map: CodeMap
-  readonly variants: readonly (readonly MapEntry[])[]
-  /** The changes with an unknown result, also those of the maps that it takes over. */
-  readonly changes: readonly MapChange[]
-  /** The file shows that a client gets the map. */
-  readonly isFinal: boolean
+/** Returns the path of the function that sets up a map in a field, which is the only one that sets its address. */
+function findSetupPath(entries: readonly MapEntry[]): string {
+  const addresses = entries.filter(({ key }) => ADDRESS_KEY.test(key))
+  if (addresses.length !== 1) return NO_BRANCH
+  const path = joinPath(addresses[0])
+  return /^function \d+$/.test(path) ? path : NO_BRANCH
 }
 
-const NEW_CLIENT =
-  /\b(?![a-z])\w*(Producer|Consumer|AdminClient)(Factory|Builder)?(<.*>|\[.*\])?(\(| = ClientConfig)|Admin(Client)?\.create\(|create::</
-
-/**
- * The configurations of the maps in `settings`, with what they take over from others. A map that is only a part of
- * others has none, because its settings may be valid only together with theirs. A setting has no value if a later
- * change names its key, and is overridable if such a change can set any key.
- */
-export function configurationsOf(
-  maps: readonly CodeMap[],
-  settings: ReadonlyMap<CodeMap, readonly MapEntry[]>,
-): Configuration[] {
-  const byFunction = groupBy(settings.keys(), ({ block }) => {
-    const home = functionAround(block)
-    return home && functionName(home)
+/** Adds a branch with nothing to check to the common settings. Those that it also sets are kept, but can become uncertain. */
+function mergeMinorBranch(common: readonly MapEntry[], branch: readonly MapEntry[]): MapEntry[] {
+  const markedCommon = common.map((entry) => {
+    const replacements = branch.filter(({ key }) => key === entry.key)
+    if (replacements.length === 0) return entry
+    if (ADDRESS_KEY.test(entry.key)) return markAsUnknown(entry)
+    const hasUnknownReplacement = replacements.some(({ value }) => !value)
+    return hasUnknownReplacement ? markAsOverridable(entry) : entry
   })
-  const variants = new Map([...settings].map(([map, own]) => [map, variantsOf(own)]))
-  const sources = new Map<CodeMap, Source[]>()
-  const parts = new Set<CodeMap>()
+  return override(branch, markedCommon)
+}
 
-  function mapOf(base: Base): CodeMap | undefined {
-    if ('map' in base) return base.map
-    const found = byFunction.get(base.call)?.filter(({ isParameter }) => isParameter || !base.isParameter)
-    return found?.length === 1 ? found[0] : undefined
+/** Returns the common settings with those of each branch along a path, from the outermost to the innermost. */
+function followPath(
+  common: MapEntry[],
+  path: readonly string[],
+  entriesByPath: ReadonlyMap<string, readonly MapEntry[]>,
+): MapEntry[] {
+  let settings = common
+  for (let depth = 1; depth <= path.length; depth++) {
+    const branch = entriesByPath.get(path.slice(0, depth).join()) ?? []
+    settings = override(settings, branch)
   }
+  return settings
+}
 
-  function sourcesOf(map: CodeMap): Source[] {
-    const known =
-      sources.get(map) ??
-      map.bases
-        .map((base) => ({ source: mapOf(base) ?? map, at: base.at }))
-        .filter(({ source }) => source !== map)
-        .slice(0, MAX_BASES)
-    sources.set(map, known)
-    return known
-  }
-
-  const changesOf = memoize((map: CodeMap): MapChange[] =>
-    map.changes.filter(({ source, isBeforeUse }) => {
-      const known = source && mapOf(source)
-      const isKnown = known && known.entries.length > 0 && known.changes.every(({ at }) => at < 0)
-      return (map.isInUse || !isBeforeUse) && !(isKnown && (!known.isParameter || 'call' in source))
-    }),
-  )
-
-  function merged(map: CodeMap, own: readonly MapEntry[], depth: number): MapEntry[] {
-    const inherited = (depth < MAX_BASE_DEPTH ? sourcesOf(map) : []).flatMap(({ source, at }): Timed[] => {
-      parts.add(source)
-      return merged(source, variants.get(source)?.[0] ?? [], depth + 1).map((entry) => ({ ...entry, at }))
-    })
-    const all = [...inherited, ...own.map((entry) => ({ ...entry, at: entry.start }))].sort((a, b) => a.at - b.at)
-    const last = new Map(all.map((entry) => [entry.key, entry]))
-    const isOwn = ({ at, start }: Timed) => at === start
-    // A key that the map itself sets twice is kept, so that it gets a note.
-    const kept = all.filter(
-      (entry) => last.get(entry.key) === entry || (depth === 0 && isOwn(entry) && isOwn(last.get(entry.key) as Timed)),
-    )
-    return kept.map((entry) => {
-      const later = changesOf(map).filter(({ at }) => at > entry.at)
-      if (later.some(({ key }) => key === entry.key)) return withUnknownValue(entry)
-      return later.some(({ key }) => key === undefined) ? asOverridable(entry) : entry
-    })
-  }
-
-  const used = maps.filter(({ isInUse, head }) => isInUse || NEW_CLIENT.test(head))
-  const passedOn = used.flatMap((map) => (changesOf(map).length === 0 ? map.bases.map(mapOf) : []))
-  const final = new Set([...used, ...passedOn])
-  const all = [...variants].map(([map, lists]) => ({
-    map,
-    variants: lists.map((own) => merged(map, own, 0)),
-    changes: [map, ...sourcesOf(map).map(({ source }) => source)].flatMap(changesOf),
-    isFinal: final.has(map),
-  }))
-  return all.filter(({ map }) => !parts.has(map) || map.isInUse)
+/** Returns the settings of `base` whose keys `overrides` lacks, and then all of `overrides`. */
+function override(base: readonly MapEntry[], overrides: readonly MapEntry[]): MapEntry[] {
+  const overriddenKeys = new Set(overrides.map(({ key }) => key))
+  return [...base.filter(({ key }) => !overriddenKeys.has(key)), ...overrides]
 }
