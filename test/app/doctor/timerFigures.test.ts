@@ -103,3 +103,32 @@ test.each([
 ])('the figures of %s', (_, text, options, ids) => {
   expect(figuresOf(text, options).map(({ figure }) => figure.id)).toEqual(ids)
 })
+
+const ofProducer = { component: 'producer', library: 'java' }
+const ofLibrdkafka = { component: 'producer', library: 'librdkafka' }
+
+test.each([
+  ['a setting that is no timer is unused', 'compression.type=lz4', ofProducer, 'not part of this figure'],
+  [
+    'a setting that the figure fixes is unused',
+    'enable.auto.commit=true',
+    { component: 'consumer' },
+    'this figure needs false',
+  ],
+  ['a key of a consumer is unused in librdkafka', 'session.timeout.ms=9000', ofLibrdkafka, 'not read by a producer'],
+])('%s', (_, text, options, why) => {
+  expect(figuresOf(text, options)[0].unused).toEqual([{ why, keys: [text.split('=')[0]] }])
+})
+
+test.each([
+  ['the queue of librdkafka is given in bytes', 'queue.buffering.max.kbytes=2048', ofLibrdkafka, 2_097_152],
+  [
+    'a broker has its own session timeout',
+    'broker.session.timeout.ms=12000\nprocess.roles=broker\nnode.id=1',
+    {},
+    12_000,
+  ],
+])('%s', (_, text, options, expected) => {
+  const values = Object.values(figuresOf(text, options)[0].figure.given)
+  expect(values.filter((value) => value === expected)).toHaveLength(1)
+})

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { timeOfLabel } from '../../../src/drawing/timeline/playback/labelTimes.ts'
 import { drawPicture, pictureFor } from '../../support/drawnPicture.ts'
+import { laneGroupOf } from '../../support/lanes.ts'
 
 test.each([900, 1600])('a label comes true with its event, wherever it stands in %i px', (width) => {
   const { groups } = pictureFor(presetOf('offline-servers').scenario)
@@ -27,4 +28,19 @@ test('the verdict of a repeating timer comes true at its expiry, and the length 
       axis,
     )
   expect([firstTimeOf('Sent again'), firstTimeOf('No Fetch for 900 ms')]).toEqual([1500, 1500])
+})
+
+const gapLane = { gaps: [{ from: 0, to: 50 }] }
+const spanLane = (from: number, to: number) => laneGroupOf(['Broker', '', ['span', [from, to]]]).lanes[0]
+
+test.each([
+  ['a label beside all gaps is true from the start', gapLane, 0],
+  ['a label on a mark is true from the start of the mark', spanLane(80, 200), 80],
+  ['a label on no mark is true where it begins', spanLane(0, 50), 100],
+  ['a label after a request is true at its response', { timer: { periods: [], race: { to: 90 } } }, 90],
+  ['a label below a timer without a request is true where it begins', { timer: { periods: [] } }, 100],
+  ['a result without a mark is true only for the whole run', { result: true, tracks: [{ to: [] }] }, Infinity],
+])('%s', (_, lane, expectedMs) => {
+  const label = { lane, laneBox: { states: { top: 0, height: 10 } }, x: 100, y: 20, width: 40 }
+  expect(timeOfLabel(label, { at: (x: number) => x })).toBe(expectedMs)
 })
