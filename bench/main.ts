@@ -10,7 +10,7 @@ import { buildLanes } from '../src/base/core/lanes/laneBuilder.ts'
 import { uniform } from '../src/base/core/random.ts'
 import { definitionsOf } from '../src/base/kafka/verdicts/definitions.ts'
 import { finish } from '../src/base/runs/outcome.ts'
-import { inputOfTrace, planOf } from '../src/base/runs/plan.ts'
+import { compilePlan, inputOfTrace } from '../src/base/runs/plan.ts'
 import { runPlan } from '../src/base/runs/runPlan.ts'
 import { allPresets } from '../src/base/scenario/findPreset.ts'
 import { partOf } from '../src/base/scenario/labs.ts'
@@ -86,7 +86,7 @@ const [firstRevision] = presets
 
 function runAndBuildLanes(scenario: Scenario): number {
   const [model, engine] = [partOf(scenario.lab, 'model'), partOf(scenario.lab, 'engine')]
-  const plan = planOf(model, scenario, { extend: false })
+  const plan = compilePlan(model, scenario, { extend: false })
   return finish(runPlan(engine, plan)).traces.reduce((rows, trace, variant) => {
     buildLanes(engine.lanes(trace, inputOfTrace(plan, variant, trace)).builder)
     return rows + trace.rows

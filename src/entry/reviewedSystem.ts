@@ -3,7 +3,7 @@
 import type { Problem } from '../base/core/problem.ts'
 import { allOf, labOf, partOf } from '../base/scenario/labs.ts'
 import type { Scenario } from '../base/scenario/scenario.ts'
-import { qualificationsOf } from '../base/scenario/variantWorld.ts'
+import { pickQualifyingFields } from '../base/scenario/variantWorld.ts'
 
 export const usualSystem = (): Scenario => allOf('review')[0].usualSystem
 
@@ -17,7 +17,7 @@ export function systemOf(scenario: Scenario): Scenario | { readonly problems: re
       ...converted,
       ...(requirements && { requirements }),
       ...(bothSides && { bothSides }),
-      ...qualificationsOf(scenario),
+      ...pickQualifyingFields(scenario),
     }
   const what = `A review needs a scenario of the ${labOf(usual).title} lab.`
   return {

@@ -1,7 +1,7 @@
 // An edit cannot hide its result: the axis grows to hold it, or else Fit is offered.
 
 import { beforeAll, expect, test, vi } from 'vitest'
-import { measureOf } from '../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../src/analysis/results/run.ts'
 import { storyIn } from '../../src/analysis/results/story/story.ts'
 import { countedAt } from '../../src/analysis/results/waits/extent.ts'
@@ -45,7 +45,7 @@ function set(id: string, value: number, variants = [...currentScenario().variant
 const axis = () => visibleRange(appState())
 
 function instantsOfResult(run, variant: number): number[] {
-  const id = measureOf(run)
+  const id = chooseMainMeasure(run)
   const { severity = 'none', isEndless } = run.readings[variant][id] ?? {}
   const waits = (measure: string) => joinRanges(partsOf(waitsIn(run, variant), measure))
   if (severity === 'none') return []

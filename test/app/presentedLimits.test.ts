@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { automaticStepsOf } from '../../src/analysis/present/automaticSteps.ts'
 import { measuredPartsOf } from '../../src/analysis/results/waits/measuredParts.ts'
-import { endedSharesOf } from '../../src/analysis/results/waits/waitEnds.ts'
-import { givenValuesOf } from '../../src/app/present/givenValues.ts'
+import { sumPartsByEnd } from '../../src/analysis/results/waits/waitEnds.ts'
+import { listGivenValues } from '../../src/app/present/givenValues.ts'
 import { allPresets, presetOf } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { readableValue } from '../../src/base/scenario/inputs/readableValue.ts'
@@ -20,7 +20,7 @@ const cases = [...examples.map(({ link, scenario }) => [link, scenario]), ...ord
 
 function opening(scenario, was?) {
   const { run, question, variants } = pictureIn(scenario)
-  const groups = givenValuesOf(run, variants, was)
+  const groups = listGivenValues(run, variants, was)
   const valuesOf = (variant) => groups.filter((each) => each.variants.includes(variant)).flatMap(({ values }) => values)
   return { run, question, variants, valuesOf, steps: automaticStepsOf(run, { compared: variants }) }
 }
@@ -28,7 +28,7 @@ function opening(scenario, was?) {
 test.each(cases)('Present opens %s with each limit that its question depends on', (_, scenario) => {
   const { run, question, variants, valuesOf } = opening(scenario)
   for (const variant of variants) {
-    const shares = endedSharesOf(measuredPartsOf(run, variant, question.measure))
+    const shares = sumPartsByEnd(measuredPartsOf(run, variant, question.measure))
     const needed = [...question.timers, ...shares.map(({ timerId }) => timerId)]
     expect(valuesOf(variant)).not.toEqual([])
     const labels = valuesOf(variant).map(({ label }) => label)

@@ -11,7 +11,7 @@ import { edit } from '../../src/app/state/edits.ts'
 import { explainCell } from '../../src/app/state/explained.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { playOrPause } from '../../src/app/state/view/playback.ts'
-import { viewOf } from '../../src/app/state/view/storedView.ts'
+import { writeStoredView } from '../../src/app/state/view/storedView.ts'
 import { cursorTime, seek } from '../../src/app/state/view/view.ts'
 import { addVariant, setUntil, setWorld } from '../../src/base/scenario/edit/edit.ts'
 import { compareVariants } from '../support/compareVariants.ts'
@@ -164,7 +164,7 @@ test('a link has no selection that playback has made, and Why does not explain i
     playOrPause()
     seek(10_047)
   })
-  expect(viewOf(appState())).not.toHaveProperty('selected')
+  expect(writeStoredView(appState())).not.toHaveProperty('selected')
   expect(screen.getAllByRole('list', { name: 'Story' })).toHaveLength(2)
 })
 

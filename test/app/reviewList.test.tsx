@@ -15,7 +15,7 @@ import { keepSelection, selectionIn, useSelection } from '../../src/app/review/l
 import { Remaining } from '../../src/app/review/proposal/Remaining.tsx'
 import { useReview } from '../../src/app/state/review.ts'
 import { appState, setAppState } from '../../src/app/state/state.ts'
-import { applyView, linkOf, viewStateOf } from '../../src/app/state/view/storedView.ts'
+import { applyView, linkOf, readStoredView } from '../../src/app/state/view/storedView.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { setSeed } from '../../src/base/scenario/edit/edit.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
@@ -177,7 +177,7 @@ test('a link gives its recipient the same row, measure and proposal, whatever ha
         const received = decode(linkOf(appState())).scenario
         const [sent, got] = [
           selectionIn(review, appState().view.chosen),
-          selectionIn(reviewWith(received, there), viewStateOf(received, 0).chosen),
+          selectionIn(reviewWith(received, there), readStoredView(received, 0).chosen),
         ].map(({ variant, row, measure }) => [variant.name, row.failure.id, measure])
         expect(got).toEqual(sent)
         expect(ownProposalOf(received, 0)).toEqual(values)

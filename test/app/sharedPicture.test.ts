@@ -9,7 +9,7 @@ import { applyNamedInput } from '../../src/app/state/typing.ts'
 import { redo, replaceScenario, undo } from '../../src/app/state/undo.ts'
 import { baselineScenarioIn } from '../../src/app/state/view/baseline.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
-import { applyView, linkOf, viewStateOf } from '../../src/app/state/view/storedView.ts'
+import { applyView, linkOf, readStoredView } from '../../src/app/state/view/storedView.ts'
 import { selectedEvent, shownMachine, visibleRange } from '../../src/app/state/view/view.ts'
 import { visibleLaneGroups, visibleLanes } from '../../src/app/state/view/visibleLanes.ts'
 import { copyVariant, setWorld, updateFault } from '../../src/base/scenario/edit/edit.ts'
@@ -234,5 +234,5 @@ test.each([
   [{ opened: ['partition 0', 0] }, true],
   [{ allLanes: true, eachNode: false }, false],
 ])('the view %j shows each node: %s', (view, expected) =>
-  expect(viewStateOf({ ...currentScenario(), view }, 0).chosen.eachNode).toBe(expected),
+  expect(readStoredView({ ...currentScenario(), view }, 0).chosen.eachNode).toBe(expected),
 )

@@ -5,7 +5,7 @@ import {
   type WorkerRequest,
   type WorkerResponse,
 } from '../../src/analysis/workers/client.ts'
-import { planOf } from '../../src/base/runs/plan.ts'
+import { compilePlan } from '../../src/base/runs/plan.ts'
 import { firstRevision } from '../support/firstPreset.ts'
 import { modelOf } from '../support/run.ts'
 
@@ -35,7 +35,7 @@ function fakeWorkers() {
 const request = (id: number): WorkerRequest => ({
   kind: 'run',
   id,
-  plan: planOf(modelOf(firstRevision.scenario), firstRevision.scenario),
+  plan: compilePlan(modelOf(firstRevision.scenario), firstRevision.scenario),
 })
 
 test('a crashed worker is replaced, and the failed request is reported', () => {

@@ -1,7 +1,7 @@
 // The address of a figure in Learn names its situation, release and timer, or only a setting.
 
 import { expect, test } from 'vitest'
-import { figureAt } from '../../src/analysis/learn/figures/address.ts'
+import { parseFigureAddress } from '../../src/analysis/learn/figures/address.ts'
 import { packagedReleases } from '../support/corpus.ts'
 
 for (const { name, surface } of packagedReleases.filter((each) => each.surface.page?.figures)) {
@@ -9,15 +9,15 @@ for (const { name, surface } of packagedReleases.filter((each) => each.surface.p
     // Not each release has each situation and timer.
     const opened = figure.situations
       .flatMap((situation) => figure.releases.map((kafka) => `learn/${id}/${situation}/${kafka}`))
-      .flatMap((path) => figure.timers.map((timer) => figureAt(`${path}?timer=${timer}`)))
+      .flatMap((path) => figure.timers.map((timer) => parseFigureAddress(`${path}?timer=${timer}`)))
       .flatMap(({ state, problems }) => (problems.length > 0 ? [] : state))
     expect(new Set(opened.map(({ situation }) => situation.id))).toEqual(new Set(figure.situations))
     expect(new Set(opened.map(({ kafka }) => kafka))).toEqual(new Set(figure.releases))
     expect(new Set(opened.map(({ timer }) => timer))).toEqual(new Set(figure.timers))
-    for (const key of figure.keys) expect(figureAt(`learn/${key}`).problems, key).toEqual([])
+    for (const key of figure.keys) expect(parseFigureAddress(`learn/${key}`).problems, key).toEqual([])
   })
 
   test.each(surface.page.addresses)(`${name}: %s opens`, (address) =>
-    expect(figureAt(address.slice(1)).problems).toEqual([]),
+    expect(parseFigureAddress(address.slice(1)).problems).toEqual([]),
   )
 }

@@ -1,7 +1,7 @@
 // The texts of the timers of groups, brokers and controllers must be true for the variant that shows them.
 
 import { expect, test } from 'vitest'
-import { helpOf } from '../../src/base/scenario/helpOfTimer.ts'
+import { writeHelpOfTimer } from '../../src/base/scenario/helpOfTimer.ts'
 import { labOf, loadPart, partOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 
@@ -33,7 +33,7 @@ test.each([
   await loadPart(lab, 'timerHelp')
   const scenario = scenarioOf(lab, preset)
   const timers = partOf(lab, 'model').timers?.(scenario, variant) ?? []
-  const [help] = timers.filter((each) => each.id === id).map((timer) => helpOf(scenario, variant, timer))
+  const [help] = timers.filter((each) => each.id === id).map((timer) => writeHelpOfTimer(scenario, variant, timer))
   const text = JSON.stringify(help ?? {})
   expect(text).toContain(right)
   expect(text).not.toContain(wrong)

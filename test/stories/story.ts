@@ -1,7 +1,7 @@
 // Writes a run as a story: for each variant its digest, measures and analysis, and the events around its result. A story
 // has ids and numbers but no sentences, so it changes only with a result.
 
-import { comparedOf, measureOf } from '../../src/analysis/results/measures.ts'
+import { chooseMainMeasure, comparedOf } from '../../src/analysis/results/measures.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
 import { notableRows } from '../../src/analysis/results/story/notableEvents.ts'
 import { NONE } from '../../src/base/core/trace/eventKinds.ts'
@@ -27,12 +27,18 @@ export function storyOf(run: Run): string {
     `== variant ${variant + 1}: Kafka ${run.scenario.variants[variant].kafka}, digest ${trace.digest}`,
     ...resultLines(run, variant),
     ...analysisLines(run, variant),
-    ...eventLines(trace, run.readings[variant][measureOf(run)]?.row ?? -1, Math.floor(MAX_EVENTS / run.traces.length)),
+    ...eventLines(
+      trace,
+      run.readings[variant][chooseMainMeasure(run)]?.row ?? -1,
+      Math.floor(MAX_EVENTS / run.traces.length),
+    ),
   ])
   const chance = run.analysis.tested.chanceDecides ? ', chance decides' : ''
-  return [`until ${run.until}, compares ${compared.join(' and ')} on ${measureOf(run)}${chance}`, ...variants, ''].join(
-    '\n',
-  )
+  return [
+    `until ${run.until}, compares ${compared.join(' and ')} on ${chooseMainMeasure(run)}${chance}`,
+    ...variants,
+    '',
+  ].join('\n')
 }
 
 function resultLines({ model, scenario, traces, readings }: Run, variant: number): string[] {
@@ -49,7 +55,7 @@ function resultLines({ model, scenario, traces, readings }: Run, variant: number
 
 function analysisLines(run: Run, variant: number): string[] {
   const { explanations, spreads } = run.analysis.answers[variant]
-  const [spread, changes] = [spreads[measureOf(run)], run.analysis.advice[variant]]
+  const [spread, changes] = [spreads[chooseMainMeasure(run)], run.analysis.advice[variant]]
   const describeChange = ({ settings, measure, verified, costs }) => {
     const worse = [...new Set(costs.flatMap(({ measures }) => measures))].map((id) => `, costs ${id}`).join('')
     return `set       ${settings.map(({ id, to }) => `${id}=${to}`).join(' ')}: ${verified ? 'avoids' : 'reduces'} ${measure}${worse}`

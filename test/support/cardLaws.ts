@@ -8,7 +8,7 @@ import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { memoizeByValue } from '../../src/base/core/memoize.ts'
 import { scaleToInt, uniform } from '../../src/base/core/random.ts'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
-import { faultSubjectsOf, hostIdOf, isLasting, subjectIdOf } from '../../src/base/scenario/faultSubjects.ts'
+import { hostIdOf, isLasting, listFaultSubjects, subjectIdOf } from '../../src/base/scenario/faultSubjects.ts'
 import type { Fault } from '../../src/base/scenario/faults.ts'
 import { labOf, partOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
@@ -53,7 +53,7 @@ export function caseOf(base: Scenario, name: string, n: number, { until = 60_000
   let draws = 0
   const between = (from: number, to: number): number =>
     Math.floor(from) + scaleToInt(uniform(SEED, name, `case ${n}`, draws++), to - from)
-  const choices = faultSubjectsOf(base).flatMap((subject) =>
+  const choices = listFaultSubjects(base).flatMap((subject) =>
     subject.kinds
       .filter((kind) => kinds?.includes(kind) ?? labOf(base).faults[kind].usual)
       .map((kind) => ({ kind, node: 0, ...subject.fields, on: true })),

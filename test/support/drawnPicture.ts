@@ -13,7 +13,7 @@ import { SvgPath } from '../../src/drawing/image/svgPath.ts'
 import { SvgPixelColumns } from '../../src/drawing/image/svgPixelColumns.ts'
 import { fontOf, textWidth } from '../../src/drawing/svg/text.ts'
 import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
-import { gripEndsOf, timerEndsOf } from '../../src/drawing/timeline/grips/timerEnds.ts'
+import { chooseGripEnds, listTimerEnds } from '../../src/drawing/timeline/grips/timerEnds.ts'
 import { type LayoutOptions, layoutOf, RIGHT_MARGIN } from '../../src/drawing/timeline/layout.ts'
 import { drawScene } from '../../src/drawing/timeline/scene.ts'
 import { variantsOf } from './pictures.ts'
@@ -46,7 +46,7 @@ class TickCanvas extends SvgCanvas {
 export function drawPicture(groups: readonly LaneGroup[], view: Range, width: number, options: LayoutOptions = {}) {
   const layout = layoutOf(groups, options)
   const axis = axisOf(axisLayoutOf([], view.to), view, width - layout.left - RIGHT_MARGIN)
-  const grips = gripEndsOf(timerEndsOf(groups, layout, axis), axis)
+  const grips = chooseGripEnds(listTimerEnds(groups, layout, axis), axis)
   const obstacles = grips.map(({ y, deadline }) => ({
     y,
     from: Math.min(axis.x(deadline), axis.width) - GRIP_RADIUS,

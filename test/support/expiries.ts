@@ -1,5 +1,5 @@
 import { hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../src/base/core/trace/trace.ts'
-import { expiredTimerOf } from '../../src/labs/quorum/trace/rows.ts'
+import { findExpiredStateTimer } from '../../src/labs/quorum/trace/rows.ts'
 import { CLOSE, POLL } from '../../src/simulation/client/trace/events.ts'
 import { REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../../src/simulation/cluster/trace/consumerEvents.ts'
 import { NO_HEARTBEAT_RESPONSE } from '../../src/simulation/cluster/trace/consumerRules.ts'
@@ -27,7 +27,7 @@ function isFailoverExpiry(trace: Trace, row: number): boolean {
 
 const isQuorumExpiry = (trace, row) =>
   hasKind(trace, row, ROLE)
-    ? expiredTimerOf(trace, row) !== undefined
+    ? findExpiredStateTimer(trace, row) !== undefined
     : hasKind(trace, row, REQUEST_TIMEOUT) || hasRule(trace, row, BACKOFF_TIMED_OUT)
 
 /** Polls and requests also have the rules of timeouts, but they start a wait. */

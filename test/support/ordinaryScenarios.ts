@@ -7,7 +7,7 @@ import { usesLibrdkafka } from '../../src/base/kafka/clients.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import { setClient } from '../../src/base/scenario/edit/clients.ts'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
-import { faultSubjectsOf, isLasting } from '../../src/base/scenario/faultSubjects.ts'
+import { isLasting, listFaultSubjects } from '../../src/base/scenario/faultSubjects.ts'
 import { parseInput } from '../../src/base/scenario/inputs/input.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { labOf, partOf } from '../../src/base/scenario/labs.ts'
@@ -92,7 +92,7 @@ function releaseOf(lab: string, choose: Choose): string {
 
 /** It prefers the usual kinds and the first node, since many other faults change no result. */
 function withFault(scenario: Scenario, at: number, length: number, choose: Choose): Scenario {
-  const subjects = faultSubjectsOf(scenario)
+  const subjects = listFaultSubjects(scenario)
   const all = [...new Set(subjects.flatMap(({ kinds }) => kinds))]
   const usual = all.filter((kind) => labOf(scenario).faults[kind].usual)
   const kind = choose(...choose(all, usual))

@@ -1,6 +1,6 @@
 // Finds what does not add up, overlaps or is cut in the timeline.
 
-import { amountOf } from '../../src/analysis/results/measures.ts'
+import { formatMeasureAmount } from '../../src/analysis/results/measures.ts'
 import { extentOf } from '../../src/analysis/results/waits/extent.ts'
 import { capitalize } from '../../src/base/core/text/grammar.ts'
 import { overlap } from '../../src/drawing/cluster/shapes.ts'
@@ -29,7 +29,7 @@ export function* flawsOfResults({ run, groups, variants, question: { measure } }
     // If the value is an instant, the bar ends there, and starts with the wait.
     const before =
       result.form === 'wait' && to.at(-1) === value && from[0] > 0 ? extentOf(run, variant, measure).from : 0
-    const amount = amountOf(run, measure, variant)
+    const amount = formatMeasureAmount(run, measure, variant)
     let figure = amount
     if (before !== 0 && !isEndless) figure = atLeast ? 'still waits' : `at ${amount}`
     if (before + drawn !== expected) yield `the marks add up to ${before + drawn}, not ${expected}`

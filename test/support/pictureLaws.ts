@@ -14,7 +14,7 @@ import type { Range } from '../../src/base/core/range.ts'
 import type { PictureQuestion } from '../../src/base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
-import { stateReader } from '../../src/drawing/cluster/state.ts'
+import { createClusterStateReader } from '../../src/drawing/cluster/state.ts'
 import { flawsOf, picturesOf } from './cardPictures.ts'
 import { diagramsOf, flawsOfDiagram, shapesOf } from './diagrams.ts'
 import { drawPicture } from './drawnPicture.ts'
@@ -87,7 +87,7 @@ export const diagramsIn = ({ run, all, compared, variants }, rooms = windows.map
 
 const statesIn = ({ run, all, variants, shownUntil, playhead = run.until }) =>
   variants.map((variant) =>
-    stateReader(buildCluster(run, variant, all[variant]))(
+    createClusterStateReader(buildCluster(run, variant, all[variant]))(
       Math.max(Math.min(playhead, shownUntil?.[variant] ?? Infinity), 0),
       {},
     ),

@@ -11,7 +11,7 @@ import { transcriptLines } from '../../src/analysis/results/text/transcript.ts'
 import { waitSentenceOf, waitSummaryOf } from '../../src/analysis/results/waits/waitSummary.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { kindOf, ruleOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
-import { helpOf } from '../../src/base/scenario/helpOfTimer.ts'
+import { writeHelpOfTimer } from '../../src/base/scenario/helpOfTimer.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
 import { toSvg } from '../../src/drawing/image/svg.ts'
@@ -69,7 +69,7 @@ export function textsOfVariant(given: Run, variant: number): RunText[] {
   return [
     ...rows.flatMap((row) => flattened(eventTexts(run, variant, row))),
     ...timers.flatMap((timer) =>
-      flattened({ [`timer ${timer.id}`]: timer, [`help ${timer.id}`]: helpOf(scenario, variant, timer) }),
+      flattened({ [`timer ${timer.id}`]: timer, [`help ${timer.id}`]: writeHelpOfTimer(scenario, variant, timer) }),
     ),
     ...flattened({
       lanes: [group, model.allLanes?.(trace, model.compile(scenario, variant)).lanes],

@@ -6,7 +6,7 @@ import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { resultChainOf } from '../../src/analysis/results/story/resultChain.ts'
 import type { WaitPart } from '../../src/analysis/results/waits/wait.ts'
 import { waitContextOf } from '../../src/analysis/results/waits/waitContext.ts'
-import { endedPartsOf, isTimed } from '../../src/analysis/results/waits/waitEnds.ts'
+import { findPartEnds, isTimed } from '../../src/analysis/results/waits/waitEnds.ts'
 import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import type { TimerPeriod } from '../../src/base/core/timers.ts'
@@ -122,7 +122,7 @@ function missingExpiries(run: Run, variant: number, periods: readonly TimerPerio
     )
   const events = [...resultChainOf(run, variant)].filter((row) => isExpiryIn[run.scenario.lab](trace, row))
   const parts = waitsIn(run, variant)
-    .flatMap((wait) => endedPartsOf(wait, { ...waitContextOf(run, variant), faults: [] }))
+    .flatMap((wait) => findPartEnds(wait, { ...waitContextOf(run, variant), faults: [] }))
     .filter(isTimed)
   return [
     ...events.flatMap((row) => {

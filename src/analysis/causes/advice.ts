@@ -12,7 +12,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Advice, VariantAnswer } from '../results/analysis.ts'
 import { ownerOf } from '../results/applied.ts'
-import { compareReadings, endingOf, thresholds } from '../results/compare.ts'
+import { compareReadings, rankEnding, thresholds } from '../results/compare.ts'
 import { isBad } from '../results/measures.ts'
 import type { Remedy } from '../results/remedy.ts'
 import type { Run } from '../results/run.ts'
@@ -30,7 +30,7 @@ import { buildEntries } from './advice/entries.ts'
 import { findReducingOption } from './advice/reduce.ts'
 import { orderByGain } from './adviceOrder.ts'
 import { remediesFor } from './causeRemedies.ts'
-import { defaultValues } from './changes.ts'
+import { listOtherDefault } from './changes.ts'
 import { deadlineRemedies, newSettingRemedies, upgradeRemedies } from './resultRemedies.ts'
 import { adviceForRequirements } from './searchedAdvice.ts'
 import { describeSideEffects } from './sideEffects.ts'
@@ -131,7 +131,7 @@ function searchForSoonerError(mainMeasure: string): RemedySearch {
 
 /** Returns whether a change removes its problem, or lets a wait end in a better way, such as a success instead of an error. */
 function improvesOutcome({ move }: ConfirmedChange): boolean {
-  return move.is.value === 0 || endingOf(move.is) < endingOf(move.was)
+  return move.is.value === 0 || rankEnding(move.is) < rankEnding(move.was)
 }
 
 /** Returns whether a wait no longer ends with a change, under any of the faults that its costs are measured with. */
@@ -153,7 +153,7 @@ function placeByPreference(change: ConfirmedChange, findings: Findings, request:
   // Without a fault, a longer limit would only hide the user's value that makes a healthy system fail.
   const [setting] = change.settings
   const changesCause = setting.id === answer.explanations[mainMeasure]?.cause.inputs[0]
-  const correctsUsersValue = changesCause && defaultValues(scenario, setting.input).length > 0
+  const correctsUsersValue = changesCause && listOtherDefault(scenario, setting.input).length > 0
   const isVerified = change.verified !== undefined
   if (correctsUsersValue && isVerified && faultsOf(scenario).length === 0) return FIRST_PLACE
 

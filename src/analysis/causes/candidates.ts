@@ -23,8 +23,8 @@ import type { Statement } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Share, Wait, WaitPart } from '../results/waits/wait.ts'
 import { type WaitContext, waitContextOf } from '../results/waits/waitContext.ts'
-import { type EndedPart, endedPartsOf, endedSharesOf, withoutFillingBackoffs } from '../results/waits/waitEnds.ts'
-import { defaultValues, factorsOf, idInForce, isConfigurable, isDuration, keyInForce } from './changes.ts'
+import { type EndedPart, findPartEnds, sumPartsByEnd, withoutFillingBackoffs } from '../results/waits/waitEnds.ts'
+import { factorsOf, idInForce, isConfigurable, isDuration, keyInForce, listOtherDefault } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Candidates = {
@@ -101,14 +101,17 @@ const LARGE_PART = 0.2
 const NOT_ARMED_AT = -1
 
 /** Returns the inputs that the subject's own run proposes as its cause. */
-export function candidatesOf(model: LabModel, { scenario, measure, isTime, base, trace }: CauseSubject): Candidates {
+export function findCauseCandidates(
+  model: LabModel,
+  { scenario, measure, isTime, base, trace }: CauseSubject,
+): Candidates {
   const findInputs = createInputFinder(scenario)
   const wait = model.waits?.(trace, scenario, 0).find((candidate) => candidate.measure === measure)
   const context = waitContextOf({ model, scenario, traces: [trace] }, 0)
   // The timeouts within a fault's part stay candidates, because a shorter one can reach another node. Trials decide.
-  const parts = wait ? endedPartsOf(wait, context) : []
+  const parts = wait ? findPartEnds(wait, context) : []
   // A count of failures has the wait of its first failure, which only says why that one fails.
-  const sharesOfWait = endedSharesOf(parts)
+  const sharesOfWait = sumPartsByEnd(parts)
   const shares = isTime ? sharesOfWait : []
   const value = base.readings[measure]?.value ?? 0
   const event = base.readings[measure]?.row ?? NO_EVENT
@@ -270,7 +273,7 @@ function findUnexpiredTimeouts(
 }
 
 function isFilledByBackoffs(wait: Wait, parts: EndedPart[]): boolean {
-  const largest = endedSharesOf(withoutFillingBackoffs(wait, parts)).at(0)
+  const largest = sumPartsByEnd(withoutFillingBackoffs(wait, parts)).at(0)
   return largest?.end === 'attempts'
 }
 
@@ -301,7 +304,7 @@ function describeFailedWait(
 
   const decidingInputs = largeShares.map(findInputBehind).filter((input) => input !== undefined)
   const areAtDefaults = decidingInputs.every(
-    (input) => isConfigurable(input) && defaultValues(scenario, input).length === 0,
+    (input) => isConfigurable(input) && listOtherDefault(scenario, input).length === 0,
   )
   const isUsualWait = waited !== undefined && !isBacklog && areAtDefaults
   return { deadline, waited, isBacklog, isDeadlineShort: isUsualWait && isBelowDefault(scenario, deadline) }
@@ -309,5 +312,5 @@ function describeFailedWait(
 
 function isBelowDefault(scenario: Scenario, input: Input): boolean {
   const presentValue = Number(input.get(scenario, 0))
-  return defaultValues(scenario, input).some((defaultValue) => presentValue < Number(defaultValue))
+  return listOtherDefault(scenario, input).some((defaultValue) => presentValue < Number(defaultValue))
 }

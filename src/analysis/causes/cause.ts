@@ -12,7 +12,7 @@ import type { SwitchName } from '../../base/scenario/scenario.ts'
 import type { Cause } from '../results/analysis.ts'
 import { isBad } from '../results/measures.ts'
 import type { Tester } from '../trials/tester.ts'
-import { type Candidates, candidatesOf } from './candidates.ts'
+import { type Candidates, findCauseCandidates } from './candidates.ts'
 import { type CauseRuleName, causeRules, type Evidence } from './causeRules.ts'
 import { type Factor, keyInForce, toFactor, toFaultInputId } from './changes.ts'
 import { neededFaults } from './neededFaults.ts'
@@ -49,7 +49,7 @@ export function* findCause(
   subject: CauseSubject,
   tester: Tester,
   otherCases: OtherCases,
-  candidates: Candidates = candidatesOf(tester.model, subject),
+  candidates: Candidates = findCauseCandidates(tester.model, subject),
 ): Experiment<CauseFinding> {
   const keys = [...candidates.timers, ...candidates.suspects].map(({ id }) => id)
   const noCause = { cause: { kind: 'none', inputs: [] }, rule: undefined, main: undefined, factors: [], keys } as const

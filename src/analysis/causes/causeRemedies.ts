@@ -20,7 +20,7 @@ import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Present, Remedy, RemedyValues } from '../results/remedy.ts'
 import { limitKeys } from '../trials/nearMiss.ts'
-import { defaultValues, idInForce, keyInForce } from './changes.ts'
+import { idInForce, keyInForce, listOtherDefault } from './changes.ts'
 
 /** The tested cause of one measure. */
 type TestedCause = {
@@ -50,7 +50,7 @@ export function remediesFor(
 }
 
 /** Returns a function that gives the present value of an input as a number, or NaN if the variant lacks it. */
-export function presentIn(scenario: Scenario): Present {
+export function createPresentValueReader(scenario: Scenario): Present {
   const inputs = variableInputsOf(scenario)
   return (id) => Number(inputs.find((input) => input.id === id)?.get(scenario, 0))
 }
@@ -67,7 +67,7 @@ function listTestedCauses(scenario: Scenario, explanations: VariantAnswer['expla
 
 function listLabRemedies(model: LabModel, scenario: Scenario, causes: readonly TestedCause[]): Remedy[] {
   const remedies: Remedy[] = []
-  for (const remedy of model.remedies(scenario, presentIn(scenario))) {
+  for (const remedy of model.remedies(scenario, createPresentValueReader(scenario))) {
     if (remedy.options.length === 0) continue
     const inputId = findMainInputId(remedy.options[0])
     if (inputId === undefined) continue
@@ -87,7 +87,7 @@ function listRemediesForCauses(
   causes: readonly TestedCause[],
   labRemedies: readonly Remedy[],
 ): Remedy[] {
-  const readPresentValue = presentIn(scenario)
+  const readPresentValue = createPresentValueReader(scenario)
   function isCoveredByLab(inputId: string, value: number): boolean {
     const isRaise = (newValue: number): boolean => newValue > readPresentValue(inputId)
     const labOptions = labRemedies
@@ -114,7 +114,7 @@ function listValuesToTry(scenario: Scenario, input: Input): number[] {
   const isLibrdkafka = isOfLibrdkafka(scenario, input.id)
   const key = isLibrdkafka ? input.id : keyInForce(scenario, input)
   const presentValue = Number(input.get(scenario, 0))
-  const defaultValue = isLibrdkafka ? defaultValues(scenario, input)[0] : findKafkaDefault(scenario, key)
+  const defaultValue = isLibrdkafka ? listOtherDefault(scenario, input)[0] : findKafkaDefault(scenario, key)
   const values = new Set([Number(defaultValue)])
 
   const canBeShorter = input.bounds?.unit === 'ms' && !limitKeys.includes(successorKeys[key] ?? realKeyOf(key))
@@ -128,7 +128,7 @@ function listValuesToTry(scenario: Scenario, input: Input): number[] {
 
 /** Returns the remedies for a search of values: those of the lab, and the default for each number that the user has set. */
 export function allRemediesOf(model: LabModel, scenario: Scenario): Remedy[] {
-  const labRemedies = model.remedies(scenario, presentIn(scenario))
+  const labRemedies = model.remedies(scenario, createPresentValueReader(scenario))
   const labOptions = labRemedies.flatMap(({ range = [] }) => range)
   const usersConfig = scenario.variants[0].config[componentOf(scenario.world.workload)] ?? {}
   const remedies = [...labRemedies]
@@ -151,7 +151,7 @@ export function allRemediesOf(model: LabModel, scenario: Scenario): Remedy[] {
 function findDefault(scenario: Scenario, storedKey: string): { inputId: string; value: number } {
   if (isOfLibrdkafka(scenario, storedKey)) {
     const input = variableInputsOf(scenario).find((candidate) => keyInForce(scenario, candidate) === storedKey)
-    if (input) return { inputId: input.id, value: Number(defaultValues(scenario, input)[0]) }
+    if (input) return { inputId: input.id, value: Number(listOtherDefault(scenario, input)[0]) }
   }
   return { inputId: storedKey, value: Number(findKafkaDefault(scenario, storedKey)) }
 }

@@ -10,15 +10,15 @@ import { isTimeoutKey } from '../../base/core/timers.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
-import { isBad, rankOf } from '../results/measures.ts'
+import { isBad, rankSeverity } from '../results/measures.ts'
 import { correctionOf } from '../trials/faults.ts'
 import type { Candidates } from './candidates.ts'
 import {
   type Change,
-  defaultValues,
   isConfigurable,
   isDuration,
   listChanges,
+  listOtherDefault,
   listScaledValues,
   scaleFaults,
   weakensGuarantee,
@@ -91,7 +91,7 @@ function* backoffProlongsWait({ longBackoffs, subject, search }: Evidence): Expe
   const { scenario } = subject
   const effects = yield* search.tryValues(longBackoffs, (input) => {
     const presentMs = Number(input.get(scenario, 0))
-    return defaultValues(scenario, input).filter((defaultMs) => Number(defaultMs) < presentMs)
+    return listOtherDefault(scenario, input).filter((defaultMs) => Number(defaultMs) < presentMs)
   })
   return yield* search.firstReal(effects, LARGE_GAIN)
 }
@@ -104,7 +104,7 @@ function* waitExceedsLimit(evidence: Evidence): Experiment<Picked> {
 
   // A timeout that ends each attempt too early takes little of the wait. The backoffs between the attempts fill it.
   const loweredTimeouts = lowered.filter((input) => input !== failure.deadline)
-  const effectsOfDefaults = yield* search.tryValues(loweredTimeouts, (input) => defaultValues(scenario, input))
+  const effectsOfDefaults = yield* search.tryValues(loweredTimeouts, (input) => listOtherDefault(scenario, input))
   const tooShort = yield* search.firstReal(effectsOfDefaults, FULL_GAIN)
   if (tooShort) return tooShort
 
@@ -133,7 +133,7 @@ function* waitExceedsLimit(evidence: Evidence): Experiment<Picked> {
 }
 
 function listDefaultAndScaled({ scenario }: CauseSubject, input: Input, multipliers: readonly number[]): Value[] {
-  return [...defaultValues(scenario, input), ...listScaledValues(scenario, input, multipliers)]
+  return [...listOtherDefault(scenario, input), ...listScaledValues(scenario, input, multipliers)]
 }
 
 function* waitEndsWithFault(evidence: Evidence): Experiment<Picked> {
@@ -221,7 +221,7 @@ function helpsByAccident(
 }
 
 function lowersSeverity(subject: CauseSubject, { after }: Effect): boolean {
-  return rankOf(after.readings[subject.measure]) < rankOf(readResult(subject))
+  return rankSeverity(after.readings[subject.measure]) < rankSeverity(readResult(subject))
 }
 
 /** Makes the first two timeouts among the suspects longer together. */

@@ -8,15 +8,15 @@ import type { Reading } from '../../base/core/measure.ts'
 import { lowerFirst } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Analysis, Sometimes } from '../results/analysis.ts'
-import { labelOf } from '../results/headline/comparedNames.ts'
-import { measureOf } from '../results/measures.ts'
+import { formatVariantPrefix } from '../results/headline/comparedNames.ts'
+import { chooseMainMeasure } from '../results/measures.ts'
 import type { ComparedVariant } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { formatRange } from '../results/table.ts'
 import { readingGain } from './gain.ts'
 import type { VariantGap } from './gap.ts'
 import { badRunsOf, describeShare, type Sample, spreadOf, spreadsOf, worstOf } from './samples.ts'
-import { sometimesOf } from './sometimes.ts'
+import { findOccasionalProblem } from './sometimes.ts'
 import type { CauseSubject } from './subject.ts'
 
 type SampledVariant = { readonly subject: CauseSubject; readonly samples: readonly Sample[] }
@@ -48,14 +48,14 @@ const TYPICAL_FRACTION = 0.8
  * Returns what other seeds show about the compared variants. `sampledVariants` are those of them that were tested, and `gap`
  * is the difference between them, if they have one.
  */
-export function chanceOf(
+export function describeRoleOfChance(
   run: Run,
   comparedVariants: readonly ComparedVariant[],
   sampledVariants: readonly SampledVariant[],
   gap: VariantGap | undefined,
   notedProblem: NotedProblem | undefined,
 ): NonNullable<Analysis['tested']> {
-  const measureId = measureOf(run)
+  const measureId = chooseMainMeasure(run)
   const measure = labOf(run.scenario).measures[measureId]
   const varyingVariants = sampledVariants
     .map((variant) => findVariation(run, variant, notedProblem))
@@ -89,7 +89,7 @@ function findVariation(
   notedProblem: NotedProblem | undefined,
 ): VaryingVariant | undefined {
   const { subject, samples } = variant
-  const measureId = measureOf(run)
+  const measureId = chooseMainMeasure(run)
   const spread = spreadsOf(samples)[measureId]
   if (!spread) return undefined
   const badOutcome = badOutcomeOf(run, samples)
@@ -129,7 +129,7 @@ function variesFaultTimes(variants: readonly SampledVariant[]): boolean {
 /** Returns the sentence that says that all samples agree, or an empty string if there is only one run. */
 function describeAgreement(run: Run, variants: readonly SampledVariant[]): string {
   if (variants.length === 0 || countRuns(variants) <= 1) return ''
-  const measureId = measureOf(run)
+  const measureId = chooseMainMeasure(run)
   const areIdentical = variants.every(({ samples }) => {
     const shownValue = samples[0].readings[measureId]?.value
     return samples.every(({ readings }) => readings[measureId]?.value === shownValue)
@@ -151,14 +151,14 @@ function describeRanges(
   if (compared.length <= 1) return `${subject}: ${first.range}.`
   const sentences = varying.map((variant) => {
     const name = compared.find(({ index }) => index === variant.subject.index)?.name ?? ''
-    return `${labelOf({ name })}${variant.range}.`
+    return `${formatVariantPrefix({ name })}${variant.range}.`
   })
   return `${subject}. ${sentences.join(' ')}`
 }
 
 /** Returns the worst kind of outcome among the samples, or undefined if all of them end alike. */
 export function badOutcomeOf(run: Run, samples: readonly Sample[]): BadOutcome | undefined {
-  const worstRuns = badRunsOf(samples, measureOf(run))
+  const worstRuns = badRunsOf(samples, chooseMainMeasure(run))
   if (!worstRuns) return undefined
   const { id } = worstRuns
 
@@ -193,7 +193,7 @@ export function badShareOf(run: Run, samples: readonly Sample[]): string | undef
   }
   if (labOf(run.scenario).measures[id].unit === 'count') return text
   // Other runs can have a wait that is only a little longer, and already counts as long. That needs no warning.
-  return sometimesOf(run, samples) ? text : undefined
+  return findOccasionalProblem(run, samples) ? text : undefined
 }
 
 /** Returns a sentence about the part of chance in a gap between two variants. Undefined if the same one nearly always does better. */

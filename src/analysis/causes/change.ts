@@ -14,13 +14,13 @@ import type { Advice } from '../results/analysis.ts'
 import {
   addsRacks,
   appliedOf,
-  isKept,
+  applyValueChanges,
+  isChangeRuledOut,
   librdkafkaClientOf,
   ownerOf,
   RACKS_CHANGE,
   settingsOf,
   type ValueChange,
-  withSteps,
 } from '../results/applied.ts'
 import { describeValue } from '../results/headline/variantNames.ts'
 import type { LabModel } from '../results/labModel.ts'
@@ -42,7 +42,7 @@ type ChangeDescription = Pick<Advice, 'settings' | 'applied' | 'apply' | 'label'
 const STARTS_WITH_KEY = /^\S+=/
 
 /** Returns the change that sets these values, or undefined if it does not fit the scenario. `inputs` are those that can vary. */
-export function optionOf(
+export function toTriedChange(
   scenario: Scenario,
   model: LabModel,
   inputs: readonly Input[],
@@ -50,10 +50,12 @@ export function optionOf(
 ): TriedChange | undefined {
   const settings = listValidSettings(scenario, inputs, values)
   if (settings.length === 0) return undefined
-  const changesKeptSetting = settings.some(({ id, input }) => isKept(scenario, id) || scenario.keep?.includes(input.id))
+  const changesKeptSetting = settings.some(
+    ({ id, input }) => isChangeRuledOut(scenario, id) || scenario.keep?.includes(input.id),
+  )
   if (changesKeptSetting) return undefined
 
-  const apply = (before: Scenario, variant: number): Scenario => withSteps(before, variant, settings)
+  const apply = (before: Scenario, variant: number): Scenario => applyValueChanges(before, variant, settings)
   const changed = apply(scenario, 0)
   if (!canBeWritten(changed, settings) || !isAccepted(model, scenario, changed)) return undefined
   return { scenario: changed, settings, apply }
@@ -101,7 +103,7 @@ function countWarnings(model: LabModel, scenario: Scenario): number {
 export const isRaised = ({ from, to }: ValueChange): boolean => Number(to) > Number(from)
 
 /** Returns the parts of an advice that say what to set, and what that costs. */
-export function changeOf({ scenario, settings, apply, costs }: MeasuredChange): ChangeDescription {
+export function describeTriedChange({ scenario, settings, apply, costs }: MeasuredChange): ChangeDescription {
   const label = formatList(settings.map((setting) => describeSetting(scenario, setting)))
   const measuredCosts = costs.map(costOf)
   // No run measures these costs. They are fixed sentences about a setting.
@@ -125,13 +127,13 @@ function describeSetting(changed: Scenario, setting: ValueChange): string {
 }
 
 /** Returns what the search for a fix must know about a remedy: whether it may fail writes, and which fault it makes worse. */
-export function goalOf({ mayFail, exposes }: Remedy): FixGoal<TriedChange> {
+export function toFixGoal({ mayFail, exposes }: Remedy): FixGoal<TriedChange> {
   const goal: FixGoal<TriedChange> = { exposedBy: ({ settings }) => exposes?.(Number(settings[0].to)) }
   return mayFail ? { mayFail, ...goal } : goal
 }
 
 /** Returns what the user of a change must know besides its costs, if there is anything. */
-export function noteOf({ givesUp, noteFor }: Remedy, changed: Scenario): string | undefined {
+export function writeRemedyNote({ givesUp, noteFor }: Remedy, changed: Scenario): string | undefined {
   if (givesUp) return `This gives up a guarantee. ${givesUp}`
   return noteFor?.(changed)
 }

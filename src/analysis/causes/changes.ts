@@ -127,7 +127,7 @@ function scale(input: Input, value: number, multiplier: number): number {
 }
 
 /** Returns a list with Kafka's default, if the variant has another value. Otherwise the list is empty. */
-export function defaultValues(scenario: Scenario, input: Input): Value[] {
+export function listOtherDefault(scenario: Scenario, input: Input): Value[] {
   if (!isKafkaSetting(input)) return []
   const withoutConfig = { ...scenario, variants: [{ ...scenario.variants[0], config: {} }] }
   const defaultValue = input.get(withoutConfig, 0)

@@ -5,7 +5,7 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Cost } from '../results/analysis.ts'
-import { amountOf } from '../results/measures.ts'
+import { formatMeasureAmount } from '../results/measures.ts'
 import { formatRunLength } from '../results/notes/runLength.ts'
 import type { Move } from '../trials/compare.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
@@ -19,10 +19,10 @@ export function describeMove(scenario: Scenario, { id, was, is }: Pick<Move, 'id
     if (unit === 'count' && isFlag) return value > 0 ? 'yes' : 'no'
     if (unit === 'count') return formatNumber(value)
     if (isEndless) return 'never ends'
-    if (fails) return `${failureWords(reading)} after ${amountOf(results, id, side)}`
+    if (fails) return `${failureWords(reading)} after ${formatMeasureAmount(results, id, side)}`
     if (value === 0) return '0'
     const noLongerFails = side === 1 && was.fails
-    const amount = amountOf(results, id, side)
+    const amount = formatMeasureAmount(results, id, side)
     return noLongerFails ? `succeeds after ${amount}` : amount
   })
   return `${column}: ${values.join(' → ')}`

@@ -11,7 +11,7 @@ import { asSentence, joinRichText, joinWithAnd, type RichText, toPlainText } fro
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
-import { faultKindOf, faultSubject } from '../../base/scenario/faultFields.ts'
+import { faultKindOf, nameFaultSubject } from '../../base/scenario/faultFields.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -21,7 +21,7 @@ import { type DecidingInput, type Explanation, nameOf, type Statement } from '..
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import { stateReading } from '../results/headline/readingWords.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { amountOf, isBad, isExactIn } from '../results/measures.ts'
+import { formatMeasureAmount, isBad, isExactIn } from '../results/measures.ts'
 import { correctionOf, faultsOf } from '../trials/faults.ts'
 import type { CauseFinding } from './cause.ts'
 import { type Factor, idInForce } from './changes.ts'
@@ -39,7 +39,7 @@ const NOUN_BY_INPUT: { readonly [id: string]: string | undefined } = {
 const MAX_NAMED_HOSTS = 3
 
 /** Returns the explanation of a result. `finding` has the inputs, the faults or the behavior of a release that trials confirm. */
-export function explanationOf(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
+export function writeCauseExplanation(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
   const { scenario, trace, measure, base } = subject
   const { cause, faults, behavior, limit } = finding
   const statements = model.statements(trace, scenario, measure)
@@ -207,7 +207,7 @@ function describeResult({ base, measure, scenario }: CauseSubject): RichText {
   const reading = base.readings[measure]
   if (!reading) return ['this measure does not apply']
   if (reading.value > 0 && reading.severity === 'none') return ['this value is in the normal range']
-  const amount = amountOf({ scenario, readings: [base.readings] }, measure, 0)
+  const amount = formatMeasureAmount({ scenario, readings: [base.readings] }, measure, 0)
   return [stateReading(scenario, reading, amount)]
 }
 
@@ -264,7 +264,7 @@ function nameFirstFaults(scenario: Scenario, faults: readonly Fault[]): { name: 
   if (!hasHost) return { name: `the ${noun}`, namedCount: 1 }
 
   const namedFaults = faults.filter(({ kind }) => kind === first.kind).slice(0, MAX_NAMED_HOSTS)
-  const hosts = new Set(namedFaults.map((fault) => faultSubject(fault, world.nodes, lab)))
+  const hosts = new Set(namedFaults.map((fault) => nameFaultSubject(fault, world.nodes, lab)))
   return { name: `the ${noun} of ${formatList([...hosts])}`, namedCount: namedFaults.length }
 }
 

@@ -2,7 +2,7 @@
 
 import type { Measure, Measures, Reading } from '../../base/core/measure.ts'
 import type { Measurement } from '../../base/runs/trial.ts'
-import { compareReadings, endingOf } from '../results/compare.ts'
+import { compareReadings, rankEnding } from '../results/compare.ts'
 import { isBad } from '../results/measures.ts'
 
 const ANY_DIFFERENCE = { factor: 1, ms: 0 }
@@ -11,7 +11,7 @@ const ANY_DIFFERENCE = { factor: 1, ms: 0 }
 export function readingGain(measure: Measure, before: Reading | undefined, after: Reading | undefined): number {
   if (!before || !after) return Number(isBad(before)) - Number(isBad(after))
   const sign = { better: 1, same: 0, worse: -1 }[compareReadings(measure, before, after, ANY_DIFFERENCE)]
-  if (sign === 0 || endingOf(before) !== endingOf(after)) return sign
+  if (sign === 0 || rankEnding(before) !== rankEnding(after)) return sign
   return (sign * Math.abs(before.value - after.value)) / Math.max(before.value, after.value)
 }
 

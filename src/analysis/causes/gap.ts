@@ -14,12 +14,12 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import { setSwitch, switchesOf, switchNamed, switchValue } from '../../base/scenario/switches.ts'
 import { librdkafkaClientOf, ownerOf } from '../results/applied.ts'
-import { differenceOf, endAlike } from '../results/measures.ts'
+import { endAlike, gradeDifference } from '../results/measures.ts'
 import { faultsOf } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
-import { defaultValues, factorsOf, idInForce } from './changes.ts'
+import { factorsOf, idInForce, listOtherDefault } from './changes.ts'
 import { median, readingGain } from './gain.ts'
-import { isWide, pairsOf, type Sample, spreadOf, variationIn, type WinCount, winsOf } from './samples.ts'
+import { isWide, pairsOf, type Sample, spreadOf, toTrialInSample, type WinCount, winsOf } from './samples.ts'
 
 /** A setting, a switch, a client or a part of the world in which 2 variants differ. */
 export type GapDifference = {
@@ -91,7 +91,7 @@ export function* explainGap(
     const used = pairs.slice(0, count)
     const cases = sets.flatMap((set) => {
       const scenario = set.reduce((before, { carry }) => carry(before, 1 - to), sides[to].scenario)
-      return used.map((pair, n) => (n > 0 ? variationIn(pair[to], scenario) : { scenario }))
+      return used.map((pair, n) => (n > 0 ? toTrialInSample(pair[to], scenario) : { scenario }))
     })
     const results = yield* tester.measure(cases)
     const scores = results.map((result, n) => {
@@ -147,7 +147,7 @@ const KIND_DISTANCE = 3
 /** `KIND_DISTANCE` for another kind of result, plus the difference of the values in units of `scale`. */
 function distanceOf(a: Reading | undefined, b: Reading | undefined, scale: number): number {
   if (!a || !b) return Number(a !== b)
-  const isOtherKind = differenceOf(a, b) === 2 || (!endAlike(a, b) && (scale === 0 || a.value === b.value))
+  const isOtherKind = gradeDifference(a, b) === 2 || (!endAlike(a, b) && (scale === 0 || a.value === b.value))
   const difference = Math.abs(a.value - b.value)
   if (isOtherKind) return KIND_DISTANCE + Math.min(1, difference / (scale || 1))
   const areBothUnfinished = a.atLeast && b.atLeast
@@ -165,7 +165,7 @@ function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
   ]
   const ofInputs = inputs.flatMap((input): GapDifference[] => {
     // A release that lacks a setting behaves about as its default does.
-    const usual = both.flatMap((each) => (input.get(each, 0) === undefined ? [] : defaultValues(each, input))).at(0)
+    const usual = both.flatMap((each) => (input.get(each, 0) === undefined ? [] : listOtherDefault(each, input))).at(0)
     const values = both.map((each) => input.get(each, 0) ?? usual)
     const isLibrdkafka = both.map((each) => librdkafkaClientOf(each, ownerOf(each, input.id)) !== undefined)
     // The clients write some values differently, such as that for no limit. An input for bytes has them in both.
@@ -181,7 +181,7 @@ function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
         id: input.id,
         kind: isSetting ? 'setting' : 'world',
         values,
-        isDefault: isSetting && both.every((each) => defaultValues(each, input).length === 0),
+        isDefault: isSetting && both.every((each) => listOtherDefault(each, input).length === 0),
         carry: (to, from) =>
           (isSetting ? settingInput(to, input.id, { isLiteral: true }) : input).set(to, [0], valueFor(1 - from, from)),
       },

@@ -1,7 +1,7 @@
 // Finds the faults that a result needs, by removing them one after another.
 
 import type { Experiment } from '../../base/runs/trial.ts'
-import { differenceOf } from '../results/measures.ts'
+import { gradeDifference } from '../results/measures.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
 import type { CauseSubject } from './subject.ts'
@@ -21,7 +21,7 @@ export function* neededFaults(
     const [after] = yield* tester.measure([{ scenario: withoutFaults(scenario, [...unneeded, ...group]) }])
     const [was, is] = [base.readings[measure], after?.readings[measure]]
     // The value of a wait that never ends is only the length of its run.
-    const isSame = was && is && (differenceOf(was, is) === 0 || (isTime && was.isEndless && is.isEndless))
+    const isSame = was && is && (gradeDifference(was, is) === 0 || (isTime && was.isEndless && is.isEndless))
     if (isSame) unneeded = [...unneeded, ...group]
     if (!after) isTested = false
   }

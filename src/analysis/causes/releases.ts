@@ -1,7 +1,7 @@
 // Names what a newer release of Kafka changes about a result.
 //
 // If two releases are compared, the row of the newer one gets a short note, such as "since KIP-601". If a single release has a
-// problem, `fixedBehaviorOf` tests whether one behavior of the latest release removes it. A switch is such a behavior.
+// problem, `findFixedBehavior` tests whether one behavior of the latest release removes it. A switch is such a behavior.
 
 import { code, countWords, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { clientRoles, usesLibrdkafka } from '../../base/kafka/clients.ts'
@@ -95,7 +95,7 @@ export function latestReleaseOf({ world }: Scenario): string {
 }
 
 /** Returns a switch that the lab's first statement about a problem names, if the problem is gone with its latest value. */
-export function* fixedBehaviorOf(
+export function* findFixedBehavior(
   { scenario, trace, measure, base }: CauseSubject,
   tester: Tester,
 ): Experiment<SwitchName | undefined> {

@@ -17,7 +17,7 @@ import { isProblem } from '../results/measures.ts'
 import type { Remedy } from '../results/remedy.ts'
 import type { Run } from '../results/run.ts'
 import type { Baseline } from '../trials/compare.ts'
-import { presentIn } from './causeRemedies.ts'
+import { createPresentValueReader } from './causeRemedies.ts'
 import { hasSameClients } from './releases.ts'
 
 /** Remedies with timeouts that expire before the shortest deadline at which a wait or a record fails. */
@@ -30,7 +30,7 @@ export function deadlineRemedies(
   const deadline = Math.min(...[...failedWaits, ...limits].flatMap((each) => (each ? Number(each.value) : [])))
   if (!Number.isFinite(deadline)) return []
   return model
-    .remedies(scenario, presentIn(scenario))
+    .remedies(scenario, createPresentValueReader(scenario))
     .flatMap(({ optionsWithin, avoids = [] }) => (optionsWithin ? { options: optionsWithin(deadline), avoids } : []))
 }
 
@@ -79,7 +79,7 @@ export function newSettingRemedies(model: LabModel, scenario: Scenario, problems
       isDesign: true,
     })
     // `exposes` takes the first value of an option, which is now the release.
-    for (const { exposes: _, ...remedy } of model.remedies(upgraded, presentIn(upgraded))) {
+    for (const { exposes: _, ...remedy } of model.remedies(upgraded, createPresentValueReader(upgraded))) {
       const options = remedy.options.filter((values) => addedIds.includes(Object.keys(values)[0]))
       if (options.length === 0) continue
       remedies.push({ ...remedy, options: options.map((values) => ({ kafka, ...values })), isDesign: true })

@@ -5,7 +5,7 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Spread, VariantAnswer } from '../results/analysis.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
-import { rankOf } from '../results/measures.ts'
+import { rankSeverity } from '../results/measures.ts'
 import type { Case, Cases } from '../trials/cases.ts'
 import type { Tester, TrialRequest } from '../trials/tester.ts'
 import { median, readingGain } from './gain.ts'
@@ -25,7 +25,10 @@ export type Sample = Case & {
 const NOTABLE_SPREAD = 0.1
 
 /** A scenario in the case of a sample. */
-export const variationIn = ({ arrange, seed, delay }: Omit<Sample, 'readings'>, scenario: Scenario): TrialRequest => ({
+export const toTrialInSample = (
+  { arrange, seed, delay }: Omit<Sample, 'readings'>,
+  scenario: Scenario,
+): TrialRequest => ({
   scenario: arrange(scenario),
   seed,
   delay,
@@ -48,7 +51,7 @@ export function* addSamples(
       arrange: (scenario: Scenario) => cases.arranged(each, scenario),
     }))
     .slice(known[known.length - 1].index + 1, count)
-  const results = yield* tester.measure(added.map((each) => variationIn(each, cases.scenario)))
+  const results = yield* tester.measure(added.map((each) => toTrialInSample(each, cases.scenario)))
   return [...known, ...results.flatMap((result, n) => (result ? { ...added[n], readings: result.readings } : []))]
 }
 
@@ -85,14 +88,15 @@ export function spreadsOf(samples: readonly Sample[]): VariantAnswer['spreads'] 
   const all = Object.keys(samples[0].readings).map((id) => {
     const spread = spreadOf(samples, id)
     const open = samples.flatMap(({ readings: { [id]: reading } }) => (reading?.atLeast ? reading.value : []))
-    const occurs = samples.some(({ readings }) => rankOf(readings[id]) > 0) && open.length < samples.length
+    const occurs = samples.some(({ readings }) => rankSeverity(readings[id]) > 0) && open.length < samples.length
     return [id, spread && { ...spread, isWide: occurs && isWide(samples, id), isOpen: open.includes(spread.max) }]
   })
   return Object.fromEntries(all)
 }
 
 /** 0 if a run is fine, 1 if it has a problem, 2 for a failure. Only the shown run knows what a longer one shows. */
-const outcomeOf = (reading: Reading | undefined): number => (reading?.isCutOff ? 2 : Math.max(0, rankOf(reading) - 1))
+const outcomeOf = (reading: Reading | undefined): number =>
+  reading?.isCutOff ? 2 : Math.max(0, rankSeverity(reading) - 1)
 
 /** If the seed changes the outcome: the measure that shows it, and the runs with the worst outcome. */
 export function badRunsOf(

@@ -15,7 +15,7 @@ import { faultsOf, withFaultsLater, withoutFaults } from '../trials/faults.ts'
 import type { Tester, TrialRequest } from '../trials/tester.ts'
 import { type Change, isDuration, listChanges, listScaledValues, removesFault } from './changes.ts'
 import { gainOf } from './gain.ts'
-import { type Sample, variationIn } from './samples.ts'
+import { type Sample, toTrialInSample } from './samples.ts'
 import type { CauseSubject } from './subject.ts'
 
 /** A change of 1 input, or of 2 together, and its result. */
@@ -148,8 +148,8 @@ export class Search {
   private *isLuck({ changes }: Effect, minGain: number): Experiment<boolean> {
     const { scenario, samples } = this.otherCases
     const changed = withChanges(scenario, changes)
-    const resultsBefore = yield* this.measure(samples.map((sample) => variationIn(sample, scenario)))
-    const resultsAfter = yield* this.measure(samples.map((sample) => variationIn(sample, changed)))
+    const resultsBefore = yield* this.measure(samples.map((sample) => toTrialInSample(sample, scenario)))
+    const resultsAfter = yield* this.measure(samples.map((sample) => toTrialInSample(sample, changed)))
 
     let totalGain = 0
     let caseCount = 0

@@ -4,15 +4,15 @@ import type { Reading } from '../../base/core/measure.ts'
 import { type Experiment, together, unless } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
-import { withSteps } from '../results/applied.ts'
+import { applyValueChanges } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { Cases } from '../trials/cases.ts'
 import { CaseCheck, runJobs } from '../trials/check.ts'
 import { Baseline } from '../trials/compare.ts'
-import { firstFix } from '../trials/fix.ts'
+import { findFirstFix } from '../trials/fix.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
 import { formatRequirement } from '../trials/requirement.ts'
-import { changeOf, goalOf, noteOf } from './change.ts'
+import { describeTriedChange, toFixGoal, writeRemedyNote } from './change.ts'
 import { describeMove } from './effects.ts'
 import { Probes, type RowRequirement } from './probes.ts'
 import { type Chosen, stepsOf, ValueSearch } from './valueSearch.ts'
@@ -42,7 +42,7 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     } = chosen
     const settings = change.settings.filter((step) => inForce.includes(step))
     if (!chosen.need || settings.length === 0) return []
-    const without = withSteps(
+    const without = applyValueChanges(
       system,
       0,
       inForce.filter((step) => !settings.includes(step)),
@@ -52,10 +52,10 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     const [[today], [lacking], [after]] = yield* together(
       [system, without, changed].map((each) => probes.probe(each, [need])),
     )
-    const apply = (scenario: Scenario, variant: number): Scenario => withSteps(scenario, variant, settings)
+    const apply = (scenario: Scenario, variant: number): Scenario => applyValueChanges(scenario, variant, settings)
     const tried = { scenario: scenarioOf(changed), settings, apply }
     const own = yield* Baseline.of(probes.model, scenarioOf(without), COST_CASES, lacking.where)
-    const fix = yield* firstFix(own, [tried], { ...goalOf(remedy), mayFail: true })
+    const fix = yield* findFirstFix(own, [tried], { ...toFixGoal(remedy), mayFail: true })
     // Writes that never resume have no values that could get worse.
     const measured = (fix?.costs ?? []).filter(({ condition }) => condition || !lacking.readings.outage?.atLeast)
     const whole = measured
@@ -65,14 +65,15 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     const ofRow = whole
       .filter((cost) => !costs.includes(cost))
       .flatMap(({ moves }) => moves.flatMap((move) => rows?.costsOf(need.row, move.id) ?? []))
-    const described = changeOf({ ...tried, costs })
+    const described = describeTriedChange({ ...tried, costs })
     const [{ id }, requirement] = [need.requirement, formatRequirement(need.requirement)]
     const [was, is] = [(today.isMet ? lacking : today).reading, rows?.worstOf(need) ?? after.reading]
     const result = was && is && was.value !== is.value ? describeMove(system, { id, was, is }) : `Meets ${requirement}`
     const isOnlyForOthers = today.isMet && today.keysToChange.length === 0
     const note =
-      [isOnlyForOthers && 'The other changes make it necessary.', noteOf(remedy, changed)].filter(Boolean).join(' ') ||
-      undefined
+      [isOnlyForOthers && 'The other changes make it necessary.', writeRemedyNote(remedy, changed)]
+        .filter(Boolean)
+        .join(' ') || undefined
     return [
       {
         ...described,
@@ -130,9 +131,9 @@ export function* adviceForRequirements(
 
 function asOneAdvice({ changed, chosen }: ValueSearch, parts: readonly Advice[]): Advice[] {
   const settings = stepsOf(chosen)
-  const apply = (scenario: Scenario, variant: number): Scenario => withSteps(scenario, variant, settings)
+  const apply = (scenario: Scenario, variant: number): Scenario => applyValueChanges(scenario, variant, settings)
   return parts.slice(0, 1).map(({ measure, requirement, shortResult }) => ({
-    ...changeOf({ scenario: changed, settings, apply, costs: [] }),
+    ...describeTriedChange({ scenario: changed, settings, apply, costs: [] }),
     ...{ measure, requirement, shortResult, verified: 'It meets the requirements in the full test.' },
     result: [...new Set(parts.map(({ result }) => result))].join(', '),
     note: parts.flatMap(({ note }) => note ?? []).join(' ') || undefined,

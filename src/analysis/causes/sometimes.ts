@@ -9,7 +9,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Sometimes } from '../results/analysis.ts'
 import { compareReadings, isFailure, thresholds } from '../results/compare.ts'
-import { isBad, isProblem, measureOf } from '../results/measures.ts'
+import { chooseMainMeasure, isBad, isProblem } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { describeShare, hasOdds, type Sample } from './samples.ts'
 
@@ -26,7 +26,7 @@ type PartialProblem = {
 const RARE_FRACTION = 0.1
 
 /** Returns the problem that only some samples have. Returns undefined if the shown run is as bad as any other, and most are like it. */
-export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | undefined {
+export function findOccasionalProblem(run: Run, samples: readonly Sample[]): Sometimes | undefined {
   const hiddenProblem = findHiddenProblem(run, samples)
   const problem = hiddenProblem ?? findBadLuck(run, samples)
   if (!problem) return undefined
@@ -66,7 +66,7 @@ function findHiddenProblem(run: Run, samples: readonly Sample[]): PartialProblem
   const { measures } = labOf(run.scenario)
   const shownReadings = samples[0].readings
   const hasShownProblem = Object.values(shownReadings).some(isBad)
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
 
   const failures: PartialProblem[] = []
   const otherProblems: PartialProblem[] = []
@@ -90,7 +90,7 @@ function listMeasuresToCheck(run: Run, samples: readonly Sample[]): string[] {
   const allIds = Object.keys(measures)
   // An error says best what goes wrong.
   const failingIds = allIds.filter((id) => samples.some(({ readings }) => readings[id]?.fails))
-  const ids = [...new Set([...failingIds, measureOf(run), ...allIds])]
+  const ids = [...new Set([...failingIds, chooseMainMeasure(run), ...allIds])]
   const hasShownFailure = Object.values(samples[0].readings).some(isFailure)
   return hasShownFailure ? ids.filter((id) => measures[id].unit === 'count') : ids
 }
@@ -114,7 +114,7 @@ function isOtherProblem(measure: Measure, reading: Reading | undefined, shown: R
 function findBadLuck(run: Run, samples: readonly Sample[]): PartialProblem | undefined {
   const { measures } = labOf(run.scenario)
   const shownReadings = samples[0].readings
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
 
   const failureId = [mainId, ...Object.keys(measures)].find((id) => isFailure(shownReadings[id]))
   const succeedingRuns = samples.filter(({ readings }) =>

@@ -8,11 +8,11 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Remedy } from '../results/remedy.ts'
 import type { Baseline, Move } from '../trials/compare.ts'
-import { type Fixed, type FixGoal, firstFix } from '../trials/fix.ts'
+import { type ConfirmedFix, type FixGoal, findFirstFix } from '../trials/fix.ts'
 import type { TriedChange } from './change.ts'
 
 /** A change with its costs. `move` has the wait without the change (`was`) and with it (`is`). */
-type SoonerError = Fixed<TriedChange> & { readonly move: Move }
+type SoonerError = ConfirmedFix<TriedChange> & { readonly move: Move }
 
 /** The error must come at least this many times sooner. */
 const MIN_SPEEDUP = 2
@@ -43,7 +43,7 @@ export function* findSoonerError(
     },
   }
   // A fix must usually cause no new failure. But here a record that would wait forever is meant to fail.
-  const fix = yield* firstFix(baseline, listOptions(), endlessId ? { ...goal, mayFail: true } : goal)
+  const fix = yield* findFirstFix(baseline, listOptions(), endlessId ? { ...goal, mayFail: true } : goal)
   if (!fix) return undefined
   const move = fix.moves.find(({ id, was, is }) => id === waitId && failsSooner(was, is))
   return move && { ...fix, move }

@@ -12,9 +12,16 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
 import { inCase, type ShownCase } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
+import {
+  chooseMainMeasure,
+  gradeDifference,
+  isBad,
+  isProblem,
+  measuresBySeverity,
+  rankSeverity,
+} from '../results/measures.ts'
 import { isStopped, type Run } from '../results/run.ts'
-import { explainedIn } from '../results/table.ts'
+import { listExplainedMeasures } from '../results/table.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
@@ -65,7 +72,7 @@ const MINOR_WAIT_MS = 100
 export function* subjectsOf(run: Run, index: number): Experiment<Map<string, CauseSubject> | undefined> {
   if (isStopped(run, index)) return undefined
   const baseRun = yield* prepareBaseRun(run, index)
-  return new Map(explainedIn(run, index).map((id) => [id, buildSubject(run, baseRun, id)]))
+  return new Map(listExplainedMeasures(run, index).map((id) => [id, buildSubject(run, baseRun, id)]))
 }
 
 function* prepareBaseRun(run: Run, index: number): Experiment<BaseRun> {
@@ -95,7 +102,7 @@ function buildSubject(run: Run, baseRun: BaseRun, shownMeasure: string): CauseSu
   const measure = chooseMeasure(baseRun, shownMeasure)
   const isTime = isTimeMeasure(scenario, measure)
   const shownReading = shown.readings[measure]
-  const isLonger = isExtended && base.isSettled && differenceOf(base.readings[measure], shownReading) > 0
+  const isLonger = isExtended && base.isSettled && gradeDifference(base.readings[measure], shownReading) > 0
   const repeats = keepsGrowing(run, baseRun, measure)
   const trace = base.trace ?? run.traces[index]
   const subject: CauseSubject = { index, scenario, measure, isTime, base, length, trace, cost, repeats, isLonger }
@@ -126,7 +133,7 @@ function keepsGrowing(run: Run, { index, base, isExtended }: BaseRun, measure: s
   return isExtended || laterCount === undefined || laterCount > reading.value
 }
 
-const occurs = (reading: Reading | undefined): boolean => rankOf(reading) > 0
+const occurs = (reading: Reading | undefined): boolean => rankSeverity(reading) > 0
 const isTimeMeasure = (scenario: Scenario, id: string): boolean => labOf(scenario).measures[id].unit === 'ms'
 
 /** Returns the subject for a measure with another seed and fault time. Undefined if that run lacks the result, or reaches a limit. */
@@ -168,7 +175,7 @@ function chooseLength(run: Run, index: number): Length {
   if (endsBeforeFaultsAreOver) return { until: longer.until, extend: false }
 
   // Runs that never settle are compared over the same time, unless a change may need longer to end a wait.
-  const isStillWaiting = readings[index][measureOf(run)]?.atLeast === true
+  const isStillWaiting = readings[index][chooseMainMeasure(run)]?.atLeast === true
   return { until, extend: isStillWaiting && longer.events[index] <= SMALL_LONGER_RUN_EVENTS }
 }
 

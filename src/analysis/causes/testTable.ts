@@ -8,16 +8,16 @@ import type { Analysis, VariantAnswer } from '../results/analysis.ts'
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import { topicsOf } from '../results/headline/topics.ts'
 import { headlineVariantsOf } from '../results/headline/worstVariant.ts'
-import { sometimesIn } from '../results/notes/oddsNote.ts'
+import { findMainOdds } from '../results/notes/oddsNote.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
 import { Tester } from '../trials/tester.ts'
-import { badShareOf, chanceOf, describeChanceIn } from './chance.ts'
+import { badShareOf, describeChanceIn, describeRoleOfChance } from './chance.ts'
 import { explainGap, type GapDifference, judgeGap, type VariantGap } from './gap.ts'
 import { hasSameClients, releaseNoteOf } from './releases.ts'
 import { spreadsOf } from './samples.ts'
-import { sometimesOf } from './sometimes.ts'
+import { findOccasionalProblem } from './sometimes.ts'
 import { VariantTest } from './variantTest.ts'
 
 /** The events for the search of the difference that explains a gap. */
@@ -46,7 +46,7 @@ export function* testTable(
   const sides = indexes.flatMap((index) => tests[index] ?? [])
   yield* together(
     sides.flatMap((side) => {
-      const sometimes = sometimesOf(run, side.samples)
+      const sometimes = findOccasionalProblem(run, side.samples)
       return [side.findNearMisses(), ...(sometimes && !sometimes.isShown ? [side.explainOtherRuns(sometimes)] : [])]
     }),
   )
@@ -55,7 +55,7 @@ export function* testTable(
   const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
   const gap = contrasted === undefined ? undefined : yield* gapOf(sides, contrasted, tester)
   const answers = tests.map((test, index) => variantAnswerOf(run, test, index, indexes, gap))
-  const { chance, ...rest } = chanceOf(run, variants, sides, gap, sometimesIn(answers, variants))
+  const { chance, ...rest } = describeRoleOfChance(run, variants, sides, gap, findMainOdds(answers, variants))
   const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
   const table = {
     answers,
@@ -105,7 +105,7 @@ function variantAnswerOf(
     spreads: spreadsOf(samples),
     notes,
     badShare: badShareOf(run, samples),
-    sometimes: sometimesOf(run, samples),
+    sometimes: findOccasionalProblem(run, samples),
     nearMisses,
   }
 }

@@ -15,13 +15,13 @@ import { type Experiment, together } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { ownerOf, type ValueChange, withSteps } from '../results/applied.ts'
+import { applyValueChanges, ownerOf, type ValueChange } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import { MARGIN, type Remedy } from '../results/remedy.ts'
 import { faultsOf } from '../trials/faults.ts'
-import { allRemediesOf, presentIn } from './causeRemedies.ts'
-import { isRaised, optionOf, type TriedChange } from './change.ts'
+import { allRemediesOf, createPresentValueReader } from './causeRemedies.ts'
+import { isRaised, type TriedChange, toTriedChange } from './change.ts'
 import { pauseHarms } from './pauseHarm.ts'
 import type { Probed, Probes, RowRequirement } from './probes.ts'
 import { canBeWritten } from './targets.ts'
@@ -74,7 +74,9 @@ export function stepsOf(chosen: readonly Pick<Chosen, 'change'>[]): ValueChange[
 export function candidatesIn(model: LabModel, system: Scenario): Candidate[] {
   const inputs = variableInputsOf(system)
   return allRemediesOf(model, system).flatMap((remedy) => {
-    const changes = (remedy.range ?? remedy.options).flatMap((values) => optionOf(system, model, inputs, values) ?? [])
+    const changes = (remedy.range ?? remedy.options).flatMap(
+      (values) => toTriedChange(system, model, inputs, values) ?? [],
+    )
     return changes.length > 0 ? { remedy, changes } : []
   })
 }
@@ -105,7 +107,7 @@ export class ValueSearch {
   }
 
   systemWith(chosen: readonly Chosen[]): Scenario {
-    return withSteps(this.system, 0, stepsOf([...this.fixed, ...chosen]))
+    return applyValueChanges(this.system, 0, stepsOf([...this.fixed, ...chosen]))
   }
 
   /** `failing` are the needs that a test has seen fail. It can be called again when the probes have learned more cases. */
@@ -191,11 +193,11 @@ export class ValueSearch {
   /** Returns the move of replicas that the faults of an open need ask for, or an empty list. */
   private reassignmentsFor(system: Scenario, open: readonly RowRequirement[]): Candidate[] {
     const { model, rows } = this.probes
-    const now = presentIn(system)
+    const now = createPresentValueReader(system)
     const remedy = [...new Set(open.map(({ row }) => row))]
       .flatMap((row) => model.remedies(rows[row].scenarioOf(system), now))
       .find(({ movesReplicas }) => movesReplicas)
-    const change = remedy && optionOf(system, model, variableInputsOf(system), remedy.options[0])
+    const change = remedy && toTriedChange(system, model, variableInputsOf(system), remedy.options[0])
     return remedy && change ? [{ remedy, changes: [change] }] : []
   }
 

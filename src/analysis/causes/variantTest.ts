@@ -4,14 +4,14 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { NearMiss, Sometimes, VariantAnswer } from '../results/analysis.ts'
 import { statedMeasures } from '../results/headline/topics.ts'
-import { comparedOf, isBad, rankOf } from '../results/measures.ts'
+import { comparedOf, isBad, rankSeverity } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { Cases, seedsFor } from '../trials/cases.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { Tester } from '../trials/tester.ts'
 import { type CauseFinding, findCause } from './cause.ts'
-import { explanationOf } from './explanation.ts'
-import { fixedBehaviorOf } from './releases.ts'
+import { writeCauseExplanation } from './explanation.ts'
+import { findFixedBehavior } from './releases.ts'
 import { addSamples, isWide, type Sample, worstOf } from './samples.ts'
 import {
   type CauseSubject,
@@ -104,7 +104,7 @@ export class VariantTest {
     const { run, ofOtherRuns } = this
     const own = [...this.subjects].flatMap(([id, subject]) => {
       const finding = this.findings.get(subject.measure)
-      return finding ? [[id, explanationOf(run.model, subject, finding)] as const] : []
+      return finding ? [[id, writeCauseExplanation(run.model, subject, finding)] as const] : []
     })
     const hasProblem = Object.values(this.samples[0].readings).some(isBad)
     return { ...(hasProblem ? {} : ofOtherRuns), ...Object.fromEntries(own), ...ofOtherRuns }
@@ -118,7 +118,7 @@ export class VariantTest {
       (each) => each !== example && (each.readings[id]?.value ?? 0) >= reading.value / 2,
     )
     const finding = yield* this.findCause(subject, alike, LEAST_RUNS.cause)
-    const { sentence, ...rest } = explanationOf(this.run.model, subject, finding)
+    const { sentence, ...rest } = writeCauseExplanation(this.run.model, subject, finding)
     // Its numbers are those of another trace, so they link to no event.
     const unlinked = sentence.map((piece) => (typeof piece === 'string' || piece.as === 'code' ? piece : piece.text))
     const inShownRun = this.findings.get(id)?.cause ?? { kind: 'none', inputs: [] }
@@ -140,7 +140,9 @@ export class VariantTest {
       const same = [...this.subjects.values()].find(
         (other) => this.findings.has(other.measure) && isSameWait(subject, other),
       )
-      const alike = others.filter(({ readings }) => rankOf(readings[measure]) >= rankOf(own.readings[measure]))
+      const alike = others.filter(
+        ({ readings }) => rankSeverity(readings[measure]) >= rankSeverity(own.readings[measure]),
+      )
       const leastRuns = isMain ? LEAST_RUNS.cause : LEAST_RUNS.sideCause
       const finding =
         (same && this.findings.get(same.measure)) ??
@@ -159,6 +161,6 @@ export class VariantTest {
       tester.allows(LEAST_RUNS.cause + 2 * CONFIRMING_CASES.usual) ? CONFIRMING_CASES.usual : CONFIRMING_CASES.large,
     )
     const found = yield* findCause(subject, tester, { scenario: this.subject.scenario, samples })
-    return { ...found, behavior: yield* fixedBehaviorOf(subject, tester) }
+    return { ...found, behavior: yield* findFixedBehavior(subject, tester) }
   }
 }

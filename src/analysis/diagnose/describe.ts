@@ -175,6 +175,6 @@ export function noteOnCommands(shownCauses: readonly { readonly confirm: RichTex
 }
 
 /** Puts the first letter of a sentence in lower case, so that it can continue another. `TLS`, `ZooKeeper` and `Kafka` stay. */
-export function lowered(text: string): string {
+export function lowerSentenceStart(text: string): string {
   return text.replace(/^[A-Z](?![A-Z]|ooKeeper|afka)/, (letter) => letter.toLowerCase())
 }

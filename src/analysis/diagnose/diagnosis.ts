@@ -8,13 +8,13 @@ import { code, type RichText } from '../../base/core/text/richText.ts'
 import { CauseRuns } from './causeRuns.ts'
 import type { UsualCause } from './causes/parts.ts'
 import { type CauseId, causes } from './causes.ts'
-import { describeTimer, describeWriter, lowered } from './describe.ts'
+import { describeTimer, describeWriter, lowerSentenceStart } from './describe.ts'
 import { BROKER_IDLE } from './events/connections.ts'
-import { type CauseRanking, weigh } from './evidence.ts'
+import { type CauseRanking, weighEvidence } from './evidence.ts'
 import { findClientSettings, findTimerValues } from './knownValues.ts'
 import type { Log, Occurrence } from './log/log.ts'
 import { mayBeProduce } from './order/possibleCauses.ts'
-import { type Opening, openingOf } from './proven/opening.ts'
+import { type Opening, writeOpening } from './proven/opening.ts'
 import { remedies } from './remedies.ts'
 import type { CauseRunner, ReproductionAttempt } from './reproduce.ts'
 import {
@@ -80,7 +80,7 @@ const NO_MATCH = 'No known message of Kafka’s clients or servers was found'
 /** Returns the diagnosis of a log, without its runs. */
 export function diagnosisOf(log: Log): Diagnosis {
   const { kafka, unknown } = log
-  const ranking = weigh(log)
+  const ranking = weighEvidence(log)
   const occurrences = log.occurrences.toSorted((a, b) => placeInList(a) - placeInList(b))
   const matches = occurrences.map((occurrence) => buildMatch(occurrence, log, ranking))
   const findings = { log, ranking, matches, shownCauseCount: FIRST_CAUSES }
@@ -98,9 +98,9 @@ export function diagnosisOf(log: Log): Diagnosis {
   const timeline = logTimelineOf(log)
   return {
     kafka,
-    ...openingOf(log, timeline),
+    ...writeOpening(log, timeline),
     timeline,
-    headline: log.mayBeOtherSoftware ? `If this is about Kafka, ${lowered(advice)}` : advice,
+    headline: log.mayBeOtherSoftware ? `If this is about Kafka, ${lowerSentenceStart(advice)}` : advice,
     summary: writeSummary(findings, best, isUndecided),
     matches,
     causes: mergeCauses(rankedIds, matches),
@@ -138,7 +138,7 @@ function placeInList({ message, isError }: Occurrence): number {
 }
 
 function adviseToCheck(cause: Pick<ListedCause, 'text'>): string {
-  return `Check first: ${lowered(cause.text)}`
+  return `Check first: ${lowerSentenceStart(cause.text)}`
 }
 
 function buildMatch(occurrence: Occurrence, log: Log, ranking: CauseRanking): Match {

@@ -65,7 +65,7 @@ const UNLIKELY_SCORE = -1
 const CAUSES_SHOWN_AT_ONCE = 3
 
 /** Returns the ranking of the causes for a log. */
-export function weigh(log: Log): CauseRanking {
+export function weighEvidence(log: Log): CauseRanking {
   const clues = collectClues(log)
   const evidence: Evidence = { ...clues, errorKinds: listErrorKinds(clues), unlikelyCauses: findUnlikelyCauses(clues) }
   return {

@@ -7,7 +7,7 @@ import { isSameWriter, type Log, type LoggedSettings, type Occurrence } from './
 import { clientOf } from './messages.ts'
 import { retryGapOf } from './order/timing.ts'
 import type { ImpliedValues, ValueRange } from './types.ts'
-import { elapsed, exactly } from './values.ts'
+import { estimateFromElapsed, exactly } from './values.ts'
 
 /** With more retries than this, the delivery timeout ends a record first. */
 const MANY_RETRIES = 10_000
@@ -45,7 +45,7 @@ function estimateFromRetries(occurrence: Occurrence, log: Log): ImpliedValues {
   const gapMs = retryGapOf(log, occurrence)
   if (!gapMs) return {}
   const note = 'It follows from the time between the lines, which also has a backoff.'
-  return { 'request.timeout.ms': { ...elapsed(gapMs, Infinity), note } }
+  return { 'request.timeout.ms': { ...estimateFromElapsed(gapMs, Infinity), note } }
 }
 
 /** Returns the exact value that the messages of the same client state. Returns undefined if none does, or if they differ. */

@@ -7,7 +7,7 @@ import { describeLine } from './causeLines.ts'
 import { connectionCauses } from './causes/connections.ts'
 import type { UsualCause } from './causes/parts.ts'
 import { type CauseId, causes } from './causes.ts'
-import { describeAmbiguity, lowered } from './describe.ts'
+import { describeAmbiguity, lowerSentenceStart } from './describe.ts'
 import type { CauseRanking } from './evidence.ts'
 import { findRetryLimit } from './knownValues.ts'
 import type { Log, Occurrence } from './log/log.ts'
@@ -78,7 +78,7 @@ function describeUnlistedCauses({ ranking, matches, shownCauseCount }: Findings)
 
 function describeUnlistedCause(line: FoundLine): string {
   const id = line.names?.[0] ?? 'bootstrap'
-  const cause = lowered(wordForAnyClient(causes[id]).text)
+  const cause = lowerSentenceStart(wordForAnyClient(causes[id]).text)
   if (line.isOfKafka) return `${describeLine(line)} Check this: ${cause}.`
   return `${describeLine(line)} If it is about Kafka, check this: ${cause}.`
 }

@@ -17,7 +17,7 @@ export function exactly(value: number, note?: string): ValueRange {
 }
 
 /** Returns the range of the timeout behind an elapsed time. `defaultMs` is the default of the setting. */
-export function elapsed(elapsedMs: number, defaultMs: number): ValueRange {
+export function estimateFromElapsed(elapsedMs: number, defaultMs: number): ValueRange {
   const isJustAboveDefault = elapsedMs >= defaultMs && elapsedMs < defaultMs + USUAL_DELAY_MS
   const likelyMs = isJustAboveDefault ? defaultMs : findRoundTimeJustBelow(elapsedMs)
   if (likelyMs === undefined) {

@@ -19,7 +19,7 @@ const CHECKED_STATUSES = ['accepted', 'adjusted', 'rejected'] as const
 const OTHER_STATUSES = ['unknown', 'ignored', 'not checked'] as const
 
 /** Returns the headline of a section in the page. */
-export function answerOf(sectionReport: SectionReport, report: Report): Headline {
+export function writeSectionAnswer(sectionReport: SectionReport, report: Report): Headline {
   const { section, verdict, findings, upgrade } = sectionReport
   const commandHeadline = { sentence: [sectionReport.headline] }
   // `later` is an error that Kafka only reports when a timer starts.

@@ -14,7 +14,7 @@ import { conflictFindings } from './conflicts.ts'
 import { controllerFindings } from './controllerSettings.ts'
 import { type Examined, examine, examineLibrdkafka, withDiff } from './examine.ts'
 import { bySeverity, rankFindings } from './findings.ts'
-import { componentNames, headlineOf } from './headline.ts'
+import { componentNames, writeSectionHeadline } from './headline.ts'
 import { ignoredFindings } from './ignoredSettings.ts'
 import { shown } from './input/context.ts'
 import {
@@ -29,9 +29,9 @@ import { librdkafkaReport, librdkafkaVersionOf, unrecordedVersionOf } from './li
 import { namesCheck } from './names.ts'
 import { reauthenticationFindings, withSaslFindings } from './reauthentication.ts'
 import { repair } from './repair.ts'
-import { joinedByFix, withoutRepeats } from './repeats.ts'
+import { joinFindingsByFix, withoutRepeats } from './repeats.ts'
 import { failsInReview, type Options, type Report, type SectionDraft, type SectionReport } from './report.ts'
-import { settingLinesOf, withOrigins } from './settingLines.ts'
+import { buildSettingLines, withOrigins } from './settingLines.ts'
 import { smallQuorumFindings } from './smallQuorum.ts'
 import { streamsFindings } from './streamsRules.ts'
 import { transactionFindings } from './transactions.ts'
@@ -129,7 +129,7 @@ function draftOf({ section, config }: Subject, found: Examined, frame: Frame): S
   return {
     section,
     verdict,
-    settings: settingLinesOf(section, config, verdict),
+    settings: buildSettingLines(section, config, verdict),
     bars: barsOf(config),
     findings,
     upgrade,
@@ -179,13 +179,13 @@ function sectionReport(
   )
   const judged = {
     ...draft,
-    findings: joinedByFix(bySeverity(weighed.filter(({ id }) => isWanted(id)))),
+    findings: joinFindingsByFix(bySeverity(weighed.filter(({ id }) => isWanted(id)))),
     upgrade: isWanted('upgrade') ? draft.upgrade.map((change) => atMostRisky(change, section)) : [],
   }
   const severity = bySeverity([...judged.findings, ...judged.upgrade]).at(0)?.severity ?? 'fine'
   return {
     ...judged,
-    headline: withCondition(section, headlineOf(config, judged, weighed, frame)),
+    headline: withCondition(section, writeSectionHeadline(config, judged, weighed, frame)),
     severity: severity === 'fine' && failsInReview(section, frame) ? 'notable' : severity,
     settings: withOrigins(section, withSaslFindings(draft.settings, weighed)),
     // The bars would show defaults for the settings that were not read.

@@ -122,20 +122,20 @@ export function certainBrokers({ brokers }: Configuration): number | undefined {
 }
 
 /** Returns the number of brokers that a finding may rest on. A guess does not count if the file's replication factor contradicts it. */
-export function judgedBrokers(config: Configuration): number | undefined {
+export function countBrokersForFindings(config: Configuration): number | undefined {
   const brokers = config.brokers?.value
   if (brokers === undefined) return undefined
   const isContradicted = (givenFactor(config) ?? 1) > brokers
   return isContradicted ? certainBrokers(config) : brokers
 }
 
-export const hasOneBroker = (config: Configuration): boolean => judgedBrokers(config) === 1
+export const hasOneBroker = (config: Configuration): boolean => countBrokersForFindings(config) === 1
 
 export const brokersInRun = (config: Configuration): number =>
-  Math.min(judgedBrokers(config) ?? USUAL_NODES, USUAL_NODES)
+  Math.min(countBrokersForFindings(config) ?? USUAL_NODES, USUAL_NODES)
 
 /** Returns the number of brokers that a fix may count on. If it is not certain, the file's replication factors limit it. */
-export function shownBrokers(config: Configuration): number {
+export function countBrokersForFix(config: Configuration): number {
   const certainCount = certainBrokers(config)
   if (certainCount !== undefined) return certainCount
   const guessedCount = config.brokers?.value ?? Number.POSITIVE_INFINITY

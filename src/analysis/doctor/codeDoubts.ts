@@ -2,7 +2,7 @@
 
 import { mainNameOf } from '../../base/kafka/librdkafka/definitions.ts'
 import type { CheckResult } from './check.ts'
-import { keyOfProperty } from './input/keys.ts'
+import { findKeyOfDotnetProperty } from './input/keys.ts'
 import { type CodeDoubt, canBeOverridden, type Entry } from './input/types.ts'
 
 const sentences: { readonly [doubt in CodeDoubt]: string } = {
@@ -24,7 +24,7 @@ export const restsOnOverridable = (entries: readonly Entry[], keys: readonly str
 export function codeDoubtsOf(entries: readonly Entry[]): { says: string; mattersFor(finding: CheckResult): boolean }[] {
   const doubt = entries.find((entry) => entry.doubt && !canBeOverridden(entry))?.doubt
   const isForClient =
-    doubt === 'parameter' || (doubt === 'part' && entries.every(({ written }) => keyOfProperty(written)))
+    doubt === 'parameter' || (doubt === 'part' && entries.every(({ written }) => findKeyOfDotnetProperty(written)))
   const isSet = (key: string): boolean => entries.some((entry) => mainNameOf(entry.key) === mainNameOf(key))
   // A caller cannot resolve a conflict with linger.ms, whose default is at most 5 ms.
   const mattersFor = ({ severity, keys }: CheckResult): boolean =>

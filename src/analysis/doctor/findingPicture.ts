@@ -38,7 +38,7 @@ const WITH_FIX = 'With the fix'
 const MIN_TIMERS = 2
 
 /** Splits a finding that was merged from several, because one change resolves them all. Each part has its own run. */
-export function partsOf(finding: ReportedFinding): ReportedFinding[] {
+export function splitMergedFinding(finding: ReportedFinding): ReportedFinding[] {
   if (!finding.parts) return [finding]
   const [firstPart, ...otherParts] = finding.parts.map((part) => keepOnlyMergedFix(part, finding.fix))
   // The first part speaks for the fix of all.
@@ -62,7 +62,7 @@ export function comparesWithFix({ scenario, fix }: ReportedFinding): boolean {
 }
 
 /** Returns the scenario to draw for a finding. It leaves out a fix that is no longer offered, and is undefined if nothing is left. */
-export function shownScenarioOf({ scenario, fix }: ReportedFinding): Scenario | undefined {
+export function chooseFindingScenario({ scenario, fix }: ReportedFinding): Scenario | undefined {
   if (!scenario) return undefined
   const variants = scenario.variants.map((variant, index) => ({ ...variant, name: nameInPicture(variant, index) }))
   const renamed = { ...scenario, variants }

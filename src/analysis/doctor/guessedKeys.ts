@@ -14,7 +14,7 @@ const VALUE_WITH_UNIT = /^\s*(\d[\d.]* ?[a-z]|PT?\d)/i
 const SINGLE_DIGIT = /^\d$/
 
 /** Returns the changes in a form that the application can read: a key that it may need gets its default, and is not removed. */
-export function keepingKeys(config: Configuration, changes: readonly SettingChange[]): SettingChange[] {
+export function keepNeededKeys(config: Configuration, changes: readonly SettingChange[]): SettingChange[] {
   return changes.map((change) => keepKey(config, change))
 }
 

@@ -7,7 +7,15 @@
 
 import { numberIn, valueIn, verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration, SettingChange } from './check.ts'
-import { certainBrokers, factorKeys, givenFactor, MIN_ISR, minIsrOf, OFFSETS_FACTOR, shownBrokers } from './cluster.ts'
+import {
+  certainBrokers,
+  countBrokersForFix,
+  factorKeys,
+  givenFactor,
+  MIN_ISR,
+  minIsrOf,
+  OFFSETS_FACTOR,
+} from './cluster.ts'
 import { sourceOf } from './frameworkDefaults.ts'
 import { findHarmInGuessedSection } from './guessedKeys.ts'
 import { frameworkNames } from './input/context.ts'
@@ -43,7 +51,7 @@ const VALUES_BY_DURABILITY = {
 const MIN_BROKERS_FOR_REPLICATION = 3
 
 /** Returns why the changes that turn `config` into `fixed` must not be offered. Returns undefined if they may. */
-export function harmOf(
+export function findHarmOfFix(
   config: Configuration,
   changes: readonly SettingChange[],
   fixed: Configuration,
@@ -121,7 +129,7 @@ function findReplicationHarm(config: Configuration, fixed: Configuration): strin
   // The repair of a rejected line keeps the author's number, unless that is known to be too high.
   const isRepair = verdictOf(config).verdict === 'rejected'
   const countIfUnknown = isRepair ? Number.POSITIVE_INFINITY : 1
-  const brokers = certainBrokers(config) ?? Math.max(shownBrokers(config), countIfUnknown)
+  const brokers = certainBrokers(config) ?? Math.max(countBrokersForFix(config), countIfUnknown)
 
   const maxFactor = brokers < MIN_BROKERS_FOR_REPLICATION ? 1 : brokers
   const tooHighKey = factorKeys.find((key) => isRaisedAbove(maxFactor, numberIn(config, key), numberIn(fixed, key)))

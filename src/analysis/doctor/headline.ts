@@ -43,7 +43,7 @@ const isBroken = ({ severity }: WithSeverity): boolean => severity === 'broken'
  * Returns the headline, without a final period. `allFindings` also has those that the user leaves out of the report,
  * because they still show whether a rejection is certain.
  */
-export function headlineOf(
+export function writeSectionHeadline(
   config: GivenConfig,
   results: SectionResults,
   allFindings: readonly ReportedFinding[],

@@ -15,7 +15,7 @@ import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Configuration, Finding, SettingChange } from './check.ts'
 import { brokerFor } from './cluster.ts'
 import { describeSources, isSetByFile } from './frameworkDefaults.ts'
-import { keepingKeys } from './guessedKeys.ts'
+import { keepNeededKeys } from './guessedKeys.ts'
 import { isProtected } from './harm.ts'
 import { isAboutOneValue, problemOf, rejectionTexts } from './rejectionTexts.ts'
 import { repairCandidates } from './repairCandidates.ts'
@@ -75,7 +75,8 @@ function identify({ shape, involved }: Rejection): string {
 function chooseChanges(config: Configuration, rejection: Rejection, excludedFixes: readonly Changes[]): Changes {
   let candidates = repairCandidates(config, rejection)
   // The application may need a key, so each fix for a conflict is first tried with a default in place of a removal.
-  if (!isAboutOneValue(rejection)) candidates = candidates.flatMap((changes) => [keepingKeys(config, changes), changes])
+  if (!isAboutOneValue(rejection))
+    candidates = candidates.flatMap((changes) => [keepNeededKeys(config, changes), changes])
 
   const excludedTexts = new Set(excludedFixes.map((changes) => JSON.stringify(changes)))
   const presentIds = new Set(rejectionsOf(config).map(identify))

@@ -13,7 +13,7 @@ import { numberIn } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration, SettingChange } from './check.ts'
 import { definitionIn } from './definition.ts'
 import { isSetByFile } from './frameworkDefaults.ts'
-import { suggestedKey, valueFor } from './suggestedKey.ts'
+import { convertValueForKey, suggestedKey } from './suggestedKey.ts'
 import { changeTo } from './trial.ts'
 import { intendedValue, unitFixesOf } from './units.ts'
 
@@ -112,7 +112,7 @@ function findRename(config: Configuration, key: string): Candidate | undefined {
 
   const intendedKey = suggestedKey(config, key)
   if (!intendedKey || intendedKey in config.given) return undefined
-  const value = valueFor(config, key, intendedKey)
+  const value = convertValueForKey(config, key, intendedKey)
   return value ? [removal, changeTo(intendedKey, value)] : undefined
 }
 

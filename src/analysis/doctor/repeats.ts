@@ -4,7 +4,7 @@
 // kinds of repetition:
 //
 // - Several sections have the same finding, such as 20 topics with min.insync.replicas=1. `withoutRepeats` states it once.
-// - One section has several findings that the same change resolves. `joinedByFix` makes them one finding.
+// - One section has several findings that the same change resolves. `joinFindingsByFix` makes them one finding.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
@@ -84,7 +84,7 @@ function identifyProblems({ findings, upgrade }: SectionReport): string {
 }
 
 /** Joins the findings that one change resolves. The result has the ID of the first, and the sentences of all. */
-export function joinedByFix(findings: readonly ReportedFinding[]): ReportedFinding[] {
+export function joinFindingsByFix(findings: readonly ReportedFinding[]): ReportedFinding[] {
   const joinableFindings = findings.filter(isJoinable)
   const groups = groupBy(findings, (finding) => {
     // Any other finding is its own key, so it stays alone.

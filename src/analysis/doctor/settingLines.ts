@@ -34,7 +34,7 @@ const KINDS_OF_KEYS: readonly (readonly [pattern: RegExp, kind: string])[] = [
 ]
 
 /** Returns a line for each setting of the file, for each default of its framework, and for the others that Kafka adjusts. */
-export function settingLinesOf(section: Section, config: Configuration, verdict: Verdict): readonly SettingLine[] {
+export function buildSettingLines(section: Section, config: Configuration, verdict: Verdict): readonly SettingLine[] {
   const lines = section.entries.map((entry) => describeEntry(entry, config, verdict))
 
   for (const { key, value, source, hidden } of section.defaults) {

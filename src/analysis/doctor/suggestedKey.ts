@@ -75,7 +75,8 @@ function findSuggestion({ component, kafka }: Configuration, key: string): strin
   if (relatedKey) return relatedKey
 
   // A real setting is no typo: retry.backoff.max.ms in Kafka 3.6 does not mean retry.backoff.ms.
-  const isRealSetting = librdkafkaKeys.has(key) || keysOf(component).includes(key) || ownersOf(key).length > 0
+  const isRealSetting =
+    librdkafkaKeys.has(key) || keysOf(component).includes(key) || listComponentsWithKey(key).length > 0
   if (isRealSetting) return undefined
 
   const keyWithUnit = matchWord(`${key}.ms`, knownKeys)
@@ -97,13 +98,13 @@ function sortWords(key: string): string {
 }
 
 /** Returns the components that have a setting, as words for a sentence, such as `['producers', 'admin clients']`. */
-export function ownersOf(key: string): readonly string[] {
+export function listComponentsWithKey(key: string): readonly string[] {
   const owners = COMPONENTS.filter((component) => keysOf(component).includes(key) || isOtherKafkaKey(component, key))
   return owners.map((component) => (component === 'admin' ? 'admin clients' : `${component}s`))
 }
 
 /** Returns the value of `key` in the unit and format of `intendedKey`. It is undefined if it is hidden, or cannot be converted. */
-export function valueFor({ given }: Configuration, key: string, intendedKey: string): string | undefined {
+export function convertValueForKey({ given }: Configuration, key: string, intendedKey: string): string | undefined {
   const writtenValue = given[key].trim()
   const value = intendedValue(intendedKey, given[key]) ?? writtenValue
   const msPerWrittenUnit = findMsPerUnit(key)

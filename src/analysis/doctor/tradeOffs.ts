@@ -2,14 +2,16 @@
 
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { hasAmount, stateReading } from '../results/headline/readingWords.ts'
-import { amountOf } from '../results/measures.ts'
+import { formatMeasureAmount } from '../results/measures.ts'
 import { formatRunLength } from '../results/notes/runLength.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
 
 /** `If the leader stops, the quorum has no leader for 6 s instead of 2 s.` */
 export function describeTradeOff({ condition, moves, countedUntil, scenario }: MeasuredCost): string {
   const clauses = moves.map(({ id, was, is }) => {
-    const [before, after] = [0, 1].map((n) => amountOf({ scenario, readings: [{ [id]: was }, { [id]: is }] }, id, n))
+    const [before, after] = [0, 1].map((n) =>
+      formatMeasureAmount({ scenario, readings: [{ [id]: was }, { [id]: is }] }, id, n),
+    )
     const isLike = was.value > 0 && was.fails === is.fails && hasAmount(scenario, is)
     return `${stateReading(scenario, is, after)}${isLike ? ` instead of ${is.noun ? was.value : before}` : ''}`
   })

@@ -19,14 +19,14 @@ import { parse } from '../../base/scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
-import { presentIn } from '../causes/causeRemedies.ts'
+import { createPresentValueReader } from '../causes/causeRemedies.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import type { Run } from '../results/run.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline } from '../trials/compare.ts'
-import { type Fixed, type FixGoal, firstFix } from '../trials/fix.ts'
-import { absenceOf, holds } from '../trials/requirement.ts'
+import { type ConfirmedFix, type FixGoal, findFirstFix } from '../trials/fix.ts'
+import { holds, requireAbsence } from '../trials/requirement.ts'
 import { trialOf } from '../trials/tester.ts'
 import {
   type AllReadings,
@@ -41,8 +41,8 @@ import {
   type SmokeTest,
 } from './check.ts'
 import { frameworkDefaultOf } from './frameworkDefaults.ts'
-import { keepingKeys } from './guessedKeys.ts'
-import { harmOf } from './harm.ts'
+import { keepNeededKeys } from './guessedKeys.ts'
+import { findHarmOfFix } from './harm.ts'
 import { librdkafkaValuesOf } from './librdkafka/configuration.ts'
 import { describeTradeOff } from './tradeOffs.ts'
 import { isRejected } from './valuesInForce.ts'
@@ -102,7 +102,7 @@ type FixOption = {
 }
 
 /** Returns the first of these candidates that helps, with its costs. */
-type CandidateTest = (candidates: readonly Candidate[]) => Promise<Fixed<FixOption> | undefined>
+type CandidateTest = (candidates: readonly Candidate[]) => Promise<ConfirmedFix<FixOption> | undefined>
 
 /** A run with one variant. */
 type SingleRun = Pick<Run, 'traces' | 'scenario' | 'readings'>
@@ -126,7 +126,7 @@ export async function runTrial<Measure = AllReadings>(
   const scenario = scenarioOf(plan, { [GIVEN]: config })
   if (!scenario) return undefined
   const { avoids = [] } = plan
-  const requirements = avoids.map((id) => absenceOf(scenario, id))
+  const requirements = avoids.map((id) => requireAbsence(scenario, id))
   const withExtras = avoids.some((id) => !(id in labOf(scenario).measures))
   const search: FixSearch<Measure> = { plan, runner, config, scenario, requirements, withExtras }
 
@@ -136,7 +136,7 @@ export async function runTrial<Measure = AllReadings>(
 
   const found = await findFix(search, givenRun)
   if (!found) {
-    const noFix = objectionTo(config, keepingKeys(config, plan.candidates.at(0) ?? []))
+    const noFix = objectionTo(config, keepNeededKeys(config, plan.candidates.at(0) ?? []))
     return noFix ? { scenario, before, noFix } : { scenario, before }
   }
   const fix = addTradeOffs(found, plan.mayRise ?? [])
@@ -145,7 +145,10 @@ export async function runTrial<Measure = AllReadings>(
 }
 
 /** Tries the candidates in the user's release, and then each newer release without a change of settings. */
-async function findFix<Measure>(search: FixSearch<Measure>, givenRun: Run): Promise<Fixed<FixOption> | undefined> {
+async function findFix<Measure>(
+  search: FixSearch<Measure>,
+  givenRun: Run,
+): Promise<ConfirmedFix<FixOption> | undefined> {
   const { plan, runner, config, scenario } = search
   const goal = createGoal(search, givenRun)
   const baseline = await performWith(
@@ -159,7 +162,7 @@ async function findFix<Measure>(search: FixSearch<Measure>, givenRun: Run): Prom
     const findFirstHelping: CandidateTest = (candidates) => {
       const options = candidates.map((candidate) => prepareOption(plan, config, candidate, upgrade))
       const usableOptions = options.filter((option) => option !== undefined)
-      return performWith(firstFix(baseline, usableOptions, goal), runner.trials)
+      return performWith(findFirstFix(baseline, usableOptions, goal), runner.trials)
     }
     const candidates = upgrade
       ? [[]]
@@ -176,7 +179,7 @@ async function findFixWithResets(
   findFirstHelping: CandidateTest,
   candidates: readonly Candidate[],
   resettableKeys: readonly string[],
-): Promise<Fixed<FixOption> | undefined> {
+): Promise<ConfirmedFix<FixOption> | undefined> {
   if (resettableKeys.length === 0) return undefined
   const found = await findFirstHelping([...candidates, []].map((candidate) => addResets(candidate, resettableKeys)))
   if (!found) return undefined
@@ -193,7 +196,7 @@ async function findFixWithResets(
 function findResettableKeys<Measure>({ plan, config }: FixSearch<Measure>): string[] {
   if (!plan.mayReset) return []
   const simulatedKeys = Object.keys(config.given).filter((key) => simulates(plan, key))
-  return simulatedKeys.filter((key) => !objectionTo(config, keepingKeys(config, [{ key }])))
+  return simulatedKeys.filter((key) => !objectionTo(config, keepNeededKeys(config, [{ key }])))
 }
 
 /** Adds a removal of each key that the candidate does not change itself. A change without a value is a removal. */
@@ -205,7 +208,7 @@ function addResets(candidate: Candidate, keys: readonly string[]): Candidate {
 /** Returns candidates with round values below the present ones, to the end of the safe range. The smallest change comes first. */
 function listLowerValues(model: LabModel, scenario: Scenario, keys: readonly string[]): Candidate[] {
   if (keys.length === 0) return []
-  const getPresentValue = presentIn(scenario)
+  const getPresentValue = createPresentValueReader(scenario)
   const candidates: Candidate[] = []
   for (const { range = [] } of model.remedies(scenario, getPresentValue)) {
     for (const values of range) {
@@ -229,7 +232,7 @@ function prepareOption(
   candidate: Candidate,
   upgrade: string | undefined,
 ): FixOption | undefined {
-  const changes = keepingKeys(givenConfig, candidate)
+  const changes = keepNeededKeys(givenConfig, candidate)
   const config = { ...withChanges(givenConfig, changes), kafka: upgrade ?? givenConfig.kafka }
   if (objectionTo(givenConfig, changes) || isRejected(config)) return undefined
 
@@ -260,7 +263,7 @@ function createGoal<Measure>(search: FixSearch<Measure>, { model, until }: Run):
 }
 
 /** Returns the fix with a sentence for each thing that it makes worse, apart from the measures in `mayRise`. */
-function addTradeOffs({ fix, costs }: Fixed<FixOption>, mayRise: readonly string[]): Fix {
+function addTradeOffs({ fix, costs }: ConfirmedFix<FixOption>, mayRise: readonly string[]): Fix {
   const tradeOffs: string[] = []
   for (const cost of costs) {
     const moves = cost.moves.filter(({ id }) => !mayRise.includes(id))
@@ -380,7 +383,7 @@ export function withChanges(config: Configuration, changes: readonly SettingChan
 
 /** Returns a sentence on why the changes must not be offered, or undefined if they do no harm. */
 export const objectionTo = (config: Configuration, changes: readonly SettingChange[]): string | undefined =>
-  harmOf(config, changes, withChanges(config, changes))
+  findHarmOfFix(config, changes, withChanges(config, changes))
 
 /** Replaces a harmful fix by the reason against it. */
 export function withoutHarm<Found extends CheckResult>(found: Found, config: Configuration): Found {

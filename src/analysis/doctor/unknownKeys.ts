@@ -15,7 +15,7 @@ import type { CheckTexts, Configuration, Finding } from './check.ts'
 import { definitionIn } from './definition.ts'
 import { isSetByFile } from './frameworkDefaults.ts'
 import { repair } from './repair.ts'
-import { librdkafkaKeys, ownersOf, suggestedKey, valueFor } from './suggestedKey.ts'
+import { convertValueForKey, librdkafkaKeys, listComponentsWithKey, suggestedKey } from './suggestedKey.ts'
 import { withChanges, withoutHarm } from './trial.ts'
 
 export const unknownKeyTexts: CheckTexts = {
@@ -105,7 +105,7 @@ function describeWhereValid(config: Configuration, key: string): string | undefi
   }
   if (librdkafkaKeys.has(key)) return 'It is a setting of clients that are built on librdkafka.'
 
-  const owners = ownersOf(key)
+  const owners = listComponentsWithKey(key)
   if (owners.length === 0) return undefined
   const sentence = `It is a setting of ${formatList(owners)}.`
   const isFileOfClient = component === 'producer' || component === 'consumer' || component === 'admin'
@@ -125,7 +125,7 @@ function proposeFix(config: Configuration, key: string, intendedKey: string | un
   }
 
   if (DELETING_KEY.test(intendedKey)) return declineFix(`Once ${intendedKey} takes effect, Kafka may delete records.`)
-  const value = valueFor(config, key, intendedKey)
+  const value = convertValueForKey(config, key, intendedKey)
   if (value === undefined) return declineFix('The value may be a secret, so it is not shown in a fix.')
   // The file may be for an older release, where the value has another meaning.
   const isJavaKeyElsewhere = !librdkafkaKeys.has(key) && describeWhereValid(config, key)
@@ -150,7 +150,7 @@ function mayServeOthers({ component, framework = 'none' }: Configuration, key: s
   if (component === 'broker') return false
   // A framework has only Java clients.
   if (librdkafkaKeys.has(key)) return framework === 'none'
-  return ownersOf(key).length > 0
+  return listComponentsWithKey(key).length > 0
 }
 
 /** Returns whether the key is a timeout, and the value is below its default. */

@@ -4,7 +4,7 @@ import { joinRichText, type RichText, toPlainText } from '../../base/core/text/r
 import type { Advice } from '../results/analysis.ts'
 import { changePrefix } from '../results/headline/earlierFigure.ts'
 import { headTitleOf, shownReleaseOf } from '../results/headline/heads.ts'
-import { measureOf } from '../results/measures.ts'
+import { chooseMainMeasure } from '../results/measures.ts'
 import { isCaveat, isMethod, textsOf } from '../results/notes/note.ts'
 import { isStopped } from '../results/run.ts'
 import { tableOf } from '../results/table.ts'
@@ -66,7 +66,7 @@ function resultRowsOf(run: Snapshot, { table: [[corner, ...headings], ...rows] }
 /** The parts of each variant's wait in the headline's measure. Empty if nothing waits. */
 function describeWaits(run: Snapshot, names: readonly string[]): string {
   const sentences = names.flatMap((name, variant) => {
-    const wait = isStopped(run, variant) ? undefined : waitSummaryOf(run, variant, measureOf(run))
+    const wait = isStopped(run, variant) ? undefined : waitSummaryOf(run, variant, chooseMainMeasure(run))
     return wait ? `${names.length > 1 ? `${name}: ` : ''}${toPlainText(waitSentenceOf(wait))}` : []
   })
   return sentences.join(' ')

@@ -6,7 +6,7 @@ import { RUN_SUBJECT, ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { variantName } from '../results/headline/variantNames.ts'
-import { measureOf, shortResultsOf } from '../results/measures.ts'
+import { chooseMainMeasure, shortResultsOf } from '../results/measures.ts'
 import { textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'
 import { headlineOddsNotesOf } from '../results/notes/oddsNote.ts'
@@ -48,7 +48,7 @@ export function toMermaid(snapshot: Snapshot): string {
     ...textsOf(notesOf(snapshot, snapshot.compared).filter(({ level }) => level === 'warning')).map(banner),
     ...shown.flatMap((section) => {
       const [{ name, cells }, { figure }] = [rows[section.variant], results[section.variant]]
-      const range = cells.find(({ id }) => id === measureOf(snapshot))?.range ?? ''
+      const range = cells.find(({ id }) => id === chooseMainMeasure(snapshot))?.range ?? ''
       const body = [
         banner(`${name} (${figure})${range && `. Other seeds: ${range}`}`),
         ...linesOf(snapshot, section, banner),

@@ -13,7 +13,7 @@ import { describeFaults } from '../../base/scenario/faultTexts.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { type Explanation, nameOf } from '../results/analysis.ts'
 import { headlineVariantsOf } from '../results/headline/worstVariant.ts'
-import { measureOf } from '../results/measures.ts'
+import { chooseMainMeasure } from '../results/measures.ts'
 import { isCaveat, textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'
 import { isIdleIn } from '../results/notes/untested.ts'
@@ -92,7 +92,9 @@ function listOtherCauses(run: Run, variant: number): string[] {
     const { id: measureId, decider, problem } = problems[0]
     if (explanations[measureId] === mainExplanation) continue
     if (mainExplanation && namesSetting(mainExplanation, decider.key)) continue
-    phrases.push(measureId === measureOf(run) ? `decided by ${causeName}` : `${lowerFirst(problem)}: ${causeName}`)
+    phrases.push(
+      measureId === chooseMainMeasure(run) ? `decided by ${causeName}` : `${lowerFirst(problem)}: ${causeName}`,
+    )
   }
   return phrases
 }

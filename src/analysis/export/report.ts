@@ -10,7 +10,7 @@ import { type Advice, type Analysis, inCase, type Spread, type VariantAnswer } f
 import { writtenTextsOf } from '../results/explanations/lines.ts'
 import { headlineOf, headlineText } from '../results/headline/headline.ts'
 import { variantName } from '../results/headline/variantNames.ts'
-import { comparedOf, isProblem, measureOf, shortResultsOf } from '../results/measures.ts'
+import { chooseMainMeasure, comparedOf, isProblem, shortResultsOf } from '../results/measures.ts'
 import { isCaveatOrCoverage, isMethod, isOfHeadline, type Note, textsOf } from '../results/notes/note.ts'
 import { notesOf } from '../results/notes/notes.ts'
 import { headlineOddsNotesOf } from '../results/notes/oddsNote.ts'
@@ -56,7 +56,7 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
       chanceDecides: details.chanceDecides,
     }),
     ...(note && { note }),
-    measure: measureOf(run),
+    measure: chooseMainMeasure(run),
     timeUnit: labOf(scenario).steps ? 'step' : 'ms',
     variants: traces.map((trace, index) => ({
       name: variantName(scenario, index),
@@ -68,7 +68,7 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
         measureReportsOf(scenario, withOpenCounts(run, index), run.analysis?.answers[index]),
       ),
       ...statusReportOf(run, index),
-      ...(run.analysis && analysisReportOf(run.analysis, index, measureOf(run))),
+      ...(run.analysis && analysisReportOf(run.analysis, index, chooseMainMeasure(run))),
       settled: isOutcomeKnown(run, index),
       ...(longer &&
         endsTooEarly(run) && {

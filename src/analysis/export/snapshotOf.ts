@@ -17,7 +17,14 @@ import type { Compared, EventRef } from '../results/result.ts'
 import { storyMomentOf } from '../results/shownMachine.ts'
 import { selectsOtherStory } from '../results/story/defaultSelection.ts'
 import { isStepBased } from '../results/text/instantText.ts'
-import { detailsOf, initialEvent, initialRange, leavesRangeOpen, type ShownRun, showsRealRun } from '../results/view.ts'
+import {
+  initialEvent,
+  initialRange,
+  leavesRangeOpen,
+  readUnfoldedLanes,
+  type ShownRun,
+  showsRealRun,
+} from '../results/view.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /**
@@ -93,7 +100,7 @@ function chooseLanes(
   const { view = {} } = run.scenario
   const groups = run.variants.map(({ group }) => group)
   const drawn = drawnVariants(run.traces.length, compared, storedEvent?.variant, view.allVariants)
-  const choice = { open: drawn, measures: statedMeasures(run, compared), ...detailsOf(view), revealed: [] }
+  const choice = { open: drawn, measures: statedMeasures(run, compared), ...readUnfoldedLanes(view), revealed: [] }
 
   // The lane of the selected event is unfolded, unless the selection only follows the playhead.
   const revealsEvent = storedEvent !== undefined && view.playhead === undefined

@@ -16,7 +16,7 @@ import { storyMeasureOf } from '../results/story/story.ts'
 import { formatInstantColumn } from '../results/text/instantText.ts'
 import { initialRange, type ShownRun } from '../results/view.ts'
 import { machineStepOf } from './machineStep.ts'
-import { lastHealthyInstantOf, openingQuestionOf, situationOf } from './situation.ts'
+import { lastHealthyInstantOf, openingQuestionOf, writeOpeningCaption } from './situation.ts'
 import { type ToldEvent, toldEventsOf } from './toldEvents.ts'
 
 type Tab = Exclude<View['tab'], 'review'>
@@ -56,7 +56,7 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
   const healthyAt = lastHealthyInstantOf(run, variants[0], measure, times)
   const situation: AutomaticStep = {
     kind: 'situation',
-    caption: situationOf(run, variants),
+    caption: writeOpeningCaption(run, variants),
     text: openingQuestionOf(run.scenario, measure),
     tab: 'cluster',
     range: movedTo(range, Math.max(healthyAt, 0), run.until),

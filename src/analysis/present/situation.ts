@@ -20,7 +20,7 @@ import { partsOf } from '../results/waits/wait.ts'
 const BEFORE_START = -1
 
 /** Returns the caption of the opening: the subject, and what is compared. Without either, it is the title of the lab. */
-export function situationOf({ scenario }: Run, variants: readonly number[]): string {
+export function writeOpeningCaption({ scenario }: Run, variants: readonly number[]): string {
   const parts: string[] = []
   const title = findTitleWithoutAnswer(scenario)
   if (title) parts.push(title)

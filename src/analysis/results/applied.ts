@@ -167,7 +167,7 @@ export const addsRacks = ({ id, from, to }: ValueChange): boolean =>
   id === 'placement' && from === 'kafka without racks' && to === 'kafka'
 
 /** Returns the scenario after these steps in one variant. */
-export function withSteps(scenario: Scenario, variant: number, steps: readonly ValueChange[]): Scenario {
+export function applyValueChanges(scenario: Scenario, variant: number, steps: readonly ValueChange[]): Scenario {
   let changed = scenario
   for (const { input, to } of steps) changed = input.set(changed, [variant], to)
   return changed
@@ -270,7 +270,7 @@ export function wrapperIn(scenario: Scenario, owner: Owner): WrapperId | undefin
 }
 
 /** Returns whether the user has ruled out a change of this input. `scenario.keep` names settings and owners: `acks`, `brokers`. */
-export function isKept(scenario: Scenario, id: string): boolean {
+export function isChangeRuledOut(scenario: Scenario, id: string): boolean {
   const owner = ownerOf(scenario, id)
   const singularOwner = owner.replace(/s$/, '')
   const names = [id, withoutPrefix(id), settingIdOf(id), withoutPrefix(settingIdOf(id)), owner, singularOwner]

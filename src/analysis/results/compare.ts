@@ -42,8 +42,8 @@ export function compareReadings(
   reading: Amount,
   threshold: Threshold,
 ): 'better' | 'same' | 'worse' {
-  if (endingOf(reading) < endingOf(reference)) return 'better'
-  if (endingOf(reading) > endingOf(reference)) return 'worse'
+  if (rankEnding(reading) < rankEnding(reference)) return 'better'
+  if (rankEnding(reading) > rankEnding(reference)) return 'worse'
   // The amounts of two waits that do not end are only the lengths of their runs.
   if (reference.atLeast) return 'same'
   if (!amountsDiffer(threshold, reference.value, reading.value, unit)) return 'same'
@@ -61,7 +61,7 @@ export function amountsDiffer(threshold: Threshold, a: number, b: number, unit: 
 }
 
 /** Returns how a wait ends, as a number that is higher for a worse end. */
-export function endingOf(reading: Amount | undefined): number {
+export function rankEnding(reading: Amount | undefined): number {
   if (reading?.atLeast) return DOES_NOT_END
   return reading?.fails ? FAILS : SUCCEEDS
 }

@@ -7,8 +7,8 @@ import { type Range, totalLengthOf } from '../../base/core/range.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import { toneOf } from './headline/resultTone.ts'
-import { amountOf, isInMillis } from './measures.ts'
+import { chooseResultTone } from './headline/resultTone.ts'
+import { formatMeasureAmount, isInMillis } from './measures.ts'
 import { type Run, waitsIn } from './run.ts'
 import { type Cell, cellOf } from './table.ts'
 import { countedAt, extentOf } from './waits/extent.ts'
@@ -24,7 +24,7 @@ type Counter = {
 }
 
 /** Returns the text and the color of a measure at an instant, or undefined if the measure does not apply. */
-export function cellAt(
+export function describeMeasureAt(
   run: Run,
   variant: number,
   measureId: string,
@@ -37,7 +37,7 @@ export function cellAt(
   const extent = extentOf(run, variant, measureId) ?? { from: knownAt, to: knownAt }
 
   // A counter gets its color once its result has begun, but it is never green.
-  const finalTone = toneOf(run, measureId, variant)
+  const finalTone = chooseResultTone(run, measureId, variant)
   const tone = at >= extent.from && finalTone !== 'good' ? finalTone : 'plain'
   return { value: describeValueAt({ run, variant, measureId, reading, extent }, at), tone }
 }
@@ -75,7 +75,7 @@ function describeWaitAt({ run, variant, measureId, reading, extent }: Counter, a
 
   const hasEnded = at >= extent.to && !reading.atLeast
   if (hasEnded) {
-    const amount = amountOf(run, measureId, variant)
+    const amount = formatMeasureAmount(run, measureId, variant)
     return reading.fails ? `${failureWords(reading, 'failed')} after ${amount}` : amount
   }
 

@@ -16,7 +16,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { amountsDiffer, thresholds } from './compare.ts'
 import { neverEnds, writeFigure } from './headline/readingWords.ts'
-import { toneOf } from './headline/resultTone.ts'
+import { chooseResultTone } from './headline/resultTone.ts'
 import type { Compared, ShortResult } from './result.ts'
 import { isStopped, type Run } from './run.ts'
 import { formatStop } from './text/instants.ts'
@@ -33,11 +33,11 @@ const PROBLEM_RANK = severities.indexOf('problem')
 const FAILURE_RANK = severities.indexOf('failure')
 
 /** Returns the position of a reading's severity in: none, ordinary, problem, failure. */
-export const rankOf = (reading: Reading | undefined): number =>
+export const rankSeverity = (reading: Reading | undefined): number =>
   reading ? severities.indexOf(reading.severity) : NO_RANK
 
 /** Returns whether a reading is a problem or a failure. */
-export const isBad = (reading: Reading | undefined): boolean => rankOf(reading) >= PROBLEM_RANK
+export const isBad = (reading: Reading | undefined): boolean => rankSeverity(reading) >= PROBLEM_RANK
 
 /** Returns whether a reading is bad, or a count such as a single failed record. That has no severity, because its time has it. */
 export function isProblem({ unit }: Measure, reading: Reading | undefined): boolean {
@@ -49,7 +49,7 @@ export function isProblem({ unit }: Measure, reading: Reading | undefined): bool
 export function rankSeriousness(reading: Reading | undefined): number {
   // Only a count has a noun, such as "election".
   const waitsForever = neverEnds(reading) && reading?.noun === undefined && reading?.severity === 'failure'
-  return waitsForever ? FAILURE_RANK + 1 : rankOf(reading)
+  return waitsForever ? FAILURE_RANK + 1 : rankSeverity(reading)
 }
 
 /** Returns the ids of the measures that apply to any of these variants, the most serious one first. */
@@ -71,7 +71,7 @@ const DIFFERENT_IN_DEGREE = 1
 export const DIFFERENT_IN_KIND = 2
 
 /** Returns how much two readings differ, as one of the three grades above. */
-export function differenceOf(a: Reading | undefined, b: Reading | undefined): 0 | 1 | 2 {
+export function gradeDifference(a: Reading | undefined, b: Reading | undefined): 0 | 1 | 2 {
   if (!a || !b) return NOT_DIFFERENT
   const doesOnlyOneOccur = (a.severity === 'none') !== (b.severity === 'none')
   const doesOnlyOneFinish = Boolean(a.atLeast) !== Boolean(b.atLeast)
@@ -91,7 +91,7 @@ export const endAlike = (a: Reading, b: Reading): boolean =>
  * Returns the id of the main measure, which all variants are compared on: the user's choice, else that of the run's
  * question, else that of the preset, else the most serious one.
  */
-export function measureOf(results: Results): string {
+export function chooseMainMeasure(results: Results): string {
   const { scenario, readings, question } = results
   const rankedIds = measuresBySeverity(results)
   if (scenario.measure !== undefined && rankedIds.includes(scenario.measure)) return scenario.measure
@@ -104,7 +104,8 @@ export function measureOf(results: Results): string {
 
   // The preset's measure gives way if an edit changes the situation, makes it 0, or causes a failure of another kind.
   if (!keepsPremise(preset, scenario)) return mostSeriousId
-  const rankWorst = (id: string): number => Math.max(...readings.map((variantReadings) => rankOf(variantReadings[id])))
+  const rankWorst = (id: string): number =>
+    Math.max(...readings.map((variantReadings) => rankSeverity(variantReadings[id])))
   const hasUnexpectedFailure = !preset.expectsFailure && rankWorst(mostSeriousId) === FAILURE_RANK
   const neededRank = hasUnexpectedFailure ? FAILURE_RANK : ORDINARY_RANK
   return rankWorst(preset.measure) >= neededRank ? preset.measure : mostSeriousId
@@ -128,16 +129,16 @@ export function chooseCompared(results: Results): Compared {
   const preset = sourcePresetOf(scenario)
   if (preset?.compare && !scenario.measure && !differsFromPreset(preset.scenario, scenario)) return preset.compare
 
-  const mainId = measureOf(results)
+  const mainId = chooseMainMeasure(results)
   const measureIds = measuresBySeverity(results)
   /** Returns the reasons to compare a pair, the most important first. */
   function scorePair([first, second]: readonly [number, number]): number[] {
     const a = readings[first]
     const b = readings[second]
-    const mainDifference = differenceOf(a[mainId], b[mainId])
+    const mainDifference = gradeDifference(a[mainId], b[mainId])
     const isPresetPair = first === preset?.compare?.[0] && second === preset.compare[1]
     const presetBonus = isPresetPair && mainDifference !== NOT_DIFFERENT ? 1 : 0
-    const largestDifference = Math.max(...measureIds.map((id) => differenceOf(a[id], b[id])))
+    const largestDifference = Math.max(...measureIds.map((id) => gradeDifference(a[id], b[id])))
     const mainDistance = Math.abs((a[mainId]?.value ?? 0) - (b[mainId]?.value ?? 0))
     return [mainDifference, presetBonus, largestDifference, mainDistance]
   }
@@ -175,7 +176,7 @@ export function isInMillis({ scenario, readings }: Results, id: string): boolean
 }
 
 /** Returns the amount of a measure in a variant: `2 elections`, `at least 25 s`. */
-export function amountOf(results: Results, id: string, variant: number): string {
+export function formatMeasureAmount(results: Results, id: string, variant: number): string {
   const { value = 0, atLeast = false, noun = '', isRough = false } = results.readings[variant][id] ?? {}
   const prefix = atLeast && value > 0 ? 'at least ' : ''
   if (labOf(results.scenario).measures[id].unit === 'count') return prefix + formatCounted({ value, isRough }, noun)
@@ -205,11 +206,11 @@ export const formatMeasured = ({ unit }: Measure, value: number): string =>
 /** Returns the figure of a measure, with its amount as a highlight. It is empty if the measure does not apply to the variant. */
 export function writeFigureWords(results: Results, id: string, variant: number): ResultWords {
   const reading = results.readings[variant][id]
-  return reading ? writeFigure(results.scenario, reading, amountOf(results, id, variant)) : []
+  return reading ? writeFigure(results.scenario, reading, formatMeasureAmount(results, id, variant)) : []
 }
 
 /** Returns that figure as plain text. */
-export const figureOf = (results: Results, id: string, variant: number): string =>
+export const formatMeasureFigure = (results: Results, id: string, variant: number): string =>
   joinWords(writeFigureWords(results, id, variant))
 
 const stopReasons: { readonly [reason in RunEndReason]: string } = {
@@ -222,15 +223,15 @@ const stopReasons: { readonly [reason in RunEndReason]: string } = {
 
 /** Returns the result of each variant: the figure of the main measure, and that of the most serious other one. */
 export function shortResultsOf(run: Run): readonly ShortResult[] {
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
   return run.traces.map((trace, variant) => {
     if (isStopped(run, variant)) {
       return { figure: `stopped at ${formatStop(trace)}`, outcome: stopReasons[trace.ended], tone: 'plain' }
     }
-    const mainFigure = figureOf(run, mainId, variant)
+    const mainFigure = formatMeasureFigure(run, mainId, variant)
     const otherIds = measuresBySeverity(run, [variant]).filter((id) => id !== mainId)
-    const otherFigures = otherIds.map((id) => figureOf(run, id, variant))
+    const otherFigures = otherIds.map((id) => formatMeasureFigure(run, id, variant))
     const outcome = otherFigures.find((figure) => figure !== '' && figure !== mainFigure) ?? ''
-    return { figure: mainFigure || 'does not apply', outcome, tone: toneOf(run, mainId, variant) }
+    return { figure: mainFigure || 'does not apply', outcome, tone: chooseResultTone(run, mainId, variant) }
   })
 }

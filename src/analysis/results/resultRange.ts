@@ -5,10 +5,10 @@
 // 3.5 s, and the quorum has a leader again at 4.4 s. The range is then 3.5 to 4.4 s.
 
 import type { Reading } from '../../base/core/measure.ts'
-import { joinRanges, lengthOf, type Range, spanning } from '../../base/core/range.ts'
+import { findCoveringRange, joinRanges, lengthOf, type Range } from '../../base/core/range.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { addedLossOf } from './headline/losses.ts'
-import { isBad, measureOf } from './measures.ts'
+import { chooseMainMeasure, isBad } from './measures.ts'
 import type { Compared } from './result.ts'
 import { type Run, waitsIn } from './run.ts'
 import { countedAt, extentOf } from './waits/extent.ts'
@@ -18,7 +18,7 @@ const MARGIN_SHARE = 0.15
 
 /** Returns the range of the result in the compared variants, or undefined if the result occurs in neither. */
 export function resultRangeOf(run: Run, compared: Compared): Range | undefined {
-  const measureId = measureOf(run)
+  const measureId = chooseMainMeasure(run)
   const variants = compared.filter((variant) => variant !== undefined)
   const ranges = variants.map((variant) => findRangeOfMeasure(run, variant, measureId))
   // The headline can add that records fail or are lost, so the range includes those too.
@@ -26,7 +26,7 @@ export function resultRangeOf(run: Run, compared: Compared): Range | undefined {
   if (loss) ranges.push(...loss.variants.map((variant) => findRangeOfMeasure(run, variant, loss.id)))
 
   const foundRanges = ranges.filter((range) => range !== undefined)
-  return foundRanges.length > 0 ? spanning(foundRanges) : undefined
+  return foundRanges.length > 0 ? findCoveringRange(foundRanges) : undefined
 }
 
 function findRangeOfMeasure(run: Run, variant: number, measureId: string): Range | undefined {
@@ -82,7 +82,7 @@ function findFittedStart({ scenario }: Run, resultRange: Range): number {
 
 /** Returns when the result is over. That is the end of the run if a compared variant has only a lower bound. */
 function findFittedEnd(run: Run, compared: Compared, resultRange: Range): number {
-  const measureId = measureOf(run)
+  const measureId = chooseMainMeasure(run)
   let endAt = resultRange.to
   for (const [variant, readings] of run.readings.entries()) {
     const reading = readings[measureId]

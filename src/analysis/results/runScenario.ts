@@ -1,7 +1,7 @@
 // Runs a scenario or an experiment in this thread, for the command and the library.
 
 import { finish, type Steps } from '../../base/runs/outcome.ts'
-import { planOf } from '../../base/runs/plan.ts'
+import { compilePlan } from '../../base/runs/plan.ts'
 import { runPlan } from '../../base/runs/runPlan.ts'
 import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'
 import { runTrials } from '../../base/runs/trials.ts'
@@ -10,9 +10,9 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Run } from './run.ts'
 
 /** The scenario must have passed `parse`. */
-export function* stepsOf(scenario: Scenario, options?: Parameters<typeof planOf>[2]): Steps<Run> {
+export function* stepsOf(scenario: Scenario, options?: Parameters<typeof compilePlan>[2]): Steps<Run> {
   const [model, engine] = [partOf(scenario.lab, 'model'), partOf(scenario.lab, 'engine')]
-  return { model, scenario, ...(yield* runPlan(engine, planOf(model, scenario, options))) }
+  return { model, scenario, ...(yield* runPlan(engine, compilePlan(model, scenario, options))) }
 }
 
 export const runScenario = (...request: Parameters<typeof stepsOf>): Run => finish(stepsOf(...request))

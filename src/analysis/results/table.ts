@@ -10,18 +10,18 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Spread } from './analysis.ts'
-import { toneOf } from './headline/resultTone.ts'
+import { chooseResultTone } from './headline/resultTone.ts'
 import { topicsOf } from './headline/topics.ts'
 import { variantNamesOf } from './headline/variantNames.ts'
 import {
-  amountOf,
+  chooseMainMeasure,
   comparedOf,
   formatCounted,
+  formatMeasureAmount,
   isBad,
   isChosenMeasure,
   isInMillis,
   isProblem,
-  measureOf,
   measuresBySeverity,
   type Results,
 } from './measures.ts'
@@ -75,7 +75,7 @@ export function columnIdsOf(results: Results, addedIds: readonly string[] = []):
   const { measures } = labOf(results.scenario)
   const comparedVariants = comparedOf(results).filter((variant) => variant !== undefined)
   const contrastedId = topicsOf(results, comparedVariants)?.contrasted
-  const wantedIds = [measureOf(results), contrastedId, ...addedIds]
+  const wantedIds = [chooseMainMeasure(results), contrastedId, ...addedIds]
 
   function needsColumn(id: string, readings: Results['readings'][number]): boolean {
     const reading = readings[id]
@@ -93,7 +93,7 @@ export function columnIdsOf(results: Results, addedIds: readonly string[] = []):
 }
 
 /** Returns the ids of the measures of a variant that get a cause: its main result, and then its problems. */
-export function explainedIn(results: Results, variant: number): string[] {
+export function listExplainedMeasures(results: Results, variant: number): string[] {
   const { measures } = labOf(results.scenario)
   const problemIds = columnIdsOf(results).filter((id) => isProblem(measures[id], results.readings[variant][id]))
   return [...new Set([chooseMainResult(results, variant), ...problemIds])]
@@ -102,7 +102,7 @@ export function explainedIn(results: Results, variant: number): string[] {
 /** Returns the id of the run's main measure, unless the variant's most serious measure says more about it. */
 function chooseMainResult(results: Results, variant: number): string {
   const readings = results.readings[variant]
-  const mainId = measureOf(results)
+  const mainId = chooseMainMeasure(results)
   const worstId = measuresBySeverity(results, [variant]).at(0) ?? mainId
   const mainReading = readings[mainId]
   if (!mainReading) return worstId
@@ -135,7 +135,7 @@ export function cellOf(run: Run, variant: number, measureId: string): Cell {
 
 function writeTime(run: Run, variant: number, measureId: string, reading: Reading): string {
   if (reading.isEndless) return 'never ends'
-  const amount = amountOf(run, measureId, variant)
+  const amount = formatMeasureAmount(run, measureId, variant)
   if (reading.fails) return `${failureWords(reading)} after ${amount}`
   return reading.value === 0 ? '0' : amount
 }
@@ -151,7 +151,7 @@ function writeCount(run: Run, variant: number, measureId: string, reading: Readi
 
 /** Returns the color of a cell. A result is good only if the run has tested it, and Kafka accepts the client's settings. */
 function chooseTone(run: Run, variant: number, measureId: string): ResultTone {
-  const tone = toneOf(run, measureId, variant)
+  const tone = chooseResultTone(run, measureId, variant)
   if (tone !== 'good') return tone
   const isTrusted = isTested(run, variant) && !rejectedClientOf(run.scenario, variant)
   return isTrusted ? 'good' : 'plain'

@@ -6,7 +6,7 @@
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Reading } from '../../base/core/measure.ts'
-import { clipRange, lengthOf, type Range, spanning } from '../../base/core/range.ts'
+import { clipRange, findCoveringRange, lengthOf, type Range } from '../../base/core/range.ts'
 import { type EventIndex, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
@@ -15,11 +15,11 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { topicsOf } from './headline/topics.ts'
-import { differenceOf, isBad, measureOf, rankOf } from './measures.ts'
+import { chooseMainMeasure, gradeDifference, isBad, rankSeverity } from './measures.ts'
 import type { ExpandedLane } from './picture/shownLanes.ts'
 import type { Compared, EventRef } from './result.ts'
 import { type Run, waitsIn } from './run.ts'
-import { explainedIn } from './table.ts'
+import { listExplainedMeasures } from './table.ts'
 import { extentOf } from './waits/extent.ts'
 import { partsOf, sharesOf } from './waits/wait.ts'
 
@@ -45,7 +45,7 @@ const LABEL_ROOM_FACTOR = 1.25
 export function initialEvent(run: Run, [first, second = first]: Compared): EventRef {
   // The headline starts with its main measure, and can contrast the variants in another one.
   const topics = topicsOf(run, [first, second])
-  const mainId = topics?.main ?? measureOf(run)
+  const mainId = topics?.main ?? chooseMainMeasure(run)
   // A question names the measure that the picture is about. If that occurs, it decides between the variants.
   const occursInEither = occurs(run.readings[first][mainId]) || occurs(run.readings[second][mainId])
   const answersQuestion = run.question !== undefined && occursInEither
@@ -53,8 +53,8 @@ export function initialEvent(run: Run, [first, second = first]: Compared): Event
   const variant = hasMore(run.readings[second][contrastedId], run.readings[first][contrastedId]) ? second : first
 
   const preferredId = isBad(run.readings[variant][mainId]) ? mainId : contrastedId
-  const idsWithCause = explainedIn(run, variant)
-  const event = keyRowOf(run, variant, idsWithCause.includes(preferredId) ? preferredId : idsWithCause[0])
+  const idsWithCause = listExplainedMeasures(run, variant)
+  const event = findKeyEvent(run, variant, idsWithCause.includes(preferredId) ? preferredId : idsWithCause[0])
   // After an edit, a kept question can have no event any more. Another result then says more than the start of the run.
   if (event === START_OF_RUN && run.question) return initialEvent({ ...run, question: undefined }, [first, second])
   return { variant, row: event }
@@ -64,13 +64,13 @@ const occurs = (reading: Reading | undefined): boolean => reading !== undefined 
 
 /** Returns whether a reading is more serious than another, or as serious and noticeably larger. */
 function hasMore(reading: Reading | undefined, other: Reading | undefined): boolean {
-  if (rankOf(reading) !== rankOf(other)) return rankOf(reading) > rankOf(other)
+  if (rankSeverity(reading) !== rankSeverity(other)) return rankSeverity(reading) > rankSeverity(other)
   if (!reading || !other) return false
-  return differenceOf(other, reading) > 0 && reading.value > other.value
+  return gradeDifference(other, reading) > 0 && reading.value > other.value
 }
 
 /** Returns the event that explains a measure: the lab's choice, the end of the longest part of its wait, or its own event. */
-export function keyRowOf(run: Run, variant: number, measureId: string): EventIndex {
+export function findKeyEvent(run: Run, variant: number, measureId: string): EventIndex {
   const chosenByLab = run.model.keyRow?.(run.traces[variant], run.scenario, variant, measureId)
   const reading = run.readings[variant][measureId]
   // A wait that fails is explained by its failure, and not by its parts.
@@ -80,7 +80,7 @@ export function keyRowOf(run: Run, variant: number, measureId: string): EventInd
 }
 
 /** Returns an event and its causes as `rows`, and its variant as `group`. The run must have the event. */
-export function chainOf(
+export function collectCauseEvents(
   { model, scenario, traces }: Run,
   { variant, row: event }: EventRef,
 ): { readonly group: number; readonly rows: ReadonlySet<EventIndex> } {
@@ -92,7 +92,7 @@ export function chainOf(
 export function initialRange(run: ShownRun, compared: Compared): Range | undefined {
   // A lab that counts steps always shows all of them.
   if (labOf(run.scenario).steps) return undefined
-  const resultRange = spanning([findMainRange(run, compared), ...listQuestionRanges(run, compared)])
+  const resultRange = findCoveringRange([findMainRange(run, compared), ...listQuestionRanges(run, compared)])
   const { from, to } = extendToInitialEvent(run, compared, resultRange)
   const marginMs = Math.ceil(MARGIN_FRACTION * (to - from))
   const range = clipRange({ from: from - marginMs, to: Math.ceil(to) + marginMs }, run.until)
@@ -106,15 +106,15 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
  */
 function findMainRange(run: ShownRun, compared: Compared): Range {
   const suggestions = listBestSuggestions(run, compared)
-  const isCount = labOf(run.scenario).measures[measureOf(run)]?.unit === 'count'
+  const isCount = labOf(run.scenario).measures[chooseMainMeasure(run)]?.unit === 'count'
   const ranges: Range[] = [...suggestions, ...listFaultStarts(run)]
   for (const [variant, { opens }] of run.variants.entries()) {
     if (isCount && opens?.counted) ranges.push(opens.counted)
     if (suggestions.length === 0 && compared.includes(variant)) ranges.push(findRangeUntilSettled(run, variant))
   }
-  const wholeRange = spanning(ranges)
+  const wholeRange = findCoveringRange(ranges)
   if (isCount || suggestions.length === 0) return wholeRange
-  const isSuggestionVisible = lengthOf(spanning(suggestions)) >= MIN_SUGGESTED_FRACTION * lengthOf(wholeRange)
+  const isSuggestionVisible = lengthOf(findCoveringRange(suggestions)) >= MIN_SUGGESTED_FRACTION * lengthOf(wholeRange)
   return isSuggestionVisible ? wholeRange : suggestions[0]
 }
 
@@ -144,7 +144,7 @@ function findRangeUntilSettled(run: Run, variant: number): Range {
 /** Returns the times of the question's result. Its lane has the whole answer, also where a lab suggests only a part of it. */
 function listQuestionRanges(run: Run, compared: Compared): Range[] {
   if (!run.question) return []
-  const measureId = measureOf(run)
+  const measureId = chooseMainMeasure(run)
   return [...run.readings.keys()]
     .filter((variant) => compared.includes(variant) && occurs(run.readings[variant][measureId]))
     .map((variant) => extentOf(run, variant, measureId))
@@ -159,8 +159,8 @@ function extendToInitialEvent(run: ShownRun, compared: Compared, range: Range): 
   const containsEvent = ({ from, to }: Range): boolean => from <= eventAt && eventAt <= to
   if (containsEvent(range)) return range
   const suggestion = run.variants[variant].opens
-  if (suggestion && containsEvent(suggestion)) return spanning([range, suggestion])
-  return spanning([range, { from: eventAt, to: eventAt }])
+  if (suggestion && containsEvent(suggestion)) return findCoveringRange([range, suggestion])
+  return findCoveringRange([range, { from: eventAt, to: eventAt }])
 }
 
 /** The keys of a stored view that say nothing about its range. `was` has the scenario before the user's edits. */
@@ -183,7 +183,7 @@ export function showsEachNode({ eachNode, allLanes, allMessages, opened, overlay
 type UnfoldedLanes = { allTimers: boolean; eachNode: boolean; allLanes: boolean; opened: ExpandedLane | undefined }
 
 /** Returns what a stored view unfolds below the picture. */
-export function detailsOf(view: View = {}): UnfoldedLanes {
+export function readUnfoldedLanes(view: View = {}): UnfoldedLanes {
   return {
     allTimers: view.allTimers ?? false,
     eachNode: showsEachNode(view),

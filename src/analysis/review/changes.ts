@@ -15,14 +15,14 @@ import type { Probes, RowRequirement } from '../causes/probes.ts'
 import { adviceOfSearch, type SearchedAdvice } from '../causes/searchedAdvice.ts'
 import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../causes/valueSearch.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
-import { withSteps } from '../results/applied.ts'
+import { applyValueChanges } from '../results/applied.ts'
 import { formatRequirement, holds } from '../trials/requirement.ts'
 import type { ComparedRow } from './rowComparison.ts'
 import { costsInRows, isListed, type RowCost, shownMeasuresOf } from './rowCosts.ts'
 import { failureScenarioOf, type RowTest } from './rowTest.ts'
 import type { Unmet } from './types.ts'
 import { explainUnmetNeed } from './unmet.ts'
-import { conditionOf, isGrowing } from './words.ts'
+import { describeAsCondition, isGrowing } from './words.ts'
 
 /** The advice names this many costs for each measure. The list of rows shows the others. */
 const COSTS_PER_MEASURE = 2
@@ -49,7 +49,7 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
     const isVerified = !warning && after.statusAt(need.index) === 'holds'
     return {
       ...draftedAdvice,
-      result: `${gain} ${conditionOf(before.failure)}${describeBasis(draft, drafts, heldToday)}`,
+      result: `${gain} ${describeAsCondition(before.failure)}${describeBasis(draft, drafts, heldToday)}`,
       shortResult: gain,
       note: notes.join(' ') || undefined,
       ...(isVerified && { verified: 'Tested in each row, together with any other change.' }),
@@ -59,7 +59,7 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
 }
 
 /** Returns the requirements that still fail. `testsWithChanges` has a test for each row. */
-export function* unmetOf(search: ValueSearch, testsWithChanges: readonly RowTest[]): Experiment<Unmet[]> {
+export function* findUnmetRequirements(search: ValueSearch, testsWithChanges: readonly RowTest[]): Experiment<Unmet[]> {
   const failingNeeds = search.probes.failingIn(testsWithChanges)
   return yield* together(failingNeeds.map((need) => explainUnmetNeed(search, need, testsWithChanges[need.row])))
 }
@@ -136,7 +136,7 @@ function* findCauseOfCost(
   if (chosen.length === 1) return { cause: chosen[0], cost }
   const results = yield chosen.map((omitted) => {
     const otherChanges = chosen.filter((change) => change !== omitted)
-    const scenario = failureScenarioOf(withSteps(system, 0, stepsOf(otherChanges)), test.failure)
+    const scenario = failureScenarioOf(applyValueChanges(system, 0, stepsOf(otherChanges)), test.failure)
     return test.cases.trialOf(worst.where, scenario, [measureId])
   })
   const values = results.map(({ measured }) => measured?.readings[measureId]?.value ?? Infinity)
@@ -162,7 +162,7 @@ function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Expe
     for (const change of chosen) {
       if (!change.need) continue
       const remainingChanges = chosen.filter((other) => other !== change && !notes.has(other))
-      const withoutChange = withSteps(system, 0, stepsOf(remainingChanges))
+      const withoutChange = applyValueChanges(system, 0, stepsOf(remainingChanges))
       const fixedSystems = [setSwitch(withoutChange, 0, bugFix, true), upgrade.apply(withoutChange, 0)]
       // The change's own need takes fewer runs than all needs, so it comes first.
       if (!(yield* meetAll(probes, fixedSystems, [change.need]))) continue
@@ -180,7 +180,7 @@ function* meetAll(probes: Probes, systems: readonly Scenario[], needs: readonly 
 
 /** Returns a warning if a requirement holds today, but is not tested with the changes. */
 function describeNewlyUntested(rows: readonly ComparedRow[]): string | undefined {
-  const conditions = rows.filter(isNewlyUntested).map(({ after }) => conditionOf(after.failure))
+  const conditions = rows.filter(isNewlyUntested).map(({ after }) => describeAsCondition(after.failure))
   if (conditions.length === 0) return undefined
   return `The changes may not be safe. A requirement that holds today is not tested with them ${formatList(conditions, 'or')}. Resolve that before you apply them.`
 }

@@ -11,9 +11,9 @@
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { candidatesOf } from '../causes/candidates.ts'
+import { findCauseCandidates } from '../causes/candidates.ts'
 import { remediesFor } from '../causes/causeRemedies.ts'
-import { optionOf } from '../causes/change.ts'
+import { toTriedChange } from '../causes/change.ts'
 import { readingGain } from '../causes/gain.ts'
 import { keysToChangeIn, type Probed, type ProbedRow, Probes, type RowRequirement } from '../causes/probes.ts'
 import { LARGE_GAIN } from '../causes/search.ts'
@@ -21,7 +21,7 @@ import { type Candidate, type Chosen, candidatesIn, stepsOf, type Target, ValueS
 import type { LabModel } from '../results/labModel.ts'
 import { Cases } from '../trials/cases.ts'
 import type { CaseCheck } from '../trials/check.ts'
-import { explain, subjectOfRow } from './details.ts'
+import { explain, traceRowCase } from './details.ts'
 import { failureScenarioOf, type RowTest } from './rowTest.ts'
 import { withShorterOutage } from './shorterOutage.ts'
 
@@ -80,14 +80,14 @@ export class ReviewSearch extends ValueSearch {
     const [before] = yield* this.probes.probe(system, [need])
     if (before.isMet || !before.reading?.value) return
     const cases = new Cases(model, rows[need.row].scenarioOf(system))
-    const subject = yield* subjectOfRow(cases, before.where, id)
-    const race = subject && candidatesOf(model, subject).race
+    const subject = yield* traceRowCase(cases, before.where, id)
+    const race = subject && findCauseCandidates(model, subject).race
     if (!subject || !race) return
     const [start, inputs] = [this.systemWith([]), variableInputsOf(system)]
     const candidates = remediesFor(model, subject.scenario, { [id]: yield* explain(cases, subject) })
       .map((remedy) => ({
         remedy,
-        changes: remedy.options.flatMap((each) => optionOf(start, model, inputs, each) ?? []),
+        changes: remedy.options.flatMap((each) => toTriedChange(start, model, inputs, each) ?? []),
       }))
       .filter((each) => each.changes.length > 0 && idOf(each) === race.input.id)
     const helps = ({ isMet, reading }: Probed): boolean =>

@@ -15,9 +15,9 @@ import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { candidatesOf } from '../causes/candidates.ts'
+import { findCauseCandidates } from '../causes/candidates.ts'
 import { findCause } from '../causes/cause.ts'
-import { explanationOf } from '../causes/explanation.ts'
+import { writeCauseExplanation } from '../causes/explanation.ts'
 import { type CauseSubject, subjectOfTrial } from '../causes/subject.ts'
 import type { DecidingInput, Explanation, NearMiss } from '../results/analysis.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
@@ -94,7 +94,7 @@ function isCountOfFailures(reading: Reading): boolean {
 }
 
 /** Runs one case of a row with its trace, as the analysis of causes needs it. Returns undefined if the run reaches a limit. */
-export function* subjectOfRow(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
+export function* traceRowCase(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
   const trial = { ...cases.trialOf(where), withTrace: true }
   const [{ events, measured }] = yield [trial]
   if (!measured?.trace) return undefined
@@ -107,7 +107,7 @@ export function* subjectOfRow(cases: Cases, where: Case, measure: string): Exper
 
 function* traceMainRun({ cases, main, worstOfMain }: RowTest): Experiment<CauseSubject | undefined> {
   if (!main || !worstOfMain) return undefined
-  return yield* subjectOfRow(cases, worstOfMain.where, main)
+  return yield* traceRowCase(cases, worstOfMain.where, main)
 }
 
 function* findNotes(test: RowTest): Experiment<LabNote[]> {
@@ -139,7 +139,7 @@ function* findLabNotes({ cases, worst }: RowTest, mainRun: CauseSubject): Experi
     const occursInMainRun = Boolean(mainRun.base.readings[id]?.value)
     if (!isCountAboveZero || occursInMainRun) continue
 
-    const otherRun = yield* subjectOfRow(cases, where, id)
+    const otherRun = yield* traceRowCase(cases, where, id)
     const isAboutCount = ({ counts = [] }: LabNote): boolean => counts.includes(id)
     const notesAboutCount = otherRun ? readNotes(otherRun).filter(isAboutCount) : []
     notes = [...notes.filter((note) => !isAboutCount(note)), ...notesAboutCount]
@@ -168,7 +168,7 @@ function* findRowCause(test: RowTest): Experiment<RowCause> {
   for (const [id, { where, reading }] of test.worst) {
     const needsCause = test.statusFor(id) === 'fails' && reading.value > 0 && !causeByMeasure.has(id)
     if (!needsCause) continue
-    const otherRun = yield* subjectOfRow(cases, where, id)
+    const otherRun = yield* traceRowCase(cases, where, id)
     if (!otherRun) continue
     const otherExplanation = yield* explain(cases, otherRun)
     causeByMeasure.set(id, describeCause(cases.model, otherRun, otherExplanation))
@@ -195,10 +195,10 @@ export function* explain(cases: Cases, subject: CauseSubject, allowedEvents = 0)
   const samples = otherRuns.filter(({ readings }) => 2 * (readings[subject.measure]?.value ?? 0) >= worstValue)
 
   // A timeout that has not expired is no suspect. One of 15 s would shorten a pause of 25 s, but one of 30 s does not end it.
-  const candidates = candidatesOf(model, subject)
+  const candidates = findCauseCandidates(model, subject)
   const suspects = candidates.suspects.filter((input) => !candidates.unexpired.includes(input))
   const cause = yield* findCause(subject, tester, { scenario, samples }, { ...candidates, suspects })
-  return explanationOf(model, subject, cause)
+  return writeCauseExplanation(model, subject, cause)
 }
 
 /** Returns the setting because of which a rule fails the main measure, although its worst run passes. */

@@ -12,13 +12,13 @@ import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core
 import { joinRichText, type RichText, strong } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { endingOf } from '../results/compare.ts'
+import { rankEnding } from '../results/compare.ts'
 import { isBad } from '../results/measures.ts'
 import { labReviewOf, removedFailuresOf } from './rows.ts'
 import { changedRowsOf } from './shownRows.ts'
 import type { FailureResult, MeasureOutcome, Review, Uncounted, VariantReview } from './types.ts'
 import { describeVariant, failuresAmong, holdsInPart, isNoFailureTested, unmetPremiseOf } from './variantVerdict.ts'
-import { conditionOf, hasVerdicts, verdictOf } from './words.ts'
+import { describeAsCondition, hasVerdicts, verdictOf } from './words.ts'
 
 /** A title with more words is a sentence, and no name. */
 const MAX_NAME_WORDS = 4
@@ -83,7 +83,7 @@ function describeLongestWait(system: Scenario, rows: readonly FailureResult[]): 
   // A wait that does not end is the worst, and one that ends in an error comes next.
   const longest = candidates
     .filter(({ reading }) => isBad(reading))
-    .sort((a, b) => endingOf(b.reading) - endingOf(a.reading) || b.reading.value - a.reading.value)
+    .sort((a, b) => rankEnding(b.reading) - rankEnding(a.reading) || b.reading.value - a.reading.value)
     .at(0)
   if (!longest) return undefined
   const { id, reading } = longest
@@ -144,7 +144,7 @@ function describeRowsInPart(variant: VariantReview): string[] {
     const changedRow = changedRowsOf(variant)?.[index]
     const reason = (findUncounted(todayRow) ?? findUncounted(changedRow))?.reason
     if (!reason) continue
-    notes.push(`${capitalize(conditionOf(todayRow.failure))}, ${describeHarm(todayRow, changedRow)}. ${reason}`)
+    notes.push(`${capitalize(describeAsCondition(todayRow.failure))}, ${describeHarm(todayRow, changedRow)}. ${reason}`)
   }
   return notes
 }

@@ -18,7 +18,7 @@ import { labReviewOf } from './rows.ts'
 import { changedRowsOf, hasArrow } from './shownRows.ts'
 import type { Changes, Failure, FailureResult, Review, VariantReview } from './types.ts'
 import { describeLostVerdicts, describeVariant, failuresAmong, holdsInPart, unmetPremiseOf } from './variantVerdict.ts'
-import { conditionOf, limitAmong, requiredIn, verdictOf } from './words.ts'
+import { describeAsCondition, findSmallestLimit, requiredIn, verdictOf } from './words.ts'
 
 /** A headline names this many kinds of harm. */
 const MAX_HARMS = 3
@@ -97,7 +97,7 @@ function describeExtent({ rows, isTesting }: VariantReview): RichText {
   const failing = failures.filter(fails)
   const untested = rows.filter((row) => verdictOf(row) === 'not tested').length
   const untestedRemark = untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : ''
-  if (canBeNamed(failing) && !isTesting.today) return [strong(conditionOf(failing[0].failure)), untestedRemark]
+  if (canBeNamed(failing) && !isTesting.today) return [strong(describeAsCondition(failing[0].failure)), untestedRemark]
   const noun = failures.length > 1 ? ' failures' : ' failure'
   const soFar = isTesting.today ? ' so far' : ''
   return ['in ', strong(`${failing.length} of ${failures.length}`), noun, soFar, untestedRemark]
@@ -164,7 +164,7 @@ function describeFixedShare(rowsToFix: readonly FailureResult[]): string {
 
 /** Returns `if a follower stalls`, or `in 2 other failures`. */
 function describeOtherRows(rows: readonly FailureResult[]): string {
-  return canBeNamed(rows) ? conditionOf(rows[0].failure) : `in ${formatCount(rows.length, 'other failure')}`
+  return canBeNamed(rows) ? describeAsCondition(rows[0].failure) : `in ${formatCount(rows.length, 'other failure')}`
 }
 
 /** A headline names a single row with a short title. Other rows are only counted. */
@@ -190,7 +190,7 @@ export function unlimitedStopOf(review: Review, variant: VariantReview): Unlimit
   const { id, failure, when, reading } = longest
   const { column } = labOf(review.system).measures[id]
   const [subject] = lowerFirst(column).split(' ')
-  return { id, subject, text: `${column} ${describeLength(reading)}${when} ${conditionOf(failure)}.` }
+  return { id, subject, text: `${column} ${describeLength(reading)}${when} ${describeAsCondition(failure)}.` }
 }
 
 function collectUnlimitedStops(review: Review, variant: VariantReview): Stop[] {
@@ -205,7 +205,7 @@ function collectUnlimitedStops(review: Review, variant: VariantReview): Stop[] {
     if (failure.measures) continue
     const proposed = changedRowsOf(variant)?.[index]
     for (const id of labReviewOf(review.system).waits) {
-      if (limitAmong(requiredIn(review, failure), id) !== Infinity) continue
+      if (findSmallestLimit(requiredIn(review, failure), id) !== Infinity) continue
       const differsWithChanges = variant.rejection !== undefined || hasArrow(review, id, today, proposed)
       add(id, failure, differsWithChanges ? ' today' : '', today)
       if (differsWithChanges) add(id, failure, ' with the changes', proposed)

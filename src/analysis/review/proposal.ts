@@ -20,7 +20,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { keyInForce } from '../causes/changes.ts'
 import { canBeWritten } from '../causes/targets.ts'
-import { addsRacks, isKept, type ValueChange, withSteps } from '../results/applied.ts'
+import { addsRacks, applyValueChanges, isChangeRuledOut, type ValueChange } from '../results/applied.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import { failuresIn, reviewedVariantOf } from './rows.ts'
 import type { Failure, Proposal, Review } from './types.ts'
@@ -113,7 +113,7 @@ function stepsIn(scenario: Scenario, proposal: Proposal): ValueChange[] {
 
 /** A scenario with 1 variant, such as a run of a row, with the proposed values. */
 export const applied = (scenario: Scenario, proposal: Proposal): Scenario =>
-  withSteps(scenario, 0, stepsIn(scenario, proposal))
+  applyValueChanges(scenario, 0, stepsIn(scenario, proposal))
 
 /** A variant with a proposal. */
 export type Proposed = {
@@ -136,7 +136,7 @@ export function proposedIn(whole: Scenario, variant: number, known?: readonly Fa
   if (mistakes.length > 0) return rejected(mistakes.join(' '))
   if (steps.length === 0) return { proposal, steps, ...today }
   const alone = { ...withOnlyVariant(whole, variant), ...(whole.review && { review: whole.review }) }
-  const changed = withSteps(alone, 0, steps)
+  const changed = applyValueChanges(alone, 0, steps)
   const system = reviewedVariantOf(changed, 0)
   const rejection = rejectionOf(system, steps)
   if (rejection !== undefined) return rejected(rejection)
@@ -152,8 +152,9 @@ export function stepsOfDraft(system: Scenario, entries: readonly string[]): Valu
   const { proposal, mistakes } = readEntries(system, entries)
   const steps = stepsIn(system, proposal)
   const isSearched = (step: ValueChange): boolean => settingKeys.includes(settingIdOf(step.id)) || addsRacks(step)
-  const isFree = (step: ValueChange): boolean => isSearched(step) && !isKept(system, step.id)
-  const isValid = mistakes.length === 0 && steps.every(isFree) && !rejectionOf(withSteps(system, 0, steps), steps)
+  const isFree = (step: ValueChange): boolean => isSearched(step) && !isChangeRuledOut(system, step.id)
+  const isValid =
+    mistakes.length === 0 && steps.every(isFree) && !rejectionOf(applyValueChanges(system, 0, steps), steps)
   return isValid ? steps : []
 }
 

@@ -6,9 +6,9 @@
 
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
-import { changeOf } from '../causes/change.ts'
+import { describeTriedChange } from '../causes/change.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
-import { withSteps } from '../results/applied.ts'
+import { applyValueChanges } from '../results/applied.ts'
 import type { TestedStatus } from '../results/notes/untested.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import type { Proposed } from './proposal.ts'
@@ -18,7 +18,7 @@ import { costsInRows, isListed, shownMeasuresOf } from './rowCosts.ts'
 import { ROWS_AT_ONCE, type RowTest, rowTestsOf } from './rowTest.ts'
 import type { Today } from './today.ts'
 import type { Changes, Unmet } from './types.ts'
-import { conditionOf } from './words.ts'
+import { describeAsCondition } from './words.ts'
 
 /** What is known about the changes, apart from their rows. */
 export type FoundChanges = Omit<Changes, 'rows' | 'recommended'>
@@ -81,10 +81,10 @@ export class ProposalTest {
   /** Returns the advice for all values. It is about the rows that have their verdicts so far. */
   private buildAdvice(): Advice {
     const { system, steps: newValues } = this.proposed
-    const change = changeOf({
+    const change = describeTriedChange({
       scenario: system,
       settings: newValues,
-      apply: (scenario, variant) => withSteps(scenario, variant, newValues),
+      apply: (scenario, variant) => applyValueChanges(scenario, variant, newValues),
       costs: [],
     })
     const finishedRows = this.rows.map(({ result }) => result).filter((result) => result !== undefined)
@@ -137,7 +137,7 @@ export class ProposalTest {
 /** Returns `if a broker crashes and if a follower stalls`, or `in 4 more rows`. */
 function nameRows(rows: readonly ComparedRow[]): string {
   if (rows.length > MAX_NAMED_ROWS) return `in ${formatCount(rows.length, 'more row')}`
-  return formatList(rows.map(({ after }) => conditionOf(after.failure)))
+  return formatList(rows.map(({ after }) => describeAsCondition(after.failure)))
 }
 
 /** Returns what gets worse in these rows, measure by measure. */

@@ -14,7 +14,7 @@ import type { ComparedRow } from './rowComparison.ts'
 import { labReviewOf } from './rows.ts'
 import type { RowTest, WorstRun } from './rowTest.ts'
 import { compareWorst } from './shownRows.ts'
-import { conditionOf } from './words.ts'
+import { describeAsCondition } from './words.ts'
 
 export type RowCost = {
   readonly cost: Cost
@@ -37,7 +37,7 @@ export function costsInRows(rows: readonly ComparedRow[], measureId: string): Ro
 
   const rowsByFigures = groupBy(worseRows, ({ figures }) => figures)
   return [...rowsByFigures].map(([figures, group]) => {
-    const conditions = formatList(group.map((row) => conditionOf(row.test.failure)))
+    const conditions = formatList(group.map((row) => describeAsCondition(row.test.failure)))
     const { test, worst } = group[0]
     const cost = { text: `${figures} ${conditions}.`, measures: [measureId], scenario: test.cases.shown(worst.where) }
     return { id: measureId, test, worst, cost }

@@ -14,20 +14,20 @@ import type { Lane } from '../../base/core/lanes/lane.ts'
 import { laneEarlier } from '../../base/core/lanes/shiftLane.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { lowerFirst } from '../../base/core/text/grammar.ts'
-import { faultsEndOf } from '../../base/runs/plan.ts'
+import { findFaultsEnd } from '../../base/runs/plan.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { amountOf } from '../results/measures.ts'
+import { formatMeasureAmount } from '../results/measures.ts'
 import { faultLaneOf } from '../results/picture/faultLane.ts'
 import { pictureOf } from '../results/picture/picture.ts'
 import type { TimelineLanes } from '../results/picture/timelineLanes.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import type { Run } from '../results/run.ts'
-import { type RanBand, waitBeside } from './rowPicture.ts'
+import { findWaitBesideCount, type RanBand } from './rowPicture.ts'
 import { failureScenarioOf } from './rowTest.ts'
 import { chooseRowTimers } from './rowTimers.ts'
 import type { Failure, Proposal } from './types.ts'
-import { limitAmong } from './words.ts'
+import { findSmallestLimit } from './words.ts'
 
 export type RowLanes = TimelineLanes & {
   /** The scenario of the lane of faults: the failure as it is declared. */
@@ -99,7 +99,7 @@ function chooseMeasures(bands: readonly RanBand[], measureId: string): string[] 
   const largestValueOf = (id: string): number => Math.max(...bands.map(({ run }) => run.readings[0][id]?.value ?? 0))
   const isLossInTable = (id: string): boolean => Boolean(measures[id].isLoss && measures[id].place)
 
-  const lastId = waitBeside(scenario, measureId, largestValueOf) ?? measureId
+  const lastId = findWaitBesideCount(scenario, measureId, largestValueOf) ?? measureId
   const countIds = Object.keys(measures).filter((id) => isLossInTable(id) || id === measureId)
   return [...countIds.filter((id) => id !== lastId && largestValueOf(id) > 0), lastId]
 }
@@ -116,7 +116,7 @@ function buildBandLanes(
     const [resultLane, ...timerLanes] = buildMeasureLanes(band, measureId, isLast ? timerIds : [])
     // A usual picture has only one result lane, so each further one needs an id of its own.
     const laneWithId = index > 0 ? { ...resultLane, id: measureId } : resultLane
-    return [withLimitMark(laneWithId, limitAmong(required, measureId)), ...timerLanes]
+    return [withLimitMark(laneWithId, findSmallestLimit(required, measureId)), ...timerLanes]
   })
 }
 
@@ -139,7 +139,7 @@ function withRowCaptions(lane: Lane, run: Run, measureId: string): Lane {
   if (hasMarks || !reading) return lane
   const [caption] = lane.captions ?? []
   if (reading.value === 0) return { ...lane, captions: [`${caption} in this run`, 'None in this run'] }
-  const amount = amountOf(run, measureId, 0)
+  const amount = formatMeasureAmount(run, measureId, 0)
   if (caption.includes(amount)) return lane
   return { ...lane, captions: [`${amount}: ${lowerFirst(caption)}`, amount] }
 }
@@ -155,7 +155,7 @@ function withLimitMark(lane: Lane, limitMs: number): Lane {
 /** Returns the end of an axis that has the faults, the results, and the limits that are near enough. */
 function findAxisEnd(declared: Scenario, lanes: readonly Lane[], proposal: Proposal): number {
   const resultEnds = lanes.filter((lane) => lane.result).map((lane) => lane.tracks[0].to.at(-1) ?? 0)
-  const contentEndAt = Math.max(MIN_AXIS_MS / AXIS_MARGIN, faultsEndOf(declared), ...resultEnds)
+  const contentEndAt = Math.max(MIN_AXIS_MS / AXIS_MARGIN, findFaultsEnd(declared), ...resultEnds)
 
   let lastMarkAt = contentEndAt
   for (const { timer, result } of lanes) {

@@ -24,7 +24,7 @@ import type { FailureResult, Review, VariantReview } from './types.ts'
 import { requiredIn } from './words.ts'
 
 /** A band before it is run. */
-export type PicturedRun = {
+export type PlannedBand = {
   readonly name: 'Today' | 'Proposed'
   /** It has one variant. */
   readonly scenario: Scenario
@@ -33,10 +33,10 @@ export type PicturedRun = {
 }
 
 /** A band after it is run. */
-export type RanBand = PicturedRun & { readonly run: ShownRun }
+export type RanBand = PlannedBand & { readonly run: ShownRun }
 
 /** The results of the row with the settings of one band. */
-export type DrawnRow = { readonly name: PicturedRun['name']; readonly row: FailureResult }
+export type DrawnRow = { readonly name: PlannedBand['name']; readonly row: FailureResult }
 
 export type DrawnCase = {
   readonly where: Case
@@ -84,7 +84,7 @@ export function drawnCaseOf(review: Review, rows: readonly DrawnRow[], measureId
 function findWorstCase({ outcomes, declared }: FailureResult, measureId: string): Case {
   const worstValueOf = (id: string): number => outcomes[id]?.reading.value ?? 0
   // If a count is 0 in all runs, the worst run is the one with the longest wait.
-  const waitId = worstValueOf(measureId) === 0 ? waitBeside(declared, measureId, worstValueOf) : undefined
+  const waitId = worstValueOf(measureId) === 0 ? findWaitBesideCount(declared, measureId, worstValueOf) : undefined
   return outcomes[waitId ?? measureId]?.where ?? caseAsDeclared(declared)
 }
 
@@ -105,7 +105,7 @@ function findMissedRequirements(review: Review, row: FailureResult, where: Case)
  * Returns the id of the wait that a picture draws beside a count, such as the stop of writes beside the failed records.
  * Returns undefined if the measure is itself a time, or if no wait is long enough to be noticed.
  */
-export function waitBeside(
+export function findWaitBesideCount(
   scenario: Scenario,
   measureId: string,
   readValue: (measureId: string) => number,
@@ -115,7 +115,7 @@ export function waitBeside(
 }
 
 /** Returns the band for one case. `declared` is the scenario of the band's row, from which all its cases are made. */
-export function bandOf(name: PicturedRun['name'], declared: Scenario, where: Case): PicturedRun {
+export function bandOf(name: PlannedBand['name'], declared: Scenario, where: Case): PlannedBand {
   const cases = new Cases(partOf(declared.lab, 'model'), declared)
   const canMoveFaults = cases.movable.length > 0
   return { name, scenario: cases.shown(where), delay: canMoveFaults ? where.delay : 0 }
@@ -128,13 +128,13 @@ export const bandTrialOf = memoize((scenario: Scenario): Trial => {
 })
 
 /** Returns the band with the result of its simulation. */
-export function withRun(band: PicturedRun, { outcome, variants }: BandOutput): RanBand {
+export function withRun(band: PlannedBand, { outcome, variants }: BandOutput): RanBand {
   const { scenario } = band
   return { ...band, run: { ...outcome, variants, model: partOf(scenario.lab, 'model'), scenario } }
 }
 
 /** Returns the scenario that opens a band in the lab, with the requirements, the note and the locked settings of its row. */
-export function labScenarioOf(band: PicturedRun, row: FailureResult, measure: string): Scenario {
+export function labScenarioOf(band: PlannedBand, row: FailureResult, measure: string): Scenario {
   const { requirements, note, keep } = row.scenario
   let scenario: Scenario = { ...band.scenario, measure }
   if (requirements) scenario = { ...scenario, requirements }

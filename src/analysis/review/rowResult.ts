@@ -21,7 +21,7 @@ import type { FailureResult, MeasureOutcome } from './types.ts'
 import { describeMiss } from './words.ts'
 
 /** `system` is the user's whole system. `notesOfAllRows` has the notes in the wording that all rows share. */
-export function rowOf(test: RowTest, system: Scenario, notesOfAllRows: readonly LabNote[]): FailureResult {
+export function buildRowResult(test: RowTest, system: Scenario, notesOfAllRows: readonly LabNote[]): FailureResult {
   const cause = test.cause ?? test.original?.cause
   const notes = notesOfTest(test)
   const status = test.statusFor()

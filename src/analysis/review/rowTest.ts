@@ -7,8 +7,8 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import type { NearMiss } from '../results/analysis.ts'
-import { endingOf } from '../results/compare.ts'
-import { rankOf } from '../results/measures.ts'
+import { rankEnding } from '../results/compare.ts'
+import { rankSeverity } from '../results/measures.ts'
 import type { LabNote } from '../results/notes/note.ts'
 import { statusOf, type TestedStatus } from '../results/notes/untested.ts'
 import { MARGIN } from '../results/remedy.ts'
@@ -115,7 +115,7 @@ export class RowTest extends CaseCheck {
 
   private isWorst(id: string, reading: Reading): boolean {
     const known = this.worst.get(id)?.reading
-    return !known || (endingOf(reading) - endingOf(known) || reading.value - known.value) > 0
+    return !known || (rankEnding(reading) - rankEnding(known) || reading.value - known.value) > 0
   }
 
   /** A test with the same runs. Further ones leave this test as it is. */
@@ -163,7 +163,7 @@ export class RowTest extends CaseCheck {
     const longest = Math.max(...waits.map((id) => readingOf(id).value))
     return (
       this.endlessWait ??
-      failing.toSorted((a, b) => rankOf(readingOf(b)) - rankOf(readingOf(a))).at(0) ??
+      failing.toSorted((a, b) => rankSeverity(readingOf(b)) - rankSeverity(readingOf(a))).at(0) ??
       waits.find((id) => MARGIN * readingOf(id).value >= longest)
     )
   }

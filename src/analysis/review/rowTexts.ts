@@ -9,9 +9,9 @@ import { capitalize, formatCount, formatList } from '../../base/core/text/gramma
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { HeadContent, HeadFigure } from '../results/headline/heads.ts'
-import { amountOf, isBad } from '../results/measures.ts'
+import { formatMeasureAmount, isBad } from '../results/measures.ts'
 import { holds } from '../trials/requirement.ts'
-import type { DrawnCase, PicturedRun, RanBand } from './rowPicture.ts'
+import type { DrawnCase, PlannedBand, RanBand } from './rowPicture.ts'
 import { changedRowsOf } from './shownRows.ts'
 import type { Failure, FailureResult, Review, VariantReview } from './types.ts'
 import { describeUncounted } from './uncounted.ts'
@@ -19,7 +19,7 @@ import { requiredIn, verdictOf } from './words.ts'
 
 export type RowNote = {
   /** The band that it is about. It is undefined if all bands have it. */
-  readonly band: PicturedRun['name'] | undefined
+  readonly band: PlannedBand['name'] | undefined
   /** A problem says why the row fails, is not tested, or holds only in part. */
   readonly kind: 'problem' | 'caveat'
   readonly text: string
@@ -59,7 +59,11 @@ function buildFigure(review: Review, row: FailureResult, { run }: RanBand, measu
   const isNotable = unit === 'count' ? reading.value > 0 : isBad(reading)
   if (!isFailure && !isNotable) return undefined
   const remark = row.uncounted?.measures.includes(measureId) ? ' (not counted)' : ''
-  return { id: measureId, words: [`${capitalize(column)}: `, amountOf(run, measureId, 0), remark], isFailure }
+  return {
+    id: measureId,
+    words: [`${capitalize(column)}: `, formatMeasureAmount(run, measureId, 0), remark],
+    isFailure,
+  }
 }
 
 /** Returns `holds` or `fails in 2 of 62 runs`. The band is the worst run, so without the numbers each run would seem to fail. */

@@ -13,8 +13,8 @@ import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { RowRequirement } from '../causes/probes.ts'
 import { stepsOf } from '../causes/valueSearch.ts'
-import { type ValueChange, withSteps } from '../results/applied.ts'
-import { adviceOfReview, unmetOf } from './changes.ts'
+import { applyValueChanges, type ValueChange } from '../results/applied.ts'
+import { adviceOfReview, findUnmetRequirements } from './changes.ts'
 import { asksForChange, ReviewSearch } from './corrections.ts'
 import { firstDraftOf } from './firstDraft.ts'
 import { withLocksOf } from './locks.ts'
@@ -89,7 +89,12 @@ export class ProposalSearch {
   private testOf(steps: readonly ValueChange[]): ProposalTest {
     const proposal = steps.map(({ input, to }) => ({ id: input.id, value: to }))
     const key = JSON.stringify(proposal)
-    const proposed = { proposal, steps, system: withSteps(this.today.system, 0, steps), failures: this.today.failures }
+    const proposed = {
+      proposal,
+      steps,
+      system: applyValueChanges(this.today.system, 0, steps),
+      failures: this.today.failures,
+    }
     const test = this.tests.get(key) ?? new ProposalTest(this.question, this.today, proposed)
     this.tests.set(key, test)
     return test
@@ -168,7 +173,7 @@ export class ProposalSearch {
     if (this.rounds === 0) return
     const after = rows.map((row) => row.after)
     values.probes.learnFrom(after, [...this.failing])
-    const [advice, unmet] = yield* together([adviceOfReview(values, rows), unmetOf(values, after)])
+    const [advice, unmet] = yield* together([adviceOfReview(values, rows), findUnmetRequirements(values, after)])
     this.explained = { advice, unmet }
   }
 }

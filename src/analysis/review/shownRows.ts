@@ -14,7 +14,7 @@ import { formatCounted } from '../results/measures.ts'
 import { NOTICED_MS } from '../trials/fix.ts'
 import { labReviewOf } from './rows.ts'
 import type { FailureResult, Review, VariantReview } from './types.ts'
-import { cellOf, isGrowing, verdictOf } from './words.ts'
+import { buildReviewCell, isGrowing, verdictOf } from './words.ts'
 
 /** A requirement that a row misses. `id` is that of its measure. */
 export type Harm = { readonly id: string; readonly text: string }
@@ -74,13 +74,13 @@ function describeHarm(review: Review, row: FailureResult, measureId: string, rea
   const wordsAfterCount = reading.value === 1 ? harmOfOne : harm
   if (isLoss && wordsAfterCount) return capitalize(`${formatCounted(reading)} ${wordsAfterCount}`)
 
-  const value = cellOf(review, row, measureId).text
+  const value = buildReviewCell(review, row, measureId).text
   if (!isClause) return `${capitalize(column)}: ${value}`
   return reading.isEndless ? `${column} without end` : `${column} for ${value}`
 }
 
 /** Returns the wait in ms that fills a bar. One that is far longer than the others is cut, or it would hide them. */
-export function scaleOfWaits({ system, variants }: Review): number {
+export function findWaitScaleMs({ system, variants }: Review): number {
   const endedWaitsMs: number[] = []
   for (const { outcomes } of variants.flatMap(({ rows }) => rows)) {
     for (const id of labReviewOf(system).waits) {
@@ -108,8 +108,8 @@ export function hasArrow(
 ): boolean {
   // The values can be compared only once both rows have run the same timings.
   if (!today.sharedRuns || !proposed?.sharedRuns) return false
-  const failsToday = cellOf(review, today, measureId).tone === 'failed'
-  const failsWithProposal = cellOf(review, proposed, measureId).tone === 'failed'
+  const failsToday = buildReviewCell(review, today, measureId).tone === 'failed'
+  const failsWithProposal = buildReviewCell(review, proposed, measureId).tone === 'failed'
   return failsToday !== failsWithProposal || differsIn(review, measureId, today, proposed)
 }
 
@@ -148,14 +148,14 @@ export function comparedValuesOf(review: Review, rowByVariant: readonly (Failure
   }
 
   function isWorthShowing(id: string, row: FailureResult): boolean {
-    if (cellOf(review, row, id).tone !== 'plain') return true
+    if (buildReviewCell(review, row, id).tone !== 'plain') return true
     const worstValue = row.outcomes[id]?.reading.value ?? 0
     if (measures[id].unit === 'ms' && worstValue >= NOTICED_MS) return true
     return rows.some((otherRow) => isWorseThan(id, row, otherRow))
   }
 
   function formatValue(id: string, row: FailureResult): string {
-    const { text, note } = cellOf(review, row, id)
+    const { text, note } = buildReviewCell(review, row, id)
     const remarks: string[] = []
     if (isWorseThan(id, row, rowByVariant[0])) remarks.push('worse')
     if (note) remarks.push(note)

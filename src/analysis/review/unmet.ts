@@ -12,12 +12,12 @@ import { formatList } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { changeOf, type TriedChange } from '../causes/change.ts'
+import { describeTriedChange, type TriedChange } from '../causes/change.ts'
 import type { Probed, RowRequirement } from '../causes/probes.ts'
 import type { CauseSubject } from '../causes/subject.ts'
 import { candidatesIn, stepsOf, type ValueSearch } from '../causes/valueSearch.ts'
 import type { Advice } from '../results/analysis.ts'
-import { appliedOf, type ValueChange, withSteps } from '../results/applied.ts'
+import { appliedOf, applyValueChanges, type ValueChange } from '../results/applied.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { waitContextOf } from '../results/waits/waitContext.ts'
@@ -25,10 +25,10 @@ import { summarizeWait, waitSentenceOf } from '../results/waits/waitSummary.ts'
 import { Cases } from '../trials/cases.ts'
 import { passes } from '../trials/check.ts'
 import { formatRequirement } from '../trials/requirement.ts'
-import { subjectOfRow } from './details.ts'
+import { traceRowCase } from './details.ts'
 import { failureScenarioOf, type RowTest } from './rowTest.ts'
 import type { Failure, Unmet } from './types.ts'
-import { conditionOf, describeRequirement } from './words.ts'
+import { describeAsCondition, describeRequirement } from './words.ts'
 
 /** A change of the design must meet its need in this many cases, each with another seed and start of the faults. */
 const DESIGN_CASES = 8
@@ -62,9 +62,9 @@ export function* explainUnmetNeed(search: ValueSearch, need: RowRequirement, tes
 function buildDesignAdvice(design: DesignChange, need: RowRequirement, failure: Failure): Advice {
   const requirement = formatRequirement(need.requirement)
   const verb = design.isMet ? 'Meets' : 'Is needed for'
-  const result = `${verb} ${requirement} ${conditionOf(failure)}`
+  const result = `${verb} ${requirement} ${describeAsCondition(failure)}`
   return {
-    ...changeOf({ ...design, costs: [] }),
+    ...describeTriedChange({ ...design, costs: [] }),
     measure: need.requirement.id,
     requirement,
     result,
@@ -74,7 +74,7 @@ function buildDesignAdvice(design: DesignChange, need: RowRequirement, failure: 
 
 /** Returns a list of the new values. Each setting is followed by where to set it, such as `(producer)`. */
 function describeNewValues(system: Scenario, newValues: readonly ValueChange[]): string {
-  const byOwner = appliedOf(withSteps(system, 0, newValues), newValues)
+  const byOwner = appliedOf(applyValueChanges(system, 0, newValues), newValues)
   return formatList(byOwner.map(({ owner, steps: text }) => (owner === 'design' ? text : `${text} (${owner})`)))
 }
 
@@ -91,7 +91,7 @@ function* describeClosest(search: ValueSearch, need: RowRequirement, test: RowTe
   const { model } = test.cases
   const bestSystem = search.systemWith([...search.chosen, ...furtherChanges])
   const cases = new Cases(model, failureScenarioOf(bestSystem, test.failure))
-  const tracedRun = yield* subjectOfRow(cases, probed.where, measureId)
+  const tracedRun = yield* traceRowCase(cases, probed.where, measureId)
   const waitParts = tracedRun ? describeWaitParts(model, tracedRun, measureId) : ''
   const values = furtherChanges.length > 0 ? `, with ${describeNewValues(search.system, stepsOf(furtherChanges))}` : ''
   return `The best that it found is ${formatResultDuration(reading.value)}${values}. ${waitParts}`.trim()

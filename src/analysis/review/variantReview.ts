@@ -22,7 +22,7 @@ import { describeUnusedProposals } from './proposal.ts'
 import type { ReviewQuestion } from './question.ts'
 import type { ComparedRow } from './rowComparison.ts'
 import { isListed } from './rowCosts.ts'
-import { notesOfTest, rowOf } from './rowResult.ts'
+import { buildRowResult, notesOfTest } from './rowResult.ts'
 import { labReviewOf } from './rows.ts'
 import type { RowTest } from './rowTest.ts'
 import type { Failure, FailureResult, Unmet, VariantReview } from './types.ts'
@@ -38,7 +38,7 @@ const STATUSES = ['holds', 'not tested', 'fails']
 export function variantReviewOf(question: ReviewQuestion, variant: number, work: VariantWork): VariantReview {
   const { today, found: foundChanges } = work
   const system = withLocksOf(question.system, today.system)
-  const sides = sidesOf(work)
+  const sides = pairRowTests(work)
   const todayTests = sides.map(({ before }) => before)
   const { todayRows, changedRows } = buildRows(question, work, sides, foundChanges?.unmet ?? [])
 
@@ -67,7 +67,7 @@ export function variantReviewOf(question: ReviewQuestion, variant: number, work:
 }
 
 /** Returns the two tests of each row. Once its comparison has ended, they include the runs of that comparison. */
-export function sidesOf({ today, shown: proposalTest, rows: comparisons }: VariantWork): RowSides[] {
+export function pairRowTests({ today, shown: proposalTest, rows: comparisons }: VariantWork): RowSides[] {
   return today.tests.map((todayTest, index) => {
     const compared = comparisons.at(index)?.result
     // Until a new comparison has ended, today's values stay as they were in the last one.
@@ -92,7 +92,7 @@ function buildRows(
   const notesOfAllRows = joinNotes(allTests.map((test) => notesOfTest(test) ?? []))
 
   function buildRow(test: RowTest, index: number): FailureResult {
-    const row = rowOf(test, question.system, notesOfAllRows)
+    const row = buildRowResult(test, question.system, notesOfAllRows)
     const sharedCases = test.runs > 0 ? comparisons.at(index)?.result?.shared : undefined
     return {
       ...row,

@@ -37,7 +37,7 @@ export const SCOPE = 'The review knows the settings, and not the application’s
 export const titleOf = ({ system }: Pick<Review, 'system'>): string => `Review of ${system.title || 'a system'}`
 
 /** Returns a failure as the end of a sentence: `if a broker crashes`. */
-export function conditionOf({ title, faults }: Failure): string {
+export function describeAsCondition({ title, faults }: Failure): string {
   return faults.length === 0 ? 'without a failure' : `if ${lowerFirst(title)}`
 }
 
@@ -71,7 +71,7 @@ export function requiredIn({ requirements }: Pick<Review, 'requirements'>, failu
 }
 
 /** Returns the smallest upper limit that the requirements set for a measure, or Infinity if they set none. */
-export function limitAmong(requirements: readonly Requirement[], measureId: string): number {
+export function findSmallestLimit(requirements: readonly Requirement[], measureId: string): number {
   const upperLimits = requirements.filter((requirement) => requirement.id === measureId && isUpperLimit(requirement))
   return Math.min(...upperLimits.map(({ limit }) => limit))
 }
@@ -116,12 +116,12 @@ export function describeMiss(scenario: Scenario, { id, measure }: Requirement, t
 }
 
 /** Returns the cell with the worst tested value of a measure in a row. */
-export function cellOf(review: Review, row: FailureResult, measureId: string): ReviewCell {
+export function buildReviewCell(review: Review, row: FailureResult, measureId: string): ReviewCell {
   const outcome = row.outcomes[measureId]
   if (!outcome) return { text: '–', tone: 'plain' }
   const { reading, status } = outcome
   const isCount = labOf(review.system).measures[measureId].unit === 'count'
-  const limit = limitAmong(requiredIn(review, row.failure), measureId)
+  const limit = findSmallestLimit(requiredIn(review, row.failure), measureId)
   const text = isCount ? formatWorstCount(outcome) : formatWorstWait(reading, limit)
 
   if (status === 'fails') {

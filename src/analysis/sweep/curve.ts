@@ -22,7 +22,7 @@ import { clauseOf } from '../results/headline/clauses.ts'
 import { headlineText } from '../results/headline/headline.ts'
 import { topicsOf } from '../results/headline/topics.ts'
 import { withWorstVariant } from '../results/headline/worstVariant.ts'
-import { figureOf, isBad, measureOf } from '../results/measures.ts'
+import { chooseMainMeasure, formatMeasureFigure, isBad } from '../results/measures.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../results/notes/untested.ts'
 import type { Compared } from '../results/result.ts'
@@ -87,7 +87,7 @@ export type Curve = {
 /** The id of the measure that the headline about these variants states. */
 export function headlineMeasureOf(run: Run, compared: Compared): string {
   const variants = withWorstVariant(run, compared).filter((variant) => variant !== undefined)
-  return topicsOf(run, variants)?.main ?? measureOf(run)
+  return topicsOf(run, variants)?.main ?? chooseMainMeasure(run)
 }
 
 export const curveQuestionOf = (scenario: Scenario, axis: SweepAxis, id: string): CurveQuestion => ({
@@ -200,7 +200,7 @@ function resultOf(run: Run, variant: number, id: string): CurveResult {
     const isCounted = isLoss || (each !== id && isDrawbackInSteps(scenario, measure))
     const isHarm = isCounted ? value > 0 : hasOwnError
     const kind = harm ?? (isCounted ? label : `${column} ends in an error`)
-    return isHarm ? { kind, figure: each === id ? '' : figureOf(run, each, variant) } : []
+    return isHarm ? { kind, figure: each === id ? '' : formatMeasureFigure(run, each, variant) } : []
   })
   return {
     value: reading.value,

@@ -25,7 +25,7 @@ import { checksOf, holdsAt, type PlacedPoint, type Points, type SweepPoint, samp
 import type { Question } from './question.ts'
 import { isFailureEndless } from './sides/endlessFailure.ts'
 import { FAILURE, tradeOffIn } from './sides/sides.ts'
-import { sidesGridOf } from './sides/sidesAxis.ts'
+import { chooseSidesGrid } from './sides/sidesAxis.ts'
 
 /** The grid of a line has about this many values at most. */
 export const LINE_VALUES = 33
@@ -281,7 +281,7 @@ export class SweepLine {
 /** Returns the positions that a line starts with. A variant that lacks the input gets only the ends of the axis. */
 function chooseGrid({ sides }: Question, axis: SweepAxis, variant: Scenario): number[] {
   if (!hasInput(axis, variant)) return [axis.from, axis.to]
-  return sides ? sidesGridOf(axis, sides) : gridOf(axis, LINE_VALUES)
+  return sides ? chooseSidesGrid(axis, sides) : gridOf(axis, LINE_VALUES)
 }
 
 function listEnds(spans: readonly Span[]): number[] {

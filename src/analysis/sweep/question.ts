@@ -22,7 +22,7 @@ import { parseRequirement } from '../trials/parseRequirement.ts'
 import { requirableMeasuresOf } from '../trials/requirement.ts'
 import { hasInput, parseAxis, type SweepAxis, splitAxis, valueAt } from './axis.ts'
 import { readSides, requirementsOfSides, settingIdNamed, twoSidedTimersOf } from './sides/sides.ts'
-import { sidesAxisOf } from './sides/sidesAxis.ts'
+import { chooseSidesAxis } from './sides/sidesAxis.ts'
 import type { EarlierLimit, Sides, SidesKey } from './sides/tradeOff.ts'
 
 export type Question = {
@@ -70,7 +70,7 @@ export function readSweepQuestion(model: LabModel, stored: Scenario): ReturnType
   const scenario = { ...given, vary: given.vary ?? [bothSides.timeout] }
   const question = readQuestion(model, scenario)
   if ('problems' in question) return question
-  const axes = scenario.vary[0].includes('=') ? question.axes : [sidesAxisOf(question.axes[0], scenario, sides)]
+  const axes = scenario.vary[0].includes('=') ? question.axes : [chooseSidesAxis(question.axes[0], scenario, sides)]
   return { ...question, axes, sides, requirements: [...requirementsOfSides(scenario, sides), ...question.requirements] }
 }
 

@@ -11,7 +11,7 @@ import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantAlone } from '../../base/scenario/variantWorld.ts'
-import { isBad, measureOf } from '../results/measures.ts'
+import { chooseMainMeasure, isBad } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { formatRequirement, usualRequirementOf } from '../trials/requirement.ts'
 import { formatAxis, usualAxisOf } from './axis.ts'
@@ -39,7 +39,7 @@ export function isIncomplete(scenario: Scenario): boolean {
 /** Returns the run's scenario with the missing input, range or requirement. A question with a problem gets only the input. */
 export function withSuggestions(run: Run): Scenario {
   const { scenario } = run
-  const headlineMeasureId = measureOf(run)
+  const headlineMeasureId = chooseMainMeasure(run)
   const limitedMeasureId = chooseMeasureToLimit(run, headlineMeasureId)
   const valuesByVariant = run.readings.map((readings) => readings[limitedMeasureId]?.value ?? 0)
   const worstValue = Math.max(...valuesByVariant)

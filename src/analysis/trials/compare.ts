@@ -8,9 +8,9 @@ import type { Measure, Reading } from '../../base/core/measure.ts'
 import type { Experiment, Measurement, TrialResult } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { amountsDiffer, compareReadings, endingOf, thresholds } from '../results/compare.ts'
+import { amountsDiffer, compareReadings, rankEnding, thresholds } from '../results/compare.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { isProblem, rankOf } from '../results/measures.ts'
+import { isProblem, rankSeverity } from '../results/measures.ts'
 import { type Case, Cases } from './cases.ts'
 
 /** How a change moves one measure. */
@@ -94,7 +94,7 @@ export class Baseline {
       const move = findMove(id, measure, pairs)
       if (move) moves.push(move)
     }
-    const seriousness = ({ was, is }: Move): number => Math.max(rankOf(was), rankOf(is))
+    const seriousness = ({ was, is }: Move): number => Math.max(rankSeverity(was), rankSeverity(is))
     return moves.sort((a, b) => seriousness(b) - seriousness(a))
   }
 }
@@ -119,7 +119,7 @@ function pairReadings(
     const occursInBoth = was.value > 0 && is.value > 0
     const amountLoss = dependsOnLength && occursInBoth ? 0 : signOfLoss(measure) * (is.value - was.value)
 
-    const endingLoss = endingOf(is) - endingOf(was)
+    const endingLoss = rankEnding(is) - rankEnding(was)
     const isStillCounting = measure.unit === 'count' && !changedRun.isSettled
     const countedUntil = isStillCounting ? changedRun.until : undefined
     pairs.push({ was, is, where: baselineRun.where, countedUntil, amountLoss, endingLoss })

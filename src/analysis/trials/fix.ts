@@ -9,7 +9,7 @@
 import type { Reading } from '../../base/core/measure.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
-import { compareReadings, endingOf, thresholds } from '../results/compare.ts'
+import { compareReadings, rankEnding, thresholds } from '../results/compare.ts'
 import { isBad } from '../results/measures.ts'
 import type { Remedy, UsualFault } from '../results/remedy.ts'
 import { Baseline, type Move } from './compare.ts'
@@ -39,7 +39,10 @@ export type MeasuredCost = {
 }
 
 /** A candidate that has passed, with all that it moves in the scenario, and its costs. */
-export type Fixed<Candidate> = Candidate & { readonly moves: readonly Move[]; readonly costs: readonly MeasuredCost[] }
+export type ConfirmedFix<Candidate> = Candidate & {
+  readonly moves: readonly Move[]
+  readonly costs: readonly MeasuredCost[]
+}
 
 /** Nobody notices a wait that stays below this. */
 export const NOTICED_MS = 1000
@@ -48,11 +51,11 @@ export const NOTICED_MS = 1000
 const CASES_PER_OTHER_FAULT = 4
 
 /** Returns the first candidate that meets the goal and does no harm, or undefined if none does. */
-export function* firstFix<Candidate extends { readonly scenario: Scenario }>(
+export function* findFirstFix<Candidate extends { readonly scenario: Scenario }>(
   baseline: Baseline,
   candidates: Iterable<Candidate>,
   goal: FixGoal<Candidate>,
-): Experiment<Fixed<Candidate> | undefined> {
+): Experiment<ConfirmedFix<Candidate> | undefined> {
   const hasFaults = faultsOf(baseline.cases.scenario).length > 0
   for (const candidate of candidates) {
     const changed = candidate.scenario
@@ -172,7 +175,7 @@ function isNoticed({ measure, was, is }: Move): boolean {
 }
 
 /** Returns whether a wait that succeeded now fails, or one that ended no longer does. */
-const endsWorse = (was: Reading, is: Reading): boolean => endingOf(is) > endingOf(was)
+const endsWorse = (was: Reading, is: Reading): boolean => rankEnding(is) > rankEnding(was)
 
 /** Returns the moves as a cost, with a scenario that shows the first of them. Undefined if there are no moves. */
 function createCost(

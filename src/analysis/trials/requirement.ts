@@ -46,7 +46,7 @@ export function usualRequirementOf(scenario: Scenario, measureId: string, value:
 }
 
 /** Returns the requirement that a count is 0, or that a wait ends without an error, however long it takes. */
-export function absenceOf(scenario: Scenario, measureId: string): Requirement {
+export function requireAbsence(scenario: Scenario, measureId: string): Requirement {
   const mustBeZero = usualRequirementOf(scenario, measureId, 0)
   if (mustBeZero.measure.unit === 'count') return mustBeZero
   return { ...mustBeZero, operator: '<=', limit: Infinity, mustSucceed: true }

@@ -13,7 +13,7 @@ import { ENTRIES_PER_STEP, reachesLimit } from '../../base/runs/outcome.ts'
 import { inputOfTrace, type Plan } from '../../base/runs/plan.ts'
 import { runPlan } from '../../base/runs/runPlan.ts'
 import type { Trial } from '../../base/runs/trial.ts'
-import { attemptsOf } from '../../base/runs/trials.ts'
+import { runTrialAttempts } from '../../base/runs/trials.ts'
 import type { RunOutput, VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
 /**
@@ -26,7 +26,7 @@ export type Work<Result> = Generator<{ readonly simulation?: Simulation }, Resul
 export function* runRequest(engine: LabEngine, request: WorkerRequest): Work<WorkerResponse & RunOutput> {
   const { id, plan, trial, toAxisEnd, was: baselinePlan } = request
   const mainRun = yield* runWithLanes(engine, plan, trial)
-  const drawnRun = yield* continuedTo(engine, mainRun, toAxisEnd)
+  const drawnRun = yield* extendStateLanes(engine, mainRun, toAxisEnd)
   if (!baselinePlan) return { kind: 'ran', id, ...drawnRun }
 
   const baselineRun = yield* tryRunWithLanes(engine, baselinePlan)
@@ -34,7 +34,7 @@ export function* runRequest(engine: LabEngine, request: WorkerRequest): Work<Wor
 }
 
 /** Returns the run with lanes of state that go on to the end of the axis, or as it is if that is needless or impossible. */
-export function* continuedTo(
+export function* extendStateLanes(
   engine: LabEngine,
   run: RunOutput,
   planToAxisEnd: WorkerRequest['toAxisEnd'],
@@ -50,7 +50,7 @@ export function* continuedTo(
 
 /** Simulates all variants of a plan, and builds their lanes. With a `trial`, the run has that trial's length and readings. */
 function* runWithLanes(engine: LabEngine, plan: Plan, trial?: Trial): Work<RunOutput> {
-  const simulations = trial ? attemptsOf(engine, trial) : runPlan(engine, plan)
+  const simulations = trial ? runTrialAttempts(engine, trial) : runPlan(engine, plan)
   const outcome = yield* simulations
 
   const variants: VariantOutput[] = []

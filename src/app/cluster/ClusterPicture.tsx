@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'react'
 import type { ClusterFit } from '../../drawing/cluster/fit.ts'
 import { drawCluster } from '../../drawing/cluster/picture.ts'
 import type { ClickTarget } from '../../drawing/cluster/shapes.ts'
-import type { ClusterState, stateReader } from '../../drawing/cluster/state.ts'
+import type { ClusterState, createClusterStateReader } from '../../drawing/cluster/state.ts'
 import { joinShapes, palette } from '../controls/shapes.ts'
 import { stateReaderIn } from '../state/clusters.ts'
 import type { StoredRun } from '../state/state.ts'
@@ -12,7 +12,7 @@ import type { StoredRun } from '../state/state.ts'
 /** Tells the picture what to show, and when that has changed. */
 export type PictureSource = {
   read(
-    stateAt: ReturnType<typeof stateReader>,
+    stateAt: ReturnType<typeof createClusterStateReader>,
     variant: number,
   ): { readonly state: ClusterState; readonly node?: string | undefined }
   subscribe(changed: () => void): () => void

@@ -5,7 +5,7 @@ import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { discardInvalidInput, edit } from '../state/edits.ts'
-import { remedyFor } from '../state/lowerOtherSetting.ts'
+import { findLoweringEdit } from '../state/lowerOtherSetting.ts'
 import { useAppState } from '../state/state.ts'
 import { focusField } from './focus.ts'
 
@@ -30,7 +30,7 @@ export function FieldError({ id, path, showsText }: Props) {
   const scenario = useAppState((state) => invalid && state.draft.scenario)
   const rejecter = useAppState(({ draft }) => rejecterOf(draft.scenario, path))
   if (problem === undefined) return null
-  const remedy = scenario && remedyFor(invalid, scenario)
+  const remedy = scenario && findLoweringEdit(invalid, scenario)
   return (
     <span className="complaint" id={id} role="alert">
       {showsText && scenario && (

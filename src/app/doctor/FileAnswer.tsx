@@ -1,4 +1,4 @@
-import { answerOf, describeChecked } from '../../analysis/doctor/answer.ts'
+import { describeChecked, writeSectionAnswer } from '../../analysis/doctor/answer.ts'
 import { toMarkdown } from '../../analysis/doctor/formats/document.ts'
 import type { Report } from '../../analysis/doctor/report.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
@@ -9,7 +9,7 @@ import { shownSection, useDoctor } from '../state/doctor.ts'
 /** With `isNested`, the file's answer is below that of a log. */
 export function FileAnswer({ report, isNested }: { readonly report: Report; readonly isNested?: boolean }) {
   const shown = useDoctor((state) => shownSection(report, state.section))
-  const headline = shown ? answerOf(shown, report) : { sentence: ['Nothing was checked'] }
+  const headline = shown ? writeSectionAnswer(shown, report) : { sentence: ['Nothing was checked'] }
   return (
     <>
       <div className="answer">

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import type { FindingSeverity } from '../../analysis/doctor/check.ts'
-import { comparesWithFix, partsOf, shownScenarioOf } from '../../analysis/doctor/findingPicture.ts'
+import { chooseFindingScenario, comparesWithFix, splitMergedFinding } from '../../analysis/doctor/findingPicture.ts'
 import { linkLabelOf } from '../../analysis/doctor/formats/format.ts'
 import { nameOf } from '../../analysis/doctor/names.ts'
 import type { ReportedFinding, SectionReport, UpgradeChange } from '../../analysis/doctor/report.ts'
@@ -37,7 +37,7 @@ export function Findings({ findings }: { readonly findings: readonly ReportedFin
 /** The findings that the same change resolves follow within the first, each with its own run. */
 function JoinedFinding({ finding, isFirst }: { readonly finding: ReportedFinding; readonly isFirst: boolean }) {
   const report = useDoctor((state) => state.report)
-  const [first, ...others] = useMemo(() => partsOf(finding), [finding])
+  const [first, ...others] = useMemo(() => splitMergedFinding(finding), [finding])
   const sections = useMemo(() => {
     const all = report?.sections ?? []
     return [...all.filter(({ findings }) => findings.includes(finding)), ...all]
@@ -63,7 +63,7 @@ function FindingRow({ finding, sections, startsOpen, children }: RowProps) {
   const { severity, title, problem, sentence, line, scenario, fix, diff, cost, withFix = [], doubt } = finding
   const [chosen, setChosen] = useState<boolean>()
   const isOpen = chosen ?? startsOpen
-  const shown = useMemo(() => shownScenarioOf(finding), [finding])
+  const shown = useMemo(() => chooseFindingScenario(finding), [finding])
   useFindingMarks(finding, sections.at(0)?.section, isOpen)
   // The picture of both runs has the figures of the sentences, so those are folded away.
   const isDrawn = comparesWithFix(finding)

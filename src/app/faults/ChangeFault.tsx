@@ -2,7 +2,7 @@ import { copyFault, removeFault, updateFault } from '../../base/scenario/edit/ed
 import { removeFaults, updateFaults } from '../../base/scenario/edit/faultGroups.ts'
 import { faultKindOf } from '../../base/scenario/faultFields.ts'
 import type { FaultSubject } from '../../base/scenario/faultKind.ts'
-import { faultSubjectsOf, isLasting, subjectIdOf } from '../../base/scenario/faultSubjects.ts'
+import { isLasting, listFaultSubjects, subjectIdOf } from '../../base/scenario/faultSubjects.ts'
 import { faultTimeInputs, ownFaultInputs } from '../../base/scenario/inputs/faults.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -21,7 +21,7 @@ export function ChangeFault({ faults, at, finish }: Props) {
   const isPresenting = usePanels((state) => state.isPresenting)
   const [first] = faults
   const fault = scenario.world.faults[first]
-  const subjects = faultSubjectsOf(scenario).filter(({ kinds }) => kinds.includes(fault.kind))
+  const subjects = listFaultSubjects(scenario).filter(({ kinds }) => kinds.includes(fault.kind))
   const chosen = faults.map((index) => subjectIdOf(scenario, scenario.world.faults[index]))
 
   /** A single fault moves to the subject. A bar of several gains or loses it. */

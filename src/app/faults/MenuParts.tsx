@@ -5,7 +5,7 @@ import { asHeading } from '../../analysis/results/headline/variantNames.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { endFaults } from '../../base/scenario/edit/faultGroups.ts'
-import { usualKindsOf } from '../../base/scenario/faultChoices.ts'
+import { filterUsualKinds } from '../../base/scenario/faultChoices.ts'
 import type { SubjectWithKinds } from '../../base/scenario/faultSubjects.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { ScenarioEdit } from '../state/edits.ts'
@@ -74,7 +74,7 @@ type KindProps = {
 export function KindChoice({ kinds, current, isLink, disabled, onChoose }: KindProps) {
   const lab = useAppState(({ draft }) => labOf(draft.scenario))
   const [hasAll, setHasAll] = useState(false)
-  const first = usualKindsOf(lab, kinds, current)
+  const first = filterUsualKinds(lab, kinds, current)
   const more = kinds.filter((kind) => !first.includes(kind))
   const itemOf = (kind: string): ReactNode => {
     const { label, help, usual: [command, meaning] = [capitalize(label), help] } = lab.faults[kind]

@@ -2,7 +2,7 @@ import { type ComponentProps, useLayoutEffect, useMemo, useRef, useState, useSyn
 import { isAboutWholeRun, type Lesson, type LessonStep, timersHiddenIn } from '../../analysis/learn/lesson.ts'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatClockInstant, isStepBased } from '../../analysis/results/text/instantText.ts'
-import { STILL } from '../../drawing/cluster/stillCursor.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../drawing/cluster/stillCursor.ts'
 import type { PictureSource } from '../cluster/ClusterPicture.tsx'
 import { ClusterStage } from '../cluster/ClusterStage.tsx'
 import { clusterIn } from '../state/clusters.ts'
@@ -43,7 +43,7 @@ export function Stage({ run, lesson, step, from, to, replays, hidesAnswer }: Pro
       read: (stateAt) => ({
         state: shownState(
           stateAt,
-          clock.at + (clock.at === to ? STILL : 0),
+          clock.at + (clock.at === to ? STILL_CURSOR_OFFSET_MS : 0),
           step,
           hidesAnswer,
           timersHiddenIn(lesson, step),

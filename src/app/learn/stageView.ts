@@ -6,7 +6,7 @@
 // run does. All instants (`at`) are in ms.
 
 import { isAboutWholeRun, type Lesson, type LessonStep } from '../../analysis/learn/lesson.ts'
-import { measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/measures.ts'
 import { nameOfMessage } from '../../analysis/results/sequence.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { type Lane, tones } from '../../base/core/lanes/lane.ts'
@@ -14,11 +14,11 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { CardRow } from '../../drawing/cluster/card.ts'
 import type { ClusterMessage } from '../../drawing/cluster/cluster.ts'
-import type { ClusterState, ShownNode, stateReader } from '../../drawing/cluster/state.ts'
+import type { ClusterState, createClusterStateReader, ShownNode } from '../../drawing/cluster/state.ts'
 import type { StoredRun } from '../state/state.ts'
-import { stripOf } from '../timeline/strip.ts'
+import { buildStrip } from '../timeline/strip.ts'
 
-type Strip = ReturnType<typeof stripOf>
+type Strip = ReturnType<typeof buildStrip>
 
 /** A figure opens in the lab with this many of its latest timers. */
 const MAX_QUESTION_TIMERS = 3
@@ -63,14 +63,14 @@ export function stripAt(
   // A healthy run is drawn in full, so that it says that writes do not stop, and not that this is still unknown.
   const drawnUntil = isHealthy(run) && !hidesAnswer ? run.until : at
   const isComparison = run.traces.length > 1
-  const strip = stripOf(run, {
+  const strip = buildStrip(run, {
     ...variantsUntil(run, drawnUntil),
     hasTimers: !hidesAnswer,
     namesMeasure: !isComparison,
     isBrief,
   })
 
-  const measureName = labOf(run.scenario).measures[measureOf(run)].column
+  const measureName = labOf(run.scenario).measures[chooseMainMeasure(run)].column
   function adaptLane(original: Lane): Lane {
     const lane = hidesAnswer ? withGrayWait(original, at) : original
     // The names of a variant and of the measure are too long for one line, so the measure becomes the lane's subtitle.
@@ -86,7 +86,7 @@ export function stripAt(
 /** Returns whether a run has no fault, and the problem that it measures occurs in no variant. */
 function isHealthy(run: StoredRun): boolean {
   if (run.scenario.world.faults.length > 0 || isStepBased(run.scenario)) return false
-  return run.readings.every((readings) => readings[measureOf(run)]?.severity === 'none')
+  return run.readings.every((readings) => readings[chooseMainMeasure(run)]?.severity === 'none')
 }
 
 /** Returns the lane with a wait that still goes on in gray, because its color would tell which timer ends it. */
@@ -102,7 +102,7 @@ function withGrayWait(lane: Lane, at: number): Lane {
 
 /** Returns the state of the cluster at an instant, without the timers in `hiddenTimerIds`. With `hidesAnswer`, it has none. */
 export function shownState(
-  readState: ReturnType<typeof stateReader>,
+  readState: ReturnType<typeof createClusterStateReader>,
   at: number,
   step: LessonStep,
   hidesAnswer: boolean,

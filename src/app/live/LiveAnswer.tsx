@@ -3,7 +3,7 @@ import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { milestonesIn } from '../../analysis/results/story/milestones.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { invitationAt } from '../../base/scenario/findPreset.ts'
-import { type LiveHeadline, liveHeadlineOf } from '../../drawing/cluster/live/headline.ts'
+import { type LiveHeadline, writeLiveHeadline } from '../../drawing/cluster/live/headline.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { HeadlineView } from '../results/HeadlineView.tsx'
 import { clusterIn } from '../state/clusters.ts'
@@ -21,7 +21,7 @@ export function LiveAnswer({ run, isEditable }: { readonly run: StoredRun; reado
       activities: clusterIn(run, variant).activities,
       milestones: milestonesIn(run, variant),
     }))
-  return <Texts {...liveHeadlineOf(variants, at, isEditable ? invitationAt(run.scenario, at) : undefined)} />
+  return <Texts {...writeLiveHeadline(variants, at, isEditable ? invitationAt(run.scenario, at) : undefined)} />
 }
 
 const Texts = memo(function Lines({ sentence, details }: LiveHeadline) {

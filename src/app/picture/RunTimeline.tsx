@@ -6,8 +6,8 @@ import { FaultLayer } from '../../drawing/timeline/faults/layer.ts'
 import { TimerGripLayer } from '../../drawing/timeline/grips/layer.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../drawing/timeline/Timeline.tsx'
 import type { StoredRun } from '../state/state.ts'
-import { type FaultEdits, faultActionsOf } from './faults.ts'
-import { type Grips, gripActionsOf } from './grips.ts'
+import { createFaultActions, type FaultEdits } from './faults.ts'
+import { createGripActions, type Grips } from './grips.ts'
 import type { Navigation } from './navigation.ts'
 import { tooltipOf } from './tooltip.ts'
 
@@ -44,13 +44,13 @@ export function RunTimeline({
       liveIfFaultEdits &&
       timeline.current?.join((host) => {
         const panTo = (at: number): void => latest.current.navigation.onView(panToCenter(host.axis(), at))
-        const actions = faultActionsOf(() => latest.current, panTo)
+        const actions = createFaultActions(() => latest.current, panTo)
         return new FaultLayer(host, actions)
       }),
     [timeline, liveIfFaultEdits],
   )
   useEffect(() => {
-    const actions = gripActionsOf(() => latest.current)
+    const actions = createGripActions(() => latest.current)
     return liveIfGrips && timeline.current?.join((host) => new TimerGripLayer(host, actions))
   }, [timeline, liveIfGrips])
   return (

@@ -2,7 +2,7 @@
 
 import type { LabEvents } from '../../analysis/results/labModel.ts'
 import { firstRowFrom, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
-import { faultSubject } from '../../base/scenario/faultFields.ts'
+import { nameFaultSubject } from '../../base/scenario/faultFields.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { FindSnapTargets, SnapTarget } from '../../drawing/timeline/axis/snap.ts'
 import type { StoredRun } from '../state/state.ts'
@@ -24,7 +24,7 @@ function rowsNear({ snapText }: LabEvents, trace: Trace, from: number, to: numbe
 function endsOf({ lab, world }: Scenario, until: number, besides: readonly number[]): SnapTarget[] {
   const ends = world.faults.flatMap((fault, index) => {
     if (besides.includes(index)) return []
-    const text = (what: string) => `Fault on ${faultSubject(fault, world.nodes, lab)} ${what}`
+    const text = (what: string) => `Fault on ${nameFaultSubject(fault, world.nodes, lab)} ${what}`
     const start = { at: fault.at, text: text('starts') }
     return fault.until === undefined ? [start] : [start, { at: fault.until, text: text('ends') }]
   })

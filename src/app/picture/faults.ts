@@ -27,7 +27,7 @@ export type FaultEdits = RequiredEdits &
 type PictureState = { readonly edits: FaultEdits | undefined; readonly run: StoredRun }
 
 /** Returns the actions for the timeline. Each calls `readLatest`, because the edits and the run can change during a gesture. */
-export function faultActionsOf(readLatest: () => PictureState, panTo: FaultActions['panTo']): FaultActions {
+export function createFaultActions(readLatest: () => PictureState, panTo: FaultActions['panTo']): FaultActions {
   return {
     faultOf: ([firstIndex]) => findCurrentFault(readLatest(), firstIndex),
     snaps(faults) {

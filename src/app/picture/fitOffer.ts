@@ -2,7 +2,7 @@
 // the results of 2 variants can differ by any factor.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { amountOf, measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure, formatMeasureAmount } from '../../analysis/results/measures.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { fittedRangeOf, resultRangeOf } from '../../analysis/results/resultRange.ts'
 import type { Run } from '../../analysis/results/run.ts'
@@ -25,10 +25,10 @@ const SMALL_SHARE = 0.25
 const SMALL_SHARE_OF_ONE = 0.15
 
 function offerForOne(run: Run, variant: number): FitOffer | undefined {
-  const id = measureOf(run)
+  const id = chooseMainMeasure(run)
   const range = labOf(run.scenario).measures[id].unit === 'ms' ? fittedRangeOf(run, [variant]) : undefined
   const title = `Fit the axis to the result of ${variantName(run.scenario, variant)}`
-  return range && { range, label: `Zoom to ${amountOf(run, id, variant)}`, title, isWhole: false }
+  return range && { range, label: `Zoom to ${formatMeasureAmount(run, id, variant)}`, title, isWhole: false }
 }
 
 const offersOf = memoize((run: Run) =>

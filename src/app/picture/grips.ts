@@ -57,7 +57,7 @@ type ActiveGrip = {
 }
 
 /** Returns the actions with which the canvas reads and changes the settings of its timers. */
-export function gripActionsOf(readPicture: () => PictureState): GripActions {
+export function createGripActions(readPicture: () => PictureState): GripActions {
   let changeThatReverts: GripChange | undefined
   return {
     settingOf(variant, key) {
@@ -99,9 +99,9 @@ function findGrip({ grips, drawn }: PictureState, variant: number, key: string):
   const scenario = grips.scenario ? grips.scenario() : drawn
   if (!scenario || scenario.variants.length !== drawn.variants.length) return undefined
   if (grips.has?.(variant, key) === false) return undefined
-  const setting = settingIn(scenario, variant, key)
+  const setting = findGripSetting(scenario, variant, key)
   if (!setting) return undefined
-  return { grips, scenario, setting, drawnValue: settingIn(drawn, variant, key)?.value ?? 0 }
+  return { grips, scenario, setting, drawnValue: findGripSetting(drawn, variant, key)?.value ?? 0 }
 }
 
 /** Returns the value after a key on the keyboard, as on a slider. An arrow key changes a count of retries by 1. */
@@ -117,7 +117,7 @@ function findValueAfterKey(pressedKey: string, { value, lengths, range }: TimerS
 const settingCacheOf = memoize(() => new Map<string, GripSetting | undefined>())
 
 /** Returns the value, the range and the name of a setting in a variant. Undefined if a grip cannot change it. */
-export function settingIn(scenario: Scenario, variant: number, key: string): GripSetting | undefined {
+export function findGripSetting(scenario: Scenario, variant: number, key: string): GripSetting | undefined {
   const cache = settingCacheOf(scenario)
   const cacheKey = `${variant} ${key}`
   if (!cache.has(cacheKey)) cache.set(cacheKey, readSetting(scenario, variant, key))

@@ -3,7 +3,7 @@ import type { Compared } from '../../analysis/results/result.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { baselineScenarioIn } from '../state/view/baseline.ts'
-import { givenValuesOf } from './givenValues.ts'
+import { listGivenValues } from './givenValues.ts'
 import './given.css'
 
 /** The limits and the other values below the opening question. */
@@ -12,7 +12,7 @@ export function Given({ run, compared }: { readonly run: StoredRun; readonly com
   const groups = useMemo(() => {
     // The draft, which `was` belongs to, can be ahead of the run.
     const earlier = was?.variants.length === run.scenario.variants.length ? was : undefined
-    return givenValuesOf(
+    return listGivenValues(
       run,
       compared.filter((variant) => variant !== undefined),
       earlier,

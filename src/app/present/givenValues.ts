@@ -39,7 +39,7 @@ type WantedIds = {
 }
 
 /** Returns the values that the variants share, and then those of each variant. Empty groups are left out. */
-export function givenValuesOf(run: ShownRun, variants: readonly number[], baselineScenario?: Scenario): GivenGroup[] {
+export function listGivenValues(run: ShownRun, variants: readonly number[], baselineScenario?: Scenario): GivenGroup[] {
   const { scenario } = run
   const editedIds = baselineScenario ? changedValuesOf(scenario, baselineScenario).map(({ id }) => id) : []
   const inputIds = new Set([...mainInputsOf(scenario), ...editedIds, ...findDifferingSettings(scenario, variants)])

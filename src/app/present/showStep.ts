@@ -7,7 +7,7 @@ import { requestRun } from '../state/run.ts'
 import { type AppState, appState, type Draft, type StoredRun, setAppState, useAppState } from '../state/state.ts'
 import { commitDraft } from '../state/undo.ts'
 import { changeView } from '../state/view/changeView.ts'
-import { applyView, viewOf } from '../state/view/storedView.ts'
+import { applyView, writeStoredView } from '../state/view/storedView.ts'
 import { cursorTime, seek, selectedEvent, visibleRange } from '../state/view/view.ts'
 import type { ViewChange } from '../state/view/viewState.ts'
 import { draftOfStep, hasOtherValues } from './stepValues.ts'
@@ -23,7 +23,13 @@ export function currentView(state: AppState): View {
     selected: [variant, row] as const,
   }
   // A step has its own values and its own range.
-  const { was: _was, range: _range, question: _question, provisional: _provisional, ...view } = viewOf(state) ?? {}
+  const {
+    was: _was,
+    range: _range,
+    question: _question,
+    provisional: _provisional,
+    ...view
+  } = writeStoredView(state) ?? {}
   return state.view.chosen.tab === 'sweep' ? { tab: state.view.chosen.tab } : { ...view, ...moment }
 }
 

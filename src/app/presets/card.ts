@@ -1,5 +1,5 @@
 import { headlineVariantsOf } from '../../analysis/results/headline/worstVariant.ts'
-import { comparedOf, measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure, comparedOf } from '../../analysis/results/measures.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { cellOf } from '../../analysis/results/table.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -17,7 +17,7 @@ export type CardResult = {
 }
 
 export function cardResultOf(run: Run): CardResult {
-  const id = measureOf(run)
+  const id = chooseMainMeasure(run)
   const variants = headlineVariantsOf(run, comparedOf(run))
   const amountIn = (variant: number): number => run.readings[variant][id]?.value ?? 0
   const most = Math.max(1, ...variants.map(({ index }) => amountIn(index)))

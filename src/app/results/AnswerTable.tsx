@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { asHeading } from '../../analysis/results/headline/variantNames.ts'
-import { measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/measures.ts'
 import { tableOf } from '../../analysis/results/table.ts'
 import { withProblem } from '../../analysis/results/text/decidedBy.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
@@ -11,7 +11,7 @@ import type { StoredRun } from '../state/state.ts'
 export function AnswerTable({ run }: { readonly run: StoredRun }) {
   const { analysis, isTesting } = useAnalysis()
   const { columns, rows } = useMemo(() => tableOf({ ...run, analysis }), [run, analysis])
-  const main = measureOf(run)
+  const main = chooseMainMeasure(run)
   return (
     <div className="answer-table unseen" aria-busy={isTesting} data-complete={analysis?.tested && ''}>
       <table aria-label="Answer">

@@ -12,7 +12,7 @@ import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { useShowsSafeRange } from '../state/sweepTab.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
-import { groupsOf } from '../state/view/question.ts'
+import { listLaneGroups } from '../state/view/question.ts'
 import { NoteView } from './NoteView.tsx'
 import { OtherSideLine } from './OtherSideLine.tsx'
 
@@ -32,7 +32,7 @@ const SIMILAR_MARGIN = 1.25
 function withoutDrawnMisses(run: StoredRun, analysis: Analysis, compared: Compared): Analysis {
   const answers = analysis.answers.map((answer, variant) => {
     if (!answer.nearMisses?.length || !compared.includes(variant)) return answer
-    const groups = groupsOf(run)
+    const groups = listLaneGroups(run)
     const drawn = nearestToExpiryOf(run, variant, groups[variant].periods ?? [], questionOf(run, groups))
     if (!drawn) return answer
     const left = drawn.period.deadline - drawn.period.endedAt

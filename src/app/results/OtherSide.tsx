@@ -3,7 +3,7 @@
 // background, and says what the edit costs or gains there. Its sentence starts with "Drawback:" or "Benefit:".
 
 import { useMemo } from 'react'
-import { describeOtherSide, type TimeoutEdit, timeoutEditsOf } from '../../analysis/sweep/sides/otherSide.ts'
+import { describeOtherSide, findTimeoutEdits, type TimeoutEdit } from '../../analysis/sweep/sides/otherSide.ts'
 import { isComparable } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
@@ -59,11 +59,11 @@ function findLatestTimeoutEdit(
   scenario: Scenario,
   baselineScenario: Scenario,
 ): TimeoutEdit | undefined {
-  const allEdits = timeoutEditsOf(scenario, baselineScenario)
+  const allEdits = findTimeoutEdits(scenario, baselineScenario)
   const previousScenario = past.at(-1)?.draft.scenario
   if (!previousScenario || !isComparable(previousScenario, scenario)) return allEdits.at(0)
 
-  const lastStep = timeoutEditsOf(scenario, previousScenario).at(0)
+  const lastStep = findTimeoutEdits(scenario, previousScenario).at(0)
   if (!lastStep) return allEdits.at(0)
   const editOfLastStep = allEdits.find(
     ({ sides, to }) => sides.timeout === lastStep.sides.timeout && to === lastStep.to,

@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
 import { changePrefix } from '../../analysis/results/headline/earlierFigure.ts'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
-import { measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/measures.ts'
 import { cellOf } from '../../analysis/results/table.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { comparedIn } from '../state/results.ts'
@@ -17,7 +17,7 @@ export function OutcomeBars() {
   const compared = useAppState((state) => state.view.chosen.compared)
   const isOutdated = useAppState((state) => endsRun(state.notice))
   if (!run || isOutdated) return null
-  const id = measureOf(run)
+  const id = chooseMainMeasure(run)
   const variants = comparedIn(run, compared).filter((variant) => variant !== undefined)
   const valueIn = (readings: StoredRun['readings'] | undefined, variant: number): number =>
     readings?.[variant]?.[id]?.value ?? 0

@@ -2,7 +2,7 @@
 
 import { wordingIdOf } from '../../analysis/results/headline/readingWords.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { figureOf, measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure, formatMeasureFigure } from '../../analysis/results/measures.ts'
 import { sameEvents, wasFaultEncountered } from '../../analysis/results/notes/faultEffect.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { accessibleFaultLabel } from '../../base/scenario/faultTexts.ts'
@@ -40,11 +40,11 @@ function computeChanges(before: StoredRun, run: StoredRun): ResultChanges {
 
 function describePreviousResult(before: StoredRun, run: StoredRun, variant: number): string {
   const [old, now] = [bandResultsOf(before)[variant], bandResultsOf(run)[variant]]
-  const id = measureOf(run)
+  const id = chooseMainMeasure(run)
   const [earlier, current] = [before.readings[variant][id], run.readings[variant][id]]
   // The edit may have changed the measure or its unit.
   if (earlier?.value !== current?.value || wordingIdOf(earlier) !== wordingIdOf(current))
-    return `before: ${figureOf(before, id, variant) || old.figure}`
+    return `before: ${formatMeasureFigure(before, id, variant) || old.figure}`
   return old.outcome === now.outcome ? 'same result' : 'different outcome'
 }
 

@@ -4,7 +4,7 @@ import { reviewMarkdownOf } from '../../analysis/review/formats/documents.ts'
 import type { Review } from '../../analysis/review/types.ts'
 import { hasVerdicts } from '../../analysis/review/words.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
-import { reviewDocumentOf } from '../../drawing/htmlFile/reviewDocument.ts'
+import { writeReviewDocument } from '../../drawing/htmlFile/reviewDocument.ts'
 import { copyText, linkCopy } from '../share/copies.ts'
 import { htmlDownload, scenarioDownload } from '../share/downloads.ts'
 import { htmlFileOf } from '../share/htmlFile.ts'
@@ -74,7 +74,7 @@ function documentsOf(isPending: boolean): ShareMenuItem[] {
 async function htmlOf(review: Review): Promise<Blob> {
   const scenario = scenarioWithView(appState())
   const options = { ...reviewOptions(), ...(!teamAddress() && { urlOf: () => undefined }) }
-  return htmlFileOf(scenario, reviewDocumentOf(review, options, await drawPrintedPictures(review)))
+  return htmlFileOf(scenario, writeReviewDocument(review, options, await drawPrintedPictures(review)))
 }
 
 function reviewOptions(): DocumentOptions {

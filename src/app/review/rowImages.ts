@@ -1,6 +1,6 @@
 // The pictures of a review's failing rows, for its HTML file and for printing. Their runs have a worker of their own.
 
-import { bandTrialOf, type PicturedRun, type RanBand, withRun } from '../../analysis/review/rowPicture.ts'
+import { bandTrialOf, type PlannedBand, type RanBand, withRun } from '../../analysis/review/rowPicture.ts'
 import type { Review } from '../../analysis/review/types.ts'
 import { createWorkerClient, type WorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
 import { type RowImage, rowImagesOf } from '../../drawing/image/rowImages.ts'
@@ -10,7 +10,7 @@ export async function rowImagesInWorker(review: Review, signal?: AbortSignal): P
   let client: WorkerClient | undefined
   let receive: (response: WorkerResponse) => void
   let id = 0
-  const run = (band: PicturedRun): Promise<RanBand> =>
+  const run = (band: PlannedBand): Promise<RanBand> =>
     new Promise((resolve, reject) => {
       signal?.throwIfAborted()
       signal?.addEventListener('abort', () => reject(signal.reason))

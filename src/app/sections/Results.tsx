@@ -1,5 +1,5 @@
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { formatMeasured, measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure, formatMeasured } from '../../analysis/results/measures.ts'
 import { describeDifference, detailsOf } from '../../analysis/results/text/details.ts'
 import { failureWords, type Measure, type Reading } from '../../base/core/measure.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -40,7 +40,7 @@ export default function Results() {
       ))}
       {second !== undefined && (
         <article aria-label="Difference">
-          <h3>{labOf(scenario).measures[measureOf(run)].label}</h3>
+          <h3>{labOf(scenario).measures[chooseMainMeasure(run)].label}</h3>
           <p>
             {variantName(scenario, second)} compared with {variantName(scenario, first)}:{' '}
             {describeDifference(run, first, second)}

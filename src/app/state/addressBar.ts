@@ -16,7 +16,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { openClaims } from '../documents/useOpenClaim.ts'
 import type { LabPage } from '../labPage.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
-import { keepScreen, keptScreen, readKeptScenario } from './keptScreen.ts'
+import { keepScreen, readKeptScenario, readKeptScreen } from './keptScreen.ts'
 import { reportLoadError } from './loadError.ts'
 import { loadPage, readWithLab } from './loadPage.ts'
 import { type OpenPanels, type Screen, showsScenario, usePanels } from './panels.ts'
@@ -123,7 +123,7 @@ export async function openInitialUrl(onLab?: (lab: string) => void): Promise<voi
   lastFragment = fragment()
   leftFragment = keptValue(LEFT_FRAGMENT)
   canStepBack = false
-  const screen = keptScreen()
+  const screen = readKeptScreen()
   const own = screen?.scenario
   isUrlOutdated = own !== undefined
   if (screen) usePanels.setState(screen.panels)

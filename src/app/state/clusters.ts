@@ -5,7 +5,7 @@ import { memoize } from '../../base/core/memoize.ts'
 import { buildCluster } from '../../drawing/cluster/build.ts'
 import type { RunningTimer } from '../../drawing/cluster/card.ts'
 import type { ClusterHistory } from '../../drawing/cluster/cluster.ts'
-import { stateReader } from '../../drawing/cluster/state.ts'
+import { createClusterStateReader } from '../../drawing/cluster/state.ts'
 import type { StoredRun } from './state.ts'
 
 const built = memoize(() => new Map<number, ClusterHistory>())
@@ -17,9 +17,9 @@ export function clusterIn(run: StoredRun, variant: number): ClusterHistory {
   return cluster
 }
 
-const readerOf = memoize(stateReader)
+const readerOf = memoize(createClusterStateReader)
 
-export const stateReaderIn = (run: StoredRun, variant: number): ReturnType<typeof stateReader> =>
+export const stateReaderIn = (run: StoredRun, variant: number): ReturnType<typeof createClusterStateReader> =>
   readerOf(clusterIn(run, variant))
 
 /** The timer of the wait that the headline tells at an instant in ms. */

@@ -13,7 +13,7 @@ import {
 import { pool } from '../../analysis/workers/pagePool.ts'
 import { arrayOf } from '../../base/core/arrays.ts'
 import type { Problem } from '../../base/core/problem.ts'
-import { planOf } from '../../base/runs/plan.ts'
+import { compilePlan } from '../../base/runs/plan.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { parseCurveAxis } from '../sweep/curveAxis.ts'
@@ -33,7 +33,7 @@ export function readCurveQuestion(
 }
 
 /** The curve with the points of `last`, if they answer the question. */
-export function resumed(last: Curve | undefined, question: CurveQuestion, state: AppState): Curve | undefined {
+export function resumeCurve(last: Curve | undefined, question: CurveQuestion, state: AppState): Curve | undefined {
   const points = last && pointsFor(last, question, state.view.fitted.hasOwnLength)
   if (!points) return undefined
   const curve = { ...last, question, points }
@@ -52,7 +52,7 @@ export async function completeCurve(
 ): Promise<void> {
   const { model, question } = shown
   const runOnce = async (scenario: Scenario): Promise<Run> => ({
-    ...(await pool.start('run', planOf(model, scenario), { signal }).result),
+    ...(await pool.start('run', compilePlan(model, scenario), { signal }).result),
     ...{ model, scenario, question },
   })
   async function runAsEdit(scenario: Scenario): Promise<Run> {

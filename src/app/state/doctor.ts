@@ -10,7 +10,7 @@ import type { ConfigInput } from '../../analysis/doctor/input/types.ts'
 import { hasKnownSettings, type Options, type Report, type SectionReport } from '../../analysis/doctor/report.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
-import { planOf } from '../../base/runs/plan.ts'
+import { compilePlan } from '../../base/runs/plan.ts'
 import type { Trial } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { loadPage } from './loadPage.ts'
@@ -130,7 +130,7 @@ async function check(signal: AbortSignal): Promise<void> {
   const runInPool = async (scenario: Scenario): ReturnType<CheckRunner> => {
     const { model } = await loadPage(scenario.lab)
     return {
-      ...(await pool.start('run', planOf(model, scenario, { extend: false }), { signal }).result),
+      ...(await pool.start('run', compilePlan(model, scenario, { extend: false }), { signal }).result),
       model,
       scenario,
     }

@@ -14,7 +14,7 @@ import { requestRun } from './run.ts'
 import { remainingInvalidInputs, withoutInvalidInput } from './staleInputs.ts'
 import { appState, type Draft, isDrag, setAppState } from './state.ts'
 import { commitDraft, returnTo } from './undo.ts'
-import { originalIn, withoutEdits } from './view/baseline.ts'
+import { findResetTarget, withoutEdits } from './view/baseline.ts'
 import { changeView } from './view/changeView.ts'
 import { extraTimersIn } from './view/question.ts'
 import { changedView } from './view/viewState.ts'
@@ -86,7 +86,7 @@ export function cancelGesture(gesture: Gesture): void {
 /** Returns to the values before the user's edits, and to the picture that suits them. This can be undone. */
 export function resetEdits(): void {
   const { draft, view } = appState()
-  const original = originalIn(appState())
+  const original = findResetTarget(appState())
   if (!original) return
 
   // The title stays as it is now, but the name of the preset is taken from the original.

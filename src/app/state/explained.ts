@@ -2,8 +2,8 @@
 
 import { create } from 'zustand'
 import type { EventRef } from '../../analysis/results/result.ts'
-import { explainedIn } from '../../analysis/results/table.ts'
-import { keyRowOf } from '../../analysis/results/view.ts'
+import { listExplainedMeasures } from '../../analysis/results/table.ts'
+import { findKeyEvent } from '../../analysis/results/view.ts'
 import { showTab } from './panels.ts'
 import type { StoredRun } from './state.ts'
 import { includeInCompared } from './view/compared.ts'
@@ -16,13 +16,13 @@ export const useClickedMeasure = create<{ readonly id?: string }>()(() => ({}))
 export function explainCell(run: StoredRun, variant: number, id: string): void {
   includeInCompared(variant)
   useClickedMeasure.setState({ id })
-  selectEvent(variant, keyRowOf(run, variant, id))
+  selectEvent(variant, findKeyEvent(run, variant, id))
   showTab('why')
 }
 
 /** The measure that an event explains or ends, if any. */
 export const measureAt = (run: StoredRun, { variant, row }: EventRef, clicked?: string): string | undefined =>
-  [...(clicked ? [clicked] : []), ...explainedIn(run, variant)].find((id) => {
+  [...(clicked ? [clicked] : []), ...listExplainedMeasures(run, variant)].find((id) => {
     const reading = run.readings[variant][id]
-    return reading && (keyRowOf(run, variant, id) === row || reading.row === row)
+    return reading && (findKeyEvent(run, variant, id) === row || reading.row === row)
   })

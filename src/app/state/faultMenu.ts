@@ -3,7 +3,7 @@
 import { create } from 'zustand'
 import { suggestFaultStart } from '../../analysis/results/waits/faultStart.ts'
 import { firstRowFrom } from '../../base/core/trace/trace.ts'
-import { type FaultSite, faultSubjectsOf } from '../../base/scenario/faultSubjects.ts'
+import { type FaultSite, listFaultSubjects } from '../../base/scenario/faultSubjects.ts'
 import type { Action } from '../../drawing/cluster/cluster.ts'
 import { comparedIn } from './results.ts'
 import { appState } from './state.ts'
@@ -47,7 +47,7 @@ export function anchorOf(event?: Event): MenuAnchor {
 
 /** Opens the menu for a new fault of any subject. */
 export function askForFault(event?: Event, wish?: Pick<FaultMenuRequest, 'subject' | 'at'>): void {
-  const subjects = faultSubjectsOf(appState().draft.scenario).map(({ id }) => id)
+  const subjects = listFaultSubjects(appState().draft.scenario).map(({ id }) => id)
   if (subjects.length > 0) openFaultMenu({ anchor: anchorOf(event), at: defaultStart(), site: { subjects }, ...wish })
 }
 

@@ -38,7 +38,7 @@ export function keepScreen(isInAddress: () => boolean): () => void {
   })
 
   const draftAtStart = appState().draft
-  const scenarioFromLastReload = keptScreen()?.scenario
+  const scenarioFromLastReload = readKeptScreen()?.scenario
   function chooseScenarioToKeep(state: AppState): string | Scenario {
     // Without a run, a new link would lack the picture's timers and range. So the restored one is reused until a run ends.
     const awaitsFirstRun = !state.run && !isReview(state) && state.draft === draftAtStart
@@ -68,7 +68,7 @@ export function keepScreen(isInAddress: () => boolean): () => void {
 }
 
 /** Returns the screen that was saved before the reload, if there is one. */
-export const keptScreen = (): KeptScreen | undefined => keptValue(STORAGE_KEY)
+export const readKeptScreen = (): KeptScreen | undefined => keptValue(STORAGE_KEY)
 
 /** Returns the link of a scenario, or the scenario itself if the link would be too long. */
 export function linkIfItFits(scenario: Scenario): string | Scenario {

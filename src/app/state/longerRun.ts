@@ -1,19 +1,19 @@
 // An edit can push the outcome past the end of a run with a fixed length. The run is then made longer.
 
-import { measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../analysis/results/measures.ts'
 import { endsInStream, endsTooEarly } from '../../analysis/results/notes/runLength.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { isSettled } from '../../base/runs/outcome.ts'
-import { faultsEndOf } from '../../base/runs/plan.ts'
+import { findFaultsEnd } from '../../base/runs/plan.ts'
 
 /** The length in ms that shows the outcome of an edit. Undefined if the run has it, or if a longer one would not. */
 export function lengthAfterEdit(run: Run, before: Run): number | undefined {
   const { longer, readings, traces } = run
   const hasOtherEvents = traces.some(({ digest }, variant) => digest !== before.traces[variant]?.digest)
   // A broker that resumes can still write a record that has failed.
-  const hidesRepair = faultsEndOf(run.scenario) > run.until && faultsEndOf(before.scenario) <= before.until
+  const hidesRepair = findFaultsEnd(run.scenario) > run.until && findFaultsEnd(before.scenario) <= before.until
   if (!longer || !hasOtherEvents || !(endsTooEarly(run) || hidesRepair) || endsInStream(run)) return undefined
-  const id = measureOf(run)
+  const id = chooseMainMeasure(run)
   const endsAWait = readings.some((each, variant) => each[id]?.atLeast && !longer.readings[variant][id]?.atLeast)
   // 1 election reads as a single event, even if the run only ends before the next one.
   const hidesRepeats = readings.some(

@@ -20,7 +20,7 @@ const SHARE_OF_TYPED_VALUE = 1 / 3
 const VARIANT_IN_PATH = /^variants\.(\d+)/
 
 /** Returns the edit that lowers another setting so that the typed text is valid, or undefined if no setting helps. */
-export function remedyFor({ text, problem, retry }: InvalidInput, scenario: Scenario): LoweringEdit | undefined {
+export function findLoweringEdit({ text, problem, retry }: InvalidInput, scenario: Scenario): LoweringEdit | undefined {
   const typed = parseTypedNumber(text, { unit: 'ms', name: '' })
   if (!retry || !('value' in typed)) return undefined
   const loweredMs = chooseLoweredValue(typed.value)

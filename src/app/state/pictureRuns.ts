@@ -10,7 +10,7 @@ import { createWorker, createWorkerClient, type WorkerClient, type WorkerPort } 
 import type { WorkerRequest, WorkerResponse } from '../../analysis/workers/messages.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import { planOf } from '../../base/runs/plan.ts'
+import { compilePlan } from '../../base/runs/plan.ts'
 import type { Trial } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { loadPage } from './loadPage.ts'
@@ -136,7 +136,7 @@ async function runsOf(order: Order): Promise<StoredRun[]> {
 
 async function runInWorker(request: RunRequest, model: LabModel): Promise<StoredRun> {
   const { scenario, trial } = request
-  const plan = trial?.plan ?? planOf(model, scenario, { extend: false })
+  const plan = trial?.plan ?? compilePlan(model, scenario, { extend: false })
   const response = await new Promise<WorkerResponse>((receive) => {
     sent = { request: { kind: 'run', id: ++lastId, plan, trial }, receive }
     send()

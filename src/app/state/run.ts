@@ -7,7 +7,7 @@
 
 import { createWorkerClient, type WorkerPort, type WorkerResponse } from '../../analysis/workers/client.ts'
 import type { RunOutput, WorkerRequest } from '../../analysis/workers/messages.ts'
-import { type Plan, planOf, planToTime } from '../../base/runs/plan.ts'
+import { compilePlan, type Plan, planToTime } from '../../base/runs/plan.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
@@ -140,13 +140,13 @@ function send(reason: RunReason, restored?: ViewState): void {
   addPendingRequest({ id, scenario, page, edits, gesture, openings, reason, restored, baselineScenario })
 
   const heldLengthMs = findLengthDuringDrag()
-  const plan = planOf(page.model, scenario, { extend: heldLengthMs === undefined })
+  const plan = compilePlan(page.model, scenario, { extend: heldLengthMs === undefined })
   const request: WorkerRequest = {
     kind: 'run',
     id,
     plan: heldLengthMs === undefined ? plan : { ...plan, until: heldLengthMs },
     toAxisEnd: planToAxisEnd(plan, reason, restored),
-    was: isNewBaseline(baselineScenario) ? planOf(page.model, baselineScenario) : undefined,
+    was: isNewBaseline(baselineScenario) ? compilePlan(page.model, baselineScenario) : undefined,
   }
   tracker.client?.send(request, slowLabRun.begin())
 }

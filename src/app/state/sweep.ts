@@ -26,10 +26,10 @@ import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { isLoaded, loadPart } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { openingAxisOf, parseCurveAxis, withRange } from '../sweep/curveAxis.ts'
+import { chooseOpeningAxis, parseCurveAxis, withRange } from '../sweep/curveAxis.ts'
 import { startingKeyOf, withShownVariant } from '../sweep/sides/shownKey.ts'
 import { performInPool } from './analysis.ts'
-import { completeCurve, readCurveQuestion, resumed } from './curve.ts'
+import { completeCurve, readCurveQuestion, resumeCurve } from './curve.ts'
 import { runCurrentScenario } from './run.ts'
 import { type AppState, appState, isDrag, setAppState, useAppState } from './state.ts'
 import { showsSafeRange, withShownCurve } from './sweepTab.ts'
@@ -151,7 +151,7 @@ function updateAxis(state: AppState): string {
   const { scenario } = draft
   if (curveAxis !== undefined && isDrag(gesture)) return curveAxis
   const keepsInput = curveAxis !== undefined && canKeepAxis(curveAxis, scenario)
-  const axis = withRange(keepsInput ? curveAxis : openingAxisOf(state), scenario)
+  const axis = withRange(keepsInput ? curveAxis : chooseOpeningAxis(state), scenario)
   if (axis !== curveAxis) setAppState({ curveAxis: axis })
   return axis
 }
@@ -170,7 +170,7 @@ async function computeCurve(state: AppState, signal: AbortSignal): Promise<void>
 
   const question = readCurveQuestion(state, run, axis)
   if ('problem' in question) return showProblem(question.problem)
-  const reusedCurve = resumed(lastCurve, question, state)
+  const reusedCurve = resumeCurve(lastCurve, question, state)
   if (reusedCurve) showCurve(reusedCurve)
   else markCurveOutdated()
 

@@ -7,7 +7,7 @@ import { usePanels } from './panels.ts'
 import { requestRun } from './run.ts'
 import { type AppState, appState, type Draft, endsRun, setAppState, type UndoStep } from './state.ts'
 import { baselineAfterEdit } from './view/baseline.ts'
-import { viewStateOf, withoutView } from './view/storedView.ts'
+import { readStoredView, withoutView } from './view/storedView.ts'
 import type { RunReason } from './view/viewAfterRun.ts'
 import { changedView, type ViewState } from './view/viewState.ts'
 
@@ -88,5 +88,5 @@ export function replaceScenario(scenario: Scenario, page: LabPage): void {
     openings: openings + 1,
   }))
   const draft = { scenario: withoutView(scenario), page, invalidInputs: {} }
-  commitDraft(draft, undefined, 'opened', viewStateOf(scenario, appState().openings))
+  commitDraft(draft, undefined, 'opened', readStoredView(scenario, appState().openings))
 }

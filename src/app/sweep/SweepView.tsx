@@ -10,7 +10,7 @@ import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState }
 import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'
 import { CURVE_CAVEAT } from '../../analysis/sweep/curve.ts'
 import { loadPart } from '../../base/scenario/labs.ts'
-import { isComparable, writeWas } from '../../base/scenario/link/was.ts'
+import { isComparable, writeBaselineText } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { chartsOf } from '../../drawing/chart/charts.ts'
 import { drawMeasureCurve } from '../../drawing/chart/measureCurve.ts'
@@ -181,7 +181,7 @@ function openPointOfCurve(scenario: Scenario): void {
   const { run, draft } = appState()
   const baselineScenario = baselineScenarioIn(appState()) ?? draft.scenario
   // A view stores its baseline as a text in `was`.
-  const was = isComparable(baselineScenario, scenario) ? writeWas(baselineScenario, scenario) : undefined
+  const was = isComparable(baselineScenario, scenario) ? writeBaselineText(baselineScenario, scenario) : undefined
   const view = run?.question ? viewOfQuestion(run.question) : {}
   openSweptRun({ ...scenario, view: was ? { ...view, was } : view })
 }

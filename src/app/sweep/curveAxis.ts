@@ -21,14 +21,14 @@ import { timeUnitOf } from '../../base/scenario/inputs/readableValue.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { unitOfTyped } from '../controls/values.ts'
-import { barFieldsOf } from '../scenario/inputs/barFields.ts'
+import { chooseBarFields } from '../scenario/inputs/barFields.ts'
 import { layOutInputs, panelInputsOf } from '../scenario/inputs/layout.ts'
 import type { ShownInput } from '../scenario/inputs/shownInputs.ts'
 import type { AppState } from '../state/state.ts'
 import { baselineScenarioIn } from '../state/view/baseline.ts'
 
 /** Returns the axis that the tab opens with: the input of the last edit, else the stored axis, else the first slider. */
-export function openingAxisOf(state: AppState): string {
+export function chooseOpeningAxis(state: AppState): string {
   const { scenario } = state.draft
   const inputs = listSweptInputs(scenario)
   const storedAxis = scenario.vary?.[0] ?? scenario.bothSides?.timeout
@@ -57,7 +57,7 @@ export function listSweptInputs(scenario: Scenario): Input[] {
     if (input) panelRows.push({ input, groups })
   }
   const allVariants = [...scenario.variants.keys()]
-  const barInputs = barFieldsOf(panelRows, scenario, allVariants, Infinity).map(({ input }) => input)
+  const barInputs = chooseBarFields(panelRows, scenario, allVariants, Infinity).map(({ input }) => input)
   return [...new Set([...barInputs, ...inputs])]
 }
 

@@ -1,5 +1,5 @@
 import { changePrefix } from '../../analysis/results/headline/earlierFigure.ts'
-import { formatMeasured, measureOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure, formatMeasured } from '../../analysis/results/measures.ts'
 import { cellOf } from '../../analysis/results/table.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { useAnalysis } from '../state/analysis.ts'
@@ -15,7 +15,7 @@ export function ResultButton({ variant }: { readonly variant: number }) {
   const analysis = useAnalysis((state) => state.analysis)
   const isHidden = useAppState((state) => shownUntilIn(state, variant) < Infinity)
   if (isHidden || !run?.readings[variant]) return null
-  const id = measureOf(run)
+  const id = chooseMainMeasure(run)
   const measure = labOf(run.scenario).measures[id]
   const { value, range } = cellOf({ ...run, analysis }, variant, id)
   const exact = formatMeasured(measure, run.readings[variant][id]?.value ?? 0)

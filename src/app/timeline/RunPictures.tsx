@@ -36,7 +36,7 @@ import { Legend } from './Legend.tsx'
 import { liveView } from './liveView.ts'
 import { ResultButton } from './ResultButton.tsx'
 import { rangeShortcuts } from './rangeShortcuts.ts'
-import { stripOf } from './strip.ts'
+import { buildStrip } from './strip.ts'
 import { Tools } from './Tools.tsx'
 import { labFaults } from './tools/faultsOnTimeline.ts'
 import { labGrips } from './tools/timerGrips.ts'
@@ -160,7 +160,7 @@ function Strip({ run, isEmbedded }: Props) {
   const shownUntil = useAppState((state) => state.view.fitted.shownUntil)
   const hasGrips = useHasGrips(isEmbedded)
   const lanes = useMemo(() => {
-    const strip = stripOf(run, { open: compared, was: baselineRun, shownUntil, isBrief: !narrow })
+    const strip = buildStrip(run, { open: compared, was: baselineRun, shownUntil, isBrief: !narrow })
     const isHealthy = hasGrips && run.scenario.world.faults.length === 0 && !isStepBased(run.scenario)
     return isHealthy ? { ...strip, faults: emptyFaultLane } : strip
   }, [run, baselineRun, shownUntil, compared, narrow, hasGrips])

@@ -24,7 +24,7 @@ type StripOptions = Pick<TimelineChoice, 'open' | 'was' | 'shownUntil'> & {
 }
 
 /** Returns the lane of the faults, and a group of lanes for each variant. */
-export function stripOf(run: StoredRun, options: StripOptions): Pick<TimelineProps, 'groups' | 'faults'> {
+export function buildStrip(run: StoredRun, options: StripOptions): Pick<TimelineProps, 'groups' | 'faults'> {
   const { hasTimers, namesMeasure, isBrief, ...choice } = options
   const countsSteps = isStepBased(run.scenario)
   const simulatedGroups = run.variants.map(({ group }) => group)

@@ -8,7 +8,7 @@ import { type ReactNode, useId } from 'react'
 import { addressOfDocument } from '../../analysis/documents/address.ts'
 import { documents } from '../../analysis/documents/documents.ts'
 import { SOURCE_RELEASE, type TimerExample, type TimerHelp } from '../../base/core/timerHelp.ts'
-import { helpOf } from '../../base/scenario/helpOfTimer.ts'
+import { writeHelpOfTimer } from '../../base/scenario/helpOfTimer.ts'
 import { isLoaded, partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { openInListedSystem } from '../choose/openChoice.ts'
@@ -42,7 +42,7 @@ export function TimerHelpPanel({ scenario, variant, timer: id, grips, wayBack, i
   const timers = partOf(scenario.lab, 'model').timers?.(scenario, variant)
   const timer = timers?.find((each) => each.id === id)
   if (!timer) return null
-  const help = isLoaded(scenario.lab, 'timerHelp') ? helpOf(scenario, variant, timer) : undefined
+  const help = isLoaded(scenario.lab, 'timerHelp') ? writeHelpOfTimer(scenario, variant, timer) : undefined
   const timeout = timer.input
   const openRange = (chart: Scenario, key: string): void => {
     if (isIllustration) void openInListedSystem(scenario, key, wayBack?.())

@@ -7,7 +7,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, nextGesture, typingIn } from '../../drawing/timeline/editGesture.ts'
 import { DottedName } from '../controls/RichTextView.tsx'
 import { Slider } from '../controls/Slider.tsx'
-import { type Grips, gripActionsOf, settingIn } from '../picture/grips.ts'
+import { createGripActions, findGripSetting, type Grips } from '../picture/grips.ts'
 
 type Props = {
   readonly scenario: Scenario
@@ -23,7 +23,7 @@ export function TimerSlider({ scenario, variant, timer, grips, children }: Props
   const [refusal, setRefusal] = useState<string>()
   const drag = useRef<Gesture>(undefined)
   const { input: id, absence } = timer
-  const setting = id && !absence ? settingIn(scenario, variant, id) : undefined
+  const setting = id && !absence ? findGripSetting(scenario, variant, id) : undefined
   if (!id || !setting)
     return (
       <header>
@@ -32,7 +32,7 @@ export function TimerSlider({ scenario, variant, timer, grips, children }: Props
       </header>
     )
   const { input, value, lengths, range } = setting
-  const actions = gripActionsOf(() => ({ grips, drawn: scenario }))
+  const actions = createGripActions(() => ({ grips, drawn: scenario }))
   const cap = grips.capOf?.(input, variant)
   const set = (next: number, isDragged: boolean): void => {
     if (isDragged) drag.current ??= nextGesture()

@@ -54,7 +54,7 @@ export function joinRanges(ranges: readonly Range[], maxGapMs = 0): Range[] {
 }
 
 /** Returns the shortest range that covers all of these. There must be at least one. */
-export const spanning = (ranges: readonly Range[]): Range => ({
+export const findCoveringRange = (ranges: readonly Range[]): Range => ({
   from: Math.min(...ranges.map(({ from }) => from)),
   to: Math.max(...ranges.map(({ to }) => to)),
 })

@@ -43,7 +43,7 @@ export function foldRoutine(
 }
 
 /** Returns how long a period has run. */
-export const usedBy = ({ armedAt, endedAt }: TimerPeriod): number => endedAt - armedAt
+export const periodLengthMs = ({ armedAt, endedAt }: TimerPeriod): number => endedAt - armedAt
 
 function splitIntoSeries(periods: readonly TimerPeriod[]): TimerPeriod[][] {
   const allSeries: TimerPeriod[][] = []
@@ -61,8 +61,10 @@ function createRoutineTest(
   foldsExpiries: boolean,
   override: RoutineOverride | undefined,
 ): (period: TimerPeriod) => boolean {
-  const usualMs = findUsualValue(series.map(usedBy))
-  const longestPeriod = series.reduce((longest, period) => (usedBy(period) > usedBy(longest) ? period : longest))
+  const usualMs = findUsualValue(series.map(periodLengthMs))
+  const longestPeriod = series.reduce((longest, period) =>
+    periodLengthMs(period) > periodLengthMs(longest) ? period : longest,
+  )
   return (period) => {
     if (period === longestPeriod || period.end === 'running' || hasOwnDetails(period)) return false
     const isRoutineForLab = override?.(period)
@@ -79,7 +81,7 @@ function hasOwnDetails({ losses, routine, knownDeadlines }: TimerPeriod): boolea
 
 /** Returns whether a period is short, compared with its limit and with the usual length in its series. */
 function isShort(period: TimerPeriod, usualMs: number): boolean {
-  const usedMs = usedBy(period)
+  const usedMs = periodLengthMs(period)
   const limitMs = period.deadline - period.armedAt
   if (usedMs <= SMALL_SHARE * limitMs) return true
   // A timer that is reset again and again can use much of its limit each time. It may get halfway from there to the limit.

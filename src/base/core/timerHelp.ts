@@ -1,5 +1,5 @@
 // What a timer says about itself. The texts stand in a file beside the timer's declaration, and load on demand as the
-// part `timerHelp` of a lab. `helpOf` in scenario/helpOfTimer.ts reads them.
+// part `timerHelp` of a lab. `writeHelpOfTimer` in scenario/helpOfTimer.ts reads them.
 //
 // For example, the request timeout starts `when the client sends a request.` and stops `when the response arrives.`
 // Its default comes from the settings' tables, so its texts have none.

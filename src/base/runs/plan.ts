@@ -58,7 +58,7 @@ type PlanOptions = {
 }
 
 /** Compiles a scenario into a plan. The scenario must have passed `parse`, and `compiler` must be that of its lab. */
-export function planOf(compiler: Compiler, scenario: Scenario, options: PlanOptions = {}): Plan {
+export function compilePlan(compiler: Compiler, scenario: Scenario, options: PlanOptions = {}): Plan {
   const { rowLimit, extend = true, triesExact = true } = options
   const { lab, until } = scenario
   const reduction = compiler.reductionOf?.(scenario)
@@ -76,7 +76,7 @@ export function planOf(compiler: Compiler, scenario: Scenario, options: PlanOpti
     plan = { ...plan, openInputs }
   }
   if (rowLimit && insistsOnExact(scenario)) plan = { ...plan, maxRows: rowLimit }
-  return { ...plan, faultsEndAt: faultsEndOf(scenario) }
+  return { ...plan, faultsEndAt: findFaultsEnd(scenario) }
 }
 
 function compileVariants(compiler: Compiler, scenario: Scenario, maxEvents: number | undefined): RunInput[] {
@@ -103,7 +103,8 @@ export function planToTime(
   if (countsSteps(scenario) || until <= guaranteedLengthMs) return undefined
 
   // The inputs of an automatic run have no end, so they can be reused. Those of a fixed length end too early.
-  const longEnoughPlan = scenario.until === 'auto' ? plan : planOf(compiler, { ...scenario, until }, { extend: false })
+  const longEnoughPlan =
+    scenario.until === 'auto' ? plan : compilePlan(compiler, { ...scenario, until }, { extend: false })
   const { openInputs: _, ...planWithoutLongerRun } = longEnoughPlan
   return { ...planWithoutLongerRun, until }
 }
@@ -115,7 +116,7 @@ export function inputOfTrace(plan: Plan, variant: number, trace: Trace): RunInpu
 }
 
 /** Returns the time in ms at which the last fault of any variant starts or ends. It is 0 without faults. */
-export function faultsEndOf(scenario: Scenario): number {
+export function findFaultsEnd(scenario: Scenario): number {
   let endAt = 0
   for (const variant of scenario.variants.keys()) {
     // A fault such as a rolling restart consists of faults of single nodes.

@@ -5,7 +5,7 @@
 // not offer a freeze again. Of the other kinds, it lists the usual ones, and puts the rest behind "More faults".
 // Times are in ms.
 
-import { type FaultSite, faultSubjectsOf, faultsInForce, type SubjectWithKinds } from './faultSubjects.ts'
+import { type FaultSite, faultsInForce, listFaultSubjects, type SubjectWithKinds } from './faultSubjects.ts'
 import { isLinkFault } from './faults.ts'
 import type { Lab } from './lab.ts'
 import type { Scenario } from './scenario.ts'
@@ -15,7 +15,7 @@ import { isFaultEnabledIn } from './variantWorld.ts'
 const MAX_USUAL_KINDS = 6
 
 /** Returns the kinds that come before "More faults". The first kind always does, and so does that of a fault being changed. */
-export function usualKindsOf(lab: Lab, kinds: readonly string[], currentKind?: string): string[] {
+export function filterUsualKinds(lab: Lab, kinds: readonly string[], currentKind?: string): string[] {
   return kinds.filter((kind, position) => {
     if (position === 0 || kind === currentKind) return true
     const isUsual = lab.faults[kind].usual !== undefined
@@ -24,8 +24,8 @@ export function usualKindsOf(lab: Lab, kinds: readonly string[], currentKind?: s
 }
 
 /** Returns the first host of the site that is healthy at the time `at`, or else the site's first subject. */
-export function preselectedSubjectOf(scenario: Scenario, site: FaultSite, at: number): SubjectWithKinds | undefined {
-  const subjects = faultSubjectsOf(scenario).filter(({ id }) => site.subjects.includes(id))
+export function preselectSubject(scenario: Scenario, site: FaultSite, at: number): SubjectWithKinds | undefined {
+  const subjects = listFaultSubjects(scenario).filter(({ id }) => site.subjects.includes(id))
   const healthyHost = subjects.find((subject) => {
     const isHost = 'node' in subject.fields
     return isHost && findActiveFaults(scenario, site, subject, at).length === 0

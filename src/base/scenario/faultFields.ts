@@ -114,7 +114,7 @@ function roundIntoBounds(value: number, min: number, max: number): number {
 }
 
 /** Returns what a fault affects, for use in a sentence: `broker 1`, `consumer 2`, `the coordinator`. */
-export function faultSubject(fault: Fault, nodes: readonly Node[], lab: string): string {
+export function nameFaultSubject(fault: Fault, nodes: readonly Node[], lab: string): string {
   const target = targetNameOf({ lab }, fault)
   if (!target) return hostName(fault.node, nodes, lab)
   const isNumbered = faultWordingOf({ lab }, fault.kind)?.numberedBy

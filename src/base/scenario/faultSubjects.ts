@@ -23,7 +23,7 @@ export type FaultSite = {
 }
 
 /** Returns all subjects of a scenario, each with the kinds of fault that it can have. The hosts come first. */
-export function faultSubjectsOf(scenario: Scenario): SubjectWithKinds[] {
+export function listFaultSubjects(scenario: Scenario): SubjectWithKinds[] {
   const subjectsById = new Map<string, FaultSubject & { readonly kinds: string[] }>()
   for (const kind of listKindsInMenuOrder(scenario)) {
     for (const subject of listSubjectsOfKind(scenario, kind)) {

@@ -13,7 +13,7 @@ import { groupBy } from '../core/groupBy.ts'
 import { formatPreciseDuration } from '../core/text/duration.ts'
 import { capitalize, formatCount, formatList, formatOrdinal, withArticle } from '../core/text/grammar.ts'
 import type { Node } from './declared/nodes.ts'
-import { faultHasDuration, faultKindOf, faultSubject, faultWordingOf, hostName } from './faultFields.ts'
+import { faultHasDuration, faultKindOf, faultWordingOf, hostName, nameFaultSubject } from './faultFields.ts'
 import { type Fault, messageLabel } from './faults.ts'
 import { labOf } from './labs.ts'
 import type { Scenario } from './scenario.ts'
@@ -26,7 +26,7 @@ const MAX_NAMED_FAULTS = 2
 /** Describes a fault with its times, such as `broker 1 is offline` or `broker 2 freezes from 3 s to 9 s`. */
 export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   const wording = faultWordingOf({ lab }, fault.kind)
-  if (wording) return `${faultSubject(fault, nodes, lab)} ${wording.phrase(fault, formatFaultTime)}`
+  if (wording) return `${nameFaultSubject(fault, nodes, lab)} ${wording.phrase(fault, formatFaultTime)}`
   return nameFault(fault, nodes, lab) + formatFaultInterval(fault, lab)
 }
 
@@ -55,7 +55,7 @@ export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): st
   const details = faultDetails(fault, lab)
   if (!wording?.target) return `${hostName(fault.node, nodes, lab)} ${label}${details}`
   // The label of such a kind names its target. One of several gets its number, so `consumer` becomes `consumer 2`.
-  if (wording.numberedBy) return label.replace(wording.target, faultSubject(fault, nodes, lab)) + details
+  if (wording.numberedBy) return label.replace(wording.target, nameFaultSubject(fault, nodes, lab)) + details
   return `the ${label}${details}`
 }
 

@@ -22,7 +22,7 @@ declare module './labs.ts' {
  * Returns the help of a timer in a variant, or undefined if the lab has no such timer. The texts load on demand, so the
  * caller must have loaded the lab's part `timerHelp`.
  */
-export function helpOf(scenario: Scenario, variant: number, timer: Timer): TimerHelp | undefined {
+export function writeHelpOfTimer(scenario: Scenario, variant: number, timer: Timer): TimerHelp | undefined {
   const writeTimerHelps = partOf(scenario.lab, 'timerHelp')
   const help = writeTimerHelps?.(scenario, variant)[timer.id]
   if (!help) return undefined

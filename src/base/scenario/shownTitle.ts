@@ -3,7 +3,7 @@
 import { groupBy } from '../core/groupBy.ts'
 import { isEqual } from '../core/isEqual.ts'
 import { capitalize } from '../core/text/grammar.ts'
-import { faultKindOf, faultSubject } from './faultFields.ts'
+import { faultKindOf, nameFaultSubject } from './faultFields.ts'
 import type { Fault } from './faults.ts'
 import { equalFaultsKeyOf, isNamedAfterHost, nameEqualFaults, nameFault } from './faultTexts.ts'
 import { differsFromPreset, enabledFaultsOf, relatedPresets, replacesFaults, resizedPreset } from './findPreset.ts'
@@ -101,9 +101,9 @@ function nameAlternatives(scenario: Scenario, faults: readonly Fault[]): string 
 
 /** Whether these are several kinds of fault, and the name of each starts with the same host. */
 function haveOneHost({ world, lab }: Scenario, faults: readonly Fault[]): boolean {
-  const host = faultSubject(faults[0], world.nodes, lab)
+  const host = nameFaultSubject(faults[0], world.nodes, lab)
   const startsWithHost = (fault: Fault): boolean =>
-    faultSubject(fault, world.nodes, lab) === host && isNamedAfterHost(fault, lab)
+    nameFaultSubject(fault, world.nodes, lab) === host && isNamedAfterHost(fault, lab)
   const kinds = new Set(faults.map(({ kind }) => kind))
   return kinds.size > 1 && faults.every(startsWithHost)
 }
@@ -111,7 +111,7 @@ function haveOneHost({ world, lab }: Scenario, faults: readonly Fault[]): boolea
 /** Returns a name such as `broker 1 either is killed or freezes`. */
 function nameOnOneHost(scenario: Scenario, faults: readonly Fault[], conjunction: 'and' | 'or'): string {
   const labels = new Set(faults.map(({ kind }) => faultKindOf(scenario, kind).label))
-  const host = faultSubject(faults[0], scenario.world.nodes, scenario.lab)
+  const host = nameFaultSubject(faults[0], scenario.world.nodes, scenario.lab)
   if (conjunction === 'and') return `${host} ${[...labels].join(' and ')}`
   return `${host} either ${[...labels].join(' or ')}`
 }

@@ -87,7 +87,7 @@ export function variantAlone(scenario: Scenario, variant: number): Scenario {
     until: labOf(scenario).steps ? until : 'auto',
     world,
     variants: [onlyVariant],
-    ...qualificationsOf(scenario),
+    ...pickQualifyingFields(scenario),
   }
 }
 
@@ -100,7 +100,7 @@ export function withOnlyVariant(scenario: Scenario, variant: number): Scenario {
 const QUALIFYING_FIELDS = ['unsimulated', 'unsimulatedValues', 'assume', 'keep', 'targets'] as const
 
 /** Returns those of the qualifying fields that a scenario has. Each scenario that is made from this one needs them. */
-export function qualificationsOf(scenario: Scenario): Partial<Scenario> {
+export function pickQualifyingFields(scenario: Scenario): Partial<Scenario> {
   const presentFields = QUALIFYING_FIELDS.filter((field) => scenario[field])
   return Object.fromEntries(presentFields.map((field) => [field, scenario[field]]))
 }

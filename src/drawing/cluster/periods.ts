@@ -2,14 +2,14 @@
 
 import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
 import { type Run, waitsIn } from '../../analysis/results/run.ts'
-import { explainedIn } from '../../analysis/results/table.ts'
-import { keyRowOf } from '../../analysis/results/view.ts'
+import { listExplainedMeasures } from '../../analysis/results/table.ts'
+import { findKeyEvent } from '../../analysis/results/view.ts'
 import { partsOf, type WaitPart } from '../../analysis/results/waits/wait.ts'
 import { arrayOf } from '../../base/core/arrays.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
-import { usedBy } from '../../base/core/routinePeriods.ts'
+import { periodLengthMs } from '../../base/core/routinePeriods.ts'
 import { type FoldedPeriod, knownDeadlinesOf, listedWithin } from '../../base/core/routineTimes.ts'
 import { lowerFirstWord } from '../../base/core/text/grammar.ts'
 import type { Timer, TimerPeriod } from '../../base/core/timers.ts'
@@ -40,9 +40,9 @@ export function timersInRun(run: Run, variant: number, group: LaneGroup): TimerI
     run,
     run.traces.map((_, each) => (each === variant ? group : { lanes: [] })),
   )
-  const ids = [...new Set([question.measure, ...explainedIn(run, variant)])]
+  const ids = [...new Set([question.measure, ...listExplainedMeasures(run, variant)])]
   const parts = ids.flatMap((id) => decisive(partsOf(waitsIn(run, variant), id)))
-  const events = ids.flatMap((id) => [run.readings[variant][id]?.row ?? -1, keyRowOf(run, variant, id)])
+  const events = ids.flatMap((id) => [run.readings[variant][id]?.row ?? -1, findKeyEvent(run, variant, id)])
   const rows = new Set([...events, ...parts.map(({ row }) => row)].filter((row) => row >= 0))
   // A part can name another event than the expiry. Its period is then found by its setting and its end.
   const expiries = new Set(group.periods?.filter(({ end }) => end === 'expired').map(({ endRow }) => endRow))
@@ -97,7 +97,7 @@ function estimatedWithin(
   return arrayOf(Math.max(0, Math.min(last - first + 1, most)), (n) => {
     const armedAt = startOf(first + n)
     const deadline = armedAt + entry.deadline - entry.armedAt
-    const endedAt = isContinuous ? startOf(first + n + 1) : armedAt + usedBy(entry)
+    const endedAt = isContinuous ? startOf(first + n + 1) : armedAt + periodLengthMs(entry)
     return { armedAt, deadline, endedAt, waitsFor: entry.waitsFor, endDelay: 0 }
   })
 }

@@ -69,7 +69,7 @@ type Traffic = {
 }
 
 /** Returns a function that gives the state of a cluster at any instant. A fraction of a ms only moves the messages. */
-export function stateReader(cluster: ClusterHistory): (at: number, choice: ClusterChoice) => ClusterState {
+export function createClusterStateReader(cluster: ClusterHistory): (at: number, choice: ClusterChoice) => ClusterState {
   const traffic = indexTraffic(cluster)
   const innerNodes = cluster.nodes.filter(({ place }) => place === 'middle' || place === 'top')
   const innerNames = innerNodes.map((node) => node.name)

@@ -24,7 +24,7 @@ export type Preview = SvgImage | string
 export type HtmlFile = {
   /** With its view. */
   readonly scenario: Scenario
-  /** It is shown until the application has started, and without JavaScript: an image, or the result of `reviewDocumentOf`. */
+  /** It is shown until the application has started, and without JavaScript: an image, or the result of `writeReviewDocument`. */
   readonly preview: Preview
   /** The address of the team's page, for the links that the file makes. */
   readonly address: string | undefined

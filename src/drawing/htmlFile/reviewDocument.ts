@@ -31,7 +31,7 @@ import { STYLE } from './reviewStyle.ts'
 const BAR = { width: 80, height: 10, minWidth: 2 }
 
 /** Returns the `<main>` element. `options.urlOf` is only for the link to the team's page. `images` are from `rowImagesOf`. */
-export function reviewDocumentOf(review: Review, options: DocumentOptions, images: readonly RowImage[]): string {
+export function writeReviewDocument(review: Review, options: DocumentOptions, images: readonly RowImage[]): string {
   const reviewLink = toFragmentLink(sharedSystemOf(review))
   const navigation = reviewLink ? `<nav>Timeout Lab ${element('a', { href: reviewLink }, 'Open the review')}</nav>` : ''
   const parts = [`<style>${STYLE}</style>`, navigation]

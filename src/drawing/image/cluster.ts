@@ -6,8 +6,8 @@ import { formatExactInstant } from '../../analysis/results/text/instantText.ts'
 import { buildCluster } from '../cluster/build.ts'
 import { readableWidth } from '../cluster/layout/layout.ts'
 import { drawCluster, usualHeight } from '../cluster/picture.ts'
-import { stateReader } from '../cluster/state.ts'
-import { STILL } from '../cluster/stillCursor.ts'
+import { createClusterStateReader } from '../cluster/state.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../cluster/stillCursor.ts'
 import { shapesToXml } from '../svg/shapes.ts'
 import { type ImageBlock, MARGIN, moved, paragraph, stack } from './block.ts'
 import { hidesFuture } from './headline.ts'
@@ -20,7 +20,7 @@ export function clusterBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const { node, hideRoutine } = scenario.view ?? {}
   const states = variants.map((variant) => {
     const machine = { node, row: selected?.variant === variant ? selected.row : undefined }
-    return stateReader(buildCluster(snapshot, variant, groups[variant]))(cursor + STILL, {
+    return createClusterStateReader(buildCluster(snapshot, variant, groups[variant]))(cursor + STILL_CURSOR_OFFSET_MS, {
       machine,
       hideRoutine,
     })

@@ -12,7 +12,7 @@ import { joinRichText, type RichText } from '../../base/core/text/richText.ts'
 import { isLive } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { buildCluster } from '../cluster/build.ts'
-import { liveHeadlineOf } from '../cluster/live/headline.ts'
+import { writeLiveHeadline } from '../cluster/live/headline.ts'
 import { TONE_COLORS, TONE_GROUNDS } from '../svg/palette.ts'
 import { gap, type ImageBlock, MARGIN, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
@@ -41,7 +41,7 @@ export function shownAnswerOf(snapshot: Snapshot, { notes }: Summary): Answer {
       activities: buildCluster(snapshot, variant, groups[variant]).activities,
       milestones: milestonesIn(snapshot, variant),
     }))
-  const { sentence, details } = liveHeadlineOf(variants, cursor)
+  const { sentence, details } = writeLiveHeadline(variants, cursor)
   return { sentence, details: [[details]], caveats: [] }
 }
 

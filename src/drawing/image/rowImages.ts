@@ -10,7 +10,7 @@ import {
   type DrawnRow,
   drawnCaseOf,
   drawnRowsOf,
-  type PicturedRun,
+  type PlannedBand,
   type RanBand,
 } from '../../analysis/review/rowPicture.ts'
 import { bandHeadOf, describeDrawnCase } from '../../analysis/review/rowTexts.ts'
@@ -57,7 +57,7 @@ function subjectsOf(review: Review): Subject[] {
 /** The review must have its verdicts. `run` gets one band at a time, and only the runs of one failure are kept at once. */
 export async function rowImagesOf(
   review: Review,
-  run: (band: PicturedRun) => RanBand | Promise<RanBand>,
+  run: (band: PlannedBand) => RanBand | Promise<RanBand>,
 ): Promise<RowImage[]> {
   const subjects = subjectsOf(review)
   const images: RowImage[] = []

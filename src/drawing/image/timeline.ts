@@ -3,7 +3,7 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { headContentOf } from '../../analysis/results/headline/heads.ts'
-import { chainOf } from '../../analysis/results/view.ts'
+import { collectCauseEvents } from '../../analysis/results/view.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { widthInImage } from '../svg/interWidths.ts'
 import { fontOf, textElement } from '../svg/text.ts'
@@ -40,7 +40,7 @@ export function timelineBlock(snapshot: Snapshot, sheet: Sheet): ImageBlock {
   const folds = snapshot.axis === 'linear' ? [] : foldsOf(shown, until)
   const plotWidth = sheet.width - layout.left - RIGHT_MARGIN
   const axis = axisOf(axisLayoutOf(folds, until), clampView(snapshot.range, until), plotWidth)
-  const chain = selected && chainOf(snapshot, selected)
+  const chain = selected && collectCauseEvents(snapshot, selected)
   const groups = withShownMessages(shown, axis, { chain, allMessages })
 
   const marking = axisLabelsOf(axis, (text) => widthInImage(text, AXIS_FONT), [], labOf(scenario).steps !== undefined)

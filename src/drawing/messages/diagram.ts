@@ -5,7 +5,7 @@
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import type { Excerpt } from './excerpt.ts'
 import { headsOf, type LifelineHead } from './heads.ts'
-import { entriesOf } from './layout/entries.ts'
+import { listDiagramEntries } from './layout/entries.ts'
 import { type DiagramFrame, frameOf } from './layout/frame.ts'
 import { type DiagramRow, layOut } from './layout/layout.ts'
 import { type LifelineStretch, stretchesOf } from './layout/lifelines.ts'
@@ -65,7 +65,7 @@ function prepare(excerpt: Excerpt, width: number): (spacing: number) => MessageD
   const timeOf = (at: number): string => times.get(at) ?? ''
   const timeWidth = Math.max(0, ...[...times.values()].map((time) => measure(time, TIME_FONT)))
   const frame = frameOf(excerpt, width, Math.ceil(timeWidth) + 2 * TIME_PADDING)
-  const entries = entriesOf(excerpt, frame)
+  const entries = listDiagramEntries(excerpt, frame)
   const heads = headsOf(excerpt, frame, entries.at(0)?.at ?? 0)
   const headHeight = Math.max(...heads.map(({ y, height }) => y + height))
   const phrases = excerpt.remarks.map((text) => ({ text, color: 'ink2' }) as const)

@@ -18,7 +18,7 @@ import { eventNote, selectEvents } from './parts/eventSelection.ts'
 import { sentWithin } from './parts/exchanges.ts'
 import { chooseParticipants } from './parts/participants.ts'
 import type { Arrow, DiagramNote, DiagramParts, LifelineBar } from './parts/parts.ts'
-import { stateNotesOf } from './parts/states.ts'
+import { writeStateNotes } from './parts/states.ts'
 import { selectStory } from './parts/storySelection.ts'
 
 export type Excerpt = {
@@ -72,7 +72,7 @@ export function excerptOf(run: ShownRun, history: MessageHistory, options: Excer
     nodes,
     arrows: shownArrows,
     bars,
-    notes: [...notes, ...stateNotesOf(history, { arrows: shownArrows, bars, notes })].filter(
+    notes: [...notes, ...writeStateNotes(history, { arrows: shownArrows, bars, notes })].filter(
       ({ phrases }) => phrases.length > 0,
     ),
     remarks: [selection.remark, describeOmitted(omitted), describeRest(inRange.length - MAX_MESSAGES)].filter(

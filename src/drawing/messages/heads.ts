@@ -8,7 +8,7 @@ import { colorsOf } from '../svg/tones.ts'
 import type { Excerpt } from './excerpt.ts'
 import type { DiagramFrame } from './layout/frame.ts'
 import { measure } from './layout/textBlock.ts'
-import { isMarked, stateOf } from './parts/states.ts'
+import { isMarked, readLifelineState } from './parts/states.ts'
 
 export type LifelineHead = Rect & { readonly node: string; readonly lines: readonly string[]; readonly tone: Tone }
 
@@ -29,7 +29,7 @@ export function headsOf(
     const x = lifelines[n]
     const distances = lifelines.filter((other) => other !== x).map((other) => Math.abs(other - x))
     const room = Math.min(...distances, 2 * x, 2 * (frameWidth - x)) - MIN_DISTANCE
-    const state = stateOf(node, at - 1)
+    const state = readLifelineState(node, at - 1)
     const lines = linesOf(
       node.title ?? node.name,
       isMarked(state) ? state.label.toLowerCase() : undefined,

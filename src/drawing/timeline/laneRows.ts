@@ -7,7 +7,7 @@
 //   ▒▒ waiting ▒▒            a smaller row for each further track of spans, 18 px
 //    ╲  ✕  ✕  label          the row of words, for messages and labels, 15 px
 //
-// The lane of a result, a timer or a state has rows whose sizes depend on its `kind`. See `pictureRowsOf`.
+// The lane of a result, a timer or a state has rows whose sizes depend on its `kind`. See `layOutPictureRows`.
 
 import type { Lane, Mark, Track } from '../../base/core/lanes/lane.ts'
 
@@ -77,7 +77,7 @@ type RowOptions = {
 }
 
 /** Returns the rows of a node's lane or of the lane of faults, stacked from `top` down. */
-export function laneRowsOf(lane: Lane, top: number, { scale, isLast, spacing }: RowOptions): LaneRows {
+export function layOutLaneRows(lane: Lane, top: number, { scale, isLast, spacing }: RowOptions): LaneRows {
   let bottom = top - ROW_GAP
   function addRow(height: number): Box {
     const row = { top: bottom + ROW_GAP, height: Math.round(height * scale) }
@@ -125,7 +125,7 @@ function needsRowOfWords(lane: Lane, isLast: boolean): boolean {
 }
 
 /** Returns the rows of a result, a timer or a lane of state. Their `bottom` includes the space below them. */
-export function pictureRowsOf(lane: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
+export function layOutPictureRows(lane: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
   // A lane of state can have a thin row for each voter or member.
   const rowCount = lane.kind === 'state' ? Math.max(lane.tracks.length, 1) : 1
   const sizes = choosePictureSizes(lane, rowCount, spacing)

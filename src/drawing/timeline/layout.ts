@@ -7,8 +7,8 @@ import { nameColumnWidth, nameHeightAbove } from './laneNames.ts'
 import {
   type Box,
   type LaneRows,
-  laneRowsOf,
-  pictureRowsOf,
+  layOutLaneRows,
+  layOutPictureRows,
   type RaceBox,
   type Spacing,
   USUAL_SPACING,
@@ -191,10 +191,10 @@ function laneBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
   const { narrow, scale, isLast, arrowSpace, spacing } = options
   const above = nameHeightAbove(lane, narrow)
   if (lane.kind) {
-    const fixed = pictureRowsOf(lane, top + Math.round(above * scale), options)
+    const fixed = layOutPictureRows(lane, top + Math.round(above * scale), options)
     return boxWith(lane, fixed, { top, height: fixed.bottom - top, isNameAbove: above > 0 })
   }
-  const rows = laneRowsOf(lane, top + Math.round((above + spacing.padding) * scale), options)
+  const rows = layOutLaneRows(lane, top + Math.round((above + spacing.padding) * scale), options)
   const { states, words, bottom } = rows
   // The label row is mostly empty, so it also separates two lanes unless it holds messages.
   const padding = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : spacing.padding * scale

@@ -21,7 +21,7 @@ import { site } from './commands/site.ts'
 import { sweep } from './commands/sweep.ts'
 import { transcript } from './commands/transcript.ts'
 import { verify } from './commands/verify.ts'
-import { fileHint, fileHints, keepingStdin, unexpectedKindOfArgument } from './fileHints.ts'
+import { fileHint, fileHints, findUnexpectedKindOfArgument, keepingStdin } from './fileHints.ts'
 import { optionErrors } from './optionErrors.ts'
 import { namesScenario, SCENARIO_HELP } from './readScenario.ts'
 
@@ -121,7 +121,7 @@ function helpOrVersion(args: readonly string[], command: Command | undefined): s
 }
 
 async function commandHint(word: string): Promise<string> {
-  const kind = await unexpectedKindOfArgument(word, 'scenario')
+  const kind = await findUnexpectedKindOfArgument(word, 'scenario')
   if (kind) return fileHint(word, kind)
   if (namesScenario(word)) return 'Put run or open before a scenario.'
   const similar = similarWord(word, names)

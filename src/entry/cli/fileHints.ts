@@ -10,7 +10,7 @@ import { Readable } from 'node:stream'
 import { hasLink } from '../../base/scenario/link/pasted.ts'
 import { parseArguments } from './arguments.ts'
 import { type Command, type FileKind, InputError, type Terminal } from './command.ts'
-import { unexpectedKindOf } from './fileKind.ts'
+import { findUnexpectedKind } from './fileKind.ts'
 import { presetNamed } from './readScenario.ts'
 import { STDIN, streamText } from './readText.ts'
 
@@ -36,7 +36,7 @@ export async function fileHints(
     // Almost any text is accepted as a log or a configuration, so success proves nothing there.
     const acceptsAnyText = expectedKind === 'log' || expectedKind === 'configuration'
     if (!hasFailed && !acceptsAnyText) continue
-    const actualKind = await unexpectedKindOfArgument(file, expectedKind, stdin)
+    const actualKind = await findUnexpectedKindOfArgument(file, expectedKind, stdin)
     if (actualKind) hints.push(fileHint(file, actualKind, command))
   }
   return hints
@@ -55,14 +55,14 @@ function findFileArguments(args: readonly string[], command: Command): Map<strin
 }
 
 /** Returns the kind of a file, a preset or a link. Returns undefined if that is the expected kind, or is not known. */
-export async function unexpectedKindOfArgument(
+export async function findUnexpectedKindOfArgument(
   argument: string,
   expectedKind?: FileKind,
   stdin: readonly Uint8Array[] = [],
 ): Promise<FileKind | undefined> {
   if (argument === STDIN_ARGUMENT) {
     const start = await readStart(Readable.from(stdin))
-    return unexpectedKindOf(start, undefined, expectedKind)
+    return findUnexpectedKind(start, undefined, expectedKind)
   }
   if (!existsSync(argument)) {
     if (expectedKind === 'scenario') return undefined
@@ -72,7 +72,7 @@ export async function unexpectedKindOfArgument(
   // Opening a named pipe again would block.
   if (!statSync(argument).isFile()) return undefined
   const start = await readStart(createReadStream(argument))
-  return unexpectedKindOf(start, basename(argument), expectedKind)
+  return findUnexpectedKind(start, basename(argument), expectedKind)
 }
 
 /** Returns the hint for a file of some kind. `command` is the one that the user has tried, if any. */

@@ -22,7 +22,7 @@ const LOG_LEVEL = /\b(?:trace|debug|info|warn|warning|error|fatal)\b/i
 const MAX_SEARCHED_LINES = 100
 
 /** Returns the kind of a file's text. Returns undefined if it can be of the expected kind, or is of no known kind. */
-export function unexpectedKindOf(
+export function findUnexpectedKind(
   text: string,
   fileName: string | undefined,
   expectedKind: FileKind | undefined,

@@ -29,7 +29,7 @@ type QuestionOptions = {
 }
 
 /** Returns the scenario with the options in the place of its own lists. A list without an option stays as it is. */
-export function withGiven(scenario: Scenario, { vary, require }: QuestionOptions): Scenario {
+export function applyQuestionOptions(scenario: Scenario, { vary, require }: QuestionOptions): Scenario {
   const replacements: { vary?: readonly string[]; requirements?: readonly string[] } = {}
   if (vary) replacements.vary = vary
   if (require) replacements.requirements = require
@@ -39,11 +39,11 @@ export function withGiven(scenario: Scenario, { vary, require }: QuestionOptions
 /** Returns the question of a scenario that already has the options. Throws an InputError if it is not valid. */
 export function questionOf(scenario: Scenario, options: QuestionOptions): Question {
   const model = partOf(scenario.lab, 'model')
-  return accepted(readQuestion(model, scenario), options)
+  return throwIfProblems(readQuestion(model, scenario), options)
 }
 
 /** Returns the result of a reader if it has succeeded. Otherwise it throws an InputError with a line for each problem. */
-export function accepted<Result extends object>(
+export function throwIfProblems<Result extends object>(
   result: Result | { readonly problems: readonly Problem[] },
   options: QuestionOptions,
 ): Result {

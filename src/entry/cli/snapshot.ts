@@ -12,13 +12,13 @@ import { snapshotOf, withViewQuestion } from '../../analysis/export/snapshotOf.t
 import type { Run } from '../../analysis/results/run.ts'
 import { runScenario } from '../../analysis/results/runScenario.ts'
 import type { ShownRun } from '../../analysis/results/view.ts'
-import { continuedTo } from '../../analysis/workers/runRequest.ts'
+import { extendStateLanes } from '../../analysis/workers/runRequest.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { finish } from '../../base/runs/outcome.ts'
-import { planOf, planToTime } from '../../base/runs/plan.ts'
+import { compilePlan, planToTime } from '../../base/runs/plan.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
 import { partOf } from '../../base/scenario/labs.ts'
-import { differsInValues, isComparable, readWas, writeWas } from '../../base/scenario/link/was.ts'
+import { differsInValues, isComparable, readLinkedBaseline, writeBaselineText } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { shareableUrlOf } from './pageAddress.ts'
 
@@ -32,7 +32,7 @@ export function takeSnapshot(run: Run, pageAddress: string | undefined): Snapsho
 
 /** Returns the run of the scenario before the user's edits, or undefined if the view names none that differs. */
 function runBaseline(scenario: Scenario): Run | undefined {
-  const baselineScenario = readWas(scenario)
+  const baselineScenario = readLinkedBaseline(scenario)
   if (!baselineScenario || !differsInValues(baselineScenario, scenario)) return undefined
   return runScenario(baselineScenario)
 }
@@ -51,10 +51,10 @@ function addLanes(run: Run): ShownRun {
 function fillToAxisEnd(run: ShownRun): ShownRun {
   const { scenario, model } = run
   const axisEndMs = scenario.view?.range?.[1] ?? 0
-  const planToAxisEnd = planToTime(model, scenario, planOf(model, scenario), axisEndMs)
+  const planToAxisEnd = planToTime(model, scenario, compilePlan(model, scenario), axisEndMs)
   const variantLanes = run.variants.map(({ group, opens }) => (opens ? { group, opens } : { group }))
   // This is the worker's code, which is a generator so that it can pause. `finish` runs it to its end.
-  const work = continuedTo(partOf(scenario.lab, 'engine'), { outcome: run, variants: variantLanes }, planToAxisEnd)
+  const work = extendStateLanes(partOf(scenario.lab, 'engine'), { outcome: run, variants: variantLanes }, planToAxisEnd)
   const { variants, drawnUntil } = finish(work)
   return { ...run, variants, drawnUntil }
 }
@@ -75,7 +75,7 @@ export function withPageQuestion(run: Run): Run {
 export function asEditOf(opened: Scenario, edited: Scenario): Scenario {
   if (edited.view?.was) return edited
   if (!isComparable(opened, edited) || !differsInValues(opened, edited)) return edited
-  const storedBaseline = writeWas(opened, edited)
+  const storedBaseline = writeBaselineText(opened, edited)
   if (!storedBaseline) return edited
   return { ...edited, view: { ...edited.view, was: storedBaseline } }
 }

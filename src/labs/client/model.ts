@@ -26,7 +26,7 @@ import { transcript } from '../shared/client/explain/transcript.ts'
 import { failingLimitOf } from '../shared/client/results/deadline.ts'
 import { describeLastingStall } from '../shared/client/results/stalledHandshake.ts'
 import { withRespondingNode } from '../shared/client/results/waits.ts'
-import { clientExchanges } from '../shared/client/timers/exchange.ts'
+import { createExchangeReader } from '../shared/client/timers/exchange.ts'
 import { clientTimers } from '../shared/client/timers/timers.ts'
 import { answers } from './answers.ts'
 import { explain } from './explanations/table.ts'
@@ -70,7 +70,7 @@ export const model: LabModel = {
     return unmetFaults(events, trace, scenario, { endsAt, longestBreak: metadata ? 0 : Infinity })
   },
   remedies,
-  exchangeOf: clientExchanges((scenario, variant) => compileConnections(scenario, variant).world),
+  exchangeOf: createExchangeReader((scenario, variant) => compileConnections(scenario, variant).world),
   allLanes: (trace, input: ClientInput) => buildLanes(clientLanes(trace, input)),
   timers: clientTimers,
   resultOf: connectionResult,

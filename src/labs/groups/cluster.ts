@@ -22,7 +22,7 @@ import { coordinatorCard, type Members } from './cards/coordinator.ts'
 import { GroupHistory } from './cards/history.ts'
 import { memberCard } from './cards/member.ts'
 import { readsOf } from './cards/reads.ts'
-import { COORDINATOR, type GroupSource, sessionOf } from './cards/source.ts'
+import { COORDINATOR, findFirstExpiringSession, type GroupSource } from './cards/source.ts'
 import { groupWorldOf } from './scenario/compile.ts'
 
 export const clusterOf: ClusterBuilder = (ofRun) => {
@@ -82,7 +82,8 @@ function linkOf(source: GroupSource, { name, consumers }: Members): ClusterLink 
   const silent = ['down', 'paused', ...(world.behavior.heartbeatThread ? [] : ['processing'])]
   const stateAt = (at: number): LinkState | undefined => {
     const activities = consumers.map((each) => history.consumers[each].at(at).activity)
-    if (activities.every((each) => each === 'down') && !sessionOf(source, consumers, at)) return undefined
+    if (activities.every((each) => each === 'down') && !findFirstExpiringSession(source, consumers, at))
+      return undefined
     if (activities.every((each) => silent.includes(each)))
       return { state: 'no heartbeats', tone: 'failed', isDashed: true }
     if (history.coordinator.at(at).state === 'Loading') return { state: 'no responses', tone: 'failed', isDashed: true }

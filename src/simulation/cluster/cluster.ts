@@ -24,7 +24,7 @@ import { Replica } from './replica.ts'
 import { RequestBacklog } from './requestBacklog.ts'
 import { Sends } from './sends.ts'
 import { NO_LEADER, WRITES } from './trace/events.ts'
-import { type Writes, writesOf } from './writeState.ts'
+import { findWriteState, type Writes } from './writeState.ts'
 import { ZooKeeperLifecycle } from './zookeeperLifecycle.ts'
 
 export class Cluster implements Brokers {
@@ -264,7 +264,7 @@ export class Cluster implements Brokers {
     context.input.assignments.forEach((_, partition) => {
       const state = this.controller.metadata.partitions[partition]
       const before = this.writes[partition]
-      const after = writesOf(state, this.replicas[partition], context.input.config.waitsForIsr)
+      const after = findWriteState(state, this.replicas[partition], context.input.config.waitsForIsr)
       if (before?.state === after.state && before.leader === after.leader && before.broker === after.broker) return
       this.writes[partition] = after
       if (before?.state === 'writable') this.sends.noteChange(partition)

@@ -20,7 +20,7 @@ export type Writes = { readonly state: WriteState; readonly leader: number; read
  * @param decided the leader and the ISR as the controller has them. A replica's own `state` can be older.
  * @param waitsForIsr whether a write needs all in-sync replicas, as with acks=all
  */
-export function writesOf(decided: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {
+export function findWriteState(decided: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {
   if (isUndisturbed(decided, replicas)) return { state: 'writable', leader: decided.leader, broker: NO_LEADER }
 
   const writes = explainDisturbance(decided, replicas, waitsForIsr)

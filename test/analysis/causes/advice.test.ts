@@ -6,7 +6,7 @@ import { costOf } from '../../../src/analysis/causes/effects.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { Baseline } from '../../../src/analysis/trials/compare.ts'
-import { firstFix } from '../../../src/analysis/trials/fix.ts'
+import { findFirstFix } from '../../../src/analysis/trials/fix.ts'
 import { setKafkaRelease, setSetting } from '../../../src/base/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
@@ -33,7 +33,9 @@ const pause = { kind: 'pause', node: 0, at: 2000, until: 2800 }
 
 function fixWith(scenario: Scenario, values: object) {
   const changed = Object.entries(values).reduce((before, [key, value]) => setSetting(before, 0, key, value), scenario)
-  return perform(firstFix(perform(Baseline.of(runScenario(scenario).model, scenario, 8)), [{ scenario: changed }], {}))
+  return perform(
+    findFirstFix(perform(Baseline.of(runScenario(scenario).model, scenario, 8)), [{ scenario: changed }], {}),
+  )
 }
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
@@ -61,7 +63,7 @@ test('a cost that keeps growing states the length of its run', () => {
   const scenario = withOnlyVariant(presetScenario('one-way-cuts'), 0)
   const upgraded = { scenario: setKafkaRelease(scenario, 0, '4.0') }
   const baseline = perform(Baseline.of(runScenario(scenario).model, scenario, 4))
-  const [counted] = perform(firstFix(baseline, [upgraded], {})).costs
+  const [counted] = perform(findFirstFix(baseline, [upgraded], {})).costs
   expect(costOf(counted).text).toMatch(/^Fetch timeouts: \d+ → \d+ in a run of \d+ s\.$/)
 })
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
-import { measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { cellOf, columnIdsOf } from '../../../src/analysis/results/table.ts'
 import { namedPartsOf } from '../../../src/analysis/results/waits/measuredParts.ts'
@@ -59,10 +59,10 @@ test.each([25_000, 90_000])('the parts of that wait add up in a run of %i ms', (
 })
 
 test('for a leader that stays down, the result is the detection', () =>
-  expect(measureOf(runScenario(presetScenario('dead-leader')))).toBe('leader'))
+  expect(chooseMainMeasure(runScenario(presetScenario('dead-leader')))).toBe('leader'))
 
 test('without records, the result is the time of the call', () =>
-  expect(measureOf(runScenario(read('only-partitions-for')))).toBe('blocked'))
+  expect(chooseMainMeasure(runScenario(read('only-partitions-for')))).toBe('blocked'))
 
 test.each([
   ['leader-crash', 'min.insync.replicas', 3, /acks=all: .*fewer than min.insync.replicas=3/],

@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { remediesFor } from '../../../src/analysis/causes/causeRemedies.ts'
-import { optionOf } from '../../../src/analysis/causes/change.ts'
+import { toTriedChange } from '../../../src/analysis/causes/change.ts'
 import { quickReport } from '../../../src/analysis/doctor/buildReport.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 import { appliedOf, ownerOf, realKeyOf } from '../../../src/analysis/results/applied.ts'
@@ -33,7 +33,7 @@ function entriesOf(scenario: Scenario, seen = new Set<string>()) {
   const { kafka } = scenario.variants[0]
   const newOption = (values) => {
     const id = JSON.stringify([kafka, scenario.world.workload.kind, values, keys])
-    const option = seen.has(id) ? undefined : optionOf(scenario, model, inputs, values)
+    const option = seen.has(id) ? undefined : toTriedChange(scenario, model, inputs, values)
     if (option) seen.add(id)
     return option ?? []
   }

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { remediesFor } from '../../../src/analysis/causes/causeRemedies.ts'
-import { optionOf } from '../../../src/analysis/causes/change.ts'
+import { toTriedChange } from '../../../src/analysis/causes/change.ts'
 import { newSettingRemedies } from '../../../src/analysis/causes/resultRemedies.ts'
 import { describeSideEffects } from '../../../src/analysis/causes/sideEffects.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -75,7 +75,7 @@ test.each(examples.map((preset) => [preset.id, preset]))(
         const [model, inputs] = [modelOf(alone), variableInputsOf(alone)]
         const remedies = [...remediesFor(model, alone, {}), ...newSettingRemedies(model, alone, [])]
         for (const values of remedies.flatMap(({ options }) => options.slice(0, 2))) {
-          const option = optionOf(alone, model, inputs, values)
+          const option = toTriedChange(alone, model, inputs, values)
           if (option) expectCompleteCard(scenario, variant, { ...option, note: describeSideEffects(alone, option) })
         }
       }

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { badOutcomeOf } from '../../../src/analysis/causes/chance.ts'
-import { sometimesOf } from '../../../src/analysis/causes/sometimes.ts'
+import { findOccasionalProblem } from '../../../src/analysis/causes/sometimes.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
@@ -78,7 +78,7 @@ describe('a share', () => {
         const scenario = withWorld(base, { faults: base.world.faults.with(1, { ...base.world.faults[1], ...fault }) })
         const runs = [...Array(12).keys()].map((n) => runScenario({ ...scenario, seed: first + n }))
         const samples = runs.map(({ readings: [readings] }, index) => ({ index, readings }))
-        const [bad, sometimes] = [badOutcomeOf(runs[0], samples), sometimesOf(runs[0], samples)]
+        const [bad, sometimes] = [badOutcomeOf(runs[0], samples), findOccasionalProblem(runs[0], samples)]
         const having = (id) => samples.map(({ readings }) => readings[id]).filter(({ value }) => value > 0)
         if (bad && samples[0].readings[bad.id].noun) expect(bad.share).toBe(`${having(bad.id).length} of 12 runs`)
         if (sometimes?.reading.noun && !sometimes.isShown)

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { explanationOf } from '../../../src/analysis/causes/explanation.ts'
+import { writeCauseExplanation } from '../../../src/analysis/causes/explanation.ts'
 import { subjectsOf } from '../../../src/analysis/causes/subject.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { mainCausesOf } from '../../../src/analysis/results/story/mainCauses.ts'
-import { keyRowOf } from '../../../src/analysis/results/view.ts'
+import { findKeyEvent } from '../../../src/analysis/results/view.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
@@ -133,7 +133,7 @@ describe('an explanation', () => {
       isComplete: true,
       ...found,
     }
-    const { sentence, decidingInputs, fault } = explanationOf(run.model, subject, finding)
+    const { sentence, decidingInputs, fault } = writeCauseExplanation(run.model, subject, finding)
     return { fault, text: toPlainText(sentence), decider: decidingInputs[0]?.text }
   }
   const ofFault = { cause: { kind: 'fault', inputs: [] }, faults: [0] }
@@ -162,7 +162,7 @@ describe('an explanation', () => {
 
 test('the main causes start with the failure of a zone, not with that of 1 broker', () => {
   const run = runScenario(file('two-data-centers'))
-  const [first] = mainCausesOf(run, { variant: 0, row: keyRowOf(run, 0, 'failed') }, 'failed')
+  const [first] = mainCausesOf(run, { variant: 0, row: findKeyEvent(run, 0, 'failed') }, 'failed')
   expect(first.text).toBe('The cluster cannot reach a zone (zone A).')
 })
 

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { diagnosisOf } from '../../../src/analysis/diagnose/diagnosis.ts'
-import { weigh } from '../../../src/analysis/diagnose/evidence.ts'
+import { weighEvidence } from '../../../src/analysis/diagnose/evidence.ts'
 import { readLog } from '../../../src/analysis/diagnose/readLog.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../support/propertySeed.ts'
@@ -16,11 +16,11 @@ const diagnose = (lines) => diagnosisOf(readLog(lines.join('\n')))
 /** The causes of the whole text, the most likely one first. */
 function ranked(lines) {
   const log = readLog(lines.join('\n'))
-  const { causesOf, scoreOf } = weigh(log)
+  const { causesOf, scoreOf } = weighEvidence(log)
   return [...new Set(log.occurrences.flatMap(causesOf))].toSorted((a, b) => scoreOf(b) - scoreOf(a))
 }
 const placeOf = (id, lines) => [...ranked(lines), id].indexOf(id)
-const isMovedDown = (id, lines) => weigh(readLog(lines.join('\n'))).scoreOf(id) < 0
+const isMovedDown = (id, lines) => weighEvidence(readLog(lines.join('\n'))).scoreOf(id) < 0
 
 const java = (text) => `[Producer clientId=p] ${text}`
 const cancelled = (api, node) =>
@@ -128,7 +128,7 @@ test('a cause that the text excludes is not among the first 3, of the text or of
     fc.property(fc.subarray(facts), texts, (before, after) => {
       const lines = [...before, ...after]
       const lists = [ranked(lines), ...diagnose(lines).matches.map(({ causes }) => causes.map(({ id }) => id))]
-      const { scoreOf } = weigh(readLog(lines.join('\n')))
+      const { scoreOf } = weighEvidence(readLog(lines.join('\n')))
       for (const list of lists) expect(list.slice(0, 3).filter((id) => scoreOf(id) < 0)).toEqual([])
     }),
     { numRuns: sampledRuns(300) },

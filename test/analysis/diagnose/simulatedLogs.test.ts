@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { weigh } from '../../../src/analysis/diagnose/evidence.ts'
+import { weighEvidence } from '../../../src/analysis/diagnose/evidence.ts'
 import { readLog } from '../../../src/analysis/diagnose/readLog.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { connectionAttemptsIn } from '../../../src/labs/shared/client/results/connectionAttempts.ts'
@@ -50,7 +50,7 @@ test.for(Object.keys(faults))('the cause %s is never excluded', (cause) => {
     const { scenario } = fromValue({ lab: 'requests', seed, until: 5 * gap + 100_000, world, variants })
     const log = readLog(logOf(runOf(scenario).traces[0], timeout))
     expect(log.occurrences).not.toEqual([])
-    expect(weigh(log).scoreOf(cause)).toBeGreaterThanOrEqual(0)
+    expect(weighEvidence(log).scoreOf(cause)).toBeGreaterThanOrEqual(0)
   })
   fc.assert(law, { numRuns: sampledRuns(40) })
 })

@@ -1,7 +1,7 @@
 // The headline of a section in the page and the line below it, for reports that are written by hand.
 
 import { expect, test } from 'vitest'
-import { answerOf, describeChecked } from '../../../src/analysis/doctor/answer.ts'
+import { describeChecked, writeSectionAnswer } from '../../../src/analysis/doctor/answer.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 
 const input = readInput('acks=all\nlinger.ms=5', { name: 'producer.properties', kafka: '3.9' })
@@ -38,7 +38,7 @@ test.each([
   ['a failing review outweighs a notable finding', { findings: [found('notable')] }, failingReview, [`${ACCEPTS}, but `, bad('records fail or are lost'), ' in its review']],
   ['a notable finding is not marked as bad', { findings: [simulated('notable')] }, {}, [`${ACCEPTS}, with `, { text: '1 notable finding', tone: 'setting' }]],
 ])('%s', (_, ofSection, ofReport, sentence) => {
-  expect(answerOf({ ...sectionReport, ...ofSection }, { ...report, ...ofReport })).toEqual({ sentence })
+  expect(writeSectionAnswer({ ...sectionReport, ...ofSection }, { ...report, ...ofReport })).toEqual({ sentence })
 })
 
 const settingsWith = (...statuses) => statuses.map((status, index) => ({ status, line: index + 1 }))

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { fullReport } from '../../../src/analysis/doctor/buildReport.ts'
-import { partsOf } from '../../../src/analysis/doctor/findingPicture.ts'
+import { splitMergedFinding } from '../../../src/analysis/doctor/findingPicture.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 import { checkFiles } from '../../support/checkFiles.ts'
 import { command } from '../../support/command.ts'
@@ -13,7 +13,7 @@ import { generatedCases } from './findingCases.ts'
 async function findingsOf(given: string, read: object, assumed = {}) {
   const report = await fullReport(readInput(given.replaceAll(' ', '\n'), read), { assumed }, runDirectly)
   expect(report.failures).toEqual([])
-  return report.sections[0].findings.flatMap(partsOf).filter(({ severity }) => severity !== 'fine')
+  return report.sections[0].findings.flatMap(splitMergedFinding).filter(({ severity }) => severity !== 'fine')
 }
 
 test.for([

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest'
 import { fullReport } from '../../../src/analysis/doctor/buildReport.ts'
 import { examples } from '../../../src/analysis/doctor/examples.ts'
 import {
+  chooseFindingScenario,
   findInputId,
   findingLanesOf,
   findingQuestionOf,
-  partsOf,
-  shownScenarioOf,
+  splitMergedFinding,
 } from '../../../src/analysis/doctor/findingPicture.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 import type { Report, ReportedFinding, SectionReport } from '../../../src/analysis/doctor/report.ts'
@@ -27,7 +27,7 @@ import { generatedCases, generatedLibrdkafkaCases, writtenCases } from './findin
 
 /** The bands of a finding as the page draws them. `text` has the figures of the head and of the lanes. */
 function bandsOf(finding: ReportedFinding, section: SectionReport, report: Report) {
-  const scenario = shownScenarioOf(finding)
+  const scenario = chooseFindingScenario(finding)
   if (!scenario) return []
   const plain = runOf(scenario)
   const own = variantsOf(plain).map(({ group }) => group)
@@ -119,7 +119,7 @@ function expectPicture(finding: ReportedFinding, section: SectionReport, report:
 async function expectLaws(text: string, options: object, kafka?: string): Promise<void> {
   const report = await fullReport(readInput(text, options), { kafka }, runDirectly)
   for (const section of report.sections)
-    for (const finding of section.findings.flatMap(partsOf)) {
+    for (const finding of section.findings.flatMap(splitMergedFinding)) {
       if (finding.severity !== 'fine') expect(finding.problem, finding.id).toMatch(/^\S+ \S+ \S.*[^.]$/)
       expectPicture(finding, section, report)
     }

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../support/propertySeed.ts'
-import { answerOf } from '../../../src/analysis/doctor/answer.ts'
+import { writeSectionAnswer } from '../../../src/analysis/doctor/answer.ts'
 import { fullReport, quickReport } from '../../../src/analysis/doctor/buildReport.ts'
 import { toJson } from '../../../src/analysis/doctor/formats/json.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
@@ -34,7 +34,7 @@ test.for([
   const text = ['services:', ...[1, 2].slice(0, count).map(service)].join('\n')
   const report = await fullReport(readInput(text, {}), {}, runDirectly)
   const [section] = report.sections
-  expect(toPlainText(answerOf(section, report).sentence)).toContain(`does not work with ${brokers}`)
+  expect(toPlainText(writeSectionAnswer(section, report).sentence)).toContain(`does not work with ${brokers}`)
   for (const id of ['replication-factor', 'internal-topics', 'M13'])
     expect(section.findings.find((each) => each.id === id).problem).toMatch(new RegExp(`^With ${brokers}, [a-z]`))
   const [json] = JSON.parse(toJson([{ path: '', report }], { pageUrl: 'http://localhost/' })).sections

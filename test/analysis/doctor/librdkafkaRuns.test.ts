@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { fullReport } from '../../../src/analysis/doctor/buildReport.ts'
-import { partsOf } from '../../../src/analysis/doctor/findingPicture.ts'
+import { splitMergedFinding } from '../../../src/analysis/doctor/findingPicture.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { formatChanges, runDirectly } from '../../support/doctor.ts'
@@ -16,7 +16,7 @@ async function checked(given: string, options: object = {}) {
   })
   const report = await fullReport(input, {}, runDirectly)
   expect(report.failures).toEqual([])
-  return report.sections[0].findings.flatMap(partsOf)
+  return report.sections[0].findings.flatMap(splitMergedFinding)
 }
 
 test.for(generatedLibrdkafkaCases(sampledRuns(6)))(

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { fullReport } from '../../../src/analysis/doctor/buildReport.ts'
-import { partsOf } from '../../../src/analysis/doctor/findingPicture.ts'
+import { splitMergedFinding } from '../../../src/analysis/doctor/findingPicture.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 import type { Report } from '../../../src/analysis/doctor/report.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
@@ -81,7 +81,7 @@ function sizesOf(scenario: Scenario): Sizes {
 const reportOf = (text: string, brokers?: number): Promise<Report> =>
   fullReport(readInput(text, { brokers }), {}, runDirectly)
 
-const findingsOf = ({ sections }: Report) => sections.flatMap(({ findings }) => findings).flatMap(partsOf)
+const findingsOf = ({ sections }: Report) => sections.flatMap(({ findings }) => findings).flatMap(splitMergedFinding)
 
 async function oversizedRunsOf({ text, stated, chosenBrokers }: SizedFile): Promise<string[]> {
   const report = await reportOf(text, chosenBrokers)

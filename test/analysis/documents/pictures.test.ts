@@ -5,7 +5,7 @@ import { addressOfClaim } from '../../../src/analysis/documents/address.ts'
 import { documents, exampleAt } from '../../../src/analysis/documents/documents.ts'
 import { firstSupported } from '../../../src/analysis/results/explanations/presetAnswer.ts'
 import { headlineOf } from '../../../src/analysis/results/headline/headline.ts'
-import { amountOf } from '../../../src/analysis/results/measures.ts'
+import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { questionAfterEdit, readQuestion } from '../../../src/analysis/results/picture/pictureQuestion.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
 import { amountIn, askedRowsOf } from '../../../src/analysis/results/values.ts'
@@ -68,7 +68,9 @@ describe.each(claims)('$address', ({ claim, address }) => {
   test.each([1440, 1024, 390])('draws each figure that its verdict takes from the run, at %i px', (size) => {
     const { text, moments } = claim.findings.find((finding) => firstSupported([finding], run))
     // A lab with steps has no lane for the result. The heads of its variants have the figure.
-    const heads = isStepBased(scenario) ? compared.map((variant) => amountOf(run, question.measure, variant)) : []
+    const heads = isStepBased(scenario)
+      ? compared.map((variant) => formatMeasureAmount(run, question.measure, variant))
+      : []
     const drawn = figuresIn([...heads, ...textsOfPicture(scenario, view, size)].join(' '))
     for (const [, expression] of text.matchAll(/\{(.+?)\}/g)) {
       for (const [, number] of (moments?.[expression] ?? expression).matchAll(/\bv(\d)/g))
@@ -93,7 +95,7 @@ describe.each(claims)('$address', ({ claim, address }) => {
   test('has the figure of a variant in its headline', () => {
     for (const part of headlineOf(run, compared).sentence)
       if (part?.text?.startsWith('about '))
-        expect(compared.map((variant) => `about ${amountOf(run, part.id, variant)}`)).toContain(part.text)
+        expect(compared.map((variant) => `about ${formatMeasureAmount(run, part.id, variant)}`)).toContain(part.text)
   })
 
   test('draws the high watermark if its verdict rests on it', () => {

@@ -6,7 +6,7 @@ import { instantOf, scenarioOfScene } from '../../../src/analysis/learn/lesson.t
 import { questionOfStep, shownState, stripAt } from '../../../src/app/learn/stageView.ts'
 import { stateReaderIn } from '../../../src/app/state/clusters.ts'
 import { drawCluster } from '../../../src/drawing/cluster/picture.ts'
-import { STILL } from '../../../src/drawing/cluster/stillCursor.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../../src/drawing/cluster/stillCursor.ts'
 import { palettes } from '../../../src/drawing/svg/palette.ts'
 import { nameHeightAbove } from '../../../src/drawing/timeline/laneNames.ts'
 import { pictureIn } from '../../support/pictureLaws.ts'
@@ -14,7 +14,9 @@ import { pictureIn } from '../../support/pictureLaws.ts'
 function stageOf(lesson, step) {
   const { run } = pictureIn(scenarioOfScene(step.scene), { question: questionOfStep(lesson, step) })
   const at = instantOf(step.at, { run, moments: step.scene.moments })
-  const states = run.traces.map((_, variant) => shownState(stateReaderIn(run, variant), at + STILL, step, false))
+  const states = run.traces.map((_, variant) =>
+    shownState(stateReaderIn(run, variant), at + STILL_CURSOR_OFFSET_MS, step, false),
+  )
   return { run, at, states }
 }
 

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { lessons, placeOf } from '../../../src/analysis/learn/course.ts'
-import { addressOfFigure, figureAt } from '../../../src/analysis/learn/figures/address.ts'
+import { addressOfFigure, parseFigureAddress } from '../../../src/analysis/learn/figures/address.ts'
 import { contentsOf, releasesOf } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures, figureWithKey } from '../../../src/analysis/learn/figures/figures.ts'
 import {
@@ -49,7 +49,10 @@ test('an address reads back to the same state, and names no lesson', () =>
   fc.assert(
     fc.property(states, (state) => {
       const address = addressOfFigure(state)
-      expect(figureAt(new URL(`https://example.org/#${address}`).hash.slice(1))).toStrictEqual({ state, problems: [] })
+      expect(parseFigureAddress(new URL(`https://example.org/#${address}`).hash.slice(1))).toStrictEqual({
+        state,
+        problems: [],
+      })
       expect(placeOf(address)).toBeUndefined()
     }),
   ))
@@ -73,7 +76,7 @@ test('any text after "learn/" opens a figure', () =>
       fc.constantFrom('', 'producer/', 'producer/offline/4.4?', 'brokers?timer='),
       fc.string(),
       (start, rest) => {
-        expect(editedFigure(figureAt(`learn/${start}${rest}`).state).scenario.variants).toHaveLength(1)
+        expect(editedFigure(parseFigureAddress(`learn/${start}${rest}`).state).scenario.variants).toHaveLength(1)
       },
     ),
   ))
@@ -81,7 +84,7 @@ test('any text after "learn/" opens a figure', () =>
 test.each(figures.flatMap(({ keys }) => Object.keys(keys)))(
   'learn/%s selects its timer in a release that has it',
   (key) => {
-    const { state, problems } = figureAt(`learn/${key}`)
+    const { state, problems } = parseFigureAddress(`learn/${key}`)
     expect(state).toMatchObject(figureWithKey(key))
     expect(problems).toEqual([])
     expect(lessons.map(({ id }) => id)).not.toContain(key)
@@ -101,12 +104,15 @@ test.each([
   ['learn/producer?acks=1', /setting “acks”.*linger\.ms/],
   ['learn/producer?linger.ms=soon', /linger\.ms.*“soon”.*whole number/],
 ])('%s says what is wrong with it', (address, sentence) => {
-  expect(figureAt(address).problems).toEqual([expect.stringMatching(sentence)])
+  expect(parseFigureAddress(address).problems).toEqual([expect.stringMatching(sentence)])
 })
 
 test('a setting outlasts a release that lacks it, and the times of a fault stay with their situation', () => {
   const DELIVERY = 'delivery.timeout.ms'
-  const edited = withFaultTimes(withValue(figureAt('learn').state, DELIVERY, 50_000), 0, { at: 3000, until: 9000 })
+  const edited = withFaultTimes(withValue(parseFigureAddress('learn').state, DELIVERY, 50_000), 0, {
+    at: 3000,
+    until: 9000,
+  })
   expect(editedFigure(edited).scenario.world.faults[0]).toMatchObject({ at: 3000, until: 9000 })
   const old = withRelease(edited, '0.9')
   expect(editedFigure(old).unused).toEqual({ [DELIVERY]: { why: 'Kafka 0.9 does not have it.', isRejected: false } })
@@ -116,7 +122,9 @@ test('a setting outlasts a release that lacks it, and the times of a fault stay 
 })
 
 test('a value follows its timer to librdkafka, and has that client’s name in the address', () => {
-  const { state } = figureAt('learn/producer/offline/4.4?timer=max-block&request.timeout.ms=7000&max.block.ms=5000')
+  const { state } = parseFigureAddress(
+    'learn/producer/offline/4.4?timer=max-block&request.timeout.ms=7000&max.block.ms=5000',
+  )
   const native = withRelease(state, 'librdkafka')
   expect(addressOfFigure(native)).toBe('learn/producer/offline/librdkafka?socket.timeout.ms=7000&max.block.ms=5000')
   const { scenario, unused } = editedFigure(native)
@@ -131,4 +139,4 @@ test.each([
   ['learn/request.timeout.ms', '4.4', 'request'],
   ['learn/socket.timeout.ms', 'librdkafka', 'request'],
   ['learn/message.timeout.ms', 'librdkafka', 'delivery'],
-])('%s opens %s', (address, kafka, timer) => expect(figureAt(address).state).toMatchObject({ kafka, timer }))
+])('%s opens %s', (address, kafka, timer) => expect(parseFigureAddress(address).state).toMatchObject({ kafka, timer }))

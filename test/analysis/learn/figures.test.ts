@@ -2,14 +2,14 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { figureAt } from '../../../src/analysis/learn/figures/address.ts'
+import { parseFigureAddress } from '../../../src/analysis/learn/figures/address.ts'
 import { contentsOf, releasesOf, scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../../src/analysis/learn/figures/figures.ts'
 import { headlineOfFigure } from '../../../src/analysis/learn/figures/headline.ts'
 import { editedFigure } from '../../../src/analysis/learn/figures/state.ts'
 import { headlineText } from '../../../src/analysis/results/headline/headline.ts'
 import { hasAmount } from '../../../src/analysis/results/headline/readingWords.ts'
-import { amountOf } from '../../../src/analysis/results/measures.ts'
+import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
 import { termOf } from '../../../src/base/core/timers.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
@@ -66,7 +66,7 @@ function expectHeadline(run, [group], situation): void {
   const text = headlineText(headlineOfFigure(run, group.periods, situation))
   const reading = run.readings[0][situation.measure]
   if (hasAmount(run.scenario, reading) && reading.severity !== 'none')
-    expect(text).toContain(amountOf(run, situation.measure, 0))
+    expect(text).toContain(formatMeasureAmount(run, situation.measure, 0))
   const named = run.model.timers(run.scenario, 0).filter((timer) => text.includes(` ${termOf(timer)}`))
   const expired = group.periods.filter(({ end }) => end === 'expired').map(({ timer }) => timer)
   expect(named.length === 0 || named.some(({ id }) => expired.includes(id)), text).toBe(true)
@@ -87,7 +87,7 @@ test.each([
   ],
   ['consumer/crashes/4.4', 'Reading stops for 47 s on 2 partitions. Most of that is the session timeout'],
 ])('%s: %s', (address, expected) => {
-  const { state } = figureAt(`learn/${address}`)
+  const { state } = parseFigureAddress(`learn/${address}`)
   const { run, all } = pictureIn(editedFigure(state).scenario)
   expect(headlineText(headlineOfFigure(run, all[0].periods, state.situation))).toBe(expected)
 })

@@ -10,8 +10,8 @@ import { isAmong, shownState } from '../../../src/app/learn/stageView.ts'
 import { tones } from '../../../src/base/core/lanes/lane.ts'
 import { buildCluster } from '../../../src/drawing/cluster/build.ts'
 import { drawCluster } from '../../../src/drawing/cluster/picture.ts'
-import { stateReader } from '../../../src/drawing/cluster/state.ts'
-import { STILL } from '../../../src/drawing/cluster/stillCursor.ts'
+import { createClusterStateReader } from '../../../src/drawing/cluster/state.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../../src/drawing/cluster/stillCursor.ts'
 import { palettes } from '../../../src/drawing/svg/palette.ts'
 import { flawsOf } from '../../support/cardPictures.ts'
 import { variantsOf } from '../../support/pictures.ts'
@@ -34,7 +34,12 @@ const clustersOf = ({ run }) => variantsOf(run).map(({ group }, variant) => buil
 
 const statesOf = (step, source, at = step.at) =>
   clustersOf(source).map((cluster) =>
-    shownState(stateReader(cluster), instantOf(at, source) + STILL, step, !!step.prediction && at === step.at),
+    shownState(
+      createClusterStateReader(cluster),
+      instantOf(at, source) + STILL_CURSOR_OFFSET_MS,
+      step,
+      !!step.prediction && at === step.at,
+    ),
   )
 
 /** All texts and labels of the picture. */

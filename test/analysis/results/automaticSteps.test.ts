@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { automaticStepsOf, indexOfPlace } from '../../../src/analysis/present/automaticSteps.ts'
-import { amountOf } from '../../../src/analysis/results/measures.ts'
+import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { storyMeasureOf, storyOf } from '../../../src/analysis/results/story/story.ts'
 import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
@@ -64,7 +64,7 @@ test.each(cases)('$name is told in order, with no result before its step', ({ sc
     const end = partsOf(waitsIn(run, variant), measure).at(-1)?.to ?? 0
     for (const { shownUntil } of [steps[0], ...told].filter((step) => step.shownUntil[variant] < 0.9 * end)) {
       const lane = pictureIn(scenario, { shownUntil }).groups[variant].lanes.find(({ kind }) => kind === 'result')
-      expect(lane?.captions ?? []).not.toContain(capitalize(amountOf(run, measure, variant)))
+      expect(lane?.captions ?? []).not.toContain(capitalize(formatMeasureAmount(run, measure, variant)))
     }
   }
   for (const [index, step] of steps.entries()) {

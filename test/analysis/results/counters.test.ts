@@ -1,7 +1,7 @@
 // The value that a measure has reached at an instant in ms.
 
 import { expect, test } from 'vitest'
-import { cellAt } from '../../../src/analysis/results/counters.ts'
+import { describeMeasureAt } from '../../../src/analysis/results/counters.ts'
 import { presetScenario, runOf } from '../../support/run.ts'
 
 // biome-ignore format: one line a case
@@ -16,5 +16,5 @@ test.each([
   ['a flag says no before its event', 'kafka-1555-case-1', 2, 2, 'blocked', 1999, 'no'],
   ['a flag says yes from its event on', 'kafka-1555-case-1', 2, 2, 'blocked', 2000, 'yes'],
 ])('%s', (_, preset, revision, variant, measure, at, value) => {
-  expect(cellAt(runOf(presetScenario(preset, revision)), variant, measure, at)?.value).toBe(value)
+  expect(describeMeasureAt(runOf(presetScenario(preset, revision)), variant, measure, at)?.value).toBe(value)
 })

@@ -4,7 +4,7 @@ import '../../support/labs.ts'
 import { expect, test } from 'vitest'
 import { set } from '../../../src/analysis/learn/thingToTry.ts'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
-import { measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
@@ -17,7 +17,7 @@ const read = (file) => fromFile(JSON.stringify(file)).scenario
 function causeIn(scenario) {
   const run = withTable(runScenario(scenario), [0])
   const { explanations } = run.analysis.answers[0]
-  return toPlainText((explanations[measureOf(run)] ?? Object.values(explanations)[0]).sentence)
+  return toPlainText((explanations[chooseMainMeasure(run)] ?? Object.values(explanations)[0]).sentence)
 }
 
 test('the controllers are not blamed if a partition has 1 replica', () => {

@@ -10,7 +10,7 @@ import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { formatList } from '../../../src/base/core/text/grammar.ts'
 import { inOutlineOrder } from '../../../src/base/core/timerOutline.ts'
 import { termOf } from '../../../src/base/core/timers.ts'
-import { inputOfTrace, planOf } from '../../../src/base/runs/plan.ts'
+import { compilePlan, inputOfTrace } from '../../../src/base/runs/plan.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
@@ -74,7 +74,7 @@ describe.each(cases)('%s', (_, scenario) => {
 
   test('an edit builds no lanes by node, and those that are built later are the same', () => {
     const { run, all, variants } = pictureIn(scenario)
-    const plan = planOf(run.model, scenario)
+    const plan = compilePlan(run.model, scenario)
     const sent = run.traces.map((trace, variant) =>
       buildLanes(partOf(scenario.lab, 'engine').lanes(trace, inputOfTrace(plan, variant, trace), 'main').builder),
     )

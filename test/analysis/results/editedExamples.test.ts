@@ -5,7 +5,7 @@ import { scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../../src/analysis/learn/figures/figures.ts'
 import { automaticStepsOf } from '../../../src/analysis/present/automaticSteps.ts'
 import { fallbackExplanationOf } from '../../../src/analysis/results/explanations/fallback.ts'
-import { toneOf } from '../../../src/analysis/results/headline/resultTone.ts'
+import { chooseResultTone } from '../../../src/analysis/results/headline/resultTone.ts'
 import { storyIn } from '../../../src/analysis/results/story/story.ts'
 import { whyOf } from '../../../src/analysis/results/story/why.ts'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
@@ -50,9 +50,9 @@ test('stories share only their beginning', () => {
 })
 
 test('the rebalance that forms a group is good, and no loss is not good if no write succeeds', () => {
-  expect(toneOf(runOf('c1.endless.1'), 'rebalances', 1)).toBe('good')
+  expect(chooseResultTone(runOf('c1.endless.1'), 'rebalances', 1)).toBe('good')
   const run = runOf('c1.unclean.2', 'min.insync.replicas=2')
-  expect(toneOf(run, 'lost', 0)).toBe('plain')
+  expect(chooseResultTone(run, 'lost', 0)).toBe('plain')
   expect(statesOfRecord(run, 0)).toContain('waits for min.insync.replicas')
 })
 

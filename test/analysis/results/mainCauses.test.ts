@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { chooseCompared } from '../../../src/analysis/results/measures.ts'
 import { mainCausesOf } from '../../../src/analysis/results/story/mainCauses.ts'
-import { explainedIn } from '../../../src/analysis/results/table.ts'
-import { initialEvent, keyRowOf } from '../../../src/analysis/results/view.ts'
+import { listExplainedMeasures } from '../../../src/analysis/results/table.ts'
+import { findKeyEvent, initialEvent } from '../../../src/analysis/results/view.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { runOf } from '../../support/run.ts'
 
@@ -10,7 +10,9 @@ import { runOf } from '../../support/run.ts'
 function causesOf(link: string) {
   const run = runOf(allPresets().find((preset) => preset.link === link).scenario)
   const event = initialEvent(run, chooseCompared(run))
-  const measure = explainedIn(run, event.variant).find((id) => keyRowOf(run, event.variant, id) === event.row)
+  const measure = listExplainedMeasures(run, event.variant).find(
+    (id) => findKeyEvent(run, event.variant, id) === event.row,
+  )
   return mainCausesOf(run, event, measure)
 }
 

@@ -8,7 +8,7 @@ import { FAULT, HEALED } from '../../../src/base/core/trace/eventKinds.ts'
 import { rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { buildCluster } from '../../../src/drawing/cluster/build.ts'
-import { liveHeadlineOf } from '../../../src/drawing/cluster/live/headline.ts'
+import { writeLiveHeadline } from '../../../src/drawing/cluster/live/headline.ts'
 import { nextStop } from '../../../src/drawing/cluster/live/timeouts.ts'
 import { conditionalLaws } from '../../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../../support/editedExamples.ts'
@@ -45,7 +45,7 @@ function expectSkipAsAnnounced(run, [first, second = first], applies): void {
   if (variants[0].activities.length === 0) return
   for (let n = 0; n < INSTANTS; n++) {
     const at = Math.floor((n * run.until) / INSTANTS)
-    const { details } = liveHeadlineOf(variants, at)
+    const { details } = writeLiveHeadline(variants, at)
     const times = [...details.matchAll(/in ([\d.,]+) s with/g)].map(([, s]) => 1000 * Number(s.replaceAll(',', '')))
     if (!details.startsWith('The next timeout') || times.length === 0) continue
     expect(Math.abs(nextStop(variants, at).at - at - Math.min(...times)), `${at}: ${details}`).toBeLessThan(

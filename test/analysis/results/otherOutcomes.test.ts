@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { describeNoFailure, otherOutcomesOf } from '../../../src/analysis/results/headline/otherOutcomes.ts'
-import { isProblem, measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure, isProblem } from '../../../src/analysis/results/measures.ts'
 import { isTested } from '../../../src/analysis/results/notes/untested.ts'
 import { countThatFits } from '../../../src/app/picture/headLine.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
@@ -17,7 +17,7 @@ test.each(sampledInputs(allPresets()))(
     const { measures } = labOf(scenario)
     for (const [variant, readings] of run.readings.entries()) {
       const outcomes = otherOutcomesOf(run, variant)
-      const named = [measureOf(run), ...outcomes.map(({ id }) => id)]
+      const named = [chooseMainMeasure(run), ...outcomes.map(({ id }) => id)]
       const problems = Object.keys(measures).filter((id) => isProblem(measures[id], readings[id]))
       expect(problems.filter((id) => !named.includes(id) && !named.includes(measures[id].partOf))).toEqual([])
       for (const { words } of outcomes) expect(words.join('')).not.toMatch(/(^| )0( |$)|^$/)

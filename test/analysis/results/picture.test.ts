@@ -1,7 +1,7 @@
 // What the first view of the timeline shows.
 
 import { expect, test } from 'vitest'
-import { chooseCompared, measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseCompared, chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { faultLaneOf, ownFaultLaneOf } from '../../../src/analysis/results/picture/faultLane.ts'
 import { shownLanes } from '../../../src/analysis/results/picture/shownLanes.ts'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
@@ -24,7 +24,7 @@ function firstView(scenario) {
   const groups = variants.map(({ group }) => group)
   const choice = {
     open,
-    measures: [measureOf(run)],
+    measures: [chooseMainMeasure(run)],
     allLanes: false,
     revealed: [],
     opened: undefined,
@@ -58,8 +58,8 @@ test.each(sampledInputs(allPresets()))(
     const { run, open, shown, range } = firstView(scenario)
     const faults = faultLaneOf(run, shown)
     const counted = shown.flatMap((group, variant) => {
-      const lane = ['elections', 'rebalances'].includes(measureOf(run)) && laneOf(group, measureOf(run))
-      if (lane) expect(marksOf(lane, 'dot')).toHaveLength(run.readings[variant][measureOf(run)].value)
+      const lane = ['elections', 'rebalances'].includes(chooseMainMeasure(run)) && laneOf(group, chooseMainMeasure(run))
+      if (lane) expect(marksOf(lane, 'dot')).toHaveLength(run.readings[variant][chooseMainMeasure(run)].value)
       return lane ? marksOf(lane, 'dot') : []
     })
     for (const { from, label } of [

@@ -3,10 +3,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { headlineOf, headlineText } from '../../../src/analysis/results/headline/headline.ts'
-import { toneOf } from '../../../src/analysis/results/headline/resultTone.ts'
+import { chooseResultTone } from '../../../src/analysis/results/headline/resultTone.ts'
 import { statedMeasures } from '../../../src/analysis/results/headline/topics.ts'
 import { variantNamesOf } from '../../../src/analysis/results/headline/variantNames.ts'
-import { comparedOf, measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure, comparedOf } from '../../../src/analysis/results/measures.ts'
 import { textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { extraTimerOf, questionAfterEdit, questionOf } from '../../../src/analysis/results/picture/pictureQuestion.ts'
@@ -114,7 +114,7 @@ test.each(sampledInputs(exampleIds.map(presetOf)))(
         for (const variant of run.readings.keys()) {
           // Only a wait that never ends has the color of a failure.
           const tones = run.readings[variant][picture.measure]?.isEndless ? ['bad'] : ['kernel', 'setting', 'plain']
-          expect.soft(tones, about).toContain(toneOf(run, picture.measure, variant))
+          expect.soft(tones, about).toContain(chooseResultTone(run, picture.measure, variant))
         }
     }
   },
@@ -123,7 +123,7 @@ test.each(sampledInputs(exampleIds.map(presetOf)))(
 describe('the question', () => {
   test('stays where a command chooses the most serious measure', () => {
     const run = example('killed-or-frozen', set('request.timeout.ms', 2000), set('delivery.timeout.ms', 3000))
-    expect([measureOf(run), measureOf({ ...run, question: undefined })]).toEqual(['outage', 'failed'])
+    expect([chooseMainMeasure(run), chooseMainMeasure({ ...run, question: undefined })]).toEqual(['outage', 'failed'])
     const losses = (of) => headlineOf(of, [0, 1]).linkedWords ?? []
     expect(losses(run)).toMatchObject([{ action: { measure: 'failed' } }])
     expect(textsOf(notesOf(run, [0, 1])).filter((text) => text.includes('fails to send'))).toEqual([])
@@ -142,7 +142,7 @@ describe('the question', () => {
     expect(healthy.question.isProvisional).toBe(true)
     const broken = edited(healthy, set('fault.1.length', 8000))
     expect(broken.question).toEqual({
-      measure: measureOf({ ...broken, question: undefined }),
+      measure: chooseMainMeasure({ ...broken, question: undefined }),
       timers: expect.arrayContaining(['fetch']),
     })
     expect(edited(broken, set('fault.1.length', 1)).question).toBe(broken.question)

@@ -4,7 +4,7 @@ import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { storyMomentOf } from '../../../src/analysis/results/shownMachine.ts'
 import { maxStepsIn, storyMeasureOf, storyOf } from '../../../src/analysis/results/story/story.ts'
 import { formatInstantColumn } from '../../../src/analysis/results/text/instantText.ts'
-import { chainOf, initialEvent } from '../../../src/analysis/results/view.ts'
+import { collectCauseEvents, initialEvent } from '../../../src/analysis/results/view.ts'
 import { partsOf } from '../../../src/analysis/results/waits/wait.ts'
 import { lengthOf, totalLengthOf } from '../../../src/base/core/range.ts'
 import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
@@ -52,7 +52,7 @@ test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_,
     if (reading?.value > 0 && (reading.row > 0 || parts.length > 0) && !reading.atLeast) expect(outcome).toBeDefined()
     if (!outcome) continue
     expect(rows).toContain(outcome.row)
-    if ([...chainOf(run, { variant, row: outcome.row }).rows].some((row) => hasKind(trace, row, FAULT)))
+    if ([...collectCauseEvents(run, { variant, row: outcome.row }).rows].some((row) => hasKind(trace, row, FAULT)))
       expect(steps.map(({ role }) => role)).toContain('fault')
     if (parts.length > 0) expect(outcome.at).toBe(parts.at(-1).to)
     for (const part of parts)

@@ -1,12 +1,12 @@
 // What ends the parts of a wait, and the words and colors that follow from it.
 
 import { expect, test } from 'vitest'
-import { cellAt } from '../../../src/analysis/results/counters.ts'
+import { describeMeasureAt } from '../../../src/analysis/results/counters.ts'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { partsWithin } from '../../../src/analysis/results/waits/wait.ts'
 import { withWaitColors } from '../../../src/analysis/results/waits/waitColors.ts'
 import { waitContextOf } from '../../../src/analysis/results/waits/waitContext.ts'
-import { endedPartsOf } from '../../../src/analysis/results/waits/waitEnds.ts'
+import { findPartEnds } from '../../../src/analysis/results/waits/waitEnds.ts'
 import { describeWait, waitSummaryOf } from '../../../src/analysis/results/waits/waitSummary.ts'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
@@ -41,7 +41,7 @@ test.each([
 ])('%s, variant %i: %s waits %s', (link, variant, id, text) =>
   expect(toPlainText(describeWait(waitSummaryOf(byLink(link), variant, id)))).toBe(text))
 
-const partsIn = (run) => waitsIn(run, 0).flatMap((wait) => endedPartsOf(wait, waitContextOf(run, 0)))
+const partsIn = (run) => waitsIn(run, 0).flatMap((wait) => findPartEnds(wait, waitContextOf(run, 0)))
 
 test.each(presets)('%s: with a longer timer, its part does not end as before', (id) => {
   const preset = latestScenario(id)
@@ -132,7 +132,7 @@ test.each([
   ['update', 'leaderless', 100, '0'],
   ['update', 'margin', 100, '300 ms'],
 ])('%s: the counter of %s at %i ms is "%s"', (link, id, at, text) =>
-  expect(cellAt(byLink(link), 0, id, at).value).toBe(text),
+  expect(describeMeasureAt(byLink(link), 0, id, at).value).toBe(text),
 )
 
 // biome-ignore format: a case is one line.

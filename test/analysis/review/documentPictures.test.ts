@@ -5,7 +5,7 @@ import { JSDOM } from 'jsdom'
 import { expect, test } from 'vitest'
 import { normalizeSpaces } from '../../../src/analysis/results/text/transcript.ts'
 import { drawnCaseOf, drawnRowsOf } from '../../../src/analysis/review/rowPicture.ts'
-import { cellOf } from '../../../src/analysis/review/words.ts'
+import { buildReviewCell } from '../../../src/analysis/review/words.ts'
 import { isSameCase } from '../../../src/analysis/trials/compare.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import '../../support/labs.ts'
@@ -16,7 +16,7 @@ import { mainMeasureOf } from '../../../src/analysis/review/shownRows.ts'
 import { runBand } from '../../../src/analysis/workers/runBand.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { loadAll } from '../../../src/base/scenario/labs.ts'
-import { reviewDocumentOf } from '../../../src/drawing/htmlFile/reviewDocument.ts'
+import { writeReviewDocument } from '../../../src/drawing/htmlFile/reviewDocument.ts'
 import { rowImagesOf } from '../../../src/drawing/image/rowImages.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../../support/smallSystem.ts'
@@ -25,7 +25,7 @@ await loadAll('review')
 
 async function documentOf(file) {
   const review = perform(reviewOf({ ...readSmallReview(fromValue(file).scenario), isQuick: true }))
-  const html = reviewDocumentOf(
+  const html = writeReviewDocument(
     review,
     { date: '2026-01-02', urlOf: () => undefined },
     await rowImagesOf(review, runBand),
@@ -73,9 +73,9 @@ test('each failing row has a picture, whose lanes have the figures of the review
       const { where, worstOf } = drawnCaseOf(review, drawn, measure)
       const cells = drawn.map(({ row }) => {
         const reading = row.sharedRuns.find((run) => isSameCase(run.where, where)).readings[measure]
-        return cellOf(review, { ...row, outcomes: { [measure]: { reading } } }, measure).text
+        return buildReviewCell(review, { ...row, outcomes: { [measure]: { reading } } }, measure).text
       })
-      expect(cells[drawn.indexOf(worstOf)]).toBe(cellOf(review, worstOf.row, measure).text)
+      expect(cells[drawn.indexOf(worstOf)]).toBe(buildReviewCell(review, worstOf.row, measure).text)
       // These labels come from the picture's own runs.
       const labels = [...figures[n].querySelectorAll('[clip-path] text')].map(textOf).join(' | ')
       for (const figure of cells.map(normalizeSpaces).filter((each) => each !== '0'))

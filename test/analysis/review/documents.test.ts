@@ -15,7 +15,7 @@ import type { Review } from '../../../src/analysis/review/types.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { toHtmlFile } from '../../../src/drawing/htmlFile/htmlFile.ts'
-import { reviewDocumentOf } from '../../../src/drawing/htmlFile/reviewDocument.ts'
+import { writeReviewDocument } from '../../../src/drawing/htmlFile/reviewDocument.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../../support/smallSystem.ts'
 
@@ -48,7 +48,7 @@ function withVariants(names: readonly string[], change = {}) {
 
 test('all formats have the same headings and sentences, and typed text stays text', () => {
   const [compared, given] = [withVariants([TYPED, 'B']), { ...options, notes: [TYPED] }]
-  const [markdown, html] = [marked(reviewMarkdownOf(compared, given)), reviewDocumentOf(compared, given, [])].map(
+  const [markdown, html] = [marked(reviewMarkdownOf(compared, given)), writeReviewDocument(compared, given, [])].map(
     bodyOf,
   )
   const parts = textsOf(html, 'h1, h2, h3, li')
@@ -82,7 +82,7 @@ test('a caveat of many rows is written once, and the rows refer to it', () => {
 })
 
 test('the changes come before the only table, and the limit to settings is said once', () => {
-  const body = bodyOf(reviewDocumentOf(review, options, []))
+  const body = bodyOf(writeReviewDocument(review, options, []))
   expect(textsOf(body, 'h2').slice(0, 2)).toEqual(['Changes', 'Results'])
   expect(textsOf(body, 'table')).toHaveLength(1)
   expect(body.textContent.match(/application’s code/g)).toHaveLength(1)
@@ -114,7 +114,7 @@ test.each(STATUSES.flatMap((today) => STATUSES.map((changed) => [today, changed]
 test('a wait is red only if it misses a requirement', () => {
   const { outcomes } = review.variants[0].rows[1]
   const missing = withVariants(['A'], { outcomes: { ...outcomes, outage: { ...outcomes.outage, status: 'fails' } } })
-  const isRed = (each) => bodyOf(reviewDocumentOf(each, options, [])).querySelector('rect.failed') !== null
+  const isRed = (each) => bodyOf(writeReviewDocument(each, options, [])).querySelector('rect.failed') !== null
   expect([review, missing].map(isRed)).toEqual([false, true])
 })
 
@@ -144,7 +144,7 @@ test('the HTML file has a bar and a link for each row, and is a scenario file', 
   const scenario = asReview(review.system)
   const html = toHtmlFile({
     scenario,
-    preview: reviewDocumentOf(review, options, []),
+    preview: writeReviewDocument(review, options, []),
     address: undefined,
     application: '',
   })
@@ -164,7 +164,7 @@ const textsInAllFormats = (each): string[] =>
   [
     reviewTextOf(each, options),
     bodyOf(marked(reviewMarkdownOf(each, options))).textContent,
-    bodyOf(reviewDocumentOf(each, options, [])).textContent,
+    bodyOf(writeReviewDocument(each, options, [])).textContent,
   ].map(oneLine)
 
 test('bars start together on one scale, and a wait that the changes alter has its earlier outline', () => {
@@ -177,7 +177,7 @@ test('bars start together on one scale, and a wait that the changes alter has it
   const barsOf = (after: number) => {
     const changes = { ...variant.changes, rows: withOutage(variant.changes.rows, after) }
     const variants = [{ ...variant, rows: withOutage(variant.rows, 40_000), changes }]
-    const rects = bodyOf(reviewDocumentOf({ ...review, variants }, options, [])).querySelector('.bar').children
+    const rects = bodyOf(writeReviewDocument({ ...review, variants }, options, [])).querySelector('.bar').children
     return [...rects].map((rect) => ['class', 'x', 'width'].map((name) => rect.getAttribute(name)))
   }
   expect(barsOf(40_000)).toEqual([[null, null, '79']])

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { candidatesIn, stepsOf, ValueSearch } from '../../../src/analysis/causes/valueSearch.ts'
 import { frameworkIds } from '../../../src/analysis/doctor/input/context.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
-import { appliedOf, ownerOf, withSteps } from '../../../src/analysis/results/applied.ts'
+import { appliedOf, applyValueChanges, ownerOf } from '../../../src/analysis/results/applied.ts'
 import { uniform } from '../../../src/base/core/random.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { fromLink, parse, toLink } from '../../../src/entry/library/index.ts'
@@ -52,7 +52,7 @@ test.each(frameworkFiles)('the reader finds each change in $title', (file) => {
     return chosen
   }
   for (const steps of [1, 0.5].map(generated).map(stepsOf)) {
-    const tested = withSteps(system, 0, steps)
+    const tested = applyValueChanges(system, 0, steps)
     const written = withLinesAt(file, appliedOf(tested, steps))
     const again = read(written)
     expect([simulatedIn(again.system), again.problems], written.text).toEqual([simulatedIn(tested), []])

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { reviewOf } from '../../../src/analysis/review/review.ts'
 import { harmsOf } from '../../../src/analysis/review/shownRows.ts'
-import { cellOf } from '../../../src/analysis/review/words.ts'
+import { buildReviewCell } from '../../../src/analysis/review/words.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -42,7 +42,7 @@ test('records fail until the run ends only if writes do not resume', () => {
     const [, row] = rows
     expect(row.outcomes.failed.reading.value).toBeGreaterThan(0)
     expect(row.outcomes.outage.reading.atLeast).toBeFalsy()
-    const texts = [...harmsOf(review, row).map(({ text }) => text), cellOf(review, row, 'failed').text]
+    const texts = [...harmsOf(review, row).map(({ text }) => text), buildReviewCell(review, row, 'failed').text]
     expect(texts.join()).not.toMatch(/until the run ends|no end/)
   })
   fc.assert(law, { numRuns: sampledRuns(3) })

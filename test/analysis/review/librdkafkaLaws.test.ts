@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
-import { appliedOf, withSteps } from '../../../src/analysis/results/applied.ts'
+import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { proposedIn } from '../../../src/analysis/review/proposal.ts'
 import { uniform } from '../../../src/base/core/random.ts'
 import { verdictOf } from '../../../src/base/kafka/librdkafka/verdict.ts'
@@ -98,7 +98,7 @@ test.each(cases(8))('each version accepts each line, and the files with it give 
   expect(ofClients.length).toBeGreaterThan(4)
   expect(offered.flatMap(({ settings }) => settings.map(({ id }) => id)).join()).not.toMatch(/Client|networkaddress/)
   for (const { settings } of ofClients) {
-    const tested = withSteps(system, 0, settings)
+    const tested = applyValueChanges(system, 0, settings)
     const written = files.map((file) => {
       const lines = appliedOf(tested, settings).flatMap(({ owner, lines }) =>
         file.owners.includes(owner) ? lines : [],

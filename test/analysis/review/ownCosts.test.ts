@@ -8,7 +8,7 @@ import { describeMove } from '../../../src/analysis/causes/effects.ts'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { ReviewWork, reviewOf } from '../../../src/analysis/review/review.ts'
 import { differsIn } from '../../../src/analysis/review/shownRows.ts'
-import { conditionOf } from '../../../src/analysis/review/words.ts'
+import { describeAsCondition } from '../../../src/analysis/review/words.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -41,9 +41,10 @@ test('each value that the list shows as worse is a cost, with its row', () => {
         if (!differsIn(review, id, row, changes.rows[n]) || is.value < was.value) continue
         const cost = changes.advice[0].costs.find(
           ({ text }) =>
-            text.includes(conditionOf(row.failure)) && text.includes(describeMove(review.system, { id, was, is })),
+            text.includes(describeAsCondition(row.failure)) &&
+            text.includes(describeMove(review.system, { id, was, is })),
         )
-        expect(cost?.measures, `${id} ${conditionOf(row.failure)}`).toEqual([id])
+        expect(cost?.measures, `${id} ${describeAsCondition(row.failure)}`).toEqual([id])
         named++
       }
   })

@@ -5,12 +5,12 @@ import '../../support/labs.ts'
 import '../../support/propertySeed.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { amountOf } from '../../../src/analysis/results/measures.ts'
+import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { withProposal } from '../../../src/analysis/review/proposal.ts'
 import { reviewOf } from '../../../src/analysis/review/review.ts'
 import { rowLanesOf } from '../../../src/analysis/review/rowLanes.ts'
-import { cellOf } from '../../../src/analysis/review/words.ts'
+import { buildReviewCell } from '../../../src/analysis/review/words.ts'
 import { runBand } from '../../../src/analysis/workers/runBand.ts'
 import { fromFile } from '../../../src/base/scenario/file.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -66,10 +66,10 @@ test('the picture of a side’s worst case has the figure that the list gives fo
             const { reading } = rows[n].outcomes[measure]
             const what = `${band.name}, ${rows[n].failure.id}, ${measure}`
             expect(band.run.readings[0][measure].value, what).toBe(reading.value)
-            const amount = amountOf(band.run, measure, 0)
+            const amount = formatMeasureAmount(band.run, measure, 0)
             if (reading.value > 0 && !reading.atLeast) {
               expect(groups[n].lanes[measures.indexOf(measure)].captions.join(), what).toContain(amount)
-              expect(amount, what).toContain(cellOf(review, rows[n], measure).text)
+              expect(amount, what).toContain(buildReviewCell(review, rows[n], measure).text)
             }
             expect(band.scenario.world.faults.map(({ at }) => at - band.delay)).toEqual(
               declared.world.faults.map(({ at }) => at),
@@ -101,7 +101,7 @@ test('a count has its wait beside it, which is the longest one if no run has tha
   const { groups } = lanesOf('failed')
   expect(groups[1].lanes.slice(0, 2).map(({ name }) => name)).toEqual(['Failed', 'Writes stop'])
   expect(groups[1].lanes[0].captions[0]).toBe('No records failed in this run')
-  expect(groups[1].lanes[1].captions[0]).toContain(cellOf(stall.review, stallRows[1], 'outage').text)
+  expect(groups[1].lanes[1].captions[0]).toContain(buildReviewCell(stall.review, stallRows[1], 'outage').text)
 })
 
 test('records that fail have a lane in place of a count of 0, and a required limit is a line', () => {

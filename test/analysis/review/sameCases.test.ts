@@ -10,7 +10,7 @@ import { RowComparison } from '../../../src/analysis/review/rowComparison.ts'
 import { bandOf, drawnCaseOf, drawnRowsOf } from '../../../src/analysis/review/rowPicture.ts'
 import { hasArrow } from '../../../src/analysis/review/shownRows.ts'
 import { Today } from '../../../src/analysis/review/today.ts'
-import { cellOf } from '../../../src/analysis/review/words.ts'
+import { buildReviewCell } from '../../../src/analysis/review/words.ts'
 import { keyOfCase } from '../../../src/analysis/trials/cases.ts'
 import { runBand } from '../../../src/analysis/workers/runBand.ts'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
@@ -148,7 +148,7 @@ test('a document has the figures and the arrows of the list, and none that a lim
     const shown = { ...variant, rows: [today], changes: { ...variant.changes, rows: [changed] } }
     const [, , { before, text }] = resultsTable(review, shown, [[]]).rows[0].cells
     const listed = (hasArrow(review, 'outage', today, changed) ? [today, changed] : [today]).map(
-      (row) => cellOf(review, row, 'outage').text,
+      (row) => buildReviewCell(review, row, 'outage').text,
     )
     expect([...(before?.text ?? []), ...text]).toEqual(listed)
     expect(Number.parseFloat(listed[0]) > 20, listed[0]).toBe(waits[0] > 20_000)

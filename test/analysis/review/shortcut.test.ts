@@ -1,6 +1,6 @@
 // The later runs of a full test can take the lab's shortcut, which has no consumers. A row's picture always has them.
 
-import { rowOf } from '../../../src/analysis/review/rowResult.ts'
+import { buildRowResult } from '../../../src/analysis/review/rowResult.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../support/labs.ts'
 import '../../support/propertySeed.ts'
@@ -51,7 +51,7 @@ test('a row’s picture has the figure of the list, also if the worst run comes 
     fc.property(...systems, (id, set, consumers, n) => {
       const { rowTest, scenario } = lateTestOf(id, ['partitions=3', `consumers=${consumers}`, ...set])
       perform(runJobs([{ check: rowTest, case: rowTest.cases.first(5)[n] }]))
-      const row = rowOf(rowTest, scenario, [])
+      const row = buildRowResult(rowTest, scenario, [])
       for (const measure of ['outage', 'failed', 'lost']) {
         const { run } = runBand(bandOf('Today', row.declared, row.outcomes[measure].where))
         expect(run.readings[0][measure].value, measure).toBe(row.outcomes[measure].reading.value)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scaleOfWaits, waitBarOf } from '../../../src/analysis/review/shownRows.ts'
+import { findWaitScaleMs, waitBarOf } from '../../../src/analysis/review/shownRows.ts'
 import { smallReview } from '../../support/smallReview.ts'
 
 test.each([
@@ -7,7 +7,7 @@ test.each([
   [[12, 40, 70, 364], 70],
 ])('waits of %j s have a scale of %i s', (seconds, scale) => {
   const rows = seconds.map((each) => ({ outcomes: { outage: { reading: { value: 1000 * each } } } }))
-  expect(scaleOfWaits({ system: smallReview, variants: [{ rows }] })).toBe(1000 * scale)
+  expect(findWaitScaleMs({ system: smallReview, variants: [{ rows }] })).toBe(1000 * scale)
 })
 
 test.each([

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { statedCostsOf } from '../../../src/analysis/causes/statedCosts.ts'
 import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
-import { appliedOf, withSteps } from '../../../src/analysis/results/applied.ts'
+import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, review, toLink } from '../../../src/entry/library/index.ts'
 import { withConfigurations } from '../../../src/labs/failover/review/configurations.ts'
@@ -100,7 +100,7 @@ test.each([
 ])('the cost of a shorter request timeout depends on the retries (%#)', (file, id, cost) => {
   const { system } = read(file)
   const steps = [{ input: inputOf(system, id), id, from: 30_000, to: 15_000 }]
-  expect(statedCostsOf(withSteps(system, 0, steps), steps)).toEqual([cost])
+  expect(statedCostsOf(applyValueChanges(system, 0, steps), steps)).toEqual([cost])
 })
 
 test('without retries, a shorter request timeout fails the call of an admin client', () => {
@@ -111,5 +111,5 @@ test('without retries, a shorter request timeout fails the call of an admin clie
     variants: [{ kafka: '3.9', config: { admin: { retries: 0 } } }],
   })
   const steps = [{ input: inputOf(scenario, id), id, from: 30_000, to: 15_000 }]
-  expect(statedCostsOf(withSteps(scenario, 0, steps), steps)).toEqual(['A slower request fails its call.'])
+  expect(statedCostsOf(applyValueChanges(scenario, 0, steps), steps)).toEqual(['A slower request fails its call.'])
 })

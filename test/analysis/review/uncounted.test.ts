@@ -14,7 +14,7 @@ import { rowNotesOf } from '../../../src/analysis/review/rowTexts.ts'
 import { holds } from '../../../src/analysis/trials/requirement.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
-import { reviewDocumentOf } from '../../../src/drawing/htmlFile/reviewDocument.ts'
+import { writeReviewDocument } from '../../../src/drawing/htmlFile/reviewDocument.ts'
 import '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
@@ -35,7 +35,9 @@ function reviewed(id, cluster, rest, isQuick = false) {
 
 const headlinesOf = (review): string[] => [headlineOf, shortHeadlineOf].map((of) => plain(toPlainText(of(review))))
 const documentsOf = (review): string[] =>
-  [reviewTextOf(review, options), reviewMarkdownOf(review, options), reviewDocumentOf(review, options, [])].map(plain)
+  [reviewTextOf(review, options), reviewMarkdownOf(review, options), writeReviewDocument(review, options, [])].map(
+    plain,
+  )
 
 test('each output says that a row holds although it misses a requirement, and why', () => {
   const anyTimeout = fc.constantFrom(31_000, 300_000)

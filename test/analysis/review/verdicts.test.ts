@@ -1,6 +1,6 @@
 // What could change a verdict is never only a note, and what cannot leaves the verdict alone. The statuses are model-labelled.
 
-import { cellOf } from '../../../src/analysis/review/words.ts'
+import { buildReviewCell } from '../../../src/analysis/review/words.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import { command } from '../../support/smallBudgetEntries.ts'
@@ -125,7 +125,7 @@ test('no run outlasts a poll interval of days, which matters only for reads', ()
 test('a loss that no run shows is not printed as 0', () => {
   const { scenario, required, failure } = rowOf(CRASH, 'acks=1', 'lost = 0')
   const outcomes = { lost: { reading: { value: 0 }, status: 'fails' } }
-  expect(cellOf({ system: scenario, requirements: required }, { outcomes, failure }, 'lost').text).toBe('some')
+  expect(buildReviewCell({ system: scenario, requirements: required }, { outcomes, failure }, 'lost').text).toBe('some')
 })
 
 const crowd = { partitions: 300, consumers: 60, rate: 2000 }

@@ -5,7 +5,7 @@ import { canBeWritten } from '../../../src/analysis/causes/targets.ts'
 import { candidatesIn } from '../../../src/analysis/causes/valueSearch.ts'
 import { diffOf } from '../../../src/analysis/doctor/input/diff.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
-import { appliedOf, withSteps } from '../../../src/analysis/results/applied.ts'
+import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { uniform } from '../../../src/base/core/random.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, toLink } from '../../../src/entry/library/index.ts'
@@ -50,7 +50,7 @@ function stepTo(system, id: string, to) {
 }
 
 const linesFor = (system, steps): string[] =>
-  appliedOf(withSteps(system, 0, steps), steps)
+  appliedOf(applyValueChanges(system, 0, steps), steps)
     .filter(({ owner }) => owner === 'consumers')
     .flatMap(({ lines }) => lines.filter((line) => line[0] !== '#'))
 
@@ -70,7 +70,7 @@ test.each(cases)('a proposal, read back by the rules of the wrapper, has the tes
   const proposals = [...offered, ownProposal].filter((steps) => linesFor(system, steps).length > 0)
   expect(proposals.length).toBeGreaterThan(4)
   for (const steps of proposals) {
-    const tested = withSteps(system, 0, steps).variants[0].config.cluster
+    const tested = applyValueChanges(system, 0, steps).variants[0].config.cluster
     const added = linesFor(system, steps).map((line) => line.split('='))
     const written = { ...settings, ...Object.fromEntries(added.map(([key, text]) => [key, Number(text) || text])) }
     const passed = passedToLibrdkafka(written)
@@ -83,7 +83,7 @@ test('a review says nothing of skipped records or of halving, and a line explain
   const { system, notes } = withConfigurations(parse(smallSystem([], { world })), [javascript({ [POLL]: 60_000 })])
   expect([...recommendedFor(system), ...notes].join()).not.toMatch(/offset\.store|half/)
   const steps = [stepTo(system, POLL, 45_000)]
-  expect(appliedOf(withSteps(system, 0, steps), steps)[0].lines).toEqual([
+  expect(appliedOf(applyValueChanges(system, 0, steps), steps)[0].lines).toEqual([
     '# In the options of consumer(), outside any kafkaJS block. Remove any earlier value.',
     '# The JavaScript client doubles this value, so librdkafka gets 45000.',
     `${POLL}=22500`,
@@ -92,7 +92,7 @@ test('a review says nothing of skipped records or of halving, and a line explain
 
 test('no change has a refused key, even if the scenario has another value for it than the wrapper', () => {
   const system = read(javascript({}))
-  const edited = withSteps(system, 0, [stepTo(system, STORE, 'true')])
+  const edited = applyValueChanges(system, 0, [stepTo(system, STORE, 'true')])
   expect([canBeWritten(system, [stepTo(edited, STORE, 'false')]), recommendedFor(edited).join()]).toEqual([
     false,
     expect.not.stringContaining(STORE),

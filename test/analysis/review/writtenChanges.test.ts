@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { candidatesIn, stepsOf, ValueSearch } from '../../../src/analysis/causes/valueSearch.ts'
 import { quickReport } from '../../../src/analysis/doctor/buildReport.ts'
 import { readInput } from '../../../src/analysis/doctor/input/read.ts'
-import { type Applied, appliedOf, withSteps } from '../../../src/analysis/results/applied.ts'
+import { type Applied, appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
 import { uniform } from '../../../src/base/core/random.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { fromLink, parse } from '../../../src/entry/library/index.ts'
@@ -80,7 +80,7 @@ test.each(systems)('the changes for %s can be written', (_, own) => {
     }),
   ).filter((chosen) => new ValueSearch(system, undefined).isAccepted(chosen))
   for (const steps of [...ends, ...mixed].map(stepsOf)) {
-    const tested = withSteps(system, 0, steps)
+    const tested = applyValueChanges(system, 0, steps)
     const applied = appliedOf(tested, steps)
     const written = withLines(files, applied)
     const again = read(written)

@@ -15,7 +15,7 @@ import { readSweepQuestion } from '../../../src/analysis/sweep/question.ts'
 import { roundedInward } from '../../../src/analysis/sweep/rangeWords.ts'
 import { scenarioOfRun } from '../../../src/analysis/sweep/runs.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
-import { delayBoundOf } from '../../../src/analysis/sweep/sides/longestDelay.ts'
+import { findDelayBound } from '../../../src/analysis/sweep/sides/longestDelay.ts'
 import { DELAY, FAILURE, inFailure, readSides, withBothSides } from '../../../src/analysis/sweep/sides/sides.ts'
 import { bestCompromiseOf, rangesOfRequirement, safeRangesOf, sweepOf } from '../../../src/analysis/sweep/sweep.ts'
 import { Cases } from '../../../src/analysis/trials/cases.ts'
@@ -51,7 +51,7 @@ test('a range is worded in values that lie inside it', () => {
 
 test('a pause is tested just before a heartbeat, which leaves 42 s of a session of 45 s', () => {
   const system = edited('my-crash.2')
-  const bound = perform(delayBoundOf(modelOf(system), system, readSides(system, { timeout: SESSION }), 45_000))
+  const bound = perform(findDelayBound(modelOf(system), system, readSides(system, { timeout: SESSION }), 45_000))
   expect(bound).toMatchObject({ outlasted: 42_000, harmful: 43_000 })
 })
 

@@ -12,7 +12,7 @@ import { verifyReportOf } from '../../../src/analysis/sweep/report.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
 import { formatLongestWait } from '../../../src/analysis/sweep/sides/answer/context.ts'
 import { stateNeeds } from '../../../src/analysis/sweep/sides/answer/prompt.ts'
-import { describeOtherSide, timeoutEditsOf } from '../../../src/analysis/sweep/sides/otherSide.ts'
+import { describeOtherSide, findTimeoutEdits } from '../../../src/analysis/sweep/sides/otherSide.ts'
 import { readSides, withBothSides } from '../../../src/analysis/sweep/sides/sides.ts'
 import { mainRangeOf } from '../../../src/analysis/sweep/sides/suggestion.ts'
 import { sweepOf } from '../../../src/analysis/sweep/sweep.ts'
@@ -108,7 +108,7 @@ test.each([
     /^Drawback: if a connection is dropped silently, a record now waits 6\d s instead of 3\d s\.$/,
   ],
 ])('in %s, %s has its other side', (link, set, sentence) => {
-  const [edit] = timeoutEditsOf(edited(link, set), edited(link))
+  const [edit] = findTimeoutEdits(edited(link, set), edited(link))
   expect(normalizeSpaces(perform(describeOtherSide(modelOf(edit.after), edit)))).toMatch(sentence)
 })
 

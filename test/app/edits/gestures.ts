@@ -1,6 +1,6 @@
 // Lists what a user can do to the page's scenario in one gesture, and does it through the page's own store.
 
-import { barFieldsOf } from '../../../src/app/scenario/inputs/barFields.ts'
+import { chooseBarFields } from '../../../src/app/scenario/inputs/barFields.ts'
 import { sliderRangeOf } from '../../../src/app/scenario/inputs/InputSlider.tsx'
 import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
 import { shownInputsOf } from '../../../src/app/scenario/inputs/shownInputs.ts'
@@ -14,8 +14,8 @@ import { editSteps } from '../../../src/app/steps/editSteps.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { removeFaults, updateFaults } from '../../../src/base/scenario/edit/faultGroups.ts'
-import { kindsToAdd, preselectedSubjectOf, usualKindsOf } from '../../../src/base/scenario/faultChoices.ts'
-import { faultSubjectsOf } from '../../../src/base/scenario/faultSubjects.ts'
+import { filterUsualKinds, kindsToAdd, preselectSubject } from '../../../src/base/scenario/faultChoices.ts'
+import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { formatInputValue, parseInput } from '../../../src/base/scenario/inputs/input.ts'
 import { setInput } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
@@ -35,8 +35,8 @@ function changedFaults(): UserEdit[] {
   const bars = [sharedLane, ...groups.flatMap(({ lanes }) => lanes)].flatMap((lane) => lane?.bars ?? [])
   return bars.flatMap(({ faults, label }) => {
     const current = scenario.world.faults[faults[0]].kind
-    const offered = faultSubjectsOf(scenario).find(({ kinds }) => kinds.includes(current))?.kinds ?? [current]
-    const kinds = usualKindsOf(labOf(scenario), offered, current).filter((kind) => kind !== current)
+    const offered = listFaultSubjects(scenario).find(({ kinds }) => kinds.includes(current))?.kinds ?? [current]
+    const kinds = filterUsualKinds(labOf(scenario), offered, current).filter((kind) => kind !== current)
     const bar = `fault ${faults[0] + 1} (${label})`
     const changes = kinds.map((kind) => ({
       name: `Change ${bar}: ${commandOf(scenario, kind)}`,
@@ -53,8 +53,8 @@ function addedFaults(): UserEdit[] {
   closeFaultMenu()
   if (!request) return []
   const { site, at } = request
-  const subject = preselectedSubjectOf(scenario, site, at)
-  return usualKindsOf(labOf(scenario), kindsToAdd(scenario, site, subject, at)).map((kind) => ({
+  const subject = preselectSubject(scenario, site, at)
+  return filterUsualKinds(labOf(scenario), kindsToAdd(scenario, site, subject, at)).map((kind) => ({
     name: `Add a fault to ${subject.name} at ${at / 1000} s: ${commandOf(scenario, kind)}`,
     perform: () => edit((before) => addFault(before, { kind, node: 0, ...subject.fields, at, on: true })),
   }))
@@ -75,7 +75,7 @@ function movedSliders(): UserEdit[] {
   const { scenario } = draft
   const drawn = comparedIn(run, view.chosen.compared).filter((variant) => variant !== undefined)
   const shown = shownInputsOf(scenario, layOutInputs(scenario).rows)
-  const sliders = barFieldsOf(shown, scenario, drawn, WINDOW_WIDTH).filter(({ input }) => sliderRangeOf(input))
+  const sliders = chooseBarFields(shown, scenario, drawn, WINDOW_WIDTH).filter(({ input }) => sliderRangeOf(input))
   return sliders.flatMap(({ input, variants, isSplit }) => {
     const [least, most] = sliderRangeOf(input)
     const now = Number(input.get(scenario, variants[0]) ?? most)

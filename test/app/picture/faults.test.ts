@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import { faultActionsOf } from '../../../src/app/picture/faults.ts'
+import { createFaultActions } from '../../../src/app/picture/faults.ts'
 import { firstRevision } from '../../support/firstPreset.ts'
 
 const { scenario } = firstRevision
 const withFaults = (...faults: object[]) => ({ ...scenario, world: { ...scenario.world, faults } })
 const fault = { at: 1000, until: 3000, kind: 'black hole', node: 0, on: true }
 const run = { scenario: withFaults(fault), until: 9000, traces: [] }
-const actionsWith = (edits: object | undefined) => faultActionsOf(() => ({ edits, run }), vi.fn())
+const actionsWith = (edits: object | undefined) => createFaultActions(() => ({ edits, run }), vi.fn())
 
 const bar = { at: 1000, until: 3000, lasts: true }
 const moved = { scenario: () => withFaults({ ...fault, at: 2000 }) }

@@ -3,7 +3,7 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import { StrictMode } from 'react'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { keyRowOf } from '../../../src/analysis/results/view.ts'
+import { findKeyEvent } from '../../../src/analysis/results/view.ts'
 import { FaultMenu } from '../../../src/app/faults/FaultMenu.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { navigateToScenario } from '../../../src/app/state/addressBar.ts'
@@ -77,7 +77,7 @@ test('the head of a drawn variant has its other outcomes, and the other variants
 
 test('a figure selects its event, and its causes are the chain', () => {
   fireEvent.click(document.querySelector('.result-button'))
-  const row = keyRowOf(shown(), 0, 'metadata')
+  const row = findKeyEvent(shown(), 0, 'metadata')
   const causes = modelOf(four).events.causes(shown().traces[0], row, four, 0)
   expect(appState().view.chosen.selected).toEqual({ variant: 0, row })
   expect(liveView.get().chain).toEqual({ group: 0, rows: new Set([row, ...causes.map((cause) => cause.row)]) })

@@ -2,7 +2,7 @@ import { fireEvent, render, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { TimerHelpPanel } from '../../../src/app/timer/TimerHelpPanel.tsx'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
-import { helpOf } from '../../../src/base/scenario/helpOfTimer.ts'
+import { writeHelpOfTimer } from '../../../src/base/scenario/helpOfTimer.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { editedPreset, modelOf } from '../../support/run.ts'
@@ -18,7 +18,7 @@ test.each(ordinaryCases(Math.max(sampledRuns(20), 5)))('each timer of %s has a w
     const { container, unmount } = render(
       <TimerHelpPanel {...{ scenario, variant }} timer={timer.id} grips={{ set: (change) => changes.push(change) }} />,
     )
-    const help = helpOf(scenario, variant, timer)
+    const help = writeHelpOfTimer(scenario, variant, timer)
     expect(container.querySelector('h2').textContent).toBe(timer.name)
     for (const term of ['Starts', 'Stops', 'If it expires']) expect(textAfter(term), timer.id).toMatch(/\w/)
     expect(plain(textAfter('In the log'))).toBe(plain(help.log))

@@ -2,7 +2,7 @@
 
 import { fireEvent, render, screen } from '@testing-library/react'
 import { describe, expect, test } from 'vitest'
-import { addressOfFigure, figureAt } from '../../../src/analysis/learn/figures/address.ts'
+import { addressOfFigure, parseFigureAddress } from '../../../src/analysis/learn/figures/address.ts'
 import { contentsOf, scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../../src/analysis/learn/figures/figures.ts'
 import { openedFigure } from '../../../src/analysis/learn/figures/state.ts'
@@ -35,13 +35,13 @@ describe.each(figures)('$id', (figure) => {
     expect(new Set(ids).size).toBe(ids.length)
     for (const { id, name, keys } of figure.others) {
       const state = openedFigure(figure, id)
-      expect(figureAt(addressOfFigure(state))).toEqual({ state, problems: [] })
+      expect(parseFigureAddress(addressOfFigure(state))).toEqual({ state, problems: [] })
       for (const query of [name, ...keys]) {
-        const opened = timerMatchesOf(query).map(({ address }) => figureAt(address).state)
+        const opened = timerMatchesOf(query).map(({ address }) => parseFigureAddress(address).state)
         expect(opened.map((each) => `${each.figure.id} ${each.timer}`)).toContain(`${figure.id} ${id}`)
       }
       for (const key of keys) {
-        const { state, problems } = figureAt(`learn/${key}`)
+        const { state, problems } = parseFigureAddress(`learn/${key}`)
         const other = state.figure.others.find((each) => each.id === state.timer)
         expect(problems).toEqual([])
         expect(other ? other.keys.includes(key) : state.figure.keys[key] === state.timer, key).toBe(true)

@@ -1,6 +1,6 @@
 import { act, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { figureAt } from '../../../src/analysis/learn/figures/address.ts'
+import { parseFigureAddress } from '../../../src/analysis/learn/figures/address.ts'
 import { newestReleaseOf, scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures, figureWithKey } from '../../../src/analysis/learn/figures/figures.ts'
 import { searchGroups } from '../../../src/app/presets/search.ts'
@@ -15,7 +15,7 @@ function openedBy(query: string): string[] {
   openLab()
   return searchGroups(query, 'client', pages)[0].entries.map((entry) => {
     entry.open?.()
-    const { state, problems } = figureAt(usePanels.getState().learn ?? 'learn/nothing')
+    const { state, problems } = parseFigureAddress(usePanels.getState().learn ?? 'learn/nothing')
     return problems[0] ?? `${state.figure.id} ${state.timer}`
   })
 }

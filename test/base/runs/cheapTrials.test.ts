@@ -4,10 +4,10 @@ import { expect, test } from 'vitest'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { Cases } from '../../../src/analysis/trials/cases.ts'
 import { CaseCheck, runJobs } from '../../../src/analysis/trials/check.ts'
-import { absenceOf } from '../../../src/analysis/trials/requirement.ts'
+import { requireAbsence } from '../../../src/analysis/trials/requirement.ts'
 import { KnownTrials } from '../../../src/base/runs/knownTrials.ts'
 import { extendAttempt, finish, isSettled, Runner } from '../../../src/base/runs/outcome.ts'
-import { attemptsOf, runTrials } from '../../../src/base/runs/trials.ts'
+import { runTrialAttempts, runTrials } from '../../../src/base/runs/trials.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { dice, randomSetup, randomSetupWithConsumers, seeds } from '../../labs/failover/random.ts'
@@ -64,7 +64,7 @@ test('a trial that ends when its system has recovered reports the same problems 
   let early = 0
   for (let seed = 1; seed <= sampledRuns(300) || (early < 3 && seed <= 300); seed++) {
     const trial = trialOf(setupOf(seed))
-    const short = finish(attemptsOf(engine, trial))
+    const short = finish(runTrialAttempts(engine, trial))
     if (short.until === trial.plan.until) continue
     const runner = new Runner(engine, trial.plan, trial.plan.inputs, { isOnlyMeasured: true })
     const whole = finish(extendAttempt(runner, finish(runner.runFor(trial.plan.until))))
@@ -82,7 +82,7 @@ test.each(seeds(sampledRuns(20)))('system %i: if all runs are equal, narrowing i
   // With a deadline near the outage, only some timings fail.
   const deadline = delivery(run(setup).values.outage + below(4000))
   const { scenario } = read({ ...setup, until: 'auto', config: { ...config, ...deadline } })
-  const check = new CaseCheck(new Cases(model, scenario), [absenceOf(scenario, 'failed')])
+  const check = new CaseCheck(new Cases(model, scenario), [requireAbsence(scenario, 'failed')])
   perform(runJobs(check.first()))
   perform(check.testFully([]))
   const [{ failed, worst }] = check.tallies

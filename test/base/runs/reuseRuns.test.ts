@@ -1,7 +1,7 @@
 import { reusingRuns } from '../../../src/analysis/workers/reuseRuns.ts'
 import { runRequest } from '../../../src/analysis/workers/runRequest.ts'
 import { finish } from '../../../src/base/runs/outcome.ts'
-import { planOf } from '../../../src/base/runs/plan.ts'
+import { compilePlan } from '../../../src/base/runs/plan.ts'
 import { setSetting } from '../../../src/base/scenario/edit/edit.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
@@ -21,7 +21,7 @@ test.each(['c1.two-dead.3', 'c1.frozen.1', 'c1.retries.3'])(
       [9000, 60_000],
     ].map(([timeout, until]) => {
       const edited = setSetting(scenario, 1, 'request.timeout.ms', timeout)
-      const request = { kind: 'run', id: 1, plan: { ...planOf(model, edited, { extend: false }), until } }
+      const request = { kind: 'run', id: 1, plan: { ...compilePlan(model, edited, { extend: false }), until } }
       begin.mockClear()
       const [reused, fresh] = [reusingRuns({ ...plain, begin }, request, Infinity), plain].map((engine) =>
         finish(runRequest(engine, request)),

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { uniform } from '../../../src/base/core/random.ts'
 import { finish, Runner, reachesLimit } from '../../../src/base/runs/outcome.ts'
-import { planOf } from '../../../src/base/runs/plan.ts'
+import { compilePlan } from '../../../src/base/runs/plan.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { inputsOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
@@ -41,7 +41,7 @@ function randomCase(lab, seed) {
     scenario = set(scenario, [0], Math.min(Math.max(value, bounds.min), bounds.max))
   }
   try {
-    const plan = planOf(partOf(lab, 'model'), parse(scenario, { onWarning() {} }), { rowLimit: 60_000 })
+    const plan = compilePlan(partOf(lab, 'model'), parse(scenario, { onWarning() {} }), { rowLimit: 60_000 })
     // A group has long timeouts, and skips time in a long run.
     const scale = lab === 'groups' ? pick([1, 1, 8, 30]) : 1
     return { plan, lengths: [1 + below(20_000), 20_001 + below(50_000), 70_001 + below(scale * 100_000)] }

@@ -20,7 +20,7 @@ import { componentOf, labOf } from '../../../src/base/scenario/labs.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { linkParamsOf } from '../../../src/base/scenario/link/params.ts'
 import { inputFromParams } from '../../../src/base/scenario/link/readParams.ts'
-import { readWas, writeWas } from '../../../src/base/scenario/link/was.ts'
+import { readLinkedBaseline, writeBaselineText } from '../../../src/base/scenario/link/was.ts'
 import { withoutMigration } from '../../../src/base/scenario/parse/clients.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
@@ -115,7 +115,9 @@ describe.each(numbers)('generated scenario %i', (n) => {
     expect(changes.map(({ id }) => id)).toEqual(['producerClient'])
     const unnamed = (of?: Scenario) => of?.variants.map(({ name: _, ...variant }) => variant)
     expect(unnamed(changes[0].reset(scenario))).toEqual(unnamed(was))
-    expect(unnamed(readWas({ ...scenario, view: { was: writeWas(was, scenario) } }))).toEqual(unnamed(was))
+    expect(unnamed(readLinkedBaseline({ ...scenario, view: { was: writeBaselineText(was, scenario) } }))).toEqual(
+      unnamed(was),
+    )
   })
 
   test('opens with `targets`, whatever Java accepts, and then parses to itself', () => {

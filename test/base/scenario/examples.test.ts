@@ -7,7 +7,7 @@ import { notesOf } from '../../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { cardResultOf } from '../../../src/app/presets/card.ts'
 import cards from '../../../src/app/presets/cards.json'
-import { barFieldsOf } from '../../../src/app/scenario/inputs/barFields.ts'
+import { chooseBarFields } from '../../../src/app/scenario/inputs/barFields.ts'
 import { layOutInputs, panelInputsOf } from '../../../src/app/scenario/inputs/layout.ts'
 import { withCurrentWording } from '../../../src/base/scenario/currentWording.ts'
 import { allPresets, presetOf, questionsOf } from '../../../src/base/scenario/findPreset.ts'
@@ -66,7 +66,7 @@ function slidersOf({ scenario, compare = [0, 1] }: Preset, width: number) {
     rows.map(({ id }) => id),
   )
   const shown = rows.map(({ id, groups }) => ({ input: inputs.get(id), groups }))
-  return barFieldsOf(shown, scenario, compare, width)
+  return chooseBarFields(shown, scenario, compare, width)
 }
 
 test.each(ids)('the first slider of %s is a drawn timer, or else what it compares, also on a phone', (id) => {

@@ -2,7 +2,7 @@
 // and fails the test when it is no longer needed.
 
 import { describe, expect, test } from 'vitest'
-import { chooseCompared, measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseCompared, chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { settingValue } from '../../../src/analysis/results/settingValue.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { allPresets, firstPresetOf, isLive, presetOf } from '../../../src/base/scenario/findPreset.ts'
@@ -117,7 +117,7 @@ test('the shown run is typical, or the question states its condition', () => {
     ({ id, scenario }) => {
       if (labOf(scenario).steps || skipped.includes(id) || !tested.includes(id)) return true
       const shown = runOf(scenario)
-      const [measure, pair] = [measureOf(shown), chooseCompared(shown)]
+      const [measure, pair] = [chooseMainMeasure(shown), chooseCompared(shown)]
       const variants = pair.map((index) => scenario.variants[index])
       const others = Array.from({ length: SEEDS }, (_, i) => runOf({ ...scenario, variants, seed: i + 1 }).readings)
       // It is within 10% of the middle half of the seeds.

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { ACK_TIMEOUT_KEY } from '../../../src/base/kafka/settings/librdkafkaKeys.ts'
 import { fromValue, toFile } from '../../../src/base/scenario/file.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
-import { readWas } from '../../../src/base/scenario/link/was.ts'
+import { readLinkedBaseline } from '../../../src/base/scenario/link/was.ts'
 import { describeProblem, Reader } from '../../../src/base/scenario/parse/reader.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withInputs } from '../../../src/entry/cli/setOption.ts'
@@ -107,7 +107,7 @@ describe('request.timeout.ms', () => {
 
   test('is Java’s in the `was` of an old link', () => {
     const { scenario } = inherited({ 'request.timeout.ms': 2000 })
-    const was = readWas({ ...scenario, view: { was: 'v1.max.block.ms:7 v1.request.timeout.ms:9000' } })
+    const was = readLinkedBaseline({ ...scenario, view: { was: 'v1.max.block.ms:7 v1.request.timeout.ms:9000' } })
     expect(was?.variants[0].config.cluster).toEqual({ 'socket.timeout.ms': 9000 })
   })
 

@@ -1,7 +1,7 @@
 // Checks the latest revisions of the presets that have several. The lessons of each lab check the earlier ones.
 
 import { expect, test } from 'vitest'
-import { measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import { presetOf, sourcePresetOf, withSourcePreset } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -48,7 +48,7 @@ test.each<[id: string, shown: string, next: Change, after: string]>([
   ['slow-batch', '302s 304s', set('max.poll.interval.ms', 360_000), '330s 330s'],
 ])('%s shows %s, and its thing to try has the stated effect', (id, shown, next, after) => {
   const scenario = presetScenario(id, id === 'kafka-1555-two-failures' ? 3 : 2)
-  const measure = measureOf(runOf(scenario))
+  const measure = chooseMainMeasure(runOf(scenario))
   expect([resultsOf(scenario, measure), resultsOf(next(scenario), measure)]).toEqual([shown, after])
 })
 

@@ -7,11 +7,11 @@ import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { memoizeByValue } from '../../../src/base/core/memoize.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { faultKindOf } from '../../../src/base/scenario/faultFields.ts'
-import { faultSubjectsOf } from '../../../src/base/scenario/faultSubjects.ts'
+import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { describeNode } from '../../../src/drawing/cluster/describe.ts'
-import { liveHeadlineOf } from '../../../src/drawing/cluster/live/headline.ts'
-import { stateReader } from '../../../src/drawing/cluster/state.ts'
+import { writeLiveHeadline } from '../../../src/drawing/cluster/live/headline.ts'
+import { createClusterStateReader } from '../../../src/drawing/cluster/state.ts'
 import { longest } from '../../../src/drawing/cluster/words.ts'
 import { clusterIn } from '../../support/cardLaws.ts'
 import { runOf } from '../../support/run.ts'
@@ -22,7 +22,7 @@ const instants = arrayOf(110, (n) => FAULT_AT + 4 * n * n)
 /** What is shown at some instants after each usual fault of each process. */
 const screensOf = memoizeByValue((id) => {
   const base = presetOf(id).scenario
-  const faults = faultSubjectsOf(base)
+  const faults = listFaultSubjects(base)
     .filter((subject) => /[12]$/.test(subject.id))
     .flatMap(({ fields, kinds }) => kinds.map((kind) => ({ kind, node: 0, ...fields, at: FAULT_AT, on: true })))
     .filter(({ kind }) => faultKindOf(base, kind).usual)
@@ -30,9 +30,9 @@ const screensOf = memoizeByValue((id) => {
   return faults.flatMap((fault) => {
     const scenario = addFault({ ...base, variants: base.variants.slice(-1), until: 60_000 }, fault)
     const [run, cluster] = [runOf(scenario), clusterIn(scenario)]
-    const stateAt = stateReader(cluster)
+    const stateAt = createClusterStateReader(cluster)
     return instants.map((at) => {
-      const headline = liveHeadlineOf([{ name: id, activities: cluster.activities }], at)
+      const headline = writeLiveHeadline([{ name: id, activities: cluster.activities }], at)
       const timer = cluster.activities.map((each) => each.stateAt(at).wait).find(Boolean)?.timer
       const { nodes } = stateAt(at, {})
       return {

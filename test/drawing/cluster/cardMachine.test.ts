@@ -12,8 +12,8 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { allPresets, isLive } from '../../../src/base/scenario/findPreset.ts'
 import { describeNode } from '../../../src/drawing/cluster/describe.ts'
 import { drawCluster } from '../../../src/drawing/cluster/picture.ts'
-import { stateReader } from '../../../src/drawing/cluster/state.ts'
-import { STILL } from '../../../src/drawing/cluster/stillCursor.ts'
+import { createClusterStateReader } from '../../../src/drawing/cluster/state.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../../src/drawing/cluster/stillCursor.ts'
 import { longest } from '../../../src/drawing/cluster/words.ts'
 import { palettes } from '../../../src/drawing/svg/palette.ts'
 import { brokerFaults } from '../../../src/labs/shared/client/faults.ts'
@@ -70,7 +70,7 @@ const ofLibrdkafka = [
 ]
 
 test('librdkafka has its own states', () =>
-  expect(drawnIn(stateReader(clusterIn(ofLibrdkafka[0].scenario))(0, {})).names).toEqual([
+  expect(drawnIn(createClusterStateReader(clusterIn(ofLibrdkafka[0].scenario))(0, {})).names).toEqual([
     'DOWN',
     'CONNECT',
     'APIVERSION_QUERY',
@@ -80,12 +80,12 @@ test('librdkafka has its own states', () =>
 describe.each([...sampledInputs(presets), ...ofLibrdkafka])('$id', ({ id, scenario }) => {
   test('with any faults, the state that is drawn is that of the trace, and nothing overlaps', () => {
     for (const each of arrayOf(sampledRuns(2), (n) => caseOf(scenario, id, n, { kinds }))) {
-      const [trace, stateAt] = [runOf(each.scenario).traces[0], stateReader(each.cluster)]
+      const [trace, stateAt] = [runOf(each.scenario).traces[0], createClusterStateReader(each.cluster)]
       const changes = rowsOfKind(trace, STATE)
         .slice(0, 20)
         .map((row) => timeOfRow(trace, row))
       const states = [...new Set([...changes, ...each.instants.filter((_, n) => n % 3 === 0)])].map((at) =>
-        stateAt(at + STILL, {}),
+        stateAt(at + STILL_CURSOR_OFFSET_MS, {}),
       )
       for (const state of states) expectStateOfTrace(trace, state)
       const flaws = states.filter((_, n) => n % 8 === 0).flatMap((state) => flawsOf([state, state]))
@@ -99,7 +99,7 @@ describe.each([...sampledInputs(presets), ...ofLibrdkafka])('$id', ({ id, scenar
     if (compared[1] === undefined || isLive(scenario)) return
     const at = contrastMomentOf(run, compared) ?? snapshotOf(run, { url: undefined, date: '' }).cursor
     const [first, second] = compared.map((variant) =>
-      stateReader(clusterIn(scenario, variant))(at, {}).nodes.map((node) => describeNode(node, at)),
+      createClusterStateReader(clusterIn(scenario, variant))(at, {}).nodes.map((node) => describeNode(node, at)),
     )
     expect(first, `at ${at} ms`).not.toEqual(second)
   })
@@ -113,7 +113,7 @@ test.each([
   const run = withLanes(runOf(scenario))
   const at = contrastMomentOf(run, comparedOf(run))
   expect(Math.abs(at - near)).toBeLessThan(200)
-  const states = comparedOf(run).map((variant) => stateReader(clusterIn(scenario, variant))(at, {}))
+  const states = comparedOf(run).map((variant) => createClusterStateReader(clusterIn(scenario, variant))(at, {}))
   expect(states.map(drawnIn)).toMatchObject(
     [palette.kernel, palette.config].map((color) => ({ from, to: 'DISCONNECTED', color, names: { length: count } })),
   )

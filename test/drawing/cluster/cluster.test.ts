@@ -4,7 +4,7 @@ import { detailsOf } from '../../../src/app/cluster/details.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { addFault, setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
 import { endFaults } from '../../../src/base/scenario/edit/faultGroups.ts'
-import { faultSubjectsOf, faultsInForce } from '../../../src/base/scenario/faultSubjects.ts'
+import { faultsInForce, listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { labOf, partOf } from '../../../src/base/scenario/labs.ts'
 import { limits } from '../../../src/base/scenario/limits.ts'
@@ -13,8 +13,8 @@ import { describeNode } from '../../../src/drawing/cluster/describe.ts'
 import { fitStage } from '../../../src/drawing/cluster/fit.ts'
 import { advance, scheduleOf } from '../../../src/drawing/cluster/pace.ts'
 import { drawCluster } from '../../../src/drawing/cluster/picture.ts'
-import { stateReader } from '../../../src/drawing/cluster/state.ts'
-import { STILL } from '../../../src/drawing/cluster/stillCursor.ts'
+import { createClusterStateReader } from '../../../src/drawing/cluster/state.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../../src/drawing/cluster/stillCursor.ts'
 import { longest } from '../../../src/drawing/cluster/words.ts'
 import { palettes } from '../../../src/drawing/svg/palette.ts'
 import { parse } from '../../../src/entry/library/index.ts'
@@ -28,8 +28,8 @@ function clusterOf(scenario, variant = 0) {
   const trace = run.traces[variant]
   const { builder } = partOf(scenario.lab, 'engine').lanes(trace, run.model.compile(scenario, variant))
   const cluster = buildCluster(run, variant, buildLanes(builder))
-  const read = stateReader(cluster)
-  return { run, trace, cluster, stateAt: (at, choice = {}) => read(at + STILL, choice) }
+  const read = createClusterStateReader(cluster)
+  return { run, trace, cluster, stateAt: (at, choice = {}) => read(at + STILL_CURSOR_OFFSET_MS, choice) }
 }
 
 const preset = (id) => allPresets().find((each) => each.id === id).scenario
@@ -45,7 +45,7 @@ function act(scenario, actions, label) {
 }
 
 function breakAt(scenario, site, kind, at) {
-  const { fields, kinds } = faultSubjectsOf(scenario).find(({ id }) => id === site.subjects[0])
+  const { fields, kinds } = listFaultSubjects(scenario).find(({ id }) => id === site.subjects[0])
   expect(kinds).toContain(kind)
   return addFault(scenario, { kind, node: 0, ...fields, ...site.link, at, on: true })
 }
@@ -153,7 +153,7 @@ describe('a zone that fails', () => {
     expect(flawsOf([state])).toEqual([])
     const offered = state.nodes.flatMap((node) => detailsOf(run, 0, { node }, at).site?.subjects ?? [])
     expect(
-      faultSubjectsOf(run.scenario).filter(({ id }) => /^(broker|zone) /i.test(id) && !offered.includes(id)),
+      listFaultSubjects(run.scenario).filter(({ id }) => /^(broker|zone) /i.test(id) && !offered.includes(id)),
     ).toEqual([])
   })
 })

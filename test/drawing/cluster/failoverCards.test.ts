@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { sum } from '../../../src/base/core/sum.ts'
 import { rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
-import { faultSubjectsOf } from '../../../src/base/scenario/faultSubjects.ts'
+import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { allPresets, presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { StorySoFar } from '../../../src/drawing/cluster/live/storySoFar.ts'
 import { ASKED } from '../../../src/simulation/client/trace/producerEvents.ts'
@@ -158,7 +158,7 @@ test('a large cluster has few cards, which count all partitions and can break ea
     .flatMap((node) => [node, ...(node.members ?? [])])
     .flatMap(({ site }) => site?.subjects ?? [])
   expect(
-    faultSubjectsOf(scenario)
+    listFaultSubjects(scenario)
       .map(({ id }) => id)
       .filter((id) => !offered.includes(id)),
   ).toEqual(['cluster'])

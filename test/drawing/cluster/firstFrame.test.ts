@@ -5,7 +5,7 @@ import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
 import { headContentOf } from '../../../src/analysis/results/headline/heads.ts'
 import { hasAmount } from '../../../src/analysis/results/headline/readingWords.ts'
 import { statedMeasures, topicsOf } from '../../../src/analysis/results/headline/topics.ts'
-import { amountOf } from '../../../src/analysis/results/measures.ts'
+import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { faultLaneOf } from '../../../src/analysis/results/picture/faultLane.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { hasSteps } from '../../../src/analysis/results/steps/stepRun.ts'
@@ -18,8 +18,8 @@ import { buildCluster } from '../../../src/drawing/cluster/build.ts'
 import { describeNode } from '../../../src/drawing/cluster/describe.ts'
 import { fitStage } from '../../../src/drawing/cluster/fit.ts'
 import { leastHeight } from '../../../src/drawing/cluster/picture.ts'
-import { stateReader } from '../../../src/drawing/cluster/state.ts'
-import { STILL } from '../../../src/drawing/cluster/stillCursor.ts'
+import { createClusterStateReader } from '../../../src/drawing/cluster/state.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../../src/drawing/cluster/stillCursor.ts'
 import { sheetOf } from '../../../src/drawing/image/sheet.ts'
 import { timelineBlock } from '../../../src/drawing/image/timeline.ts'
 import { flawsOf } from '../../support/cardPictures.ts'
@@ -37,7 +37,9 @@ const snapshotFor = memoize((scenario) => {
 function framesOf(scenario, at = snapshotFor(scenario).cursor) {
   const run = snapshotFor(scenario)
   const variants = run.compared.filter((variant) => variant !== undefined)
-  return variants.map((variant) => stateReader(buildCluster(run, variant, run.groups[variant]))(at + STILL, {}))
+  return variants.map((variant) =>
+    createClusterStateReader(buildCluster(run, variant, run.groups[variant]))(at + STILL_CURSOR_OFFSET_MS, {}),
+  )
 }
 
 test.each(sampledInputs(allPresets()))('nothing in the cluster of $id overlaps or is cut', ({ scenario }) => {
@@ -72,7 +74,7 @@ test.each(compared)('the timeline of $id has the figures of its headline', ({ sc
     run.compared.flatMap((variant) => {
       const reading = run.readings[variant][id]
       const { value, noun, isEndless } = reading
-      const figure = noun ? formatNumber(value) : amountOf(run, id, variant)
+      const figure = noun ? formatNumber(value) : formatMeasureAmount(run, id, variant)
       return value > 0 && hasAmount(run.scenario, reading) && !isEndless && !labels.includes(figure)
         ? `${id}: ${figure}`
         : []

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { milestonesIn } from '../../../src/analysis/results/story/milestones.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
-import { faultSubjectsOf } from '../../../src/base/scenario/faultSubjects.ts'
+import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { describeFault } from '../../../src/base/scenario/faultTexts.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
@@ -13,7 +13,7 @@ import { runOf, withLanes } from '../../support/run.ts'
 const systems = allPresets().filter(({ id }) => id.startsWith('break-'))
 
 test.each(systems)('in $id, whatever "Kill it" hits is killed', ({ scenario: base }) => {
-  const offers = faultSubjectsOf(base).flatMap(({ kinds, fields }) =>
+  const offers = listFaultSubjects(base).flatMap(({ kinds, fields }) =>
     kinds
       .filter((kind) => labOf(base).faults[kind].usual?.[0] === 'Kill it')
       .map((kind) => ({ kind, node: 0, ...fields })),

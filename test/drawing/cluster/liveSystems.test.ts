@@ -5,7 +5,7 @@ import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { firstRowFrom, kindOf, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { addFault, updateFault } from '../../../src/base/scenario/edit/edit.ts'
 import { faultKindOf } from '../../../src/base/scenario/faultFields.ts'
-import { faultSubjectsOf } from '../../../src/base/scenario/faultSubjects.ts'
+import { listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { allPresets, presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { run } from '../../../src/entry/library/index.ts'
 import { sampledInputs } from '../../support/sample.ts'
@@ -27,7 +27,7 @@ describe.each(allPresets().filter(({ invitation }) => invitation))('$id', ({ sce
     )
   })
 
-  const faults = faultSubjectsOf(scenario)
+  const faults = listFaultSubjects(scenario)
     .filter(({ id }) => !/[3BC]$/.test(id))
     .flatMap(({ id, fields, kinds }) =>
       kinds.filter((kind) => faultKindOf(scenario, kind).usual).map((kind) => [id, kind, fields]),

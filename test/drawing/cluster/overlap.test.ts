@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
-import { stateReader } from '../../../src/drawing/cluster/state.ts'
-import { STILL } from '../../../src/drawing/cluster/stillCursor.ts'
+import { createClusterStateReader } from '../../../src/drawing/cluster/state.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../../src/drawing/cluster/stillCursor.ts'
 import { caseOf } from '../../support/cardLaws.ts'
 import { cardsIn, flawsOfCards, picturesOf } from '../../support/cardPictures.ts'
 import { latestScenario } from '../../support/run.ts'
@@ -32,11 +32,11 @@ test.each([
 ])('with %s, no card moves, no text overlaps or is cut, and no line crosses a card', (name, base, until) => {
   const flaws = arrayOf(sampledRuns(4), (n) => {
     const { cluster, instants } = caseOf(base, name, n, { until })
-    const stateAt = stateReader(cluster)
+    const stateAt = createClusterStateReader(cluster)
     // Every other case has the room of 1 of 2 variants.
     const frames = instants
       .filter((_, nth) => nth % 8 === 0)
-      .map((at) => picturesOf(Array(1 + (n % 2)).fill(stateAt(at + STILL, {}))))
+      .map((at) => picturesOf(Array(1 + (n % 2)).fill(stateAt(at + STILL_CURSOR_OFFSET_MS, {}))))
     const places = frames.map((pictures) =>
       pictures
         .flatMap(cardsIn)

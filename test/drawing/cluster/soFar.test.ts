@@ -8,10 +8,10 @@ import { actingMachine } from '../../../src/analysis/results/shownMachine.ts'
 import { milestonesIn } from '../../../src/analysis/results/story/milestones.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { faultKindOf } from '../../../src/base/scenario/faultFields.ts'
-import { faultSubjectsOf, isLasting } from '../../../src/base/scenario/faultSubjects.ts'
+import { isLasting, listFaultSubjects } from '../../../src/base/scenario/faultSubjects.ts'
 import { allPresets, invitationAt, presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { buildCluster } from '../../../src/drawing/cluster/build.ts'
-import { liveHeadlineOf } from '../../../src/drawing/cluster/live/headline.ts'
+import { writeLiveHeadline } from '../../../src/drawing/cluster/live/headline.ts'
 import { phasesWithin } from '../../../src/drawing/cluster/live/phases.ts'
 import { StorySoFar } from '../../../src/drawing/cluster/live/storySoFar.ts'
 import { lengthForTimeouts, nextStop } from '../../../src/drawing/cluster/live/timeouts.ts'
@@ -33,7 +33,7 @@ function systemOf(healthy, faults, until = 150_000) {
     }
   })
   const shownAt = (at) => {
-    const headline = liveHeadlineOf(variants, at, invitationAt(scenario, at))
+    const headline = writeLiveHeadline(variants, at, invitationAt(scenario, at))
     return {
       headline,
       answer: `${headlineText(headline)}. ${headline.details}`,
@@ -53,7 +53,7 @@ function stopsOf({ milestones }, after = 0) {
 
 describe.each(allPresets().filter(({ invitation }) => invitation))('$id', ({ scenario, invitation }) => {
   const anyKind = fc.constantFrom(
-    ...faultSubjectsOf(scenario).flatMap(({ fields, kinds }) =>
+    ...listFaultSubjects(scenario).flatMap(({ fields, kinds }) =>
       kinds.filter((kind) => faultKindOf(scenario, kind).usual).map((kind) => ({ kind, ...fields })),
     ),
   )

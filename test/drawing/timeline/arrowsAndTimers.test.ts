@@ -7,7 +7,7 @@ import { type Axis, axisLayoutOf, axisOf } from '../../../src/drawing/timeline/a
 import { hitTest, markOfRow } from '../../../src/drawing/timeline/hitTest.ts'
 import { type GroupBox, layoutOf } from '../../../src/drawing/timeline/layout.ts'
 import { arrowTracksOf } from '../../../src/drawing/timeline/marks/arrow.ts'
-import { arrowPathOf, pathFractionAt } from '../../../src/drawing/timeline/marks/arrowPath.ts'
+import { findArrowPath, pathFractionAt } from '../../../src/drawing/timeline/marks/arrowPath.ts'
 import { type MessageChoice, withShownMessages } from '../../../src/drawing/timeline/shownMessages.ts'
 import { laneGroupOf, lanesAt, type MarkSpec, readLabel } from '../../support/lanes.ts'
 
@@ -46,24 +46,24 @@ const statesOf = (lane: number) => box.lanes[lane]?.states ?? { top: 0, height: 
 
 describe('the path of an arrow', () => {
   test('runs from the near edge of one row of states to that of the other', () => {
-    expect(arrowPathOf(box, 1, 3)).toMatchObject({
+    expect(findArrowPath(box, 1, 3)).toMatchObject({
       startY: statesOf(1).top + statesOf(1).height,
       endY: statesOf(3).top,
     })
-    expect(arrowPathOf(box, 3, 1)).toMatchObject({
+    expect(findArrowPath(box, 3, 1)).toMatchObject({
       startY: statesOf(3).top,
       endY: statesOf(1).top + statesOf(1).height,
     })
   })
 
   test('has its label in the first gap that it crosses', () => {
-    expect(arrowPathOf(box, 1, 3)?.labelLane).toBe(1)
-    expect(arrowPathOf(box, 3, 1)?.labelLane).toBe(2)
+    expect(findArrowPath(box, 1, 3)?.labelLane).toBe(1)
+    expect(findArrowPath(box, 3, 1)?.labelLane).toBe(2)
     for (const lane of [1, 2]) expect(box.lanes[lane]?.rows.words).toBeDefined()
   })
 
   test('to its own lane starts and ends below the state row', () => {
-    const course = arrowPathOf(box, 2, 2)
+    const course = findArrowPath(box, 2, 2)
     expect(course?.startY).toBe(course?.endY)
   })
 })
@@ -88,7 +88,7 @@ describe('a lane of a node', () => {
 
 /** The event under the point at fraction `share` of an arrow's path, offset by `by` pixels. */
 function rowAlong(from: number, to: number, lane: number, other: number, share: number, by = 0): number | undefined {
-  const course = arrowPathOf(box, lane, other)
+  const course = findArrowPath(box, lane, other)
   if (!course) return undefined
   const y = course.startY + (course.endY - course.startY) * share
   return hitTest([three], layout, axis, from + (to - from) * share + by, y)?.row
@@ -104,7 +104,7 @@ describe('a pointer', () => {
   ])('%s', (_, row, place) => expect(rowAlong(...place)).toBe(row))
 
   test('hits the state row where an arrow passes behind it', () => {
-    const course = arrowPathOf(box, 3, 1)
+    const course = findArrowPath(box, 3, 1)
     const y = statesOf(2).top + 5
     const x = 400 + 100 * (course ? pathFractionAt(course, y) : 0)
     expect(hitTest([three], layout, axis, x, y)?.row).toBe(900)
@@ -123,7 +123,7 @@ describe('the head of an arrow', () => {
     ),
   }))
   const group: LaneGroup = { ...three, lanes: arriving }
-  const course = arrowPathOf(box, 1, 3)
+  const course = findArrowPath(box, 1, 3)
   const at = (share: number) => {
     const y = (course?.startY ?? 0) + ((course?.endY ?? 0) - (course?.startY ?? 0)) * share
     return hitTest([group], layout, axis, 100 + 40 * share, y)

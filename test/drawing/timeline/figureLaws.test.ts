@@ -5,7 +5,7 @@ import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
 import { contentsOf, releasesOf, scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../../src/analysis/learn/figures/figures.ts'
 import { limitOf } from '../../../src/analysis/results/picture/captionSlots.ts'
-import { gripActionsOf } from '../../../src/app/picture/grips.ts'
+import { createGripActions } from '../../../src/app/picture/grips.ts'
 import { toSvg } from '../../../src/drawing/image/svg.ts'
 import { nextGesture } from '../../../src/drawing/timeline/editGesture.ts'
 import { drawPicture } from '../../support/drawnPicture.ts'
@@ -154,7 +154,7 @@ test('if the expiries of a session leave no room, only its limit covers some of 
 test('the grip of a setting that Kafka raises has the value in force, and says why it goes no lower', () => {
   const { scenario } = edited('producer', 'offline', { 'request.timeout.ms': 130_000 })
   const changes = []
-  const actions = gripActionsOf(() => ({ grips: { set: (change) => changes.push(change) }, drawn: scenario }))
+  const actions = createGripActions(() => ({ grips: { set: (change) => changes.push(change) }, drawn: scenario }))
   const key = 'delivery.timeout.ms'
   expect(actions.settingOf(0, key)).toMatchObject({
     value: 130_005,

@@ -1,7 +1,7 @@
 // What the lanes of results and timers say in single cases. pictureLaws.test.ts has what holds for all examples.
 
 import { expect, test } from 'vitest'
-import { shownPeriodsOf } from '../../../src/analysis/results/picture/shownPeriods.ts'
+import { chooseShownPeriods } from '../../../src/analysis/results/picture/shownPeriods.ts'
 import { tones } from '../../../src/base/core/lanes/lane.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -111,7 +111,7 @@ test.each([
   ['a later expiry before a period with time left', '0-9 40-50', '40-50'],
 ])('for a wait from 0 to 20 ms, a lane draws %s', (_, given, drawn) => {
   const all = given.split(' ').map((each) => period(each.split('-').map(Number)))
-  const { periods } = shownPeriodsOf(
+  const { periods } = chooseShownPeriods(
     {},
     all,
     { form: 'wait', marks: [{ from: 0, to: 20, row: -1 }], deciding: new Set(), involved: new Set() },

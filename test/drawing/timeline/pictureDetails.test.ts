@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { explanationLinesOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { withNonBreakingSpaces } from '../../../src/app/controls/RichTextView.tsx'
-import { barFieldsOf } from '../../../src/app/scenario/inputs/barFields.ts'
+import { chooseBarFields } from '../../../src/app/scenario/inputs/barFields.ts'
 import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { cursorTime, outlinedEvent, shownMachine, shownStep } from '../../../src/app/state/view/view.ts'
@@ -79,7 +79,7 @@ test('the period of a call names the input that decides it', () => {
 test('2 settings with a list of choices stay together in the input bar', () => {
   const scenario = scenarioOf('my-deploy')
   const shown = layOutInputs(scenario).rows.map(({ id, groups }) => ({ input: inputOf(scenario, id), groups }))
-  expect(barFieldsOf(shown, scenario, [0], 1100).map(({ input }) => input.id)).toContain('group.instance.id')
+  expect(chooseBarFields(shown, scenario, [0], 1100).map(({ input }) => input.id)).toContain('group.instance.id')
 })
 
 test('the number that ends a sentence stays with its noun', () =>

@@ -4,14 +4,14 @@ import { expect, test } from 'vitest'
 import { timelineLanesOf } from '../../../src/analysis/results/picture/timelineLanes.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { isStepBased } from '../../../src/analysis/results/text/instantText.ts'
-import { gripActionsOf } from '../../../src/app/picture/grips.ts'
+import { createGripActions } from '../../../src/app/picture/grips.ts'
 import { acceptedValue } from '../../../src/app/picture/timerValues.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { settingInput } from '../../../src/base/scenario/inputs/settings.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { axisLayoutOf, axisOf } from '../../../src/drawing/timeline/axis/axis.ts'
-import { gripEndsOf, timerEndsOf } from '../../../src/drawing/timeline/grips/timerEnds.ts'
+import { chooseGripEnds, listTimerEnds } from '../../../src/drawing/timeline/grips/timerEnds.ts'
 import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
 import { variantsOf } from '../../support/pictures.ts'
 import { sampledInputs } from '../../support/sample.ts'
@@ -26,8 +26,8 @@ function unfolded(scenario: Scenario) {
   const own = variantsOf(run).map(({ group }) => group)
   const { groups } = timelineLanesOf(run, own, { open: [...own.keys()], allTimers: true })
   const axis = axisOf(axisLayoutOf([], run.until), { from: 0, to: run.until }, 900)
-  const ends = timerEndsOf(groups, layoutOf(groups), axis)
-  return { run, groups, ends, grips: gripEndsOf(ends, axis) }
+  const ends = listTimerEnds(groups, layoutOf(groups), axis)
+  return { run, groups, ends, grips: chooseGripEnds(ends, axis) }
 }
 
 const endsOf = (link: string) => unfolded(presetOf(link))
@@ -38,7 +38,7 @@ test.each(sampledInputs(timedPresets).map(({ link, scenario }) => [link, scenari
   'each timer of %s whose limit is drawn has a grip, with the value of a setting that its variant has',
   (_, scenario) => {
     const { ends, grips } = unfolded(scenario)
-    const actions = gripActionsOf(() => ({ grips: { set: () => undefined }, drawn: scenario }))
+    const actions = createGripActions(() => ({ grips: { set: () => undefined }, drawn: scenario }))
     const hasGrip = (end) => grips.some(({ group, lane }) => group === end.group && lane === end.lane)
     // A call's timeout argument can be empty, and is then set in the form.
     const canBeSet = ({ group, setting }) => actions.settingOf(group, setting) ?? inputOf(scenario, setting)?.timeoutOf

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
-import { measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
 import { editedPreset } from '../../support/run.ts'
@@ -51,5 +51,5 @@ const cases: [preset: string, variant: number, values: object, words: string, me
 test.each(cases)('%s explains variant %i with %o: %s', (preset, variant, values, words, measure) => {
   const scenario = editedPreset(preset, values)
   const run = runScenario(variantAlone(scenario, variant))
-  expect(writtenExplanationOf(run, 0, measure ?? measureOf(run))?.text).toContain(words)
+  expect(writtenExplanationOf(run, 0, measure ?? chooseMainMeasure(run))?.text).toContain(words)
 })

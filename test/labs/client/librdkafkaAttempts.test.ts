@@ -8,7 +8,7 @@ import { arrayOf } from '../../../src/base/core/arrays.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { fieldOf, rowsOfKind, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
-import { phasesOf } from '../../../src/labs/client/lanes/connectionPhases.ts'
+import { listConnectionPhases } from '../../../src/labs/client/lanes/connectionPhases.ts'
 import { stateLane } from '../../../src/labs/client/lanes/state.ts'
 import { CONNECT } from '../../../src/simulation/client/trace/events.ts'
 import { integer, scenarioWith, seeds } from '../../support/client/librdkafkaCases.ts'
@@ -29,7 +29,11 @@ const silentCluster = (kinds: readonly string[], hasHealthy = true) => ({
 
 function stateSpansOf(scenario): { from: number; to: number; text: string }[] {
   const [trace] = runOf(scenario).traces
-  const { labels, tracks } = stateLane(phasesOf(trace, runInputOf(scenario, 0).world, []), trace.until, 'client')
+  const { labels, tracks } = stateLane(
+    listConnectionPhases(trace, runInputOf(scenario, 0).world, []),
+    trace.until,
+    'client',
+  )
   const [{ from: start, to: end, label }] = tracks
   return [...start].map((from, n) => ({ from, to: end[n], text: writeLabel(labels[label[n]]) }))
 }

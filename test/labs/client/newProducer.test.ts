@@ -11,7 +11,7 @@ import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
 import { firstMetadataRow } from '../../../src/labs/shared/client/results/headlineEvent.ts'
-import { producerIdRowsOf } from '../../../src/labs/shared/client/results/producerId.ts'
+import { findProducerIdEvents } from '../../../src/labs/shared/client/results/producerId.ts'
 import { runningTimers } from '../../support/client/lanes.ts'
 import { outcomeText } from '../../support/client/outcome.ts'
 import { fault } from '../../support/client/scenario.ts'
@@ -24,7 +24,7 @@ const running = { ...presetScenario('two-dead-of-three'), seed: 4, until: 30_000
 const twoDead = setWorld(running, { workload: { kind: 'send', newProducer: true } })
 
 const arrivals = (trace: Trace) =>
-  [firstMetadataRow(trace), producerIdRowsOf(trace).received].map((row) => row >= 0 && timeOfRow(trace, row))
+  [firstMetadataRow(trace), findProducerIdEvents(trace).received].map((row) => row >= 0 && timeOfRow(trace, row))
 
 function texts(scenario: Scenario): string[] {
   const run = runOf(scenario)
@@ -69,7 +69,7 @@ test('every event has a sentence and causes, and the ID has a lane', () => {
   fc.assert(
     fc.property(anyNewProducer, (scenario) => {
       const trace = traceOf(scenario)
-      const causes = producerIdRowsOf(trace).steps.flatMap((row) => causesOf(trace, row))
+      const causes = findProducerIdEvents(trace).steps.flatMap((row) => causesOf(trace, row))
       const all = [
         ...texts(scenario),
         ...causes.map(({ description }) => toPlainText(description)),

@@ -4,7 +4,7 @@ import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
 import { rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { describeFault } from '../../../src/base/scenario/faultTexts.ts'
 import { realFailover } from '../../../src/entry/cli/confirm/failover.ts'
-import { obstaclesOf } from '../../../src/entry/cli/confirm/obstacles.ts'
+import { listRealRunObstacles } from '../../../src/entry/cli/confirm/obstacles.ts'
 import { fromLink, toLink } from '../../../src/entry/library/index.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { controllerStatesOf } from '../../../src/labs/failover/results/controllerStates.ts'
@@ -84,7 +84,7 @@ test('a real run kills a separate controller, but cannot drop its packets', () =
   const [killed, cutOff] = [kill({ until: 9000 }), cut()].map((each) => {
     const scenario = scenarioOf({ latency: 1, service: 1, workload: { activeController: 2 }, faults: [each] })
     const plan = realFailover.planOf(scenario, 0, 30_000)
-    return { plan, obstacles: obstaclesOf(scenario, 0, realFailover, plan, '4.4.0') }
+    return { plan, obstacles: listRealRunObstacles(scenario, 0, realFailover, plan, '4.4.0') }
   })
   expect(killed.plan.controllers).toEqual({ count: 3, active: 1, areCombined: false })
   expect(killed.plan.steps).toEqual([

@@ -1,7 +1,7 @@
 // Checks what each preset suggests to try, and that headlines stay true after edits.
 
 import { expect, test } from 'vitest'
-import { figureOf } from '../../../src/analysis/results/measures.ts'
+import { formatMeasureFigure } from '../../../src/analysis/results/measures.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import type { Value } from '../../../src/base/kafka/settings/types.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
@@ -148,5 +148,5 @@ test.each([
   ['endless-rebalances', /^356 s unread in the longest gap$/],
   ['consumer-crash', /^\d+ s unread$/],
 ])('the unread time of %s says whether there are other gaps', (id, expected) =>
-  expect(figureOf(runOf(presetScenario(id)), 'unread', 0)).toMatch(expected),
+  expect(formatMeasureFigure(runOf(presetScenario(id)), 'unread', 0)).toMatch(expected),
 )

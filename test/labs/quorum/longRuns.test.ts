@@ -6,7 +6,7 @@ import { instant, ms } from '../../../src/base/core/time.ts'
 import { CHUNK_SIZE } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/quorum/engine.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
-import { withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
+import { listLeaderlessGaps } from '../../../src/labs/quorum/results/workingLeader.ts'
 import { quorumBehaviors } from '../../../src/simulation/quorum/input/behavior.ts'
 import type { QuorumWorld } from '../../../src/simulation/quorum/input/world.ts'
 import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
@@ -43,7 +43,7 @@ test('each cut is read a few times, however many elections there are', () => {
   const before = cuts.reads()
   const elections = electionsOf(trace, world)
   expect(elections.length).toBeGreaterThan(100)
-  expect(withoutWorkingLeader(trace, world).length).toBeGreaterThan(0)
+  expect(listLeaderlessGaps(trace, world).length).toBeGreaterThan(0)
   expect(cuts.reads() - before).toBeLessThan(5 * cuts.list.length)
 })
 

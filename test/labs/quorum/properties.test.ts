@@ -15,7 +15,7 @@ import { describeElectionReason, electionsOf } from '../../../src/labs/quorum/re
 import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
 import { leadershipsOf, quorumHistory } from '../../../src/labs/quorum/results/history.ts'
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
-import { leaderlessTime, withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
+import { leaderlessTime, listLeaderlessGaps } from '../../../src/labs/quorum/results/workingLeader.ts'
 import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/simulation/quorum/input/behavior.ts'
 import {
   messageKinds,
@@ -137,7 +137,7 @@ test('the times without a leader and with several lie inside the run, and apart'
       expect(to).toBeLessThanOrEqual(trace.until)
     }
     // The time without a working leader includes the time without any leader.
-    const idle = withoutWorkingLeader(trace, world)
+    const idle = listLeaderlessGaps(trace, world)
     for (const { from, to } of none) expect(idle.some((each) => each.from <= from && to <= each.to)).toBe(true)
     expect(leaderlessTime(trace, world)).toBeGreaterThanOrEqual(totalLengthOf(none))
     expect(leaderlessTime(trace, world)).toBeLessThanOrEqual(trace.until)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { tones } from '../../../src/base/core/lanes/lane.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { quorumWorldOf } from '../../../src/labs/quorum/results/variantWorlds.ts'
-import { withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
+import { listLeaderlessGaps } from '../../../src/labs/quorum/results/workingLeader.ts'
 import { expectTimerLaws, timerCases } from '../../support/timerLaws.ts'
 
 test.each(timerCases('quorum'))('the periods and the roles of %s agree with its results', (_, scenario) => {
@@ -13,7 +13,7 @@ test.each(timerCases('quorum'))('the periods and the roles of %s agree with its 
       const { timer, deadline, endedAt, routine } = periods.find(({ endRow }) => endRow === margin.row)
       expect([timer, Math.max(0, deadline - endedAt), routine]).toEqual(['fetch', margin.value, undefined])
     }
-    const gaps = withoutWorkingLeader(run.traces[variant], quorumWorldOf(scenario, variant))
+    const gaps = listLeaderlessGaps(run.traces[variant], quorumWorldOf(scenario, variant))
     const workingInGaps = state.tracks.flatMap(({ from, to, tone }) =>
       [...from].filter(
         (at, i) => ['leads', 'healthy'].includes(tones[tone[i]]) && gaps.some((gap) => gap.from < to[i] && at < gap.to),

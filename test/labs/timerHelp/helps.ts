@@ -3,7 +3,7 @@
 import { releaseById } from '../../../src/base/kafka/releases.ts'
 import { hasClient } from '../../../src/base/kafka/settings/settings.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
-import { helpOf } from '../../../src/base/scenario/helpOfTimer.ts'
+import { writeHelpOfTimer } from '../../../src/base/scenario/helpOfTimer.ts'
 import { componentOf, labOf, partOf } from '../../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { clientRolesOf } from '../../../src/base/scenario/variantClients.ts'
@@ -33,7 +33,7 @@ export const helps = [...ofPresets, ...inEachRelease, ...withLibrdkafka].flatMap
       isLibrdkafka: clients?.producer === 'librdkafka',
       version: releaseById(kafka).settingsRelease,
       timer,
-      help: helpOf(scenario, variant, timer),
+      help: writeHelpOfTimer(scenario, variant, timer),
     })),
   ),
 )

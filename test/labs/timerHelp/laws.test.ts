@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { diagnosisOf } from '../../../src/analysis/diagnose/diagnosis.ts'
 import { readLog } from '../../../src/analysis/diagnose/readLog.ts'
 import { compareReadings, thresholds } from '../../../src/analysis/results/compare.ts'
-import { measureOf } from '../../../src/analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../src/analysis/results/measures.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { withoutPrefix } from '../../../src/base/kafka/settings/consumerKeys.ts'
 import { librdkafkaKeyOf } from '../../../src/base/kafka/settings/librdkafkaKeys.ts'
@@ -55,7 +55,7 @@ describe('in an example, changing its timer improves the result', () => {
     expect(scenario.lab).toBe(lab)
     const input = inputOf(scenario, timersIn(scenario, variant).find(({ id }) => id === timer).input)
     const before = runScenario(scenario)
-    const id = measure ?? measureOf(before)
+    const id = measure ?? chooseMainMeasure(before)
     const isBetterWith = (factor: number): boolean => {
       const value = Math.round(Number(input.get(scenario, variant)) * (side === 'tooShort' ? factor : 1 / factor))
       const { readings } = runScenario(setInput(scenario, input, [variant], value))

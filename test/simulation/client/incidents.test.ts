@@ -7,7 +7,7 @@ import type { Fault } from '../../../src/base/scenario/faults.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
 import { model } from '../../../src/labs/client/requests/model.ts'
 import { produceWorkload, sendAt } from '../../../src/labs/client/requests/presets/parts.ts'
-import { leaderHeadlineRow } from '../../../src/labs/shared/client/results/headlineEvent.ts'
+import { findLeaderWaitEnd } from '../../../src/labs/shared/client/results/headlineEvent.ts'
 import type { ClientWorkload, ConsumerCall } from '../../../src/labs/shared/client/scenario/types.ts'
 import type { ConsumerMethod } from '../../../src/simulation/client/input/consumerMethods.ts'
 import { BLOCKED, UNBLOCKED } from '../../../src/simulation/client/trace/events.ts'
@@ -129,5 +129,5 @@ describe('a producer', () => {
 
 test('a connection to the bootstrap address is no connection to a leader with a wrong address', () => {
   const trace = run({ kind: 'leader', node: 0 }, [fault('wrong address')], '4.4')
-  expect(leaderHeadlineRow(trace, 'broker 1')).toBe(-1)
+  expect(findLeaderWaitEnd(trace, 'broker 1')).toBe(-1)
 })

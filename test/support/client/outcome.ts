@@ -1,7 +1,7 @@
 // A client's run on one line, for tables of cases.
 
 import { stateReading } from '../../../src/analysis/results/headline/readingWords.ts'
-import { amountOf } from '../../../src/analysis/results/measures.ts'
+import { formatMeasureAmount } from '../../../src/analysis/results/measures.ts'
 import { columnIdsOf } from '../../../src/analysis/results/table.ts'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
 import { capitalize } from '../../../src/base/core/text/grammar.ts'
@@ -17,7 +17,7 @@ export function readingsText(scenario: Scenario): string {
     .flatMap((id) => {
       const reading = run.readings[0][id]
       if (!reading || reading.severity === 'none') return []
-      return `${capitalize(stateReading(scenario, reading, amountOf(run, id, 0)))}.`
+      return `${capitalize(stateReading(scenario, reading, formatMeasureAmount(run, id, 0)))}.`
     })
     .join(' ')
 }

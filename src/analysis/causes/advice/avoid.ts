@@ -8,16 +8,16 @@ import type { Measure, Reading } from '../../../base/core/measure.ts'
 import type { Experiment, Measurement } from '../../../base/runs/trial.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { endingOf } from '../../results/compare.ts'
+import { rankEnding } from '../../results/compare.ts'
 import { isProblem } from '../../results/measures.ts'
 import { MARGIN, type Remedy } from '../../results/remedy.ts'
 import type { Case } from '../../trials/cases.ts'
 import { passes } from '../../trials/check.ts'
 import type { Baseline } from '../../trials/compare.ts'
 import { faultsOf } from '../../trials/faults.ts'
-import { firstFix } from '../../trials/fix.ts'
-import { absenceOf, holds } from '../../trials/requirement.ts'
-import { goalOf, isRaised, type TriedChange } from '../change.ts'
+import { findFirstFix } from '../../trials/fix.ts'
+import { holds, requireAbsence } from '../../trials/requirement.ts'
+import { isRaised, type TriedChange, toFixGoal } from '../change.ts'
 import { COMPARED_CASES, type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
 import { describeVerification, withMargin } from './margin.ts'
 
@@ -36,7 +36,7 @@ export function* findAvoidingOption(
   const problem = findProblemToAvoid(baseline, remedy)
   if (!problem) return undefined
   const { id: problemId, where } = problem
-  const absence = absenceOf(scenario, problemId)
+  const absence = requireAbsence(scenario, problemId)
 
   function* screens(option: TriedChange): Experiment<boolean> {
     const [{ measured }] = yield [baseline.cases.trialOf(where, withMargin(option.scenario))]
@@ -60,7 +60,7 @@ export function* findAvoidingOption(
     const doesLargestHelp = yield* screens(options[options.length - 1])
     if (!doesLargestHelp) return undefined
   }
-  const fix = yield* firstFix(baseline, options, { ...goalOf(remedy), screens, confirms })
+  const fix = yield* findFirstFix(baseline, options, { ...toFixGoal(remedy), screens, confirms })
   const move = fix?.moves.find(({ id }) => id === problemId)
   if (!fix || !move) return undefined
   return { ...fix, remedy, move, verified: describeVerification(scenario) }
@@ -93,7 +93,7 @@ function isHarmlessAndOver(scenario: Scenario, id: string, { readings, isSettled
   return hasFault && isSettled && !isRepeated(readings[id])
 }
 
-const failsOrStaysOpen = (reading: Reading | undefined): boolean => endingOf(reading) > 0
+const failsOrStaysOpen = (reading: Reading | undefined): boolean => rankEnding(reading) > 0
 const isRepeated = (reading: Reading | undefined): boolean => (reading?.value ?? 0) >= REPEATED_COUNT
 
 /** Returns the scenarios in which an option must also work. */

@@ -8,11 +8,11 @@ import { releaseInput, variableInputsOf } from '../../../base/scenario/inputs/in
 import { ownerOf, type ValueChange } from '../../results/applied.ts'
 import type { Remedy } from '../../results/remedy.ts'
 import type { Baseline, Move } from '../../trials/compare.ts'
-import type { Fixed } from '../../trials/fix.ts'
-import { isRaised, optionOf, type TriedChange } from '../change.ts'
+import type { ConfirmedFix } from '../../trials/fix.ts'
+import { isRaised, type TriedChange, toTriedChange } from '../change.ts'
 
 /** An option that runs confirm, with the measures that it moves and its costs. */
-export type ConfirmedChange = Fixed<TriedChange> & {
+export type ConfirmedChange = ConfirmedFix<TriedChange> & {
   readonly remedy: Remedy
   /** What it does to the measure that it was tried for. */
   readonly move: Move
@@ -49,7 +49,7 @@ export function* confirmRemedies(
     const finalChanges = changes.filter((change) => !earlierChanges.includes(change) || removesProblem(change))
     const takenSettings = finalChanges.flatMap((change) => change.settings)
     return remedy.options
-      .map((values) => optionOf(scenario, model, inputs, values))
+      .map((values) => toTriedChange(scenario, model, inputs, values))
       .filter((option) => option !== undefined)
       .filter((option) => !takenSettings.some((taken) => isSameAdvice(taken, option.settings[0])))
   }

@@ -12,7 +12,7 @@ import { withDetail } from '../../../base/scenario/detail.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Advice, Sometimes } from '../../results/analysis.ts'
-import { compareReadings, endingOf, thresholds } from '../../results/compare.ts'
+import { compareReadings, rankEnding, thresholds } from '../../results/compare.ts'
 import { isProblem } from '../../results/measures.ts'
 import { formatRunLength, isOutcomeKnown } from '../../results/notes/runLength.ts'
 import type { Run } from '../../results/run.ts'
@@ -20,7 +20,7 @@ import type { Baseline, Move } from '../../trials/compare.ts'
 import { NOTICED_MS } from '../../trials/fix.ts'
 import { formatRequirement, usualRequirementOf } from '../../trials/requirement.ts'
 import type { RatedChange } from '../adviceOrder.ts'
-import { changeOf, noteOf } from '../change.ts'
+import { describeTriedChange, writeRemedyNote } from '../change.ts'
 import { describeMove } from '../effects.ts'
 import { readingGain } from '../gain.ts'
 import { type ConfirmedChange, isDrastic } from './confirm.ts'
@@ -127,14 +127,14 @@ function writeAdvice(change: ConfirmedChange, lengthMs: number, context: EntryCo
   const effects = statedMoves.map((stated) => describeMove(scenario, stated))
   const scope = describeScope(change, statedMoves, lengthMs, context.baseline)
   const worstAfter = move.after[move.after.length - 1]
-  const missesWorstCase = !verified && endingOf(move.is) === 0 && !helpsWorstCase(move)
+  const missesWorstCase = !verified && rankEnding(move.is) === 0 && !helpsWorstCase(move)
   const advice: Advice = {
-    ...changeOf(change),
+    ...describeTriedChange(change),
     measure: move.id,
     requirement: formatRequirement(usualRequirementOf(scenario, move.id, worstAfter.value)),
     result: effects.join(', ') + scope,
     shortResult: effects[0] + scope,
-    note: missesWorstCase ? 'It helps in most runs, but not in the worst.' : noteOf(remedy, scenario),
+    note: missesWorstCase ? 'It helps in most runs, but not in the worst.' : writeRemedyNote(remedy, scenario),
   }
   return verified ? { ...advice, verified } : advice
 }

@@ -6,11 +6,11 @@
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { compareReadings, endingOf, thresholds } from '../../results/compare.ts'
+import { compareReadings, rankEnding, thresholds } from '../../results/compare.ts'
 import type { Remedy } from '../../results/remedy.ts'
 import { Baseline, type Move } from '../../trials/compare.ts'
-import { firstFix } from '../../trials/fix.ts'
-import { goalOf, type TriedChange } from '../change.ts'
+import { findFirstFix } from '../../trials/fix.ts'
+import { type TriedChange, toFixGoal } from '../change.ts'
 import { COMPARED_CASES, type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
 import { withMargin } from './margin.ts'
 
@@ -41,8 +41,8 @@ export function* findReducingOption(
   const targetIds = (remedy.reduces ?? []).filter(isWorthReducing)
   if (targetIds.length === 0) return undefined
 
-  const fix = yield* firstFix(baseline, listOptions(), {
-    ...goalOf(remedy),
+  const fix = yield* findFirstFix(baseline, listOptions(), {
+    ...toFixGoal(remedy),
     *screens(option) {
       const moves = yield* baseline.compare(option.scenario)
       return findGain(moves, targetIds) !== undefined
@@ -64,7 +64,7 @@ export function* findReducingOption(
 export function helpsWorstCase({ measure, before, after }: Move): boolean {
   const worstBefore = before[before.length - 1]
   const worstAfter = after[after.length - 1]
-  const succeeds = endingOf(worstAfter) === 0
+  const succeeds = rankEnding(worstAfter) === 0
   return succeeds && compareReadings(measure, worstBefore, worstAfter, thresholds.sameCase) === 'better'
 }
 
@@ -73,7 +73,7 @@ function helpsMostCases({ measure, before, after }: Move): boolean {
   const last = before.length - 1
   if (compareReadings(measure, before[last], after[last], thresholds.sameCase) === 'worse') return false
   const middle = Math.floor(before.length / 2)
-  const succeeds = endingOf(after[middle]) === 0
+  const succeeds = rankEnding(after[middle]) === 0
   return succeeds && MEDIAN_FACTOR * after[middle].value < before[middle].value
 }
 

@@ -6,7 +6,7 @@
 import { recordExpired } from '../logEvents.ts'
 import { timedOut, untimed } from '../proven/sentences.ts'
 import type { ImpliedValues } from '../types.ts'
-import { elapsed, noticedLate } from '../values.ts'
+import { estimateFromElapsed, noticedLate } from '../values.ts'
 import { brokerTimeoutRows, defineClient, duringLogin, generic, mayBeJoin, ofIpv6, ofKernel } from './rows.ts'
 
 const MESSAGE = 'message.timeout.ms'
@@ -27,13 +27,14 @@ const ANY_REQUEST =
 const CONNECT = 'Connect to ipv|Failed to connect to broker at'
 
 /** A Produce request also ends when its record does, so only a time near the default says which timer it was. */
-const ifDefault = (ms: number): ImpliedValues => (ms >= 60_000 && ms < 62_000 ? { [SOCKET]: elapsed(ms, 60_000) } : {})
+const ifDefault = (ms: number): ImpliedValues =>
+  ms >= 60_000 && ms < 62_000 ? { [SOCKET]: estimateFromElapsed(ms, 60_000) } : {}
 
 /** After a pause, the time without a response is that of the pause. A long session is usually a multiple of 30 s. */
 const silentFor = (ms: number): ImpliedValues => ({
   [SESSION]:
     ms < 46_500 || ms % 30_000 < 1500
-      ? elapsed(ms, 45_000)
+      ? estimateFromElapsed(ms, 45_000)
       : noticedLate(ms, 45_000, 'The message has the time without a response, which a pause can make much longer.'),
 })
 

@@ -6,7 +6,7 @@ import { COMMIT_TIMER, consumerEvents } from '../events/consumers.ts'
 import { recoveryEvents } from '../events/recovery.ts'
 import { requestEvents } from '../events/requests.ts'
 import type { ClientEvent, KnownMessage, LoggingClient } from '../types.ts'
-import { elapsed, exactly } from '../values.ts'
+import { estimateFromElapsed, exactly } from '../values.ts'
 
 const events = { ...connectionEvents, ...requestEvents, ...consumerEvents, ...recoveryEvents }
 
@@ -51,7 +51,9 @@ export function defineClient(client: Omit<LoggingClient, 'messages'>, rows: read
     )
     const [usual = 0, java] = client.timers[settings[0]] ?? []
     const rangeOf = (time: number) =>
-      number === 'elapsed' ? elapsed(time, usual) : exactly(Math.round(number === 'ms' ? time : 1000 * time))
+      number === 'elapsed'
+        ? estimateFromElapsed(time, usual)
+        : exactly(Math.round(number === 'ms' ? time : 1000 * time))
     return keywords.split('|').map(
       (keyword): KnownMessage => ({
         id: `${client.id}-${event}`,

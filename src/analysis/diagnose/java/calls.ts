@@ -1,7 +1,7 @@
 // The messages of the Java consumer and admin client.
 
 import type { JavaMessage } from '../types.ts'
-import { elapsed, exactly } from '../values.ts'
+import { estimateFromElapsed, exactly } from '../values.ts'
 import { API, called, callTimesOut, isOfWorker, POLL, REBALANCE, REQUEST, SESSION } from './parts.ts'
 
 const COMMIT = 'offsets.commit.timeout.ms'
@@ -303,7 +303,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     title: 'Failed to get offsets by times',
     source: 'OffsetFetcher',
     settings: [API, REQUEST],
-    values: (ms) => ({ [API]: elapsed(ms, 60_000) }),
+    values: (ms) => ({ [API]: estimateFromElapsed(ms, 60_000) }),
     meaning:
       'The consumer did not get the offsets of all partitions from their leaders. Before Kafka 3.0.1, and in 3.1.0, endOffsets() has request.timeout.ms as its limit.',
     causes: ['no-leader', 'advertised', 'broker-down', 'idle-dropped'],

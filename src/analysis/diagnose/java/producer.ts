@@ -1,7 +1,7 @@
 // The messages of the Java producer.
 
 import type { JavaMessage } from '../types.ts'
-import { elapsed, exactly } from '../values.ts'
+import { estimateFromElapsed, exactly } from '../values.ts'
 import { blocked, disconnected, isNoRepetition, MAX_BLOCK, metadataTimesOut, REQUEST, timedOut } from './parts.ts'
 
 const METADATA_FETCH = 'metadata.fetch.timeout.ms'
@@ -79,7 +79,7 @@ export const producerMessages: readonly JavaMessage[] = [
     title: 'Expiring … record(s), before Kafka 2.1',
     source: 'ProducerBatch',
     settings: [REQUEST],
-    values: (ms) => ({ [REQUEST]: elapsed(ms, 30_000) }),
+    values: (ms) => ({ [REQUEST]: estimateFromElapsed(ms, 30_000) }),
     meaning: 'A batch waited too long in the producer’s buffer.',
     causes: ['advertised', 'too-fast', 'broker-down', 'no-leader', 'firewall'],
     run: { situation: 'records', endsIn: [{ rule: 'batch-expired-unsent' }], kafka: '2.0' },
@@ -105,7 +105,7 @@ export const producerMessages: readonly JavaMessage[] = [
     title: 'Expiring … record(s)',
     source: 'Sender',
     settings: ['delivery.timeout.ms'],
-    values: (ms) => ({ 'delivery.timeout.ms': elapsed(ms, 120_000) }),
+    values: (ms) => ({ 'delivery.timeout.ms': estimateFromElapsed(ms, 120_000) }),
     meaning: 'A batch was not acknowledged in time. If it was ever sent, its records may still be in the log.',
     causes: [
       'advertised',

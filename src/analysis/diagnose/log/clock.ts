@@ -6,7 +6,7 @@
 // a clock that is not joined get no time. Timestamps of one kind from hosts in different zones cannot be told apart.
 
 import type { Line } from './lines.ts'
-import { DAY, stepBetween } from './times.ts'
+import { DAY_SECONDS, stepBetween } from './times.ts'
 import { parseTimestamp } from './timestamp.ts'
 
 /** `zoned` has a date and a zone, and `dated` only a date. `counted` has no certain date, so its days count from the first. */
@@ -15,7 +15,7 @@ export type ClockKind = 'zoned' | 'dated' | 'counted'
 /** `at` is in ms. With a date, it is the time since 1970 if the printed time were UTC. */
 export type Stamp = { readonly kind: ClockKind; readonly at: number }
 
-export const DAY_MS = 1000 * DAY
+export const DAY_MS = 1000 * DAY_SECONDS
 export const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
 /** The year can be missing, or have only 2 digits. In `03/04/2025`, the month and the day may be swapped. */

@@ -7,12 +7,14 @@
 
 import { type ClockKind, offsetsTo, type Stamp } from './clock.ts'
 import type { Log, TimedEntry } from './log.ts'
-import type { Stated } from './stated.ts'
+import type { StatedNumbers } from './stated.ts'
 
 const MAX_ENTRIES = 128
 
-type Entry = { -readonly [key in Exclude<keyof TimedEntry, keyof Stated | 'id' | 'instance'>]: TimedEntry[key] } & {
-  stated: Stated
+type Entry = {
+  -readonly [key in Exclude<keyof TimedEntry, keyof StatedNumbers | 'id' | 'instance'>]: TimedEntry[key]
+} & {
+  stated: StatedNumbers
   /** What tells the client from others: its container and its ID. The result has a number in its place. */
   clientName: string
 }
@@ -64,7 +66,7 @@ class Periods {
 export class Entries {
   readonly byClock = new Map<ClockKind, Periods>()
 
-  add(line: number, stamp: Stamp | undefined, stated: Stated, clientName: string): void {
+  add(line: number, stamp: Stamp | undefined, stated: StatedNumbers, clientName: string): void {
     const { byClock } = this
     if (!stamp) return
     const { kind, at } = stamp

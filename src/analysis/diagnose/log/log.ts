@@ -2,7 +2,7 @@
 
 import type { NodeHistory } from '../order/nodeHistory.ts'
 import type { ImpliedValues, LoggingProcess, MessageFacts } from '../types.ts'
-import type { Stated } from './stated.ts'
+import type { StatedNumbers } from './stated.ts'
 
 export type LoggedSettings = { readonly [key: string]: string }
 
@@ -38,7 +38,7 @@ export type Occurrence = {
   /** The first line, counted from 1. */
   readonly line: number
   /** What that line states, and its time in ms on the log's clock. */
-  readonly stated: Stated & { readonly at: number | undefined }
+  readonly stated: StatedNumbers & { readonly at: number | undefined }
   /** The earliest and the latest time of its lines, as the log has them. */
   readonly first: string | undefined
   readonly last: string | undefined
@@ -61,7 +61,7 @@ export const isSameWriter = (a: Occurrence, b: Occurrence): boolean =>
 export type LogClock = { readonly hasDates: boolean; readonly zone: number | undefined }
 
 /** A line with a message and a time, in ms on the log's clock. In a long log, it also stands for its neighbors in time. */
-export type TimedEntry = Stated & {
+export type TimedEntry = StatedNumbers & {
   /** The id of the message. */
   readonly id: string
   /** A number for the client that wrote `line`. Lines that do not name their client or their container share a number. */

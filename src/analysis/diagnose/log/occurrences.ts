@@ -12,8 +12,8 @@ import { DAY_MS, type Stamp } from './clock.ts'
 import { type Entries, timedPartOf } from './entries.ts'
 import type { Log, Occurrence } from './log.ts'
 import type { SettingList, SettingLists } from './settingLists.ts'
-import type { Stated } from './stated.ts'
-import { widened } from './times.ts'
+import type { StatedNumbers } from './stated.ts'
+import { widenTimeSpan } from './times.ts'
 import type { Writers } from './writers.ts'
 
 /** An occurrence while the log is read. */
@@ -35,7 +35,7 @@ export type MessageTally = Pick<Occurrence, 'line' | 'request'> & {
   /** When its lines were logged. */
   readonly entries: Entries
   /** What its first line states, and the time of that line. */
-  readonly stated: Stated
+  readonly stated: StatedNumbers
   readonly stamp: Stamp | undefined
   /** The range of each setting that the numbers in its lines imply. */
   values: ImpliedValues
@@ -190,7 +190,7 @@ function mergeOccurrences(earlier: Occurrence, later: Occurrence): Occurrence {
     innerId: earlier.innerId ?? later.innerId,
     instances: [...earlier.instances, ...later.instances],
     count: earlier.count + later.count,
-    ...widened(widened(earlier, later.first), later.last),
+    ...widenTimeSpan(widenTimeSpan(earlier, later.first), later.last),
     ...findFirstAndLast([earlier.firstAt, earlier.lastAt, later.firstAt, later.lastAt]),
   }
 }

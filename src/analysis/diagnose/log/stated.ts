@@ -11,7 +11,7 @@ import { logEventOf } from '../logEvents.ts'
 import type { Hit } from './hits.ts'
 
 /** The numbers in one line. Durations are in ms. */
-export type Stated = {
+export type StatedNumbers = {
   /** How long the client had waited. */
   readonly elapsed: number | undefined
   /** The limit of that wait. */
@@ -49,7 +49,7 @@ const NODE_PATTERNS: { readonly [client: string]: RegExp | undefined } = {
 const RECORD_COUNT = /(?:Expiring|containing) (\d{1,9}) record\(s\)|: (\d{1,9}) message\(s\) timed out/
 
 /** Returns the numbers in `text`, which is a line in which the known `message` was found. */
-export function statedIn({ message, text }: Hit): Stated {
+export function statedIn({ message, text }: Hit): StatedNumbers {
   const patterns = message.durations ?? {}
   const limit = readDurationMs(text, patterns.limit)
   // librdkafka states the excess in place of the elapsed time: "poll interval (300000ms) exceeded by 255ms".

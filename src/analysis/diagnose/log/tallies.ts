@@ -15,8 +15,8 @@ import { clientNameOf, guessedRoleOf, type Hit, requestOf, roleOf } from './hits
 import type { Log } from './log.ts'
 import { areValuesCompatible, chooseTighterValues, listOccurrences, type MessageTally } from './occurrences.ts'
 import type { SettingLists } from './settingLists.ts'
-import { type Stated, statedIn } from './stated.ts'
-import { widened } from './times.ts'
+import { type StatedNumbers, statedIn } from './stated.ts'
+import { widenTimeSpan } from './times.ts'
 import type { Writers } from './writers.ts'
 
 /** Further lines of a message with other values count for its first tally. */
@@ -60,7 +60,7 @@ export class Tallies {
     const stated = statedIn(hit)
     const tally = this.findTally(hit, writers, role) ?? this.startTally(hit, writers, role, position, stated)
 
-    const { first, last } = widened(tally, position.time)
+    const { first, last } = widenTimeSpan(tally, position.time)
     tally.first = first
     tally.last = last
     tally.entries.add(position.line, position.stamp, stated, `${position.source} ${clientNameOf(hit)}`)
@@ -95,7 +95,7 @@ export class Tallies {
     writers: readonly string[],
     role: LoggingProcess | undefined,
     { line, time, stamp }: Position,
-    stated: Stated,
+    stated: StatedNumbers,
   ): MessageTally {
     const { message, values, text } = hit
     const tally: MessageTally = {

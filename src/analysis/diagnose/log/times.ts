@@ -6,7 +6,7 @@ import { parseTimestamp } from './timestamp.ts'
 import { HANDLED } from './traces.ts'
 
 /** The length of a day in seconds. */
-export const DAY = 86_400
+export const DAY_SECONDS = 86_400
 
 /** Without dates, a time is earlier than the one before it by at most 6 hours. Else it is on the next day. */
 const MAX_STEP_BACK_MS = 6 * 3_600_000
@@ -24,12 +24,12 @@ export const msBetween = (fromAt = Number.NaN, toAt = Number.NaN): number => toA
 
 /** Returns the ms from one time of day to the next one in the text. 23:59 to 00:01 is 2 minutes, and the way back is -2. */
 export function stepBetween(fromMs: number, toMs: number): number {
-  const dayMs = 1000 * DAY
+  const dayMs = 1000 * DAY_SECONDS
   return ((toMs - fromMs + MAX_STEP_BACK_MS + dayMs) % dayMs) - MAX_STEP_BACK_MS
 }
 
 /** Returns the span that also covers `time`, which is that of a line further down in the text. */
-export function widened({ first, last }: TimeSpan, time: string | undefined): TimeSpan {
+export function widenTimeSpan({ first, last }: TimeSpan, time: string | undefined): TimeSpan {
   if (!time || !first || !last) return { first: first ?? time, last: last ?? time }
   if (!goesBack(last, time)) return { first, last: time }
   if (goesBack(first, time)) return { first: time, last }

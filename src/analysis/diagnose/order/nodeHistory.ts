@@ -7,7 +7,7 @@
 
 import type { Hit } from '../log/hits.ts'
 import type { Found } from '../log/keywords.ts'
-import { widened } from '../log/times.ts'
+import { widenTimeSpan } from '../log/times.ts'
 import { type ConnectFailure, logEventOf } from '../logEvents.ts'
 import { type NodeLine, parseNodeLine } from './nodeLines.ts'
 
@@ -183,7 +183,7 @@ const isEqualOrUnknown = <T>(a: T | undefined, b: T | undefined): boolean =>
 /** Returns whether `a` happened before `b`. If their times do not tell, the order of their lines decides. */
 function isBefore(a: Sighting, b: Sighting): boolean {
   if (!a.time || !b.time || a.time === b.time) return a.line < b.line
-  const laterTime = widened({ first: a.time, last: a.time }, b.time).last
+  const laterTime = widenTimeSpan({ first: a.time, last: a.time }, b.time).last
   return laterTime === b.time
 }
 

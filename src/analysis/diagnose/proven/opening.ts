@@ -12,7 +12,7 @@
 import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { code, type RichText, strong, type TextPiece } from '../../../base/core/text/richText.ts'
-import { describeCount, lowered } from '../describe.ts'
+import { describeCount, lowerSentenceStart } from '../describe.ts'
 import type { Log, Occurrence } from '../log/log.ts'
 import { logEventOf } from '../logEvents.ts'
 import type { LogTimeline } from '../timeline/timeline.ts'
@@ -37,13 +37,13 @@ type Candidate = {
 }
 
 /** Returns the opening for the most important message of a log. The log must have at least one. */
-export function openingOf(log: Log, timeline: LogTimeline | undefined): Opening {
+export function writeOpening(log: Log, timeline: LogTimeline | undefined): Opening {
   const candidates = log.occurrences.map((occurrence) => toCandidate(occurrence, log, timeline))
   const [main] = candidates.toSorted((a, b) => rateImportance(b) - rateImportance(a))
   const [firstPiece, ...otherPieces] = describeCandidate(main)
   const needsCondition = log.mayBeOtherSoftware && typeof firstPiece === 'string'
   return {
-    proven: [needsCondition ? `If this is about Kafka, ${lowered(firstPiece)}` : firstPiece, ...otherPieces],
+    proven: [needsCondition ? `If this is about Kafka, ${lowerSentenceStart(firstPiece)}` : firstPiece, ...otherPieces],
     provenNote: writeNote(main, candidates),
   }
 }
@@ -180,7 +180,7 @@ function describeWhereToLook({ occurrence, figures }: Candidate, candidates: rea
 
 function describeLines(occurrence: Occurrence): string {
   const { count, line, first: time } = occurrence
-  if (count > 1) return `The message is ${lowered(describeCount(occurrence))}.`
+  if (count > 1) return `The message is ${lowerSentenceStart(describeCount(occurrence))}.`
   return time ? `The message is in line ${line}, at ${time}.` : `The message is in line ${line}.`
 }
 

@@ -7,7 +7,7 @@
 import type { Configuration } from '../check.ts'
 import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../cluster.ts'
 import type { Bar, BarGroup } from '../report.ts'
-import { derivedBar, formatLimit, group, hasSetting, isReleaseBefore, settingBar, usedNumber } from './parts.ts'
+import { derivedBar, formatLimit, groupBars, hasSetting, isReleaseBefore, settingBar, usedNumber } from './parts.ts'
 
 const QUORUM_FETCH = 'controller.quorum.fetch.timeout.ms'
 const QUORUM_REQUEST = 'controller.quorum.request.timeout.ms'
@@ -58,12 +58,20 @@ function buildQuorumGroup(config: Configuration): readonly BarGroup[] {
 
   const fetchBar = settingBar(config, 'Fetch timeout', QUORUM_FETCH, { inside: [...idleFetchBar, ...requestBar] })
   const electionBar = settingBar(config, 'Election', ELECTION, { inside: voteBar })
-  return group('Controller quorum', 'Detecting a failed leader takes', fetchTimeoutMs, [...fetchBar, ...electionBar])
+  return groupBars('Controller quorum', 'Detecting a failed leader takes', fetchTimeoutMs, [
+    ...fetchBar,
+    ...electionBar,
+  ])
 }
 
 function buildSessionGroup(config: Configuration, sessionKey: string, inside: readonly Bar[]): readonly BarGroup[] {
   const sessionBar = settingBar(config, 'Session', sessionKey, { inside })
-  return group('Broker session', 'A crashed broker keeps its session for', usedNumber(config, sessionKey), sessionBar)
+  return groupBars(
+    'Broker session',
+    'A crashed broker keeps its session for',
+    usedNumber(config, sessionKey),
+    sessionBar,
+  )
 }
 
 function buildHeartbeatBar(config: Configuration): readonly Bar[] {
@@ -78,7 +86,7 @@ function buildReplicationGroup(config: Configuration): readonly BarGroup[] {
   const lagMs = usedNumber(config, REPLICA_LAG)
   // The leader checks the ISR twice per lag time, and before 0.10.2 once (ReplicaManager.startup).
   const checkIntervalMs = isReleaseBefore(config, '0.10.2') ? lagMs : lagMs / 2
-  return group('Replication', 'A stalled follower stays in the ISR for', lagMs + checkIntervalMs, lagBar)
+  return groupBars('Replication', 'A stalled follower stays in the ISR for', lagMs + checkIntervalMs, lagBar)
 }
 
 function findReplicaWaitConflict(config: Configuration): string | undefined {

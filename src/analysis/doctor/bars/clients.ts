@@ -12,7 +12,7 @@ import { valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
 import { brokerFor, failoverTime, hasSecondServer } from '../cluster.ts'
 import type { Bar, BarGroup } from '../report.ts'
-import { derivedBar, formatLimit, group, hasSetting, isReleaseBefore, settingBar, usedNumber } from './parts.ts'
+import { derivedBar, formatLimit, groupBars, hasSetting, isReleaseBefore, settingBar, usedNumber } from './parts.ts'
 
 const REQUEST = 'request.timeout.ms'
 const DELIVERY = 'delivery.timeout.ms'
@@ -45,7 +45,7 @@ export function adminGroups(config: Configuration): readonly BarGroup[] {
 
 /** Returns the group of the old Scala producer. */
 export function oldProducerGroups(config: Configuration): readonly BarGroup[] {
-  return group('send()', 'Each request takes', usedNumber(config, REQUEST), settingBar(config, 'Request', REQUEST))
+  return groupBars('send()', 'Each request takes', usedNumber(config, REQUEST), settingBar(config, 'Request', REQUEST))
 }
 
 /** Returns the group of the old Scala consumer. */
@@ -57,7 +57,7 @@ function buildSendGroup(config: Configuration): readonly BarGroup[] {
   const key = hasSetting(config, 'max.block.ms') ? 'max.block.ms' : 'metadata.fetch.timeout.ms'
   const blockMs = usedNumber(config, key)
   const blockBar = settingBar(config, 'Block', key, { inside: buildConnectBar(config, blockMs) })
-  return group('send()', 'It blocks for', blockMs, blockBar)
+  return groupBars('send()', 'It blocks for', blockMs, blockBar)
 }
 
 function buildDeliveryGroup(config: Configuration): readonly BarGroup[] {
@@ -76,10 +76,10 @@ function buildDeliveryGroup(config: Configuration): readonly BarGroup[] {
 
   if (hasSetting(config, DELIVERY)) {
     const deliveryBar = settingBar(config, 'Delivery', DELIVERY, { inside })
-    return group('Delivery', 'After send(), a record takes', totalMs, deliveryBar)
+    return groupBars('Delivery', 'After send(), a record takes', totalMs, deliveryBar)
   }
   const attemptsBar = derivedBar('All attempts', totalMs, { inside })
-  return group('Delivery', 'After send(), a single record takes', totalMs, attemptsBar)
+  return groupBars('Delivery', 'After send(), a single record takes', totalMs, attemptsBar)
 }
 
 /** Returns how long a batch can take with all its retries, or Infinity if nothing limits that. */
@@ -110,7 +110,7 @@ function buildCallGroup(config: Configuration, exampleCall: string): readonly Ba
     inside.push(...settingBar(config, 'Request', REQUEST, { conflict }))
   }
   inside.push(...buildRetriesBar(config, limitMs))
-  return group('Calls', `A call such as ${exampleCall} takes`, limitMs, settingBar(config, 'Call', key, { inside }))
+  return groupBars('Calls', `A call such as ${exampleCall} takes`, limitMs, settingBar(config, 'Call', key, { inside }))
 }
 
 /** Returns the bar of the first connection attempt within a call. */
@@ -175,7 +175,7 @@ function buildSessionGroup(config: Configuration): readonly BarGroup[] {
   if (!hasSetting(config, POLL)) inside.push(...buildProcessingBar(config, sessionMs))
 
   const title = isSetByBroker ? 'Session (set by the broker)' : 'Session'
-  return group(title, 'Detecting a crash takes', sessionMs, settingBar(owner, 'Session', sessionKey, { inside }))
+  return groupBars(title, 'Detecting a crash takes', sessionMs, settingBar(owner, 'Session', sessionKey, { inside }))
 }
 
 function findHeartbeatConflict(heartbeatMs: number, sessionMs: number): string | undefined {
@@ -195,7 +195,7 @@ function buildPollGroup(config: Configuration): readonly BarGroup[] {
       inside.push(...settingBar(config, 'Call', API, { conflict: '1 blocked call makes the next poll() late' }))
     }
   }
-  return group('poll()', 'Processing may take', intervalMs, settingBar(config, 'Interval', POLL, { inside }))
+  return groupBars('poll()', 'Processing may take', intervalMs, settingBar(config, 'Interval', POLL, { inside }))
 }
 
 /** Returns the bar of the time that the application needs for the records of one poll(). */
@@ -214,5 +214,10 @@ function buildFetchGroup(config: Configuration, timeoutKey: string, waitKey: str
   const timeoutMs = usedNumber(config, timeoutKey)
   const conflict = usedNumber(config, waitKey) >= timeoutMs ? 'A Fetch without new records times out' : undefined
   const waitBar = settingBar(config, 'Wait for records', waitKey, { conflict })
-  return group('Fetch', 'A request takes', timeoutMs, settingBar(config, 'Request', timeoutKey, { inside: waitBar }))
+  return groupBars(
+    'Fetch',
+    'A request takes',
+    timeoutMs,
+    settingBar(config, 'Request', timeoutKey, { inside: waitBar }),
+  )
 }

@@ -45,7 +45,7 @@ export function derivedBar(label: string, ms: number, details: BarDetails = {}):
 }
 
 /** Returns a group, unless it has no bars. `sentenceStart` is such as "A request takes", and "up to 30 s" follows it. */
-export function group(
+export function groupBars(
   title: string,
   sentenceStart: string,
   worstCaseMs: number,

@@ -24,7 +24,7 @@ import { includedDefaults, noteUnseenKeys } from './includedValues.ts'
 import { hasKey, isChecked, isPartitionCount } from './keys.ts'
 import type { AddNote, Pair, Source } from './pair.ts'
 import { keyPlaceOf } from './place.ts'
-import { entryOf } from './redact.ts'
+import { toRedactedEntry } from './redact.ts'
 import { dropLoggedDefaults, dropOverriddenPairs, dropUndecidedEntries } from './settingsInEffect.ts'
 import { type Default, type Entry, type Ignored, isGuess, type Section } from './types.ts'
 
@@ -68,7 +68,7 @@ export function buildSection(
 
   // Find what is not known. `unseenKeys` may be set by a file with variables that was not read.
   const unseenKeys = noteUnseenKeys({ component, origin, pairs }, source)
-  const computedPairs = pairs.filter((pair) => isChecked(pair.key) && !entryOf(pair))
+  const computedPairs = pairs.filter((pair) => isChecked(pair.key) && !toRedactedEntry(pair))
   const computedKeys = computedPairs.map(({ key }) => key)
   const unknownKeys = [...computedKeys, ...unseenKeys]
   const entries = dropUndecidedEntries(knownEntries, unknownKeys, { component, kafka, given }, note)
@@ -166,7 +166,7 @@ function findPairsInEffect(writtenPairs: readonly Pair[], { group, kafka, note }
 /** Returns the entries for the pairs whose values are in this very file. */
 function listEntries(pairs: readonly Pair[]): Entry[] {
   const pairsOfFile = pairs.filter((pair) => !pair.isIncluded)
-  return pairsOfFile.map((pair) => entryOf(pair)).filter((entry) => entry !== undefined)
+  return pairsOfFile.map((pair) => toRedactedEntry(pair)).filter((entry) => entry !== undefined)
 }
 
 /** Returns the settings of this file that never reach Kafka, each with its reason. A value that is not known is hidden. */
@@ -174,7 +174,7 @@ function listIgnored(pairs: readonly Pair[]): Ignored[] {
   const ignoredEntries: Ignored[] = []
   for (const { ignored: reason, ...pair } of pairs) {
     if (!reason || pair.isIncluded) continue
-    const entry = entryOf(pair) ?? entryOf({ ...pair, value: '' })
+    const entry = toRedactedEntry(pair) ?? toRedactedEntry({ ...pair, value: '' })
     if (!entry) continue
     const ignored = { ...entry, ...reason }
     ignoredEntries.push(pair.value === undefined ? { ...ignored, hidden: true } : ignored)

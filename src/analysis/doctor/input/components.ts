@@ -10,7 +10,7 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import { componentWithArticle } from '../headline.ts'
 import { type Fact, type FrameworkId, guessed, shown } from './context.ts'
-import { componentIn, hasKey, intendedKey } from './keys.ts'
+import { findComponentInName, hasKey, intendedKey } from './keys.ts'
 import type { Pair, Source } from './pair.ts'
 import type { StreamsSettings } from './types.ts'
 
@@ -128,7 +128,7 @@ function breakTie(
   const hintedPair = pairs.findLast(({ hint }) => hint && components.includes(hint))
   if (hintedPair?.hint) return shown(hintedPair.hint, `The name around line ${hintedPair.line} shows it.`)
 
-  const inFileName = componentIn(fileName)
+  const inFileName = findComponentInName(fileName)
   if (inFileName && components.includes(inFileName)) return shown(inFileName, 'The name of the file shows it.')
 
   // Most variables with this prefix are for a broker's image.

@@ -55,8 +55,8 @@ export function diffOf(section: Section, changes: readonly SettingChange[]): str
       if (change.value !== undefined) lines.push(describeChanges(section, [change]))
       continue
     }
-    if (edit.kind !== 'add') lines.push(withSign('-', lineOf(edit.entry, shownValueOf(edit.entry))))
-    if (edit.kind !== 'remove') lines.push(withSign('+', lineOf(edit, edit.value)))
+    if (edit.kind !== 'add') lines.push(withSign('-', formatSettingLine(edit.entry, shownValueOf(edit.entry))))
+    if (edit.kind !== 'remove') lines.push(withSign('+', formatSettingLine(edit, edit.value)))
   }
   return lines.join('\n')
 }
@@ -78,7 +78,7 @@ export function writtenChangeOf({ wrapper }: Section, change: SettingChange): Se
 }
 
 /** Returns the line with this value, by filling in its template. */
-export function lineOf({ written, template = '%k=%v' }: Spelling, value: string): string {
+export function formatSettingLine({ written, template = '%k=%v' }: Spelling, value: string): string {
   return template.replace(/%[kv]/g, (mark) => (mark === '%k' ? written : value))
 }
 

@@ -11,7 +11,7 @@
 // The pairs with the same stem are a family, and are checked together. So this example has three families.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { componentIn, isChecked, isKafkaKey, keyNamed, MAX_KEY_LENGTH, squash } from './keys.ts'
+import { findComponentInName, findKeyByLooseName, isChecked, isKafkaKey, MAX_KEY_LENGTH, squash } from './keys.ts'
 import type { Pair } from './pair.ts'
 import { isSpringKey } from './spring.ts'
 
@@ -56,7 +56,7 @@ function removeNamedClientPrefix(pair: Pair): StemmedPair | undefined {
   const match = NAMED_CLIENT_PREFIX.exec(pair.key)
   if (!match) return undefined
   const [prefix, client] = match
-  return { stem: prefix, pair: { ...pair, key: pair.key.slice(prefix.length), component: componentIn(client) } }
+  return { stem: prefix, pair: { ...pair, key: pair.key.slice(prefix.length), component: findComponentInName(client) } }
 }
 
 function removeOtherPrefix(pair: Pair): StemmedPair | undefined {
@@ -68,7 +68,7 @@ function removeOtherPrefix(pair: Pair): StemmedPair | undefined {
   // The broker has names of this form too: `group.consumer.max.size`.
   const isPrefixPartOfKey = isKafkaKey(pair.key) && (prefix.startsWith('group.') || !isChecked(key))
   if (isPrefixPartOfKey) return undefined
-  const stemmed = { stem, pair: { ...pair, key, component: componentIn(client) ?? pair.component } }
+  const stemmed = { stem, pair: { ...pair, key, component: findComponentInName(client) ?? pair.component } }
   return translateRelaxedName(stemmed) ?? stemmed
 }
 
@@ -81,7 +81,7 @@ function translateRelaxedName({ stem, pair }: StemmedPair): StemmedPair | undefi
   const match = RELAXED_NAME.exec(pair.key)
   if (!match) return undefined
   const [, path = '', name] = match
-  const key = keyNamed(name)
+  const key = findKeyByLooseName(name)
   // A name without the unit of its key, such as `request-timeout`, does not count.
   if (!key || squash(key) !== squash(name)) return undefined
   return { stem: stem + path, pair: { ...pair, key, isRenamed: true } }

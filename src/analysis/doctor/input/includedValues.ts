@@ -7,7 +7,7 @@ import { keysOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import { isChecked, isKafkaKey } from './keys.ts'
 import { lineNumberAt, type Pair, type Source } from './pair.ts'
-import { entryOf } from './redact.ts'
+import { toRedactedEntry } from './redact.ts'
 import type { Default } from './types.ts'
 
 /** The `source` of a default that another file sets. */
@@ -25,7 +25,7 @@ export function includedDefaults(pairs: readonly Pair[]): Default[] {
   for (const pair of pairs) {
     if (!pair.isIncluded) continue
     const isSetting = isChecked(pair.key) || isKafkaKey(pair.key)
-    const entry = isSetting ? entryOf(pair) : undefined
+    const entry = isSetting ? toRedactedEntry(pair) : undefined
     if (!entry) continue
     const setting = { key: entry.key, value: entry.value, source: INCLUDED }
     defaults.push(entry.hidden ? { ...setting, hidden: true } : setting)

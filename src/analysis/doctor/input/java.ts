@@ -13,7 +13,7 @@ import { findGroups } from './groups.ts'
 import { MAX_KEY_LENGTH } from './keys.ts'
 import { createLookalikeFinder } from './lookalikes.ts'
 import type { Pair, Source } from './pair.ts'
-import { isStandIn, resolved } from './placeholders.ts'
+import { isStandIn, resolvePlaceholders } from './placeholders.ts'
 import { releaseOf } from './release.ts'
 import { sectionsOf } from './sections.ts'
 import { isVariable, readingOf } from './settings.ts'
@@ -64,7 +64,7 @@ function normalizePair(writtenPair: Pair): Pair[] {
 
 /** Replaces a placeholder by its default. Without one, and for a stand-in such as `CHANGE_ME`, the value is unknown. */
 function withResolvedValue(pair: Pair): Pair {
-  const resolvedValue = resolved(pair.value, isSpringKey(pair.key) ? 'spring' : 'shell')
+  const resolvedValue = resolvePlaceholders(pair.value, isSpringKey(pair.key) ? 'spring' : 'shell')
   const isKnown = resolvedValue !== undefined && !isStandIn(pair.key, resolvedValue)
   const value = isKnown ? resolvedValue : undefined
   if (value === pair.value) return pair

@@ -164,21 +164,21 @@ export function intendedLibrdkafkaKey(key: string): string | undefined {
 }
 
 /** Returns the setting of librdkafka for a property of the .NET client: message.timeout.ms for `MessageTimeoutMs`. */
-export function keyOfProperty(name: string): string | undefined {
+export function findKeyOfDotnetProperty(name: string): string | undefined {
   const isPascalCase = /^[A-Z][a-z][A-Za-z]*$/.test(name)
   return isPascalCase ? librdkafkaKeysBySquashedName.get(squash(name)) : undefined
 }
 
 /** Returns the setting for a name in another spelling, such as `lingerMs`, or `METADATA_MAX_AGE` without its unit. */
-export function keyNamed(name: string): string | undefined {
-  const dotnetKey = keyOfProperty(name)
+export function findKeyByLooseName(name: string): string | undefined {
+  const dotnetKey = findKeyOfDotnetProperty(name)
   if (dotnetKey) return dotnetKey
   const squashedName = squash(name)
   return checkedKeysBySquashedName.get(squashedName) ?? checkedKeysBySquashedName.get(`${squashedName}ms`)
 }
 
 /** Returns the last component that a name such as `orders.producer.config` mentions. */
-export function componentIn(name: string): ConfigComponent | undefined {
+export function findComponentInName(name: string): ConfigComponent | undefined {
   const mentions = name.toLowerCase().match(/producer|consumer|admin|broker|topic|controller|server\.properties/g)
   if (!mentions) return undefined
   const lastMention = mentions.at(-1)

@@ -11,7 +11,7 @@ import { ASSIGNOR_KEY } from '../../../base/kafka/settings/settings.ts'
 import { configComponents } from '../../../base/kafka/verdicts/types.ts'
 import { assumed, chosen, type Fact, guessed, type Library, type Syntax, shown } from './context.ts'
 import { libraryUsedIn } from './imports.ts'
-import { hasKey, isChecked, isJavaClientKey, isLibrdkafkaOnly, keyOfProperty } from './keys.ts'
+import { findKeyOfDotnetProperty, hasKey, isChecked, isJavaClientKey, isLibrdkafkaOnly } from './keys.ts'
 import { splitName } from './librdkafka/names.ts'
 import { lineNumberAt, type Pair, type Source } from './pair.ts'
 
@@ -138,7 +138,7 @@ function detectByExclusiveKeys(pairs: readonly Pair[]): Fact<Library> | undefine
 function toLiteralSetting(pair: Pair): Setting | undefined {
   const name = splitName(pair)
   if (!name) return undefined
-  const isLiteral = pair.written.includes(name.key) || keyOfProperty(pair.written) !== undefined
+  const isLiteral = pair.written.includes(name.key) || findKeyOfDotnetProperty(pair.written) !== undefined
   return isLiteral || /rdkafka/i.test(name.prefix) ? { ...name, line: pair.line } : undefined
 }
 
@@ -167,7 +167,7 @@ function weighSettings(librdkafkaSettings: readonly Setting[], javaSettings: rea
 }
 
 function guessByLanguage(text: string, fileName: string, pairs: readonly Pair[]): Fact<Library> | undefined {
-  const dotnetAddress = pairs.find(({ written }) => keyOfProperty(written) === 'bootstrap.servers')
+  const dotnetAddress = pairs.find(({ written }) => findKeyOfDotnetProperty(written) === 'bootstrap.servers')
   if (dotnetAddress) return guessed('librdkafka', `Line ${dotnetAddress.line} has a name of the .NET client.`)
   if (NON_JVM_FILE.test(fileName) && pairs.length > 0)
     return guessed('librdkafka', 'The name of the file shows a language whose usual client is librdkafka.')
@@ -181,7 +181,7 @@ function guessByLanguage(text: string, fileName: string, pairs: readonly Pair[])
 /** Java, Kotlin and Scala have no map of the form `"key": value`. In the template of a line, `%k` stands for its key. */
 function isCodeOutsideJvm({ format, written, template = '' }: Pair): boolean {
   if (format !== 'code') return false
-  return /%k\s*:/.test(template) || keyOfProperty(written) !== undefined
+  return /%k\s*:/.test(template) || findKeyOfDotnetProperty(written) !== undefined
 }
 
 /** Guesses librdkafka if it has all the keys, and a key in a block is one that only Kafka's old Scala clients have too. */

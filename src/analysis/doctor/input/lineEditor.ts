@@ -12,7 +12,7 @@
 // and a comma. Removing linger.ms drops its line, and also the comma before it, because it was the last of its list.
 
 import { type EditedLine, formatHunks, listResultingLines } from './changedLines.ts'
-import { type Edit, lineOf, shownValueOf } from './diff.ts'
+import { type Edit, formatSettingLine, shownValueOf } from './diff.ts'
 import { childrenOf, mapStartOf, parentsOf } from './indentation.ts'
 import type { Entry } from './types.ts'
 
@@ -56,7 +56,7 @@ export class LineEditor {
 
   apply(edit: Edit): void {
     const { entry } = edit
-    const newSetting = edit.kind === 'remove' ? '' : lineOf(edit, edit.value)
+    const newSetting = edit.kind === 'remove' ? '' : formatSettingLine(edit, edit.value)
     const harmlessText = `${formatEntry(entry)} ${newSetting}`
     if (edit.kind === 'add') return this.add(edit, harmlessText)
 
@@ -134,7 +134,7 @@ export class LineEditor {
     // The old value was not found, so the whole line is written again, if it has nothing else.
     if (!isOneLine) return
     const indent = this.findIndentIfAlone(entry)
-    if (indent !== undefined) keyLine.newText = indent + lineOf(edit, value).trimStart()
+    if (indent !== undefined) keyLine.newText = indent + formatSettingLine(edit, value).trimStart()
   }
 
   private remove(entry: Entry, lines: readonly EditedLine[]): void {
@@ -174,7 +174,7 @@ export class LineEditor {
     if (!this.claimKey(rootLine, edit.written)) return
     const line = this.editLine(rootLine, harmlessText)
     const indent = line.oldText.replace(/\S.*/, '')
-    line.insertedBefore.push(indent + lineOf(edit, edit.value))
+    line.insertedBefore.push(indent + formatSettingLine(edit, edit.value))
   }
 
   /**
@@ -232,7 +232,7 @@ function removeFromSharedLine(entry: Entry, line: EditedLine): void {
 /** Inserts a setting before its neighbor, in a line such as `{"acks": 1, "retries": 3}`. */
 function addToSharedLine(edit: ValueEdit, line: EditedLine): void {
   if (line.newText === undefined) return
-  const [beforeValue] = lineOf(edit.entry, VALUE_MARK).trimStart().split(VALUE_MARK)
+  const [beforeValue] = formatSettingLine(edit.entry, VALUE_MARK).trimStart().split(VALUE_MARK)
   const upToEndOfKey = beforeValue.replace(/[\s:=,"']*$/, '')
   const neighborAt = line.newText.indexOf(upToEndOfKey)
   if (neighborAt < 0) return
@@ -244,7 +244,7 @@ function addToSharedLine(edit: ValueEdit, line: EditedLine): void {
 /** Returns the text of a new setting. It ends with a comma or a backslash if the text before it shows that it needs one. */
 function formatNewSetting(edit: ValueEdit, precedingText: string): string {
   const { template = '' } = edit
-  const setting = lineOf(edit, edit.value)
+  const setting = formatSettingLine(edit, edit.value)
   const followsCommaOrBracket = /[,([]\s*$/.test(precedingText)
   // After a brace, a call or an assignment to an element is a statement. HOCON and Terraform allow the comma.
   const startsMap = /\{\s*$/.test(precedingText) && MAP_ITEM_TEMPLATE.test(template)
@@ -258,7 +258,7 @@ function formatNewSetting(edit: ValueEdit, precedingText: string): string {
 
 /** Returns the source of a regular expression for a setting without its comma, with any blanks and any hidden value. */
 function buildSettingPattern(entry: Entry): string {
-  const withoutComma = lineOf(entry, VALUE_MARK).trim().replace(/,$/, '')
+  const withoutComma = formatSettingLine(entry, VALUE_MARK).trim().replace(/,$/, '')
   const [beforeValue, afterValue = ''] = withoutComma.split(VALUE_MARK)
   const isValueHidden = entry.hidden || entry.value.includes('…')
   const value = isValueHidden ? '.*?' : escapeForPattern(shownValueOf(entry))
@@ -268,7 +268,7 @@ function buildSettingPattern(entry: Entry): string {
 
 const escapeForPattern = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 
-const formatEntry = (entry: Entry): string => lineOf(entry, shownValueOf(entry))
+const formatEntry = (entry: Entry): string => formatSettingLine(entry, shownValueOf(entry))
 
 const countLines = ({ template = '' }: Entry): number => template.split('\n').length
 

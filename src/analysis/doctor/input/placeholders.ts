@@ -16,7 +16,10 @@ function withDefaults(value: string, pattern: RegExp): string {
  * The value with the defaults of `${NAME:-5}` and `${NAME:5}` in place. Undefined if a placeholder remains, such as
  * Kafka's own `${env:NAME}`. In Spring's `syntax`, the minus sign belongs to the default.
  */
-export function resolved(value: string | undefined, syntax: 'shell' | 'spring' = 'shell'): string | undefined {
+export function resolvePlaceholders(
+  value: string | undefined,
+  syntax: 'shell' | 'spring' = 'shell',
+): string | undefined {
   if (value === undefined || value.length > MAX_LENGTH) return value
   const text = withDefaults(value, syntax === 'shell' ? WITH_DEFAULT : SPRING_DEFAULT)
   return PLACEHOLDER.test(text.trim().replace(/^(["'])(.*)\1$/, '$2')) ? undefined : text

@@ -13,7 +13,7 @@ import { groupNamed, groupUnnamed, guessComponent, type PairGroup } from './comp
 import type { Fact } from './context.ts'
 import { findImageOfScript } from './deployment/image.ts'
 import { type PairFamily, splitIntoFamilies } from './families.ts'
-import { citeFramework, LAYER } from './frameworks/layers.ts'
+import { citeFramework, LAYER_PRIORITY } from './frameworks/layers.ts'
 import { withMicronautPrefix } from './frameworks/micronaut.ts'
 import { readStreams } from './frameworks/streams.ts'
 import { throughImage } from './frameworks/variables.ts'
@@ -127,7 +127,7 @@ function groupByComponent(settings: readonly Pair[], reading: FileReading): Pair
   const groups = otherNamedPairs.length > 0 ? groupNamed(otherNamedPairs, undefined) : []
   if (clientPairs.length > 0) {
     const commonPairs = areUnnamedCommon ? unnamedPairs.map((pair): Pair => ({ ...pair, component: 'clients' })) : []
-    const overridingPairs = clientPairs.map((pair) => ({ ...pair, priority: (pair.priority ?? 0) + LAYER }))
+    const overridingPairs = clientPairs.map((pair) => ({ ...pair, priority: (pair.priority ?? 0) + LAYER_PRIORITY }))
     groups.push(...groupNamed([...commonPairs, ...overridingPairs], reading.options.component))
   }
   if (unnamedPairs.length > 0 && !areUnnamedCommon) groups.push(...groupUnnamed(unnamedPairs, reading))

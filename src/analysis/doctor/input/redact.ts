@@ -53,7 +53,7 @@ const OPENING_MARKS = /^["'“‘[=\s]{0,3}/
 const CLOSING_MARKS = /^(["'”’\],;\s]{0,12})(?:\s*((?:#|\/\/) ?))?/
 
 /** Returns the entry for a setting of Kafka's own code, or undefined if a value that the check needs is not in the file. */
-export function entryOf(pair: Pair): Entry | undefined {
+export function toRedactedEntry(pair: Pair): Entry | undefined {
   const redactedValue = redactForJava(pair)
   if (!redactedValue) return undefined
   const entry = createEntry(pair, redactedValue)

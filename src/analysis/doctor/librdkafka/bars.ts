@@ -3,9 +3,9 @@
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type { LibrdkafkaConfig, LibrdkafkaVerdict } from '../../../base/kafka/librdkafka/types.ts'
 import { valueIn } from '../../../base/kafka/librdkafka/verdict.ts'
-import { group } from '../bars/parts.ts'
+import { groupBars } from '../bars/parts.ts'
 import type { Bar, BarGroup } from '../report.ts'
-import { textIn } from './problems.ts'
+import { findGivenText } from './problems.ts'
 
 /** A value that is not known has no bar. A group whose outer timeout is not known is left out. */
 export function barsOf(
@@ -15,13 +15,13 @@ export function barsOf(
 ): readonly BarGroup[] {
   const bar = (label: string, key: string, ...inside: Bar[]): Bar[] => {
     const value = valueIn(config, verdict, key)
-    if (value === undefined || (!hasDefaults && !textIn(config, key))) return []
+    if (value === undefined || (!hasDefaults && !findGivenText(config, key))) return []
     const origin = findOrigin(config, key, value)
     const isUnlimited = key === 'message.timeout.ms' && value === '0'
     return [{ label, key, ms: isUnlimited ? undefined : Number(value), origin, inside }]
   }
   const groupOf = (title: string, does: string, bars: readonly Bar[]) =>
-    group(title, does, bars[0]?.ms ?? Number.POSITIVE_INFINITY, bars)
+    groupBars(title, does, bars[0]?.ms ?? Number.POSITIVE_INFINITY, bars)
   if (config.client === 'producer') {
     const inside = [...bar('Linger', 'queue.buffering.max.ms'), ...bar('Wait for replicas', 'request.timeout.ms')]
     return groupOf('produce()', 'A delivery report takes', bar('Delivery', 'message.timeout.ms', ...inside))
@@ -36,6 +36,6 @@ export function barsOf(
 
 /** Returns who has chosen the value that the library uses for a setting. */
 function findOrigin(config: LibrdkafkaConfig, key: string, usedValue: string): Bar['origin'] {
-  if (textIn(config, key)) return 'file'
+  if (findGivenText(config, key)) return 'file'
   return usedValue === definitionOf(key)?.default ? 'default' : 'adjusted'
 }

@@ -13,14 +13,14 @@ import { isAddress } from '../input/librdkafka/clients.ts'
 import { type Entry, isGuessed, type Section } from '../input/types.ts'
 import type { ReportedFinding } from '../report.ts'
 import { fixesOf, isSameProblem } from './fixes.ts'
-import { type LibrdkafkaProblem, misreadNumbers, rejectionProblem, warningProblem } from './problems.ts'
+import { findMisreadNumbers, type LibrdkafkaProblem, rejectionProblem, warningProblem } from './problems.ts'
 import { invalidAcks, lateHeartbeat, noPeriodicCommits, shortTimeouts } from './risks.ts'
 
 /** A number that is misread comes first, because its fix can also resolve a conflict. */
 function problemsOf(config: LibrdkafkaConfig): LibrdkafkaProblem[] {
   const verdict = verdictOf(config)
   return [
-    ...misreadNumbers(config, verdict),
+    ...findMisreadNumbers(config, verdict),
     ...shortTimeouts(config),
     ...verdict.rejections.map((rejection) => rejectionProblem(rejection, config)),
     ...lateHeartbeat(config, verdict),

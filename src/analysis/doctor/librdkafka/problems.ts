@@ -47,7 +47,7 @@ const INTEGER = /^-?\d+$/
 const ASSIGNOR_CLASS = /[\w.]*?(\w+)assignor/g
 
 /** Returns the value that the file gives a setting under any of its names. It is undefined if it is not set, or not known. */
-export function textIn({ given }: LibrdkafkaConfig, mainName: string): string | undefined {
+export function findGivenText({ given }: LibrdkafkaConfig, mainName: string): string | undefined {
   return given.findLast(([name]) => mainNameOf(name) === mainName)?.[1]
 }
 
@@ -65,7 +65,7 @@ export function rejectionProblem(rejection: LibrdkafkaRejection, config: Librdka
     return { ...problem, texts: conflictTexts, candidates: [[remedy]] }
   }
 
-  const text = textIn(config, key) ?? ''
+  const text = findGivenText(config, key) ?? ''
   const candidates: SettingChange[][] = guessIntendedValues(key, text).map((value) => [{ key, value }])
   // Java takes 0 or -1 for some settings whose default is right for librdkafka.
   if (text === '' || INTEGER.test(text)) candidates.push([{ key }])
@@ -106,7 +106,7 @@ function listFixesForUnknownKey(
   const isAlreadySet = config.given.some(([name]) => mainNameOf(name) === mainNameOf(intendedKey))
   if (isAlreadySet) return [[removal]]
 
-  const text = textIn(config, key)
+  const text = findGivenText(config, key)
   if (text === undefined) return []
   return [[removal, { key: intendedKey, value: intendedValue(intendedKey, text) ?? text }]]
 }
@@ -141,7 +141,7 @@ function findNearestAllowedNumber(definition: LibrdkafkaDefinition, text: string
 }
 
 /** Returns a problem for each value that the library accepts as another number than a person reads: `90s`, `30_000`, `010`. */
-export function misreadNumbers(
+export function findMisreadNumbers(
   { given, version }: LibrdkafkaConfig,
   { rejections }: LibrdkafkaVerdict,
 ): LibrdkafkaProblem[] {

@@ -5,7 +5,7 @@ import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type { LibrdkafkaConfig, LibrdkafkaVerdict } from '../../../base/kafka/librdkafka/types.ts'
 import { valueIn } from '../../../base/kafka/librdkafka/verdict.ts'
 import { SUSPECT_BELOW_MS } from '../units.ts'
-import { type LibrdkafkaProblem, textIn } from './problems.ts'
+import { findGivenText, type LibrdkafkaProblem } from './problems.ts'
 import { texts } from './texts.ts'
 
 const ACKS = 'request.required.acks'
@@ -61,7 +61,7 @@ export function invalidAcks(config: LibrdkafkaConfig, verdict: LibrdkafkaVerdict
   if (config.client !== 'producer' || !(Number(valueIn(config, verdict, ACKS)) > 1) || isRejected) return []
   const sentence = [
     'With ',
-    code(`acks=${textIn(config, ACKS)}`),
+    code(`acks=${findGivenText(config, ACKS)}`),
     ', the client starts, but brokers reject its requests.',
   ]
   const candidates = [[{ key: ACKS, value: 'all' }], [{ key: ACKS }]]

@@ -4,7 +4,7 @@ import { verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
 import { amountsDiffer, thresholds } from '../../results/compare.ts'
 import { headlineOf, headlineText } from '../../results/headline/headline.ts'
-import { differenceOf, measureOf } from '../../results/measures.ts'
+import { chooseMainMeasure, gradeDifference } from '../../results/measures.ts'
 import type { CheckRunner, Configuration, Finding, FindingSeverity, Setup } from '../check.ts'
 import { baselinesOf, type RunContext, runChecks } from '../findings.ts'
 import { repair } from '../repair.ts'
@@ -24,9 +24,9 @@ async function compareRuns(
   const scenario = scenarioOf(setup, { [names[0]]: from, [names[1]]: to })
   if (!scenario) return []
   const result = await run(scenario)
-  const [before, after] = result.readings.map((readings) => readings[measureOf(result)])
+  const [before, after] = result.readings.map((readings) => readings[chooseMainMeasure(result)])
   const [was, is] = [before?.value ?? 0, after?.value ?? 0]
-  const isSimilar = differenceOf(before, after) < 2 && !amountsDiffer(thresholds.otherRelease, was, is)
+  const isSimilar = gradeDifference(before, after) < 2 && !amountsDiffer(thresholds.otherRelease, was, is)
   const sentence = [`${setup.title}. ${headlineText(headlineOf(result, [0, 1]))}.`]
   return [{ kind: 'behavior', severity: isSimilar ? 'fine' : 'notable', sentence, scenario }]
 }

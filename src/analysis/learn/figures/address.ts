@@ -28,7 +28,10 @@ export function addressOfFigure({ figure, situation, kafka, timer, values }: Fig
 }
 
 /** Returns the state that an address holds, and a sentence for each invalid part, which is ignored. The labs must be loaded. */
-export function figureAt(address: string): { readonly state: FigureState; readonly problems: readonly string[] } {
+export function parseFigureAddress(address: string): {
+  readonly state: FigureState
+  readonly problems: readonly string[]
+} {
   const [path, query] = splitAtFirst(address, '?')
   const [, name, situationId = '', kafka = ''] = path.split('/')
   let state = openByName(name)

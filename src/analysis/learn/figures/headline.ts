@@ -8,7 +8,7 @@ import { headlineOf } from '../../results/headline/headline.ts'
 import type { Headline } from '../../results/result.ts'
 import type { Run } from '../../results/run.ts'
 import { measuredPartsOf } from '../../results/waits/measuredParts.ts'
-import { type EndedPart, endedSharesOf, isTimed, timerOfPart } from '../../results/waits/waitEnds.ts'
+import { type EndedPart, isTimed, sumPartsByEnd, timerOfPart } from '../../results/waits/waitEnds.ts'
 import type { Situation } from './figure.ts'
 
 /** The run of a figure has only this variant. */
@@ -57,7 +57,7 @@ function describeFailingTimeout(timers: readonly Timer[], periods: readonly Time
 
 /** Returns the words about the timeout whose parts add up to at least half of the wait. */
 function describeLongestTimeout(timers: readonly Timer[], parts: readonly EndedPart[], waitMs: number): string {
-  const [largestShare] = endedSharesOf(parts)
+  const [largestShare] = sumPartsByEnd(parts)
   if (!isTimed(largestShare) || largestShare.total < waitMs / 2) return ''
   const timer = timerOfPart(timers, largestShare)
   // An interval, such as a backoff, is no timeout.

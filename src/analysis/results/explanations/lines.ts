@@ -14,7 +14,7 @@
 import { memoize } from '../../../base/core/memoize.ts'
 import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
 import { variantAlone } from '../../../base/scenario/variantWorld.ts'
-import { labelOf } from '../headline/comparedNames.ts'
+import { formatVariantPrefix } from '../headline/comparedNames.ts'
 import { headlineVariantsOf } from '../headline/worstVariant.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
@@ -92,7 +92,7 @@ export function writtenExplanationOf(run: Run, variant: number, measureId: strin
 /** Returns a line's text, after the name of its variant in bold. */
 export function formatExplanationLine({ text, variant }: ExplanationLine): RichText {
   if (!variant) return [text]
-  return [strong(labelOf(variant)), text]
+  return [strong(formatVariantPrefix(variant)), text]
 }
 
 /** Returns one line without a name if all variants have the same text, and otherwise the lines as they are. */

@@ -25,7 +25,7 @@ import {
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
-import { labelOf } from '../headline/comparedNames.ts'
+import { formatVariantPrefix } from '../headline/comparedNames.ts'
 import { headlineVariantsOf } from '../headline/worstVariant.ts'
 import { isBad, isExactIn } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
@@ -95,7 +95,7 @@ function answerQuestion(
     texts.push(answer.text)
   }
   if (new Set(texts).size === 1) return texts[0]
-  return variants.map((variant, position) => labelOf(variant) + texts[position]).join(' ')
+  return variants.map((variant, position) => formatVariantPrefix(variant) + texts[position]).join(' ')
 }
 
 /** Returns whether the user's edits leave the situation that the answer of an example was written for. */

@@ -14,7 +14,7 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.ts'
 import { isExactIn } from '../measures.ts'
-import { withThoseBetween } from '../picture/shownPeriods.ts'
+import { addNonOverlapping } from '../picture/shownPeriods.ts'
 import { type WaitEnding, waitEndingOf } from '../picture/waitEnding.ts'
 import type { Milestone } from '../story/milestones.ts'
 import { resultMilestonesOf } from '../story/resultMilestones.ts'
@@ -140,7 +140,7 @@ function countEarlierExpiries({ ending, periods }: ExplainedWait): number {
     const isEarlierInWait = parts[0].from < endedAt && endedAt <= lastPeriod.armedAt
     return isSameTimer && isEarlierInWait && end === 'expired'
   })
-  return withThoseBetween([], earlierPeriods).length
+  return addNonOverlapping([], earlierPeriods).length
 }
 
 /** Returns `At 14 s, broker 2 becomes the leader of partition 0.` */

@@ -9,7 +9,7 @@
 import type { Reading } from '../../../base/core/measure.ts'
 import { joinWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { isBad, measureOf } from '../measures.ts'
+import { chooseMainMeasure, isBad } from '../measures.ts'
 import { type Odds, stateOdds } from '../notes/oddsNote.ts'
 import type { Headline } from '../result.ts'
 import type { Run } from '../run.ts'
@@ -50,7 +50,7 @@ export function describeOdds(
   // The run on the screen has the problem, and most others lack it. A share reads like `48 of 50 runs`.
   if (odds.isShown) {
     const share = { text: odds.share, tone: 'plain' } as const
-    const isProblemInHeadline = followsOneClause && odds.id === measureOf(run) && variants.length === 1
+    const isProblemInHeadline = followsOneClause && odds.id === chooseMainMeasure(run) && variants.length === 1
     if (isProblemInHeadline) return { joint: ', but ', words: ['only in ', share] }
     return { joint: '. ', words: ['In only ', share, `, ${problem}`] }
   }
@@ -91,7 +91,7 @@ function differOnlyInAmount(a: Reading | undefined, b: Reading | undefined): boo
  * `no write succeeds`.
  */
 function isGoodNews(run: Run, variant: number): boolean {
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
   const reading = run.readings[variant][mainId]
   if (!reading || isBad(reading)) return false
   if (reading.hasNothingToCount || reading.tone === 'plain') return false

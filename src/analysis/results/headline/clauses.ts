@@ -7,7 +7,7 @@ import type { Reading } from '../../../base/core/measure.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import type { ResultWords } from '../../../base/core/wording.ts'
-import { amountOf, formatCounted, isExactIn, type Results } from '../measures.ts'
+import { formatCounted, formatMeasureAmount, isExactIn, type Results } from '../measures.ts'
 import type { NamedVariant } from './comparedNames.ts'
 import { type PairHalf, writeClause, writePair } from './readingWords.ts'
 
@@ -22,14 +22,14 @@ export const clauseOf = (
   results: Results,
   id: string,
   variant: number,
-  amount = amountOf(results, id, variant),
+  amount = formatMeasureAmount(results, id, variant),
 ): Sentence => toSentence(writeClause(results.scenario, readingOf(results, id, variant), amount), id, variant)
 
 /** Returns the clause of the variant with the largest amount, so that it covers all: `writes stop for up to 31 s`. */
 export function boundingClauseOf(results: Results, id: string, variants: readonly number[]): Sentence {
   const [largest] = variants.toSorted((a, b) => readingOf(results, id, b).value - readingOf(results, id, a).value)
   const reading = { ...readingOf(results, id, largest), isUpperBound: true }
-  return toSentence(writeClause(results.scenario, reading, amountOf(results, id, largest)), id, largest)
+  return toSentence(writeClause(results.scenario, reading, formatMeasureAmount(results, id, largest)), id, largest)
 }
 
 /** Returns the sentence about two variants. If the lab has none for their outcomes, their clauses stand side by side. */
@@ -51,7 +51,7 @@ export function pairOf(results: Results, id: string, a: NamedVariant, b: NamedVa
 function writtenPairOf(results: Results, id: string, first: NamedVariant, second: NamedVariant): Sentence | undefined {
   function halfOf({ index, phrase }: NamedVariant): PairHalf {
     const reading = readingOf(results, id, index)
-    const amount = amountOf(results, id, index)
+    const amount = formatMeasureAmount(results, id, index)
     return { reading, amount, shortAmount: reading.noun ? formatCounted(reading) : amount, variant: phrase }
   }
   const words = writePair(results.scenario, halfOf(first), halfOf(second))

@@ -79,7 +79,7 @@ export function nameCompared(scenario: Scenario, compared: Compared): ComparedNa
 }
 
 /** Returns what precedes a sentence about one of several variants: `Kafka 2.6: `. */
-export const labelOf = ({ name }: Pick<ComparedVariant, 'name'>): string => `${asHeading(name)}: `
+export const formatVariantPrefix = ({ name }: Pick<ComparedVariant, 'name'>): string => `${asHeading(name)}: `
 
 /** Leaves out the shared parts of the compared variants' names, unless nothing would be left of one of them. */
 function shortenNames(scenario: Scenario, indexes: readonly number[]): ShortName[] {

@@ -3,7 +3,7 @@
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { withArticle } from '../../../base/core/text/grammar.ts'
-import { faultKindOf, faultSubject } from '../../../base/scenario/faultFields.ts'
+import { faultKindOf, nameFaultSubject } from '../../../base/scenario/faultFields.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -35,7 +35,7 @@ function findShortestName(scenario: Scenario, fault: Fault, allFaults: readonly 
     const { asVariant, noun = 'fault' } = faultKindOf(scenario, kind)
     return asVariant ?? withArticle(noun)
   }
-  const nameWithHost = (named: Fault): string => `${nameKind(named)} (${faultSubject(named, world.nodes, lab)})`
+  const nameWithHost = (named: Fault): string => `${nameKind(named)} (${nameFaultSubject(named, world.nodes, lab)})`
   const nameWithStart = (named: Fault): string => `${nameWithHost(named)} at ${formatPreciseDuration(named.at)}`
 
   const description = describeFault(fault, world.nodes, lab)

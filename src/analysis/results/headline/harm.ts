@@ -9,7 +9,7 @@ import type { Reading } from '../../../base/core/measure.ts'
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
-import { isBad, measureOf, measuresBySeverity, rankSeriousness } from '../measures.ts'
+import { chooseMainMeasure, isBad, measuresBySeverity, rankSeriousness } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import { addedLossOf } from './losses.ts'
@@ -28,7 +28,7 @@ export function findHarm(run: Run, compared: Compared): HeadlineHarm | undefined
   const isEndless = problemId !== undefined && variants.some((variant) => neverEnds(run.readings[variant][problemId]))
 
   const loss = addedLossOf(run, compared)
-  if (loss && loss.id !== measureOf(run) && !isEndless) return loss
+  if (loss && loss.id !== chooseMainMeasure(run) && !isEndless) return loss
   if (problemId === undefined) return undefined
   // If the headline named only the variant in which the harm is new, the other one would seem to be fine.
   const harmedVariants = variants.filter((variant) => isBad(run.readings[variant][problemId]))
@@ -49,7 +49,7 @@ function findProblemToState(run: Run, variants: readonly number[]): string | und
 /** Returns whether a variant has a problem in another measure that is more than the main result in other words. */
 function isSeparateProblem(run: Run, variant: number, otherId: string): boolean {
   const { measures } = labOf(run.scenario)
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
   if (otherId === mainId) return false
 
   const other = run.readings[variant][otherId]
@@ -78,7 +78,7 @@ function isSameWait(main: Reading, other: Reading): boolean {
 /** Returns whether a problem comes from the user's edits, or the headline would read as an all-clear without it. */
 function mustBeStated(run: Run, comparedVariants: readonly number[], variant: number, measureId: string): boolean {
   const { scenario, readings, question } = run
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
   const isMainFineIn = (index: number): boolean => !isBad(readings[index][mainId])
   const readsAsAllClear = comparedVariants.every(isMainFineIn)
   const isFailure = readings[variant][measureId]?.severity === 'failure'

@@ -23,7 +23,7 @@ import { type NamedVariant, nameCompared } from './comparedNames.ts'
 import { findHarm, type HeadlineHarm } from './harm.ts'
 import { describeNoResult, describeUntested } from './noResult.ts'
 import { hasAmount, neverEnds } from './readingWords.ts'
-import { toneOf } from './resultTone.ts'
+import { chooseResultTone } from './resultTone.ts'
 import { mainStatementOf, secondStatementOf } from './sentences.ts'
 import { withWorstVariant } from './worstVariant.ts'
 
@@ -117,7 +117,7 @@ function findVariantsInTrouble(
 function colorAmounts(run: Run, sentence: Sentence, variantsInTrouble: readonly number[]): Headline['sentence'] {
   return sentence.map((part) => {
     if (typeof part === 'string') return part
-    const tone = toneOf(run, part.id, part.variant)
+    const tone = chooseResultTone(run, part.id, part.variant)
     const wouldMislead = tone === 'good' && variantsInTrouble.includes(part.variant)
     return { text: part.text, tone: wouldMislead ? 'plain' : tone }
   })

@@ -8,8 +8,8 @@ import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { componentOf, labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { cellAt } from '../counters.ts'
-import { measureOf } from '../measures.ts'
+import { describeMeasureAt } from '../counters.ts'
+import { chooseMainMeasure } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { cellOf, tableOf } from '../table.ts'
 import { isStepBased } from '../text/instantText.ts'
@@ -75,7 +75,7 @@ export function headFiguresOf(run: Run, variant: number, options: HeadOptions): 
   const otherProblems = otherOutcomesOf(run, variant)
   if (hasResultLane) return otherProblems
 
-  const mainFigure: HeadFigure = { ...writeHeadFigure(run, variant, measureOf(run), at), isMain: true }
+  const mainFigure: HeadFigure = { ...writeHeadFigure(run, variant, chooseMainMeasure(run), at), isMain: true }
   if (at === undefined) {
     const earlier = changePrefix(baselineRun, run, variant, mainFigure.id)
     return [{ ...mainFigure, earlier }, ...otherProblems]
@@ -89,7 +89,7 @@ export function headFiguresOf(run: Run, variant: number, options: HeadOptions): 
 
 /** Returns the name of a measure and its value at an instant, or else its final value. */
 function writeHeadFigure(run: Run, variant: number, measureId: string, at: number | undefined): HeadFigure {
-  const cellAtCursor = at === undefined ? undefined : cellAt(run, variant, measureId, at)
+  const cellAtCursor = at === undefined ? undefined : describeMeasureAt(run, variant, measureId, at)
   const { value, tone } = cellAtCursor ?? cellOf(run, variant, measureId)
   const measureName = labOf(run.scenario).measures[measureId].column
   const hasEnded = at === undefined || at >= (extentOf(run, variant, measureId)?.to ?? 0)
@@ -101,7 +101,7 @@ function writeHeadFigure(run: Run, variant: number, measureId: string, at: numbe
 
 /** Returns the words at the end of a head (see `HeadContent.remark`). They can be empty. */
 function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
   const measureName = labOf(run.scenario).measures[mainId].column
 
   // A scope is a part of a large system: `10 of 300 partitions`. If the variants share it, the headline has it.

@@ -5,7 +5,7 @@
 
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { isBad, measureOf, type Results } from '../measures.ts'
+import { chooseMainMeasure, isBad, type Results } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 
@@ -43,14 +43,14 @@ export function lossesBeside(results: EditedResults, compared: Compared): string
   if (!question || isUnchangedPreset(scenario)) return []
   const { measures } = labOf(scenario)
   const variants = compared.filter((variant) => variant !== undefined)
-  const lossIds = Object.keys(measures).filter((id) => measures[id].isLoss && id !== measureOf(results))
+  const lossIds = Object.keys(measures).filter((id) => measures[id].isLoss && id !== chooseMainMeasure(results))
   return lossIds.filter((lossId) => variants.some((variant) => hasUnmentionedLoss(results, variant, lossId)))
 }
 
 /** Returns whether a variant has more losses than the main measure mentions. */
 function hasUnmentionedLoss(results: EditedResults, variant: number, lossId: string): boolean {
   const { readings, was: baselineRun } = results
-  const mainReading = readings[variant][measureOf(results)]
+  const mainReading = readings[variant][chooseMainMeasure(results)]
   const count = readings[variant][lossId]?.value ?? 0
   const baselineCount = baselineRun?.readings.at(variant)?.[lossId]?.value ?? 0
   // The baseline already had this loss, and the headline does not hide that something is wrong.

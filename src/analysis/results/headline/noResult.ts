@@ -7,7 +7,7 @@ import { nameOfFault, untestedIn } from '../notes/untested.ts'
 import type { ComparedVariant, Headline } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
 import { formatStop } from '../text/instants.ts'
-import { labelOf } from './comparedNames.ts'
+import { formatVariantPrefix } from './comparedNames.ts'
 import { variantNamesOf } from './variantNames.ts'
 
 /** Returns why the readings of these variants mean nothing, or undefined if they can be stated. */
@@ -19,7 +19,7 @@ export function describeNoResult(run: Run, variants: readonly ComparedVariant[])
   const stopped = variants.find(({ index }) => isStopped(run, index))
   if (stopped) {
     const text = `stops at ${formatStop(run.traces[stopped.index])}`
-    const label = run.traces.length > 1 ? labelOf(stopped) : ''
+    const label = run.traces.length > 1 ? formatVariantPrefix(stopped) : ''
     return [`${label}The run `, { text, tone: 'plain' }, ', before there is a result']
   }
   const withoutPremise = variants.filter(({ index }) => untestedIn(run, index).premise)
@@ -35,7 +35,9 @@ export function describeUntested(
   const [first] = untested
   const reason = describeWhyUntested(run, first.index)
   const verdict = { text: 'Not tested', tone: 'plain' } as const
-  return untested.length < comparedCount ? [labelOf(first), verdict, `, because ${reason}`] : [verdict, `: ${reason}`]
+  return untested.length < comparedCount
+    ? [formatVariantPrefix(first), verdict, `, because ${reason}`]
+    : [verdict, `: ${reason}`]
 }
 
 function describeWhyUntested(run: Run, variant: number): string {
@@ -52,6 +54,6 @@ function describeRejection({ scenario }: Run): Headline['sentence'] | undefined 
   const verdict = verdicts[first]
   if (verdict === undefined) return undefined
   const isEverywhere = verdicts.every((each) => each === verdict)
-  const label = isEverywhere ? '' : labelOf({ name: variantNamesOf(scenario)[first] })
+  const label = isEverywhere ? '' : formatVariantPrefix({ name: variantNamesOf(scenario)[first] })
   return [label, { text: capitalize(verdict), tone: 'bad' }]
 }

@@ -4,7 +4,14 @@
 
 import { joinWords, type ResultWords } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { amountOf, figureOf, isProblem, measureOf, measuresBySeverity, writeFigureWords } from '../measures.ts'
+import {
+  chooseMainMeasure,
+  formatMeasureAmount,
+  formatMeasureFigure,
+  isProblem,
+  measuresBySeverity,
+  writeFigureWords,
+} from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
 import { isOpenCount, isTested } from '../notes/untested.ts'
@@ -23,7 +30,7 @@ export type OutcomeText = {
 export function otherOutcomesOf(run: Run, variant: number): OutcomeText[] {
   if (isStopped(run, variant)) return []
   const { measures } = labOf(run.scenario)
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
   const problemIds = measuresBySeverity(run, [variant]).filter((id) => isWorthNaming(run, variant, id))
 
   const outcomes: OutcomeText[] = []
@@ -49,9 +56,9 @@ export function describeNoFailure(run: Run, variant: number): string {
   const { measures } = labOf(run.scenario)
   if (measureIds.some((id) => measures[id].isLoss)) return 'No record fails or is lost'
   // A time with `harm` is that of a call which could have failed. Its figure shows that it has not.
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
   const callId = measureIds.find((id) => id !== mainId && measures[id].unit === 'ms' && measures[id].harm)
-  if (callId) return figureOf(run, callId, variant)
+  if (callId) return formatMeasureFigure(run, callId, variant)
   return isProblem(measures[mainId], run.readings[variant][mainId]) ? '' : 'Nothing fails'
 }
 
@@ -70,7 +77,7 @@ function showsFailure(run: Run, variant: number, measureId: string): boolean {
   const reading = run.readings[variant][measureId]
   if (!reading) return false
   if (reading.severity === 'failure' || reading.fails) return true
-  if (reading.atLeast && measureId === measureOf(run)) return true
+  if (reading.atLeast && measureId === chooseMainMeasure(run)) return true
   return Boolean(labOf(run.scenario).measures[measureId].isLoss) && reading.value > 0
 }
 
@@ -80,7 +87,7 @@ function writeOutcome(run: Run, variant: number, measureId: string): OutcomeText
   const reading = run.readings[variant][measureId]
   if (!reading) return ['', '', '']
   if (unit === 'ms' && neverEnds(reading)) {
-    return divideAtHighlight(writeClause(run.scenario, reading, amountOf(run, measureId, variant)))
+    return divideAtHighlight(writeClause(run.scenario, reading, formatMeasureAmount(run, measureId, variant)))
   }
 
   const figure = writeFigureWords(run, measureId, variant)

@@ -17,7 +17,7 @@ import { ownerOfPart } from '../waits/waitEnds.ts'
 import { neverEnds } from './readingWords.ts'
 
 /** Returns the tone of a measure in a variant. */
-export function toneOf(run: Run, measureId: string, variant: number): ResultTone {
+export function chooseResultTone(run: Run, measureId: string, variant: number): ResultTone {
   const reading = run.readings[variant][measureId]
   if (!reading) return 'plain'
   if (neverEnds(reading)) return 'bad'

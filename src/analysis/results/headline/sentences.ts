@@ -10,10 +10,10 @@
 
 import { joinWords } from '../../../base/core/wording.ts'
 import { isFailure } from '../compare.ts'
-import { amountOf, differenceOf, measureOf, type Results, rankOf } from '../measures.ts'
+import { chooseMainMeasure, formatMeasureAmount, gradeDifference, type Results, rankSeverity } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import { boundingClauseOf, capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
-import { labelOf, type NamedVariant, nameCompared } from './comparedNames.ts'
+import { formatVariantPrefix, type NamedVariant, nameCompared } from './comparedNames.ts'
 import { wordingIdOf } from './readingWords.ts'
 import { findDrawback, type Topics, topicsOf } from './topics.ts'
 
@@ -26,15 +26,16 @@ type MainStatement = Statement & { readonly isOneClause: boolean }
 /** Returns the sentence about the main measure. `period` is the length of the run, for a count that grows with it. */
 export function mainStatementOf(results: Results, compared: Compared, period?: string): MainStatement {
   const { context, variants } = nameCompared(results.scenario, compared)
-  const label = context && labelOf({ name: context })
+  const label = context && formatVariantPrefix({ name: context })
   const owner = findOnlyOwner(results, variants)
   if (owner) {
-    const id = measureOf(results)
+    const id = chooseMainMeasure(results)
     const sentence = [label, ...capitalized(clauseOf(results, id, owner.index)), ` ${owner.phrase}`]
     return { id, sentence, isOneClause: false }
   }
   const topics = topicsOf(results, indexesOf(variants))
-  if (!topics) return { id: measureOf(results), sentence: ['The variants have nothing to compare'], isOneClause: true }
+  if (!topics)
+    return { id: chooseMainMeasure(results), sentence: ['The variants have nothing to compare'], isOneClause: true }
   const sentence = [label, ...capitalized(stateMain(results, topics, variants, period))]
   return { id: topics.main, sentence, isOneClause: fitsOneClause(results, topics, variants) }
 }
@@ -42,7 +43,7 @@ export function mainStatementOf(results: Results, compared: Compared, period?: s
 /** Returns the variant that has the measure of the picture, if that does not apply to the other one. */
 function findOnlyOwner(results: Results, variants: readonly NamedVariant[]): NamedVariant | undefined {
   if (!results.question) return undefined
-  const owners = variants.filter(({ index }) => results.readings[index][measureOf(results)])
+  const owners = variants.filter(({ index }) => results.readings[index][chooseMainMeasure(results)])
   return owners.length < variants.length ? owners.at(0) : undefined
 }
 
@@ -102,7 +103,7 @@ function fitsOneClause(results: Results, topics: Topics, variants: readonly Name
   if (isSame || !results.question?.moments) return true
   // A claim’s verdict can be about a small difference, and `about 130 s` is neither 127 s nor 131 s.
   const rounded = roundedAmountOf(results, main, chooseStated(results, main, variants))
-  return variants.some(({ index }) => amountOf(results, main, index) === rounded)
+  return variants.some(({ index }) => formatMeasureAmount(results, main, index) === rounded)
 }
 
 /** Returns words for all variants, if the main measure is as in `variant` in each. Otherwise the headline names its two. */
@@ -114,8 +115,8 @@ function describeAllVariants(results: Results, { main, isSame }: Topics, variant
 
   function isAlike(other: number): boolean {
     if (wordingIdOf(readings[other][main]) !== wordingIdOf(readings[variant][main])) return false
-    if (differenceOf(readings[other][main], readings[variant][main]) > 0) return false
-    return !isSame || amountOf(results, main, other) === amountOf(results, main, variant)
+    if (gradeDifference(readings[other][main], readings[variant][main]) > 0) return false
+    return !isSame || formatMeasureAmount(results, main, other) === formatMeasureAmount(results, main, variant)
   }
   return [...readings.keys()].every(isAlike) ? `in all ${readings.length} variants` : undefined
 }
@@ -127,6 +128,6 @@ function stateFailure(results: Results, { main, others }: Topics, variant: numbe
   const isPlainWait = !fails && !atLeast && noun === undefined
   const id = others
     .filter((each) => isFailure(readings[each]))
-    .find((each) => isPlainWait || rankOf(readings[each]) > rankOf(readings[main]))
+    .find((each) => isPlainWait || rankSeverity(readings[each]) > rankSeverity(readings[main]))
   return id === undefined ? undefined : { id, sentence: capitalized(clauseOf(results, id, variant)) }
 }

@@ -10,16 +10,16 @@ import { type Reading, severities } from '../../../base/core/measure.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { compareReadings, thresholds } from '../compare.ts'
 import {
-  amountOf,
+  chooseMainMeasure,
   DIFFERENT_IN_KIND,
-  differenceOf,
   endAlike,
+  formatMeasureAmount,
+  gradeDifference,
   isChosenMeasure,
-  measureOf,
   measuresBySeverity,
   NOT_DIFFERENT,
   type Results,
-  rankOf,
+  rankSeverity,
 } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import { hasAmount, neverEnds, wordingIdOf } from './readingWords.ts'
@@ -71,7 +71,7 @@ export function topicsOf(results: Results, variants: readonly number[]): Topics 
 export function statedMeasures(results: Results, compared: Compared): string[] {
   const variants = compared.filter((variant) => variant !== undefined)
   const topics = topicsOf(results, variants)
-  if (!topics) return [measureOf(results)]
+  if (!topics) return [chooseMainMeasure(results)]
   const { main, contrasted } = topics
   if (contrasted === undefined) return [main]
   if (contrasted !== main) return results.question ? [main, contrasted] : [contrasted, main]
@@ -89,14 +89,14 @@ export function findDrawback(
   variants: readonly number[],
 ): { id: string; variant: number } | undefined {
   const [betterVariant, worseVariant] = variants.toSorted(
-    (a, b) => rankOf(readings[a][main]) - rankOf(readings[b][main]),
+    (a, b) => rankSeverity(readings[a][main]) - rankSeverity(readings[b][main]),
   )
   const avoidsMainProblem = readings[betterVariant][main]?.severity === 'none'
   if (!avoidsMainProblem) return undefined
 
   function isDrawback(measureId: string): boolean {
     const reading = readings[betterVariant][measureId]
-    if (!reading || rankOf(reading) < PROBLEM_RANK) return false
+    if (!reading || rankSeverity(reading) < PROBLEM_RANK) return false
     const otherReading = readings[worseVariant][measureId]
     if (otherReading?.severity === 'none') return true
     return reading.severity === 'failure' && reading.value >= DRAWBACK_FACTOR * (otherReading?.value ?? 0)
@@ -109,7 +109,7 @@ export function findDrawback(
 function chooseMain(pair: Pair, commonIds: readonly string[]): string {
   const { results } = pair
   const { scenario, question } = results
-  const idForAllVariants = measureOf(results)
+  const idForAllVariants = chooseMainMeasure(results)
   // What occurs only in a third variant says nothing about these two.
   const mattersToPair = isChosenMeasure(results, idForAllVariants) || findWorstRank(pair, idForAllVariants) > NONE_RANK
   const id = commonIds.includes(idForAllVariants) && mattersToPair ? idForAllVariants : commonIds[0]
@@ -166,7 +166,7 @@ function readDifferently(pair: Pair, measureId: string): boolean {
   const [readingA, readingB] = getReadings(pair, measureId)
   if (!readingA || !readingB) return false
   if (neverEnds(readingA) !== neverEnds(readingB)) return true
-  if (differenceOf(readingA, readingB) === NOT_DIFFERENT) return false
+  if (gradeDifference(readingA, readingB) === NOT_DIFFERENT) return false
   // Writes that do not stop can still wait for different times, but no sentence states those.
   const isAbsentInBoth = findWorstRank(pair, measureId) === NONE_RANK && wordingIdOf(readingA) === wordingIdOf(readingB)
   if (isAbsentInBoth && !hasAmount(pair.results.scenario, readingA)) return false
@@ -181,7 +181,7 @@ function haveSameAmount(pair: Pair, measureId: string): boolean {
   const isSameCount = readingA?.noun !== undefined && readingA.value === readingB?.value
   if (isSameCount) return true
   if (neverEnds(readingA) || neverEnds(readingB)) return neverEnds(readingA) && neverEnds(readingB)
-  return amountOf(pair.results, measureId, pair.a) === amountOf(pair.results, measureId, pair.b)
+  return formatMeasureAmount(pair.results, measureId, pair.a) === formatMeasureAmount(pair.results, measureId, pair.b)
 }
 
 /** Returns whether the measure is a wait that ends after about the same time in both variants. */
@@ -197,12 +197,12 @@ function areEquallyLong(pair: Pair, measureId: string): boolean {
 /** Returns whether the variants differ in more than the amount. For example, only one of them has the problem. */
 function differInKind(pair: Pair, measureId: string): boolean {
   const [readingA, readingB] = getReadings(pair, measureId)
-  return differenceOf(readingA, readingB) === DIFFERENT_IN_KIND
+  return gradeDifference(readingA, readingB) === DIFFERENT_IN_KIND
 }
 
 function findWorstRank(pair: Pair, measureId: string): number {
   const [readingA, readingB] = getReadings(pair, measureId)
-  return Math.max(rankOf(readingA), rankOf(readingB))
+  return Math.max(rankSeverity(readingA), rankSeverity(readingB))
 }
 
 function getReadings({ results, a, b }: Pair, measureId: string): [Reading | undefined, Reading | undefined] {

@@ -7,7 +7,15 @@ import { differsFromPreset, sameWorld, sourcePresetOf } from '../../../base/scen
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { compareReadings, thresholds } from '../compare.ts'
-import { differenceOf, isBad, measureOf, measuresBySeverity, NOT_DIFFERENT, type Results, rankOf } from '../measures.ts'
+import {
+  chooseMainMeasure,
+  gradeDifference,
+  isBad,
+  measuresBySeverity,
+  NOT_DIFFERENT,
+  type Results,
+  rankSeverity,
+} from '../measures.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import { nameCompared } from './comparedNames.ts'
 
@@ -43,14 +51,14 @@ export function withWorstVariant(results: Results, compared: Compared): Compared
  * with the main measure.
  */
 function isWorse(results: Results, variant: number, otherVariant: number): boolean {
-  for (const measureId of [measureOf(results), ...measuresBySeverity(results)]) {
+  for (const measureId of [chooseMainMeasure(results), ...measuresBySeverity(results)]) {
     const reading = results.readings[variant][measureId]
     const otherReading = results.readings[otherVariant][measureId]
     if (!reading || !otherReading) continue
     const isProblemInEither = isBad(reading) || isBad(otherReading)
-    if (!isProblemInEither || differenceOf(reading, otherReading) === NOT_DIFFERENT) continue
+    if (!isProblemInEither || gradeDifference(reading, otherReading) === NOT_DIFFERENT) continue
 
-    if (reading.severity !== otherReading.severity) return rankOf(reading) > rankOf(otherReading)
+    if (reading.severity !== otherReading.severity) return rankSeverity(reading) > rankSeverity(otherReading)
     const measure = labOf(results.scenario).measures[measureId]
     return compareReadings(measure, otherReading, reading, thresholds.shown) === 'worse'
   }
@@ -64,7 +72,7 @@ function isWorse(results: Results, variant: number, otherVariant: number): boole
 function isLeftOutOnPurpose(results: Results, preset: Preset, variant: number, pair: readonly number[]): boolean {
   const { scenario, readings } = results
   const presetVariants = preset.scenario.variants
-  const mainId = measureOf(results)
+  const mainId = chooseMainMeasure(results)
   const hasMainProblem = (index: number): boolean => isBad(readings[index][mainId])
 
   const isAloneWithProblem = hasMainProblem(variant) && !pair.some(hasMainProblem)

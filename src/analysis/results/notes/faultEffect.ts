@@ -33,7 +33,7 @@ export function sameEvents(traceA: Trace, traceB: Trace): boolean {
  * fault never started in this run. `faultIndex` is its index in the scenario.
  */
 export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, faultIndex: number): boolean | undefined {
-  const startEvent = faultRow(trace, faultIndex)
+  const startEvent = findFaultStartEvent(trace, faultIndex)
   if (startEvent === undefined) return undefined
   // A lab can have its own rule.
   if (isMet) return isMet(trace, startEvent)
@@ -48,7 +48,7 @@ export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, faultInd
 }
 
 /** Returns the event at which a fault began, or undefined if it never did. */
-export function faultRow(trace: Trace, faultIndex: number): EventIndex | undefined {
+export function findFaultStartEvent(trace: Trace, faultIndex: number): EventIndex | undefined {
   for (let event = 0; event < trace.rows; event++) {
     if (kindOf(trace, event) === FAULT && fieldOf(trace, event, 'fault') === faultIndex) return event
   }

@@ -8,7 +8,7 @@ import { isEqual } from '../../../base/core/isEqual.ts'
 import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { reachesLimit } from '../../../base/runs/outcome.ts'
 import { isUnchangedPreset, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
-import { labelOf, nameCompared } from '../headline/comparedNames.ts'
+import { formatVariantPrefix, nameCompared } from '../headline/comparedNames.ts'
 import { secondResultOf } from '../headline/headline.ts'
 import { lossesBeside } from '../headline/losses.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
@@ -118,7 +118,8 @@ function byVariant(
 ): Note[] {
   return joinNotes(variants.map(({ index }) => notesIn(index))).map(({ text, action = kind.action, runs }) => {
     const own = runs.map((n) => variants[n])
-    const label = own.length < variants.length ? [labelOf({ name: formatList(own.map(({ name }) => name)) })] : []
+    const label =
+      own.length < variants.length ? [formatVariantPrefix({ name: formatList(own.map(({ name }) => name)) })] : []
     return { ...kind, variants: own.map(({ index }) => index), text: [...label, ...text], action }
   })
 }

@@ -6,10 +6,10 @@
 
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import type { Sometimes, VariantAnswer } from '../analysis.ts'
-import { labelOf } from '../headline/comparedNames.ts'
+import { formatVariantPrefix } from '../headline/comparedNames.ts'
 import { stateReading } from '../headline/readingWords.ts'
 import { headlineVariantsOf } from '../headline/worstVariant.ts'
-import { amountOf } from '../measures.ts'
+import { formatMeasureAmount } from '../measures.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
 import type { Note, NoteAction } from './note.ts'
@@ -19,7 +19,7 @@ export type Odds = Sometimes & ComparedVariant
 
 /** Returns the odds that the headline adds. Undefined if the other runs are like the shown one, or are not made yet. */
 export function findHeadlineOdds(run: Run, variants: readonly ComparedVariant[]): Odds | undefined {
-  const odds = sometimesIn(run.analysis?.answers ?? [], variants)
+  const odds = findMainOdds(run.analysis?.answers ?? [], variants)
   if (!odds || isShownOnPurpose(run, odds)) return undefined
   return odds
 }
@@ -28,7 +28,7 @@ export function findHeadlineOdds(run: Run, variants: readonly ComparedVariant[])
 export function headlineOddsNotesOf(run: Run, compared: Compared): Note[] {
   const odds = findHeadlineOdds(run, headlineVariantsOf(run, compared))
   if (!odds) return []
-  const label = compared.length > 1 ? labelOf(odds) : ''
+  const label = compared.length > 1 ? formatVariantPrefix(odds) : ''
   const share = odds.isShown ? `only ${odds.share}` : odds.share
   const text = `${label}In ${share}, ${stateOdds(run, odds)}.`
   return [{ id: 'odds', level: 'warning', variants: [odds.index], text: [text], action: toOtherRunAction(odds) }]
@@ -36,9 +36,9 @@ export function headlineOddsNotesOf(run: Run, compared: Compared): Note[] {
 
 /** Returns the note for a preset whose failure most other runs lack, or no note. */
 export function oddsNotesOf(run: Run, compared: Compared): Note[] {
-  const odds = sometimesIn(run.analysis?.answers ?? [], headlineVariantsOf(run, compared))
+  const odds = findMainOdds(run.analysis?.answers ?? [], headlineVariantsOf(run, compared))
   if (!odds || !isShownOnPurpose(run, odds)) return []
-  const label = compared.length > 1 ? labelOf(odds) : ''
+  const label = compared.length > 1 ? formatVariantPrefix(odds) : ''
   const text = odds.isRare
     ? `This is rare. It occurs in ${odds.share}.`
     : `This run is unlucky. Its failure occurs in ${odds.share}.`
@@ -47,7 +47,10 @@ export function oddsNotesOf(run: Run, compared: Compared): Note[] {
 }
 
 /** Returns the most important odds of these variants. `answers` has what the trials have found, by variant. */
-export function sometimesIn(answers: readonly VariantAnswer[], variants: readonly ComparedVariant[]): Odds | undefined {
+export function findMainOdds(
+  answers: readonly VariantAnswer[],
+  variants: readonly ComparedVariant[],
+): Odds | undefined {
   const allOdds: Odds[] = []
   for (const { index, name } of variants) {
     const problem = answers[index]?.sometimes
@@ -59,7 +62,7 @@ export function sometimesIn(answers: readonly VariantAnswer[], variants: readonl
 /** Returns the clause about a typical run with the problem: `the quorum holds 1 election`. */
 export function stateOdds({ scenario }: Run, { id, reading }: Sometimes): string {
   const typicalResults = { scenario, readings: [{ [id]: reading }] }
-  return stateReading(scenario, reading, amountOf(typicalResults, id, 0))
+  return stateReading(scenario, reading, formatMeasureAmount(typicalResults, id, 0))
 }
 
 /** Returns the action that opens a run with the other outcome: a usual one without the problem, or else an example of it. */

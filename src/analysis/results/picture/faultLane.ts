@@ -59,7 +59,7 @@ function isSharedFault({ variants, world }: Scenario, groups: readonly LaneGroup
 
 function buildLane(run: RunWithAxis, isIncluded: (faultIndex: number) => boolean): Lane | undefined {
   const axisEndAt = run.drawnUntil ?? run.until
-  const entries = faultEntries(run.scenario, axisEndAt, isIncluded)
+  const entries = listFaultBars(run.scenario, axisEndAt, isIncluded)
   if (entries.length === 0) return undefined
   if (entries.length > USUAL_ROWS) entries.sort((a, b) => a.from - b.from)
 
@@ -93,7 +93,7 @@ function chooseRow(rows: readonly TrackColumns[], barStartAt: number): number {
 }
 
 /** Returns an entry for each included fault that starts by `axisEndAt` ms. Equal faults of several hosts share one. */
-export function faultEntries(
+export function listFaultBars(
   scenario: Scenario,
   axisEndAt: number,
   isIncluded: (faultIndex: number) => boolean,

@@ -10,7 +10,7 @@ import { memoize } from '../../../base/core/memoize.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { type Run, waitsIn } from '../run.ts'
-import { chainOf, keyRowOf } from '../view.ts'
+import { collectCauseEvents, findKeyEvent } from '../view.ts'
 import { type EndedPart, isTimed } from '../waits/waitEnds.ts'
 import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
 import { shorterWaitsOf } from './shorterWaits.ts'
@@ -75,10 +75,10 @@ function collectResultEvents(run: Run, variant: number, measureId: string, resul
   }
 
   const tracedMarks = form === 'count' ? marks.slice(0, MAX_TRACED_EVENTS) : marks.slice(-1)
-  const tracedEvents = [keyRowOf(run, variant, measureId), ...tracedMarks.map((mark) => mark.row)]
+  const tracedEvents = [findKeyEvent(run, variant, measureId), ...tracedMarks.map((mark) => mark.row)]
   for (const event of tracedEvents) {
     if (event < 0) continue
-    for (const cause of chainOf(run, { variant, row: event }).rows) events.add(cause)
+    for (const cause of collectCauseEvents(run, { variant, row: event }).rows) events.add(cause)
   }
   return events
 }

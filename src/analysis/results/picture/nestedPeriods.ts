@@ -9,7 +9,7 @@ import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
 import { NO_EVENT } from '../../../base/core/trace/trace.ts'
 import type { Run } from '../run.ts'
 import type { FailedNode } from './failedNode.ts'
-import { ordinaryPeriodOf, playsPart } from './ordinaryPeriod.ts'
+import { mattersDuringWait, ordinaryPeriodOf } from './ordinaryPeriod.ts'
 import { choosePeriodsDuringWait, type DrawnWait } from './periodsDuringWait.ts'
 import { listPeriodsKnownAt, periodsSoFar } from './periodsSoFar.ts'
 import { hasExpired, listDrawnPeriods, type ShownTimer } from './shownPeriods.ts'
@@ -83,7 +83,7 @@ function chooseOnLiveNode({ run, wait }: NestedPicture, usual: ShownTimer): Time
   const countsRetries = timer.count !== undefined
   if (startsWithFailure || countsRetries) return periods
 
-  const mattersForResult = periods.some((period) => playsPart(period, wait))
+  const mattersForResult = periods.some((period) => mattersDuringWait(period, wait))
   if (!mattersForResult) {
     const firstFaultAt = run.scenario.world.faults.at(0)?.at ?? 0
     const waitStartAt = wait?.from ?? 0

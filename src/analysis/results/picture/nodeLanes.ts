@@ -14,7 +14,7 @@ import { withWaitColors } from '../waits/waitColors.ts'
 import { checkLaneOf, checksIn } from './checkLanes.ts'
 import { involvementOf } from './involvement.ts'
 import { resultMarksOf } from './resultMarks.ts'
-import { hasFailed, shownPeriodsOf } from './shownPeriods.ts'
+import { chooseShownPeriods, hasFailedConnection } from './shownPeriods.ts'
 import { timerLaneOf } from './timerLane.ts'
 
 type NodeChoice = {
@@ -61,14 +61,14 @@ function buildTimerLanes(run: Run, variant: number, labGroup: LaneGroup, choice:
     ...resultMarksOf(run, variant, measureId),
     ...involvementOf(run, variant, variantPeriods, measureId),
   }
-  const failedConnections = variantPeriods.filter(hasFailed)
+  const failedConnections = variantPeriods.filter(hasFailedConnection)
 
   function buildPaleLane(timer: Timer, node: string, periodsOfNode: readonly TimerPeriod[]): Lane {
     // A timer that checks something at each expiry has a special lane.
     const checks = checksIn(run, variant, timer)?.all.filter((period) => period.node === node)
     const checkLane = checkLaneOf(timer, checks ?? [], shownUntilMs)
     if (checkLane) return checkLane
-    const drawnPeriods = shownPeriodsOf(timer, periodsOfNode, result, failedConnections)
+    const drawnPeriods = chooseShownPeriods(timer, periodsOfNode, result, failedConnections)
     const drawnTimer = { timer, all: periodsOfNode, variantPeriods, ...drawnPeriods }
     return timerLaneOf(run, variant, drawnTimer, new Set(), shownUntilMs)
   }

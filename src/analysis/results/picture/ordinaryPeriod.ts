@@ -4,17 +4,17 @@
 import type { Range } from '../../../base/core/range.ts'
 import { listedWithin } from '../../../base/core/routineTimes.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
-import { hasExpired, hasFailed, isUsed, type ShownTimer } from './shownPeriods.ts'
+import { hasExpired, hasFailedConnection, type ShownTimer, usesVisibleTime } from './shownPeriods.ts'
 
 /** A stretch can begin with periods that are armed before the fault, and still run. */
 const MAX_LISTED = 4
 
 /** Whether a period expires, fails, loses packets, or uses some of its time during the wait. */
-export const playsPart = (period: TimerPeriod, wait: Range | undefined): boolean =>
+export const mattersDuringWait = (period: TimerPeriod, wait: Range | undefined): boolean =>
   hasExpired(period) ||
-  hasFailed(period) ||
+  hasFailedConnection(period) ||
   Boolean(period.losses?.length) ||
-  (isUsed(period) && (!wait || (period.armedAt <= wait.to && period.endedAt >= wait.from)))
+  (usesVisibleTime(period) && (!wait || (period.armedAt <= wait.to && period.endedAt >= wait.from)))
 
 /** The attempt that ends the wait, if the timer limits attempts. Otherwise, the first period from `from` ms on. */
 export function ordinaryPeriodOf(

@@ -6,7 +6,7 @@
 
 import type { Range } from '../../../base/core/range.ts'
 import { periodKnownAt, type Timer, type TimerPeriod } from '../../../base/core/timers.ts'
-import { hasExpired, isUsed, listDrawnPeriods, type ShownTimer, withThoseBetween } from './shownPeriods.ts'
+import { addNonOverlapping, hasExpired, listDrawnPeriods, type ShownTimer, usesVisibleTime } from './shownPeriods.ts'
 
 /** The measured wait in ms. `isLimited` says that an overall timeout ends it, such as the delivery timeout. */
 export type DrawnWait = Range & { readonly isLimited: boolean }
@@ -45,7 +45,7 @@ function chooseAttemptPeriods(usual: ShownTimer, wait: DrawnWait): TimerPeriod[]
   const hasExpiryInWait = allInWait.some(hasExpired)
 
   function isWorthDrawing(period: TimerPeriod): boolean {
-    const takesVisibleTime = isUsed(period)
+    const takesVisibleTime = usesVisibleTime(period)
     const losesPackets = Boolean(period.losses?.length)
     if (takesVisibleTime || losesPackets) return true
     // After an expiry, the attempt that succeeds is drawn, however quick it is.
@@ -61,7 +61,7 @@ function chooseAttemptPeriods(usual: ShownTimer, wait: DrawnWait): TimerPeriod[]
     .filter((period) => period.node === firstInWait?.node && !mainStarts.has(period.armedAt))
     .filter(isWorthDrawing)
 
-  const periodsWorthDrawing = withThoseBetween(mainPeriods, otherPeriods)
+  const periodsWorthDrawing = addNonOverlapping(mainPeriods, otherPeriods)
   if (periodsWorthDrawing.length > 0) return periodsWorthDrawing
   if (usualInWait.length > 0) return usualInWait
   return allInWait.slice(0, 1)

@@ -14,7 +14,7 @@ import { withOutlineMarks } from './outlineLanes.ts'
 import { resultLaneOf } from './resultLane.ts'
 import { resultMarksOf } from './resultMarks.ts'
 import { resultSoFar } from './resultSoFar.ts'
-import { type ShownTimer, shownTimersOf } from './shownPeriods.ts'
+import { chooseShownTimers, type ShownTimer } from './shownPeriods.ts'
 import { shownUntilOf } from './shownUntil.ts'
 import { strongPeriodsOf } from './strongPeriods.ts'
 import { timerLaneOf } from './timerLane.ts'
@@ -57,13 +57,13 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
       ...nestedLanesOf(run, variant, periods, { ...question, timers: choice.nested }, at),
     ]
   const timers = [...new Set(question.timers.concat(extraTimers ?? []))]
-  const shown = shownTimersOf(run, variant, periods, { ...question, timers })
+  const shown = chooseShownTimers(run, variant, periods, { ...question, timers })
   const [own, ...others] = [...new Set([variant, ...choice.variants])].flatMap((each) =>
     each === undefined || !groups[each] ? [] : involvementOf(run, each, groups[each].periods ?? [], question.measure),
   )
   const declared = choice.allTimers ? (run.model.timers?.(run.scenario, variant) ?? []) : []
   const restIds = inOutlineOrder(declared).flatMap(({ id }) => (timers.includes(id) ? [] : id))
-  const rest = restIds.length > 0 ? shownTimersOf(run, variant, periods, { ...question, timers: restIds }) : []
+  const rest = restIds.length > 0 ? chooseShownTimers(run, variant, periods, { ...question, timers: restIds }) : []
   // The main timers get their highlights separately, so that showing all timers does not change them.
   const strongAmong = (some: readonly ShownTimer[]) => new Set(strongPeriodsOf(some, { ...result, ...own }, others))
   const strong = strongAmong(shown)

@@ -14,11 +14,11 @@ import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import { topicsOf } from '../headline/topics.ts'
-import { comparedOf, isBad, measureOf, measuresBySeverity } from '../measures.ts'
+import { chooseMainMeasure, comparedOf, isBad, measuresBySeverity } from '../measures.ts'
 import { type Run, waitsIn } from '../run.ts'
-import { chainOf, keyRowOf } from '../view.ts'
+import { collectCauseEvents, findKeyEvent } from '../view.ts'
 import { measuredPartsOf } from '../waits/measuredParts.ts'
-import { endedSharesOf } from '../waits/waitEnds.ts'
+import { sumPartsByEnd } from '../waits/waitEnds.ts'
 import { MAX_TRACED_EVENTS } from './involvement.ts'
 import { canAsk, findPresetQuestion, hasAnyProblem, hasSameLabAndWorkload } from './presetQuestion.ts'
 import { chooseQuestionTimers, MAX_QUESTION_TIMERS } from './questionTimers.ts'
@@ -73,7 +73,7 @@ function chooseQuestion(run: Run, groups: readonly LaneGroup[]): PictureQuestion
   const variants = comparedOf(run).filter((variant) => variant !== undefined)
   const hasUserChosenMeasure = measuresBySeverity(run).some((id) => id === run.scenario.measure)
   const headlineMeasure = hasUserChosenMeasure ? undefined : topicsOf(run, variants)?.main
-  const measure = headlineMeasure ?? measureOf(run)
+  const measure = headlineMeasure ?? chooseMainMeasure(run)
 
   const variantsWithProblem = variants.filter((variant) => isBad(run.readings[variant][measure]))
   const isProblem = variantsWithProblem.length > 0
@@ -149,13 +149,13 @@ export function timersBehind(run: Run, group: LaneGroup, variant: number, measur
   if (limitKey !== undefined) timerIds.push(timerWithKey(timers, limitKey)?.id)
 
   // A share adds up the parts of the wait that end in the same way. The largest comes first.
-  const shares = endedSharesOf(measuredPartsOf(run, variant, measureId))
+  const shares = sumPartsByEnd(measuredPartsOf(run, variant, measureId))
   for (const share of shares) if (share.total >= MINOR_FRACTION * shares[0].total) timerIds.push(share.timerId)
 
   // A result without parts, such as a count, is traced back from its key event.
   const hasExpiry = group.periods?.some(({ end }) => end === 'expired')
   if (shares.length > 0 || !hasExpiry) return timerIds
-  return [...timerIds, ...findTimeoutsLeadingTo(run, group, variant, keyRowOf(run, variant, measureId))]
+  return [...timerIds, ...findTimeoutsLeadingTo(run, group, variant, findKeyEvent(run, variant, measureId))]
 }
 
 /** Returns the ids of the timeouts whose expiries lead to an event, the nearest first. */
@@ -163,7 +163,7 @@ function findTimeoutsLeadingTo(run: Run, { periods = [] }: LaneGroup, variant: n
   const timeoutIds = listTimeoutIds(run, variant)
   const expiries = periods.filter((period) => period.end === 'expired' && timeoutIds.includes(period.timer))
   if (expiries.length === 0) return []
-  const causes = [...chainOf(run, { variant, row: event }).rows]
+  const causes = [...collectCauseEvents(run, { variant, row: event }).rows]
   const causingExpiries = causes.flatMap((cause) => expiries.filter((period) => period.endRow === cause))
   return causingExpiries.map((period) => period.timer)
 }
@@ -173,7 +173,7 @@ function findTimeoutsOfShorterWaits(run: Run, variant: number, measureId: string
   const timeoutIds = listTimeoutIds(run, variant)
   const shorterWaits = shorterWaitsOf(run, variant, measureId, measuredPartsOf(run, variant, measureId))
   return shorterWaits
-    .map((wait) => endedSharesOf(wait.parts).at(0)?.timerId)
+    .map((wait) => sumPartsByEnd(wait.parts).at(0)?.timerId)
     .filter((id) => id !== undefined)
     .filter((id) => timeoutIds.includes(id))
 }

@@ -9,7 +9,7 @@ import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
-import { isBad, measureOf } from '../measures.ts'
+import { chooseMainMeasure, isBad } from '../measures.ts'
 import type { Run } from '../run.ts'
 
 /** Returns the question of the preset that a run comes from, or undefined if it has none that still fits. */
@@ -25,7 +25,7 @@ export function findPresetQuestion(run: Run): PictureQuestion | undefined {
 
 /** Returns whether the run has the question's measure, and the user has not chosen another. */
 export const canAsk = (run: Run, question: PictureQuestion): boolean =>
-  measureOf({ ...run, question }) === question.measure
+  chooseMainMeasure({ ...run, question }) === question.measure
 
 /** Returns whether any measure is a problem in any variant. */
 export const hasAnyProblem = (run: Run): boolean =>

@@ -10,9 +10,9 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { termWithArticle } from '../../../base/core/timers.ts'
 import { highlightOf, neverEnds } from '../headline/readingWords.ts'
-import { amountOf, figureOf, isInMillis } from '../measures.ts'
+import { formatMeasureAmount, formatMeasureFigure, isInMillis } from '../measures.ts'
 import type { Run } from '../run.ts'
-import { type EndedPart, endedSharesOf } from '../waits/waitEnds.ts'
+import { type EndedPart, sumPartsByEnd } from '../waits/waitEnds.ts'
 import type { ResultMarks } from './resultMarks.ts'
 import { DOMINANT_FRACTION, describeWaitCauses, type WaitCauses } from './waitCauses.ts'
 
@@ -26,9 +26,9 @@ function listCaptions(run: Run, variant: number, measureId: string, result: Resu
   const reading = run.readings[variant][measureId]
   if (!reading) return ['does not apply']
   // An amount is `600 ms`, and its figure is `600 ms margin`.
-  const amount = amountOf(run, measureId, variant)
-  if (result.marks.length === 0) return [figureOf(run, measureId, variant) || amount, 'none']
-  if (result.form !== 'wait') return [figureOf(run, measureId, variant) || amount, amount]
+  const amount = formatMeasureAmount(run, measureId, variant)
+  if (result.marks.length === 0) return [formatMeasureFigure(run, measureId, variant) || amount, 'none']
+  if (result.form !== 'wait') return [formatMeasureFigure(run, measureId, variant) || amount, amount]
   if (neverEnds(reading)) return [highlightOf(run.scenario, reading, amount), amount]
   if (result.isInstant) return writeInstantCaptions(run, variant, measureId, result.parts)
 
@@ -45,7 +45,7 @@ function listCaptions(run: Run, variant: number, measureId: string, result: Resu
 /** Returns the captions of a result that is an instant: `at 19 s, after a wait of 14 s`, with the causes of that wait. */
 function writeInstantCaptions(run: Run, variant: number, measureId: string, parts: readonly EndedPart[]): string[] {
   const length = formatResultDuration(totalLengthOf(parts), isInMillis(run, measureId))
-  const instant = `at ${amountOf(run, measureId, variant)}`
+  const instant = `at ${formatMeasureAmount(run, measureId, variant)}`
   const isStillWaiting = run.readings[variant][measureId]?.atLeast
   const longForm = isStillWaiting ? `still waits after ${length}` : `${instant}, after a wait of ${length}`
   const shortForm = isStillWaiting ? 'still waits' : instant
@@ -66,7 +66,7 @@ export function writeShorterWaitCaptions(
   // Of the forms with a cause, only the shortest is used.
   const captions = appendCauses(length, causes).slice(-1)
   // A share adds up the parts that end in the same way. Its label says what they wait for, such as `a response`.
-  for (const share of endedSharesOf(parts)) {
+  for (const share of sumPartsByEnd(parts)) {
     if (share.total >= DOMINANT_FRACTION * lengthMs) captions.push(`${length} for ${share.label}`)
   }
   captions.push(length)

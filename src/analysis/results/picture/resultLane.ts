@@ -9,9 +9,9 @@ import { type EventIndex, hasFieldNamed, type Trace, timeOfRow, wordAt } from '.
 import { isError } from '../../../base/kafka/vocabulary.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { toneOfWait } from '../headline/resultTone.ts'
-import { amountOf, formatCounted } from '../measures.ts'
+import { formatCounted, formatMeasureAmount } from '../measures.ts'
 import type { Run } from '../run.ts'
-import { type EndedPart, endedSharesOf, isTimed } from '../waits/waitEnds.ts'
+import { type EndedPart, isTimed, sumPartsByEnd } from '../waits/waitEnds.ts'
 import { writeResultCaptions, writeShorterWaitCaptions } from './resultCaptions.ts'
 import { type ResultMark, type ResultMarks, resultMarksOf } from './resultMarks.ts'
 import { shorterWaitsOf } from './shorterWaits.ts'
@@ -116,7 +116,7 @@ function findDividers({ parts, marks }: ResultMarks): number[] {
 function areEndedByDifferentTimers(first: EndedPart, second: EndedPart): boolean {
   if (!isTimed(first) || !isTimed(second)) return false
   // The parts of one timer would be added up to one share.
-  return endedSharesOf([first, second]).length > 1
+  return sumPartsByEnd([first, second]).length > 1
 }
 
 /** Returns the exception that the application gets at an event, if it gets one. */
@@ -138,10 +138,10 @@ function describeBaseline(run: Run, baselineRun: Run, variant: number, measureId
   const { form, marks, isInstant } = resultMarksOf(baselineRun, variant, measureId)
   if (form === 'count') return { bars: [], label: `was ${formatCounted(before)}` }
 
-  const amount = amountOf(baselineRun, measureId, variant)
+  const amount = formatMeasureAmount(baselineRun, measureId, variant)
   const wasAbsent = marks.length === 0
   if (wasAbsent && now?.severity === 'none') return undefined
-  if (!wasAbsent && hasSameOutcome && amount === amountOf(run, measureId, variant)) return undefined
+  if (!wasAbsent && hasSameOutcome && amount === formatMeasureAmount(run, measureId, variant)) return undefined
 
   // Only a wait has an outline, because only its length can be compared.
   const bars = form === 'wait' ? joinRanges(marks) : []

@@ -9,7 +9,7 @@ import type { Measure, Reading } from '../../../base/core/measure.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { type EventIndex, NO_EVENT, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { toneOf } from '../headline/resultTone.ts'
+import { chooseResultTone } from '../headline/resultTone.ts'
 import { isProblem } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { countedBeforeOf, measuredPartsOf, measuredWaitOf } from '../waits/measuredParts.ts'
@@ -42,7 +42,7 @@ export function resultMarksOf(run: Run, variant: number, measureId: string): Res
   if (!reading?.value) return { form, marks: [], parts: [] }
 
   if (form === 'count') {
-    const isHarm = toneOf(run, measureId, variant) === 'bad' || measure.isLoss
+    const isHarm = chooseResultTone(run, measureId, variant) === 'bad' || measure.isLoss
     return { form, marks: markCountedEvents(trace, reading, isHarm ? 'failed' : 'changing'), parts: [] }
   }
   if (reading.severity === 'none') return { form, marks: [], parts: [] }

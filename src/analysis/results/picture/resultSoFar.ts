@@ -5,17 +5,17 @@
 
 import { toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
-import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
+import { cutLaneAt } from '../../../base/core/lanes/laneUntil.ts'
 import { sum } from '../../../base/core/sum.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { amountOf, isInMillis } from '../measures.ts'
+import { formatMeasureAmount, isInMillis } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { extentOf } from '../waits/extent.ts'
 import type { ResultMarks } from './resultMarks.ts'
-import { rowKnownAt } from './shownUntil.ts'
+import { keepEventIfKnownAt } from './shownUntil.ts'
 
 const UNKNOWN = 'Not known yet'
 
@@ -28,8 +28,8 @@ export function resultSoFar(wholeLane: Lane, result: ResultMarks, moment: Moment
   if (at === Infinity) return wholeLane
   if (!wholeLane.result || !run.readings[variant][measureId]) return wholeLane
 
-  const knownRow = (event: EventIndex): EventIndex => rowKnownAt(run.traces[variant], event, at)
-  const cutLane = laneUntil(wholeLane, { at, knownRow, tellsOutcomes: true })
+  const knownRow = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
+  const cutLane = cutLaneAt(wholeLane, { at, knownRow, tellsOutcomes: true })
   const [mainTrack, minorTrack] = cutLane.tracks
   const [wholeMainTrack] = wholeLane.tracks
 
@@ -42,7 +42,7 @@ export function resultSoFar(wholeLane: Lane, result: ResultMarks, moment: Moment
     const isCaptionOfResult = label.name !== '' && mainTrack.label.includes(index)
     return isCaptionOfResult ? toLabel(caption) : label
   })
-  // `laneUntil` takes the color from a part that goes on, and this puts it back.
+  // `cutLaneAt` takes the color from a part that goes on, and this puts it back.
   const tone = wholeMainTrack.tone.slice(0, mainTrack.tone.length)
   return {
     ...cutLane,
@@ -100,7 +100,7 @@ function writeCountSoFar(cutLane: Lane, wholeLane: Lane, { run, variant, id: mea
   if (wholeLane.result?.hasMarkForEach) return `${formatNumber(markCount)} so far`
   // One mark can stand for several records, so the amount is known only with the last mark.
   const hasAllMarks = markCount === wholeLane.tracks[0].from.length
-  return hasAllMarks ? `${amountOf(run, measureId, variant)} so far` : 'Some so far'
+  return hasAllMarks ? `${formatMeasureAmount(run, measureId, variant)} so far` : 'Some so far'
 }
 
 /** Returns how long the measured wait has lasted. Until it begins, the longest of the shorter waits stands for it. */

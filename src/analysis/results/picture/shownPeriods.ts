@@ -46,7 +46,7 @@ export type ShownTimer = ShownPeriods & {
 type Result = ResultMarks & Involvement & { readonly decidedAt?: number }
 
 /** Returns the timers that a picture is about, in the order of their lanes, each with the periods to draw. */
-export function shownTimersOf(
+export function chooseShownTimers(
   run: Run,
   variant: number,
   variantPeriods: readonly TimerPeriod[],
@@ -55,7 +55,7 @@ export function shownTimersOf(
   const marks = resultMarksOf(run, variant, question.measure)
   const involvement = involvementOf(run, variant, variantPeriods, question.measure)
   const result = { ...marks, ...involvement, decidedAt: findDecisionTime(marks, variantPeriods) }
-  const failedConnections = variantPeriods.filter(hasFailed)
+  const failedConnections = variantPeriods.filter(hasFailedConnection)
   const allTimers = run.model.timers?.(run.scenario, variant) ?? []
   const runEndAt = run.traces[variant].until
 
@@ -64,7 +64,7 @@ export function shownTimersOf(
     const timer = allTimers.find(({ id }) => id === timerId)
     if (!timer) continue
     const all = variantPeriods.filter((period) => period.timer === timerId && period.armedAt <= runEndAt)
-    shownTimers.push({ timer, all, variantPeriods, ...shownPeriodsOf(timer, all, result, failedConnections) })
+    shownTimers.push({ timer, all, variantPeriods, ...chooseShownPeriods(timer, all, result, failedConnections) })
   }
   return shownTimers
 }
@@ -83,7 +83,7 @@ function findDecisionTime({ form, marks }: ResultMarks, variantPeriods: readonly
 }
 
 /** Returns the periods to draw. `all` are those of this timer, and `failedConnections` are periods of any timer. */
-export function shownPeriodsOf(
+export function chooseShownPeriods(
   timer: Timer,
   all: readonly TimerPeriod[],
   result: Result,
@@ -130,8 +130,8 @@ function chooseExpiries(
     endsInBar(period) && (acceptsAnyNode || relatedNodes.has(period.node))
   const otherExpiries = timer.isInterval ? [] : expiries.filter(fitsResult)
 
-  const importantPeriods = withThoseBetween(decidingPeriods, relatedExpiries)
-  const drawn = withThoseBetween(importantPeriods, otherExpiries).filter(hasExpired)
+  const importantPeriods = addNonOverlapping(decidingPeriods, relatedExpiries)
+  const drawn = addNonOverlapping(importantPeriods, otherExpiries).filter(hasExpired)
   // Beside a wait, the lane counts only what it draws, as the Why panel does.
   if (form === 'wait') return { drawn, hidden: [] }
   const drawnSet = new Set(drawn)
@@ -153,7 +153,7 @@ function findNextAttempt(expiry: TimerPeriod, all: readonly TimerPeriod[], resul
   if (!result.deciding.has(expiry)) return undefined
   return laterAttempts.find((period) => {
     const stopsForKnownReason = period.end === 'stopped' && period.stoppedBy !== undefined
-    return stopsForKnownReason && period.endedAt <= waitEndAt && isUsed(period)
+    return stopsForKnownReason && period.endedAt <= waitEndAt && usesVisibleTime(period)
   })
 }
 
@@ -172,16 +172,18 @@ function chooseWithoutExpiry(
   const lossyAttempts = duringResult.filter(
     (period) => period !== closest && !hasExpired(period) && period.losses?.length,
   )
-  if (isUsed(closest) || lossyAttempts.length > 0) return { periods: withThoseBetween([closest], lossyAttempts) }
+  if (usesVisibleTime(closest) || lossyAttempts.length > 0)
+    return { periods: addNonOverlapping([closest], lossyAttempts) }
 
   // The timer hardly runs. If a connection fails at once, the lane shows that as the reason.
   const failure =
-    duringResult.find(hasFailed) ?? failedConnections.find((period) => period.node === closest.node && meetsBar(period))
+    duringResult.find(hasFailedConnection) ??
+    failedConnections.find((period) => period.node === closest.node && meetsBar(period))
   if (!failure) return { periods: [closest] }
   const periodAtFailure = all.findLast(
     ({ node, peer, endedAt }) => node === failure.node && peer === failure.peer && endedAt <= failure.endedAt,
   )
-  if (!periodAtFailure || isUsed(periodAtFailure)) return { periods: [closest] }
+  if (!periodAtFailure || usesVisibleTime(periodAtFailure)) return { periods: [closest] }
   // After many refusals, a setup timeout has grown far beyond the value of its slider.
   const hasSameLimit = periodAtFailure.nominal === closest.nominal
   return hasSameLimit ? { periods: [periodAtFailure], failure } : { periods: [closest] }
@@ -196,7 +198,7 @@ function listCandidates(
   const { form, marks, involved, isHarmless } = result
   const { endsInBar } = findResultBars(result)
   const isHarmfulWait = form === 'wait' && marks.length > 0 && !isHarmless
-  const endingInWait = isHarmfulWait ? duringResult.filter(endsInBar).filter(isUsed) : []
+  const endingInWait = isHarmfulWait ? duringResult.filter(endsInBar).filter(usesVisibleTime) : []
   const behindMargin = form === 'margin' ? all.filter(({ deadline }) => deadline === marks.at(0)?.to) : []
   const listsByPreference = [
     behindMargin,
@@ -216,7 +218,7 @@ function findClosestToLimit(periods: readonly TimerPeriod[]): TimerPeriod {
 }
 
 /** Adds each other period that overlaps neither a kept one nor an earlier one. All lists are in order of time. */
-export function withThoseBetween(kept: readonly TimerPeriod[], others: readonly TimerPeriod[]): TimerPeriod[] {
+export function addNonOverlapping(kept: readonly TimerPeriod[], others: readonly TimerPeriod[]): TimerPeriod[] {
   const keptEnds = Float64Array.from(kept, ({ endedAt }) => endedAt)
   const periods = new Set(kept)
   let lastAddedEndAt = -Infinity
@@ -244,7 +246,7 @@ export function nearestToExpiryOf(
   variantPeriods: readonly TimerPeriod[],
   question: PictureQuestion,
 ): NearExpiry | undefined {
-  return findNearestToExpiry(shownTimersOf(run, variant, variantPeriods, question))
+  return findNearestToExpiry(chooseShownTimers(run, variant, variantPeriods, question))
 }
 
 /** Returns the period in these lanes that comes closest to its timeout without expiring. */
@@ -264,14 +266,14 @@ export function findNearestToExpiry(shownTimers: readonly ShownTimer[]): NearExp
 export const hasExpired = ({ end }: TimerPeriod): boolean => end === 'expired'
 
 /** Returns whether a period stops because its connection fails. */
-export const hasFailed = ({ stoppedBy }: TimerPeriod): boolean =>
+export const hasFailedConnection = ({ stoppedBy }: TimerPeriod): boolean =>
   stoppedBy === 'refusal' || stoppedBy === 'connection reset' || stoppedBy === 'unreachable'
 
 /** A time below this share of a limit can hardly be seen, and is not worth a figure. */
 export const NEGLIGIBLE_SHARE = 0.02
 
 /** Returns whether a period uses a visible share of its limit. */
-export const isUsed = (period: TimerPeriod): boolean => measureUsedShare(period) >= NEGLIGIBLE_SHARE
+export const usesVisibleTime = (period: TimerPeriod): boolean => measureUsedShare(period) >= NEGLIGIBLE_SHARE
 
 /** Returns the share of its limit that a period uses, such as 0.5 for 15 s of 30 s. It is Infinity after an expiry. */
 function measureUsedShare(period: TimerPeriod): number {

@@ -14,5 +14,5 @@ export function shownUntilOf(
 }
 
 /** The row, or -1 if its event comes after `at` ms. */
-export const rowKnownAt = (trace: Trace, row: number, at: number): number =>
+export const keepEventIfKnownAt = (trace: Trace, row: number, at: number): number =>
   at === Infinity || (row >= 0 && row < trace.rows && timeOfRow(trace, row) <= at) ? row : -1

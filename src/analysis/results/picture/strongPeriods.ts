@@ -9,7 +9,7 @@ import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { Involvement } from './involvement.ts'
 import { findResultBars, type ResultBars } from './resultBars.ts'
 import type { ResultMarks } from './resultMarks.ts'
-import { findNearestToExpiry, hasExpired, isUsed, listDrawnPeriods, type ShownTimer } from './shownPeriods.ts'
+import { findNearestToExpiry, hasExpired, listDrawnPeriods, type ShownTimer, usesVisibleTime } from './shownPeriods.ts'
 
 /** What is known about the result when a period of one timer is judged. */
 type Evidence = {
@@ -77,7 +77,7 @@ function isStrongExpiry(period: TimerPeriod, { result, bars, hasProblemCause, ca
 
 function isStrongWithoutExpiry(period: TimerPeriod, evidence: Evidence): boolean {
   const { result, bars, hasProblemCause, nearestToExpiry, causingNodes } = evidence
-  const takesVisibleTime = isUsed(period)
+  const takesVisibleTime = usesVisibleTime(period)
   if (result.involved.has(period) && takesVisibleTime) return true
   // The timer causes the result elsewhere, so this period shows the difference.
   if (causingNodes.size > 0) return true

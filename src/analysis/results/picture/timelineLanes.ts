@@ -6,7 +6,7 @@
 // cases, the lanes of the faults come on top. A lane group has the lanes of one variant.
 
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
-import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
+import { cutLaneAt } from '../../../base/core/lanes/laneUntil.ts'
 import { withLanesAbove } from '../../../base/core/lanes/selectLanes.ts'
 import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import type { Run } from '../run.ts'
@@ -17,7 +17,7 @@ import { withNodeLanes } from './nodeLanes.ts'
 import { pictureOf } from './picture.ts'
 import { questionOf } from './pictureQuestion.ts'
 import { type LaneChoice, listOpenVariants, shownLanes } from './shownLanes.ts'
-import { rowKnownAt, shownUntilOf } from './shownUntil.ts'
+import { keepEventIfKnownAt, shownUntilOf } from './shownUntil.ts'
 
 export type TimelineChoice = Pick<LaneChoice, 'open'> &
   Partial<LaneChoice> & {
@@ -125,10 +125,10 @@ function cutAtShownTimes(run: Run, { groups, faults }: TimelineLanes, choice: Ti
     if (choice.showsAllFaults && lane.id === emptyFaultLane.id) return lane
 
     const { step } = groups[variant]
-    const knownRow = (event: EventIndex): EventIndex => rowKnownAt(run.traces[variant], event, at)
+    const knownRow = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
     // In the lane of a node, a label such as `request, no response` would reveal how its span ends.
     const tellsOutcomes = !lane.kind && !step
-    return laneUntil(lane, { at, step, knownRow, tellsOutcomes })
+    return cutLaneAt(lane, { at, step, knownRow, tellsOutcomes })
   }
 
   const latestVariant = cutTimes.indexOf(Math.max(...cutTimes))

@@ -12,7 +12,7 @@ import type { CaptionContext } from './captionSlots.ts'
 import { periodsSoFar, resetsSoFar } from './periodsSoFar.ts'
 import { findRace } from './race.ts'
 import { listDrawnPeriods, type ShownTimer } from './shownPeriods.ts'
-import { rowKnownAt } from './shownUntil.ts'
+import { keepEventIfKnownAt } from './shownUntil.ts'
 import { timerCaptionsOf } from './timerCaptions.ts'
 
 /** Up to this many periods have a label each. More share the lane's caption. */
@@ -84,7 +84,7 @@ function buildTrack(
     const to = period === periods.at(-1) ? Math.max(endedAt, deadline) : endedAt
     const label = periodLabels[index]?.[0] ?? ''
     const eventToSelect = endEvent < 0 ? armedEvent : endEvent
-    track.push(from, to, timer.owner, label, rowKnownAt(run.traces[variant], eventToSelect, at))
+    track.push(from, to, timer.owner, label, keepEventIfKnownAt(run.traces[variant], eventToSelect, at))
     previousEndAt = endedAt
   }
   return track.finish(Infinity)

@@ -3,7 +3,7 @@
 import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { type PeriodStop, type Timer, type TimerPeriod, termWithArticle } from '../../../base/core/timers.ts'
 import type { CaptionContext, CaptionSlots } from './captionSlots.ts'
-import { hasExpired, isUsed, type ShownTimer } from './shownPeriods.ts'
+import { hasExpired, type ShownTimer, usesVisibleTime } from './shownPeriods.ts'
 
 /** Returns the captions for a lane whose last period does not expire. */
 export function unreachedCaptionsOf(slots: CaptionSlots, shown: ShownTimer, context: CaptionContext): string[] {
@@ -24,7 +24,7 @@ export function unreachedCaptionsOf(slots: CaptionSlots, shown: ShownTimer, cont
   if (!reason) return [`Limit of ${limit}${formula}${where} not reached`, ...shortest]
 
   // For a timer that restarts all the time, the time that is left says how close it comes to expiring.
-  const hasMargin = shown.periods.length === 1 && last.end === 'reset' && isUsed(last)
+  const hasMargin = shown.periods.length === 1 && last.end === 'reset' && usesVisibleTime(last)
   if (hasMargin) {
     const left = formatResultDuration(deadline - endedAt, slots.isExact)
     return [
@@ -70,7 +70,7 @@ function endOf(period: TimerPeriod, { isExact }: CaptionSlots): string | undefin
   if (stoppedBy === 'connection') return `the client connected after ${used}`
   if (stoppedBy === 'TCP connection') return `the timer stopped when TCP connected, after ${used}`
   if (stoppedBy) return `${FAILURES[stoppedBy]} after ${used}`
-  if (!isUsed(period)) return undefined
+  if (!usesVisibleTime(period)) return undefined
   return end === 'running' ? 'the timer is still running' : `the timer stopped after ${used}`
 }
 

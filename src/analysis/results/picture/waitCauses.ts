@@ -16,7 +16,7 @@ import { endingPartOf } from '../waits/endingPart.ts'
 import { measuredWaitOf } from '../waits/measuredParts.ts'
 import type { Share } from '../waits/wait.ts'
 import { type WaitContext, waitContextOf } from '../waits/waitContext.ts'
-import { type EndedPart, endedSharesOf, isTimed, timerOfPart } from '../waits/waitEnds.ts'
+import { type EndedPart, isTimed, sumPartsByEnd, timerOfPart } from '../waits/waitEnds.ts'
 import { nameOfShare } from '../waits/waitSummary.ts'
 
 export type WaitCauses = {
@@ -57,7 +57,7 @@ export function describeWaitCauses(
   const limitKey = measuredWaitOf(run, variant, measureId)?.deadline
   if (limitKey !== undefined) return { details: [], endingTimeout: findOnlyTimerWithKey(context.timers, limitKey) }
 
-  const shares = endedSharesOf(parts)
+  const shares = sumPartsByEnd(parts)
   if (shares.length === 0) return { details: [] }
   const wait = { shares, lengthMs: totalLengthOf(parts), isExact: isInMillis(run, measureId), context }
   const [largest] = shares

@@ -63,7 +63,7 @@ export type StepTable = { readonly spanRows: readonly SpanRow[]; readonly logs: 
 
 /** A step that the user can put into the schedule. */
 export type StepOption = {
-  /** The step as `withSteps` takes it. */
+  /** The step as `applyValueChanges` takes it. */
   readonly id: string
   readonly text: string
   readonly description: string

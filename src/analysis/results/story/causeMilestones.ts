@@ -9,7 +9,7 @@ import { timerWithKey } from '../../../base/core/timers.ts'
 import { type EventIndex, fieldOf, NO_EVENT, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { isIdleIn } from '../notes/untested.ts'
-import { chainOf, keyRowOf } from '../view.ts'
+import { collectCauseEvents, findKeyEvent } from '../view.ts'
 import type { WaitPart } from '../waits/wait.ts'
 import { eventAt, type Milestone } from './milestones.ts'
 import { isBefore, type StorySubject } from './storySubject.ts'
@@ -35,7 +35,7 @@ export function findMilestonesLeadingTo(subject: StorySubject, outcome: Mileston
     .map((part) => markEndOfInterval(subject, part))
     .filter((milestone) => milestone !== undefined)
 
-  const followedEvents = new Set([outcome?.row ?? readingEvent, readingEvent, keyRowOf(run, variant, measureId)])
+  const followedEvents = new Set([outcome?.row ?? readingEvent, readingEvent, findKeyEvent(run, variant, measureId)])
   for (const part of longestParts) followedEvents.add(part.row)
   const causes = [...followedEvents].filter(isRealEvent).flatMap((event) => findCauses(subject, event))
 
@@ -45,7 +45,7 @@ export function findMilestonesLeadingTo(subject: StorySubject, outcome: Mileston
 
 /** Returns the milestones in the chain of causes of an event, which includes the event itself. */
 export function findCauses(subject: StorySubject, event: EventIndex): Milestone[] {
-  const chain = chainOf(subject.run, { variant: subject.variant, row: event })
+  const chain = collectCauseEvents(subject.run, { variant: subject.variant, row: event })
   return toCauseMilestones(subject, chain.rows)
 }
 

@@ -14,9 +14,9 @@ import { type EventIndex, fieldOf, hasKind, ruleOf, type Trace, timeOfRow } from
 import { labOf } from '../../../base/scenario/labs.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { stateReading } from '../headline/readingWords.ts'
-import { amountOf, isBad } from '../measures.ts'
+import { formatMeasureAmount, isBad } from '../measures.ts'
 import { isIdleIn } from '../notes/untested.ts'
-import { faultEntries } from '../picture/faultLane.ts'
+import { listFaultBars } from '../picture/faultLane.ts'
 import type { CauseLink, EventRef } from '../result.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { partsOf } from '../waits/wait.ts'
@@ -142,10 +142,10 @@ function findTimeoutAfterFault(selection: Selection): CauseLink | undefined {
 function writeLine(selection: Selection, role: MainCause['role'], link: CauseLink): MainCause {
   const { row, owner } = link
   if (role === 'fault') {
-    const text = describeFaultStart(selection.run, selection.variant, row) ?? briefOf(link)
+    const text = describeFaultStart(selection.run, selection.variant, row) ?? describeLinkBriefly(link)
     return { role, text, row, tone: 'failed' }
   }
-  const text = briefOf(link)
+  const text = describeLinkBriefly(link)
   if (role === 'effect' && isHarmOfResult(selection, row)) return { role, text, row, tone: 'failed' }
   const hasTimerColor = owner === 'kernel' || owner === 'setting'
   return { role, text, row, tone: hasTimerColor ? owner : 'plain' }
@@ -163,7 +163,7 @@ function writeResultLine({ run, variant, event, result }: Selection): MainCause 
   const { measureId, reading } = result
   const hasSchedule = labOf(run.scenario).steps !== undefined
   if (reading.row === event && (reading.fails || hasSchedule)) return undefined
-  const clause = stateReading(run.scenario, reading, amountOf(run, measureId, variant))
+  const clause = stateReading(run.scenario, reading, formatMeasureAmount(run, measureId, variant))
   return { role: 'effect', text: `${capitalize(clause)}.`, row: undefined, tone: isBad(reading) ? 'failed' : 'plain' }
 }
 
@@ -188,13 +188,13 @@ export function describeFaultStart(run: Run, variant: number, event: EventIndex)
   const isStartOfFault = faults[faultIndex]?.at === timeOfRow(trace, event)
   if (!isStartOfFault || faults[faultIndex].kind === 'lose message') return undefined
 
-  const bars = faultEntries(run.scenario, run.until, (index) => faults[index].on)
+  const bars = listFaultBars(run.scenario, run.until, (index) => faults[index].on)
   const barOfFault = bars.find((bar) => bar.faults.includes(faultIndex))
   return barOfFault && `${barOfFault.label}.`
 }
 
 /** Returns the first sentence of a link. It omits a label such as `Fault`, because the place of the line says the same. */
-export function briefOf({ description }: CauseLink): string {
+export function describeLinkBriefly({ description }: CauseLink): string {
   const [firstSentence] = capitalize(toPlainText(description)).split(SENTENCE_BREAK)
   return firstSentence
 }

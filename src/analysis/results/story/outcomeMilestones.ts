@@ -6,7 +6,7 @@
 import { type EventIndex, firstRowFrom, NO_EVENT, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { waitEndingOf } from '../picture/waitEnding.ts'
-import { keyRowOf } from '../view.ts'
+import { findKeyEvent } from '../view.ts'
 import type { WaitPart } from '../waits/wait.ts'
 import { eventAt, type Milestone } from './milestones.ts'
 import type { StorySubject } from './storySubject.ts'
@@ -35,7 +35,7 @@ function findEventOfCount(subject: StorySubject): EventIndex | undefined {
   const linkedEvent = findLinkedEvent(subject)
   if (linkedEvent === undefined) return undefined
   if (milestones.ofRow(linkedEvent)?.role === 'harm') return linkedEvent
-  const keyEvent = keyRowOf(run, variant, measureId)
+  const keyEvent = findKeyEvent(run, variant, measureId)
   return milestones.ofRow(keyEvent)?.role === 'harm' ? keyEvent : linkedEvent
 }
 

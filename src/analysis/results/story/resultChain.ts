@@ -5,8 +5,8 @@ import { armedByOf, causeOf, type Trace } from '../../../base/core/trace/trace.t
 import { labOf } from '../../../base/scenario/labs.ts'
 import { measuresBySeverity } from '../measures.ts'
 import { type Run, waitsIn } from '../run.ts'
-import { explainedIn } from '../table.ts'
-import { chainOf, keyRowOf } from '../view.ts'
+import { listExplainedMeasures } from '../table.ts'
+import { collectCauseEvents, findKeyEvent } from '../view.ts'
 import { partsOf } from '../waits/wait.ts'
 
 /** A wait with more parts repeats itself. */
@@ -16,16 +16,16 @@ const MAX_PARTS = 12
 export function resultChainOf(run: Run, variant: number): ReadonlySet<number> {
   const trace = run.traces[variant]
   // A count of 0 has no event. Another measure then shows what happens instead.
-  const [main] = explainedIn(run, variant)
-  const id = [main, ...measuresBySeverity(run, [variant])].find((each) => keyRowOf(run, variant, each) > 0) ?? main
-  const events = [keyRowOf(run, variant, id), run.readings[variant][id]?.row ?? -1].filter(
+  const [main] = listExplainedMeasures(run, variant)
+  const id = [main, ...measuresBySeverity(run, [variant])].find((each) => findKeyEvent(run, variant, each) > 0) ?? main
+  const events = [findKeyEvent(run, variant, id), run.readings[variant][id]?.row ?? -1].filter(
     (row) => row >= 0 && row < trace.rows,
   )
   const parts = partsOf(waitsIn(run, variant), id)
     .toSorted((a, b) => lengthOf(b) - lengthOf(a))
     .slice(0, MAX_PARTS)
   const rows = [
-    ...events.flatMap((row) => [...chainOf(run, { variant, row }).rows]),
+    ...events.flatMap((row) => [...collectCauseEvents(run, { variant, row }).rows]),
     ...parts.map(({ row }) => row),
   ].filter((row) => row >= 0)
   const effects =

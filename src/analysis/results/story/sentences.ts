@@ -7,7 +7,7 @@ import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.
 import { ruleOf } from '../../../base/core/trace/trace.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
-import { briefOf } from './mainCauses.ts'
+import { describeLinkBriefly } from './mainCauses.ts'
 import type { Milestone, TimedPeriod } from './milestones.ts'
 
 export type ToldMilestone = Pick<Milestone, 'row' | 'at' | 'role'> & {
@@ -42,7 +42,8 @@ const NOTABLE_DELAY_MS = 1000
 
 function sentenceOf(run: Run, variant: number, milestone: Milestone): RichText {
   const { role, row, text, effect, expiryText, timed } = milestone
-  if (!timed) return [text ?? briefOf(run.model.events.causes(run.traces[variant], row, run.scenario, variant)[0])]
+  if (!timed)
+    return [text ?? describeLinkBriefly(run.model.events.causes(run.traces[variant], row, run.scenario, variant)[0])]
   const { timer, period } = timed
   if (role === 'miss') return describeMiss(timed, isExactIn(run.scenario))
   if (expiryText) return [expiryText]

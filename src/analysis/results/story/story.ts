@@ -10,7 +10,7 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import { variantAlone } from '../../../base/scenario/variantWorld.ts'
 import { clauseOf } from '../headline/clauses.ts'
 import { topicsOf } from '../headline/topics.ts'
-import { isProblem, measureOf } from '../measures.ts'
+import { chooseMainMeasure, isProblem } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Run } from '../run.ts'
 import type { ShownRun } from '../view.ts'
@@ -60,7 +60,7 @@ const getMeasureFinder = memoize((run: Run) => memoize((compared: Compared) => s
 
 /** Returns the id of the measure that the headline about these variants starts with. */
 export function storyMeasureOf(run: Run, [first, second = first]: Compared): string {
-  return topicsOf(run, [first, second])?.main ?? measureOf(run)
+  return topicsOf(run, [first, second])?.main ?? chooseMainMeasure(run)
 }
 
 /** Returns the story of a measure in a variant. It is computed once for a run. */

@@ -6,7 +6,7 @@ import { code, type RichText, toPlainText } from '../../../base/core/text/richTe
 import { labOf } from '../../../base/scenario/labs.ts'
 import { type DecidingInput, nameOf } from '../analysis.ts'
 import { realKeyOf } from '../applied.ts'
-import { isProblem, measureOf } from '../measures.ts'
+import { chooseMainMeasure, isProblem } from '../measures.ts'
 import type { Run } from '../run.ts'
 
 export type ProblemCause = {
@@ -24,7 +24,7 @@ export type ProblemCause = {
 export function problemCausesOf(run: Run, variant: number): ProblemCause[] {
   const causes = listCauses(run, variant)
   const distinctTexts = new Set(causes.map(({ cause }) => toPlainText(cause)))
-  const needsNoProblemName = distinctTexts.size === 1 && causes[0].id === measureOf(run)
+  const needsNoProblemName = distinctTexts.size === 1 && causes[0].id === chooseMainMeasure(run)
   return needsNoProblemName ? [{ ...causes[0], problem: '' }] : causes
 }
 

@@ -7,7 +7,7 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { joinRichText, linkedNumber, type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
-import { amountOf, differenceOf, endAlike, formatMeasured, measureOf } from '../measures.ts'
+import { chooseMainMeasure, endAlike, formatMeasureAmount, formatMeasured, gradeDifference } from '../measures.ts'
 import { isStopped, type Run } from '../run.ts'
 import { columnIdsOf } from '../table.ts'
 import { extentOf } from '../waits/extent.ts'
@@ -76,7 +76,7 @@ function isBeginningOf(range: Range | undefined, otherRange: Range | undefined):
 
 /** Returns how the main measure of the second variant differs from that of the first: `110,807 ms less`, or `equal`. */
 export function describeDifference(run: Run, firstVariant: number, secondVariant: number): string {
-  const measureId = measureOf(run)
+  const measureId = chooseMainMeasure(run)
   const first = run.readings[firstVariant][measureId]
   const second = run.readings[secondVariant][measureId]
   if (!first || !second || isStopped(run, firstVariant) || isStopped(run, secondVariant)) return 'not comparable'
@@ -84,7 +84,7 @@ export function describeDifference(run: Run, firstVariant: number, secondVariant
   if (first.atLeast && second.atLeast) return 'open in both'
 
   const compareMeasure = (id: string): number =>
-    differenceOf(run.readings[firstVariant][id], run.readings[secondVariant][id])
+    gradeDifference(run.readings[firstVariant][id], run.readings[secondVariant][id])
   if (first.value === second.value) {
     const hasSameOutcome = first.atLeast === second.atLeast && endAlike(first, second)
     if (!hasSameOutcome) return 'a different outcome'
@@ -102,7 +102,7 @@ export function describeDifference(run: Run, firstVariant: number, secondVariant
   const isTie = isFinishedTime && !amountsDiffer(thresholds.shown, first.value, second.value)
   const otherId = columnIdsOf(run).find((id) => id !== measureId && compareMeasure(id) === DIFFERENCE_IN_KIND)
   if (isTie && otherId) {
-    const change = `${amountOf(run, otherId, firstVariant)} → ${amountOf(run, otherId, secondVariant)}`
+    const change = `${formatMeasureAmount(run, otherId, firstVariant)} → ${formatMeasureAmount(run, otherId, secondVariant)}`
     return `about equal (${measures[otherId].column}: ${change})`
   }
 
@@ -120,6 +120,6 @@ function canSubtract(larger: Reading, smaller: Reading): boolean {
   if (larger.atLeast) return true
   // The time until a failure and the time until a success are different things.
   const occursInBoth = larger.severity !== 'none' && smaller.severity !== 'none'
-  const endsDifferently = differenceOf(larger, smaller) === DIFFERENCE_IN_KIND && !endAlike(larger, smaller)
+  const endsDifferently = gradeDifference(larger, smaller) === DIFFERENCE_IN_KIND && !endAlike(larger, smaller)
   return !(occursInBoth && endsDifferently)
 }

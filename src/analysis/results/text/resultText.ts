@@ -8,7 +8,7 @@ import { toPlainText } from '../../../base/core/text/richText.ts'
 import { styled, type TerminalScreen, withoutControls, wrapIndented } from '../../../base/core/text/terminal.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Advice, Explanation } from '../analysis.ts'
-import { formatMeasured, isProblem, measureOf, shortResultsOf } from '../measures.ts'
+import { chooseMainMeasure, formatMeasured, isProblem, shortResultsOf } from '../measures.ts'
 import { withOpenCounts } from '../notes/untested.ts'
 import type { Run } from '../run.ts'
 import { type Cell, type TableRow, tableOf } from '../table.ts'
@@ -59,7 +59,7 @@ function writeVariant(
 /** Returns a sentence for each other measure that chance affects, or that is a problem which the details do not describe. */
 function describeOtherOutcomes(run: Run, variant: number, cells: readonly Cell[]): string[] {
   const { measures } = labOf(run.scenario)
-  const mainId = measureOf(run)
+  const mainId = chooseMainMeasure(run)
   const readings = withOpenCounts(run, variant)
   const sentences: string[] = []
   for (const { id, value, range } of cells) {
@@ -100,7 +100,7 @@ function listReasons(run: Run, variant: number, mainExplanation: Explanation): s
   const [mainInput] = mainExplanation.cause.inputs
   for (const { id, problem, cause } of problemCausesOf(run, variant)) {
     // The parts of a secondary wait already say what it is for.
-    const isSecondaryWait = id !== measureOf(run) && measures[id].unit !== 'count'
+    const isSecondaryWait = id !== chooseMainMeasure(run) && measures[id].unit !== 'count'
     const decidingInput = run.analysis?.answers[variant].explanations[id].cause.inputs[0]
     if (!isSecondaryWait && decidingInput !== mainInput) reasons.push(`${problem}: decided by ${toPlainText(cause)}.`)
   }

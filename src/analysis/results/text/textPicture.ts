@@ -16,8 +16,8 @@ import type { Timer } from '../../../base/core/timers.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
-import { measureOf } from '../measures.ts'
-import { faultEntries } from '../picture/faultLane.ts'
+import { chooseMainMeasure } from '../measures.ts'
+import { listFaultBars } from '../picture/faultLane.ts'
 import { isStopped, type Run } from '../run.ts'
 import { cellOf } from '../table.ts'
 import { measuredPartsOf } from '../waits/measuredParts.ts'
@@ -44,7 +44,7 @@ type Row = { readonly name: string; readonly text: string }
 
 /** The lines of the picture. None is wider than the screen. */
 export function textPictureOf(run: Run, screen: TerminalScreen): string[] {
-  const id = measureOf(run)
+  const id = chooseMainMeasure(run)
   const figures = run.traces.map((_, variant) => cellOf(run, variant, id).value)
   const figureColumns = 1 + Math.max(...figures.map(columnsOf))
   const names = namesWithin(
@@ -145,7 +145,7 @@ function faultRows({ scenario }: Run, axis: Axis, room: number): Row[] {
   const { world, variants } = scenario
   const having = (fault: number): string[] =>
     variantNamesOf(scenario).filter((_, n) => isFaultEnabledIn(variants[n], fault, world.faults[fault]))
-  const all = faultEntries(scenario, axis.to, (fault) => having(fault).length > 0).filter(({ to }) => to >= axis.from)
+  const all = listFaultBars(scenario, axis.to, (fault) => having(fault).length > 0).filter(({ to }) => to >= axis.from)
   const shown = all.slice(0, all.length > MAX_FAULT_ROWS ? MAX_FAULT_ROWS - 1 : MAX_FAULT_ROWS)
   const texts = shown.map(({ from, to, label, faults }) => {
     const scopes = [...new Set(faults.map((fault) => having(fault).join(', ')))]

@@ -21,7 +21,7 @@ import { releaseName } from '../../../base/kafka/releases.ts'
 import { documentedKeyOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { reachesLimit } from '../../../base/runs/outcome.ts'
-import { faultKindOf, faultSubject, faultWordingOf } from '../../../base/scenario/faultFields.ts'
+import { faultKindOf, faultWordingOf, nameFaultSubject } from '../../../base/scenario/faultFields.ts'
 import { faultDetails } from '../../../base/scenario/faultTexts.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { encode } from '../../../base/scenario/link/link.ts'
@@ -34,7 +34,7 @@ import { writtenTextsOf } from '../explanations/lines.ts'
 import { headlineOf, headlineText } from '../headline/headline.ts'
 import { variantName } from '../headline/variantNames.ts'
 import type { LabEvents } from '../labModel.ts'
-import { comparedOf, measureOf } from '../measures.ts'
+import { chooseMainMeasure, comparedOf } from '../measures.ts'
 import { actionIn, isCaveat, isMethod, isOfHeadline, type Note, textsOf } from '../notes/note.ts'
 import { notesOf } from '../notes/notes.ts'
 import { headlineOddsNotesOf } from '../notes/oddsNote.ts'
@@ -83,7 +83,7 @@ export function* transcriptLines(run: Run, options: TranscriptOptions): Iterable
     ...new Set(withRelease.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
     ...(events ? [] : [...faultLines(run), ...variants.map((text, index) => `Variant ${letterOf(index)}: ${text}`)]),
   ]
-  const measure = `Compared on: ${labOf(scenario).measures[measureOf(run)].label}`
+  const measure = `Compared on: ${labOf(scenario).measures[chooseMainMeasure(run)].label}`
 
   yield* terminated(answerLines(run, notes, screen, referral))
   if (defaultRun) yield* terminated(['', ...wrapIndented(describeLongerRun(run, defaultRun), screen.columns)])
@@ -193,7 +193,7 @@ function faultName({ lab, world }: Scenario, index: number): string {
   if (!fault) return ''
   const what =
     faultWordingOf({ lab }, fault.kind)?.phrase(fault, formatMillis) ?? faultKindOf({ lab }, fault.kind).label
-  return `${faultSubject(fault, world.nodes, lab)} ${what}`
+  return `${nameFaultSubject(fault, world.nodes, lab)} ${what}`
 }
 
 function rowLines({ transcript: own, sentence }: LabEvents, trace: Trace): string[] {

@@ -15,7 +15,7 @@ import { INJECTED_FAULT, rules } from '../../../base/core/trace/rules.ts'
 import type { EventIndex } from '../../../base/core/trace/trace.ts'
 import { partsWithin, type Wait } from './wait.ts'
 import type { WaitContext } from './waitContext.ts'
-import { type EndedPart, endedPartsOf, isTimed, withoutFillingBackoffs } from './waitEnds.ts'
+import { type EndedPart, findPartEnds, isTimed, withoutFillingBackoffs } from './waitEnds.ts'
 
 /** A time is negligible next to another if it is at most this share of it. */
 const NEGLIGIBLE_SHARE = 0.02
@@ -27,7 +27,7 @@ const BRIEF_SHARE = 0.1
  * have 100,000 refused connections.
  */
 export const shownPartsOf = memoize((wait: Wait, context: WaitContext): EndedPart[] => {
-  let parts = endedPartsOf(wait, context)
+  let parts = findPartEnds(wait, context)
   for (const { on, node, at, until } of context.faults) {
     if (!on || until === undefined) continue
     const isOnRespondingNode = wait.respondingNode !== undefined && node === wait.respondingNode

@@ -9,7 +9,7 @@ import { type Run, waitsIn } from '../run.ts'
 import { shownPartsOf } from './faultTime.ts'
 import { endsAtLimit, type Wait } from './wait.ts'
 import { waitContextOf } from './waitContext.ts'
-import { type EndedPart, endedSharesOf, isTimed } from './waitEnds.ts'
+import { type EndedPart, isTimed, sumPartsByEnd } from './waitEnds.ts'
 import { nameOfShare } from './waitSummary.ts'
 
 /** A part of a wait with its words, such as 30000 ms and `request timeout`. */
@@ -56,7 +56,7 @@ export function namedPartsOf(run: Run, variant: number, measureId: string): Name
   const beforeWaitMs = countedBeforeOf(run, variant, measureId, parts)
   if (beforeWaitMs > 0) namedParts.push({ ms: beforeWaitMs, label: 'for the earlier connection' })
 
-  const sumsByTime = endedSharesOf(parts).sort((a, b) => a.from - b.from)
+  const sumsByTime = sumPartsByEnd(parts).sort((a, b) => a.from - b.from)
   for (const sum of sumsByTime) {
     const namedPart = { ms: sum.total, label: nameOfShare(sum, waitContextOf(run, variant)) }
     const input = endsAtLimit(wait) ? undefined : findEndingInput(run, variant, sum)

@@ -45,7 +45,7 @@ const MANY_BACKOFFS = 3
 const LONG_BACKOFF_SHARE = 0.1
 
 /** Returns the parts of a wait in order of time, each with what ended it. */
-export function endedPartsOf(wait: Wait, context: WaitContext): EndedPart[] {
+export function findPartEnds(wait: Wait, context: WaitContext): EndedPart[] {
   const { timers, until: runEndAt } = context
   const parts = withoutCoveredParts(withoutOverlaps(wait))
     .flatMap(splitOffLateCheck)
@@ -159,7 +159,7 @@ export function withoutFillingBackoffs(wait: Wait, parts: EndedPart[]): EndedPar
 }
 
 /** Adds up the parts that end for the same reason, such as three request timeouts. The largest sum comes first. */
-export function endedSharesOf(parts: readonly EndedPart[]): Share<EndedPart>[] {
+export function sumPartsByEnd(parts: readonly EndedPart[]): Share<EndedPart>[] {
   return sharesOf(parts, buildKeyOfEnd)
 }
 

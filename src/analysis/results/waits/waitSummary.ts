@@ -18,7 +18,7 @@ import { settingValue } from '../settingValue.ts'
 import { shownPartsOf } from './faultTime.ts'
 import type { Share, Wait } from './wait.ts'
 import { type WaitContext, waitContextOf } from './waitContext.ts'
-import { type EndedPart, endedSharesOf, isTimed, timerOfPart } from './waitEnds.ts'
+import { type EndedPart, isTimed, sumPartsByEnd, timerOfPart } from './waitEnds.ts'
 
 export type WaitSummary = {
   /** The largest comes first. */
@@ -56,7 +56,7 @@ export function waitSummaryOf(run: Run, variant: number, measureId: string): Wai
 export function summarizeWait(wait: Wait, context: WaitContext, isEndless = false): WaitSummary {
   const parts = shownPartsOf(wait, context)
   const waitedMs = totalLengthOf(parts)
-  const largestShares = endedSharesOf(parts)
+  const largestShares = sumPartsByEnd(parts)
     .slice(0, MAX_PARTS)
     .filter((share, index) => index === 0 || share.total >= MIN_SHARE * waitedMs)
   const summaryParts = largestShares.map((share) => ({

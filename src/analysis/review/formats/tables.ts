@@ -12,15 +12,15 @@ import { toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { DocumentCell, DocumentTable } from '../../export/document/blocks.ts'
 import { labReviewOf } from '../rows.ts'
-import { changedRowsOf, comparedValuesOf, hasArrow, listedRowsOf, scaleOfWaits, waitBarOf } from '../shownRows.ts'
+import { changedRowsOf, comparedValuesOf, findWaitScaleMs, hasArrow, listedRowsOf, waitBarOf } from '../shownRows.ts'
 import type { FailureResult, Review, VariantReview } from '../types.ts'
-import { cellOf, comparisonOf, verdictOf } from '../words.ts'
+import { buildReviewCell, comparisonOf, verdictOf } from '../words.ts'
 
 /** Returns today's values and those with the changes. `noteNumbers` has the footnotes of each of `variant.rows`. */
 export function resultsTable(review: Review, variant: VariantReview, noteNumbers: readonly number[][]): DocumentTable {
   const { measures } = labOf(review.system)
   const changedRows = changedRowsOf(variant)
-  const barScaleMs = scaleOfWaits(review)
+  const barScaleMs = findWaitScaleMs(review)
   const measureHeadings = review.columns.map((id) => capitalize(measures[id].column))
   const header = ['Failure', 'Result', ...measureHeadings, changedRows ? 'Decided today by' : 'Decided by']
 
@@ -86,7 +86,7 @@ function compareValues(
 }
 
 function buildValueCell(review: Review, row: FailureResult, measureId: string, barScaleMs: number): DocumentCell {
-  const cell = cellOf(review, row, measureId)
+  const cell = buildReviewCell(review, row, measureId)
   const note = row.uncounted?.measures.includes(measureId) ? 'not counted' : cell.note
   const reading = row.outcomes[measureId]?.reading
   const isWait = labReviewOf(review.system).waits.includes(measureId)

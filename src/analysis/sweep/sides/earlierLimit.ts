@@ -13,7 +13,7 @@ import type { LabModel } from '../../results/labModel.ts'
 import { MARGIN, ROUND_TIMES } from '../../results/remedy.ts'
 import type { Case } from '../../trials/cases.ts'
 import { ceilToStep, floorToStep } from '../../trials/round.ts'
-import { harmfulRunOf } from './longestDelay.ts'
+import { findHarmfulRun } from './longestDelay.ts'
 import type { EarlierLimit, Sides } from './tradeOff.ts'
 
 /**
@@ -27,18 +27,23 @@ export function* findEarlierLimit(
   delayMs: number,
   harmfulCase: Case,
 ): Experiment<EarlierLimit | undefined> {
-  const otherTimeout = tooShortInputOf(model, system, sides, delayMs)
+  const otherTimeout = findTooShortTimeout(model, system, sides, delayMs)
   if (!otherTimeout) return undefined
 
   const enoughMs = chooseLongerValue(delayMs, sides.limit)
   const raisedSystem = otherTimeout.set(system, [0], enoughMs)
-  const stillHarmfulRun = yield* harmfulRunOf(model, raisedSystem, sides, delayMs, [harmfulCase])
+  const stillHarmfulRun = yield* findHarmfulRun(model, raisedSystem, sides, delayMs, [harmfulCase])
   if (stillHarmfulRun) return undefined
   return { input: otherTimeout, delay: delayMs, enough: enoughMs }
 }
 
 /** Returns the other timeout that the lab names, if `system` has it and its value has no margin above the delay. */
-export function tooShortInputOf(model: LabModel, system: Scenario, sides: Sides, delayMs: number): Input | undefined {
+export function findTooShortTimeout(
+  model: LabModel,
+  system: Scenario,
+  sides: Sides,
+  delayMs: number,
+): Input | undefined {
   const otherTimerId = sides.tradeOff.delay.alsoLimitedBy
   const timers = model.timers?.(system, 0) ?? []
   const otherTimer = timers.find((timer) => timer.id === otherTimerId && !timer.absence)

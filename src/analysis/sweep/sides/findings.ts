@@ -10,7 +10,7 @@ import type { SweepLine } from '../findRanges.ts'
 import type { SweepPoint } from '../points.ts'
 import type { Question } from '../question.ts'
 import { findEarlierLimit } from './earlierLimit.ts'
-import { type DelayBound, delayBoundOf } from './longestDelay.ts'
+import { type DelayBound, findDelayBound } from './longestDelay.ts'
 import { FAILURE, inRelatedFailure, tradeOffIn } from './sides.ts'
 import type { EarlierLimit, Sides } from './tradeOff.ts'
 
@@ -59,7 +59,7 @@ export function* findSides(
     const check = point?.checks[FAILURE]?.[0]
     if (!at || !check) return undefined
     const hasLength = sides.length !== undefined
-    const delayBound = hasLength ? yield* delayBoundOf(question.model, systemWith(at), sides, at) : undefined
+    const delayBound = hasLength ? yield* findDelayBound(question.model, systemWith(at), sides, at) : undefined
     return { at, worstWait: check.tallyOf(FAILURE).worst, delayBound }
   }
 

@@ -9,7 +9,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { LabModel } from '../../results/labModel.ts'
 import { type Case, Cases } from '../../trials/cases.ts'
 import { CaseCheck, ROUND_VALUE_STARTS, runJobs } from '../../trials/check.ts'
-import { absenceOf } from '../../trials/requirement.ts'
+import { requireAbsence } from '../../trials/requirement.ts'
 import { ceilToStep, floorToStep, roundValueBetween } from '../../trials/round.ts'
 import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
 import { SAMPLE } from '../findRanges.ts'
@@ -33,7 +33,7 @@ const MAX_FACTOR = 2
  * `system` has 1 variant, whose timeout is `timeout` ms. With `shouldVerify`, the outlasted length gets the full test.
  * Undefined if no length does harm, or if the runs cannot tell.
  */
-export function* delayBoundOf(
+export function* findDelayBound(
   model: LabModel,
   system: Scenario,
   sides: Sides,
@@ -41,12 +41,12 @@ export function* delayBoundOf(
   { shouldVerify = true } = {},
 ): Experiment<DelayBound | undefined> {
   let harmful = Math.min(ceilToStep(MAX_FACTOR * timeout), MAX_DELAY_MS)
-  const first = yield* harmfulRunOf(model, system, sides, harmful)
+  const first = yield* findHarmfulRun(model, system, sides, harmful)
   if (!first) return undefined
   let worst = first
   /** If a length does harm, it becomes the shortest harmful one. */
   function* findHarm(length: number, isFull = false): Experiment<boolean> {
-    const run = yield* harmfulRunOf(model, system, sides, length, [worst], isFull)
+    const run = yield* findHarmfulRun(model, system, sides, length, [worst], isFull)
     if (run) [worst, harmful] = [run, length]
     return run !== undefined
   }
@@ -65,7 +65,7 @@ export function* delayBoundOf(
 }
 
 /** A run in which a delay of `length` ms does harm, if one is found. `hints` are the cases that did with another length. */
-export function* harmfulRunOf(
+export function* findHarmfulRun(
   model: LabModel,
   system: Scenario,
   sides: Sides,
@@ -75,7 +75,7 @@ export function* harmfulRunOf(
 ): Experiment<TestedRun | undefined> {
   const check = new CaseCheck(
     new Cases(model, inDelay(system, sides, length)),
-    [absenceOf(system, sides.tradeOff.delay.measure)],
+    [requireAbsence(system, sides.tradeOff.delay.measure)],
     { isVerdict: false },
   )
   const fails = (): boolean => statusOfTally(check.tallyOf(0)) === 'fails'

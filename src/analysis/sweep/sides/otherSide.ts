@@ -15,7 +15,7 @@ import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import type { LabModel } from '../../results/labModel.ts'
 import { Cases } from '../../trials/cases.ts'
 import { CaseCheck, runJobs } from '../../trials/check.ts'
-import { delayBoundOf, harmfulRunOf } from './longestDelay.ts'
+import { findDelayBound, findHarmfulRun } from './longestDelay.ts'
 import { FAILURE, inFailure, readSides, requirementsOfSides, twoSidedTimersOf } from './sides.ts'
 import { describeHarm, describeSurvival, failureClauseOf } from './situationWords.ts'
 import type { Sides } from './tradeOff.ts'
@@ -34,7 +34,7 @@ export type TimeoutEdit = {
 }
 
 /** Returns the edits of timeouts with two sides that lead from `earlier` to `scenario`. Both have the same variants. */
-export function timeoutEditsOf(scenario: Scenario, earlier: Scenario): TimeoutEdit[] {
+export function findTimeoutEdits(scenario: Scenario, earlier: Scenario): TimeoutEdit[] {
   const inputIds = twoSidedTimersOf(scenario).map(({ timer }) => timer.input)
   const timeouts = new Set(inputIds.filter((id) => id !== undefined))
   const edits: TimeoutEdit[] = []
@@ -94,13 +94,13 @@ function* describeEffectOnDelay(model: LabModel, edit: TimeoutEdit): Experiment<
   const { sides, before, after, from, to } = edit
   const isShortened = to < from
   // One failing run proves a drawback. A benefit needs the full test.
-  const bound = yield* delayBoundOf(model, after, sides, to, { shouldVerify: !isShortened })
+  const bound = yield* findDelayBound(model, after, sides, to, { shouldVerify: !isShortened })
   if (!bound) return undefined
   const delayMs = isShortened ? bound.harmful : bound.outlasted
   if (delayMs === undefined) return undefined
 
   // There is nothing to say if that delay had the same outcome with the earlier value.
-  const harmfulRunBefore = yield* harmfulRunOf(model, before, sides, delayMs, [bound.harmfulRun])
+  const harmfulRunBefore = yield* findHarmfulRun(model, before, sides, delayMs, [bound.harmfulRun])
   if (isShortened) return harmfulRunBefore ? undefined : `Drawback: ${describeHarm(sides, delayMs)}.`
   return harmfulRunBefore ? `Benefit: ${describeSurvival(sides, delayMs)}.` : undefined
 }

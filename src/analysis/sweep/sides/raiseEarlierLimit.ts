@@ -3,15 +3,15 @@
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import type { Question, SweptVariant } from '../question.ts'
-import { findEarlierLimit, tooShortInputOf } from './earlierLimit.ts'
-import { harmfulRunOf } from './longestDelay.ts'
+import { findEarlierLimit, findTooShortTimeout } from './earlierLimit.ts'
+import { findHarmfulRun } from './longestDelay.ts'
 
 /** Returns the variant with the other timeout raised, or as it is if the runs show no need. */
 export function* raiseEarlierLimit({ model, sides, axes }: Question, variant: SweptVariant): Experiment<SweptVariant> {
-  if (!sides?.length || !tooShortInputOf(model, variant.scenario, sides, sides.length)) return variant
+  if (!sides?.length || !findTooShortTimeout(model, variant.scenario, sides, sides.length)) return variant
   const [{ input, to: longestMs }] = axes
   const patient = input.set(variant.scenario, [0], longestMs)
-  const harmfulRun = yield* harmfulRunOf(model, patient, sides, sides.length, [], true)
+  const harmfulRun = yield* findHarmfulRun(model, patient, sides, sides.length, [], true)
   if (!harmfulRun) return variant
 
   const raised = yield* findEarlierLimit(model, patient, sides, sides.length, harmfulRun)

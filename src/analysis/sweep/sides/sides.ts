@@ -17,7 +17,7 @@ import { isLoaded, partOf } from '../../../base/scenario/labs.ts'
 import { type Scenario, type World, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import type { Requirement } from '../../results/requirementTypes.ts'
-import { absenceOf, requirableMeasuresOf } from '../../trials/requirement.ts'
+import { requirableMeasuresOf, requireAbsence } from '../../trials/requirement.ts'
 import { hasUsualDelay, labelRequirements, nameFaults } from './situationWords.ts'
 import type { Sides, SidesKey, TradeOff } from './tradeOff.ts'
 
@@ -57,7 +57,7 @@ export function requirementsOfSides(scenario: Scenario, sides: Sides): Requireme
   ]
   const { sideEffect } = sides.tradeOff.delay
   if (sides.length === 0 && sideEffect) {
-    requirements.push({ ...absenceOf(scenario, sideEffect), situation: applyDelay, isOnlyShown: true })
+    requirements.push({ ...requireAbsence(scenario, sideEffect), situation: applyDelay, isOnlyShown: true })
   }
   return requirements
 }
@@ -86,7 +86,7 @@ function requireShortFailure(scenario: Scenario, sides: Sides, label: string): R
  * a pause of 5 s, but a busier one does.
  */
 function requireHarmlessDelay(scenario: Scenario, sides: Sides): Requirement {
-  const harmless = absenceOf(scenario, sides.tradeOff.delay.measure)
+  const harmless = requireAbsence(scenario, sides.tradeOff.delay.measure)
   const delayMs = sides.length
   const settingId = sides.timer.input
   if (!delayMs || !settingId || !hasUsualDelay(sides)) return harmless

@@ -23,7 +23,7 @@ const COARSE_GRID_SIZE = 13
 const FINE_GRID_SIZE = 13
 
 /** Returns the axis with a range that covers Kafka's default, the delay, the limit and the user's values. */
-export function sidesAxisOf(axis: SweepAxis, scenario: Scenario, sides: Sides): SweepAxis {
+export function chooseSidesAxis(axis: SweepAxis, scenario: Scenario, sides: Sides): SweepAxis {
   const userValuesMs = listTimeoutValues(axis, scenario)
   const defaultValuesMs = listTimeoutValues(axis, withDefaultSettings(scenario))
   const defaultMs = defaultValuesMs.at(0) ?? userValuesMs.at(0) ?? axis.to
@@ -40,7 +40,7 @@ export function sidesAxisOf(axis: SweepAxis, scenario: Scenario, sides: Sides): 
 }
 
 /** Returns the first values to test, in ms and in ascending order. */
-export function sidesGridOf(axis: SweepAxis, sides: Sides): number[] {
+export function chooseSidesGrid(axis: SweepAxis, sides: Sides): number[] {
   const { length: delayMs = 0, limit: limitMs = axis.to } = sides
   const values = new Set(gridOf(axis, COARSE_GRID_SIZE))
 

@@ -14,7 +14,7 @@ type Props = {
   readonly sections: readonly SectionReport[]
 }
 
-/** `scenario` is that of `shownScenarioOf`. */
+/** `scenario` is that of `chooseFindingScenario`. */
 export function FindingPicture({ scenario, ...props }: Props & { readonly scenario: Scenario }) {
   return (
     <RunPicture scenario={scenario}>

@@ -5,7 +5,7 @@
 //
 //   03:10:00 ─╎ skips 6 h ╎─ 09:14:10 ───── 09:14:15 ───
 
-import { joinRanges, lengthOf, type Range, spanning, totalLengthOf } from '../../../base/core/range.ts'
+import { findCoveringRange, joinRanges, lengthOf, type Range, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { textWidth } from '../../../drawing/svg/text.ts'
 import { piecewiseLinear } from '../../../drawing/timeline/axis/axis.ts'
@@ -56,7 +56,7 @@ export const linearAxis = (view: Range, width: number): ClockAxis => ({
 /** The axis that has all of `busy`, and skips none of it. */
 export function wholeAxis(busy: readonly Range[], width: number): ClockAxis {
   const joined = joinRanges(busy.toSorted((a, b) => a.from - b.from))
-  const whole = spanning(joined)
+  const whole = findCoveringRange(joined)
   const gaps = joined.slice(1).map(({ from }, n) => ({ from: joined[n].to, to: from }))
   const longest = gaps.sort((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MAX_SKIPS)
   const remainderAfter = (count: number): number => lengthOf(whole) - totalLengthOf(longest.slice(0, count))

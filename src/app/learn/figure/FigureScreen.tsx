@@ -2,7 +2,7 @@
 
 import { lazy, useEffect, useMemo, useRef } from 'react'
 import { addressOf, lessons } from '../../../analysis/learn/course.ts'
-import { addressOfFigure, figureAt } from '../../../analysis/learn/figures/address.ts'
+import { addressOfFigure, parseFigureAddress } from '../../../analysis/learn/figures/address.ts'
 import { contentsOf, LIBRDKAFKA } from '../../../analysis/learn/figures/figure.ts'
 import { figures } from '../../../analysis/learn/figures/figures.ts'
 import { headlineOfFigure } from '../../../analysis/learn/figures/headline.ts'
@@ -45,7 +45,7 @@ const hasSameTimers = (a: FigureState, b: FigureState): boolean =>
 const focusSituation = (): void => document.querySelector<HTMLElement>('.figure-choices [aria-pressed=true]')?.focus()
 
 export function FigureScreen({ address }: { readonly address: string }) {
-  const { state, problems } = useMemo(() => figureAt(address), [address])
+  const { state, problems } = useMemo(() => parseFigureAddress(address), [address])
   const { edited, shown, error } = useFigureRun(state)
   const isStopped = useRunsStopped()
   // A gesture can make several edits before the next render.

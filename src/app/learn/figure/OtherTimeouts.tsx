@@ -6,7 +6,7 @@ import type { OtherTimeout } from '../../../analysis/learn/figures/others.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { SOURCE_RELEASE } from '../../../base/core/timerHelp.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
-import { helpOf } from '../../../base/scenario/helpOfTimer.ts'
+import { writeHelpOfTimer } from '../../../base/scenario/helpOfTimer.ts'
 import { isLoaded, partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
@@ -47,8 +47,8 @@ export function OtherTimeoutHelp({ scenario, other: { id, name, keys, isSimulate
   const headingId = useId()
   const timers = partOf(scenario.lab, 'model').timers?.(scenario, 0)
   const timer = timers?.find((each) => each.id === id)
-  const labHelp = (): ReturnType<typeof helpOf> =>
-    timer ? helpOf(scenario, 0, timer) : partOf(scenario.lab, 'timerHelp')?.(scenario, 0)[id]
+  const labHelp = (): ReturnType<typeof writeHelpOfTimer> =>
+    timer ? writeHelpOfTimer(scenario, 0, timer) : partOf(scenario.lab, 'timerHelp')?.(scenario, 0)[id]
   const isLibrdkafka = usesLibrdkafka(scenario.variants[0], 'producer')
   const ownHelps = isLibrdkafka ? otherHelpOfLibrdkafka : otherHelp
   const ownHelp = Object.hasOwn(ownHelps, id) ? ownHelps[id] : undefined

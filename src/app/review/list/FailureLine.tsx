@@ -3,7 +3,7 @@ import { labReviewOf } from '../../../analysis/review/rows.ts'
 import { type Harm, harmsOf } from '../../../analysis/review/shownRows.ts'
 import type { FailureResult, Review } from '../../../analysis/review/types.ts'
 import { remarkAbout } from '../../../analysis/review/uncounted.ts'
-import { cellOf, verdictOf } from '../../../analysis/review/words.ts'
+import { buildReviewCell, verdictOf } from '../../../analysis/review/words.ts'
 import { capitalize, lowerFirst } from '../../../base/core/text/grammar.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
@@ -86,7 +86,7 @@ function remarkOf(review: Review, row: FailureResult, proposed: FailureResult | 
   }
   const { measures } = labOf(review.system)
   for (const id of review.columns) {
-    const { note } = cellOf(review, row, id)
+    const { note } = buildReviewCell(review, row, id)
     // "Failed: near miss" would read as a verdict.
     const isWithoutLoss = measures[id].isLoss && row.outcomes[id]?.reading.value === 0
     if (note) return { text: capitalize(isWithoutLoss ? note : `${measures[id].column}: ${note}`), tone: 'near', id }

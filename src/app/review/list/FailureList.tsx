@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { labReviewOf } from '../../../analysis/review/rows.ts'
-import { scaleOfWaits } from '../../../analysis/review/shownRows.ts'
+import { findWaitScaleMs } from '../../../analysis/review/shownRows.ts'
 import type { FailureResult, Review } from '../../../analysis/review/types.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { changeView } from '../../state/view/changeView.ts'
@@ -28,7 +28,7 @@ export function FailureList({ review, earlier, selection, onOpen }: Props) {
   order.current = nextOrder(order.current, review, hasPointer || hasFocus)
   const { variants, system } = review
   const { waits } = labReviewOf(system)
-  const scale = scaleOfWaits(review)
+  const scale = findWaitScaleMs(review)
   const isCompared = variants.length > 1
 
   function select(reviewed: number, row: string, rowMeasure: string | undefined): void {

@@ -7,7 +7,7 @@ import type { CSSProperties } from 'react'
 import type { WaitBar } from '../../../analysis/export/document/blocks.ts'
 import { differsIn, hasArrow, waitBarOf } from '../../../analysis/review/shownRows.ts'
 import type { FailureResult, Review } from '../../../analysis/review/types.ts'
-import { cellOf } from '../../../analysis/review/words.ts'
+import { buildReviewCell } from '../../../analysis/review/words.ts'
 import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
 
 /** The results of one failure in one variant. */
@@ -36,7 +36,7 @@ export function WaitCell({ review, id: measureId, scale: scaleMs, row: today, pr
   else if (showsEarlierWait(review, measureId, today, earlier)) outline = findBar(earlier, measureId, scaleMs)
 
   const renderFigure = (result: FailureResult) => {
-    const { text, tone } = cellOf(review, result, measureId)
+    const { text, tone } = buildReviewCell(review, result, measureId)
     return <span className={canBeCompared(result) ? tone : `${tone} unfinished`}>{withNonBreakingSpaces(text)}</span>
   }
   return (

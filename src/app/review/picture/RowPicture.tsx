@@ -2,7 +2,7 @@
 
 import { useCallback } from 'react'
 import { withProposedValue } from '../../../analysis/review/proposal.ts'
-import { drawnRowsOf, labScenarioOf, type PicturedRun } from '../../../analysis/review/rowPicture.ts'
+import { drawnRowsOf, labScenarioOf, type PlannedBand } from '../../../analysis/review/rowPicture.ts'
 import { withRowLength } from '../../../analysis/review/rows.ts'
 import { bandHeadOf, describeDrawnCase, rowNotesOf } from '../../../analysis/review/rowTexts.ts'
 import type { FailureResult, Review, VariantReview } from '../../../analysis/review/types.ts'
@@ -38,7 +38,7 @@ export function RowPicture({ review, variant, row, measure }: Props) {
   const bands = drawn && runs?.length ? runs : undefined
   const isRunning = !isCurrent && error === undefined
   const drawnCase = drawn && bands && describeDrawnCase(isCurrent ? drawn : { where: drawn.where }, bands.length)
-  const rowOfBand = (name: PicturedRun['name']): FailureResult | undefined =>
+  const rowOfBand = (name: PlannedBand['name']): FailureResult | undefined =>
     rows.find((each) => each.name === name)?.row
   const onMeasure = useCallback((_: number, id: string) => selectRow(failure.id, id), [failure.id])
   return (
@@ -80,7 +80,7 @@ const openers = {
   Proposed: { id: 'open-proposed-row', label: 'Open as proposed' },
 }
 
-function OpenInLab({ band, row, measure }: Pick<Props, 'row' | 'measure'> & { readonly band: PicturedRun }) {
+function OpenInLab({ band, row, measure }: Pick<Props, 'row' | 'measure'> & { readonly band: PlannedBand }) {
   const { id, label } = openers[band.name]
   return (
     <button

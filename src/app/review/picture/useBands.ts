@@ -5,7 +5,7 @@ import {
   type DrawnCase,
   type DrawnRow,
   drawnCaseOf,
-  type PicturedRun,
+  type PlannedBand,
 } from '../../../analysis/review/rowPicture.ts'
 import { caseOfDraft } from '../../../analysis/review/sharedDraft.ts'
 import type { Review } from '../../../analysis/review/types.ts'
@@ -18,7 +18,7 @@ export function useBands(
   review: Review,
   rows: readonly DrawnRow[],
   measure: string,
-): Runs<PicturedRun> & { readonly drawn: DrawnCase | undefined } {
+): Runs<PlannedBand> & { readonly drawn: DrawnCase | undefined } {
   const draft = useAppState((state) => state.view.chosen.draft)
   const drawn =
     rows.length > 0 ? drawnCaseOf(review, rows, measure, caseOfDraft(draft, rows[0].row.failure.id)) : undefined

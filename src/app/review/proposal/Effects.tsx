@@ -6,7 +6,7 @@
 
 import type { Advice, Cost } from '../../../analysis/results/analysis.ts'
 import type { Changes, FailureResult } from '../../../analysis/review/types.ts'
-import { conditionOf, verdictOf } from '../../../analysis/review/words.ts'
+import { describeAsCondition, verdictOf } from '../../../analysis/review/words.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
 import { usePrinting } from '../../frame/screenSize.ts'
@@ -93,7 +93,7 @@ function describeNewFailures(today: readonly FailureResult[], proposed: readonly
   const holdsToday = (index: number): boolean => verdictOf(today[index]) === 'holds' && !today[index].warning
   const newlyFailing = proposed.filter((result, index) => verdictOf(result) === 'fails' && holdsToday(index))
   if (newlyFailing.length === 0) return undefined
-  const conditions = formatList(newlyFailing.map(({ failure }) => conditionOf(failure)))
+  const conditions = formatList(newlyFailing.map(({ failure }) => describeAsCondition(failure)))
   return `A requirement now fails ${conditions}.`
 }
 

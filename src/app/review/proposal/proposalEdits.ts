@@ -16,7 +16,7 @@ import type { Parsed } from '../../../base/scenario/parse/bounds.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Gesture } from '../../../drawing/timeline/editGesture.ts'
 import { applyChange, edit, type ScenarioEdit } from '../../state/edits.ts'
-import { remedyFor } from '../../state/lowerOtherSetting.ts'
+import { findLoweringEdit } from '../../state/lowerOtherSetting.ts'
 import { withoutInvalidInput } from '../../state/staleInputs.ts'
 import { appState } from '../../state/state.ts'
 import { applyInput } from '../../state/typing.ts'
@@ -84,7 +84,7 @@ export function remedyOf(
   if ('value' in parsed) return undefined
   const retry = (other: Scenario): ScenarioEdit | undefined =>
     'value' in readIn(other, input, text, '') ? (same) => same : undefined
-  const remedy = remedyFor({ text, problem: parsed.problem, retry }, proposed)
+  const remedy = findLoweringEdit({ text, problem: parsed.problem, retry }, proposed)
   if (!remedy) return undefined
   const valuesOf = (id: string): (Value | undefined)[] =>
     [proposed, remedy.apply(proposed)].map((each) => inputIn(each, id)?.get(each, 0))

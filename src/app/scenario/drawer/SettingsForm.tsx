@@ -26,7 +26,7 @@ import { Question } from '../Question.tsx'
 import { ReleaseMenu } from '../ReleaseMenu.tsx'
 import { drawerInputsOf, type GroupId, type InputGroup, inputGroupsOf } from './groups.ts'
 import { InputRow } from './InputRow.tsx'
-import { inputsWithKeys, picturedInputsIn } from './pictured.ts'
+import { inputsWithKeys, listPicturedInputIds } from './pictured.ts'
 import { SearchField } from './SearchField.tsx'
 import { SettingGroup } from './SettingGroup.tsx'
 import { findGroups, findInputs } from './search.ts'
@@ -64,7 +64,7 @@ type ListProps = {
 function AllInputs({ scenario, page, inputs, isReviewed }: ListProps) {
   const [usedInGroups, setUsedInGroups] = useState<readonly string[]>([])
   // A selector must return the same value for the same state, which a new array is not.
-  const keys = useAppState((state) => picturedInputsIn(state).join()).split(',')
+  const keys = useAppState((state) => listPicturedInputIds(state).join()).split(',')
   const ofReview = isReviewed ? partOf(scenario.lab, 'review')?.mainInputs : undefined
   const heading = ofReview ? 'Main settings' : 'In this picture'
   const pictured = inputsWithKeys(ofReview ?? keys, inputs, scenario).filter(({ id }) => !usedInGroups.includes(id))
@@ -96,7 +96,7 @@ function AllInputs({ scenario, page, inputs, isReviewed }: ListProps) {
 }
 
 function Matches({ scenario, page, inputs, isReviewed, query }: ListProps & { readonly query: string }) {
-  const [pictured] = useState(() => picturedInputsIn(appState()))
+  const [pictured] = useState(() => listPicturedInputIds(appState()))
   const found = findInputs(query, inputs, scenario, pictured)
   const others = inputs.filter((input) => !found.includes(input))
   const groups = findGroups(query, inputGroupsOf(scenario, page, others, { isReviewed }))

@@ -1,7 +1,7 @@
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { roleOfSetting } from '../../../base/kafka/settings/settings.ts'
-import { helpOf } from '../../../base/scenario/helpOfTimer.ts'
+import { writeHelpOfTimer } from '../../../base/scenario/helpOfTimer.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { componentOf, isLoaded, partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -24,7 +24,8 @@ export function TimerFacts({ input, scenario, variant }: Props) {
   const where = !isLibrdkafka && variants.some((other) => other.kafka !== kafka) ? ` in ${releaseName(kafka)}` : ''
   return timers.map((timer) => (
     <p key={timer.id}>
-      {timers.length > 1 ? `${timer.name}, if it` : 'If it'} expires{where}: {helpOf(scenario, variant, timer)?.expiry}
+      {timers.length > 1 ? `${timer.name}, if it` : 'If it'} expires{where}:{' '}
+      {writeHelpOfTimer(scenario, variant, timer)?.expiry}
     </p>
   ))
 }

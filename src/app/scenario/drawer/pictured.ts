@@ -14,7 +14,7 @@ import { type AppState, appState, type StoredRun } from '../../state/state.ts'
 import { changeView } from '../../state/view/changeView.ts'
 
 /** Returns the ids of the inputs of the drawn timers, in the order of their lanes. */
-export function picturedInputsIn({ draft: { scenario }, run, view }: AppState): string[] {
+export function listPicturedInputIds({ draft: { scenario }, run, view }: AppState): string[] {
   // A lab that counts steps draws no timers, so its main inputs take their place.
   if (labOf(scenario).steps) return [...mainInputsOf(scenario)]
   if (!run || run.scenario.lab !== scenario.lab) return []

@@ -19,7 +19,7 @@ import { invalidIndexUnder } from '../../state/typing.ts'
 import { DroppedSwitches } from '../DroppedSwitches.tsx'
 import { NameField, ReleasePicker, TypedRelease, VariantClients, type VariantProps } from '../VariantFields.tsx'
 
-import { overrideChipsOf, suggestedName } from './overrideChips.ts'
+import { listOverrideChips, suggestedName } from './overrideChips.ts'
 import { VariantWorld } from './VariantWorld.tsx'
 
 const Behavior = lazy(() => loadAll('modeled').then(() => import('./Behavior.tsx')))
@@ -153,7 +153,7 @@ type OverrideChipsProps = VariantProps & { readonly part: RefObject<HTMLElement 
 function OverrideChips({ variant, index, part }: OverrideChipsProps) {
   const scenario = useAppState((state) => state.draft.scenario)
   const goToNext = useFocusAfterRemoval(part, '.differences button', '.variant-tools button')
-  const all = overrideChipsOf(scenario, variant, index)
+  const all = listOverrideChips(scenario, variant, index)
   if (all.length === 0) return null
   return (
     <ul className="differences" aria-label={`Overrides of variant ${index + 1}`}>

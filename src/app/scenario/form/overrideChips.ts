@@ -34,7 +34,7 @@ type OverrideChip = {
 }
 
 /** Returns a chip for each override of a variant. `index` is the variant's position in the scenario. */
-export function overrideChipsOf(scenario: Scenario, variant: Variant, index: number): readonly OverrideChip[] {
+export function listOverrideChips(scenario: Scenario, variant: Variant, index: number): readonly OverrideChip[] {
   return [
     ...listWorldChips(scenario, variant, index),
     ...listFaultChips(scenario, variant, index),
@@ -44,7 +44,7 @@ export function overrideChipsOf(scenario: Scenario, variant: Variant, index: num
 
 /** Returns a name that mentions the variant's first override, or undefined if it should keep its name. */
 export function suggestedName(scenario: Scenario, variant: Variant, index: number): string | undefined {
-  const chips = overrideChipsOf(scenario, variant, index)
+  const chips = listOverrideChips(scenario, variant, index)
   if (chips.length === 0) return undefined
   const firstOverride = chips[0].short
   if (variant.name.includes(firstOverride)) return undefined

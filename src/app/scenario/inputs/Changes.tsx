@@ -4,7 +4,7 @@ import { Icon } from '../../controls/Icon.tsx'
 import { edit, resetEdits } from '../../state/edits.ts'
 import { openSettings } from '../../state/panels.ts'
 import { useAppState } from '../../state/state.ts'
-import { baselineScenarioIn, originalIn } from '../../state/view/baseline.ts'
+import { baselineScenarioIn, findResetTarget } from '../../state/view/baseline.ts'
 
 function useChangedValues(): readonly ChangedValue[] {
   const scenario = useAppState((state) => state.draft.scenario)
@@ -21,7 +21,7 @@ export function ChangeCount() {
   // Some edits have no input, such as a new call of the application.
   const count = Math.max(withoutExtension(useChangedValues()).length, 1)
   const was = useAppState(baselineScenarioIn)
-  const original = useAppState(originalIn)
+  const original = useAppState(findResetTarget)
   return (
     original && (
       <small className="change-count">

@@ -11,7 +11,7 @@ import { closeSettings, openSettings, usePanels } from '../../state/panels.ts'
 import { comparedIn } from '../../state/results.ts'
 import { useAppState } from '../../state/state.ts'
 import { AddFaultOrStepButton } from './AddFaultOrStepButton.tsx'
-import { barFieldsOf, fieldKeyOf, hasRoomForActions } from './barFields.ts'
+import { chooseBarFields, fieldKeyOf, hasRoomForActions } from './barFields.ts'
 import { OtherChanges } from './Changes.tsx'
 import { InputSlider } from './InputSlider.tsx'
 import { ProtocolNotice } from './ProtocolNotice.tsx'
@@ -41,7 +41,7 @@ export function InputBar({ hasActions = true, first }: Props) {
     .map(Number)
     .filter((variant) => variant < scenario.variants.length)
   const drawn = existing.length > 0 ? existing : [0]
-  const fields = barFieldsOf(shown, scenario, drawn, isNarrow ? 0 : width, first)
+  const fields = chooseBarFields(shown, scenario, drawn, isNarrow ? 0 : width, first)
   const isOneRow = isNarrow || hasRoomForActions(fields, width)
   const ids = fields.map(({ input }) => input.id).join()
   const rest = useMemo(

@@ -42,7 +42,7 @@ const RANK = { size: 0, settingWithSlider: 1, settingWithChoices: 2, otherSlider
  * Returns the fields of the drawn variants that fit into the bar. The latency is always there. It comes last, unless it
  * is among `leadingIds`, which are the inputs that come even before those that the example asks for.
  */
-export function barFieldsOf(
+export function chooseBarFields(
   shownInputs: readonly ShownInput[],
   scenario: Scenario,
   drawnVariants: readonly number[],

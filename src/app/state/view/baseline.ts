@@ -59,7 +59,7 @@ export function withoutEdits(view: ViewState): ViewState {
 }
 
 /** Returns the scenario that Reset goes back to, or undefined if there is nothing to reset. */
-export function originalIn(state: Pick<AppState, 'view' | 'draft' | 'past'>): Scenario | undefined {
+export function findResetTarget(state: Pick<AppState, 'view' | 'draft' | 'past'>): Scenario | undefined {
   const baselineScenario = baselineScenarioIn(state)
   if (baselineScenario) return baselineScenario
 

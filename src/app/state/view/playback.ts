@@ -7,7 +7,7 @@
 import { lastEvent } from '../../../analysis/results/story/notableEvents.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { invitationAt } from '../../../base/scenario/findPreset.ts'
-import { STILL } from '../../../drawing/cluster/stillCursor.ts'
+import { STILL_CURSOR_OFFSET_MS } from '../../../drawing/cluster/stillCursor.ts'
 import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts'
 import { useFaultMenu } from '../faultMenu.ts'
 import { reportLoadError } from '../loadError.ts'
@@ -112,7 +112,7 @@ export function rangeToPlay(state: AppState, run: StoredRun): Range {
 /** Returns the time of the cursor in ms, with a fraction that places the messages on their links. */
 export function exactCursor(state: AppState): number {
   const movesSmoothly = state.playing && !prefersReducedMotion()
-  return movesSmoothly ? state.playedTo : cursorTime(state) + STILL
+  return movesSmoothly ? state.playedTo : cursorTime(state) + STILL_CURSOR_OFFSET_MS
 }
 
 /** Moves the cursor for one frame, and requests the next one. `lastFrameAt` and `now` are real times in ms. */

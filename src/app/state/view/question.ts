@@ -16,7 +16,7 @@ import type { StoredRun } from '../state.ts'
 import type { ViewState } from './viewState.ts'
 
 /** Returns the lanes of each variant. */
-export const groupsOf = ({ variants }: StoredRun): LaneGroup[] => variants.map(({ group }) => group)
+export const listLaneGroups = ({ variants }: StoredRun): LaneGroup[] => variants.map(({ group }) => group)
 
 /** Returns the ids of the extra timers of the compared variants, or undefined if there is none. */
 export function extraTimersIn(
@@ -37,7 +37,7 @@ export function writeQuestion(run: StoredRun): View {
 
 /** Returns the question that the page chooses for a run whose link names none. */
 const chooseDefaultQuestion = memoize(
-  (run: StoredRun): PictureQuestion => questionOf({ ...run, question: undefined }, groupsOf(run)),
+  (run: StoredRun): PictureQuestion => questionOf({ ...run, question: undefined }, listLaneGroups(run)),
 )
 
 /**

@@ -4,7 +4,7 @@ import { questionAfterEdit, questionOf, withAddedTimers } from '../../../analysi
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Gesture } from '../../../drawing/timeline/editGesture.ts'
 import { appState, isDrag, type StoredRun } from '../state.ts'
-import { groupsOf, withKeptLanes } from './question.ts'
+import { listLaneGroups, withKeptLanes } from './question.ts'
 import { isSameExample, type RunReason } from './viewAfterRun.ts'
 import type { ViewState } from './viewState.ts'
 
@@ -24,9 +24,9 @@ export function questionFor(
   const { question } = (restored ?? view).chosen
   const asked =
     last && reason !== 'opened' && !restored && !isDrag(gesture)
-      ? withAddedTimers(questionAfterEdit(previous ?? last, run, groupsOf(run)), question?.added)
+      ? withAddedTimers(questionAfterEdit(previous ?? last, run, listLaneGroups(run)), question?.added)
       : question
-  const next = questionOf({ ...run, question: asked }, groupsOf(run))
+  const next = questionOf({ ...run, question: asked }, listLaneGroups(run))
   const keepsLanes =
     reason === 'edited' &&
     !restored &&

@@ -4,7 +4,7 @@
 // only if another kind of fault has made the result too small to see. For example, the axis for offline brokers is 300 s
 // long. The user then kills the brokers instead, which costs only 312 ms.
 
-import { measureOf } from '../../../analysis/results/measures.ts'
+import { chooseMainMeasure } from '../../../analysis/results/measures.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import { resultRangeOf } from '../../../analysis/results/resultRange.ts'
 import { storyIn } from '../../../analysis/results/story/story.ts'
@@ -69,7 +69,7 @@ function widenRange({ from, to }: Range, instants: readonly number[], runEndAt: 
 
 /** Returns a range that fits the faults and the measured waits, if they are too small on an axis of `axisMs`. */
 function findShorterRange(run: StoredRun, compared: Compared, axisMs: number): Range | undefined {
-  const measuresWait = labOf(run.scenario).measures[measureOf(run)].unit === 'ms'
+  const measuresWait = labOf(run.scenario).measures[chooseMainMeasure(run)].unit === 'ms'
   if (!measuresWait) return undefined
   const resultRange = resultRangeOf(run, compared)
   if (!resultRange || lengthOf(resultRange) === 0) return undefined

@@ -9,9 +9,9 @@
 import { readQuestion } from '../../../analysis/results/picture/pictureQuestion.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import {
-  detailsOf,
   initialRange,
   leavesRangeOpen,
+  readUnfoldedLanes,
   showsEachNode,
   showsRealRun,
 } from '../../../analysis/results/view.ts'
@@ -19,7 +19,7 @@ import { clipRange, sameRange } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { encode } from '../../../base/scenario/link/link.ts'
-import { readWas, writeWas } from '../../../base/scenario/link/was.ts'
+import { readLinkedBaseline, writeBaselineText } from '../../../base/scenario/link/was.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, isReview, type Range, setAppState } from '../state.ts'
@@ -32,7 +32,7 @@ import { type ChosenView, changedView, initialView, type ViewChange, type ViewSt
 type WritableView = { -readonly [Key in keyof View]: View[Key] }
 
 /** Returns the view to store. It has only what the user chose and what is valid for the scenario. */
-export function viewOf(state: AppState): View | undefined {
+export function writeStoredView(state: AppState): View | undefined {
   const { chosen } = state.view
   const { scenario } = state.draft
   if (isReview(state)) return writeReviewView(chosen, scenario)
@@ -98,7 +98,7 @@ function writeEditKeys(state: AppState): View {
   const isRunOfThisScenario = run?.openings === openings
   const questionKeys = isRunOfThisScenario ? writeQuestion(run) : {}
   const baselineScenario = baselineScenarioIn(state)
-  const was = baselineScenario && writeWas(baselineScenario, draft.scenario)
+  const was = baselineScenario && writeBaselineText(baselineScenario, draft.scenario)
   return was ? { ...questionKeys, was } : questionKeys
 }
 
@@ -153,7 +153,7 @@ function writeReviewView({ reviewed, row, rowMeasure, draft }: ChosenView, { var
 
 /** Returns the current scenario, including the view. The baseline is left out if the link would be too long with it. */
 export function scenarioWithView(state: AppState): Scenario {
-  const scenario = withView(withShownCurve(state), viewOf(state))
+  const scenario = withView(withShownCurve(state), writeStoredView(state))
   const { was, ...viewWithoutBaseline } = scenario.view ?? {}
   if (!was) return scenario
   // A scenario that is far below the limit need not be encoded to find that out.
@@ -168,7 +168,7 @@ export const linkOf = (state: AppState): string => encode(scenarioWithView(state
 export const fitsLink = (link: string): boolean => link.length <= limits.linkLength
 
 /** Returns the view that a scenario opens with. `opening` is the number of scenarios that were opened before it. */
-export function viewStateOf(scenario: Scenario, opening: number): ViewState {
+export function readStoredView(scenario: Scenario, opening: number): ViewState {
   const { view } = scenario
   // The other keys have the same form in the app state, or are replaced below.
   const { from, to, brush, selected, compared, tab, ...otherKeys } = view ?? {}
@@ -180,7 +180,7 @@ export function viewStateOf(scenario: Scenario, opening: number): ViewState {
   return changedView(initialView, {
     ...otherKeys,
     opening,
-    baselineScenario: readWas(scenario),
+    baselineScenario: readLinkedBaseline(scenario),
     question: readQuestion(view),
     opens: keptAxis,
     given: range,
@@ -191,7 +191,7 @@ export function viewStateOf(scenario: Scenario, opening: number): ViewState {
     brush: marked,
     selected: selected && { variant: selected[0], row: selected[1] },
     compared: pair && [Math.min(...pair), Math.max(...pair)],
-    ...detailsOf(view),
+    ...readUnfoldedLanes(view),
     realRun: showsRealRun(scenario),
     tab: tab === 'review' ? undefined : tab,
   })
@@ -200,7 +200,7 @@ export function viewStateOf(scenario: Scenario, opening: number): ViewState {
 /** Shows a scenario's view with some `overrides`, without a step of Undo. Returns the scenario for the draft. */
 export function applyView(scenario: Scenario, overrides: ViewChange = {}): Scenario {
   setAppState((state) => {
-    const storedView = viewStateOf(scenario, state.view.fitted.opening)
+    const storedView = readStoredView(scenario, state.view.fitted.opening)
     return { view: changedView(storedView, overrides), playing: false }
   })
   return withoutView(scenario)

@@ -10,7 +10,7 @@ import {
 import { type TimelineLanes, timelineLanesOf } from '../../../analysis/results/picture/timelineLanes.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
-import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
+import { cutLaneAt } from '../../../base/core/lanes/laneUntil.ts'
 import { allLanesOf, comparedIn } from '../results.ts'
 import type { AppState, EventRef, StoredRun } from '../state.ts'
 import { shownUntilIn } from './hiddenFuture.ts'
@@ -40,7 +40,7 @@ export function revealedFor(state: AppState, event: EventRef): readonly Revealed
 const withEmptyAdditions = (group: LaneGroup, simulated: LaneGroup): LaneGroup => ({
   ...group,
   lanes: group.lanes.map((lane) =>
-    simulated.lanes.some(({ id }) => id === lane.id) ? lane : laneUntil(lane, { at: -1, knownRow: () => -1 }),
+    simulated.lanes.some(({ id }) => id === lane.id) ? lane : cutLaneAt(lane, { at: -1, knownRow: () => -1 }),
   ),
 })
 

@@ -26,7 +26,7 @@ export type Cut = {
 /** A span in one of these colors shows a state, and not a wait with an outcome. */
 const STATE_TONES: readonly Tone[] = ['healthy', 'leads', 'fault']
 
-export function laneUntil(wholeLane: Lane, cut: Cut): Lane {
+export function cutLaneAt(wholeLane: Lane, cut: Cut): Lane {
   const { placeholder: _, ...lane } = wholeLane
   const newLabels = new Labels()
   const tracks = lane.tracks.map((track) => cutTrack(track, cut, lane.labels, newLabels))

@@ -15,10 +15,10 @@ import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { type Fate, findJavaAccount, readSettingNumber } from './javaAccounts.ts'
 import {
+  accountForLibrdkafkaSetting,
   type ClientTarget,
   type GivenSetting,
   type LibrdkafkaAccount,
-  librdkafkaAccountOf,
 } from './librdkafkaAccounts.ts'
 
 export type { GivenSetting }
@@ -48,7 +48,7 @@ const USUAL_REQUEST_TIMEOUT_MS = 30_000
 /** Returns the accounts of the settings, in their order. A setting that has two effects in the run gets two accounts. */
 export function accountFor<Given extends GivenSetting>(settings: readonly Given[], target: Target): Account<Given>[] {
   const singleAccounts = settings.map((given): Account<Given> => {
-    const account = librdkafkaAccountOf(given, target) ?? findJavaAccount(given, target.component, target.kafka)
+    const account = accountForLibrdkafkaSetting(given, target) ?? findJavaAccount(given, target.component, target.kafka)
     return { given, ...account }
   })
   const usedAccounts = singleAccounts.filter(isUsed)
@@ -160,7 +160,7 @@ function fitRequestIntoDelivery<Given extends GivenSetting>(accounts: Account<Gi
 type ClusterLayout = { combinedNodes?: boolean; controllers?: number }
 
 /** Returns what the settings of a server say about its cluster: whether the brokers are controllers too, and how many controllers vote. */
-export function layoutOf(valueFor: (key: string) => unknown): ClusterLayout {
+export function readClusterLayout(valueFor: (key: string) => unknown): ClusterLayout {
   const layout: ClusterLayout = {}
   const roles = String(valueFor('process.roles') ?? '')
   if (roles !== '') layout.combinedNodes = roles.includes('broker') && roles.includes('controller')

@@ -19,11 +19,11 @@ import { ignoredSetting } from '../openRules.ts'
 import type { Bounds } from '../parse/bounds.ts'
 import { childPath, type Fields, fieldIn, formatChoices, isObject, type ReadClients, Reader } from '../parse/reader.ts'
 import { parseSettingNumber } from '../parse/settingValues.ts'
-import { accountFor, type GivenSetting, isUsed, layoutOf } from './accounts.ts'
+import { accountFor, type GivenSetting, isUsed, readClusterLayout } from './accounts.ts'
 import { brokerSettingsOf, type VariantFault } from './brokerSettings.ts'
 import { DEFAULT_FILE_RELEASE, type Defaults, defaultsOf } from './defaults.ts'
 import { asSimulatedChoice, sectionsOf } from './settingSections.ts'
-import { type KeysRead, warningAbout, warningsOf } from './unknownKeys.ts'
+import { type KeysRead, warnAboutSettingAccount, warnAboutUnknownKeys } from './unknownKeys.ts'
 
 /** Enough for the complete configuration of a broker. */
 const MAX_ENTRIES = 1000
@@ -72,7 +72,7 @@ export class ForgivingReader extends Reader {
   /** The settings that were ignored, but could change the outcome. */
   readonly open: Open[] = []
   /** The fields of the workload that the settings of the servers state. */
-  layout: ReturnType<typeof layoutOf> = {}
+  layout: ReturnType<typeof readClusterLayout> = {}
   /** The ids of the optional settings in the file (optionalSettings.ts). */
   readonly optional = new Set<string>()
   private readonly takes: (id: string) => boolean
@@ -104,7 +104,7 @@ export class ForgivingReader extends Reader {
   warnings(): readonly Problem[] {
     const what = 'This field is given more than once. The last value is used.'
     const repeated = [...this.repeatedPaths].map((path) => ({ path, what, hint: 'Keep 1 value.' }))
-    return [...repeated, ...this.ignored, ...warningsOf(this.objects)]
+    return [...repeated, ...this.ignored, ...warnAboutUnknownKeys(this.objects)]
   }
 
   override peek(input: unknown, path: string, key: string, words: readonly unknown[] = []): unknown {
@@ -229,8 +229,8 @@ export class ForgivingReader extends Reader {
   }
 
   /** A setting that the workload cannot take is open. */
-  private layoutIn(entries: readonly Entry[], section: string): ReturnType<typeof layoutOf> {
-    return layoutOf((key) => {
+  private layoutIn(entries: readonly Entry[], section: string): ReturnType<typeof readClusterLayout> {
+    return readClusterLayout((key) => {
       const value = entries.find(([each]) => each === key)?.[1]
       if (value === undefined || this.takesOptional(section, key)) return value
       this.open.push(ignoredSetting(key))
@@ -288,7 +288,7 @@ export class ForgivingReader extends Reader {
           isOfLibrdkafka: rolesOf(given).some((role) => usesLibrdkafka({ clients }, role)),
         })
       else if (fate === 'misplaced' || fate === 'unusable' || fate === 'equivalent')
-        this.ignored.push({ path: at, ...warningAbout(account, component) })
+        this.ignored.push({ path: at, ...warnAboutSettingAccount(account, component) })
       else if (fate === 'overridden') {
         const { given: used } = accounts.find((each) => isUsed(each) && each.key === key) ?? account
         const isOfSameProcess =

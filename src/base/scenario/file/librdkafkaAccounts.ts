@@ -86,7 +86,7 @@ const CACHE_LIFETIME_WARNING: Warning = {
 }
 
 /** Returns the account of a setting. Returns undefined if it is not for a librdkafka client, or if no client simulates it. */
-export function librdkafkaAccountOf(given: GivenSetting, target: ClientTarget): LibrdkafkaAccount | undefined {
+export function accountForLibrdkafkaSetting(given: GivenSetting, target: ClientTarget): LibrdkafkaAccount | undefined {
   const setting = identifyClientSetting(given, target)
   if (!setting) return undefined
   const { name, writtenKey, storedKey, isJavaKey, isInherited } = setting

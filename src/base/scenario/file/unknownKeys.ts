@@ -56,7 +56,7 @@ export type KeysRead = {
 }
 
 /** Returns one warning for each unknown key. Values are never quoted, because a pasted setting can be a secret. */
-export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
+export function warnAboutUnknownKeys(objects: readonly KeysRead[]): readonly Problem[] {
   const unknownKeys = objects.flatMap((object) => object.unknown.map((key) => ({ object, key })))
   const warnings = unknownKeys.slice(0, MAX_WARNINGS).map(({ object, key }) => ({
     path: childPath(object.path, excerpt(key, MAX_KEY_LENGTH)),
@@ -173,7 +173,7 @@ type Warning = Omit<Problem, 'path'>
  * Returns the warning for a simulated setting that the run does not take as it is written. The account's `fate` says
  * why: the value is `unusable`, a librdkafka setting became its Java `equivalent`, or the wrong process has the setting.
  */
-export function warningAbout({ fate, key, given }: Account<GivenSetting>, component: Component): Warning {
+export function warnAboutSettingAccount({ fate, key, given }: Account<GivenSetting>, component: Component): Warning {
   if (fate === 'unusable') return warnAboutUnusableValue(key, given.key, component)
   if (fate === 'equivalent')
     return {

@@ -23,7 +23,7 @@ import { diffParams, type LinkParams, linkParamsOf, mergeParams } from './params
 import { inputFromParams } from './readParams.ts'
 
 /** Returns the text of `was` for the view of `scenario`, or undefined if it would be too long. */
-export function writeWas(baseline: Scenario, scenario: Scenario): string | undefined {
+export function writeBaselineText(baseline: Scenario, scenario: Scenario): string | undefined {
   const equalPreset = labOf(baseline).presets.find((preset) => diffValues(baseline, preset.scenario).size === 0)
   if (equalPreset) return formatPresetName(equalPreset)
 
@@ -34,7 +34,7 @@ export function writeWas(baseline: Scenario, scenario: Scenario): string | undef
 }
 
 /** Returns the baseline that the view names. Returns undefined if there is none, or if it cannot be read, run or compared. */
-export function readWas({ view, ...scenario }: Scenario): Scenario | undefined {
+export function readLinkedBaseline({ view, ...scenario }: Scenario): Scenario | undefined {
   if (!view?.was) return undefined
   const namedPreset = labOf(scenario).presets.find((preset) => formatPresetName(preset) === view.was)
   const baseline = namedPreset?.scenario ?? applyDifferences(scenario, view.was)

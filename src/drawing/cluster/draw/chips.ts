@@ -44,7 +44,7 @@ function placeChip(rowBox: Rect, index: number, chipCount: number): Rect {
 /** A chip whose node has an outdated belief is plain, and only its dashed outline has the color of its tone. */
 function drawChip(chip: Chip, frame: RowFrame): ClusterShape[] {
   const { key, box, palette } = frame
-  const { ink, look } = lookOf(chip.isOutdated ? 'plain' : chip.tone, palette)
+  const { ink, look } = chooseChipColors(chip.isOutdated ? 'plain' : chip.tone, palette)
   const outline = chip.isOutdated
     ? { stroke: colorsOf(chip.tone, palette).stroke, 'stroke-dasharray': '4 3' }
     : { stroke: look.stroke, 'stroke-dasharray': 'none' }
@@ -78,7 +78,7 @@ type BoxColors = {
 }
 
 /** Returns the colors of a chip, or of a cell in a node's log. */
-export function lookOf(tone: Tone, palette: Palette): BoxColors {
+export function chooseChipColors(tone: Tone, palette: Palette): BoxColors {
   const { fill, ink, stroke } = colorsOf(tone, palette)
   if (PALE_TONES.includes(tone))
     return { ink: palette.ink, look: { fill, stroke: 'none', 'fill-opacity': PALE_OPACITY } }

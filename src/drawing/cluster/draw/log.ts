@@ -6,7 +6,7 @@ import type { CardLogRow } from '../card.ts'
 import { LOG_CELL_HEIGHT, LOG_LINE_HEIGHT } from '../layout/cardPlan.ts'
 import { bottomOf, type ClusterShape, centerOf, clamp, FONT, LINE_HEIGHT, rightOf, textLines } from '../shapes.ts'
 import { fitted, widthOf } from '../words.ts'
-import { lookOf } from './chips.ts'
+import { chooseChipColors } from './chips.ts'
 import type { RowFrame } from './row.ts'
 
 const GAP = 4
@@ -18,7 +18,7 @@ type Cell = CardLogRow['cells'][number]
 
 /** Without a cell, the place is empty. */
 function drawCell(cell: Cell | undefined, label: string, { key, box, palette }: RowFrame): ClusterShape[] {
-  const { ink, look } = lookOf(cell?.tone ?? 'plain', palette)
+  const { ink, look } = chooseChipColors(cell?.tone ?? 'plain', palette)
   return [
     rect(key, box, { rx: 3, ...look, 'stroke-dasharray': cell ? 'none' : '2 2' }),
     text(`${key} text`, label, centerOf(box), { ...FONT, color: ink, anchor: 'middle' }),

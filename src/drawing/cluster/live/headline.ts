@@ -31,7 +31,7 @@ type WaitFigure = Exclude<Headline['sentence'][number], string>
 const WHOLE_SECONDS_FROM_MS = 9950
 
 /** Returns the headline for the one or two variants that are compared. An `invitation` is the headline while all is well. */
-export function liveHeadlineOf(variants: readonly LiveVariant[], at: number, invitation?: string): LiveHeadline {
+export function writeLiveHeadline(variants: readonly LiveVariant[], at: number, invitation?: string): LiveHeadline {
   const waits = variants.map((variant) => findWait(variant, at)).filter((wait) => wait !== undefined)
   if (waits.length === 0) return writeHeadlineWithoutWait(variants, at, invitation)
   return { sentence: describeWaits(waits, variants.length, at), details: explainWaits(waits, variants, at) }

@@ -34,7 +34,7 @@ const NOTABLE_SHARE = 0.015
 const MIN_TEXT_WIDTH = 60
 
 /** Returns the entries of a diagram, from top to bottom. */
-export function entriesOf(excerpt: Excerpt, frame: DiagramFrame): DiagramEntry[] {
+export function listDiagramEntries(excerpt: Excerpt, frame: DiagramFrame): DiagramEntry[] {
   const { arrows, notes } = excerpt
   const textEntries = listNoteAndBarEntries(excerpt, frame)
   const slopingArrows = excerpt.hasAllMessages ? [] : chooseSlopingArrows(arrows, textEntries, frame)
@@ -136,8 +136,10 @@ function wouldHitOtherArrow(
   sloping: readonly Arrow[],
   frame: DiagramFrame,
 ): boolean {
-  const gaps = gapsOf(arrow, frame)
-  const rivals = arrows.filter((other) => other !== arrow && gapsOf(other, frame).some((gap) => gaps.includes(gap)))
+  const gaps = listCrossedGaps(arrow, frame)
+  const rivals = arrows.filter(
+    (other) => other !== arrow && listCrossedGaps(other, frame).some((gap) => gaps.includes(gap)),
+  )
   if (rivals.some((rival) => isOnItsWay(arrow, rival.message.sentAt))) return true
   return rivals.some((rival) => rival.message.sentAt === arrow.message.sentAt && sloping.includes(rival))
 }
@@ -149,7 +151,9 @@ function hasRoomForText(entry: DiagramEntry, sloping: readonly Arrow[], frame: D
   if (hasNoWords) return true
 
   const lifeline = frame.indexOf('note' in entry ? entry.note.node : entry.bar.node)
-  const crossedGaps = sloping.filter((arrow) => isOnItsWay(arrow, entry.at)).flatMap((arrow) => gapsOf(arrow, frame))
+  const crossedGaps = sloping
+    .filter((arrow) => isOnItsWay(arrow, entry.at))
+    .flatMap((arrow) => listCrossedGaps(arrow, frame))
   const freeGaps = [lifeline, lifeline + 1].filter((gap) => !crossedGaps.includes(gap))
   return freeGaps.some((gap) => frame.clearGaps[gap].right - frame.clearGaps[gap].left >= MIN_TEXT_WIDTH)
 }
@@ -163,7 +167,7 @@ export function hasNotableLatency({ message }: Arrow, entries: readonly Pick<Dia
 }
 
 /** Returns the gaps that an arrow crosses. Between the lifelines 0 and 2, those are 1 and 2. */
-export function gapsOf({ message }: Arrow, { indexOf }: DiagramFrame): number[] {
+export function listCrossedGaps({ message }: Arrow, { indexOf }: DiagramFrame): number[] {
   const sender = indexOf(message.from)
   const receiver = indexOf(message.to)
   const firstGap = Math.min(sender, receiver) + 1

@@ -7,7 +7,7 @@ import { assert } from '../../../base/core/assert.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import type { Point } from '../../svg/shapes.ts'
 import type { Arrow, LifelineBar, Phrase } from '../parts/parts.ts'
-import { type DiagramEntry, gapsOf, hasNotableLatency, labelGapOf, startsWith } from './entries.ts'
+import { type DiagramEntry, hasNotableLatency, labelGapOf, listCrossedGaps, startsWith } from './entries.ts'
 import type { BarColumn, DiagramFrame, LifelineSide, XSpan } from './frame.ts'
 import { cheapest, optionsAbove, optionsFrom, overlaps, TEXT_DISTANCE, type TextOption } from './room.ts'
 import { Skyline } from './skyline.ts'
@@ -151,7 +151,7 @@ class RowPlacer {
     const { endsAt, isLost } = arrow.message
     if (this.options.tellsArrivals && !isLost && hasNotableLatency(arrow, this.entries))
       phrases = [...phrases, { text: `arrives at ${this.options.timeOf(endsAt)}`, color: 'ink3' }]
-    const gaps = gapsOf(arrow, this.frame)
+    const gaps = listCrossedGaps(arrow, this.frame)
     const label = cheapest(optionsAbove(toX > fromX ? gaps : gaps.toReversed(), phrases, this.obstacles(), this.frame))
     const labelTop = Math.max(this.skyline.freeFrom(span), this.skyline.freeFrom(padded(label)))
     // The bars that start with the message must be able to start level with it.

@@ -2,7 +2,7 @@
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Excerpt } from '../excerpt.ts'
-import { isMarked, stateOf } from '../parts/states.ts'
+import { isMarked, readLifelineState } from '../parts/states.ts'
 import type { DiagramEntry } from './entries.ts'
 import type { DiagramRow } from './layout.ts'
 
@@ -25,7 +25,7 @@ export function stretchesOf(
   const instants = [...new Set(entries.map(({ at }) => at))]
   const changesByNode = nodes.map((node) => {
     const toneAt = (at: number): Tone => {
-      const state = stateOf(node, at)
+      const state = readLifelineState(node, at)
       return isMarked(state) ? state.tone : 'plain'
     }
     const changes: Change[] = [{ entry: -1, tone: toneAt((instants.at(0) ?? 0) - 1) }]

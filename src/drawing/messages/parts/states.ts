@@ -24,7 +24,7 @@ type DrawnParts = {
 }
 
 /** Returns the state of a node at an instant. A fault, such as `killed`, replaces its usual state. */
-export function stateOf(node: ClusterNode, at: number): LifelineState {
+export function readLifelineState(node: ClusterNode, at: number): LifelineState {
   const card = node.cardAt(Math.max(at, 0))
   if (card.fault) return { label: longest(card.fault), tone: 'fault' }
   return { label: card.summary ?? longest(card.status), tone: card.tone ?? 'plain' }
@@ -34,7 +34,7 @@ export function stateOf(node: ClusterNode, at: number): LifelineState {
 export const isMarked = ({ tone }: LifelineState): boolean => tone === 'leads' || tone === 'fault'
 
 /** Returns a note for each passing state, such as `Candidate`, that one of the drawn responses starts. */
-export function stateNotesOf(history: MessageHistory, { arrows, bars, notes }: DrawnParts): DiagramNote[] {
+export function writeStateNotes(history: MessageHistory, { arrows, bars, notes }: DrawnParts): DiagramNote[] {
   const stateNotes: DiagramNote[] = []
   for (const { message, isExtra } of arrows) {
     // An extra arrow is drawn only because the user asks for all messages.
@@ -65,9 +65,9 @@ function findStateStartedBy(
   history: MessageHistory,
 ): string | undefined {
   const at = message.endsAt
-  const state = stateOf(receiver, at)
+  const state = readLifelineState(receiver, at)
   if (state.tone !== 'changing') return undefined
-  const previousState = stateOf(receiver, at - 1)
+  const previousState = readLifelineState(receiver, at - 1)
   if (state.label === previousState.label) return undefined
 
   const stateEvent: EventIndex = receiver.rowAt(at)

@@ -11,7 +11,14 @@ import type { Obstacle } from '../labels.ts'
 import type { LayerHost, TimelineLayer } from '../overlay/layer.ts'
 import { createElementWithClass } from '../overlay/overlay.ts'
 import { GRIP_RADIUS, TimerGrip } from './grip.ts'
-import { endNear, gripEndsOf, gripKeyOf, movedWithLane, type TimerEnd, timerEndsOf } from './timerEnds.ts'
+import {
+  chooseGripEnds,
+  findNearestTimerEnd,
+  gripKeyOf,
+  listTimerEnds,
+  movedWithLane,
+  type TimerEnd,
+} from './timerEnds.ts'
 import './grips.css'
 import type { Axis } from '../axis/axis.ts'
 import type { Layout } from '../layout.ts'
@@ -69,7 +76,7 @@ export class TimerGripLayer implements TimelineLayer {
   grab(point: PlotPoint, { target, shiftKey }: PointerEvent): DragHandler | undefined {
     const axis = this.timeline.axis()
     const pressed = this.gripOf(target)
-    const end = pressed?.end ?? endNear(this.ends, axis, point, GRIP_RADIUS)
+    const end = pressed?.end ?? findNearestTimerEnd(this.ends, axis, point, GRIP_RADIUS)
     if (!end || shiftKey) return undefined
     const offset = point.x - (pressed?.x ?? axis.x(end.deadline))
     const gesture = nextGesture()
@@ -105,8 +112,8 @@ export class TimerGripLayer implements TimelineLayer {
     const inputs = [this.timeline.groups(), layout, JSON.stringify(axis.pieces)]
     if (inputs.some((each, i) => each !== this.foundFor[i])) {
       this.foundFor = inputs
-      this.ends = timerEndsOf(this.timeline.groups(), layout, axis)
-      this.chosen = gripEndsOf(this.ends, axis)
+      this.ends = listTimerEnds(this.timeline.groups(), layout, axis)
+      this.chosen = chooseGripEnds(this.ends, axis)
       for (const grip of this.grips.values()) grip.end = movedWithLane(grip.end, this.timeline.groups(), layout)
     }
     const wanted = this.chosen.map(gripKeyOf)
@@ -210,7 +217,9 @@ export class TimerGripLayer implements TimelineLayer {
   private onPointerMove(event: PointerEvent): void {
     if (event.buttons !== 0 || event.pointerType === 'touch') return
     const grip = this.gripOf(event.target)
-    const end = grip ? undefined : endNear(this.ends, this.timeline.axis(), this.timeline.point(event), GRIP_RADIUS)
+    const end = grip
+      ? undefined
+      : findNearestTimerEnd(this.ends, this.timeline.axis(), this.timeline.point(event), GRIP_RADIUS)
     this.hover(grip, end && this.actions.settingOf(end.group, end.setting) && end)
   }
 

@@ -36,7 +36,7 @@ export type TimerEnd = {
 }
 
 /** Returns the ends of all timers that are in view, from the top lane to the bottom one. */
-export function timerEndsOf(groups: readonly LaneGroup[], layout: Layout, { view }: Axis): TimerEnd[] {
+export function listTimerEnds(groups: readonly LaneGroup[], layout: Layout, { view }: Axis): TimerEnd[] {
   return groups.flatMap(({ lanes }, group) =>
     lanes.flatMap((lane, laneIndex) => listEndsInLane(lane, group, layout.groups[group].lanes[laneIndex].states, view)),
   )
@@ -79,7 +79,7 @@ function listEndsInLane(lane: Lane, group: number, barRow: Box, view: AxisView):
 }
 
 /** Returns the ends that get a grip, from top to bottom. An end is skipped if its grip would overlap another one. */
-export function gripEndsOf(ends: readonly TimerEnd[], axis: Axis): TimerEnd[] {
+export function chooseGripEnds(ends: readonly TimerEnd[], axis: Axis): TimerEnd[] {
   const closestToExpiryFirst = ends.toSorted((a, b) => timeLeftMs(a) - timeLeftMs(b) || a.deadline - b.deadline)
   const chosenEnds: TimerEnd[] = []
   for (const end of closestToExpiryFirst) {
@@ -109,7 +109,7 @@ export function movedWithLane(end: TimerEnd, groups: readonly LaneGroup[], layou
 }
 
 /** Returns the end that is nearest to a point, if one is within `maxDistance` pixels. */
-export function endNear(
+export function findNearestTimerEnd(
   ends: readonly TimerEnd[],
   axis: Axis,
   point: PlotPoint,

@@ -13,7 +13,7 @@ import { LABEL_RANK, type LabelRank, type LabelSlot, labelFormsOf } from '../lab
 import type { Box, GroupBox } from '../layout.ts'
 import type { ShownTrack } from '../shownMessages.ts'
 import type { Theme } from '../theme.ts'
-import { type ArrowPath, arrowPathOf, lostFractionOf, pathFractionAt } from './arrowPath.ts'
+import { type ArrowPath, findArrowPath, lostFractionOf, pathFractionAt } from './arrowPath.ts'
 import { addCross, CROSS, type DrawContext, type LaneLabels, labelOf } from './mark.ts'
 import { anyLost, forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 
@@ -82,7 +82,7 @@ export function arrowTracksOf(
   for (const [l, lane] of lanes.entries())
     for (const track of lane.tracks) {
       if (track.mark !== 'arrow' || track.other === undefined) continue
-      const course = arrowPathOf(box, l, track.other)
+      const course = findArrowPath(box, l, track.other)
       const first = lowerBound(track.from, view.from)
       const count = upperBound(track.from, view.to, first) - first
       if (course) flights.push({ lane, track, course, count, hops: track.other === l })

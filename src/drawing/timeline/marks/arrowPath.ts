@@ -18,7 +18,7 @@ export type ArrowPath = {
 }
 
 /** Returns the path between two lanes, which are given by index. Returns undefined if the group lacks one of them. */
-export function arrowPathOf({ lanes }: GroupBox, fromLane: number, toLane: number): ArrowPath | undefined {
+export function findArrowPath({ lanes }: GroupBox, fromLane: number, toLane: number): ArrowPath | undefined {
   const fromRow = lanes[fromLane]?.states
   const toRow = lanes[toLane]?.states
   if (!fromRow || !toRow) return undefined

@@ -6,7 +6,7 @@ import type { Axis } from '../axis/axis.ts'
 import type { PlotPoint } from '../gestures.ts'
 import { hitTest, markOfRow } from '../hitTest.ts'
 import { type Layout, RIGHT_MARGIN } from '../layout.ts'
-import { arrowPathOf, lostFractionOf } from '../marks/arrowPath.ts'
+import { findArrowPath, lostFractionOf } from '../marks/arrowPath.ts'
 import { CROSS, centerY } from '../marks/mark.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 import { type Placement, placeElement, placeTooltip, renderTooltip, type TooltipContent } from './overlay.ts'
@@ -180,7 +180,7 @@ export function outlineOf(
     return { x: x - 5, y: box.top - 2, width: 10, height: box.height + 4 }
   if (columns.mark === 'dot') return pointBox(x, centerY(box))
   const width = Math.round(Math.max(right - left, columns.mark === 'message' ? MIN_MESSAGE_WIDTH : 2))
-  const course = columns.mark === 'arrow' && arrowPathOf(layout.groups[group], lane, columns.other ?? lane)
+  const course = columns.mark === 'arrow' && findArrowPath(layout.groups[group], lane, columns.other ?? lane)
   if (columns.mark === 'message' && columns.lost[index]) return pointBox(x + CROSS, centerY(box))
   if (course && columns.lost[index] === 1) {
     const part = lostFractionOf(layout.groups[group], course)

@@ -7,7 +7,7 @@
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { markOfRow } from '../hitTest.ts'
 import type { Box, Layout } from '../layout.ts'
-import { arrowPathOf } from '../marks/arrowPath.ts'
+import { findArrowPath } from '../marks/arrowPath.ts'
 import type { SelectedRow } from './highlight.ts'
 
 /** The margin between a mark and the edge of the visible area. */
@@ -58,7 +58,7 @@ function findScrollTarget(
 
   const contextTops = [firstLaneTop, laneBox.top]
   const track = groups[group].lanes[markRef.lane].tracks[markRef.track]
-  const arrowPath = track.mark === 'arrow' && arrowPathOf(groupBox, markRef.lane, track.other ?? markRef.lane)
+  const arrowPath = track.mark === 'arrow' && findArrowPath(groupBox, markRef.lane, track.other ?? markRef.lane)
   if (!arrowPath) return { mark: laneBox.tracks[markRef.track] ?? laneBox, contextTops }
 
   // An arrow reaches into another lane, which can be above or below its own.

@@ -16,7 +16,7 @@ import { realFailover } from '../confirm/failover.ts'
 import { realGroups } from '../confirm/groups.ts'
 import { findJars, findJava, Java } from '../confirm/installation.ts'
 import { judgeRun } from '../confirm/judge.ts'
-import { isBeforeKRaft, obstaclesOf, threadObstacles } from '../confirm/obstacles.ts'
+import { isBeforeKRaft, listRealRunObstacles, threadObstacles } from '../confirm/obstacles.ts'
 import type { RealLab, RealPlan } from '../confirm/plan.ts'
 import { recordRun } from '../confirm/record.ts'
 import { type ConfirmedVariant, confirmationFormats, confirmationText, overallVerdict } from '../confirm/report.ts'
@@ -101,7 +101,7 @@ async function confirmScenario(args: readonly string[], terminal: Terminal): Pro
   const simulated = simulate(scenario, limits.rows, terminal)
   const variants = chosen.map((variant): Job => {
     const plan = lab.planOf(scenario, variant, simulated.until)
-    const problems = obstaclesOf(scenario, variant, lab, plan, jars.release)
+    const problems = listRealRunObstacles(scenario, variant, lab, plan, jars.release)
     problems.push(...threadObstacles(plan, simulated.readings[variant].blocked?.value ?? 0))
     if (isStopped(simulated, variant)) problems.push('The simulation stops early, so it has no result to compare.')
     for (const problem of problems) terminal.warn(`Cannot run "${variantName(scenario, variant)}". ${problem}`)

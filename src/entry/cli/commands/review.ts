@@ -18,14 +18,14 @@ import { readJson } from '../../../base/scenario/file/json.ts'
 import { omittedSizesIn } from '../../../base/scenario/file.ts'
 import { labOf, partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { reviewDocumentOf } from '../../../drawing/htmlFile/reviewDocument.ts'
+import { writeReviewDocument } from '../../../drawing/htmlFile/reviewDocument.ts'
 import { rowImagesOf } from '../../../drawing/image/rowImages.ts'
 import { systemOf, usualSystem } from '../../reviewedSystem.ts'
 import { choiceOf, describeOptions, formatOption, parseArguments } from '../arguments.ts'
 import { builtPage, htmlFileOf } from '../builtPage.ts'
 import { type Command, EXIT_BY_STATUS, type Terminal, UsageError } from '../command.ts'
 import { baseOption, pageAddress, teamAddress } from '../pageAddress.ts'
-import { accepted, cardOptionsOf, requireOption, withGiven } from '../question.ts'
+import { applyQuestionOptions, cardOptionsOf, requireOption, throwIfProblems } from '../question.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { openInput, readText } from '../readText.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
@@ -35,7 +35,7 @@ type Format = (review: Review, options: DocumentOptions, base: string | undefine
 
 const toHtml: Format = async (review, options, base) => {
   const images = await rowImagesOf(review, runBand)
-  const document = reviewDocumentOf(
+  const document = writeReviewDocument(
     review,
     { ...options, ...(!teamAddress(base) && { urlOf: () => undefined }) },
     images,
@@ -104,7 +104,11 @@ Exit codes, for the system without the changes: 0 all requirements hold, 1 one f
       terminal,
     )
     const { scenario } = applyOptions({ scenario: system }, others, terminal)
-    const question = { ...accepted(readReview(withGiven(scenario, values)), values), isQuick: quick === true, budget }
+    const question = {
+      ...throwIfProblems(readReview(applyQuestionOptions(scenario, values)), values),
+      isQuick: quick === true,
+      budget,
+    }
     const work = new ReviewWork(question)
     const { openSettings } = work.knownReviewOf(question)
     if (openSettings.keys.length > 0) terminal.warn(describeQuestions(question.system, openSettings))
@@ -148,7 +152,7 @@ async function readSystem(
   terminal: Terminal,
 ): Promise<{ given: Scenario; omitted: string[] }> {
   const { scenario, text = '' } = await readOnlyScenario(args, terminal)
-  const system = accepted(systemOf(scenario), {})
+  const system = throwIfProblems(systemOf(scenario), {})
   if (system.lab !== scenario.lab)
     terminal.warn(
       `The scenario is of the ${labOf(scenario).title} lab. The review converts it to ${labOf(system).title}.`,
@@ -171,5 +175,5 @@ async function withFilesAt(
     files.push({ name: path === '-' ? 'stdin' : basename(path), text })
   }
   const { problems, ...configured } = withFiles(system, files, (given) => withConfigurations(given, files, choice))
-  return accepted<typeof configured>(problems.length > 0 ? { problems } : configured, {})
+  return throwIfProblems<typeof configured>(problems.length > 0 ? { problems } : configured, {})
 }

@@ -14,7 +14,7 @@ import { htmlFileOf } from '../builtPage.ts'
 import { type Command, EXIT, EXIT_BY_STATUS } from '../command.ts'
 import { type OutputOptions, outputOf, outputOptions } from '../output.ts'
 import { teamAddress } from '../pageAddress.ts'
-import { accepted, cardOptionsOf, questionOf, requireOption, withGiven } from '../question.ts'
+import { applyQuestionOptions, cardOptionsOf, questionOf, requireOption, throwIfProblems } from '../question.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { performWithProgress } from '../simulate.ts'
@@ -80,11 +80,11 @@ Exit codes: 0 with or without a safe range, 2 no value was tested, or wrong usag
     const { values, positionals } = parseArguments(args, options)
     const { format, settings } = outputOf(values, formats, terminal.warn)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    const { scenario: given } = questionOf(withGiven(scenario, values), values)
+    const { scenario: given } = questionOf(applyQuestionOptions(scenario, values), values)
     const skipped = describeSkippedSides(given)
     if (skipped) terminal.warn(skipped)
     const complete = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
-    const question = accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete), values)
+    const question = throwIfProblems<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete), values)
     const swept = await performWithProgress(sweepOf({ ...question, budget }), 'Sweep', terminal)
     terminal.write(await format.write(swept, settings))
     return isNothingTested(swept) ? EXIT_BY_STATUS['not tested'] : EXIT.fine

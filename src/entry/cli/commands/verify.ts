@@ -12,7 +12,7 @@ import { labOf, partOf } from '../../../base/scenario/labs.ts'
 import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT_BY_STATUS, InputError } from '../command.ts'
 import { baseOption } from '../pageAddress.ts'
-import { accepted, cardOptionsOf, requireOption, withGiven } from '../question.ts'
+import { applyQuestionOptions, cardOptionsOf, requireOption, throwIfProblems } from '../question.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { performWithProgress } from '../simulate.ts'
@@ -49,8 +49,8 @@ Exit codes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong
     const { values, positionals } = parseArguments(args, options)
     const write = choiceOf('--format', values.format ?? 'text', formats)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    const question = accepted<Question>(
-      readVerifyQuestion(partOf(scenario.lab, 'model'), withGiven(scenario, values)),
+    const question = throwIfProblems<Question>(
+      readVerifyQuestion(partOf(scenario.lab, 'model'), applyQuestionOptions(scenario, values)),
       values,
     )
     if (question.requirements.length === 0)

@@ -29,7 +29,7 @@ const MAX_BLOCKED_CALLS = 6000
  * Returns a sentence for each reason not to run a variant. `lab` says which faults a real run has, `plan` is what this run
  * would do, and `jarRelease` is the release of Kafka that is installed.
  */
-export function obstaclesOf(
+export function listRealRunObstacles(
   scenario: Scenario,
   variant: number,
   lab: RealLab,

@@ -2,7 +2,7 @@
 
 import { createWorkerClient, type WorkerResponse } from '../../../analysis/workers/client.ts'
 import { loadPage } from '../../../app/state/loadPage.ts'
-import { planOf } from '../../../base/runs/plan.ts'
+import { compilePlan } from '../../../base/runs/plan.ts'
 import { allPresets } from '../../../base/scenario/findPreset.ts'
 import { loadAll } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -18,7 +18,7 @@ async function runInWorker(scenario: Scenario, id: number): Promise<number> {
   const { model } = await loadPage(scenario.lab)
   const reply = await new Promise<WorkerResponse>((resolve) => {
     resolveReply = resolve
-    workerClient.send({ kind: 'run', id, plan: planOf(model, scenario) })
+    workerClient.send({ kind: 'run', id, plan: compilePlan(model, scenario) })
   })
   if (reply.kind === 'crashed') throw new Error(reply.message)
   return digestOf(reply.outcome.traces)

@@ -7,7 +7,7 @@ import { ascending } from '../../../drawing/cluster/history.ts'
 import { firstToExpire } from '../../../drawing/cluster/timers.ts'
 import { QUEUED_RECORD } from '../../shared/client/results/blockedCall.ts'
 import { type Client, type ClientWait, RETRY_WITHIN_MS } from './client.ts'
-import { targetOf } from './clientCard.ts'
+import { nameWaitTarget } from './clientCard.ts'
 
 export const activityOf = (client: Client): Activity => ({
   name: client.world.producer ? 'Writes' : 'Calls',
@@ -44,7 +44,7 @@ function stateAt(client: Client, at: number): ActivityState {
 function reasonOf(client: Client, { call, queues, connection }: ClientWait, at: number): string {
   const queue = queues.at(0)
   if (queue && (queue.obstacle || (queue.host >= 0 && queue.host !== connection?.host)))
-    return `waits for ${targetOf(client, queue)}`
+    return `waits for ${nameWaitTarget(client, queue)}`
   if (!connection) return `waits for ${call?.waitsFor ?? 'its next attempt'}`
   if (client.isFailing(connection, at)) return `cannot connect to ${connection.broker}`
   return `waits for ${connection.phase === 'open' ? 'a response from' : 'a connection to'} ${connection.broker}`

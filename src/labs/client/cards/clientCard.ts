@@ -98,8 +98,8 @@ function buildActivityRow(client: Client, wait: ClientWait, allQueues: readonly 
   const oldestQueue = wait.queues.at(0)
   if (!oldestQueue) return { kind: 'text', text: describeLastOutcome(client, allQueues, at) }
 
-  const target = targetOf(client, oldestQueue)
-  const queuesWithSameTarget = wait.queues.filter((queue) => targetOf(client, queue) === target)
+  const target = nameWaitTarget(client, oldestQueue)
+  const queuesWithSameTarget = wait.queues.filter((queue) => nameWaitTarget(client, queue) === target)
   const recordsWait = formatCount(countRecords(queuesWithSameTarget).waiting, 'record waits', 'records wait')
   return {
     kind: 'text',
@@ -109,7 +109,7 @@ function buildActivityRow(client: Client, wait: ClientWait, allQueues: readonly 
 }
 
 /** Returns what a queue's records wait for, such as "broker 1", "a leader" or "a producer ID". */
-export function targetOf({ world }: Client, { obstacle, host }: Queue): string {
+export function nameWaitTarget({ world }: Client, { obstacle, host }: Queue): string {
   return obstacle ?? world.hosts[host]?.name ?? 'the Kafka client'
 }
 

@@ -16,7 +16,7 @@ import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { REBOOTSTRAP_TRIGGERED } from '../../../simulation/client/trace/rules.ts'
-import { settingCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
 import type { ConnectionAttempt } from '../../shared/client/results/connectionAttempts.ts'
 import type { ConnectionFacts } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
@@ -171,25 +171,25 @@ export function clientPicksOnlyOneBroker({ trace, analysis, setback }: Connectio
 /** `key` is the setting that makes the client return. */
 export const describeRebootstrap = (scenario: Scenario, key: string): RichText => [
   'The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (',
-  settingCode(scenario, ONLY_VARIANT, key),
+  formatSettingAsCode(scenario, ONLY_VARIANT, key),
   ').',
 ]
 
 export const describeMissingRebootstrap = (scenario: Scenario): RichText => [
   'The client keeps trying the brokers that it knows, and never returns to its bootstrap servers (',
-  settingCode(scenario, ONLY_VARIANT, RECOVERY_STRATEGY),
+  formatSettingAsCode(scenario, ONLY_VARIANT, RECOVERY_STRATEGY),
   ').',
 ]
 
 export const describeNextAddress = (scenario: Scenario): RichText => [
   'The client tries the next address of the same name (',
-  settingCode(scenario, ONLY_VARIANT, DNS_LOOKUP),
+  formatSettingAsCode(scenario, ONLY_VARIANT, DNS_LOOKUP),
   ').',
 ]
 
 export const describeOnlyAddress = (scenario: Scenario): RichText => [
   'The name has several addresses, but the client tries only the first one (',
-  settingCode(scenario, ONLY_VARIANT, DNS_LOOKUP),
+  formatSettingAsCode(scenario, ONLY_VARIANT, DNS_LOOKUP),
   ').',
 ]
 

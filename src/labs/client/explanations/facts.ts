@@ -35,7 +35,7 @@ export type ConnectionFacts = DrawnRun & {
   readonly setback: Setback | undefined
 }
 
-export function connectionFactsOf(drawn: DrawnRun): ConnectionFacts {
+export function collectConnectionFacts(drawn: DrawnRun): ConnectionFacts {
   const { trace, scenario, measure } = drawn
   const analysis = analyzeRun(trace, scenario, ONLY_VARIANT)
   // This measure goes on after a failed first attempt, until the client is connected.

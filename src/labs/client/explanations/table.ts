@@ -15,7 +15,7 @@ import {
   clientTriesNextAddress,
   noBrokerWorks,
 } from './brokerChoice.ts'
-import { type ConnectionFacts, connectionFactsOf } from './facts.ts'
+import { type ConnectionFacts, collectConnectionFacts } from './facts.ts'
 import {
   clientStillWaits,
   keepaliveFindsDeadConnection,
@@ -55,4 +55,4 @@ const table: readonly ExplanationEntry<ConnectionFacts>[] = [
 ]
 
 export const explain = (drawn: DrawnRun): WrittenExplanation | undefined =>
-  findExplanation(table, connectionFactsOf(drawn))
+  findExplanation(table, collectConnectionFacts(drawn))

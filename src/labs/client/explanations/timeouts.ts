@@ -11,7 +11,7 @@ import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { KEEPALIVE_GAVE_UP, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
-import { settingCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
 import { JITTER } from '../../shared/client/timers/periodList.ts'
 import { clientTimers } from '../../shared/client/timers/timers.ts'
 import { type ConnectionFacts, endingInputOf } from './facts.ts'
@@ -45,7 +45,7 @@ export function recordFailsWithoutMetadata(facts: ConnectionFacts): Explanation 
   const key = ruleOf(trace, analysis.send.row).setting ?? ''
   const problem = setback ? describeSetback(trace, setback) : 'The metadata takes too long to arrive.'
   return {
-    text: `${problem} ${toPlainText(describeMetadataLimit(trace, settingCode(scenario, 0, key)))}`,
+    text: `${problem} ${toPlainText(describeMetadataLimit(trace, formatSettingAsCode(scenario, 0, key)))}`,
     timers: [measure === 'queued' ? 'delivery' : 'max-block'],
     endedBy: endingInputOf(facts, key),
   }
@@ -53,7 +53,7 @@ export function recordFailsWithoutMetadata(facts: ConnectionFacts): Explanation 
 
 export const describeMissingProducerId = (scenario: Scenario): RichText => [
   'With ',
-  settingCode(scenario, 0, 'enable.idempotence'),
+  formatSettingAsCode(scenario, 0, 'enable.idempotence'),
   ', the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit.',
 ]
 
@@ -171,7 +171,7 @@ export function otherTimeoutEndsConnection(facts: ConnectionFacts): Explanation 
   if (!setback || !['request timeout', 'idle timeout', 'kernel'].includes(setback.end)) return undefined
   const rule = ruleOf(trace, setback.attempt.endRow)
   if (!rule.setting) return undefined
-  const limit = toPlainText([settingCode(scenario, 0, rule.setting)])
+  const limit = toPlainText([formatSettingAsCode(scenario, 0, rule.setting)])
   const timer = timerOfRule(clientTimers(scenario, 0), rule)
   const about = { timers: timer ? [timer.id] : [], endedBy: endingInputOf(facts, rule.setting) }
   if (setback.problem === 'frozen' && setback.end === 'request timeout')

@@ -31,7 +31,7 @@ import { clientPeriods, foldClientPeriods } from '../../shared/client/timers/per
 import { BrokerLane } from './broker.ts'
 import { CallerLane } from './caller.ts'
 import type { ConnectionTrack } from './connection.ts'
-import { type Phase, phasesOf } from './connectionPhases.ts'
+import { listConnectionPhases, type Phase } from './connectionPhases.ts'
 import { PollLoopLane } from './pollLoop.ts'
 import { producerIdLanes } from './producerId.ts'
 import { stateLane } from './state.ts'
@@ -64,7 +64,7 @@ export const clientLanes = (trace: Trace, input: ClientInput, producerLanes?: Pr
 export const partialClientLanes = (trace: Trace, input: ClientInput): LaneBuilder =>
   builderAtOnce(() => {
     const periods = clientPeriods(trace, input)
-    const phases = phasesOf(trace, input.world, periods)
+    const phases = listConnectionPhases(trace, input.world, periods)
     return { ...periodsAndStateOf(trace, input.world, periods, phases), lanes: [], isPartial: true }
   })
 
@@ -217,7 +217,7 @@ class ClientLanePass implements RowPass {
 
   finish(): LaneGroup {
     const { until } = this.trace
-    const phases = phasesOf(this.trace, this.world, this.periods)
+    const phases = listConnectionPhases(this.trace, this.world, this.periods)
     for (const phase of phases)
       if (phase.kind === 'silent') this.connections[subjectOf(this.trace, phase.row)]?.states.silences.push(phase)
     const brokers = this.brokers.map((lane) => lane.finish(until))

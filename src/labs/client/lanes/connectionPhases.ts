@@ -73,7 +73,7 @@ const TOLERANCE_MS = 100
 const RETRY_WITHIN_MS = 1000
 
 /** Returns the phases of all connections. Of two phases of a kind that start together, the later one in the list is drawn. */
-export function phasesOf(trace: Trace, world: ClientWorld, periods: readonly TimerPeriod[]): Phase[] {
+export function listConnectionPhases(trace: Trace, world: ClientWorld, periods: readonly TimerPeriod[]): Phase[] {
   const overdueAfterMs = overdueAfterIn(world)
   const connections = connectionsOf(trace, world).filter((connection) => connection !== undefined)
   const phases = connections.flatMap((connection) => listPhasesOfConnection(trace, world, connection, overdueAfterMs))

@@ -6,11 +6,11 @@ import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/client/trace/events.ts'
 import * as producerKind from '../../../simulation/client/trace/producerEvents.ts'
-import { awaitedConnection, producerIdRowsOf } from '../../shared/client/results/producerId.ts'
+import { awaitedConnection, findProducerIdEvents } from '../../shared/client/results/producerId.ts'
 
 /** Empty if the producer does not request an ID. */
 export function producerIdLanes(trace: Trace): Lane[] {
-  const { steps, received } = producerIdRowsOf(trace)
+  const { steps, received } = findProducerIdEvents(trace)
   if (steps.length === 0) return []
   const labels = new Labels()
   const spans = new TrackColumns('span', labels)

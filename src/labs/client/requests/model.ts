@@ -16,7 +16,7 @@ import { topics } from '../../shared/client/explain/topics.ts'
 import { transcript } from '../../shared/client/explain/transcript.ts'
 import { describeLastingStall } from '../../shared/client/results/stalledHandshake.ts'
 import { withCallTimes } from '../../shared/client/scenario/callTimes.ts'
-import { clientExchanges } from '../../shared/client/timers/exchange.ts'
+import { createExchangeReader } from '../../shared/client/timers/exchange.ts'
 import { clientTimers } from '../../shared/client/timers/timers.ts'
 import { addRuleTexts } from '../../shared/client/trace/ruleTexts.ts'
 import { model as client } from '../model.ts'
@@ -24,7 +24,7 @@ import { unmetFaults } from '../results/unmetFaults.ts'
 import { answers } from './answers.ts'
 import { clientInputOf } from './compile.ts'
 import { explain } from './explanations/table.ts'
-import { workOf } from './headline/readings.ts'
+import { readApplicationWork } from './headline/readings.ts'
 import { describeFailedInLog, statements } from './headline/statements.ts'
 import { requestLanes } from './lanes/producer.ts'
 import { remarkOnOpenWait, requestMilestoneOf } from './milestones.ts'
@@ -40,7 +40,7 @@ export const model: LabModel = {
   compile: clientInputOf,
   settingMarks,
   unmetFaults(trace, scenario, readings) {
-    const { endsAt, ongoing } = workOf(trace, clientInputOf(scenario, 0).world, readings)
+    const { endsAt, ongoing } = readApplicationWork(trace, clientInputOf(scenario, 0).world, readings)
     const work = { endsAt: ongoing ? Infinity : endsAt, longestBreak: longestBreakOf(scenario) }
     return unmetFaults(client.events, trace, scenario, work)
   },
@@ -57,7 +57,7 @@ export const model: LabModel = {
     ...librdkafkaNotes(trace),
   ],
   waits: (trace, scenario, variant) => waitsOf(trace, clientTimers(scenario, variant)),
-  exchangeOf: clientExchanges((scenario, variant) => clientInputOf(scenario, variant).world),
+  exchangeOf: createExchangeReader((scenario, variant) => clientInputOf(scenario, variant).world),
   allLanes: (trace, input: ClientInput) => buildLanes(requestLanes(trace, input)),
   valueAt,
   keyRow: (trace, scenario, variant, measure) => keyRowIn(trace, measure) ?? keepingRowOf(trace, scenario, variant),

@@ -10,7 +10,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { METADATA } from '../../../simulation/client/trace/events.ts'
 import { setupTimeoutRule } from '../../shared/client/explain/sysctlValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
-import { type ConnectionPart, connectionPartsOf } from '../../shared/client/results/waits.ts'
+import { type ConnectionPart, divideConnectionWait } from '../../shared/client/results/waits.ts'
 import {
   connectionResult,
   countEventsThrough,
@@ -20,7 +20,7 @@ import {
   type SendOutcome,
   sendOutcomeOf,
 } from './connections.ts'
-import { type ConnectionGoal, goalOf, retryOf } from './goal.ts'
+import { type ConnectionGoal, findLeaderRetry, goalOf } from './goal.ts'
 
 export type ConnectionAnalysis = {
   readonly goal: ConnectionGoal
@@ -54,7 +54,7 @@ export const analyzeRun = memoize((trace: Trace, scenario: Scenario, variant: nu
     send: sendOutcomeOf(trace),
     producerId: producerIdOutcomeOf(trace, goalAt),
     attempts,
-    parts: connectionPartsOf(trace, eventCount, setupTimeoutRule(scenario, variant), lostConnection),
+    parts: divideConnectionWait(trace, eventCount, setupTimeoutRule(scenario, variant), lostConnection),
     retryParts: leaderName === undefined ? [] : findRetryParts(trace, scenario, variant, leaderName),
     onlyTarget: neverGetsMetadata && hasSeveralBrokers ? findOnlyTarget(attempts) : undefined,
     rebootstrapRow: goal === 'metadata' ? firstRebootstrapRow(trace, eventCount) : NO_EVENT,
@@ -67,11 +67,11 @@ function findRetryParts(
   variant: number,
   leaderName: string,
 ): readonly ConnectionPart[] {
-  const retry = retryOf(trace, leaderName)
+  const retry = findLeaderRetry(trace, leaderName)
   if (!retry) return []
   const { failed: failedAttempt, row: connectedEvent } = retry
   const eventCount = countEventsThrough(trace, connectedEvent)
-  return connectionPartsOf(trace, eventCount, setupTimeoutRule(scenario, variant), failedAttempt)
+  return divideConnectionWait(trace, eventCount, setupTimeoutRule(scenario, variant), failedAttempt)
 }
 
 /** Returns the name of the broker, if there are several attempts and all go to the same one. */

@@ -6,8 +6,8 @@ import type { VariantResult } from '../../../analysis/results/result.ts'
 import { type EventIndex, fieldOf, NO_EVENT, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { BLOCKED, UNBLOCKED } from '../../../simulation/client/trace/events.ts'
-import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from '../../shared/client/results/headlineEvent.ts'
-import { producerIdRowsOf } from '../../shared/client/results/producerId.ts'
+import { findLeaderWaitEnd, firstMetadataRow, firstRowOfKind } from '../../shared/client/results/headlineEvent.ts'
+import { findProducerIdEvents } from '../../shared/client/results/producerId.ts'
 
 /** Returns the result of a run. Its `headline` is the time at which the client reaches its goal, and `row` is that event. */
 export function connectionResult(trace: Trace, scenario: Scenario): VariantResult {
@@ -24,7 +24,7 @@ export function findLeaderName({ world: { workload, nodes } }: Scenario): string
 
 /** Returns the event at which the client reaches its goal, or `NO_EVENT`. With a leader, a failed first attempt counts too. */
 export function findGoalEvent(trace: Trace, leaderName: string | undefined): EventIndex {
-  return leaderName === undefined ? firstMetadataRow(trace) : leaderHeadlineRow(trace, leaderName)
+  return leaderName === undefined ? firstMetadataRow(trace) : findLeaderWaitEnd(trace, leaderName)
 }
 
 /** Returns the number of events up to and including `lastEvent`. For `NO_EVENT`, that is the whole trace. */
@@ -46,7 +46,7 @@ export type ProducerIdOutcome = {
 
 /** Returns when a new producer gets its ID, or undefined if it does not request one. */
 export function producerIdOutcomeOf(trace: Trace, metadataAt: number | undefined): ProducerIdOutcome | undefined {
-  const { steps: stepEvents, received: receivedEvent } = producerIdRowsOf(trace)
+  const { steps: stepEvents, received: receivedEvent } = findProducerIdEvents(trace)
   if (stepEvents.length === 0) return undefined
   const hasMetadata = metadataAt !== undefined
   if (receivedEvent === NO_EVENT) return { at: undefined, row: stepEvents[stepEvents.length - 1], isLate: hasMetadata }

@@ -18,7 +18,7 @@ type Attempts = {
 }
 
 /** If the first attempt to connect to the leader fails: that attempt, and the row at which a later one is ready, or -1. */
-export function retryOf(trace: Trace, leader: string): { failed: ConnectionAttempt; row: number } | undefined {
+export function findLeaderRetry(trace: Trace, leader: string): { failed: ConnectionAttempt; row: number } | undefined {
   const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
   const failed = firstEndedAttempt(attempts)
   if (!failed || failed.readyAt !== undefined) return undefined

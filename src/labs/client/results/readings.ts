@@ -23,7 +23,7 @@ import {
   type SendOutcome,
   sendOutcomeOf,
 } from './connections.ts'
-import { type ConnectionGoal, goalOf, retryOf } from './goal.ts'
+import { type ConnectionGoal, findLeaderRetry, goalOf } from './goal.ts'
 
 type ConnectionReading = Reading<ConnectionWordingId>
 type ConnectionReadings = Readings<typeof connectionMeasures, ConnectionWordingId>
@@ -195,7 +195,7 @@ function chooseAttemptColor(
  * attempt. This one does not apply to a leader that stays down, where only the detection can be measured.
  */
 function readTimeUntilConnected(trace: Trace, leader: Host, goalEvent: EventIndex): ConnectionReading | undefined {
-  const retry = retryOf(trace, leader.name)
+  const retry = findLeaderRetry(trace, leader.name)
   const connectedEvent = retry?.row ?? goalEvent
   const stillWaits = connectedEvent === NO_EVENT
   if (stillWaits && !worksAfterFaults(leader)) return undefined
@@ -236,7 +236,7 @@ const MAX_BLOCK_MARGIN_FACTOR = 1.1
  */
 export function progressOf(trace: Trace, world: ClientWorld, readings: Readings, faultsEndAt: number): Progress {
   const maxBlockMs = finiteTimeout(world.caller.maxBlock)
-  const longestUsefulWaitMs = Math.max(connectionTimeOf(world), MAX_BLOCK_MARGIN_FACTOR * maxBlockMs)
+  const longestUsefulWaitMs = Math.max(findConnectingLimitMs(world), MAX_BLOCK_MARGIN_FACTOR * maxBlockMs)
   const tryUntil = trace.ended === 'thrown' ? 0 : faultsEndAt + longestUsefulWaitMs
   const longestTimer = longestTimerOf(world)
   const ongoing = describeOngoingWait(readings)
@@ -263,7 +263,7 @@ function describeOngoingWait({ metadata, leader, blocked, producerId }: Readings
 const DEFAULT_KERNEL_ATTEMPT_MS = 135_000
 
 /** Returns how many ms to follow a client that keeps trying: until the kernel could have given up on each address, and once more. */
-export function connectionTimeOf({ hosts, config, kernel }: ClientWorld): number {
+export function findConnectingLimitMs({ hosts, config, kernel }: ClientWorld): number {
   const attemptMs = Math.max(DEFAULT_KERNEL_ATTEMPT_MS, finiteTimeout(attemptSchedule(kernel).givesUpAfter))
   const addresses = hosts.flatMap(({ conditions }) => conditions)
   // Without a setup timeout, only the idle timeout ends a stalled handshake.

@@ -15,7 +15,12 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { CONNECT } from '../../../simulation/client/trace/events.ts'
 import { OLD_ADDRESS_CACHED, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
 import { peerOf } from '../../shared/client/explain/peers.ts'
-import { maximumKeyOf, settingCode, settingInForce, withMaximumKey } from '../../shared/client/explain/settingValue.ts'
+import {
+  formatSettingAsCode,
+  maximumKeyOf,
+  settingInForce,
+  withMaximumKey,
+} from '../../shared/client/explain/settingValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
 import { overtakenBy } from '../../shared/client/results/overtaking.ts'
 import type { ConnectionPart } from '../../shared/client/results/waits.ts'
@@ -43,7 +48,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   const isUnbounded = shares[0]?.rule === rules[UNBOUNDED_WAIT] || shares[0]?.rule.owner === 'client'
   const { send, attempts, onlyTarget, rebootstrapRow } = run
   const found = [...aboutSlowCluster(scenario), ...aboutDnsCache(trace, scenario)]
-  const value = (key: string): TextPiece => settingCode(scenario, 0, key)
+  const value = (key: string): TextPiece => formatSettingAsCode(scenario, 0, key)
   if ((measure === 'blocked' || measure === 'queued') && send?.state === 'failed') {
     const sendKey = ruleOf(trace, send.row).setting ?? ''
     const slower = shares[0]?.rule.setting ?? ''
@@ -161,7 +166,7 @@ export const aboutDnsCache = (trace: Trace, scenario: Scenario): Statement[] =>
     .slice(0, 1)
     .map((row) => ({
       suspects: [DNS_TTL_KEY],
-      text: describeCachedAddress(peerOf(trace, row), [settingCode(scenario, 0, DNS_TTL_KEY)]),
+      text: describeCachedAddress(peerOf(trace, row), [formatSettingAsCode(scenario, 0, DNS_TTL_KEY)]),
     }))
 
 /** The timeouts that end a connection or an attempt. A wait for something else, such as metadata, can depend on them. */
@@ -172,7 +177,7 @@ export function aboutEndedAttempts(trace: Trace, scenario: Scenario): Statement[
   const byKey = groupBy(ended, ({ endRow }) => ruleOf(trace, endRow).setting)
   return [...byKey].flatMap(([key, [{ name, end, tcpUp }]]) => {
     if (key === undefined) return []
-    const value = settingCode(scenario, 0, key)
+    const value = formatSettingAsCode(scenario, 0, key)
     const connection = tcpUp ? 'the connection' : 'a connection attempt'
     const what = end === 'request timeout' ? 'a request' : connection
     const limit = end === 'kernel' ? [' in the kernel (', value, ')'] : [' after ', value]
@@ -185,7 +190,7 @@ export function aboutSlowCluster(scenario: Scenario): Statement[] {
   const { latency, service } = scenario.world
   const tooLong = (what: string, ms: number, keys: readonly string[]): Statement[] => {
     const short = keys.filter((key) => Number(settingInForce(scenario, 0, key)?.value) <= ms)
-    const names = joinWithAnd(short.map((key) => [settingCode(scenario, 0, key)]))
+    const names = joinWithAnd(short.map((key) => [formatSettingAsCode(scenario, 0, key)]))
     return short.length > 0
       ? [
           {

@@ -4,7 +4,7 @@ import { sum } from '../../../base/core/sum.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { hasRule } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
-import { faultSubjectsOf } from '../../../base/scenario/faultSubjects.ts'
+import { listFaultSubjects } from '../../../base/scenario/faultSubjects.ts'
 import type { Card, RunningTimer, TextRow } from '../../../drawing/cluster/card.ts'
 import type { Activity, ClusterLink, ClusterNode } from '../../../drawing/cluster/cluster.ts'
 import { longest } from '../../../drawing/cluster/words.ts'
@@ -70,7 +70,7 @@ export class ConsumersView {
   }
 
   node(): ClusterNode {
-    const each = faultSubjectsOf(this.servers.source.scenario).filter(({ fields }) => 'consumer' in fields)
+    const each = listFaultSubjects(this.servers.source.scenario).filter(({ fields }) => 'consumer' in fields)
     return {
       name: this.name,
       place: 'right',

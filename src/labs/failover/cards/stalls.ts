@@ -5,7 +5,7 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { usedBy } from '../../../base/core/routinePeriods.ts'
+import { periodLengthMs } from '../../../base/core/routinePeriods.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { Words } from '../../../drawing/cluster/card.ts'
 import type { Activity, PresentWait } from '../../../drawing/cluster/cluster.ts'
@@ -103,7 +103,7 @@ export class Stalls {
       timer.periods.flatMap((entry) => {
         const folded =
           entry.routine && entry.routine.times.longest >= usual ? routineWithin(entry, timer, range, Infinity) : []
-        return [...folded.filter((each) => usedBy(each) >= usual), entry]
+        return [...folded.filter((each) => periodLengthMs(each) >= usual), entry]
       })
     const ofCauses = new Set([
       ...times(),

@@ -19,7 +19,7 @@ import { clientBehaviorOf } from '../../shared/client/behavior/resolveConnection
 import { clientConfig } from '../../shared/client/compile/client.ts'
 import { compileHostFaults, faultsOfNode, healthyCondition } from '../../shared/client/compile/hostConditions.ts'
 import { groupFaults } from '../../shared/group/faults.ts'
-import { compileMembers, groupFaultOf, joinedPollsOf } from '../../shared/group/scenario/compile.ts'
+import { compileGroupFault, compileMembers, countJoinedPolls } from '../../shared/group/scenario/compile.ts'
 import { groupKinds, namedConsumersOf } from '../consumerFaults.ts'
 import { compile } from '../scenario/compile.ts'
 import { lacksOffsetsTopic } from '../scenario/offsetsTopic.ts'
@@ -70,7 +70,7 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
       config: {
         ...members.config,
         maxPollRecords: Math.round(
-          members.config.maxPollRecords * joinedPollsOf(members.behavior, timePerRecord) * speed,
+          members.config.maxPollRecords * countJoinedPolls(members.behavior, timePerRecord) * speed,
         ),
       },
       ...(scale.isReduced && {
@@ -124,7 +124,7 @@ function groupFaultsOf(faults: readonly Fault[], { scale, workload: { zones } }:
     return groupFaults[kind].parts?.(fault, consumers) ?? [{ ...fault, kind, node: consumer - 1 }]
   }
   return faults
-    .flatMap((fault, index) => (fault.on ? partsOf(fault).map((part) => groupFaultOf(part, index)) : []))
+    .flatMap((fault, index) => (fault.on ? partsOf(fault).map((part) => compileGroupFault(part, index)) : []))
     .sort((a, b) => a.at - b.at)
 }
 

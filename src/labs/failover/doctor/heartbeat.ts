@@ -19,13 +19,20 @@ import { leastSessionOf } from '../remedies.ts'
 import {
   type CheckedCluster,
   clusterSetup,
-  faultsOfRow,
   LONGEST_RUN,
+  listReviewFaults,
   NOT_SIMULATED,
   timersIn,
   WARM_UP,
 } from './setup.ts'
-import { describeOtherRole, inForce, modeIn, otherReader, reads, timersInForce } from './timers.ts'
+import {
+  describeOtherRole,
+  findServerThatReads,
+  modeIn,
+  readsOwnValue,
+  timersInForce,
+  withTimersInForce,
+} from './timers.ts'
 
 const { heartbeat: INTERVAL, session: TIMEOUT } = keys
 
@@ -41,13 +48,13 @@ export const heartbeatCheck: Check = {
   components: ['broker'],
   async examine(config, run) {
     if (modeIn(config) !== 'KRaft') return undefined
-    const timers = inForce(config)
+    const timers = withTimersInForce(config)
     const relation = compareIntervalWithSession(timers)
     const { result, statement = '' } = (await tryFencing(config, run)) ?? {}
     return {
       severity: severityOf(config),
       problem: coversOne(timers) ? undefined : 'A healthy broker can be fenced between 2 heartbeats',
-      keys: [INTERVAL, TIMEOUT].filter((key) => reads(config, key)),
+      keys: [INTERVAL, TIMEOUT].filter((key) => readsOwnValue(config, key)),
       sentence: [
         settingIn(timers, INTERVAL),
         ` is ${relation} `,
@@ -67,12 +74,12 @@ function compareIntervalWithSession(timers: Configuration): string {
 }
 
 function severityOf(config: Configuration): FindingSeverity {
-  const timers = inForce(config)
+  const timers = withTimersInForce(config)
   if (coversTwo(timers)) return 'fine'
-  const elsewhere = [INTERVAL, TIMEOUT].find((key) => !reads(config, key))
+  const elsewhere = [INTERVAL, TIMEOUT].find((key) => !readsOwnValue(config, key))
   if (!elsewhere) return coversOne(timers) ? 'risky' : 'broken'
   // The file has a pair that fits, and the servers with the other role may have the same.
-  return coversTwo(config) && !otherReader(config, elsewhere) ? 'notable' : 'risky'
+  return coversTwo(config) && !findServerThatReads(config, elsewhere) ? 'notable' : 'risky'
 }
 
 /** Runs healthy brokers if their sessions can end, and else a pause. Undefined if the lab cannot simulate the values. */
@@ -89,7 +96,7 @@ async function tryFencing(
       ...clusterSetup(cluster, title, lasts, faults),
       comparedOn: 'expired',
       avoids: ['expired'],
-      isGood: (_, each) => each === config || coversTwo(inForce(each)),
+      isGood: (_, each) => each === config || coversTwo(withTimersInForce(each)),
       candidates: candidatesOf(config),
     })
 
@@ -105,13 +112,13 @@ async function tryFencing(
   // The longest pause that is safe, or else the shortest that also outlasts the controller's next check.
   const margin = Math.max(session - interval, 0)
   const step = session < 5000 ? 10 : 100
-  const pause = coversTwo(inForce(config))
+  const pause = coversTwo(withTimersInForce(config))
     ? step * Math.floor(margin / step)
     : step * Math.ceil((margin + sessionCheckInterval + 3) / step)
   const at = nextTick(WARM_UP, heartbeat, interval) - 1
   const lasts = at + pause + 2 * WARM_UP
   if (lasts > LONGEST_RUN) return undefined
-  const fault = { ...faultsOfRow('broker-pauses', at)[0], until: at + pause }
+  const fault = { ...listReviewFaults('broker-pauses', at)[0], until: at + pause }
   const result = await attempt('The leader pauses just before a heartbeat', lasts, fault)
   const effect = result?.before.expired.value ? 'is fenced' : 'keeps its session'
   return (
@@ -124,8 +131,9 @@ async function tryFencing(
 
 /** A change of the value that the file sets, and that counts on this server. */
 function candidatesOf(config: Configuration): SettingChange[][] {
-  const [interval, session] = [INTERVAL, TIMEOUT].map((key) => numberIn(inForce(config), key))
-  const changesInterval = reads(config, INTERVAL) && (INTERVAL in config.given || !reads(config, TIMEOUT))
+  const [interval, session] = [INTERVAL, TIMEOUT].map((key) => numberIn(withTimersInForce(config), key))
+  const changesInterval =
+    readsOwnValue(config, INTERVAL) && (INTERVAL in config.given || !readsOwnValue(config, TIMEOUT))
   return [3, 4].map((beats) => [
     changesInterval
       ? changeTo(INTERVAL, Math.floor(session / beats))

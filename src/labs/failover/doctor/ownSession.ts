@@ -17,7 +17,7 @@ import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { releaseBehavior } from '../behavior/releases.ts'
 import { compile } from '../scenario/compile.ts'
 import { type CheckedCluster, clusterSetup, NOT_SIMULATED, timersIn, WARM_UP } from './setup.ts'
-import { describeOtherRole, inForce, otherReader, timersInForce } from './timers.ts'
+import { describeOtherRole, findServerThatReads, timersInForce, withTimersInForce } from './timers.ts'
 
 /** Before 4.0, a new controller checks the sessions only after its first heartbeat. That can take the longest timeout, 30 s. */
 const RECOVERY = 40_000
@@ -50,7 +50,7 @@ export async function examineOwnSession(given: Configuration, run: CheckRunner):
   // After a fault right after a heartbeat, the next one starts to wait as late as possible.
   const at = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
   const lasts = at + timers.heartbeatInterval + timers.sessionTimeout + timers.sessionCheckInterval + RECOVERY
-  const session = numberIn(inForce(config), keys.session)
+  const session = numberIn(withTimersInForce(config), keys.session)
   const result = await runTrial(config, run, {
     ...clusterSetup(cluster, 'The active controller drops all packets', lasts, [
       { kind: 'cut controller', node: 0, at, on: true },
@@ -64,7 +64,7 @@ export async function examineOwnSession(given: Configuration, run: CheckRunner):
   const timeout = formatDuration(compile(result.scenario, 0).heartbeatTimeout.length)
   const effect = fenced > 1 ? `${formatCount(fenced, 'healthy broker')} are` : `${fenced || 'no'} healthy broker is`
   // The broker may have a later patch, and controllers that are not in the file may have the same value.
-  const isCertain = config.kafka === given.kafka && otherReader(config, keys.session) !== undefined
+  const isCertain = config.kafka === given.kafka && findServerThatReads(config, keys.session) !== undefined
   const severityIfFenced = isCertain ? 'risky' : 'notable'
   return {
     severity: fenced === 0 ? 'fine' : severityIfFenced,

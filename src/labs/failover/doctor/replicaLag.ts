@@ -14,9 +14,9 @@ import {
   clusterSetup,
   describeFailed,
   describeNoSpareReplica,
-  faultsOfRow,
   formatOutage,
   LONGEST_RUN,
+  listReviewFaults,
   NOT_SIMULATED,
   producerOf,
   timersIn,
@@ -86,5 +86,5 @@ export const worstStallAt = (from: number, { lagCheck, lagTime }: ClusterConfig 
 function worstCut(cluster: CheckedCluster): Fault {
   const timers = timersIn(cluster)
   const at = timers ? worstStallAt(WARM_UP, timers) : WARM_UP
-  return faultsOfRow('follower-stalls', at < LONGEST_RUN / 2 ? at : WARM_UP)[0]
+  return listReviewFaults('follower-stalls', at < LONGEST_RUN / 2 ? at : WARM_UP)[0]
 }

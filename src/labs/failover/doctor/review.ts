@@ -19,7 +19,7 @@ import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { seededPhases } from '../../../simulation/cluster/input/phases.ts'
 import { model } from '../model.ts'
 import { withReadFiles } from '../review/files/apply.ts'
-import { openOfFacts, withNewTopic } from '../review/files/facts.ts'
+import { listOpenSettingsFromFacts, withNewTopic } from '../review/files/facts.ts'
 import { withRelease } from '../review/files/release.ts'
 import { withWorkload } from '../review/files/servers.ts'
 import { review } from '../review/system.ts'
@@ -109,7 +109,7 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
     failing.map(({ title }) => lowerFirst(title)),
     'or',
   )
-  const marked = withOpenSettings(read, openOfFacts([file], read))
+  const marked = withOpenSettings(read, listOpenSettingsFromFacts([file], read))
   const open = openOf(marked).flatMap(({ key, reason }) => (reason === 'ignored' ? key : []))
   const lack = open.length > 0 ? ` Its runs lack ${formatList(open)}, which can change a result.` : ''
   return {

@@ -39,15 +39,23 @@ import {
   clusterSetup,
   describeFailed,
   describeNoSpareReplica,
-  faultsOfRow,
   formatOutage,
   LONGEST_RUN,
+  listReviewFaults,
   NOT_SIMULATED,
   producerOf,
   timersIn,
   WARM_UP,
 } from './setup.ts'
-import { describeOtherRole, inForce, modeIn, otherReader, reads, timerKeys, timersInForce } from './timers.ts'
+import {
+  describeOtherRole,
+  findServerThatReads,
+  modeIn,
+  readsOwnValue,
+  timerKeys,
+  timersInForce,
+  withTimersInForce,
+} from './timers.ts'
 
 /** The default of request.timeout.ms. With default sessions, writes resume well within it. */
 const NOTABLE_OUTAGE_MS = 30_000
@@ -109,12 +117,13 @@ async function examineSession(config: Configuration, run: CheckRunner): Promise<
 function readGivenTimers(config: Configuration): GivenTimers | undefined {
   const givenKeys = timerKeys(config).filter((key) => key in config.given)
   if (givenKeys.length === 0) return undefined
-  const ignoredKey = givenKeys.find((key) => !reads(config, key))
+  const ignoredKey = givenKeys.find((key) => !readsOwnValue(config, key))
   const mainKey = ignoredKey ?? sessionKeyOf({ mode: modeIn(config) })
   return {
     keys: [...new Set([mainKey, ...givenKeys])],
     ignoredKey,
-    isMisleading: ignoredKey !== undefined && numberIn(config, ignoredKey) !== numberIn(inForce(config), ignoredKey),
+    isMisleading:
+      ignoredKey !== undefined && numberIn(config, ignoredKey) !== numberIn(withTimersInForce(config), ignoredKey),
     limitsHeartbeat: ignoredKey === keys.session && releaseWithOwnSession(config) !== undefined,
   }
 }
@@ -123,7 +132,7 @@ function readGivenTimers(config: Configuration): GivenTimers | undefined {
 export function whyNoRun(config: Configuration): string | undefined {
   if (hasOneBroker(config)) return 'A single broker has no failover.'
   if (modeIn(config) !== 'KRaft') return undefined
-  const timers = inForce(config)
+  const timers = withTimersInForce(config)
   const expiresBetweenHeartbeats = numberIn(timers, keys.heartbeat) >= numberIn(timers, keys.session)
   return expiresBetweenHeartbeats ? 'With these timers, even healthy brokers can be fenced.' : undefined
 }
@@ -139,11 +148,11 @@ async function examineKilledLeader(
   const { config } = cluster
   const sessionKey = sessionKeyOf({ mode: modeIn(config) })
   const defaultSessionMs = numberIn({ ...config, given: {} }, sessionKey)
-  const isLimitedByZooKeeper = timers.sessionTimeout !== numberIn(inForce(config), sessionKey)
+  const isLimitedByZooKeeper = timers.sessionTimeout !== numberIn(withTimersInForce(config), sessionKey)
 
   /** `tried` is the file's configuration, or a copy with a proposed change. */
   function rateRun({ outage, failed }: AllReadings, tried: Configuration): FindingSeverity {
-    if (!reads(tried, sessionKey)) return 'fine'
+    if (!readsOwnValue(tried, sessionKey)) return 'fine'
     if (failed.value > 0) return numberIn(tried, sessionKey) > defaultSessionMs ? 'risky' : 'notable'
     if (outage.value > NOTABLE_OUTAGE_MS) return 'notable'
     return isLimitedByZooKeeper && tried === config ? 'notable' : 'fine'
@@ -170,7 +179,7 @@ async function examineKilledLeader(
     sentence: [
       ...opening,
       given.ignoredKey ? ' With ' : 'With ',
-      settingIn(inForce(config), sessionKey),
+      settingIn(withTimersInForce(config), sessionKey),
       `, a killed leader stops writes for ${formatOutage(trial.before)}.`,
       await describeKilledController(config, planKilledLeader(cluster, timers), run),
       describeFailed(trial.before, config),
@@ -188,7 +197,7 @@ function planKilledLeader(cluster: CheckedCluster, timers: ClusterConfig & Phase
   const killAt = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
   const detectionMs = Math.max(timers.sessionTimeout + timers.sessionCheckInterval, otherSessionMs)
   const runEndAt = killAt + detectionMs + RECOVERY_MS
-  return clusterSetup(cluster, 'The leader is killed', runEndAt, faultsOfRow('broker-crashes', killAt))
+  return clusterSetup(cluster, 'The leader is killed', runEndAt, listReviewFaults('broker-crashes', killAt))
 }
 
 /** Returns the fixes to try, each as a list of changes. They set explicit values, because releases before 2.5 have other defaults. */
@@ -197,13 +206,13 @@ function proposeTimers(config: Configuration, sessionKey: string, defaultSession
   if (sessionKey !== keys.session) return [[defaultSession]]
 
   // A controller's own interval has no effect, but its brokers may have the same.
-  const broker = otherReader(config, keys.heartbeat) ?? inForce(config)
+  const broker = findServerThatReads(config, keys.heartbeat) ?? withTimersInForce(config)
   const heartbeatMs = Math.max(numberIn(config, keys.heartbeat), numberIn(broker, keys.heartbeat))
   const neededSessionMs = HEARTBEATS_PER_SESSION * heartbeatMs
   if (neededSessionMs <= defaultSessionMs) return [[defaultSession]]
 
   const fixes = [[changeTo(sessionKey, neededSessionMs)]]
-  if (reads(config, keys.heartbeat))
+  if (readsOwnValue(config, keys.heartbeat))
     fixes.push([defaultSession, changeTo(keys.heartbeat, defaultSessionMs / HEARTBEATS_PER_SESSION)])
   return fixes
 }
@@ -215,7 +224,9 @@ export async function measureFailover(
   run: CheckRunner,
 ): Promise<number | undefined> {
   if (whyNoRun(broker)) return undefined
-  const settings = Object.fromEntries(timerKeys(broker).map((key) => [key, String(numberIn(inForce(broker), key))]))
+  const settings = Object.fromEntries(
+    timerKeys(broker).map((key) => [key, String(numberIn(withTimersInForce(broker), key))]),
+  )
   const cluster: CheckedCluster = { config: { ...broker, kafka }, settings: () => settings }
   const timers = timersIn(cluster)
   if (!timers) return undefined

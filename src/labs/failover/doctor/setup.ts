@@ -60,7 +60,7 @@ export function clusterSetup(
 }
 
 /** The faults of a row of the review in this cluster. They start at `at`, and have no end. */
-export const faultsOfRow = (id: string, at: number): Fault[] =>
+export const listReviewFaults = (id: string, at: number): Fault[] =>
   failuresOf(lab.blank, new Map([[id, Infinity]])).flatMap((row) =>
     row.id === id ? row.faults.map((fault) => ({ ...fault, at })) : [],
   )

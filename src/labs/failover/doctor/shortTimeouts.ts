@@ -8,7 +8,7 @@ import { LEAST_LAG_MS, leastSessionOf } from '../remedies.ts'
 import { tradeOffs } from '../tradeOffs.ts'
 import { whyNoRun } from './session.ts'
 import { clusterSetup, timersIn, WARM_UP } from './setup.ts'
-import { modeIn, reads, timersInForce } from './timers.ts'
+import { modeIn, readsOwnValue, timersInForce } from './timers.ts'
 
 export const shortSessionCheck: Check = shortTimeoutCheck({
   timer: 'broker-session',
@@ -19,7 +19,8 @@ export const shortSessionCheck: Check = shortTimeoutCheck({
   triedIn(config) {
     const key = sessionKeyOf({ mode: modeIn(config) })
     const cluster = { config, settings: timersInForce }
-    if (!(key in config.given) || !reads(config, key) || whyNoRun(config) || !timersIn(cluster)) return undefined
+    if (!(key in config.given) || !readsOwnValue(config, key) || whyNoRun(config) || !timersIn(cluster))
+      return undefined
     return { key, least: leastSessionOf(key), healthy: clusterSetup(cluster, '', WARM_UP) }
   },
 })

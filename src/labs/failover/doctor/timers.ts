@@ -19,7 +19,7 @@ import type { Mode } from '../../../simulation/cluster/input/behavior.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 
 /** Returns the configuration with only the timers that are in force as its settings. */
-export function inForce(config: Configuration): Configuration {
+export function withTimersInForce(config: Configuration): Configuration {
   return { ...config, given: timersInForce(config) }
 }
 
@@ -27,7 +27,7 @@ export function inForce(config: Configuration): Configuration {
 export function timersInForce(config: Configuration): Settings {
   const timers: { [key: string]: Settings[string] } = {}
   for (const key of timerKeys(config)) {
-    const reader = reads(config, key) ? config : otherReader(config, key)
+    const reader = readsOwnValue(config, key) ? config : findServerThatReads(config, key)
     const value = reader?.given[key]
     if (value !== undefined) timers[key] = value
   }
@@ -50,7 +50,7 @@ export function modeIn(config: GivenConfig): Mode {
 }
 
 /** Returns whether the server's own value of a timer counts. */
-export function reads(config: GivenConfig, key: string): boolean {
+export function readsOwnValue(config: GivenConfig, key: string): boolean {
   return mayHaveRole(config, findReadingRole(key))
 }
 
@@ -59,9 +59,9 @@ function findReadingRole(key: string): 'controller' | 'broker' {
 }
 
 /** Returns the other server of the same file whose value of a timer counts, or undefined if there is none. */
-export function otherReader(config: Configuration, key: string): GivenConfig | undefined {
+export function findServerThatReads(config: Configuration, key: string): GivenConfig | undefined {
   const readers = config.others
-    .filter((other) => other.component === 'broker' && other.given['process.roles'] && reads(other, key))
+    .filter((other) => other.component === 'broker' && other.given['process.roles'] && readsOwnValue(other, key))
     // Values that Kafka would reject are corrected first.
     .map((other) => repair({ ...config, ...other }).config)
     .toSorted((a, b) => numberIn(a, key) - numberIn(b, key))
@@ -71,10 +71,10 @@ export function otherReader(config: Configuration, key: string): GivenConfig | u
 
 /** Returns a sentence to append, about the value that comes from the other role. It is empty if the server has both roles. */
 export function describeOtherRole(config: Configuration): RichText {
-  const keyOfOtherRole = timerKeys(config).find((key) => !reads(config, key))
+  const keyOfOtherRole = timerKeys(config).find((key) => !readsOwnValue(config, key))
   if (!keyOfOtherRole) return []
   const role = findReadingRole(keyOfOtherRole)
-  const setting = settingIn(inForce(config), keyOfOtherRole)
-  if (otherReader(config, keyOfOtherRole)) return [` A ${role} in this file has `, setting, '.']
+  const setting = settingIn(withTimersInForce(config), keyOfOtherRole)
+  if (findServerThatReads(config, keyOfOtherRole)) return [` A ${role} in this file has `, setting, '.']
   return [` This assumes that the ${role}s have the default, `, setting, '.']
 }

@@ -10,7 +10,7 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { sessionKeyOf } from '../../../simulation/cluster/input/settingKeys.ts'
-import { fullQueueKeyOf, settingCode } from '../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, fullQueueKeyOf } from '../../shared/client/explain/settingValue.ts'
 import type { ReadRun } from '../consumers/results/readRun.ts'
 import { readRunOf } from '../consumers/results/variantRun.ts'
 import { isConnectionFault } from '../faults.ts'
@@ -88,7 +88,7 @@ export function factsOf(trace: Trace, scenario: Scenario): Facts {
     sessionKey: sessionKeyOf(run.input.behavior),
     queueLimit: fullQueueKeyOf(scenario, 0),
     retryBackoff: Number(settingValue(scenario, 0, 'retry.backoff.ms')?.value),
-    setting: (key) => toPlainText([settingCode(scenario, 0, key)]),
+    setting: (key) => toPlainText([formatSettingAsCode(scenario, 0, key)]),
     timersOf: (...keys) => keys.flatMap((key) => timerWithKey(failoverTimers(scenario)[0], key)?.id ?? []),
     faultOf,
     nameOf(broker, during) {

@@ -3,9 +3,10 @@
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { hasKind } from '../../../base/core/trace/trace.ts'
 import { CLOSE } from '../../../simulation/client/trace/events.ts'
-import { byReadInfluence, isConsumerPart, type ReadPart, readPartsOf } from '../consumers/results/parts.ts'
+import { byReadInfluence, isConsumerPart, readPartsOf } from '../consumers/results/parts.ts'
+import type { ReadPart } from '../consumers/results/readPeriods.ts'
 import type { ReadGap } from '../consumers/results/readRun.ts'
-import { byInfluence, type Outage, type OutagePart } from '../results/outages.ts'
+import { type Outage, type OutagePart, sortByInfluence } from '../results/outages.ts'
 import { timerOf } from '../results/producerWaits.ts'
 import { explainConsumerPart, explainWithLaterWait } from './consumers.ts'
 import { endsWithSession } from './detection.ts'
@@ -26,7 +27,7 @@ const lastingKinds: readonly ReadPart['kind'][] = [
 export function explainOutage(facts: Facts, outage: Outage): WrittenExplanation | undefined {
   const parts = facts.partsOf(outage)
   const isOver = outage.next !== undefined
-  const part = findDecidingPart(parts, byInfluence(parts), isOver)
+  const part = findDecidingPart(parts, sortByInfluence(parts), isOver)
   if (!part) return undefined
   const ofPart = { ...facts, part, parts, partition: outage.partition }
   const explanation = explainRepeatedWaits(ofPart) ?? explainWithNextWait(ofPart)

@@ -24,7 +24,7 @@ import { isClusterFault } from '../faults.ts'
 import { describeMissingOffsets, describeRefusedCommits } from '../scenario/offsetsTopic.ts'
 import { failoverOf } from '../scenario/types.ts'
 import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
-import { hiddenRisksOf } from './hiddenRisks.ts'
+import { findHiddenRisks } from './hiddenRisks.ts'
 
 /** A requirement is tested in a scenario with only one variant. */
 const ONLY_VARIANT = 0
@@ -84,7 +84,7 @@ function listAssumableDoubts(scenario: Scenario, requirement: Requirement, readi
     const doubt = findDoubtAboutSetting(openSetting, facts)
     if (doubt) doubts.push(doubt)
   }
-  doubts.push(...hiddenRisksOf(facts, readings, requirement))
+  doubts.push(...findHiddenRisks(facts, readings, requirement))
   if (mayLoseZooKeeper(scenario)) doubts.push(NEEDS_THIRD_SITE)
   return doubts
 }

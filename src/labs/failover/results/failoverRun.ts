@@ -7,7 +7,7 @@ import { causeOf, fieldOf, hasRule, rowsOfKind, type Trace, timeOfRow } from '..
 import { type FailoverInput, usualWaitOf } from '../../../simulation/cluster/input/world.ts'
 import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
 import { CONTROLLED_SHUTDOWN } from '../../../simulation/cluster/trace/rules.ts'
-import { byInfluence, type Outage, type OutagePart, outagesOf, partsOf } from './outages.ts'
+import { findAcknowledgmentWaits, type Outage, type OutagePart, sortByInfluence, splitOutage } from './outages.ts'
 import { leaderlessOf, longestOf, type Period, periodsOf } from './periods.ts'
 import { type ProducerWait, type ProducerWaits, producerWaitsOf, timerOf } from './producerWaits.ts'
 import { type ProducedRecord, type RecordOutcomes, recordOutcomesOf } from './records.ts'
@@ -41,7 +41,7 @@ function measure(trace: Trace, input: FailoverInput): FailoverRun {
   const periods = periodsOf(trace, input.workload.partitions)
   const usualWait = usualWaitOf(input)
   const waits = [...groupBy(outcomes.records, ({ queue }) => queue).values()].flatMap((records) =>
-    outagesOf(trace, records),
+    findAcknowledgmentWaits(trace, records),
   )
   const outages = waits.filter((wait) => lengthOf(wait) > usualWait)
   const longest = longestOf(outages) ?? longestOf(waits.filter(({ next }) => next)) ?? waits.at(0)
@@ -63,7 +63,7 @@ function measure(trace: Trace, input: FailoverInput): FailoverRun {
     partition: firstLost?.partition ?? (outages.length > 0 ? longest?.partition : undefined) ?? 0,
     producer,
     partsOf: (outage) =>
-      partsOf(trace, outage, {
+      splitOutage(trace, outage, {
         ...producer(),
         usualWait,
         periods: periods[outage.partition],
@@ -99,7 +99,7 @@ export function outageWithoutLeader({ leaderless, outages }: FailoverRun): Outag
 
 /** Returns the parts in which the partition can lack a working leader, the one that decides most first. */
 export const partsWithoutLeader = (parts: readonly OutagePart[]): OutagePart[] =>
-  byInfluence(parts).filter(({ kind }) => ['leader failed', 'no leader', 'no controller'].includes(kind))
+  sortByInfluence(parts).filter(({ kind }) => ['leader failed', 'no leader', 'no controller'].includes(kind))
 
 /** Returns the rows at which a controlled shutdown changes the leader or the ISR of a partition of the topic. */
 export function handoversOf({ trace, input }: FailoverRun): number[] {

@@ -32,7 +32,7 @@ import { saturatesLink } from './readings.ts'
 const MS_PER_SECOND = 1000
 
 /** Returns a doubt for each risk that applies to this requirement. */
-export function hiddenRisksOf(facts: RunFacts, readings: Readings, requirement: Requirement): Doubt[] {
+export function findHiddenRisks(facts: RunFacts, readings: Readings, requirement: Requirement): Doubt[] {
   const doubts = [
     checkSkippedRecord(facts, readings, requirement),
     checkLongBacklog(facts, readings),

@@ -66,7 +66,7 @@ type PartitionHistory = ProducerWaits & {
  * Returns all waits for an acknowledgment in order, even the usual ones of a few ms. `records` are those of one queue,
  * in the order of their send(). Their `sent` and `ended` are events, so a larger one is later.
  */
-export function outagesOf(trace: Trace, records: readonly ProducedRecord[]): Outage[] {
+export function findAcknowledgmentWaits(trace: Trace, records: readonly ProducedRecord[]): Outage[] {
   const [{ partition, queue }] = records
   const acknowledged = records.filter(({ isAcknowledged }) => isAcknowledged).sort((a, b) => a.ended - b.ended)
   const outages: Outage[] = []
@@ -90,7 +90,7 @@ function hasEndedBy(record: ProducedRecord, event: EventIndex): boolean {
 }
 
 /** Splits an outage into adjacent parts. */
-export function partsOf(trace: Trace, outage: Outage, history: PartitionHistory): OutagePart[] {
+export function splitOutage(trace: Trace, outage: Outage, history: PartitionHistory): OutagePart[] {
   // Each broker that applies an election starts a period. The first of them stands for all.
   const periods = history.periods.filter(({ state }, index) => {
     const continuesElection = state === 'election' && history.periods[index - 1]?.state === 'election'
@@ -210,7 +210,7 @@ function hasSequenceGap(trace: Trace, records: readonly ProducedRecord[], { from
  * Returns the parts sorted by how much they decide, the most first. A wait of the producer counts from its start,
  * because it runs during the parts before it: a faster election would not end it sooner.
  */
-export function byInfluence(parts: readonly OutagePart[]): OutagePart[] {
+export function sortByInfluence(parts: readonly OutagePart[]): OutagePart[] {
   const influenceMs = ({ from, to, wait }: OutagePart): number => to - (wait?.from ?? from)
   return parts.toSorted((a, b) => influenceMs(b) - influenceMs(a))
 }

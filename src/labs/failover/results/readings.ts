@@ -96,7 +96,7 @@ function readOutage({ longest, outages, usualWait, input }: FailoverRun): Failov
     severity: isNotable ? severityIfNotable : 'ordinary',
     wording: 'writes stop',
     endlessWording: 'writes never resume',
-    scope: scopeOf(input, outages),
+    scope: describeAffectedPartitions(input, outages),
   }
 }
 
@@ -168,7 +168,7 @@ const AFFECTED_SHARE = 0.75
 /**
  * Returns how many partitions wait about as long as the worst one: `10 of 300 partitions`. Undefined for a small topic.
  */
-export function scopeOf(
+export function describeAffectedPartitions(
   { scale }: FailoverInput,
   waits: readonly (Range & { readonly partition: number })[],
 ): string | undefined {

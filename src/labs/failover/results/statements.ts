@@ -9,7 +9,7 @@ import { outageOfFailure, recordsFail } from '../explanations/failedRecords.ts'
 import { lossReasonsOf, retryWritesAgain, sendBlocks } from '../explanations/records.ts'
 import { outageWithoutLeader, partsWithoutLeader } from './failoverRun.ts'
 import { partStatement } from './outageStatements.ts'
-import { byInfluence, type Outage } from './outages.ts'
+import { type Outage, sortByInfluence } from './outages.ts'
 
 /** Returns the most important first. The scenario has one variant. */
 export function statements(trace: Trace, scenario: Scenario, measure: string): Statement[] {
@@ -34,7 +34,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
 }
 
 /** Returns a statement for each part that `choose` returns, in that order. */
-function outageStatements(facts: Facts, outage: Outage | undefined, choose = byInfluence): Statement[] {
+function outageStatements(facts: Facts, outage: Outage | undefined, choose = sortByInfluence): Statement[] {
   if (!outage || facts.outages.length === 0) return []
   const parts = facts.partsOf(outage)
   return choose(parts).flatMap((part) => partStatement({ ...facts, part, parts, partition: outage.partition }) ?? [])

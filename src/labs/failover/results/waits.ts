@@ -95,7 +95,7 @@ function describeFirstFailure(run: FailoverRun, timers: readonly Timer[]): Wait 
 /** Describes each part with regard to the next one, which can show that its setting has not decided its end. */
 function describeParts(run: FailoverRun, parts: readonly OutagePart[]): WaitPart[] {
   return parts.map((part, index): WaitPart => {
-    const described = named(run, part)
+    const described = labelOutagePart(run, part)
     // The next append moves the high watermark, so a repair at that time is a coincidence.
     if (part.kind === 'high watermark stuck') return { ...described, isCutShort: true }
 
@@ -123,7 +123,7 @@ function isInterruptedDetection(run: FailoverRun, part: OutagePart): boolean {
 }
 
 /** Describes one part by itself: gives it a label, a timer and a rule. */
-export function named(run: FailoverRun, part: OutagePart): WaitPart {
+export function labelOutagePart(run: FailoverRun, part: OutagePart): WaitPart {
   const { kind, from, to, startRow, endRow } = part
   const timer = findTimer(run, part)
   const setting = findEndingSetting(run, part, timer)

@@ -14,7 +14,7 @@ import { withoutIdleConsumers, withZonesOfFiles } from './files/assumedSizes.ts'
 import { brokenFindingsOf } from './files/brokenFindings.ts'
 import { defaultsToLibrdkafka } from './files/clients.ts'
 import { withConcurrency } from './files/concurrency.ts'
-import { factsIn, openOfFacts, withNewTopic } from './files/facts.ts'
+import { factsIn, listOpenSettingsFromFacts, withNewTopic } from './files/facts.ts'
 import { withReleaseOf } from './files/release.ts'
 import { type ReadFile, Remarks } from './files/remarks.ts'
 import { review } from './system.ts'
@@ -69,7 +69,7 @@ export const withConfigurations: WithConfigurations = (given, files, { keepsRele
   const guessesConsumers = omitted.includes('consumers') && factsIn(all, 'concurrency').length === 0
   const sized = guessesConsumers ? withoutIdleConsumers(configured.system) : configured.system
   const marked = withOpenSettings(sized, [
-    ...openOfFacts(all, sized),
+    ...listOpenSettingsFromFacts(all, sized),
     ...broken.map(({ open }) => open),
     ...(isIncomplete ? [unreadLines] : []),
   ])

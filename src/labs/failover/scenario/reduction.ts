@@ -19,7 +19,7 @@
 // Both kinds of run simulate 1 of several equal producers. The brokers store each of its records once per producer.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
-import { faultsEndOf, type Reduction } from '../../../base/runs/plan.ts'
+import { findFaultsEnd, type Reduction } from '../../../base/runs/plan.ts'
 import { recordIntervalOf, recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
 import { withDetail } from '../../../base/scenario/detail.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
@@ -177,7 +177,7 @@ export function reductionOf(scenario: Scenario): Reduction | undefined {
   const workload = failoverOf(scenario)
   const { detail, partitions, consumers, rate, producers, oneThread, timePerRecord } = workload
   const perSecond = recordRateOf(workload) / producers
-  const length = scenario.until === 'auto' ? faultsEndOf(scenario) : scenario.until
+  const length = scenario.until === 'auto' ? findFaultsEnd(scenario) : scenario.until
   const isNarrow = partitions <= FORMER_LIMITS.partitions && consumers <= FORMER_LIMITS.consumers
   if (detail !== 'automatic' || (isNarrow && perSecond <= SLOW_RECORDS_PER_SECOND && length <= SHORT_RUN_MS))
     return undefined

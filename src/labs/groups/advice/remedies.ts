@@ -3,7 +3,7 @@
 import type { Present, Remedy } from '../../../analysis/results/remedy.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { consumerRemedies } from '../../shared/group/remedies.ts'
-import { workingConsumers } from '../results/lag.ts'
+import { countWorkingConsumers } from '../results/lag.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 
 export function remedies(scenario: Scenario, now: Present): Remedy[] {
@@ -11,7 +11,7 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const { partitions, recordEvery, timePerRecord } = world
   // The consumers that a fault stops for good are part of the group's size.
   const sizeFor = (time: number): number =>
-    Math.ceil(partitions / Math.floor(recordEvery / time)) + now('nodes') - workingConsumers(world)
+    Math.ceil(partitions / Math.floor(recordEvery / time)) + now('nodes') - countWorkingConsumers(world)
   const [least, roomy] = [1.01, 1.3].map((factor) => sizeFor(factor * timePerRecord))
   const sizes = [...new Set([roomy, least])].filter((size) => size > now('nodes') && size < Infinity)
   const [first, ...others] = consumerRemedies(world, now, {

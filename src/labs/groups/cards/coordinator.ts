@@ -19,7 +19,7 @@ import { NOTABLE_MS } from '../../../simulation/group/consumer/process.ts'
 import { arrivalIntervalOf } from '../../../simulation/group/consumer/records.ts'
 import type { ShownGroupState } from '../../shared/group/trace/groupStates.ts'
 import { NO_OWNER } from './history.ts'
-import { type GroupSource, sessionOf } from './source.ts'
+import { findFirstExpiringSession, type GroupSource } from './source.ts'
 
 /** The consumers that share one card, by their index. In a small group, each consumer has its own. */
 export type Members = { readonly name: string; readonly consumers: readonly number[] }
@@ -84,7 +84,7 @@ function describeUnownedPartitions({ history }: GroupSource, at: number): Words 
 /** Returns the line with the session of these consumers that expires first. Without one, `instead` says why. */
 function buildSessionRow(source: GroupSource, { name, consumers }: Members, at: number): TimerRow {
   const consumersWithCountdown = consumers.filter((consumer) => !isResetByCommits(source, consumer, at))
-  const running = sessionOf(source, consumersWithCountdown, at)
+  const running = findFirstExpiringSession(source, consumersWithCountdown, at)
   const title = chooseSessionTitle(source, consumers, running, at)
   const label = [`${title} of ${name}`, title]
   if (running) return { kind: 'timer', running, label }
@@ -125,7 +125,7 @@ function isResetByCommits(source: GroupSource, consumer: number, at: number): bo
   // A working consumer has renewed its session within one heartbeat, one retry and one batch that is too short to be in
   // the trace.
   const renewedAfter = at - heartbeatInterval - retryBackoff - NOTABLE_MS
-  const session = sessionOf(source, [consumer], at)
+  const session = findFirstExpiringSession(source, [consumer], at)
   return session !== undefined && session.armedAt > renewedAfter
 }
 

@@ -13,7 +13,7 @@ import { ascending } from '../../../drawing/cluster/history.ts'
 import { routineWithin } from '../../../drawing/cluster/periods.ts'
 import { firstToExpire } from '../../../drawing/cluster/timers.ts'
 import { NO_OWNER } from './history.ts'
-import { faultsOf, type GroupSource, sessionOf } from './source.ts'
+import { faultsOf, findFirstExpiringSession, type GroupSource } from './source.ts'
 
 /** A sentence that says who waits for whom, and the timer that would end that wait. */
 type WaitReason = Omit<PresentWait, 'since'>
@@ -66,7 +66,7 @@ function findReason(source: GroupSource, owner: number, at: number): WaitReason 
  */
 function findHoldUp(source: GroupSource, consumer: number, at: number): WaitReason | undefined {
   const { history, names, runningAt, world } = source
-  const session = sessionOf(source, [consumer], at)
+  const session = findFirstExpiringSession(source, [consumer], at)
   if (!session) return undefined
   const name = names[consumer]
   const { activity, startedAt } = history.consumers[consumer].at(at)
@@ -106,7 +106,9 @@ function findRebalanceReason(source: GroupSource, at: number): WaitReason {
   const nextHoldUp = holdUps.find((holdUp) => holdUp && holdUp.timer === nextTimer)
 
   // A member that has joined has no session until the rebalance completes.
-  const awaitedNames = names.filter((_, consumer) => !holdUps[consumer] && sessionOf(source, [consumer], at))
+  const awaitedNames = names.filter(
+    (_, consumer) => !holdUps[consumer] && findFirstExpiringSession(source, [consumer], at),
+  )
   // A member does not know the news yet if its last heartbeat arrived before the coordinator had them.
   const { state, newsAt } = history.coordinator.at(at)
   const heartbeats = runningAt(at, { ids: ['heartbeat'], nodes: awaitedNames })

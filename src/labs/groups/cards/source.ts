@@ -21,7 +21,11 @@ export const faultsOf = ({ world }: GroupSource, consumer: number, at: number): 
   )
 
 /** The session of some consumers that expires first. */
-export const sessionOf = (source: GroupSource, consumers: readonly number[], at: number): RunningTimer | undefined =>
+export const findFirstExpiringSession = (
+  source: GroupSource,
+  consumers: readonly number[],
+  at: number,
+): RunningTimer | undefined =>
   source.runningAt(at, {
     ids: ['session'],
     nodes: [COORDINATOR],

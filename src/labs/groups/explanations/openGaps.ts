@@ -7,7 +7,7 @@ import { RESPONSE } from '../../../simulation/group/trace/events.ts'
 import { SESSION_LIMITS } from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/explain/rows.ts'
 import type { GroupRun } from '../results/groupRun.ts'
-import { workingConsumers } from '../results/lag.ts'
+import { countWorkingConsumers } from '../results/lag.ts'
 import type { Gap } from '../results/metrics.ts'
 import { findRunningBatch, type GroupEntry } from './facts.ts'
 
@@ -56,7 +56,7 @@ export const batchIsStillRunning: GapEntry = (facts) => {
 }
 
 export const noConsumerIsLeft: GroupEntry = ({ world }) => {
-  if (workingConsumers(world) > 0) return undefined
+  if (countWorkingConsumers(world) > 0) return undefined
   return { text: 'Every consumer has stopped reading for good, so nobody is left to take over the partitions.' }
 }
 

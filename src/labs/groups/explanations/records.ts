@@ -7,7 +7,7 @@ import { fieldOf, hasRule } from '../../../base/core/trace/trace.ts'
 import { SINCE_AUTO_COMMIT, SINCE_SYNC_COMMIT } from '../../../simulation/group/trace/rules.ts'
 import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
 import type { GroupRun } from '../results/groupRun.ts'
-import { caughtUpAt, isOverloaded, usualLagOf, workingConsumers } from '../results/lag.ts'
+import { caughtUpAt, countWorkingConsumers, isOverloaded, usualLagOf } from '../results/lag.ts'
 import type { GroupEntry } from './facts.ts'
 
 /** Returns a rate per second, with decimals only if it is small. */
@@ -18,7 +18,7 @@ function formatRate(perMs: number): string {
 
 export const groupIsOverloaded: GroupEntry = ({ world }) => {
   if (!isOverloaded(world)) return undefined
-  const busy = Math.min(workingConsumers(world), world.partitions)
+  const busy = Math.min(countWorkingConsumers(world), world.partitions)
   const arrivingPerMs = world.partitions / world.recordEvery
   const capacityPerMs = busy / world.timePerRecord
   if (arrivingPerMs > capacityPerMs)

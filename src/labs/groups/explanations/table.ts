@@ -12,10 +12,10 @@ import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts
 import { NO_COORDINATOR } from '../../../simulation/group/trace/rules.ts'
 import type { GroupMeasure } from '../measures.ts'
 import { areRebalancesFromTimeouts, type GroupRun, usualTimeoutOf } from '../results/groupRun.ts'
-import { gapBehindLagOf, keepsRebalancing, lagGrowthOf } from '../results/lag.ts'
+import { findGapBehindLag, keepsRebalancing, lagGrowthOf } from '../results/lag.ts'
 import type { Gap } from '../results/metrics.ts'
 import { variantRun } from '../results/variantRun.ts'
-import { decidingRowOf, waitsOf } from '../results/waits.ts'
+import { findEventDecidingGap, waitsOf } from '../results/waits.ts'
 import { type EventFacts, eventFactsOf, type GroupEntry, waitFactsOf } from './facts.ts'
 import * as members from './membership.ts'
 import * as open from './openGaps.ts'
@@ -46,7 +46,7 @@ function withEndingSetting(
 function explainGap(run: GroupRun, gap: Gap): WrittenExplanation | undefined {
   if (hasRule(run.trace, gap.startRow, NO_COORDINATOR)) return explainWaitEnd(eventFactsOf(run, gap.startRow))
   if (gap.endRow < 0) return findExplanation(openGaps, { ...run, gap })
-  const facts = waitFactsOf(run, decidingRowOf(run.trace, gap), gap.from)
+  const facts = waitFactsOf(run, findEventDecidingGap(run.trace, gap), gap.from)
   const ofStop = gap === run.longestStop ? consumersWaitForEachOther(facts) : undefined
   return withEndingSetting(ofStop ?? explainWaitEnd(facts), facts)
 }
@@ -74,7 +74,7 @@ const timeoutsCauseRebalances: GroupEntry = (run) =>
 const rebalancesKeepGroupBehind: GroupEntry = (run) => (keepsRebalancing(run) ? timeoutRemovesConsumer(run) : undefined)
 
 const gapLeavesLag: GroupEntry = (run) => {
-  const gap = gapBehindLagOf(run)
+  const gap = findGapBehindLag(run)
   const explanation = gap && explainGap(run, gap)
   return explanation && { ...explanation, endedBy: undefined }
 }

@@ -59,7 +59,7 @@ const readLagSamples = (trace: Trace): readonly number[] => (trace.series as Gro
 /** Returns whether the records of the busiest consumer arrive faster than it processes them. */
 export function isOverloaded(world: GroupWorld): boolean {
   const { partitions, timePerRecord, recordEvery, latency, config, consumers } = world
-  const consumerCount = workingConsumers(world)
+  const consumerCount = countWorkingConsumers(world)
   if (consumerCount <= 0) return false
   // Assignors balance within 1 partition.
   const mostPartitions = Math.ceil(partitions / consumerCount)
@@ -72,7 +72,7 @@ export function isOverloaded(world: GroupWorld): boolean {
 const NON_STOPPING_FAULTS = ['start', 'slow link', 'move coordinator']
 
 /** Returns the number of consumers that no fault stops for good. */
-export function workingConsumers({ consumers, faults }: GroupWorld): number {
+export function countWorkingConsumers({ consumers, faults }: GroupWorld): number {
   const finalStops = faults.filter(({ kind, until }) => until === Infinity && !NON_STOPPING_FAULTS.includes(kind))
   const stoppedConsumers = new Set(finalStops.map(({ consumer }) => consumer))
   return consumers.length - stoppedConsumers.size
@@ -135,7 +135,7 @@ export function caughtUpAt({ trace, world }: GroupRun): number | undefined {
  * Returns the gap, which is a time in which partitions are unread, that explains the lag at the end. With a backlog,
  * more than half as many records as that lag must arrive during the gap.
  */
-export function gapBehindLagOf({ world, lag, longestGap }: GroupRun): Gap | undefined {
+export function findGapBehindLag({ world, lag, longestGap }: GroupRun): Gap | undefined {
   if (!longestGap || world.backlog === 0) return longestGap
   const recordsInGap = ((longestGap.to - longestGap.from) * world.partitions) / world.recordEvery
   return recordsInGap > lag / 2 ? longestGap : undefined

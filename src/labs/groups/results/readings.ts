@@ -19,7 +19,7 @@ import type { GroupWordingId } from '../wordings.ts'
 import type { GroupRun } from './groupRun.ts'
 import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
 import type { Gap } from './metrics.ts'
-import { decidingRowOf } from './waits.ts'
+import { findEventDecidingGap } from './waits.ts'
 
 type GroupReading = Reading<GroupWordingId>
 
@@ -78,7 +78,7 @@ function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: Grou
   return {
     value: lengthOf(longestGap),
     atLeast: outlastsRun,
-    row: decidingRowOf(trace, longestGap),
+    row: findEventDecidingGap(trace, longestGap),
     // If the lag keeps growing, that reading is the failure.
     severity: outlastsRun && lagGrowth.value === 0 ? 'failure' : 'problem',
     outcome: partitions,

@@ -26,10 +26,17 @@ import { needsSeveralBatches } from '../explanations/timeouts.ts'
 import { explainWaitEnd, waitsForBatch } from '../explanations/waits.ts'
 import type { GroupMeasure } from '../measures.ts'
 import { areRebalancesFromTimeouts, usualTimeoutOf } from './groupRun.ts'
-import { caughtUpAt, gapBehindLagOf, isOverloaded, keepsRebalancing, usualLagOf, workingConsumers } from './lag.ts'
+import {
+  caughtUpAt,
+  countWorkingConsumers,
+  findGapBehindLag,
+  isOverloaded,
+  keepsRebalancing,
+  usualLagOf,
+} from './lag.ts'
 import type { Gap } from './metrics.ts'
 import { type VariantRun, variantRun } from './variantRun.ts'
-import { decidingRowOf } from './waits.ts'
+import { findEventDecidingGap } from './waits.ts'
 
 /** The fields of a statement, other than its text. */
 type Suspicion = Partial<Pick<Statement, 'suspects' | 'about' | 'namesFault'>>
@@ -71,13 +78,13 @@ function lagReason(run: VariantRun): Reason {
 
 /** More consumers than partitions do not read faster. */
 const loadSuspects = ({ world }: VariantRun): string[] => [
-  ...(workingConsumers(world) < world.partitions ? ['nodes'] : []),
+  ...(countWorkingConsumers(world) < world.partitions ? ['nodes'] : []),
   ...['timePerRecord', 'recordEvery', 'rate'],
 ]
 
 /** The group can keep up, but the run ends with a lag. */
 function remainingLagReason(run: VariantRun): Reason {
-  const gap = gapBehindLagOf(run)
+  const gap = findGapBehindLag(run)
   if (gap) return gapReason(run, gap)
   const explanation = records.backlogRemains(run) ?? { text: `${describeProgress(run)}.` }
   return { explanation, suspects: ['backlog', ...loadSuspects(run)] }
@@ -92,7 +99,7 @@ function gapReason(run: VariantRun, gap: Gap): Reason {
   if (rejected !== undefined)
     return { row: rejected, explanation: open.coordinatorRejectsJoin(run), suspects: [keys.sessionTimeout] }
   if (hasRule(trace, gap.startRow, rule.NO_COORDINATOR)) return waitReason(eventFactsOf(run, gap.startRow))
-  const row = decidingRowOf(trace, gap)
+  const row = findEventDecidingGap(trace, gap)
   if (gap.endRow < 0) return { row, ...openGapReason(run, gap) }
   if (kindOf(trace, row) !== FAULT) return waitReason(eventFactsOf(run, row, gap.from))
   // The chain of causes ends at a fault within the gap, so it does not tell why the gap started.
@@ -163,7 +170,7 @@ function stopReason(run: VariantRun): Reason {
     const suspects = world.config.protocol === 'eager' ? [] : [keys.assignor, keys.protocol]
     return { explanation: consumersKeepReading(run), suspects }
   }
-  const row = decidingRowOf(trace, longestStop)
+  const row = findEventDecidingGap(trace, longestStop)
   if (!hasRule(trace, row, rule.PROCESSING)) return gapReason(run, longestStop)
   return {
     row,

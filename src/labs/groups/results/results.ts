@@ -8,7 +8,7 @@ import { fieldOf } from '../../../base/core/trace/trace.ts'
 import { unreadTimeOf } from './amounts.ts'
 import { describeProgress } from './reason.ts'
 import type { VariantRun } from './variantRun.ts'
-import { decidingRowOf } from './waits.ts'
+import { findEventDecidingGap } from './waits.ts'
 
 export function fullResult(run: VariantRun): VariantResult {
   const { trace, longestGap: gap, failedCommits, skips } = run
@@ -16,7 +16,7 @@ export function fullResult(run: VariantRun): VariantResult {
   return {
     headline: unreadTimeOf(run),
     of: gap?.endRow === -1 ? 'unread when the run ends' : 'unread',
-    row: gap ? decidingRowOf(trace, gap) : -1,
+    row: gap ? findEventDecidingGap(trace, gap) : -1,
     facts: [
       [describeProgress(run)],
       failedCommits.length > 0

@@ -70,7 +70,7 @@ export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wa
 }
 
 /** Returns the event whose rule decides most of a gap. For a gap that does not end, it is the event that starts it. */
-export function decidingRowOf(trace: Trace, gap: Gap): EventIndex {
+export function findEventDecidingGap(trace: Trace, gap: Gap): EventIndex {
   const largestShare = sharesOf(splitGap(trace, gap)).at(0)
   return largestShare?.row ?? gap.startRow
 }

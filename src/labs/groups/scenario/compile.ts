@@ -7,7 +7,7 @@ import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, type World } from '../../../base/scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { GroupFault, GroupWorld } from '../../../simulation/group/input/world.ts'
-import { compileMembers, groupFaultOf, joinedPollsOf } from '../../shared/group/scenario/compile.ts'
+import { compileGroupFault, compileMembers, countJoinedPolls } from '../../shared/group/scenario/compile.ts'
 import { groupFields, groupOf } from './types.ts'
 
 /** At a high rate, the records of this many ms reach a consumer together, as they do in the response to a fetch. */
@@ -29,7 +29,7 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
     faults: faultsOf(scenario, world),
     ...members,
     // A commit after each record takes a round trip, which a joined poll would leave out.
-    joinedPolls: members.consumers[0].commitsSync ? 1 : joinedPollsOf(members.behavior, timePerRecord),
+    joinedPolls: members.consumers[0].commitsSync ? 1 : countJoinedPolls(members.behavior, timePerRecord),
     partitions,
     recordEvery,
     recordsAtOnce: groupOf(scenario).rate === undefined ? 1 : Math.ceil(ARRIVAL_MS / recordEvery),
@@ -42,7 +42,7 @@ const faultsOf = (scenario: Scenario, { faults, nodes }: World): readonly GroupF
   faults
     .flatMap((fault, index) =>
       fault.on && fault.node < nodes.length
-        ? faultPartsOf(scenario, fault).map((part) => groupFaultOf(part, index))
+        ? faultPartsOf(scenario, fault).map((part) => compileGroupFault(part, index))
         : [],
     )
     .sort((a, b) => a.at - b.at)

@@ -17,13 +17,13 @@ import {
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
-import { expiredTimerOf, isReceivedMessage, nodeOf, shortenedBy } from '../trace/rows.ts'
-import { checkQuorumFailureOf } from './checkQuorum.ts'
+import { findExpiredStateTimer, findShorteningEndEpoch, isReceivedMessage, nodeOf } from '../trace/rows.ts'
+import { explainCheckQuorumExpiry } from './checkQuorum.ts'
 import { contributingReasons } from './circumstances.ts'
 import { eventLink } from './eventLink.ts'
-import { faultOfLoss } from './faultEffect.ts'
+import { findFaultOfLoss } from './faultEffect.ts'
 import { errorOf, sentRowOf } from './messageSentences.ts'
-import { lastLoss, resetBlockerOf, stateEndedBy } from './missingReset.ts'
+import { findLastLossOrOutage, findResetBlocker, stateEndedBy } from './missingReset.ts'
 
 /** A longer chain is cut here and ends with its root cause. */
 const MAX_CHAIN_LENGTH = 40
@@ -103,15 +103,15 @@ function causeOfTransition(trace: Trace, row: number, world: QuorumWorld): numbe
   if (armedBy < 0) return previousStateRow(trace, row) ?? causeOf(trace, row)
   switch (kindOf(trace, armedBy)) {
     case kind.FETCH_TIMER: {
-      const end = shortenedBy(trace, row)
-      return end >= 0 ? end : orStart(trace, resetBlockerOf(trace, row))
+      const end = findShorteningEndEpoch(trace, row)
+      return end >= 0 ? end : orStart(trace, findResetBlocker(trace, row))
     }
     case kind.QUORUM_TIMER:
-      return orStart(trace, checkQuorumFailureOf(trace, row, world).lost)
+      return orStart(trace, explainCheckQuorumExpiry(trace, row, world).lost)
     default: {
       // Prefer the loss that kept the node from reaching a leader or a majority. Otherwise, use the state that set the
       // timer.
-      const lost = lastLoss(trace, row, armedBy)
+      const lost = findLastLossOrOutage(trace, row, armedBy)
       if (lost >= 0) return lost
       return causeOf(trace, armedBy) >= 0 ? causeOf(trace, armedBy) : causeOf(trace, row)
     }
@@ -120,7 +120,7 @@ function causeOfTransition(trace: Trace, row: number, world: QuorumWorld): numbe
 
 /** The row of the previous state, for a timer that expired in the same step that set it. */
 function previousStateRow(trace: Trace, row: number): number | undefined {
-  return expiredTimerOf(trace, row) === undefined ? undefined : stateEndedBy(trace, row)?.row
+  return findExpiredStateTimer(trace, row) === undefined ? undefined : stateEndedBy(trace, row)?.row
 }
 
 const startOf = (trace: Trace): number => (kindOf(trace, 0) === RUN ? 0 : -1)
@@ -128,7 +128,7 @@ const orStart = (trace: Trace, row: number): number => (row >= 0 ? row : startOf
 
 /** Attributes a lost message to its fault, if there is one. */
 function causeOfLoss(trace: Trace, row: number): number {
-  const fault = faultOfLoss(trace, row)
+  const fault = findFaultOfLoss(trace, row)
   return fault >= 0 ? fault : causeOf(trace, row)
 }
 

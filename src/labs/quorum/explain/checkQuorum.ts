@@ -45,7 +45,7 @@ export type CheckQuorumFailure = {
 const countedRequests: readonly Word[] = ['Fetch', 'UpdateRaftVoter']
 
 /** Returns which voters had fetched and which had not. `expiryEvent` is the event at which the leader resigned. */
-export function checkQuorumFailureOf(
+export function explainCheckQuorumExpiry(
   trace: Trace,
   expiryEvent: EventIndex,
   { voters }: QuorumWorld,

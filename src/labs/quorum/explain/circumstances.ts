@@ -20,7 +20,7 @@ import { MISSED, SENT, SPIN } from '../../../simulation/quorum/trace/events.ts'
 import { describeElectionReason, electionsOf } from '../results/elections.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import {
-  expiredTimerOf,
+  findExpiredStateTimer,
   isFetchTimeout,
   isReceivedMessage,
   nodeNames,
@@ -28,12 +28,12 @@ import {
   raftNodeName,
 } from '../trace/rows.ts'
 import { busyLoopOf } from './busyLoop.ts'
-import { checkQuorumFailureOf, type MissingVoter } from './checkQuorum.ts'
+import { explainCheckQuorumExpiry, type MissingVoter } from './checkQuorum.ts'
 import { epochOriginOf } from './epochOrigin.ts'
 import { eventLink } from './eventLink.ts'
-import { faultOfLoss } from './faultEffect.ts'
-import { heldSlot } from './heldRequestSlot.ts'
-import { resetBlockerOf } from './missingReset.ts'
+import { findFaultOfLoss } from './faultEffect.ts'
+import { findHeldRequestSlot } from './heldRequestSlot.ts'
+import { findResetBlocker } from './missingReset.ts'
 
 const linkAt = (
   trace: Trace,
@@ -71,9 +71,9 @@ export function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
 
 /** Lists which voters did and did not fetch before the check-quorum timer expired. */
 function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): CauseLink[] {
-  const armedBy = expiredTimerOf(trace, row) === 'check-quorum' ? armedByOf(trace, row) : -1
+  const armedBy = findExpiredStateTimer(trace, row) === 'check-quorum' ? armedByOf(trace, row) : -1
   if (armedBy < 0) return []
-  const { needed, came, missed } = checkQuorumFailureOf(trace, row, world)
+  const { needed, came, missed } = explainCheckQuorumExpiry(trace, row, world)
   const name = subjectAt(trace, row).name
   const fetching = came.length > 0 ? `one only from ${nodeNames(trace, came)}` : 'none'
   const description = [`${name} needs a Fetch from ${formatCount(needed, 'other voter')}, but gets ${fetching}.`]
@@ -104,7 +104,7 @@ function missingVoterReasons(trace: Trace, row: number, { node, heard, lost }: M
     return [linkAt(trace, state.row, { description, details, owner: 'client', source: 'KafkaRaftClient.poll' })]
   }
   const description = [`${voter}’s ${numberedMessage(trace, lost)}${describeMissingFetch(trace, lost, leader)}.`]
-  const fault = faultOfLoss(trace, lost)
+  const fault = findFaultOfLoss(trace, lost)
   return [
     linkAt(trace, lost, { description, details, owner: 'world', source: 'the scenario' }),
     ...(fault >= 0 ? [eventLink(trace, fault)] : []),
@@ -153,7 +153,7 @@ function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): Ca
 /** Explains that the in-flight Fetch held the request slot, so no retry was sent before the fetch timer expired. */
 function slotReason(trace: Trace, row: number, { config, behavior }: QuorumWorld): CauseLink[] {
   if (!isFetchTimeout(trace, row)) return []
-  const held = heldSlot(trace, config, row, resetBlockerOf(trace, row))
+  const held = findHeldRequestSlot(trace, config, row, findResetBlocker(trace, row))
   if (!held || held.row < 0) return []
   const { name } = subjectAt(trace, row)
   const request = numberedMessage(trace, held.row)

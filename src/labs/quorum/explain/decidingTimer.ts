@@ -23,7 +23,14 @@ import { settingCode } from '../../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import * as rule from '../../../simulation/quorum/trace/rules.ts'
-import { expiredTimerOf, messageName, nodeOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
+import {
+  findExpiredStateTimer,
+  findShorteningEndEpoch,
+  messageName,
+  nodeOf,
+  raftNodeName,
+  type StateTimer,
+} from '../trace/rows.ts'
 import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import { nextCause } from './causes.ts'
 import { epochOriginOf } from './epochOrigin.ts'
@@ -56,7 +63,7 @@ function precedingCause(trace: Trace, row: number, world: QuorumWorld): number {
  * timeout rule.
  */
 export const displayedRule = (trace: Trace, row: number): Rule =>
-  kindOf(trace, row) === kind.ROLE && shortenedBy(trace, row) >= 0
+  kindOf(trace, row) === kind.ROLE && findShorteningEndEpoch(trace, row) >= 0
     ? ruleByNumber(rule.FETCH_TIMER_SHORTENED)
     : ruleOf(trace, row)
 
@@ -94,9 +101,9 @@ function timerDecision(trace: Trace, row: number, world: QuorumWorld): DecidingF
         return endQuorumEpochDecision(trace, nodeOf(trace, row), causeOf(trace, row), world)
       return { owner: by.owner, rule: by }
     case kind.ROLE: {
-      const end = shortenedBy(trace, row)
+      const end = findShorteningEndEpoch(trace, row)
       if (end >= 0) return endQuorumEpochDecision(trace, nodeOf(trace, row), end, world)
-      const timer = expiredTimerOf(trace, row)
+      const timer = findExpiredStateTimer(trace, row)
       return timer === undefined
         ? undefined
         : { owner: 'setting', rule: by.setting === undefined ? expiryRules[timer] : by }
@@ -185,7 +192,7 @@ function describeExpiry(trace: Trace, row: number): RichText {
 }
 
 function expiryText(trace: Trace, row: number): string {
-  const timer = kindOf(trace, row) === kind.ROLE ? expiredTimerOf(trace, row) : undefined
+  const timer = kindOf(trace, row) === kind.ROLE ? findExpiredStateTimer(trace, row) : undefined
   if (timer) return `${timer === 'check-quorum' ? 'check-quorum timer' : timer} expired`
   if (kindOf(trace, row) === kind.SENT) return `${messageName(trace, row)} was due`
   return otherExpiries.get(kindOf(trace, row)) ?? 'request timed out'

@@ -24,7 +24,7 @@ import { faultTargetOf } from '../../../simulation/quorum/trace/faultTarget.ts'
 import { isLostOnCutLink, nodeOf } from '../trace/rows.ts'
 
 /** Returns the FAULT event that has dropped the message of this event, or `NO_EVENT` if there is none. */
-export function faultOfLoss(trace: Trace, event: EventIndex): EventIndex {
+export function findFaultOfLoss(trace: Trace, event: EventIndex): EventIndex {
   if (kindOf(trace, event) !== MISSED) return NO_EVENT
   const recordedFault = armedByOf(trace, event)
   if (!hasKind(trace, recordedFault, FAULT)) return NO_EVENT
@@ -38,7 +38,7 @@ export function faultOfLoss(trace: Trace, event: EventIndex): EventIndex {
 
 /** Returns whether a fault drops just this one message, and not all on its link. */
 export function isSingleLoss(trace: Trace, event: EventIndex): boolean {
-  const faultEvent = faultOfLoss(trace, event)
+  const faultEvent = findFaultOfLoss(trace, event)
   return faultEvent !== NO_EVENT && wordAt(trace, faultEvent, 'what') === 'lose message'
 }
 
@@ -61,7 +61,7 @@ function isEffectOfFault(trace: Trace, event: EventIndex, faultEvent: EventIndex
   // These only mark the start and the end of a fault.
   if (eventKind === FAULT || eventKind === HEALED) return false
   if (causeOf(trace, event) === faultEvent) return true
-  if (eventKind === MISSED) return faultOfLoss(trace, event) === faultEvent
+  if (eventKind === MISSED) return findFaultOfLoss(trace, event) === faultEvent
   return armedByOf(trace, event) === faultEvent
 }
 

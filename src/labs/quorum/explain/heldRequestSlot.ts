@@ -13,7 +13,7 @@ export type HeldSlot = { readonly row: number; readonly until: number }
  * undefined if the follower retried or the timeout had another cause. `fired` is the row at which the fetch timer
  * expired.
  */
-export function heldSlot(
+export function findHeldRequestSlot(
   trace: Trace,
   { requestTimeout }: QuorumConfig,
   fired: number,

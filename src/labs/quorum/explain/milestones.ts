@@ -27,7 +27,7 @@ import { losingCandidatesOf } from '../results/elections.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import { nodeOf, raftNodeName } from '../trace/rows.ts'
 import { isSingleLoss } from './faultEffect.ts'
-import { resetBlockerOf } from './missingReset.ts'
+import { findResetBlocker } from './missingReset.ts'
 
 /** Returns how a story can tell an event, or undefined if the event is routine. */
 export function milestoneOf(trace: Trace, event: EventIndex): LabMilestone | undefined {
@@ -80,7 +80,7 @@ function describeWaitingFetch(trace: Trace, event: EventIndex): LabMilestone | u
 /** Returns the events that have kept a fetch timer from its reset, so that it expired. */
 const collectResetBlockers = memoize((trace: Trace): ReadonlySet<EventIndex> => {
   const expiryEvents = rowsOfKind(trace, ROLE).filter((event) => hasRule(trace, event, FETCH_TIMED_OUT))
-  return new Set(expiryEvents.map((event) => resetBlockerOf(trace, event)))
+  return new Set(expiryEvents.map((event) => findResetBlocker(trace, event)))
 })
 
 /** Returns the milestone of a ROLE event, at which a node goes from one state to another. */

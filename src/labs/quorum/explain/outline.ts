@@ -24,12 +24,12 @@ import { HAPPENED, PARKED, ROLE } from '../../../simulation/quorum/trace/events.
 import { CHECK_QUORUM_EXPIRED, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import { tellRepeats } from '../announcements/story.ts'
 import {
-  campaignStartOf,
   type Election,
   electionsOf,
-  electionTimeoutBefore,
   failedPreVotes,
   fetchTimeouts,
+  findCampaignStart,
+  findElectionTimeoutBefore,
   losingCandidatesOf,
 } from '../results/elections.ts'
 import { quorumHistory, type StateInterval } from '../results/history.ts'
@@ -37,13 +37,13 @@ import { majorityAt } from '../results/waits.ts'
 import {
   endsWithoutLeader,
   isConnectedToMajority,
+  listLeaderlessGaps,
   unavailableLeaders,
-  withoutWorkingLeader,
 } from '../results/workingLeader.ts'
-import { expiredTimerOf, isFetchTimeout, raftNodeName, shortenedBy } from '../trace/rows.ts'
+import { findExpiredStateTimer, findShorteningEndEpoch, isFetchTimeout, raftNodeName } from '../trace/rows.ts'
 import { isSingleLoss } from './faultEffect.ts'
 import { describeSplitVote } from './milestones.ts'
-import { resetBlockerOf } from './missingReset.ts'
+import { findResetBlocker } from './missingReset.ts'
 
 /**
  * Returns the steps that explain a measure, in order. Returns undefined if the measure has no such story, or if nothing
@@ -66,7 +66,7 @@ function tellElectionCount(trace: Trace, world: QuorumWorld): OutlineStep[] | un
 }
 
 function tellTimeWithoutLeader(trace: Trace, world: QuorumWorld): OutlineStep[] | undefined {
-  const lastGap = withoutWorkingLeader(trace, world).at(-1)
+  const lastGap = listLeaderlessGaps(trace, world).at(-1)
   if (!lastGap) return undefined
   const staysWithoutLeader = endsWithoutLeader(trace, world)
 
@@ -136,7 +136,7 @@ function tellTimeouts(trace: Trace): OutlineStep[] {
 }
 
 function tellFailedPreVote(trace: Trace, { row, node, role, leader }: StateInterval): OutlineStep {
-  if (role !== 'Follower' || expiredTimerOf(trace, row) !== undefined) return { row }
+  if (role !== 'Follower' || findExpiredStateTimer(trace, row) !== undefined) return { row }
   const text = `${raftNodeName(trace, node)} does not win the pre-vote, and follows ${raftNodeName(trace, leader)} again.`
   return { row, text }
 }
@@ -152,7 +152,7 @@ function tellResignation(trace: Trace, { row, node }: Pick<StateInterval, 'row' 
 function tellTimeout(trace: Trace, expiryEvent: EventIndex): OutlineStep[] {
   const timeoutStep = { row: expiryEvent }
   if (!isFetchTimeout(trace, expiryEvent)) return [timeoutStep]
-  const blockingEvent = resetBlockerOf(trace, expiryEvent)
+  const blockingEvent = findResetBlocker(trace, expiryEvent)
   if (blockingEvent === NO_EVENT) return [timeoutStep]
   const isWorthTelling = hasKind(trace, blockingEvent, PARKED) || isSingleLoss(trace, blockingEvent)
   return isWorthTelling ? [{ row: blockingEvent, isMinor: true }, timeoutStep] : [timeoutStep]
@@ -255,12 +255,12 @@ function tellSplitVote(trace: Trace, world: QuorumWorld, election: Election): Ou
 
 /** Returns what makes the winner ask for votes: the leader's resignation, or a timeout after a failed election. */
 function tellCampaignStart(trace: Trace, winner: StateInterval, failedElections: number): OutlineStep | undefined {
-  const campaignStart = campaignStartOf(winner)
+  const campaignStart = findCampaignStart(winner)
   const { row, node } = campaignStart
-  if (shortenedBy(trace, row) !== NO_EVENT)
+  if (findShorteningEndEpoch(trace, row) !== NO_EVENT)
     return { row, text: `${raftNodeName(trace, node)} has learned of the resignation, and asks for votes.` }
   if (failedElections === 0) return undefined
-  const timeoutEvent = electionTimeoutBefore(trace, campaignStart)
+  const timeoutEvent = findElectionTimeoutBefore(trace, campaignStart)
   return { row: timeoutEvent === NO_EVENT ? row : timeoutEvent }
 }
 

@@ -25,14 +25,14 @@ import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { type AffectedLinks, faultTargetOf, type LinkDirection } from '../../../simulation/quorum/trace/faultTarget.ts'
 import { VOTE_STORED } from '../../../simulation/quorum/trace/rules.ts'
 import {
-  expiredTimerOf,
+  findExpiredStateTimer,
+  findShorteningEndEpoch,
   isReceivedMessage,
   isShortened,
   messageName,
   numberedMessage,
   type QuorumEventText,
   raftNodeName,
-  shortenedBy,
 } from '../trace/rows.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
@@ -74,9 +74,9 @@ function describeExpiredTimer(trace: Trace, row: number): QuorumEventText | unde
   const name = subjectName(trace, row)
   const length = formatMillis(armedBy < 0 ? 0 : timeOfRow(trace, row) - timeOfRow(trace, armedBy))
   const becomes = `becomes ${newStateText(trace, row)}`
-  switch (expiredTimerOf(trace, row)) {
+  switch (findExpiredStateTimer(trace, row)) {
     case 'fetch timer':
-      return shortenedBy(trace, row) >= 0
+      return findShorteningEndEpoch(trace, row) >= 0
         ? [`${name} ${becomes} because EndQuorumEpoch shortened its fetch timer.`]
         : [`${name} has no successful Fetch for ${length} and ${becomes}.`, '', `The limit is ${FETCH}.`]
     case 'election timer':

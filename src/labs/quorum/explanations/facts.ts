@@ -6,7 +6,7 @@ import type { QuorumConfig, QuorumWorld } from '../../../simulation/quorum/input
 import { type Election, electionsOf, fetchTimeouts } from '../results/elections.ts'
 import { type QuorumHistory, quorumHistory, type RunInterval, type StateInterval } from '../results/history.ts'
 import { quorumWorldOf } from '../results/variantWorlds.ts'
-import { withoutWorkingLeader } from '../results/workingLeader.ts'
+import { listLeaderlessGaps } from '../results/workingLeader.ts'
 import { raftNodeName } from '../trace/rows.ts'
 import { findLeaderLoss, type LeaderLoss } from './leaderLoss.ts'
 import { findSlowFetch, type SlowFetch } from './slowFetch.ts'
@@ -41,7 +41,7 @@ export function factsOf({ trace, scenario, measure, readings }: DrawnRun): Facts
     hasPreVote: world.behavior.preVote === 'asked',
     elections: electionsOf(trace, world),
     timeouts: fetchTimeouts(trace),
-    gaps: withoutWorkingLeader(trace, world),
+    gaps: listLeaderlessGaps(trace, world),
     loss: findLeaderLoss(trace, world),
     slowFetch: findSlowFetch(trace, world),
     nameOf: (node) => raftNodeName(trace, node),

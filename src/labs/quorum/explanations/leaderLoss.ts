@@ -10,10 +10,10 @@ import { type Election, electionsOf, fetchTimeouts } from '../results/elections.
 import { leadershipsOf, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
 import { majorityAt } from '../results/waits.ts'
 import {
+  listLeaderlessGaps,
   type UnavailableLeader,
   unavailabilityReason,
   unavailableLeaders,
-  withoutWorkingLeader,
 } from '../results/workingLeader.ts'
 
 type LossStart = {
@@ -57,7 +57,7 @@ export function findLeaderLoss(trace: Trace, world: QuorumWorld): LeaderLoss | u
 function findLongestLoss(trace: Trace, world: QuorumWorld): LossStart | undefined {
   const leaderships = leadershipsOf(quorumHistory(trace))
   let longest: LossStart | undefined
-  for (const gap of withoutWorkingLeader(trace, world)) {
+  for (const gap of listLeaderlessGaps(trace, world)) {
     if (longest && lengthOf(gap) <= lengthOf(longest.gap)) continue
     const leadership = leaderships[countUpTo(leaderships, gap.from, ({ at }) => at) - 1]
     const how = leadership && findFaultOf(trace, world, leadership, gap.from)

@@ -10,8 +10,8 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { hasKind, NO_EVENT, wordAt } from '../../../base/core/trace/trace.ts'
 import { MISSED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { isSingleLoss } from '../explain/faultEffect.ts'
-import { heldSlot } from '../explain/heldRequestSlot.ts'
-import { resetBlockerOf } from '../explain/missingReset.ts'
+import { findHeldRequestSlot } from '../explain/heldRequestSlot.ts'
+import { findResetBlocker } from '../explain/missingReset.ts'
 import type { StateInterval } from '../results/history.ts'
 import { areLinked } from '../results/workingLeader.ts'
 import { isLostOnCutLink } from '../trace/rows.ts'
@@ -79,7 +79,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
     return { text: `${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`, timers }
 
   // This is the last event that kept the follower from resetting its timer, such as a lost message.
-  const blockingEvent = resetBlockerOf(trace, timeout.row)
+  const blockingEvent = findResetBlocker(trace, timeout.row)
   if (hasKind(trace, blockingEvent, MISSED) && isLostOnCutLink(trace, blockingEvent)) {
     const text = `${name}’s link works again, but no retry of its Fetch succeeds within the fetch timeout of ${limit}.`
     return { text, timers }
@@ -87,7 +87,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
 
   // A lost Fetch still counts as in flight, which keeps the follower from sending the next one.
   const losesOneMessage = blockingEvent !== NO_EVENT && isSingleLoss(trace, blockingEvent)
-  const stuckFetch = losesOneMessage ? heldSlot(trace, config, timeout.row, blockingEvent) : undefined
+  const stuckFetch = losesOneMessage ? findHeldRequestSlot(trace, config, timeout.row, blockingEvent) : undefined
   if (!stuckFetch) return { text: describeMissingResponse(name, config), timers }
   if (stuckFetch.until >= timeout.at) return { text: describeLateRetry(name, config), timers: ['fetch', 'request'] }
   if (world.behavior.requestSlots === 'by id') {

@@ -13,9 +13,9 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { hasRule, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
-import { campaignStartOf, electionTimeoutBefore, losingCandidatesOf } from '../results/elections.ts'
+import { findCampaignStart, findElectionTimeoutBefore, losingCandidatesOf } from '../results/elections.ts'
 import { areLinked, isConnectedToMajority } from '../results/workingLeader.ts'
-import { shortenedBy } from '../trace/rows.ts'
+import { findShorteningEndEpoch } from '../trace/rows.ts'
 import type { Entry, Facts } from './facts.ts'
 import type { LeaderLoss } from './leaderLoss.ts'
 import { describeSlowFetch } from './mechanisms.ts'
@@ -40,7 +40,7 @@ export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
   if (!successor) return { text: `${name} resigns, and the run ends before a successor has won an election.` }
 
   const successorName = nameOf(successor.node)
-  const reactsToResignation = shortenedBy(trace, campaignStartOf(successor).row) !== NO_EVENT
+  const reactsToResignation = findShorteningEndEpoch(trace, findCampaignStart(successor).row) !== NO_EVENT
   if (failedElections.length > 0 || !reactsToResignation) {
     const text = `${name} resigns, but its successor does not win at once. So the voters elect ${successorName} only in a later attempt.`
     return { text }
@@ -186,7 +186,7 @@ function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: Lea
 
   const isSplit = losingCandidatesOf(trace, failures[0].epoch).length > 1
   if (!isSplit) return { text: `The first election fails, and ${winner} wins the second.` }
-  const waitsForTimeout = electionTimeoutBefore(trace, campaignStartOf(won)) !== NO_EVENT
+  const waitsForTimeout = findElectionTimeoutBefore(trace, findCampaignStart(won)) !== NO_EVENT
   if (waitsForTimeout) return { text: 'The vote is split, which adds an election timeout.', timers: ['election'] }
   return { text: `The vote is split, so ${winner} wins only the second election.` }
 }

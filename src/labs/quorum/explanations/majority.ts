@@ -10,7 +10,7 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { leadershipsOf } from '../results/history.ts'
 import { majorityAt } from '../results/waits.ts'
 import { countReachableVoters } from '../results/workingLeader.ts'
-import { expiredTimerOf } from '../trace/rows.ts'
+import { findExpiredStateTimer } from '../trace/rows.ts'
 import type { Entry } from './facts.ts'
 import { faultTimesOf } from './leaderLoss.ts'
 import { describeMissingMajority, majorityOf, ONLY_VOTER } from './mechanisms.ts'
@@ -46,7 +46,7 @@ export const majorityIsGone: Entry = (facts) => {
     return { text: `${nameOf(lastWinner.node)} still wins an election, but then loses its majority. ${shortage}` }
 
   const resignation = history.states.find(
-    ({ at, row }) => at >= lastGap.from && expiredTimerOf(trace, row) === 'check-quorum',
+    ({ at, row }) => at >= lastGap.from && findExpiredStateTimer(trace, row) === 'check-quorum',
   )
   if (!resignation) return { text: `${shortage} So nothing can be committed, and no timeout can change that.` }
   return {

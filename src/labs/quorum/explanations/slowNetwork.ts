@@ -8,7 +8,7 @@
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { roundTripAt } from '../results/formula.ts'
-import { expiredTimerOf } from '../trace/rows.ts'
+import { findExpiredStateTimer } from '../trace/rows.ts'
 import type { Entry, Facts } from './facts.ts'
 import {
   describeIdleFetch,
@@ -24,7 +24,7 @@ export const votesAreTooSlow: Entry = (facts) => {
   const { trace, history, config, elections, gaps, slowFetch, hasPreVote } = facts
   const endsWithoutLeader = gaps.at(-1)?.to === trace.until
   if (!endsWithoutLeader || elections.some(({ won }) => won)) return undefined
-  const hasElectionTimeout = history.states.some(({ row }) => expiredTimerOf(trace, row) === 'election timer')
+  const hasElectionTimeout = history.states.some(({ row }) => findExpiredStateTimer(trace, row) === 'election timer')
   const roundTripMs = findShortestRoundTripMs(facts)
   if (!hasElectionTimeout || roundTripMs < config.electionTimeout) return undefined
 

@@ -1,6 +1,6 @@
 // Shortens the list of periods of a long run.
 
-import { foldRoutine, usedBy } from '../../../base/core/routinePeriods.ts'
+import { foldRoutine, periodLengthMs } from '../../../base/core/routinePeriods.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
@@ -19,6 +19,10 @@ export function foldPeriods(periods: readonly TimerPeriod[], trace: Trace, world
   return foldRoutine(periods, ['begin-epoch'], (period) => {
     const { timer, end, endRow } = period
     if (timer === 'fetch' && (isShort || endRow === marginRow)) return false
-    return timer === 'fetch-wait' || (timer === 'request' && end === 'stopped' && usedBy(period) <= cycle) || undefined
+    return (
+      timer === 'fetch-wait' ||
+      (timer === 'request' && end === 'stopped' && periodLengthMs(period) <= cycle) ||
+      undefined
+    )
   })
 }

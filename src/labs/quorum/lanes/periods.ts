@@ -17,7 +17,7 @@ import {
 import { isResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import * as rule from '../../../simulation/quorum/trace/rules.ts'
-import { expiredTimerOf, nodeOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
+import { findExpiredStateTimer, findShorteningEndEpoch, nodeOf, raftNodeName, type StateTimer } from '../trace/rows.ts'
 
 const waitsFor = {
   fetch: 'a Fetch response',
@@ -245,8 +245,8 @@ export class PeriodPass {
   /** The timers of the new state follow in later rows. Waiting Fetches do not depend on the state. */
   private changeRole(node: NodeTimers, row: number, why: number): void {
     const { trace } = this
-    const expired = expiredTimerOf(trace, row)
-    const isSuccessor = expired === 'fetch timer' && shortenedBy(trace, row) >= 0
+    const expired = findExpiredStateTimer(trace, row)
+    const isSuccessor = expired === 'fetch timer' && findShorteningEndEpoch(trace, row) >= 0
     if (expired) this.expireStateTimer(node, isSuccessor ? 'successor-backoff' : timerIds[expired], row)
     this.stop([node.ofState, node.beginEpoch], row)
     if (why !== rule.VOTE_STORED || this.world.behavior.votedState === 'its own')

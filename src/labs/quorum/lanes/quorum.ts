@@ -26,7 +26,7 @@ import * as quorumKind from '../../../simulation/quorum/trace/events.ts'
 import { faultTargetOf } from '../../../simulation/quorum/trace/faultTarget.ts'
 import * as rule from '../../../simulation/quorum/trace/rules.ts'
 import type { QuorumAnalysis } from '../results/analysis.ts'
-import { raftNodeName, stopRow } from '../trace/rows.ts'
+import { findLimitEvent, raftNodeName } from '../trace/rows.ts'
 import { type Arrow, hasResultField, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
 import { foldPeriods } from './foldPeriods.ts'
 import { LeaderLane, type LimitStop } from './leader.ts'
@@ -174,7 +174,7 @@ class QuorumLanePass implements RowPass {
   }
 
   private stop(): LimitStop | undefined {
-    const row = stopRow(this.trace)
+    const row = findLimitEvent(this.trace)
     if (row < 0) return undefined
     return {
       to: this.world.until,

@@ -27,7 +27,7 @@ import type { LinkCut, QuorumWorld } from '../../../simulation/quorum/input/worl
 import { FETCH_TIMER, MISSED } from '../../../simulation/quorum/trace/events.ts'
 import { FETCH_TIMER_RESET } from '../../../simulation/quorum/trace/rules.ts'
 import { leadershipsOf, outageAt, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
-import { faultRowAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
+import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
 import { nodeNames, nodeOf, raftNodeName } from '../trace/rows.ts'
 import { roleTones } from './node.ts'
 
@@ -131,7 +131,7 @@ function buildTrack(trace: Trace, labels: Labels, changeTimes: readonly number[]
 /** Returns the event that explains a span: a change of state at its start, or else a fault, or else the earlier change. */
 function findEventOfSpan(trace: Trace, startAt: number, state: StateInterval | undefined): EventIndex {
   if (state?.at === startAt) return state.row
-  const faultEvent = faultRowAt(trace, startAt)
+  const faultEvent = findFaultEventAt(trace, startAt)
   return faultEvent === NO_EVENT && state ? state.row : faultEvent
 }
 

@@ -8,7 +8,13 @@ import { armedByOf, fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../.
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { BACKOFF_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
-import { expiredTimerOf, isFetchTimeout, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
+import {
+  findExpiredStateTimer,
+  findShorteningEndEpoch,
+  isFetchTimeout,
+  raftNodeName,
+  type StateTimer,
+} from '../trace/rows.ts'
 import {
   leadershipsOf,
   outageAt,
@@ -102,9 +108,9 @@ function candidacyTrigger(trace: Trace, run: QuorumHistory, interval: StateInter
 }
 
 function triggerOf(trace: Trace, run: QuorumHistory, { node, row, at }: StateInterval): Trigger | undefined {
-  const by = expiredTimerOf(trace, row)
+  const by = findExpiredStateTimer(trace, row)
   if (by === undefined) return undefined
-  const end = by === 'fetch timer' ? shortenedBy(trace, row) : -1
+  const end = by === 'fetch timer' ? findShorteningEndEpoch(trace, row) : -1
   if (end >= 0) {
     const sender = fieldOf(trace, end, 'from')
     let resigned = stateBefore(run, sender, row)
@@ -119,7 +125,7 @@ function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigge
   const { endRow, node, to } = old
   const resigned = endRow >= 0 && endRow <= fired.row && isResignation(trace, endRow)
   if (!resigned) return fired
-  const isCheck = expiredTimerOf(trace, endRow) === 'check-quorum'
+  const isCheck = findExpiredStateTimer(trace, endRow) === 'check-quorum'
   return { by: isCheck ? 'check-quorum' : 'resignation', node, row: endRow, at: to }
 }
 
@@ -152,7 +158,7 @@ function electionReasonOf(
 /** Why a node that is still running stopped being leader. */
 function stepDownReason(trace: Trace, row: number): ElectionReason {
   if (!isResignation(trace, row)) return 'stepped down'
-  return expiredTimerOf(trace, row) === 'check-quorum' ? 'check-quorum' : 'resigned'
+  return findExpiredStateTimer(trace, row) === 'check-quorum' ? 'check-quorum' : 'resigned'
 }
 
 const statesByEpoch = memoize((trace: Trace) => groupBy(quorumHistory(trace).states, ({ epoch }) => epoch))
@@ -164,15 +170,15 @@ export function losingCandidatesOf(trace: Trace, epoch: number): StateInterval[]
 }
 
 /** Returns the state with which the winner of an election began to ask for pre-votes or votes. */
-export function campaignStartOf(won: StateInterval): StateInterval {
+export function findCampaignStart(won: StateInterval): StateInterval {
   let start = won.before ?? won
   while (start.before?.role === 'Prospective' && start.before.epoch === won.epoch - 1) start = start.before
   return start
 }
 
 /** Returns the row of the election timeout that led to a state, directly or after a backoff. Returns -1 if there is none. */
-export function electionTimeoutBefore(trace: Trace, { row }: StateInterval): number {
-  const timer = expiredTimerOf(trace, row)
+export function findElectionTimeoutBefore(trace: Trace, { row }: StateInterval): number {
+  const timer = findExpiredStateTimer(trace, row)
   if (timer === 'election timer') return row
   const backoff = timer === 'backoff' ? armedByOf(trace, row) : -1
   return backoff >= 0 && hasRule(trace, backoff, BACKOFF_TIMED_OUT) ? backoff : -1
@@ -194,7 +200,7 @@ export const fetchTimeouts = memoize((trace: Trace): readonly StateInterval[] =>
 export const unreplacedResignation = (trace: Trace, world: QuorumWorld): StateInterval | undefined =>
   electionsOf(trace, world).some(({ won }) => won)
     ? undefined
-    : quorumHistory(trace).states.find(({ row }) => expiredTimerOf(trace, row) === 'check-quorum')
+    : quorumHistory(trace).states.find(({ row }) => findExpiredStateTimer(trace, row) === 'check-quorum')
 
 /** Says whether an election was necessary, and why. */
 export function describeElectionReason(trace: Trace, { need, old, isHeard, trigger }: Election): string {

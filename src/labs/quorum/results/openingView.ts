@@ -23,7 +23,7 @@ import { delayedFetchOf } from './delayedFetch.ts'
 import { type Election, electionsOf, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { observerRecovery, quorumHistory } from './history.ts'
 import { quorumMetric } from './metric.ts'
-import { withoutWorkingLeader } from './workingLeader.ts'
+import { listLeaderlessGaps } from './workingLeader.ts'
 
 /** An event and the range around it, in ms. Of several variants, the one with the highest rank decides the view. */
 type Highlight = { readonly rank: number; readonly event: EventIndex; readonly from: number; readonly to: number }
@@ -84,7 +84,7 @@ function highlightUnnecessaryElection(trace: Trace, world: QuorumWorld, election
   }
 
   // If the leader stepped down for an epoch that no node won, the gap matters more than what led to it.
-  const gap = withoutWorkingLeader(trace, world).find(({ from }) => from === oldLeader?.to)
+  const gap = listLeaderlessGaps(trace, world).find(({ from }) => from === oldLeader?.to)
   if (gap) return leaderLost(trigger.row, trigger.at, gap.to)
   return leaderLost(trigger.row, timerStartedAt, findEndOfGap(trace, world, election.at))
 }
@@ -98,7 +98,7 @@ function findRetryOfNextElection(election: Election, elections: readonly Electio
 /** Shows an observer that finds a new leader, or else a leader that is never replaced, or else the first gap. */
 function highlightLostLeader(trace: Trace, world: QuorumWorld): Highlight | undefined {
   // A gap with which the run begins does not count.
-  const gap = withoutWorkingLeader(trace, world).find(({ row }) => row !== NO_EVENT && timeOfRow(trace, row) > 0)
+  const gap = listLeaderlessGaps(trace, world).find(({ row }) => row !== NO_EVENT && timeOfRow(trace, row) > 0)
   const recovery = observerRecovery(trace, world.observers)
   if (gap && recovery && gap.from <= recovery.at) return leaderLost(recovery.row, gap.from, recovery.at)
 
@@ -115,7 +115,7 @@ function highlightLostLeader(trace: Trace, world: QuorumWorld): Highlight | unde
 function highlightFetchTimeout(trace: Trace, world: QuorumWorld): Highlight | undefined {
   const timeout = fetchTimeouts(trace).at(0)
   if (!timeout) return undefined
-  const hasGap = withoutWorkingLeader(trace, world).length > 0
+  const hasGap = listLeaderlessGaps(trace, world).length > 0
   return {
     rank: hasGap ? RANK_LEADER_LOST : RANK_FETCH_TIMEOUT,
     event: timeout.row,
@@ -159,7 +159,7 @@ function findPreviousResetTime(trace: Trace, resetEvent: EventIndex): number {
 
 /** Returns the end of the gap that contains an instant, or the instant itself if the quorum has a working leader then. */
 function findEndOfGap(trace: Trace, world: QuorumWorld, at: number): number {
-  const gap = withoutWorkingLeader(trace, world).find(({ from, to }) => from <= at && at < to)
+  const gap = listLeaderlessGaps(trace, world).find(({ from, to }) => from <= at && at < to)
   return gap?.to ?? at
 }
 

@@ -14,7 +14,7 @@ import { type Election, electionsOf, fetchTimeouts } from './elections.ts'
 import { observerRecovery, outageAt, quorumHistory } from './history.ts'
 import { busyLoopDuration, quorumMetric } from './metric.ts'
 import { healthyTicksOf, isRepeat } from './repeats.ts'
-import { endsWithoutLeader, leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
+import { endsWithoutLeader, leaderlessTime, listLeaderlessGaps } from './workingLeader.ts'
 
 export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof quorumMeasures, QuorumWordingId> {
   const repeats = readRepeats(trace)
@@ -64,11 +64,11 @@ function hasAvoidableElection(trace: Trace, world: QuorumWorld): boolean {
 /** Returns whether a gap is so long that elections and timeouts are only its symptoms. */
 function hasLongOutage(trace: Trace, world: QuorumWorld): boolean {
   const longOutageMs = 2 * computeQuietMs(world)
-  return withoutWorkingLeader(trace, world).some(({ from, to }) => to - from > longOutageMs)
+  return listLeaderlessGaps(trace, world).some(({ from, to }) => to - from > longOutageMs)
 }
 
 function readTimeWithoutLeader(trace: Trace, world: QuorumWorld): QuorumReading {
-  const gaps = withoutWorkingLeader(trace, world)
+  const gaps = listLeaderlessGaps(trace, world)
   const value = leaderlessTime(trace, world)
   const lastGap = gaps.at(-1)
   if (!lastGap) return { severity: 'none', wording: 'always a leader', value, row: NO_EVENT }

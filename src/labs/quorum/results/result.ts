@@ -6,16 +6,16 @@
 import type { VariantResult } from '../../../analysis/results/result.ts'
 import { type EventIndex, NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { stopRow } from '../trace/rows.ts'
+import { findLimitEvent } from '../trace/rows.ts'
 import { electionsOf, fetchTimeouts, type Trigger } from './elections.ts'
 import { quorumMetric } from './metric.ts'
-import { withoutWorkingLeader } from './workingLeader.ts'
+import { listLeaderlessGaps } from './workingLeader.ts'
 
 export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
   const metric = quorumMetric(trace, world)
   const event = metric.of === 'margin' ? metric.reset.row : findStartOfTrouble(trace, world)
   // A run that was stopped before anything happened has no value. 0 ms would be misleading.
-  const isStoppedEarly = event === NO_EVENT && stopRow(trace) !== NO_EVENT
+  const isStoppedEarly = event === NO_EVENT && findLimitEvent(trace) !== NO_EVENT
   return { headline: isStoppedEarly ? undefined : metric.ms, of: metric.of, row: event, facts: [] }
 }
 
@@ -24,7 +24,7 @@ export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
  * it, returns the first trigger instead. Returns `NO_EVENT` if there is none either.
  */
 function findStartOfTrouble(trace: Trace, world: QuorumWorld): EventIndex {
-  const firstGap = withoutWorkingLeader(trace, world).at(0)
+  const firstGap = listLeaderlessGaps(trace, world).at(0)
   if (firstGap && firstGap.row !== NO_EVENT) return firstGap.row
   return firstTrigger(trace, world)?.row ?? NO_EVENT
 }

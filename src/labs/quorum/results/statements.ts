@@ -12,8 +12,8 @@ import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type SettingName, settingCode, settingKeys } from '../../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { heldSlot } from '../explain/heldRequestSlot.ts'
-import { resetBlockerOf } from '../explain/missingReset.ts'
+import { findHeldRequestSlot } from '../explain/heldRequestSlot.ts'
+import { findResetBlocker } from '../explain/missingReset.ts'
 import {
   describeIdleFetch,
   describeIsolatedElections,
@@ -30,7 +30,7 @@ import {
   ONLY_VOTER,
   UPDATE_VOTER_LOOP,
 } from '../explanations/mechanisms.ts'
-import { raftNodeName, stopRow } from '../trace/rows.ts'
+import { findLimitEvent, raftNodeName } from '../trace/rows.ts'
 import { delayedFetchOf } from './delayedFetch.ts'
 import { describeResignation, electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { maxLatency } from './formula.ts'
@@ -141,7 +141,7 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
     found.push({ suspects: [...short.map((each) => settingKeys[each]), 'latency'], text: [`${delay} ${effect}`] })
   }
   if (trigger?.by === 'fetch timer') {
-    const held = heldSlot(trace, config, trigger.row, resetBlockerOf(trace, trigger.row))
+    const held = findHeldRequestSlot(trace, config, trigger.row, findResetBlocker(trace, trigger.row))
     found.push({
       suspects: [settingKeys.fetchTimeout],
       text: [describeMissingResponse(name, config)],
@@ -207,7 +207,7 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
 }
 
 export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
-  if (stopRow(trace) >= 0) return asNotes(['Shorten the run or increase the timeouts.'])
+  if (findLimitEvent(trace) >= 0) return asNotes(['Shorten the run or increase the timeouts.'])
   if (leaderlessTime(trace, quorumWorldOf(scenario, variant)) > 0) return []
   return followerRemarks(scenario).map((text) => ({ text, needsAll: true }))
 }

@@ -3,7 +3,7 @@
 // For example, if n2 is asked to resign while n1 leads, the remark says: "This fault has no effect, because n2 is not the
 // leader at 5 s. Choose the leader."
 
-import { faultRow } from '../../../analysis/results/notes/faultEffect.ts'
+import { findFaultStartEvent } from '../../../analysis/results/notes/faultEffect.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { type FaultRemark, noEffect, type RemarkText, remarksOn } from '../../../base/scenario/faultRemarks.ts'
@@ -25,7 +25,7 @@ export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
 }
 
 function judgeEffect(trace: Trace, faultIndex: number): 'never starts' | 'has an effect' | 'has no effect' {
-  const startEvent = faultRow(trace, faultIndex)
+  const startEvent = findFaultStartEvent(trace, faultIndex)
   if (startEvent === undefined) return 'never starts'
   return faultHadEffect(trace, startEvent) ? 'has an effect' : 'has no effect'
 }

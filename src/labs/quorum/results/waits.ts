@@ -31,14 +31,14 @@ import {
   FETCH_TIMED_OUT,
   RESIGNED_TIMED_OUT,
 } from '../../../simulation/quorum/trace/rules.ts'
-import { nodeOf, shortenedBy } from '../trace/rows.ts'
+import { findShorteningEndEpoch, nodeOf } from '../trace/rows.ts'
 import { electionsOf } from './elections.ts'
 import { outageAt, quorumHistory, type RunInterval, type StateInterval } from './history.ts'
 import {
   countReachableVoters,
+  listLeaderlessGaps,
   type UnavailableLeader,
   unavailableLeaders,
-  withoutWorkingLeader,
 } from './workingLeader.ts'
 
 /** What a part waits for. The label follows the words "waits for", and the rule is what ends the part. */
@@ -83,7 +83,7 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
   const idleLeaderByEnd = new Map(idleLeaders.map((leader) => [leader.to, leader]))
 
   const parts: WaitPart[] = []
-  for (const gap of withoutWorkingLeader(trace, world)) {
+  for (const gap of listLeaderlessGaps(trace, world)) {
     const division = { trace, world, gap, parts }
     const winner = winnerByTime.get(gap.to)
     addPartsBeforeEnds(division, endEvents.slice(countEndsUpTo(gap.from), countEndsUpTo(gap.to)), winner)
@@ -151,7 +151,7 @@ function describeEnd(trace: Trace, event: EventIndex): Awaited {
 function addFetchTimeout(division: Division, expiryEvent: EventIndex, isFirst: boolean): void {
   const { trace, world } = division
   // A leader that resigns names its successors, and each waits by its place in that list.
-  const resignationEvent = shortenedBy(trace, expiryEvent)
+  const resignationEvent = findShorteningEndEpoch(trace, expiryEvent)
   if (resignationEvent !== NO_EVENT) {
     addPartUntilEvent(division, resignationEvent, RESIGNATION)
     const rule: Rule = { id: 'successor-backoff', owner: 'client' }

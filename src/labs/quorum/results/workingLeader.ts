@@ -2,7 +2,7 @@
 // or stopped, or cannot reach a majority of running voters, and then until a majority fetches from it again. This
 // depends on the real state of the cluster, not on what the leader knows.
 
-import { faultRow } from '../../../analysis/results/notes/faultEffect.ts'
+import { findFaultStartEvent } from '../../../analysis/results/notes/faultEffect.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
@@ -80,18 +80,18 @@ type LeaderAvailability = ReturnType<typeof gapsAndOverlaps> & { readonly unavai
 const leaderAvailabilityOf = memoize(computeAvailability)
 
 /** The intervals in which there was no leader or it was unavailable. A cut counts only if it dropped a message. */
-export const withoutWorkingLeader = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>
+export const listLeaderlessGaps = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>
   leaderAvailabilityOf(trace, world).none
 
 export const endsWithoutLeader = (trace: Trace, world: QuorumWorld): boolean =>
-  withoutWorkingLeader(trace, world).at(-1)?.to === trace.until
+  listLeaderlessGaps(trace, world).at(-1)?.to === trace.until
 
 export const unavailableLeaders = (trace: Trace, world: QuorumWorld): readonly UnavailableLeader[] =>
   leaderAvailabilityOf(trace, world).unavailable
 
 /** The total time without a working leader, in ms. */
 export const leaderlessTime = (trace: Trace, world: QuorumWorld): number =>
-  totalLengthOf(withoutWorkingLeader(trace, world))
+  totalLengthOf(listLeaderlessGaps(trace, world))
 
 /** An interval with the rows that began and ended it. */
 type RowInterval = Pick<StateInterval, 'at' | 'row' | 'to' | 'endRow'>
@@ -137,7 +137,7 @@ function withIdleTime(
 export const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld => ({
   ...world,
   cuts: world.cuts.filter(({ fault }) => {
-    const began = faultRow(trace, fault)
+    const began = findFaultStartEvent(trace, fault)
     return began === undefined || faultHadEffect(trace, began)
   }),
 })
@@ -164,7 +164,7 @@ function nodeAvailabilityOf(
     ...world.cuts.flatMap(({ at, until }) => [at, until]),
     ...starts.values(),
   ].filter((at) => at > 0 && at < trace.until)
-  const turns = [0, ...new Set(instants.sort((a, b) => a - b))].map((at) => ({ at, row: faultRowAt(trace, at) }))
+  const turns = [0, ...new Set(instants.sort((a, b) => a - b))].map((at) => ({ at, row: findFaultEventAt(trace, at) }))
   const periods = turns.map(({ at, row }, i): RowInterval => {
     const next = turns[i + 1]
     return { at, row, to: next?.at ?? trace.until, endRow: next?.row ?? -1 }
@@ -192,7 +192,7 @@ export function unavailabilityReason(
 }
 
 /** The first fault or node event at an instant, or -1. */
-export function faultRowAt(trace: Trace, at: number): number {
+export function findFaultEventAt(trace: Trace, at: number): number {
   for (let row = firstRowFrom(trace, at); row < trace.rows && timeOfRow(trace, row) === at; row++)
     if ([FAULT, HEALED, HAPPENED].includes(kindOf(trace, row))) return row
   return -1

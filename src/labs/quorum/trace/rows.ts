@@ -1,5 +1,5 @@
 // Answers the basic questions about one event in a quorum's trace: which node it belongs to, which message it is about,
-// and which timer has caused it. For example, when n2 goes from Follower to Prospective, `expiredTimerOf` finds that its
+// and which timer has caused it. For example, when n2 goes from Follower to Prospective, `findExpiredStateTimer` finds that its
 // fetch timer has expired.
 //
 // An event points to two earlier ones. Its `cause` has led to it, and its `armedBy` has set the timer that triggered it.
@@ -44,7 +44,7 @@ export const startsOutage = (trace: Trace, event: EventIndex): boolean =>
   hasKind(trace, event, kind.HAPPENED) && ['pause', 'stop', 'left'].includes(wordAt(trace, event, 'what'))
 
 /** Returns the event at which a limit of the simulation stopped the run, or `NO_EVENT` if the run completed. */
-export function stopRow(trace: Trace): EventIndex {
+export function findLimitEvent(trace: Trace): EventIndex {
   if (trace.ended === 'until') return NO_EVENT
   const lastEvent = trace.rows - 1
   return kindOf(trace, lastEvent) === LIMIT ? lastEvent : NO_EVENT
@@ -71,7 +71,7 @@ const expiryRules: readonly { readonly rule: number; readonly timer: StateTimer 
 ]
 
 /** Returns the timer that caused a state transition, if any. */
-export function expiredTimerOf(trace: Trace, roleEvent: EventIndex): StateTimer | undefined {
+export function findExpiredStateTimer(trace: Trace, roleEvent: EventIndex): StateTimer | undefined {
   const timerEvent = armedByOf(trace, roleEvent)
   const timer = timerEvent === NO_EVENT ? undefined : timerByKind.get(kindOf(trace, timerEvent))
   if (timer) return timer
@@ -81,7 +81,7 @@ export function expiredTimerOf(trace: Trace, roleEvent: EventIndex): StateTimer 
 
 /** Returns whether a fetch timer expired that EndQuorumEpoch had not shortened. */
 export const isFetchTimeout = (trace: Trace, event: EventIndex): boolean =>
-  expiredTimerOf(trace, event) === 'fetch timer' && shortenedBy(trace, event) === NO_EVENT
+  findExpiredStateTimer(trace, event) === 'fetch timer' && findShorteningEndEpoch(trace, event) === NO_EVENT
 
 /**
  * Returns whether EndQuorumEpoch has set this fetch timer. A leader sends that request when it resigns, so that its
@@ -91,7 +91,7 @@ export const isShortened = (trace: Trace, timerEvent: EventIndex): boolean =>
   hasRule(trace, timerEvent, rule.FETCH_TIMER_SHORTENED)
 
 /** Returns the event at which the EndQuorumEpoch was received that shortened an expired fetch timer, or `NO_EVENT`. */
-export function shortenedBy(trace: Trace, expiryEvent: EventIndex): EventIndex {
+export function findShorteningEndEpoch(trace: Trace, expiryEvent: EventIndex): EventIndex {
   const armedBy = armedByOf(trace, expiryEvent)
   const isArmedByFetchTimer = hasKind(trace, armedBy, kind.FETCH_TIMER)
 

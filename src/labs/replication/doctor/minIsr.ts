@@ -8,12 +8,12 @@
 
 import type { Check, CheckResult, Configuration } from '../../../analysis/doctor/check.ts'
 import {
+  countBrokersForFix,
   describeGuess,
   factorKey,
   givenFactor,
   MIN_ISR,
   minIsrOf,
-  shownBrokers,
 } from '../../../analysis/doctor/cluster.ts'
 import { changeTo } from '../../../analysis/doctor/trial.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -55,7 +55,7 @@ const isFactorAssumed = (config: Configuration): boolean => givenFactor(config) 
 const includesBroker = ({ others }: Configuration): boolean => others.some(({ component }) => component === 'broker')
 
 function showsOnlyOneBroker(config: Configuration): boolean {
-  if (config.component === 'broker' && !config.brokers) return shownBrokers(config) === 1
+  if (config.component === 'broker' && !config.brokers) return countBrokersForFix(config) === 1
   return !hasBrokersForRun(config) && countBrokers(config) === 1
 }
 

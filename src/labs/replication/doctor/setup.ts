@@ -3,8 +3,8 @@
 import type { CheckResult, Configuration, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
 import {
   brokersInRun,
+  countBrokersForFindings,
   givenFactor,
-  judgedBrokers,
   MIN_ISR,
   mayHaveRole,
   minIsrOf,
@@ -39,7 +39,7 @@ export const storesPartitions = (config: Configuration): boolean =>
 
 /** The replicas that a partition can have. Without a factor in the file, it is that of the lab. */
 export const factorOf = (config: Configuration): number =>
-  Math.min(givenFactor(config) ?? replicas.length, judgedBrokers(config) ?? Number.POSITIVE_INFINITY)
+  Math.min(givenFactor(config) ?? replicas.length, countBrokersForFindings(config) ?? Number.POSITIVE_INFINITY)
 
 /** Whether a higher min ISR counts as the replication factor (Partition.effectiveMinIsr, KAFKA-15583). */
 export const limitsMinIsr = ({ kafka }: Configuration): boolean => compareVersions(kafka, '3.7') >= 0

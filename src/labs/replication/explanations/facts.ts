@@ -6,7 +6,7 @@ import { causeOf, fieldOf, ruleOf, type Trace } from '../../../base/core/trace/t
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ReplicationBehavior } from '../../../simulation/replication/input/behavior.ts'
 import { effectiveBehavior, type PartitionConfig } from '../../../simulation/replication/input/world.ts'
-import { isUncleanElection, removalOf } from '../results/history.ts'
+import { findRecordRemoval, isUncleanElection } from '../results/history.ts'
 import { lostRecords, type PartitionOutcomes, partitionOutcomes } from '../results/recordOutcomes.ts'
 import { partitionSpecOf } from '../scenario/compile.ts'
 import { replicationOf } from '../scenario/edit.ts'
@@ -62,7 +62,7 @@ function findFirstLoss(trace: Trace): Loss | undefined {
   const record = lostRecords(trace).at(0)
   if (!record) return undefined
   const electionRow = causeOf(trace, record.lost)
-  const removalRow = removalOf(trace, record.lost, [record.id])
+  const removalRow = findRecordRemoval(trace, record.lost, [record.id])
   return {
     id: record.id,
     ackedRow: record.acked,

@@ -10,7 +10,7 @@ import { partitionOutcomes, successWord } from '../results/recordOutcomes.ts'
 import type { PartitionWordingId } from '../wordings.ts'
 
 /** Returns, for each measure, one event for each record or write that counts. */
-export function rowsOf(trace: Trace): { readonly [id in PartitionMeasure]: readonly EventIndex[] } {
+export function listCountedEvents(trace: Trace): { readonly [id in PartitionMeasure]: readonly EventIndex[] } {
   const { records, blockedIntervals, refused, leaderless } = partitionOutcomes(trace)
   const listRecordEvents = (outcome: 'lost' | 'unseen' | 'failed' | 'acked'): EventIndex[] =>
     records.map((record) => record[outcome]).filter((event) => event !== undefined)
@@ -30,7 +30,7 @@ export function rowsOf(trace: Trace): { readonly [id in PartitionMeasure]: reado
 }
 
 export function readingsOf(trace: Trace): Readings<typeof partitionMeasures, PartitionWordingId> {
-  const events = rowsOf(trace)
+  const events = listCountedEvents(trace)
   const recordNoun = `${successWord(trace)} record`
   const hasSuccess = events.acked.length > 0
   const staysBlocked = events.blocked.length > 0

@@ -12,14 +12,14 @@ import * as lost from '../explanations/losses.ts'
 import type { PartitionMeasure } from '../measures.ts'
 import { isUncleanElection, lastRowOfKind } from '../results/history.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
-import { rowsOf } from './readings.ts'
+import { listCountedEvents } from './readings.ts'
 
 const ELR = 'eligible.leader.replicas.version'
 const LAG_MAX = 'replica.lag.max.messages'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const facts = partitionFactsOf(trace, scenario, measure)
-  const [row] = rowsOf(trace)[measure as PartitionMeasure]
+  const [row] = listCountedEvents(trace)[measure as PartitionMeasure]
   const own = row === undefined ? [] : [...aboutProblem(measure as PartitionMeasure, facts, row)]
   // The first statement also says what happens if no setting is its cause.
   return [

@@ -17,7 +17,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { partitionRuleText } from '../../../simulation/replication/trace/rules.ts'
-import { effectiveRule, isRemoval, isUncleanElection, removalOf } from './history.ts'
+import { effectiveRule, findRecordRemoval, isRemoval, isUncleanElection } from './history.ts'
 import { describeRow } from './sentences.ts'
 
 const MAX_CAUSES = 40
@@ -41,7 +41,7 @@ export function decidingRule(trace: Trace, event: EventIndex): Rule {
   if (ruleOfEvent.setting !== undefined) return ruleOfEvent
 
   const electionEvent = causeOf(trace, event)
-  const removalEvent = removalOf(trace, event)
+  const removalEvent = findRecordRemoval(trace, event)
   const blamesElection = removalEvent === NO_EVENT || isUncleanElection(trace, electionEvent)
   return effectiveRule(trace, blamesElection ? electionEvent : removalEvent)
 }
@@ -52,7 +52,7 @@ function collectCauses(trace: Trace, startEvent: EventIndex): EventIndex[] {
   // A loss is explained by the removal of its own records. Its election points to the leader's latest truncation instead,
   // which may have removed other records.
   const electionOfLoss = isLoss(trace, startEvent) ? causeOf(trace, startEvent) : NO_EVENT
-  if (electionOfLoss !== NO_EVENT) queue.push(removalOf(trace, startEvent))
+  if (electionOfLoss !== NO_EVENT) queue.push(findRecordRemoval(trace, startEvent))
 
   const found = new Set<EventIndex>()
   while (queue.length > 0 && found.size < MAX_CAUSES) {

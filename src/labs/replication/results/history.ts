@@ -27,7 +27,11 @@ export const isRemoval = (trace: Trace, row: number): boolean =>
  * The truncation or crash that removed a lost record from the new leader's log, or -1 if the leader never had one.
  * The trace links an election to the leader's latest truncation, which may have removed other records.
  */
-export function removalOf(trace: Trace, loss: number, ids: readonly number[] = restFieldsOf(trace, loss)): number {
+export function findRecordRemoval(
+  trace: Trace,
+  loss: number,
+  ids: readonly number[] = restFieldsOf(trace, loss),
+): number {
   const leader = fieldOf(trace, loss, 'leader')
   return lastRow(
     trace,

@@ -6,7 +6,7 @@ import { joinRichText, linkedNumber, type TextPiece } from '../../../base/core/t
 import { causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { formatRecordIds, itOrThem, recordsAre } from '../../../simulation/replication/trace/names.ts'
-import { effectiveRule, removalOf } from './history.ts'
+import { effectiveRule, findRecordRemoval } from './history.ts'
 import {
   ackedRecords,
   idsOf,
@@ -61,7 +61,7 @@ function describeLossCause(trace: Trace, loss: number, ids: readonly number[]): 
   const leader = letterOf(fieldOf(trace, loss, 'leader'))
   const how = elections[effectiveRule(trace, causeOf(trace, loss)).id] ?? 'in a clean election'
   const election = [`${leader} is elected without ${itOrThem(ids)} ${how}.`]
-  const removal = removalOf(trace, loss, ids)
+  const removal = findRecordRemoval(trace, loss, ids)
   if (removal < 0) return [election]
   const removed = formatRecordIds(restFieldsOf(trace, removal).filter((id) => ids.includes(id)))
   const what = kindOf(trace, removal) === kind.LOG_CUT ? `truncated ${removed}` : `lost ${removed} in a crash`

@@ -17,7 +17,7 @@ import { nodeId } from '../cluster.ts'
 import { READS, type ReadState } from '../trace/consumerEvents.ts'
 import { OLD_MEMBER } from '../trace/consumerRules.ts'
 import { NO_LEADER } from '../trace/events.ts'
-import { type Writes, writesOf } from '../writeState.ts'
+import { findWriteState, type Writes } from '../writeState.ts'
 import type { ConsumerClient } from './client.ts'
 import type { ClusterGroupContext } from './context.ts'
 import type { OffsetsPartition } from './offsetsPartition.ts'
@@ -65,7 +65,7 @@ export class ReadStates {
     // Consumers see only what all in-sync replicas have, whatever the producer's `acks` is.
     const waitsForIsr = true
     this.writes = controller.metadata.partitions.map((state, partition) =>
-      writesOf(state, replicas[partition], waitsForIsr),
+      findWriteState(state, replicas[partition], waitsForIsr),
     )
     return true
   }

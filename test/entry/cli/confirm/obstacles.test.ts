@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { realFailover } from '../../../../src/entry/cli/confirm/failover.ts'
 import { realGroups } from '../../../../src/entry/cli/confirm/groups.ts'
-import { obstaclesOf, threadObstacles } from '../../../../src/entry/cli/confirm/obstacles.ts'
+import { listRealRunObstacles, threadObstacles } from '../../../../src/entry/cli/confirm/obstacles.ts'
 import { scenarioIn } from './scenarioIn.ts'
 
 const usual = await scenarioIn({ lab: 'failover', world: { latency: 1, faults: [] }, variants: [{ kafka: '3.9' }] })
@@ -22,7 +22,7 @@ test.each([
 ])('%s', (_, { variant, world, workload }, expected) => {
   const scenario = { ...usual, world: { ...usual.world, ...world }, variants: [{ ...usual.variants[0], ...variant }] }
   const changedPlan = { ...plan, workload: { ...plan.workload, ...workload } }
-  expect(obstaclesOf(scenario, 0, realFailover, changedPlan, '3.9.1').map(withPlainSpaces)).toEqual(expected)
+  expect(listRealRunObstacles(scenario, 0, realFailover, changedPlan, '3.9.1').map(withPlainSpaces)).toEqual(expected)
 })
 
 test.each([
@@ -34,7 +34,7 @@ test.each([
     { kind: 'start', node, at: 2000 },
   ]
   const scenario = await scenarioIn({ lab: 'groups', world: { nodes: 3, faults }, variants: [{ kafka: '3.9' }] })
-  const obstacles = obstaclesOf(scenario, 0, realGroups, realGroups.planOf(scenario, 0, 60_000), '3.9.1')
+  const obstacles = listRealRunObstacles(scenario, 0, realGroups, realGroups.planOf(scenario, 0, 60_000), '3.9.1')
   expect(obstacles.includes('A process would start during its pause.')).toBe(isObstacle)
 })
 

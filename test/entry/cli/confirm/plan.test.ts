@@ -6,7 +6,7 @@ import { realFailover } from '../../../../src/entry/cli/confirm/failover.ts'
 import { storedRecords, writeConfiguration } from '../../../../src/entry/cli/confirm/files.ts'
 import { realGroups } from '../../../../src/entry/cli/confirm/groups.ts'
 import { findJava } from '../../../../src/entry/cli/confirm/installation.ts'
-import { obstaclesOf } from '../../../../src/entry/cli/confirm/obstacles.ts'
+import { listRealRunObstacles } from '../../../../src/entry/cli/confirm/obstacles.ts'
 import { command } from '../../../support/command.ts'
 import { scenarioIn } from './scenarioIn.ts'
 
@@ -104,6 +104,6 @@ test.each([
     world: { workload: { consumers: 2 }, faults },
     variants: [{ kafka: '4.4' }],
   })
-  const obstacles = obstaclesOf(scenario, 0, realFailover, realFailover.planOf(scenario, 0, 60_000), '4.4.0')
+  const obstacles = listRealRunObstacles(scenario, 0, realFailover, realFailover.planOf(scenario, 0, 60_000), '4.4.0')
   expect(obstacles.includes('A process would start during its pause.')).toBe(isObstacle)
 })

@@ -7,8 +7,8 @@ import {
   addCall,
   callIndicesByTime,
   copyCall,
+  findProducerWorkload,
   moveCall,
-  produceOf,
   removeCall,
   setProduce,
   totalRecordCount,
@@ -30,7 +30,7 @@ function asking(calls: readonly ProduceCall[]): Scenario {
   return { ...scenario, world: { ...scenario.world, workload } }
 }
 
-const callsOf = (scenario: Scenario): readonly ProduceCall[] => produceOf(scenario)?.calls ?? []
+const callsOf = (scenario: Scenario): readonly ProduceCall[] => findProducerWorkload(scenario)?.calls ?? []
 
 // biome-ignore format: a case is one line.
 test.each<[string, (scenario: Scenario) => Scenario, readonly ProduceCall[]]>([
@@ -57,7 +57,7 @@ test('calls come by time, and at one instant as they are listed', () => {
 test('a call cannot exceed the record limit', () => {
   const full = asking([{ at: 0, what: 'send', count: limits.records }])
   expect(addCall(full, { at: 1, what: 'send' })).toBe(full)
-  const flushed = produceOf(addCall(full, { at: 1, what: 'flush' }))
+  const flushed = findProducerWorkload(addCall(full, { at: 1, what: 'flush' }))
   expect(flushed?.calls).toHaveLength(2)
   expect(flushed && totalRecordCount(flushed)).toBe(limits.records)
 })

@@ -11,7 +11,7 @@ import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { worstCaseOf } from '../../../../src/labs/client/requests/results/worstCase.ts'
 import { setProduce } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
-import { lacksProducerId, producerIdRowsOf } from '../../../../src/labs/shared/client/results/producerId.ts'
+import { findProducerIdEvents, lacksProducerId } from '../../../../src/labs/shared/client/results/producerId.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/shared/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../src/labs/shared/client/results/recordIntervals.ts'
 import { asPart } from '../../../../src/labs/shared/client/results/recordTime.ts'
@@ -178,7 +178,7 @@ test('no batch of any new producer is sent or expires before the ID, and the who
   fc.assert(
     fc.property(anyNewProducer, (scenario) => {
       const trace = traceOf(scenario)
-      const { received } = producerIdRowsOf(trace)
+      const { received } = findProducerIdEvents(trace)
       const rows = Array.from({ length: trace.rows }, (_, row) => row)
       const early = rows.filter((row) => kindOf(trace, row) === BATCH && (received < 0 || row < received))
       for (const row of early) expect(['OPEN', 'ABORTED']).toContain(wordAt(trace, row, 'to'))

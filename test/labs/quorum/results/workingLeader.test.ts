@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { instant } from '../../../../src/base/core/time.ts'
 import type { Word } from '../../../../src/base/core/trace/words.ts'
-import { withoutWorkingLeader } from '../../../../src/labs/quorum/results/workingLeader.ts'
+import { listLeaderlessGaps } from '../../../../src/labs/quorum/results/workingLeader.ts'
 import type { QuorumWorld } from '../../../../src/simulation/quorum/input/world.ts'
 import { addStableLeader, QuorumTraceBuilder } from '../../../support/quorum/traceBuilder.ts'
 import { leadershipOf } from '../../../support/quorum/traceQueries.ts'
@@ -22,7 +22,7 @@ function led(voters: number, ...done: readonly Done[]) {
 }
 
 const spans = (trace: ReturnType<typeof led>, world: QuorumWorld) =>
-  withoutWorkingLeader(trace, world).map(({ from, to }) => [from, to])
+  listLeaderlessGaps(trace, world).map(({ from, to }) => [from, to])
 
 const both = (a: number, b: number, at = 0, until?: number) => [
   cut(a, b, at, until === undefined ? undefined : instant(until)),
@@ -87,7 +87,7 @@ describe('a leader works', () => {
     story.at = 2500
     const won = story.role(2, 'Candidate', 'Leader', 2, 2)
     const trace = story.finish()
-    const idle = withoutWorkingLeader(trace, worldWithVoters(3, { cuts: [...both(1, 2, 700), ...both(1, 3, 700)] }))
+    const idle = listLeaderlessGaps(trace, worldWithVoters(3, { cuts: [...both(1, 2, 700), ...both(1, 3, 700)] }))
     expect(idle.map(({ from, to }) => [from, to])).toEqual([[700, 2500]])
     expect(leadershipOf(trace).none).toEqual([])
     expect(won).toBeGreaterThan(0)

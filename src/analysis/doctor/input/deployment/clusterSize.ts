@@ -8,7 +8,7 @@
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { Container } from './containers.ts'
-import { brokersFact, countIn, type DocumentPart } from './document.ts'
+import { createBrokerCountFact, type DocumentPart, parseLeafCount } from './document.ts'
 
 /** Returns the containers, the servers first. Each server gets the number of brokers in its cluster, if that is known. */
 export function withClusterSizes(containers: readonly Container[]): DocumentPart[] {
@@ -21,7 +21,7 @@ export function withClusterSizes(containers: readonly Container[]): DocumentPart
     const isCountable = !isGroupingUnclear && !hasOtherHosts(servers, containers)
     const count = isCountable ? countWithRole(servers, 'broker') : Number.NaN
     const doubt = hasSeveralClusters ? 'The servers seem to form several clusters.' : findDoubtAboutCount(servers)
-    const brokers = brokersFact(count, `The file starts ${formatCount(count, 'broker')}.`, doubt)
+    const brokers = createBrokerCountFact(count, `The file starts ${formatCount(count, 'broker')}.`, doubt)
     return servers.map((server) => ({ ...server, deployment: { ...server.deployment, brokers } }))
   })
   return [...countedServers, ...containers.filter((container) => !isServer(container))]
@@ -89,7 +89,7 @@ function countReplicas(container: Container): number {
   const replicas = kind
     ? document.at('spec.replicas')
     : (document.at('deploy.replicas', path) ?? document.at('scale', path))
-  return replicas ? countIn(replicas) : 1
+  return replicas ? parseLeafCount(replicas) : 1
 }
 
 /** Returns a sentence that says why the cluster may have other brokers than these, or undefined if nothing suggests that. */

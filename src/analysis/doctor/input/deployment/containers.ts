@@ -8,7 +8,7 @@
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { type Fact, type FrameworkId, frameworkNames, guessed, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
-import { resolved } from '../placeholders.ts'
+import { resolvePlaceholders } from '../placeholders.ts'
 import type { Leaf } from '../syntax/yamlLeaves.ts'
 import type { Document, DocumentPart } from './document.ts'
 import { findKnownImage, isKafkaImage, listImageDefaults, releaseOfImage } from './image.ts'
@@ -80,7 +80,7 @@ function readContainer(document: Document, path: readonly string[], leaves: read
     document,
     path,
     line: (imageLeaf ?? leaves[0]).line,
-    image: resolved(writtenImage) ?? writtenImage.replace(PLACEHOLDER, 'unknown'),
+    image: resolvePlaceholders(writtenImage) ?? writtenImage.replace(PLACEHOLDER, 'unknown'),
     variables: readKafkaVariables(leavesIn(/^env(ironment)?$/)),
     fields: new Set(leaves.map(fieldName)),
   }
@@ -103,7 +103,9 @@ function readKafkaVariables(environment: readonly Leaf[]): Map<string, string | 
   // The container's own variables come last, so that they replace those that YAML's `<<` has merged in.
   const merged = variables.filter(({ isMerged }) => isMerged)
   const direct = variables.filter(({ isMerged }) => !isMerged)
-  return new Map([...merged, ...direct].map(({ name, value }) => [name.replace(/^KAFKA_(CFG_)?/, ''), resolved(value)]))
+  return new Map(
+    [...merged, ...direct].map(({ name, value }) => [name.replace(/^KAFKA_(CFG_)?/, ''), resolvePlaceholders(value)]),
+  )
 }
 
 /** Returns what a container runs, with which release, and which settings its image adds. */

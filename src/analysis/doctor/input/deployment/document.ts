@@ -6,7 +6,7 @@
 
 import type { Fact } from '../context.ts'
 import type { Deployment, Pair } from '../pair.ts'
-import { resolved } from '../placeholders.ts'
+import { resolvePlaceholders } from '../placeholders.ts'
 import type { Leaf } from '../syntax/yamlLeaves.ts'
 
 export type Document = {
@@ -47,8 +47,8 @@ export function isBelow(path: readonly string[], parent: readonly string[]): boo
 }
 
 /** Returns the count in a value such as `3` or `${REPLICAS:-3}`. Returns NaN unless it is a number of up to 4 digits. */
-export function countIn(leaf: Leaf | undefined): number {
-  const text = resolved(leaf?.value) ?? ''
+export function parseLeafCount(leaf: Leaf | undefined): number {
+  const text = resolvePlaceholders(leaf?.value) ?? ''
   return /^\d{1,4}$/.test(text) ? Number(text) : Number.NaN
 }
 
@@ -56,7 +56,7 @@ export function countIn(leaf: Leaf | undefined): number {
  * Returns the number of brokers with the sentence that explains it to the user, or undefined for 0 and NaN. With a
  * `doubt`, the number is only a guess, and the user reads that sentence instead of `evidence`.
  */
-export function brokersFact(count: number, evidence: string, doubt?: string): Fact<number> | undefined {
+export function createBrokerCountFact(count: number, evidence: string, doubt?: string): Fact<number> | undefined {
   if (Number.isNaN(count) || count <= 0) return undefined
   return { value: count, basis: doubt ? 'guess' : 'file', evidence: doubt ?? evidence }
 }

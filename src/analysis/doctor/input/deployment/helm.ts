@@ -9,11 +9,11 @@
 
 import { type Fact, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
-import { resolved } from '../placeholders.ts'
+import { resolvePlaceholders } from '../placeholders.ts'
 import type { Leaf } from '../syntax/yamlLeaves.ts'
 import type { Default } from '../types.ts'
-import { brokersFact, countIn, type Document, type DocumentPart } from './document.ts'
-import { releaseNamed, releaseOfImage } from './image.ts'
+import { createBrokerCountFact, type Document, type DocumentPart, parseLeafCount } from './document.ts'
+import { findReleaseByVersion, releaseOfImage } from './image.ts'
 
 /** The values below one path of a file, which is empty for its top. `at` looks up a dotted name below that path. */
 type Chart = { readonly path: readonly string[]; at(name: string): Leaf | undefined }
@@ -75,21 +75,21 @@ function countBrokers({ at }: Chart): Fact<number> | undefined {
   const brokers = at('broker.replicaCount')
   if (!controllers && !brokers) {
     const replicas = at('brokers') ?? at('replicaCount') ?? at('replicas')
-    return brokersFact(countIn(replicas), `Line ${replicas?.line} sets the number.`)
+    return createBrokerCountFact(parseLeafCount(replicas), `Line ${replicas?.line} sets the number.`)
   }
 
   const evidence = 'The nodes with the broker role have this many replicas.'
-  const brokerOnlyCount = brokers ? countIn(brokers) : 0
+  const brokerOnlyCount = brokers ? parseLeafCount(brokers) : 0
   const hasNoCombinedNodes = at('controller.controllerOnly')?.value === 'true' || at('kraft.enabled')?.value === 'false'
-  if (hasNoCombinedNodes) return brokersFact(brokerOnlyCount, evidence)
-  if (controllers) return brokersFact(countIn(controllers) + brokerOnlyCount, evidence)
+  if (hasNoCombinedNodes) return createBrokerCountFact(brokerOnlyCount, evidence)
+  if (controllers) return createBrokerCountFact(parseLeafCount(controllers) + brokerOnlyCount, evidence)
   const doubt = `By default, the chart adds ${DEFAULT_CONTROLLERS} combined nodes.`
-  return brokersFact(DEFAULT_CONTROLLERS + brokerOnlyCount, evidence, doubt)
+  return createBrokerCountFact(DEFAULT_CONTROLLERS + brokerOnlyCount, evidence, doubt)
 }
 
 /** Returns the number of KRaft controllers, and whether they are brokers too. Returns undefined if the values state none. */
 function findControllerLayout({ at }: Chart): Deployment['layout'] {
-  const controllers = countIn(at('controller.replicaCount'))
+  const controllers = parseLeafCount(at('controller.replicaCount'))
   const hasControllers = controllers > 0 && at('kraft.enabled')?.value !== 'false'
   if (!hasControllers) return undefined
   return { controllers, combinedNodes: at('controller.controllerOnly')?.value !== 'true' }
@@ -105,7 +105,7 @@ function findRelease(chart: Chart, top: Chart): Fact<string> | undefined {
 
   const imageName = image?.value ?? guessImageName(chart, tag?.value ?? '')
   const reference = tag ? `${imageName}:${tag.value}` : imageName
-  return releaseOfImage(resolved(reference) ?? '', citedLeaf.line)
+  return releaseOfImage(resolvePlaceholders(reference) ?? '', citedLeaf.line)
 }
 
 function findStatedRelease(chart: Chart, top: Chart): Fact<string> | undefined {
@@ -114,7 +114,7 @@ function findStatedRelease(chart: Chart, top: Chart): Fact<string> | undefined {
   const subchartVersion = isSubchartWithBrokers ? chart.at('version') : undefined
   const appVersion = top.at('name')?.value === 'kafka' ? top.at('appVersion') : undefined
   const version = subchartVersion ?? chart.at('kafkaVersion') ?? appVersion
-  const release = releaseNamed(version?.value ?? '')
+  const release = findReleaseByVersion(version?.value ?? '')
   return release ? shown(release, `Line ${version?.line} names it.`) : undefined
 }
 

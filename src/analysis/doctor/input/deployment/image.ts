@@ -73,10 +73,10 @@ export function releaseOfImage(reference: string, line: number): Fact<string> | 
   const [, precedingVersion, version = ''] = VERSION_TAG.exec(tag) ?? []
   const isCertain = isConfluent || precedingVersion !== undefined || knownImage !== undefined
   if (isCertain) {
-    const release = releaseNamed(version, isConfluent ? 'confluent' : 'apache')
+    const release = findReleaseByVersion(version, isConfluent ? 'confluent' : 'apache')
     return release ? shown(release, `The image in line ${line} contains it.`) : undefined
   }
-  const release = version.includes('.') ? releaseNamed(version) : undefined
+  const release = version.includes('.') ? findReleaseByVersion(version) : undefined
   return release ? guessed(release, `The tag of the image in line ${line} looks like this release.`) : undefined
 }
 
@@ -84,7 +84,7 @@ export function releaseOfImage(reference: string, line: number): Fact<string> | 
  * Returns the release for a version of Kafka or of Confluent Platform, or undefined if no such release can exist. The
  * last patch of 3.9 is called `3.9`. A version that is newer than our table stays as it is, and later gets a substitute.
  */
-export function releaseNamed(
+export function findReleaseByVersion(
   version: string,
   vendor: 'apache' | 'confluent' | 'unknown' = 'unknown',
 ): string | undefined {

@@ -8,7 +8,7 @@ import { compareVersions } from '../../../../base/kafka/versions.ts'
 import { type Fact, shown } from '../context.ts'
 import { type Deployment, lineNumberAt, type Pair, type Source } from '../pair.ts'
 import type { Default } from '../types.ts'
-import { brokersFact } from './document.ts'
+import { createBrokerCountFact } from './document.ts'
 
 const SERVICE_NAME = 'Amazon MSK'
 /** Matches `number_of_broker_nodes = 3`. It captures the number, unless that is an expression such as `var.nodes`. */
@@ -36,7 +36,7 @@ export function readMskDeployment(source: Source): Deployment | undefined {
 
 function readBrokerCount(text: string, match: RegExpExecArray): Fact<number> | undefined {
   const [, count] = match
-  return brokersFact(Number(count), `Line ${lineNumberAt(text, match.index)} sets the number.`)
+  return createBrokerCountFact(Number(count), `Line ${lineNumberAt(text, match.index)} sets the number.`)
 }
 
 /** Returns the settings that the service gives its brokers, as far as their values are known. */

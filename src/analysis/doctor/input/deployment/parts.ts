@@ -3,7 +3,7 @@
 import { hasKey } from '../keys.ts'
 import { withClusterSizes } from './clusterSize.ts'
 import { containersIn } from './containers.ts'
-import { brokersFact, countIn, type Document, type DocumentPart } from './document.ts'
+import { createBrokerCountFact, type Document, type DocumentPart, parseLeafCount } from './document.ts'
 import { helmParts } from './helm.ts'
 import { isStrimzi, strimziParts } from './strimzi.ts'
 
@@ -16,7 +16,7 @@ const isPlainSettings = ({ leaves }: Document): boolean =>
 function confluentParts(document: Document): DocumentPart[] {
   const [kind, replicas] = [document.at('kind'), document.at('spec.replicas')]
   if (kind?.value !== 'Kafka' || !document.at('apiVersion')?.value?.startsWith('platform.confluent.io/')) return []
-  const brokers = brokersFact(countIn(replicas), `Line ${replicas?.line} sets the replicas.`)
+  const brokers = createBrokerCountFact(parseLeafCount(replicas), `Line ${replicas?.line} sets the replicas.`)
   return [{ document, path: ['spec', 'configOverrides'], line: kind.line, deployment: { brokers } }]
 }
 

@@ -9,8 +9,8 @@ import { compareVersions } from '../../../../base/kafka/versions.ts'
 import { type Fact, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
 import type { Default } from '../types.ts'
-import { brokersFact, countIn, type Document, type DocumentPart } from './document.ts'
-import { releaseNamed } from './image.ts'
+import { createBrokerCountFact, type Document, type DocumentPart, parseLeafCount } from './document.ts'
+import { findReleaseByVersion } from './image.ts'
 
 /** Where the other kinds, such as KafkaBridge, have the settings of their clients. */
 const CLIENT_MAPS: readonly { readonly path: string; readonly component: ConfigComponent }[] = [
@@ -116,15 +116,18 @@ function findNodePools(cluster: Document, allDocuments: readonly Document[]): Do
 /** Adds up the replicas of the pools that have this role. The sum is NaN if one of those numbers is not known. */
 function countReplicas(role: 'broker' | 'controller', pools: readonly Document[]): number {
   const poolsWithRole = pools.filter((pool) => pool.at('spec.roles')?.value?.includes(role))
-  return poolsWithRole.reduce((sum, pool) => sum + countIn(pool.at('spec.replicas')), 0)
+  return poolsWithRole.reduce((sum, pool) => sum + parseLeafCount(pool.at('spec.replicas')), 0)
 }
 
 function countBrokers(cluster: Document, pools: readonly Document[]): Fact<number> | undefined {
   const usesPools = pools.length > 0 || cluster.at('metadata.annotations.strimzi.io/node-pools')?.value === 'enabled'
   if (usesPools)
-    return brokersFact(countReplicas('broker', pools), 'The node pools with the broker role have this many replicas.')
+    return createBrokerCountFact(
+      countReplicas('broker', pools),
+      'The node pools with the broker role have this many replicas.',
+    )
   const replicas = cluster.at('spec.kafka.replicas')
-  return brokersFact(countIn(replicas), `Line ${replicas?.line} sets the replicas.`)
+  return createBrokerCountFact(parseLeafCount(replicas), `Line ${replicas?.line} sets the replicas.`)
 }
 
 /** Returns stand-ins for the settings with which the operator selects ZooKeeper or KRaft. */
@@ -145,7 +148,7 @@ function usesZooKeeper(cluster: Document): boolean {
 
 function findRelease(resource: Document): Fact<string> | undefined {
   const version = resource.at('spec.kafka.version') ?? resource.at('spec.version')
-  const release = releaseNamed(version?.value ?? '')
+  const release = findReleaseByVersion(version?.value ?? '')
   return release ? shown(release, `Line ${version?.line} names it.`) : undefined
 }
 

@@ -3,7 +3,7 @@
 import { FNV_START, fnvText } from '../../../../base/core/fnv.ts'
 import { INSTANCE_KEY } from '../../../../base/kafka/settings/settings.ts'
 import type { Pair } from '../pair.ts'
-import { resolved } from '../placeholders.ts'
+import { resolvePlaceholders } from '../placeholders.ts'
 import { fallbackIn } from '../syntax/code/values.ts'
 import type { FileFact } from '../types.ts'
 
@@ -11,7 +11,7 @@ import type { FileFact } from '../types.ts'
 const isLiteral = ({ format, value = '', writtenValue = value }: Pair): boolean =>
   format !== 'log' &&
   !/^(null)?$/.test(value.trim()) &&
-  resolved(value) === value &&
+  resolvePlaceholders(value) === value &&
   !writtenValue.includes('${') &&
   !fallbackIn(writtenValue)
 

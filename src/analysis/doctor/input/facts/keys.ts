@@ -8,7 +8,7 @@
 import { FNV_START, fnvText } from '../../../../base/core/fnv.ts'
 import { MAX_KEY_LENGTH, squash } from '../keys.ts'
 import type { FileKey } from '../pair.ts'
-import { resolved } from '../placeholders.ts'
+import { resolvePlaceholders } from '../placeholders.ts'
 import type { Behavior, FileFact } from '../types.ts'
 
 /** The keys that change when or what a consumer reads. `harmless` matches the values that change nothing, such as `0ms`. */
@@ -36,7 +36,7 @@ export function findFactsInKeys(keys: readonly FileKey[]): FileFact[] {
 function findFactInKey({ name: writtenName, value: writtenValue = '?', line }: FileKey): FileFact | undefined {
   const name = squash(writtenName.slice(-MAX_KEY_LENGTH)).replace(/\]$/, '')
   // This gives undefined for a placeholder without a default. Most keys match no name below, and never need it.
-  const resolveValue = (): string | undefined => resolved(writtenValue)?.trim()
+  const resolveValue = (): string | undefined => resolvePlaceholders(writtenValue)?.trim()
 
   for (const { behavior, name: namePattern, harmless } of BEHAVIORS) {
     if (!namePattern.test(name)) continue
@@ -86,13 +86,13 @@ function findProvisionedTopics(allKeys: readonly FileKey[]): FileFact[] {
   const factors = topicPrefixes.size > 0 ? topicFactors : [commonFactor]
   return factors
     .filter((factor) => factor !== undefined)
-    .map(({ value, line }) => ({ kind: 'new topic', replicas: parseKnownCount(resolved(value)), line }))
+    .map(({ value, line }) => ({ kind: 'new topic', replicas: parseKnownCount(resolvePlaceholders(value)), line }))
 }
 
 /** Returns the topics that the image wurstmeister/kafka creates from a list such as `orders:6:3`, which has 3 replicas. */
 function findListedTopics({ name, value, line }: FileKey): FileFact[] {
   if (!name.endsWith('KAFKA_CREATE_TOPICS')) return []
-  const topics = (resolved(value) ?? '').split(',')
+  const topics = (resolvePlaceholders(value) ?? '').split(',')
   return topics.map((topic) => {
     const [_name, _partitions, replicas] = topic.split(':')
     return { kind: 'new topic', replicas: parseKnownCount(replicas), line }

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { MAX_KEY_LENGTH, squash } from '../keys.ts'
 import type { FileKey, Pair } from '../pair.ts'
-import { resolved } from '../placeholders.ts'
+import { resolvePlaceholders } from '../placeholders.ts'
 import { fallbackIn } from '../syntax/code/values.ts'
 import type { FileFact, Section } from '../types.ts'
 
@@ -35,6 +35,8 @@ export function definitionsIn(keys: readonly FileKey[], wanted: ReadonlySet<stri
   return keys.flatMap(({ name: written, value: text, line }): FileFact[] => {
     const names = [written, written.slice(-MAX_KEY_LENGTH).replace(OUTER_NAMES, '')]
     const name = names.map(squash).find((each) => wanted.has(each))
-    return name ? [{ kind: 'definition', name, value: PLAIN.exec(resolved(text)?.trim() ?? '')?.[0], line }] : []
+    return name
+      ? [{ kind: 'definition', name, value: PLAIN.exec(resolvePlaceholders(text)?.trim() ?? '')?.[0], line }]
+      : []
   })
 }

@@ -10,7 +10,7 @@
 
 import type { Pair } from '../pair.ts'
 import { isSpringKey } from '../spring.ts'
-import type { Placed } from './layers.ts'
+import type { PlacedPair } from './layers.ts'
 
 /** The last value of each key of a file. */
 type ValuesByKey = ReadonlyMap<string, string | undefined>
@@ -46,10 +46,10 @@ export function withBinderScopes(pairs: readonly Pair[]): readonly Pair[] {
  * their own. Such a pair makes the check look at the binding's client (its `unit`). That client gets the settings of the
  * binder, even those that each other binding overrides. `settings` are the Kafka settings among the `pairs`.
  */
-export function findPlainBindings(pairs: readonly Pair[], settings: readonly Placed[]): Placed[] {
+export function findPlainBindings(pairs: readonly Pair[], settings: readonly PlacedPair[]): PlacedPair[] {
   const unitsWithSettings = new Set(settings.map(({ unit }) => unit))
   const values = indexValues(pairs)
-  const plainBindings: Placed[] = []
+  const plainBindings: PlacedPair[] = []
   for (const pair of pairs) {
     const [, binding, property] = BINDING_KEY.exec(pair.key) ?? []
     if (!binding || unitsWithSettings.has(binding) || !usesKafkaBinder(binding, values)) continue

@@ -2,7 +2,7 @@
 
 import type { PairGroup } from '../components.ts'
 import type { FileKey, Pair } from '../pair.ts'
-import { clientKeyNamed, LAYER, type Placed, place, withFixed } from './layers.ts'
+import { clientKeyNamed, ignoreIfFixed, LAYER_PRIORITY, type PlacedPair, placeInLayer } from './layers.ts'
 
 const layer = (rest: string): RegExp => new RegExp(`^spring\\.cloud\\.stream\\.kafka\\.${rest}\\.(?<key>.+)`, 'i')
 const CLIENT = '(?<client>producer|consumer)'
@@ -30,8 +30,8 @@ const UNBOUND = [
   ),
 ]
 
-function unbound(pair: Pair): Placed[] {
-  return place(pair, UNBOUND).flatMap((placed) => {
+function unbound(pair: Pair): PlacedPair[] {
+  return placeInLayer(pair, UNBOUND).flatMap((placed) => {
     const { component, unit } = placed
     const key = clientKeyNamed(placed.key)
     // KafkaProducerProperties has a compression type of its own.
@@ -43,7 +43,7 @@ function unbound(pair: Pair): Placed[] {
 }
 
 /** Spring Boot finds the variables of a map only if the hyphens of its name are dropped (MapBinder). */
-function withSplitNameIgnored(pair: Placed): Placed {
+function withSplitNameIgnored(pair: PlacedPair): PlacedPair {
   const rename = pair.written.replace(/(?<=_BINDER_(?:PRODUCER|CONSUMER))_(?=PROPERTIES_)/, '')
   const says = 'In a variable, the name of this map has no underscore before PROPERTIES.'
   return rename === pair.written ? pair : { ...pair, ignored: { says, rename } }
@@ -59,13 +59,16 @@ export const impliesBinder = (keys: readonly FileKey[]): boolean =>
   !keys.some(({ name, value = '' }) => OTHER_BINDER.test(name) || (!value.includes('\n') && OTHER_BINDER.test(value)))
 
 /** The settings of the bindings. Those of Spring Boot (`boot`) come after required-acks and before all others. */
-export function binderSettings(pairs: readonly Pair[], boot: readonly Placed[]): Placed[] {
-  const fix = (pair: Placed): Placed => withFixed(pair, FIXED, 'The binder')
-  const own = pairs.flatMap((pair): Placed[] => {
+export function binderSettings(pairs: readonly Pair[], boot: readonly PlacedPair[]): PlacedPair[] {
+  const fix = (pair: PlacedPair): PlacedPair => ignoreIfFixed(pair, FIXED, 'The binder')
+  const own = pairs.flatMap((pair): PlacedPair[] => {
     if (REQUIRED_ACKS.test(pair.key)) return [{ ...pair, key: 'acks', component: 'producer', priority: -1 }]
     if (TRANSACTION_PREFIX.test(pair.key))
       return [{ ...pair, key: 'transactional.id', component: 'producer', unit: 'transaction' }]
-    const placed = place(pair, LAYERS).map((each) => ({ ...each, priority: (each.priority ?? 0) + LAYER }))
+    const placed = placeInLayer(pair, LAYERS).map((each) => ({
+      ...each,
+      priority: (each.priority ?? 0) + LAYER_PRIORITY,
+    }))
     if (placed.length === 0) return unbound(pair)
     return BINDER.some((each) => each.test(pair.key)) ? placed.map(withSplitNameIgnored).map(fix) : placed
   })
@@ -76,12 +79,12 @@ export function binderSettings(pairs: readonly Pair[], boot: readonly Placed[]):
  * The most general place that no setting of this client overrides. `settings` are those of `binderSettings`. A named binder
  * can override the common binder's properties, but not the defaults of the bindings.
  */
-export function binderPrefixOf({ component, unit, pairs }: PairGroup, settings: readonly Placed[]): string {
+export function binderPrefixOf({ component, unit, pairs }: PairGroup, settings: readonly PlacedPair[]): string {
   const path = 'spring.cloud.stream.kafka'
   if (unit === 'transaction') return `${path}.binder.transaction.producer.configuration.`
   if (unit && settings.some((each) => each.unit === unit)) return `${path}.bindings.${unit}.${component}.configuration.`
   const isAboveBinder = ({ priority = 0, binder }: Pair): boolean =>
-    priority >= (BINDER.length + 1) * LAYER || binder !== undefined
+    priority >= (BINDER.length + 1) * LAYER_PRIORITY || binder !== undefined
   return pairs.some(isAboveBinder)
     ? `${path}.default.${component}.configuration.`
     : `${path}.binder.${component}-properties.`

@@ -7,14 +7,21 @@
 //   A->B.producer.override.linger.ms=5    in the file of MirrorMaker, for the flow from cluster A to cluster B
 //
 // A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix, and a
-// later layer overrides an earlier one. `place` removes the prefix, and records the client and its `unit`, such as `A->B`.
+// later layer overrides an earlier one. `placeInLayer` removes the prefix, and records the client and its `unit`, such as `A->B`.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { PairGroup } from '../components.ts'
 import { isChecked } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
 import type { FileReading } from '../settings.ts'
-import { buildClientGroups, citeFramework, type FrameworkResult, LAYER, type Placed, place } from './layers.ts'
+import {
+  buildClientGroups,
+  citeFramework,
+  type FrameworkResult,
+  LAYER_PRIORITY,
+  type PlacedPair,
+  placeInLayer,
+} from './layers.ts'
 
 /** Whose settings a text of Connect has. A pasted text may hold those of a worker and of a connector. */
 type ConnectText = {
@@ -40,7 +47,7 @@ const layer = (prefix: string): RegExp => new RegExp(`^${prefix}\\.(?<key>.+)`)
 
 const CONNECT_LAYERS = [layer(CLIENT), layer(`(?:source|target)\\.${CLIENT}`), layer(`${CLIENT}\\.override`)]
 /** A pair of the last layer, such as `producer.override.acks`, has at least this priority. */
-const OVERRIDE_PRIORITY = (CONNECT_LAYERS.length - 1) * LAYER
+const OVERRIDE_PRIORITY = (CONNECT_LAYERS.length - 1) * LAYER_PRIORITY
 const MIRROR_MAKER_LAYERS = [
   layer(CLIENT),
   // MirrorConnectorConfig.sourceConsumerConfig applies the cluster's settings after those of the flow.
@@ -87,14 +94,14 @@ function noteUncheckedSettings(pairs: readonly Pair[], { connector, isWorker }: 
 }
 
 /** Returns the settings for clients without their prefixes. Those under the wrong prefix are marked as ignored. */
-function placeConnectSettings(pairs: readonly Pair[], text: ConnectText): Placed[] {
+function placeConnectSettings(pairs: readonly Pair[], text: ConnectText): PlacedPair[] {
   // MirrorMaker's connectors read all prefixes.
-  if (text.isMirrorConnector) return pairs.flatMap((pair) => place(pair, CONNECT_LAYERS))
+  if (text.isMirrorConnector) return pairs.flatMap((pair) => placeInLayer(pair, CONNECT_LAYERS))
   const reader = findOnlyReader(text)
   return pairs
     .filter(({ key }) => !/^(source|target)\./.test(key))
     .flatMap((pair) => {
-      const settings = place(pair, CONNECT_LAYERS)
+      const settings = placeInLayer(pair, CONNECT_LAYERS)
       return reader ? settings.map((setting) => ignoreIfWrongPrefix(setting, pair.key, reader)) : settings
     })
 }
@@ -107,7 +114,7 @@ function findOnlyReader({ connector, isWorker }: ConnectText): 'worker' | 'conne
 }
 
 /** A worker reads `producer.`, and a connector `producer.override.`. This marks a setting that has the other prefix. */
-function ignoreIfWrongPrefix(setting: Placed, prefixedKey: string, reader: 'worker' | 'connector'): Placed {
+function ignoreIfWrongPrefix(setting: PlacedPair, prefixedKey: string, reader: 'worker' | 'connector'): PlacedPair {
   const hasOverride = prefixedKey.includes('.override.')
   const needsOverride = reader === 'connector'
   if (hasOverride === needsOverride || !isChecked(setting.key)) return setting
@@ -149,7 +156,7 @@ export function readMirrorMaker(pairs: readonly Pair[], reading: FileReading): F
   const origin = telltalePair ?? pairs[0]
   const ignored = { says: 'MirrorMaker reads the settings of a client only after the alias of a cluster.' }
   const settings = pairs
-    .flatMap((pair) => place(pair, MIRROR_MAKER_LAYERS))
+    .flatMap((pair) => placeInLayer(pair, MIRROR_MAKER_LAYERS))
     .map((setting) => (telltalePair && !setting.unit ? { ...setting, ignored } : setting))
   const groups = buildClientGroups(settings, reading, {
     framework: citeFramework('mirror-maker', origin, 'a setting of MirrorMaker'),

@@ -6,27 +6,27 @@
 //   kafka.request.timeout.ms=10000                           for all clients
 //   mp.messaging.outgoing.orders.request.timeout.ms=5000     for the producer of the channel `orders`
 //
-// A pair is one key with its value. `place` turns both lines into pairs with the key request.timeout.ms, and gives the
+// A pair is one key with its value. `placeInLayer` turns both lines into pairs with the key request.timeout.ms, and gives the
 // second a higher priority. `buildClientGroups` then makes a group for the producer of `orders`, which has both pairs.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { groupNamed, type PairGroup } from '../components.ts'
 import { type Fact, type FrameworkId, shown } from '../context.ts'
 import {
-  componentIn,
+  findComponentInName,
+  findKeyByLooseName,
   hasKey,
   intendedKey,
   isChecked,
   isJavaClientKey,
   isKafkaKey,
   isPrivateKey,
-  keyNamed,
 } from '../keys.ts'
 import type { Pair } from '../pair.ts'
 import { type FileReading, MAX_GROUPS } from '../settings.ts'
 
 /** A pair without its prefix. Its `unit` names one of several clients of a kind, such as a channel or a binding. */
-export type Placed = Pair & { readonly unit?: string | undefined }
+export type PlacedPair = Pair & { readonly unit?: string | undefined }
 
 /** The clients that a framework's reader has found. `rest` has the pairs that it leaves to the other readers. */
 export type FrameworkResult = { readonly groups: readonly PairGroup[]; readonly rest: readonly Pair[] }
@@ -42,24 +42,24 @@ type ClientRules = {
 }
 
 /** Each layer has this much more priority than the one before it. That leaves room for the priorities within a layer. */
-export const LAYER = 10
+export const LAYER_PRIORITY = 10
 
 /**
  * Returns the pair with Kafka's name for its key, as the last matching layer reads it. The list is empty if none matches.
  * A layer is a pattern that captures `key`, and optionally `client` and `unit`. Without `client`, the component is
  * `clients`, which means every client that has the setting.
  */
-export function place(pair: Pair, layers: readonly RegExp[]): Placed[] {
+export function placeInLayer(pair: Pair, layers: readonly RegExp[]): PlacedPair[] {
   const layerIndex = layers.findLastIndex((layer) => layer.test(pair.key))
   if (layerIndex < 0) return []
   const { key, client = '', unit } = layers[layerIndex].exec(pair.key)?.groups ?? {}
   const clientName = client.replace('incoming', 'consumer').replace('outgoing', 'producer')
-  const component = componentIn(clientName) ?? 'clients'
-  return [{ ...pair, key, unit, component, priority: layerIndex * LAYER + (pair.priority ?? 0) }]
+  const component = findComponentInName(clientName) ?? 'clients'
+  return [{ ...pair, key, unit, component, priority: layerIndex * LAYER_PRIORITY + (pair.priority ?? 0) }]
 }
 
 /** Returns a group for each unit, and before those one for each other kind of client that is configured or always exists. */
-export function buildClientGroups(pairs: readonly Placed[], reading: FileReading, rules: ClientRules): PairGroup[] {
+export function buildClientGroups(pairs: readonly PlacedPair[], reading: FileReading, rules: ClientRules): PairGroup[] {
   const { framework, always = [] } = rules
   const settings = pairs.filter(({ key }) => reading.isSetting(key))
   const unitGroups = buildUnitGroups(pairs, settings, rules)
@@ -84,8 +84,12 @@ function hasGroupFor(component: ConfigComponent, groups: readonly PairGroup[]): 
 }
 
 /** Returns a group for each unit that any of the pairs mentions, even if that pair is no setting of Kafka. */
-function buildUnitGroups(pairs: readonly Placed[], settings: readonly Placed[], rules: ClientRules): PairGroup[] {
-  const lastPairByUnit = new Map<string, Placed>()
+function buildUnitGroups(
+  pairs: readonly PlacedPair[],
+  settings: readonly PlacedPair[],
+  rules: ClientRules,
+): PairGroup[] {
+  const lastPairByUnit = new Map<string, PlacedPair>()
   for (const pair of pairs) {
     if (pair.unit) lastPairByUnit.set(`${pair.component} ${pair.unit}`, pair)
   }
@@ -102,10 +106,10 @@ function buildUnitGroups(pairs: readonly Placed[], settings: readonly Placed[], 
 /** Returns the group of one client, with all the settings that reach it. */
 function buildGroup(
   { component, origin, unit }: Pick<PairGroup, 'component' | 'origin' | 'unit'>,
-  settings: readonly Placed[],
+  settings: readonly PlacedPair[],
   { framework, contains }: ClientRules,
 ): PairGroup {
-  const reachesUnit = (setting: Placed): boolean => {
+  const reachesUnit = (setting: PlacedPair): boolean => {
     if (!setting.unit || setting.unit === unit) return true
     if (!unit || !contains) return false
     return contains(setting.unit, unit, component)
@@ -137,7 +141,7 @@ export function citeFramework(framework: FrameworkId, { line }: Pick<Pair, 'line
  * because applications often read them.
  */
 export function clientKeyNamed(name: string): string | undefined {
-  const key = keyNamed(name)
+  const key = findKeyByLooseName(name)
   if (!key || key === 'timeout.ms' || isPrivateKey(key)) return undefined
   return isChecked(key) && isJavaClientKey(key) ? key : undefined
 }
@@ -146,11 +150,11 @@ export function clientKeyNamed(name: string): string | undefined {
  * Marks a setting as ignored if the framework replaces it by another value. `fixedValues` has the framework's own values,
  * and undefined for any that it computes.
  */
-export function withFixed(
-  pair: Placed,
+export function ignoreIfFixed(
+  pair: PlacedPair,
   fixedValues: ReadonlyMap<string, string | undefined>,
   frameworkName: string,
-): Placed {
+): PlacedPair {
   if (!fixedValues.has(pair.key)) return pair
   const fixedValue = fixedValues.get(pair.key)
   if (fixedValue === undefined) return { ...pair, ignored: { says: `${frameworkName} sets ${pair.key} itself.` } }

@@ -5,7 +5,7 @@
 
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import type { Pair, Source } from '../pair.ts'
-import { resolved } from '../placeholders.ts'
+import { resolvePlaceholders } from '../placeholders.ts'
 
 const PROFILED = /^%([\w,-]+)\.(.+)/
 const ACTIVE_KEY = /^quarkus[._]profile$/i
@@ -14,7 +14,7 @@ const profilesOf = (key: string): string[] | undefined => PROFILED.exec(key)?.[1
 
 /** The last one has the highest priority. */
 function activeProfiles({ keys = [] }: Source): string[] {
-  const named = resolved(keys.findLast(({ name }) => ACTIVE_KEY.test(name))?.value)
+  const named = resolvePlaceholders(keys.findLast(({ name }) => ACTIVE_KEY.test(name))?.value)
   return named?.match(/[\w-]+/g) ?? ['prod']
 }
 

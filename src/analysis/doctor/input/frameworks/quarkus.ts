@@ -7,13 +7,20 @@
 //   mp.messaging.outgoing.orders.linger.ms=5
 //
 // A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix, and a
-// later layer overrides an earlier one. `place` removes the prefix, and records the client and its channel (`unit`).
+// later layer overrides an earlier one. `placeInLayer` removes the prefix, and records the client and its channel (`unit`).
 
 import type { PairGroup } from '../components.ts'
 import { isChecked, isJavaClientKey } from '../keys.ts'
 import type { Pair } from '../pair.ts'
 import type { FileReading } from '../settings.ts'
-import { buildClientGroups, citeFramework, clientKeyNamed, type FrameworkResult, type Placed, place } from './layers.ts'
+import {
+  buildClientGroups,
+  citeFramework,
+  clientKeyNamed,
+  type FrameworkResult,
+  type PlacedPair,
+  placeInLayer,
+} from './layers.ts'
 import { buildStreamsGroups } from './streams.ts'
 
 /** The start of a channel's keys, such as `mp.messaging.outgoing.new.orders.` and `mp.messaging.outgoing.new-orders.`. */
@@ -84,14 +91,14 @@ function findSplitChannelName(key: string): ChannelPrefix | undefined {
 }
 
 /** Returns the pair without its prefix, or an empty list if it has none of Quarkus's prefixes. */
-function placePair(pair: Pair): Placed[] {
+function placePair(pair: Pair): PlacedPair[] {
   // KafkaRuntimeConfigProducer reads an underscore below `kafka.` as a period.
   const normalizedPair = pair.key.startsWith('kafka.') ? { ...pair, key: pair.key.replaceAll('_', '.') } : pair
-  return [...place(normalizedPair, LAYERS).map(ignoreIfQuoted), ...placeSettingOfExtension(pair)]
+  return [...placeInLayer(normalizedPair, LAYERS).map(ignoreIfQuoted), ...placeSettingOfExtension(pair)]
 }
 
 /** A YAML key with a period gets quotation marks, and the connector passes them on (JsonHelper.asJsonObject). */
-function ignoreIfQuoted(pair: Placed): Placed {
+function ignoreIfQuoted(pair: PlacedPair): PlacedPair {
   const { format, within = [], written } = pair
   const getsQuotes = format === 'yaml' && within.includes('messaging') && written.includes('.')
   if (!getsQuotes) return pair
@@ -101,8 +108,8 @@ function ignoreIfQuoted(pair: Placed): Placed {
 }
 
 /** Returns a mistake such as `quarkus.kafka.linger.ms` as an ignored setting, and an empty list for any other pair. */
-function placeSettingOfExtension(pair: Pair): Placed[] {
-  const setting = place(pair, [EXTENSION_LAYER]).at(0)
+function placeSettingOfExtension(pair: Pair): PlacedPair[] {
+  const setting = placeInLayer(pair, [EXTENSION_LAYER]).at(0)
   if (!setting) return []
   const key = clientKeyNamed(setting.key)
   if (!key) return []
@@ -111,8 +118,8 @@ function placeSettingOfExtension(pair: Pair): Placed[] {
 }
 
 /** Drops the pairs of the channels whose connector is not Kafka's, such as `smallrye-amqp`. */
-function withoutOtherConnectors(pairs: readonly Placed[]): Placed[] {
-  const channelId = ({ component, unit }: Placed): string => `${component} ${unit}`
+function withoutOtherConnectors(pairs: readonly PlacedPair[]): PlacedPair[] {
+  const channelId = ({ component, unit }: PlacedPair): string => `${component} ${unit}`
   const connectorPairs = pairs.filter(({ key }) => key === 'connector')
   const connectorsByChannel = new Map(connectorPairs.map((pair) => [channelId(pair), pair.value]))
   const applicationUsesKafka = pairs.some(({ key, unit, value }) => !unit || isChecked(key) || value?.includes('kafka'))
@@ -124,7 +131,7 @@ function withoutOtherConnectors(pairs: readonly Placed[]): Placed[] {
   })
 }
 
-function buildChannelGroups(pairs: readonly Placed[], profilePrefix: string, reading: FileReading): PairGroup[] {
+function buildChannelGroups(pairs: readonly PlacedPair[], profilePrefix: string, reading: FileReading): PairGroup[] {
   const firstChannelPair = pairs.find(({ unit }) => unit)
   if (!firstChannelPair) return []
   // An attribute loses its key, but stays, because it still shows that its channel exists.
@@ -149,7 +156,7 @@ function choosePrefix({ component, unit }: PairGroup): string {
 /** Returns the clients of Kafka Streams. They also get the settings outside the channels, at a lower priority. */
 function buildGroupsOfStreams(
   streamsPairs: readonly Pair[],
-  kafkaPairs: readonly Placed[],
+  kafkaPairs: readonly PlacedPair[],
   profilePrefix: string,
   reading: FileReading,
 ): PairGroup[] {

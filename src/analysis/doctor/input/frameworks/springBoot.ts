@@ -11,14 +11,22 @@
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { PairGroup } from '../components.ts'
 import { type Fact, type FrameworkId, guessed } from '../context.ts'
-import { componentIn, hasKey, isChecked, isSecurityKey, isSerializerKey, keyNamed, squash } from '../keys.ts'
+import {
+  findComponentInName,
+  findKeyByLooseName,
+  hasKey,
+  isChecked,
+  isSecurityKey,
+  isSerializerKey,
+  squash,
+} from '../keys.ts'
 import type { AddNote, FileKey, Pair } from '../pair.ts'
 import { type FileReading, isVariable } from '../settings.ts'
 import { isSpringKey } from '../spring.ts'
 import { findPlainBindings } from './bindings.ts'
 import { binderPrefixOf, binderSettings, impliesBinder, isBinderKey, streamsBinderSettings } from './cloudStream.ts'
 import { buildClientGroups, citeFramework, clientKeyNamed, type FrameworkResult } from './layers.ts'
-import { converted } from './springValues.ts'
+import { convertSpringValue } from './springValues.ts'
 import { buildStreamsGroups } from './streams.ts'
 
 /** Spring Boot's own properties for the settings that are checked, by client. */
@@ -90,14 +98,14 @@ function toClientSetting(property: Pair, note: AddNote): Pair | undefined {
   const match = CLIENT_PROPERTY.exec(property.key)
   if (!match) return undefined
   const [, client = '', passedOn, name] = match
-  const component = componentIn(client) ?? 'clients'
+  const component = findComponentInName(client) ?? 'clients'
   const priority = (client ? CLIENT_PRIORITY : 0) + (passedOn ? PASSED_ON_PRIORITY : 0)
   const setting: Pair = { ...property, component, priority }
   if (passedOn) return name.startsWith('spring.') ? undefined : { ...setting, key: name }
 
   const uncheckedKey = findUncheckedKey(name)
   if (uncheckedKey) return { ...setting, key: uncheckedKey }
-  const key = RENAMED_PROPERTIES.get(squash(name)) ?? keyNamed(name) ?? ''
+  const key = RENAMED_PROPERTIES.get(squash(name)) ?? findKeyByLooseName(name) ?? ''
   if (!isChecked(key) || property.value === '') return undefined
 
   if (!isBootProperty(name, component, property)) {
@@ -106,7 +114,7 @@ function toClientSetting(property: Pair, note: AddNote): Pair | undefined {
     return { ...setting, key, ignored: { says: NOT_PASSED_ON, instead } }
   }
   if (key === 'max.poll.interval.ms') note(property.line, NEW_PROPERTY)
-  const value = property.value === undefined ? undefined : converted(key, property.value)
+  const value = property.value === undefined ? undefined : convertSpringValue(key, property.value)
   return { ...setting, key, value, writtenValue: property.writtenValue ?? property.value }
 }
 

@@ -10,7 +10,7 @@ const FACTORS: { readonly [unit: string]: { readonly [suffix: string]: number } 
 const AMOUNT = /^([-+]?\d{1,12} ?[a-z]{1,2}|p(?=.)(\d{1,12}d)?(t([\d.]{1,12}[hms]){1,3})?)$/
 
 /** Converts a Duration to ms, a DataSize to bytes, and a Boolean or an enum constant to Kafka's word. Keeps any other value. */
-export function converted(key: string, value: string): string {
+export function convertSpringValue(key: string, value: string): string {
   const text = value.trim().toLowerCase()
   if (key === 'isolation.level') return squash(text).replace(/^read(?=(un)?committed$)/, 'read_')
   if (key === 'enable.auto.commit') {

@@ -6,7 +6,7 @@
 //   consumer.request.timeout.ms=20000
 //   main.consumer.request.timeout.ms=30000
 //
-// A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix. `place`
+// A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix. `placeInLayer`
 // removes the prefix and records the component, which is `clients` for a key without a prefix.
 
 import { streamsValues } from '../../../../base/kafka/platforms.ts'
@@ -16,7 +16,7 @@ import { hasKey, isChecked, isSerializerKey } from '../keys.ts'
 import type { Pair } from '../pair.ts'
 import type { FileReading } from '../settings.ts'
 import type { StreamsSettings } from '../types.ts'
-import { buildClientGroups, citeFramework, type FrameworkResult, place, withFixed } from './layers.ts'
+import { buildClientGroups, citeFramework, type FrameworkResult, ignoreIfFixed, placeInLayer } from './layers.ts'
 
 /** Matches the keys that show an application of Kafka Streams. */
 const STREAMS_KEY =
@@ -87,9 +87,11 @@ export function buildStreamsGroups(
   const protocol = findLastPair(pairs, 'group.protocol')
   if (protocol && /^streams$/i.test(protocol.value?.trim() ?? '')) reading.note(protocol.line, STREAMS_PROTOCOL_NOTE)
 
-  const settings = pairs.filter(({ key }) => key !== 'group.protocol').flatMap((pair) => place(pair, LAYERS))
+  const settings = pairs.filter(({ key }) => key !== 'group.protocol').flatMap((pair) => placeInLayer(pair, LAYERS))
   const fixedValues = exactlyOnce ? FIXED_WITH_EXACTLY_ONCE : streamsValues
-  const clientSettings = settings.filter(isForClient).map((setting) => withFixed(setting, fixedValues, 'Kafka Streams'))
+  const clientSettings = settings
+    .filter(isForClient)
+    .map((setting) => ignoreIfFixed(setting, fixedValues, 'Kafka Streams'))
   // Streams validates some settings itself. Those are reported with the producer, except for the group protocol.
   const producerChecks = { ...readCommitTiming(pairs, exactlyOnce), ...checkGuarantee(guarantee) }
   const clientGroups = buildClientGroups(clientSettings, reading, { framework, always: CLIENTS }).map(

@@ -19,7 +19,7 @@ import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { guessComponent } from '../components.ts'
 import { type Library, shown } from '../context.ts'
-import { componentIn, hasKey, isJavaClientKey, isKafkaKey, isPartitionCount, isSecurityKey } from '../keys.ts'
+import { findComponentInName, hasKey, isJavaClientKey, isKafkaKey, isPartitionCount, isSecurityKey } from '../keys.ts'
 import type { Pair, Source } from '../pair.ts'
 import { type ComponentHeading, findHeadings, shareAnyKey } from './headings.ts'
 
@@ -101,7 +101,7 @@ function divideIntoParts(settings: readonly Pair[], headings: readonly Component
 
 /** Returns the component that a heading names, or a broker if more keys fit that. Returns undefined if none fits either. */
 function chooseComponent(word: string, pairs: readonly Pair[], library: Library): ConfigComponent | undefined {
-  const named = componentIn(word) ?? 'broker'
+  const named = findComponentInName(word) ?? 'broker'
   if (library === 'librdkafka') return named === 'producer' || named === 'consumer' ? named : undefined
   const fittingCount = countFittingKeys(named, pairs)
   if (countFittingKeys('broker', pairs) > fittingCount) return 'broker'

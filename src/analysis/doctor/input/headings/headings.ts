@@ -3,7 +3,7 @@
 // People paste several files as one text, and put such a comment or a line such as `$ cat consumer.properties` above each.
 // syntaxes.ts then reads each part in its own syntax, and components.ts decides whose settings a part has.
 
-import { componentIn } from '../keys.ts'
+import { findComponentInName } from '../keys.ts'
 import type { Pair, Source } from '../pair.ts'
 import { wordsOf } from '../products.ts'
 import { MAX_GROUPS } from '../settings.ts'
@@ -45,7 +45,9 @@ export function findHeadings({ text, options }: Source): ComponentHeading[] {
 
 /** Returns true for `producer.properties`, but false for `producer-and-consumer.txt`. */
 function namesOneComponent(fileName = ''): boolean {
-  const components = [fileName, ...wordsOf(fileName)].map(componentIn).filter((component) => component !== undefined)
+  const components = [fileName, ...wordsOf(fileName)]
+    .map(findComponentInName)
+    .filter((component) => component !== undefined)
   return new Set(components).size === 1
 }
 

@@ -6,9 +6,9 @@
 
 import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import { strategies } from '../../../../base/kafka/librdkafka/rules.ts'
-import { isJavaClientKey, isSerializerKey, keyOfProperty, MAX_KEY_LENGTH, squash } from '../keys.ts'
+import { findKeyOfDotnetProperty, isJavaClientKey, isSerializerKey, MAX_KEY_LENGTH, squash } from '../keys.ts'
 import type { Pair } from '../pair.ts'
-import { resolved } from '../placeholders.ts'
+import { resolvePlaceholders } from '../placeholders.ts'
 
 /** The bindings, kcat, plugins and the clients of the schema registry take keys such as `go.…` or `error_cb` for themselves. */
 const BINDING_KEY =
@@ -29,7 +29,7 @@ const MAX_VALUE_LENGTH = 2000
  */
 export function splitName(pair: Pair): { readonly prefix: string; readonly key: string } | undefined {
   if (pair.key.length > MAX_KEY_LENGTH) return undefined
-  const dotnetKey = keyOfProperty(pair.written)
+  const dotnetKey = findKeyOfDotnetProperty(pair.written)
   if (dotnetKey) return { prefix: '', key: dotnetKey }
 
   const isVariable = /^[A-Z\d]+_[A-Z\d_]+$/.test(pair.key)
@@ -57,9 +57,9 @@ export function isTakenByBinding({ key, value }: Pair): boolean {
 /** Returns the text that the library gets for the setting `key`, or undefined if it is not in the file. */
 export function readPassedValue({ written, value, writtenValue = '', format }: Pair, key: string): string | undefined {
   // A fraction in code, such as `0.5`, has only its written value.
-  const text = resolved(value) ?? /^\d+\.\d+$/.exec(writtenValue)?.[0]
+  const text = resolvePlaceholders(value) ?? /^\d+\.\d+$/.exec(writtenValue)?.[0]
   if (text === undefined) return undefined
-  if (keyOfProperty(written)) return translateEnumMember(key, text)
+  if (findKeyOfDotnetProperty(written)) return translateEnumMember(key, text)
   if (format === 'code') return text
 
   const bareText = withoutCommentAndQuotes(text)

@@ -7,7 +7,7 @@ import { uncommented } from './comments.ts'
 import { keysOfFields, keysOfLeaves, keysOfLines } from './fileKeys.ts'
 import { readHocon } from './hocon.ts'
 import { readLines } from './lines.ts'
-import { syntaxOf, YAML_ONLY } from './recognize.ts'
+import { recognizeSyntax, YAML_ONLY } from './recognize.ts'
 import { readShell } from './shell.ts'
 import { readTerraform } from './terraform.ts'
 import { readToolOutput } from './toolOutput.ts'
@@ -62,7 +62,7 @@ function pairsIn({ text, options, note }: Source, { value: syntax, basis }: Fact
 export function readPairs(source: Source): Parsed & { readonly syntax: Fact<Syntax> } {
   const { options, note } = source
   const text = source.text.replace(/^(\ufeff|```\w*$)/gm, '')
-  const syntax = options.syntax ? chosen(options.syntax) : syntaxOf(text, options.name)
+  const syntax = options.syntax ? chosen(options.syntax) : recognizeSyntax(text, options.name)
   // A log can be JSON or look like any syntax. In a program, it is a comment or a string.
   const output = options.syntax || (syntax.value === 'code' && options.name) ? [] : readToolOutput(text)
   if (output.length > 0) return { ...ofLines(text, output), syntax: LOG }

@@ -63,7 +63,7 @@ function valueIn(expression: string, dialect: Dialect): string | undefined {
 }
 
 /** Never throws. Brackets or quotes that do not match give a note of the kind `unread`. */
-export function fieldsOf(text: string, dialect: Dialect, note: AddNote): SourceField[] {
+export function parseSourceFields(text: string, dialect: Dialect, note: AddNote): SourceField[] {
   const tokens = tokensOf(text, dialect)
   const fields: SourceField[] = []
   let next = 0

@@ -3,8 +3,8 @@
 import { fullName } from '../deployment/document.ts'
 import { type FileKey, noNote, type Pair } from '../pair.ts'
 import { uncommented } from './comments.ts'
-import { fieldsOf } from './fields.ts'
-import { type Leaf, leavesOf } from './yamlLeaves.ts'
+import { parseSourceFields } from './fields.ts'
+import { type Leaf, parseLeaves } from './yamlLeaves.ts'
 
 const ASSIGNMENT = /(?<![\w.-])(?:-D|--)?([a-z][\w.-]{0,200})[ \t]{0,40}=[ \t]{0,40}["']?(?=([^\s,"']{0,200}))/gi
 
@@ -21,7 +21,11 @@ function assignmentsIn(text: string, first: number): FileKey[] {
 function keysInside({ name, value = '', line, blockIndent }: Leaf): FileKey[] {
   if (blockIndent === undefined) return assignmentsIn(value, line)
   if (!/\.(ya?ml|json)$/.test(name)) return assignmentsIn(value, line + 1)
-  return keysOfLeaves(leavesOf(value, noNote).flat()).map((key) => ({ ...key, line: line + key.line, isInner: true }))
+  return keysOfLeaves(parseLeaves(value, noNote).flat()).map((key) => ({
+    ...key,
+    line: line + key.line,
+    isInner: true,
+  }))
 }
 
 export function keysOfLeaves(leaves: readonly Leaf[]): FileKey[] {
@@ -34,7 +38,7 @@ export function keysOfLeaves(leaves: readonly Leaf[]): FileKey[] {
 }
 
 export const keysOfFields = (text: string, dialect: 'hocon' | 'terraform'): FileKey[] =>
-  fieldsOf(text, dialect, noNote).flatMap(({ path, value, line, isHeredoc }) => [
+  parseSourceFields(text, dialect, noNote).flatMap(({ path, value, line, isHeredoc }) => [
     { name: path.join('.'), value, line },
     ...assignmentsIn(value ?? '', line + Number(isHeredoc)),
   ])

@@ -5,9 +5,9 @@
 // key `linger.ms` and the value `5`. Its scope, which it shares with the other settings of that client, is `kafka.producer`.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
-import { componentIn, hasKey, isJavaClientKey } from '../keys.ts'
+import { findComponentInName, hasKey, isJavaClientKey } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
-import { fieldsOf, type SourceField } from './fields.ts'
+import { parseSourceFields, type SourceField } from './fields.ts'
 
 /** Matches the names of blocks that an application passes to a client as they are, such as `orders-producer` or `props`. */
 const CLIENT_BLOCK =
@@ -34,7 +34,7 @@ const NO_KEY = -1
 
 /** Returns the Kafka settings of a file, and never throws. A later value replaces an earlier one, unless it is `${?NAME}`. */
 export function readHocon(text: string, note: AddNote): Pair[] {
-  const fields = expandSubstitutions(fieldsOf(text, 'hocon', note))
+  const fields = expandSubstitutions(parseSourceFields(text, 'hocon', note))
   const pairsByPath = new Map<string, Pair>()
   for (const field of fields) {
     const pair = toPair(field)
@@ -89,7 +89,7 @@ function toPair({ path, written, value, writtenValue, line, template }: SourceFi
   const within = path.slice(0, keyStart)
   const block = within.join('.')
   // These settings are always a client's, even if the name of the block mentions a topic or a broker.
-  const client = componentIn(block.replace(/topic|broker|controller/gi, ''))
+  const client = findComponentInName(block.replace(/topic|broker|controller/gi, ''))
   const pair: Pair = { key, written, value, writtenValue, line, format: 'hocon', template, scope: block, within }
   if (path.includes('kafka-clients')) return { ...pair, component: client }
 

@@ -5,7 +5,7 @@
 import type { AddNote, Pair } from '../pair.ts'
 import { isProfileKey } from '../spring.ts'
 import { isContinued, type Property, readProperties } from './properties.ts'
-import { variablesIn } from './variables.ts'
+import { readVariablesOfLine } from './variables.ts'
 
 /** Matches the start of `export …`, `docker run …`, `--override …` or `KAFKA_NODE_ID=1`. */
 const COMMAND_LINE = /^\s*((export|set|ENV|docker|podman|sudo)\s|--?[a-z]|(-\s+)?["']?[A-Z][A-Z\d]*_\w+=)/
@@ -69,7 +69,7 @@ function extractVariables(text: string, note: AddNote): SeparatedLines {
     continuedKind = isContinued(lineText) ? kind : undefined
     if (kind === 'property') continue
 
-    const variablesOfLine = variablesIn(lineText, index + 1, isContinuation, note)
+    const variablesOfLine = readVariablesOfLine(lineText, index + 1, isContinuation, note)
     variables.push(...variablesOfLine)
     // A single line without variables only looks like a command, so it stays a property.
     const isMultilineCommand = isContinuation || isContinued(lineText)

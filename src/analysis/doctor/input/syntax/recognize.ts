@@ -96,7 +96,7 @@ const JSON_WORD = /true|false|null|\de/gi
 const DEFAULT_SYNTAX: Fact<Syntax> = assumed('properties', 'Nothing shows another syntax.')
 
 /** Returns the syntax of a file, and never throws. The name wins over the content. */
-export function syntaxOf(text: string, fileName = ''): Fact<Syntax> {
+export function recognizeSyntax(text: string, fileName = ''): Fact<Syntax> {
   const syntax = syntaxNamedBy(fileName)
   if (syntax) return shown(syntax, `The name of the file shows that it is ${DESCRIPTIONS[syntax]}.`)
   return recognizeContent(text)

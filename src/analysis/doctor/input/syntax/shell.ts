@@ -1,10 +1,10 @@
 // Reads an env file, a shell script or a Dockerfile. Commands that hold no settings are left alone.
 
-import { componentIn, isChecked } from '../keys.ts'
+import { findComponentInName, isChecked } from '../keys.ts'
 import { type AddNote, lineNumberAt, type Pair } from '../pair.ts'
 import { readLinesAfter } from './lines.ts'
 import { isContinued } from './properties.ts'
-import { variablesIn } from './variables.ts'
+import { readVariablesOfLine } from './variables.ts'
 import { readYaml } from './yaml.ts'
 
 const SCRIPT = /^(#!|FROM )/
@@ -23,7 +23,7 @@ const mentionsSetting = (text: string): boolean =>
 /** The pairs that `command` writes to a file. */
 function inFile(command: string, pairs: readonly Pair[], fallback: string): Pair[] {
   const target = TARGET.exec(command)?.[1] ?? fallback
-  const hint = componentIn(target.split('/').at(-1) ?? '')
+  const hint = findComponentInName(target.split('/').at(-1) ?? '')
   return pairs.map((pair) => ({ ...pair, scope: `file ${target}`, hint }))
 }
 
@@ -81,7 +81,10 @@ export function readShell(text: string, note: AddNote, name = ''): Pair[] {
       pairs.push(inFile(command, [{ key, written: key, value, line, format: 'properties', template, scope }], ''))
     } else if (/\bsed\b/.test(command) && mentionsSetting(command.replaceAll('\\', ''))) note(line, UNREAD, 'unread')
     else if (!/^\s*(RUN )?(echo|printf|ARG)\b/.test(command)) {
-      const variables = variablesIn(written, line, isScript || isInCommand, note).map((pair) => ({ ...pair, scope }))
+      const variables = readVariablesOfLine(written, line, isScript || isInCommand, note).map((pair) => ({
+        ...pair,
+        scope,
+      }))
       const isProperty = variables.length === 0 && !isInCommand && PROPERTY.test(command)
       pairs.push(isProperty ? readLinesAfter(index, written, note) : variables)
     }

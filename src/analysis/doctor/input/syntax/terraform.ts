@@ -9,10 +9,10 @@
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
-import { componentIn, hasKey, isChecked, isKafkaKey } from '../keys.ts'
+import { findComponentInName, hasKey, isChecked, isKafkaKey } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
 import { isVariable } from '../settings.ts'
-import { fieldsOf, type SourceField } from './fields.ts'
+import { parseSourceFields, type SourceField } from './fields.ts'
 import { readLinesAfter } from './lines.ts'
 
 /** Matches a path in a topic resource (`resource.kafka_topic.orders`), or one such as `module.kafka.topics.orders`. */
@@ -33,7 +33,7 @@ const TEMPLATE_LINE = /^[ \t]*[%$]\{.*/gm
 
 /** Returns the settings in the order of their lines, and never throws. A value with an interpolation or a reference is undefined. */
 export function readTerraform(text: string, note: AddNote): Pair[] {
-  const fields = fieldsOf(text, 'terraform', note)
+  const fields = parseSourceFields(text, 'terraform', note)
   const heredocs = fields.filter((field) => field.isHeredoc)
   const otherFields = fields.filter((field) => !field.isHeredoc)
   const maps = [...groupBy(otherFields, enclosingPath).values()]
@@ -87,7 +87,7 @@ function readMap(fields: readonly SourceField[]): Pair[] {
     const { written, value, writtenValue, line, template } = field
     const name = unquotedName(field)
     const key = toKafkaKey(name, component)
-    const place = { scope, within: mapPath.split('.'), component, hint: componentIn(mapPath) }
+    const place = { scope, within: mapPath.split('.'), component, hint: findComponentInName(mapPath) }
     const isPartitionCount = isTopic && PARTITION_COUNT.test(key)
     if (isPartitionCount && (hasArguments || hasKafkaKeys)) {
       pairs.push({ key: 'partitions', written, value, line, format: 'code', ...place })

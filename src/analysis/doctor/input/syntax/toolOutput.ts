@@ -9,7 +9,7 @@
 //   Topic: orders  PartitionCount: 6  ReplicationFactor: 3  Configs: min.insync.replicas=2      `kafka-topics --describe`
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
-import { componentIn, isChecked } from '../keys.ts'
+import { findComponentInName, isChecked } from '../keys.ts'
 import type { Pair } from '../pair.ts'
 
 /** Each of the three forms has one of these words. */
@@ -61,14 +61,14 @@ export function readToolOutput(text: string): Pair[] {
 
 function startBlock(header: RegExpExecArray, line: number): OutputBlock {
   const [, className, wordAll, topicOrBroker] = header
-  const component = className ? findComponentOfClass(className) : componentIn(topicOrBroker)
+  const component = className ? findComponentOfClass(className) : findComponentInName(topicOrBroker)
   return { origin: { scope: `block ${line}`, component }, listsAllSettings: wordAll !== undefined }
 }
 
 /** Returns the component for the name of a class without `Config`. A broker's class is `KafkaConfig`. */
 function findComponentOfClass(className: string): ConfigComponent | undefined {
   if (className === 'Kafka') return 'broker'
-  return /^(Producer|Consumer|AdminClient)$/.test(className) ? componentIn(className) : undefined
+  return /^(Producer|Consumer|AdminClient)$/.test(className) ? findComponentInName(className) : undefined
 }
 
 /** Adds the settings of a line in any of the three forms to `pairs`. */

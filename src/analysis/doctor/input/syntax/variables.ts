@@ -42,7 +42,7 @@ const MAX_LINE_LENGTH = 5000
 type AssignmentParts = { readonly [name in 'prefix' | 'outerQuote' | 'key' | 'separator' | 'writtenValue']?: string }
 
 /** Returns the assignments of a line. `isShell` says that the line is known to be a part of a command. */
-export function variablesIn(writtenLine: string, line: number, isShell: boolean, note: AddNote): Pair[] {
+export function readVariablesOfLine(writtenLine: string, line: number, isShell: boolean, note: AddNote): Pair[] {
   const hasVariablesBeyondLimit = /\sKAFKA_/.test(writtenLine.slice(MAX_LINE_LENGTH))
   if (hasVariablesBeyondLimit) note(line, 'This line is too long to be read. Split it.', 'unread')
 

@@ -13,13 +13,13 @@ import { partsOf } from '../deployment/parts.ts'
 import { isStrimzi } from '../deployment/strimzi.ts'
 import { withVariableFiles } from '../deployment/variableFiles.ts'
 import { isConnectKey } from '../frameworks/connect.ts'
-import { hasKey, isChecked, isKafkaKey, isPartitionCount, keyOfProperty, MAX_KEY_LENGTH } from '../keys.ts'
+import { findKeyOfDotnetProperty, hasKey, isChecked, isKafkaKey, isPartitionCount, MAX_KEY_LENGTH } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
 import { isVariable } from '../settings.ts'
 import { isSpringKey } from '../spring.ts'
 import { readLines } from './lines.ts'
 import { attachKafkaKey, findKafkaMaps, findTopicMaps, type KeyedLeaf } from './yamlKeys.ts'
-import { type Leaf, leavesOf } from './yamlLeaves.ts'
+import { type Leaf, parseLeaves } from './yamlLeaves.ts'
 import {
   type DocumentTraits,
   findDocumentTraits,
@@ -64,7 +64,7 @@ export function readYaml(
   note: AddNote,
   fileAt?: FileAt,
 ): { pairs: Pair[]; leaves: Leaf[] } {
-  const writtenDocuments = leavesOf(text, note).map((leaves) => documentOf(leaves.filter(isUsableLeaf)))
+  const writtenDocuments = parseLeaves(text, note).map((leaves) => documentOf(leaves.filter(isUsableLeaf)))
   const documents = withVariableFiles(writtenDocuments, fileAt)
   const allParts = partsOf(documents)
   const pairs = documents.flatMap((document, index) => {
@@ -161,7 +161,7 @@ function readPlainSetting(keyedLeaf: KeyedLeaf, place: SettingPlace, context: Do
   const isInKafkaMap = context.kafkaMaps.has(mapPath.join())
   if (isSetting(key, isInKafkaMap, context)) {
     // .NET binds a property such as `LingerMs` to the client's own class, so that is not a name of the application.
-    const isRenamed = hasOtherName && !isStrimzi(context.document) && !keyOfProperty(leaf.name)
+    const isRenamed = hasOtherName && !isStrimzi(context.document) && !findKeyOfDotnetProperty(leaf.name)
     return { ...content, key, ...place, priority, isRenamed }
   }
 

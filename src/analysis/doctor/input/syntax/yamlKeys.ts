@@ -5,7 +5,7 @@
 // `retries` can belong to any program, so it counts only if its map is known to be for Kafka.
 
 import { isConnectKey } from '../frameworks/connect.ts'
-import { isChecked, isKafkaKey, keyNamed, squash } from '../keys.ts'
+import { findKeyByLooseName, isChecked, isKafkaKey, squash } from '../keys.ts'
 import { isCommonName } from '../settings.ts'
 import type { Leaf } from './yamlLeaves.ts'
 
@@ -48,7 +48,7 @@ export function attachKafkaKey(leaf: Leaf, resourceKind: string): KeyedLeaf {
 /** Returns `min.insync.replicas` for `minInsyncReplicas`. A name that does not have exactly the words of a key is unchanged. */
 function respellAsKey(name: string): string {
   if (name.includes('.') || !OTHER_SPELLING.test(name)) return name
-  const key = keyNamed(name)
+  const key = findKeyByLooseName(name)
   return key && squash(key) === squash(name) ? key : name
 }
 

@@ -68,7 +68,7 @@ const ASSIGNMENT = /^([\w.-]+)=(.*)$/s
 const BLOCK_INDENT = /\n( {1,40})\S/
 
 /** Returns the leaves of each document of a file. All values stay text, so that large numbers keep their digits. */
-export function leavesOf(writtenText: string, note: AddNote): Leaf[][] {
+export function parseLeaves(writtenText: string, note: AddNote): Leaf[][] {
   const textWithoutTokens = replaceBuildTokens(writtenText)
   const text = removeTemplateActions(textWithoutTokens, note)
   const isTemplate = text !== textWithoutTokens

@@ -5,7 +5,7 @@
 // Boot and Quarkus find a property by its full name instead, so their properties share one scope, wherever they are.
 
 import { type Document, type DocumentPart, fullName } from '../deployment/document.ts'
-import { componentIn } from '../keys.ts'
+import { findComponentInName } from '../keys.ts'
 import type { Deployment, Pair } from '../pair.ts'
 import { isProfileKey, isSpringKey } from '../spring.ts'
 import type { Leaf } from './yamlLeaves.ts'
@@ -73,7 +73,8 @@ export function findPlaceOfMap(
   const ownerPath = WRAPPER_MAP.test(path.at(-1) ?? '') ? path.slice(0, -1) : path
   const ownerName = ownerPath.at(-1) ?? ''
   const parentScope = `${index} ${ownerPath.slice(0, -1).join()}`
-  if (COMPONENT_MAP.test(ownerName)) return { scope: parentScope, component: componentIn(ownerName), deployment }
+  if (COMPONENT_MAP.test(ownerName))
+    return { scope: parentScope, component: findComponentInName(ownerName), deployment }
 
   // In a Helm chart, the settings of a role override the common ones.
   const isRole = ownerName === 'controller' || ownerName === 'broker'
@@ -90,7 +91,7 @@ function guessComponent(
   resourceKind: string,
   deployment: Deployment | undefined,
 ): Pair['hint'] {
-  const mentionedComponent = componentIn([resourceKind, ...path].join())
+  const mentionedComponent = findComponentInName([resourceKind, ...path].join())
   if (mentionedComponent) return mentionedComponent
   const deploysKafka = resourceKind === 'Kafka' || deployment?.kafka !== undefined
   return deploysKafka || BROKER_PATH.test(path.join()) ? 'broker' : undefined

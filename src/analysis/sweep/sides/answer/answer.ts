@@ -9,7 +9,7 @@ import type { Sweep, VariantSweep } from '../../sweep.ts'
 import { describeTestedSystem } from '../system.ts'
 import type { Sides } from '../tradeOff.ts'
 import { type AnswerContext, keyOfInput } from './context.ts'
-import { goodToKnowOf, sideEffectEndOf } from './goodToKnow.ts'
+import { sideEffectEndOf, writeGoodToKnow } from './goodToKnow.ts'
 import { describeRaisedLimit, explainMissingRange, writeHeadline } from './headline.ts'
 import { stateNeeds } from './prompt.ts'
 import { defaultValueOf, type OwnValue, ownValueOf, type Suggestion, suggestionOf } from './values.ts'
@@ -70,7 +70,7 @@ function answerFor(sweep: Sweep, sides: Sides, variant: VariantSweep): SidesAnsw
     defaultValue: defaultValueOf(context),
     suggestion: suggestionOf(context),
     own: ownValueOf(context),
-    goodToKnow: goodToKnowOf(context),
+    goodToKnow: writeGoodToKnow(context),
   }
 }
 

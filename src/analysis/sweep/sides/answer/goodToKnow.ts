@@ -20,7 +20,7 @@ import { SHOW_RUN, settingsForValue } from './values.ts'
 const SURPRISING_FACTOR = 1.1
 
 /** Returns the remarks that apply, the most important one first. There are none until the sweep is complete. */
-export function goodToKnowOf(context: AnswerContext): Remark[] {
+export function writeGoodToKnow(context: AnswerContext): Remark[] {
   if (!context.sweep.isComplete) return []
   const warnings = [describeEarlierLimit(context), describeRelatedFailure(context), describeRareRace(context)]
   const sentences = [

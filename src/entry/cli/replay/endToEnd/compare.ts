@@ -48,7 +48,7 @@ type Outage = [from: number, to: number]
 type FirstTimes = { [name: string]: number | null | undefined }
 
 /** Returns a message about the first difference, if there is one. What never happens counts as happening at `until`. */
-export function groupProblem(group: RecordedGroup, trace: Trace, until: number): string | undefined {
+export function findGroupDifference(group: RecordedGroup, trace: Trace, until: number): string | undefined {
   const recorded = group.seen
   const simulated = observe(trace)
   // `offsets` lists the replicas of the group's offsets partition. The first is its leader, and so the coordinator.

@@ -23,7 +23,7 @@ import {
   tuple,
   value,
 } from '../shape.ts'
-import { groupProblem } from './compare.ts'
+import { findGroupDifference } from './compare.ts'
 import { clusterInputOf, type EndToEndRecording, runGroup } from './run.ts'
 
 const time = optional(number)
@@ -74,7 +74,7 @@ export const endToEndLayer: Layer = {
     const recording = completed(unchecked)
     const results = recording.groups.map((group) => {
       const problemWith = (seed: number): string | undefined =>
-        groupProblem(group, runGroup(recording, group, seed), recording.input.until)
+        findGroupDifference(group, runGroup(recording, group, seed), recording.input.until)
       const problem = problemWith(0)
       const isDefault = !group.group && Object.keys(group.consumer).every((key) => key === 'group.protocol')
       return { problem, isDefault, agrees: !problem || seeds.slice(1).some((seed) => !problemWith(seed)) }

@@ -9,12 +9,12 @@ import type { DrawnRun, WrittenExplanation } from '../../../../analysis/results/
 import type { Range } from '../../../../base/core/range.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
-import { settingCode } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode } from '../../../shared/client/explain/settingValue.ts'
 import { clientTimers } from '../../../shared/client/timers/timers.ts'
 import { describeSetback } from '../../explanations/setbackSentences.ts'
 import { faultPeriodsOf, mainSetbackIn } from '../../explanations/setbacks.ts'
-import { outcomeOf } from '../headline/outcome.ts'
-import { longestCallOf } from '../headline/readings.ts'
+import { readCallerOutcome } from '../headline/outcome.ts'
+import { findLongestCall } from '../headline/readings.ts'
 import { NO_RECORD } from '../headline/records.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
@@ -31,7 +31,7 @@ export const describeWaitForRecords = (callName: string): string =>
 
 /** Explains the call of a consumer or an admin client: what holds it up, and how it ends. */
 export function consumerOrAdminCall({ trace, scenario }: DrawnRun): WrittenExplanation | undefined {
-  const { apiCall, status } = outcomeOf(trace, scenario)
+  const { apiCall, status } = readCallerOutcome(trace, scenario)
   if (!apiCall) return undefined
   const obstacle = describeObstacle(trace, apiCall)
   if (status === 'ok') {
@@ -49,13 +49,13 @@ export function consumerOrAdminCall({ trace, scenario }: DrawnRun): WrittenExpla
 /** Explains the longest call of a producer, if the result is about that call and it is not a send(). */
 export function producerCall(run: DrawnRun): WrittenExplanation | undefined {
   const { trace, scenario, measure, readings } = run
-  const { calls, record, status } = outcomeOf(trace, scenario)
+  const { calls, record, status } = readCallerOutcome(trace, scenario)
   const isAboutBlocking = measure === 'blocked' && readings.blocked?.severity !== 'none'
   const hasRecords = record !== NO_RECORD
   if (hasRecords && !isAboutBlocking) return undefined
 
   // `calls` does not include send(). If that is the longest call, the explanations of its record apply.
-  const longestCallEvent = longestCallOf(trace)?.row
+  const longestCallEvent = findLongestCall(trace)?.row
   const call = calls.find(({ row: startEvent }) => startEvent === longestCallEvent)
   if (!call) return undefined
   if (call.isForced) return { text: FORCED_CLOSE, timers: ['close'] }
@@ -70,7 +70,7 @@ function explainFailedPartitionsFor({ trace, scenario }: DrawnRun, call: Blockin
   const timeoutKey = ruleOf(trace, call.end).setting
   const obstacle = describeObstacle(trace, { from: call.at, to: call.at + call.ms })
   if (!timeoutKey || !obstacle) return undefined
-  const timeout = toPlainText([settingCode(scenario, ONLY_VARIANT, timeoutKey)])
+  const timeout = toPlainText([formatSettingAsCode(scenario, ONLY_VARIANT, timeoutKey)])
   return { text: `${obstacle} partitionsFor() gives up after ${timeout}.`, timers: ['max-block'] }
 }
 

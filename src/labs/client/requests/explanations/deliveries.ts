@@ -10,7 +10,7 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { DROPPED } from '../../../../simulation/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, HELD_BY_LINGER } from '../../../../simulation/client/trace/producerRules.ts'
 import { BROKER_CLOSED_IDLE } from '../../../../simulation/client/trace/rules.ts'
-import { settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
 import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
 import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
 import { faultPeriodsOf, setbacksOf } from '../../explanations/setbacks.ts'
@@ -27,22 +27,26 @@ const SLOW_ROUND_TRIP_MS = 100
 
 /** `hasTimedOut`: the first request ends with the request timeout. */
 export function describeDuplicate(scenario: Scenario, hasTimedOut: boolean): RichText {
-  const setting = settingCode(scenario, 0, settingInForce(scenario, 0, IDEMPOTENCE) ? IDEMPOTENCE : 'retries')
+  const setting = formatSettingAsCode(scenario, 0, settingInForce(scenario, 0, IDEMPOTENCE) ? IDEMPOTENCE : 'retries')
   const retry = hasTimedOut
-    ? ['The producer retries after ', settingCode(scenario, 0, REQUEST), ', but the first request is written too.']
+    ? [
+        'The producer retries after ',
+        formatSettingAsCode(scenario, 0, REQUEST),
+        ', but the first request is written too.',
+      ]
     : ['The producer retries without knowing that the broker has written the first request.']
   return [...retry, ' The broker cannot recognize the retry (', setting, ').']
 }
 
 export const describeIgnoredRetry = (scenario: Scenario): RichText => [
   'The producer sends the record again. The broker recognizes the retry by its sequence number, and does not write it twice (',
-  settingCode(scenario, 0, IDEMPOTENCE),
+  formatSettingAsCode(scenario, 0, IDEMPOTENCE),
   ').',
 ]
 
 export const describeSingleRetry = (scenario: Scenario): RichText => [
   'With ',
-  settingCode(scenario, 0, IDEMPOTENCE),
+  formatSettingAsCode(scenario, 0, IDEMPOTENCE),
   ', the producer retries only one batch at a time.',
 ]
 

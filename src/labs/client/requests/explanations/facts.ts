@@ -10,8 +10,8 @@ import type { WaitInterval } from '../../../shared/client/results/batchIntervals
 import { recordIndexOf, recordLifetimeOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../shared/client/results/recordIntervals.ts'
 import { mainSetbackIn, type Setback } from '../../explanations/setbacks.ts'
-import { explainedRecordOf, outcomeOf } from '../headline/outcome.ts'
-import { longestCallOf } from '../headline/readings.ts'
+import { chooseExplainedRecord, readCallerOutcome } from '../headline/outcome.ts'
+import { findLongestCall } from '../headline/readings.ts'
 import { type DeliveryStatus, statusOf } from '../headline/records.ts'
 import { endRule, responseErrorsOf } from '../results/recordEnds.ts'
 
@@ -38,8 +38,8 @@ export function recordFactsOf(drawn: DrawnRun): RecordFacts | undefined {
   const { trace, scenario, readings } = drawn
   // If the caller is hardly blocked, what happens to the records says more.
   const isBrief = drawn.measure === 'blocked' && readings.blocked?.severity === 'none'
-  const measure = isBrief ? outcomeOf(trace, scenario).status : drawn.measure
-  const record = explainedRecordOf(trace, scenario, measure)
+  const measure = isBrief ? readCallerOutcome(trace, scenario).status : drawn.measure
+  const record = chooseExplainedRecord(trace, scenario, measure)
   if (record < 0) return undefined
   const { batch, ended, rowsOf } = recordIndexOf(trace)
   const wait = (measure === 'blocked' && blockedTimeOf(trace, record)) || recordLifetimeOf(trace, record)
@@ -62,7 +62,7 @@ export function recordFactsOf(drawn: DrawnRun): RecordFacts | undefined {
 
 /** Returns the time in which the send() of a record blocks, if that is the longest call. */
 function blockedTimeOf(trace: Trace, record: number): Range | undefined {
-  const call = longestCallOf(trace)
+  const call = findLongestCall(trace)
   if (call?.record !== record) return undefined
   const from = timeOfRow(trace, call.row)
   return { from, to: from + call.ms }

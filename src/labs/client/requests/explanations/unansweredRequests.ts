@@ -10,7 +10,7 @@ import { errorPhrase, keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
 import { RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
 import { DATA_GAVE_UP, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
-import { settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
 import { batchExpirySetting } from '../../../shared/client/results/batchExpiry.ts'
 import { recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../shared/client/results/recordIntervals.ts'
@@ -104,7 +104,7 @@ export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
   const last = intervals.findLast(({ what }) => what === 'in flight')
   if (ending !== rules[RETRIES_EXHAUSTED] || last?.rule.setting !== REQUEST || !setback) return undefined
   const key = keyFor(trace, REQUEST)
-  const retries = toPlainText([settingCode(scenario, 0, 'retries')])
+  const retries = toPlainText([formatSettingAsCode(scenario, 0, 'retries')])
   const timers = ['request']
   const error = errorPhrase(recordOutcomeOf(trace, facts.record) ?? '')
   if (last.collateralOf !== undefined || (facts.measure === 'failed' && failsWithEarlierRequest(trace)))

@@ -13,7 +13,7 @@ import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { apiCallIn, type CallRows } from '../results/callIntervals.ts'
 import { recordsByOutcome } from '../results/recordEnds.ts'
-import { longestCallOf } from './readings.ts'
+import { findLongestCall } from './readings.ts'
 import { type DeliveryStatus, durationOf, NO_RECORD, slowestRecordOf, statuses, statusOf } from './records.ts'
 
 export type CallerOutcome = {
@@ -33,7 +33,7 @@ export type CallerOutcome = {
 }
 
 /** Returns what the application sees in a run. */
-export const outcomeOf = memoize((trace: Trace, scenario: Scenario): CallerOutcome => {
+export const readCallerOutcome = memoize((trace: Trace, scenario: Scenario): CallerOutcome => {
   const apiCall = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
   const outcome = apiCall ? readCallOutcome(trace, apiCall) : readProducerOutcome(trace)
   // A run ends early if it reaches a limit of the simulator, or if the simulated client throws.
@@ -81,8 +81,8 @@ function isComplete(scenario: Scenario, { status, records, calls }: CallerOutcom
 }
 
 /** Returns the record that a measure is about, or else the one with the worst outcome. It is `NO_RECORD` if there is none. */
-export function explainedRecordOf(trace: Trace, scenario: Scenario, measure: string): number {
-  const outcome = outcomeOf(trace, scenario)
+export function chooseExplainedRecord(trace: Trace, scenario: Scenario, measure: string): number {
+  const outcome = readCallerOutcome(trace, scenario)
   const measuredRecord = findMeasuredRecord(trace, outcome, measure)
   const usesWorstRecord = measuredRecord === NO_RECORD || measure === outcome.status
   const record = usesWorstRecord ? outcome.record : measuredRecord
@@ -91,7 +91,7 @@ export function explainedRecordOf(trace: Trace, scenario: Scenario, measure: str
 
 function findMeasuredRecord(trace: Trace, { records }: CallerOutcome, measure: string): number {
   if (measure === 'slowest') return slowestRecordOf(trace)
-  if (measure === 'blocked') return longestCallOf(trace)?.record ?? NO_RECORD
+  if (measure === 'blocked') return findLongestCall(trace)?.record ?? NO_RECORD
   // A measure that counts records is named after their status, such as `duplicated`. The first such record is taken.
   return records.indexOf(measure as DeliveryStatus)
 }

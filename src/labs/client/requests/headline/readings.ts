@@ -17,7 +17,7 @@ import { attemptsBefore } from '../../../shared/client/explain/requests/callSent
 import { apiCallsIn } from '../../../shared/client/results/headlineEvent.ts'
 import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/longestTimer.ts'
 import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
-import { connectionTimeOf } from '../../results/readings.ts'
+import { findConnectingLimitMs } from '../../results/readings.ts'
 import { type BlockingCall, blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { apiCallIn, type CallRows } from '../results/callIntervals.ts'
@@ -39,7 +39,7 @@ export function readingsOf(trace: Trace, { producer }: ClientWorld): RequestRead
 }
 
 function readLongestProducerCall(trace: Trace): RequestReading | undefined {
-  const call = longestCallOf(trace)
+  const call = findLongestCall(trace)
   if (!call) return undefined
   const reading = toBlockedReading(call)
   // Without records, even a brief call is the result.
@@ -49,7 +49,7 @@ function readLongestProducerCall(trace: Trace): RequestReading | undefined {
 }
 
 /** Returns the producer's longest call. Of calls that take equally long, one that fails or still blocks is preferred. */
-export function longestCallOf(trace: Trace): TimedCall | undefined {
+export function findLongestCall(trace: Trace): TimedCall | undefined {
   const sends = arrayOf(recordIndexOf(trace).count, (record) => readSendCall(trace, record))
   const calls: TimedCall[] = [...blockingCallsOf(trace), ...sends]
   let longest: TimedCall | undefined
@@ -137,7 +137,7 @@ type ApplicationWork = {
 }
 
 /** Returns when the application's work ends, or else what is still going on. */
-export function workOf(trace: Trace, world: ClientWorld, { pending, blocked }: Readings): ApplicationWork {
+export function readApplicationWork(trace: Trace, world: ClientWorld, { pending, blocked }: Readings): ApplicationWork {
   const apiCalls = world.apiCall ? apiCallsIn(trace) : []
   const producerCalls = blockingCallsOf(trace)
   const { ended: recordEndEvents, written: writeEvents } = recordIndexOf(trace)
@@ -170,7 +170,7 @@ function findLastPlannedCallAt({ producer, apiCall }: ClientWorld): number {
  * has made all its calls, and all calls and records have ended.
  */
 export function progressOf(trace: Trace, world: ClientWorld, readings: RequestReadings, faultsEndAt: number): Progress {
-  const { endsAt: workEndsAt, isBlocked, ongoing } = workOf(trace, world, readings)
+  const { endsAt: workEndsAt, isBlocked, ongoing } = readApplicationWork(trace, world, readings)
   // A broker can still write a request that has timed out, and with acks=0 a record succeeds before it arrives.
   const hostConditions = world.hosts.flatMap((host) => host.conditions.flat())
   const longestServiceMs = Math.max(...hostConditions.map(({ service }) => service))
@@ -201,7 +201,7 @@ function findLongestUsefulWaitMs(world: ClientWorld): number {
   const kernelMs = finiteTimeout(dataSchedule(world.kernel.data, retransmissionTimeout(0)).givesUpAfter)
   // Only a kernel with more retries than the default needs longer.
   const retriesMs = kernelMs > DEFAULT_KERNEL_RETRIES_MS ? KERNEL_MARGIN_FACTOR * kernelMs : DEFAULT_KERNEL_RETRIES_MS
-  return Math.max(connectionTimeOf(world), retriesMs, 2 * findClientTimeoutMs(world))
+  return Math.max(findConnectingLimitMs(world), retriesMs, 2 * findClientTimeoutMs(world))
 }
 
 /** Returns the longest time that the client's timeouts allow for one record or call. */

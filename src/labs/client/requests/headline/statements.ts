@@ -12,7 +12,7 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { LOST } from '../../../../simulation/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
 import { ONE_REQUEST_AT_A_TIME, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
-import { settingCode, settingInForce, withMaximumKey } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, settingInForce, withMaximumKey } from '../../../shared/client/explain/settingValue.ts'
 import { isSysctl } from '../../../shared/client/explain/sysctlValue.ts'
 import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
 import { followsIdleDrop } from '../../../shared/client/results/idleDrop.ts'
@@ -45,7 +45,7 @@ import { aboutKeptConnection } from '../results/incidents.ts'
 import { attemptCountOf, describeRecordEnd, endRule, responseErrorsOf } from '../results/recordEnds.ts'
 import { waitsOf } from '../results/waits.ts'
 import { consumerCallsOf } from '../scenario/editCalls.ts'
-import { type CallerOutcome, explainedRecordOf, outcomeOf } from './outcome.ts'
+import { type CallerOutcome, chooseExplainedRecord, readCallerOutcome } from './outcome.ts'
 import { statusOf } from './records.ts'
 
 const REQUEST_TIMEOUT = 'request.timeout.ms'
@@ -54,8 +54,8 @@ const REQUEST_TIMEOUT = 'request.timeout.ms'
 type Explained = CallerOutcome & { readonly scenario: Scenario; readonly trace: Trace }
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
-  const outcome = outcomeOf(trace, scenario)
-  const record = explainedRecordOf(trace, scenario, measure)
+  const outcome = readCallerOutcome(trace, scenario)
+  const record = chooseExplainedRecord(trace, scenario, measure)
   const run = { ...outcome, record, scenario, trace }
   const calls =
     measure === 'blocked'
@@ -79,7 +79,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   ]
 }
 
-const valueIn = ({ scenario }: Explained, key = ''): TextPiece => settingCode(scenario, 0, key)
+const valueIn = ({ scenario }: Explained, key = ''): TextPiece => formatSettingAsCode(scenario, 0, key)
 
 /** A record that is sent into a connection that was dropped. The trace shows the drop only as the cause of a loss. */
 function aboutIdleDrop(run: Explained): Statement[] {

@@ -18,8 +18,8 @@ import {
   callIndicesByTime,
   callRecordCount,
   copyCall,
+  findProducerWorkload,
   moveCall,
-  produceOf,
   removeCall,
   totalRecordCount,
   updateCall,
@@ -270,7 +270,7 @@ const methods = Object.keys(producerMethods).map((what) => [what as ProduceCall[
 
 function CallForm({ call, index, room, first, last, onMove }: CallFormProps) {
   const scenario = useAppState((state) => state.draft.scenario)
-  const hasChoice = produceOf(scenario)?.partitions !== 1 || 'partition' in call
+  const hasChoice = findProducerWorkload(scenario)?.partitions !== 1 || 'partition' in call
   const inputs = callInputs(scenario, index).filter(({ id }) => hasChoice || !id.endsWith('.partition'))
   const choose = (what: ProduceCall['what']): void => edit((before) => updateCall(before, index, { what }))
   return (

@@ -22,15 +22,15 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { ATTEMPT, ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
 import { API_RETURNS, NOT_ASSIGNED } from '../../../../simulation/client/trace/callRules.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../shared/client/explain/requests/callSentences.ts'
-import { settingCode } from '../../../shared/client/explain/settingValue.ts'
-import { callEndRow, callStartRow } from '../../../shared/client/results/headlineEvent.ts'
+import { formatSettingAsCode } from '../../../shared/client/explain/settingValue.ts'
+import { findMainCallEnd, findMainCallStart } from '../../../shared/client/results/headlineEvent.ts'
 import { joinSentences } from './phrases.ts'
 
 /** Returns the result of the call. Its `headline` is the time at which the call ends, and `row` is that event. */
 export function apiCallResult(trace: Trace): VariantResult {
-  const endEvent = callEndRow(trace)
+  const endEvent = findMainCallEnd(trace)
   const endAt = endEvent === NO_EVENT ? undefined : timeOfRow(trace, endEvent)
-  if (callStartRow(trace) === NO_EVENT)
+  if (findMainCallStart(trace) === NO_EVENT)
     return { headline: endAt, row: endEvent, facts: [['The consumer makes no blocking call']] }
   const facts = [describeCallEnd(trace, endEvent), describeAttempts(trace, endEvent)]
   return { headline: endAt, row: endEvent, facts }
@@ -89,7 +89,7 @@ const KAFKA_ERROR = /^[A-Z_]+$/
 /** Counts how the attempts of the call have ended. ATTEMPT is the start of an attempt, and ATTEMPTED is its end. */
 function tallyAttempts(trace: Trace, beforeEvent: EventIndex): AttemptTally {
   const tally: AttemptTally = { disconnectedCount: 0, unsentCount: 0, metadataCount: 0, errors: new Set() }
-  for (let event = callStartRow(trace); event < beforeEvent; event++) {
+  for (let event = findMainCallStart(trace); event < beforeEvent; event++) {
     const kind = kindOf(trace, event)
     if (kind !== ATTEMPT && kind !== ATTEMPTED) continue
     const isForMetadata = wordAt(trace, event, 'what') === 'metadata'
@@ -106,8 +106,8 @@ function tallyAttempts(trace: Trace, beforeEvent: EventIndex): AttemptTally {
 
 /** Returns a sentence about what ends the call, or would end it in a longer run. Its `suspects` are the inputs that it names. */
 export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): Statement {
-  const startEvent = callStartRow(trace)
-  const endEvent = callEndRow(trace)
+  const startEvent = findMainCallStart(trace)
+  const endEvent = findMainCallEnd(trace)
   if (hasRule(trace, endEvent, NOT_ASSIGNED))
     return { suspects: [], text: ['The consumer has no partition until poll() has joined the group.'] }
   if (hasRule(trace, endEvent, API_RETURNS)) return { suspects: [], text: ['The broker responds immediately.'] }
@@ -115,7 +115,7 @@ export function describeCallLimit(scenario: Scenario, trace: Trace, variant: num
   if (stillBlocks && hasNoTimeout(trace, startEvent)) return { suspects: [], text: ['No timeout ends the call.'] }
 
   const { setting } = ruleOf(trace, stillBlocks ? startEvent : endEvent)
-  const limit = setting === undefined ? 'its timeout argument' : settingCode(scenario, variant, setting)
+  const limit = setting === undefined ? 'its timeout argument' : formatSettingAsCode(scenario, variant, setting)
   const suspects = [setting ?? 'call.timeout']
   if (stillBlocks)
     return { suspects, text: ['The call still blocks when the simulation ends, and would give up after ', limit, '.'] }

@@ -27,7 +27,7 @@ import {
   type WaitInterval,
 } from '../../../shared/client/results/batchIntervals.ts'
 import { expiryRule } from '../../../shared/client/results/connectionAttempts.ts'
-import { callEndRow, callStartRow } from '../../../shared/client/results/headlineEvent.ts'
+import { findMainCallEnd, findMainCallStart } from '../../../shared/client/results/headlineEvent.ts'
 
 /** The rows and times of a run's API call. */
 export type CallRows = {
@@ -41,9 +41,9 @@ export type CallRows = {
 
 /** The API call of a run, or undefined if there is none. */
 export function apiCallIn(trace: Trace): CallRows | undefined {
-  const row = callStartRow(trace)
+  const row = findMainCallStart(trace)
   if (row < 0) return undefined
-  const end = callEndRow(trace)
+  const end = findMainCallEnd(trace)
   return {
     name: wordAt(trace, row, 'what'),
     row,

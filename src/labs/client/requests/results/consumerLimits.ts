@@ -7,7 +7,7 @@ import { isAtLeastVersion, releaseById } from '../../../../base/kafka/releases.t
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { ATTEMPTED } from '../../../../simulation/client/trace/callEvents.ts'
 import { BLOCKED } from '../../../../simulation/client/trace/events.ts'
-import { settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
 import { consumerCallsOf } from '../scenario/editCalls.ts'
 
 const FETCH_WAIT = 'fetch.max.wait.ms'
@@ -50,7 +50,7 @@ function describeLongPoll(scenario: Scenario, variant: number): RichText | undef
   if (!delayed && wait < requestTimeout) return undefined
   return [
     'In this run, the partition always has records. On a quiet topic, a Fetch waits for ',
-    settingCode(scenario, variant, FETCH_WAIT),
+    formatSettingAsCode(scenario, variant, FETCH_WAIT),
     ...(delayed ? [', and ', code('endOffsets()'), ' waits behind it.'] : [', so it times out.']),
   ]
 }

@@ -10,8 +10,8 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, worldOf } from '../../../../base/scenario/variantWorld.ts'
 import { DROPPED, EXPIRED, LOST, SEND } from '../../../../simulation/client/trace/events.ts'
 import { BROKER_CLOSED_IDLE } from '../../../../simulation/client/trace/rules.ts'
-import { settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
-import { outcomeOf } from '../headline/outcome.ts'
+import { formatSettingAsCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { readCallerOutcome } from '../headline/outcome.ts'
 
 const hints: { readonly [kind: string]: RichText } = {
   'wrong address': [
@@ -56,7 +56,7 @@ export const aboutKeptConnection = (trace: Trace, scenario: Scenario): Statement
 
 export const describeKeptConnection = (scenario: Scenario): RichText => [
   'The regular metadata update (',
-  settingCode(scenario, 0, 'metadata.max.age.ms'),
+  formatSettingAsCode(scenario, 0, 'metadata.max.age.ms'),
   ') keeps this connection in use, so the load balancer does not drop it. Other connections need a shorter ',
   code('connections.max.idle.ms'),
   '.',
@@ -85,4 +85,4 @@ const hasHarmlessClose = (scenario: Scenario, trace: Trace): boolean =>
   !isBad(scenario, trace)
 
 const isBad = (scenario: Scenario, trace: Trace): boolean =>
-  ['failed', 'blocked', 'pending'].includes(outcomeOf(trace, scenario).status)
+  ['failed', 'blocked', 'pending'].includes(readCallerOutcome(trace, scenario).status)

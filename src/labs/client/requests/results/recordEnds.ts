@@ -26,7 +26,7 @@ import * as kind from '../../../../simulation/client/trace/events.ts'
 import { BATCH } from '../../../../simulation/client/trace/producerEvents.ts'
 import * as producerRule from '../../../../simulation/client/trace/producerRules.ts'
 import * as rule from '../../../../simulation/client/trace/rules.ts'
-import { fullQueueKeyOf, settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { formatSettingAsCode, fullQueueKeyOf, settingInForce } from '../../../shared/client/explain/settingValue.ts'
 import { batchExpirySetting } from '../../../shared/client/results/batchExpiry.ts'
 import { isExpiryPostponed, lacksProducerId } from '../../../shared/client/results/producerId.ts'
 import { lastBatchRow, recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
@@ -65,7 +65,7 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
   if (row < 0) return describeExpectedEnd(scenario, trace, variant, record)
   const by = endRule(trace, row)
   const key = by.setting ?? ''
-  const value = (each: string) => settingCode(scenario, variant, each)
+  const value = (each: string) => formatSettingAsCode(scenario, variant, each)
   const isExpired = by === rules[producerRule.BATCH_EXPIRED] || by === rules[producerRule.BATCH_EXPIRED_UNSENT]
   if (isExpired && isExpiryPostponed(trace, causeOf(trace, row)))
     return {
@@ -173,7 +173,7 @@ export function endRule(trace: Trace, ended: number): Rule {
 /** Describes what would end a record that is unfinished at the end of the run. */
 function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): Statement {
   const { awaits: metadata, memory, appended, batch, opened } = recordIndexOf(trace)
-  const value = (key: string) => settingCode(scenario, variant, key)
+  const value = (key: string) => formatSettingAsCode(scenario, variant, key)
   if ((appended[record] ?? -1) < 0) {
     const awaits = Math.max(metadata[record] ?? -1, memory[record] ?? -1)
     if (awaits >= 0 && hasRule(trace, awaits, producerRule.MEMORY_BLOCKS_FOREVER))

@@ -31,9 +31,9 @@ import { lacksProducerId } from '../../../shared/client/results/producerId.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../shared/client/results/recordIntervals.ts'
 import { asPart, FULL_BUFFER } from '../../../shared/client/results/recordTime.ts'
-import { connectionPartsOf, withRespondingNode } from '../../../shared/client/results/waits.ts'
+import { divideConnectionWait, withRespondingNode } from '../../../shared/client/results/waits.ts'
 import { JITTER } from '../../../shared/client/timers/periodList.ts'
-import { longestCallOf } from '../headline/readings.ts'
+import { findLongestCall } from '../headline/readings.ts'
 import { slowestRecordOf, statusOf } from '../headline/records.ts'
 import { apiCallIn, callIntervalsOf } from './callIntervals.ts'
 
@@ -105,7 +105,7 @@ function waitOfRecord(trace: Trace, timers: readonly Timer[], record: number): O
 }
 
 const timedOutAttemptsOf = memoize((trace: Trace): readonly WaitPart[] => {
-  const parts = connectionPartsOf(trace, trace.rows, SETUP_TIMED_OUT).filter(
+  const parts = divideConnectionWait(trace, trace.rows, SETUP_TIMED_OUT).filter(
     ({ state, rule, tone }) =>
       state === 'ended' ||
       state === 'late' ||
@@ -148,7 +148,7 @@ function metadataPartsOf(
 }
 
 function waitsOfCaller(trace: Trace, timers: readonly Timer[]): Wait[] {
-  const call = longestCallOf(trace)
+  const call = findLongestCall(trace)
   if (!call || call.ms === 0) return []
   const { name, record, row, end, ms, outcome } = call
   const range = { from: timeOfRow(trace, row), to: timeOfRow(trace, row) + ms, row: Math.max(row, end) }

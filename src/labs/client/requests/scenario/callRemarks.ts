@@ -9,7 +9,7 @@ import { endOf, type Scenario } from '../../../../base/scenario/scenario.ts'
 import { producerBehaviorOf } from '../../../shared/client/behavior/resolveProducer.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../shared/client/scenario/types.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
-import { callIndicesByTime, produceOf } from './editCalls.ts'
+import { callIndicesByTime, findProducerWorkload } from './editCalls.ts'
 
 export type CallRemark = {
   /** Index in the calls of the workload. */
@@ -20,7 +20,7 @@ export type CallRemark = {
 
 /** The remarks on all calls of a scenario. */
 export function callRemarksOn(scenario: Scenario): readonly CallRemark[] {
-  const produce = produceOf(scenario)
+  const produce = findProducerWorkload(scenario)
   if (!produce) return []
   const { calls } = produce
   const close = callIndicesByTime(calls).find((index) => calls[index]?.what === 'close')

@@ -10,7 +10,7 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { consumerCall, produceCall } from '../../../shared/client/scenario/calls.ts'
 import type { ConsumerCall, ProduceCall } from '../../../shared/client/scenario/types.ts'
 import { requestWorkload } from '../../../shared/client/scenario/workloads.ts'
-import { consumerCallsOf, produceOf, updateCall, updateConsumerCall } from './editCalls.ts'
+import { consumerCallsOf, findProducerWorkload, updateCall, updateConsumerCall } from './editCalls.ts'
 
 type Call = ProduceCall | ConsumerCall
 
@@ -27,13 +27,13 @@ export function requestInputs(scenario: Scenario): readonly Input[] {
 /** Returns the inputs of one call: `call.1.at`, `call.1.count` and so on. Their labels do not name the call. */
 export function callInputs(scenario: Scenario, callIndex: number): Input[] {
   const call = listCalls(scenario)[callIndex]
-  const declaration: RecordField<object> = produceOf(scenario) ? produceCall : consumerCall
+  const declaration: RecordField<object> = findProducerWorkload(scenario) ? produceCall : consumerCall
   const inputs = objectInputs(declaration.fieldsOf(call), scenario, {
     path: `world.workload.calls.${callIndex}`,
     prefix: `call.${callIndex + 1}.`,
     get: (current) => listCalls(current)[callIndex],
     update(current, change) {
-      if (produceOf(current)) return updateCall(current, callIndex, change)
+      if (findProducerWorkload(current)) return updateCall(current, callIndex, change)
       return updateConsumerCall(current, callIndex, change)
     },
   })
@@ -42,13 +42,13 @@ export function callInputs(scenario: Scenario, callIndex: number): Input[] {
 }
 
 function listCalls(scenario: Scenario): readonly Call[] {
-  return produceOf(scenario)?.calls ?? consumerCallsOf(scenario)
+  return findProducerWorkload(scenario)?.calls ?? consumerCallsOf(scenario)
 }
 
 /** Returns a label that names the call, such as `Second record at` or `Timeout of first poll()`. */
 function labelWithCall({ id, label, timeoutOf: limitedMethod }: Input, scenario: Scenario, callIndex: number): string {
   const calls = listCalls(scenario)
-  const isProducer = produceOf(scenario) !== undefined
+  const isProducer = findProducerWorkload(scenario) !== undefined
   if (isProducer && calls.length === 1) return label
 
   const method = `${calls[callIndex].what}()`

@@ -15,12 +15,10 @@ import { OLD_MEMBER } from '../../../../simulation/cluster/trace/consumerRules.t
 import { settingKeys } from '../../../../simulation/group/input/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED } from '../../../../simulation/group/trace/events.ts'
 import type { OutagePart } from '../../results/outages.ts'
-import { named } from '../../results/waits.ts'
+import { labelOutagePart } from '../../results/waits.ts'
 import { brokerName } from '../../trace/rows.ts'
 import { type ConsumerPart, isConsumerState, listReadPeriods, type ReadPart } from './readPeriods.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
-
-export type { ConsumerPart, ReadPart }
 
 /**
  * Returns the waits that the picture shows. Those of the measure `readGap` are the gaps of the partition with the longest
@@ -99,7 +97,7 @@ const PRODUCER_KINDS: readonly OutagePart['kind'][] = ['producer waits', 'backof
 function toWait(run: ReadRun, measure: string, gap: ReadGap): Wait {
   const parts = readPartsOf(run, gap).map((part) => {
     if (isConsumerPart(part)) return labelConsumerPart(run.trace, part, gap)
-    const labeledPart = named(run, part)
+    const labeledPart = labelOutagePart(run, part)
     return PRODUCER_KINDS.includes(part.kind) ? { ...labeledPart, label: 'the producer' } : labeledPart
   })
   return { measure, parts }

@@ -30,7 +30,7 @@ import {
 import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/longestTimer.ts'
 import { skippedReadingOf } from '../../../shared/group/skippedRecords.ts'
 import type { failoverMeasures } from '../../measures.ts'
-import { NOTABLE_MS, progressOf, scopeOf, TAIL_MS } from '../../results/readings.ts'
+import { describeAffectedPartitions, NOTABLE_MS, progressOf, TAIL_MS } from '../../results/readings.ts'
 import { roundedCount } from '../../trace/rows.ts'
 import type { FailoverWordingId } from '../../wordings.ts'
 import { type ReadGap, type ReadRun, usualGapOf } from './readRun.ts'
@@ -61,7 +61,7 @@ export function groupReadingsOf({
     readGap: gapReading(longestGap, usualGap, 'reads go on', {
       wording: 'reads stop',
       endlessWording: 'reads never resume',
-      scope: scopeOf(input, gaps),
+      scope: describeAffectedPartitions(input, gaps),
     }),
     // If the writes continue, it would only repeat the gap.
     unread:

@@ -21,7 +21,7 @@ type TopicSizes = { [size in TopicSize]?: number }
  * Returns the sizes that Kafka's default decides. `unstated` are those for which neither the system nor a file has a
  * number.
  */
-export function createdSizesOf(
+export function assumeAutoCreatedSizes(
   sources: readonly Source[],
   unstated: readonly TopicSize[],
   remarks: Remarks,

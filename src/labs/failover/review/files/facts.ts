@@ -28,7 +28,7 @@ const REPLICAS_KEY = 'replication.factor'
 const MIN_ZOOKEEPER_SERVERS = 3
 
 /** Returns what the files show and `system` lacks, as open settings. */
-export function openOfFacts(files: readonly ReadFile[], system: Scenario): Open[] {
+export function listOpenSettingsFromFacts(files: readonly ReadFile[], system: Scenario): Open[] {
   const open: Open[] = []
   for (const { behavior } of factsIn(files, 'behavior')) open.push({ key: behavior, reason: 'application' })
   for (const key of listOpenDeploymentKeys(files, system)) open.push({ key, reason: 'deployment' })

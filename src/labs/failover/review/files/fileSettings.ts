@@ -16,7 +16,7 @@ const rolesOf = ({ config }: Source): string[] =>
     ? (['broker', 'controller'] as const).filter((role) => mayHaveRole(config, role))
     : [config.component]
 
-export const settingIn = (source: Source, key: string, value: string): FileSetting => ({
+export const toFileSetting = (source: Source, key: string, value: string): FileSetting => ({
   key,
   value,
   source,
@@ -33,7 +33,10 @@ export function accountsOf(settings: readonly FileSetting[], kafka: string): Acc
 }
 
 /** The row of a used setting, if the lab simulates it. */
-export function rowOf(system: Scenario, { key, given }: Account<FileSetting>): SettingRow | undefined {
+export function findSimulatedSettingRow(
+  system: Scenario,
+  { key, given }: Account<FileSetting>,
+): SettingRow | undefined {
   if (!settingKeysIn(system).includes(settingIdOf(key))) return undefined
   const isOfLibrdkafka = given.isLibrdkafka && roleOfSetting(settingIdOf(key), 'cluster')
   return isOfLibrdkafka ? librdkafkaSettingIn(key, 'cluster') : settingInAnyRelease(key, 'cluster')
@@ -41,4 +44,4 @@ export function rowOf(system: Scenario, { key, given }: Account<FileSetting>): S
 
 /** What would become of a key with any value. */
 export const accountOfKey = (source: Source, key: string): Account<FileSetting> =>
-  accountsOf([settingIn(source, key, '?')], source.config.kafka)[0]
+  accountsOf([toFileSetting(source, key, '?')], source.config.kafka)[0]

@@ -12,7 +12,7 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { failoverOf, withKafkaPlacement } from '../../scenario/types.ts'
 import { factsIn } from './facts.ts'
 import type { ReadFile, Remarks } from './remarks.ts'
-import { RACK, ROLES, states, withWorkload } from './servers.ts'
+import { isKeySetByUser, RACK, ROLES, withWorkload } from './servers.ts'
 import type { Source } from './sources.ts'
 
 /** Returns the system with the placement that its brokers' racks lead to. */
@@ -65,5 +65,5 @@ function wouldShowRack({ section }: Source): boolean {
   if (section.msk) return false
   if (section.lacksRack) return true
   const keysOfWholeFile = [ROLES, 'node.id', 'broker.id']
-  return keysOfWholeFile.some((key) => states(section, key))
+  return keysOfWholeFile.some((key) => isKeySetByUser(section, key))
 }

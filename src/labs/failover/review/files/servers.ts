@@ -11,7 +11,7 @@ import {
 import type { Settings } from '../../../../base/kafka/verdicts/types.ts'
 import { setNodeCount } from '../../../../base/scenario/edit/edit.ts'
 import { storedValues } from '../../../../base/scenario/fields/fieldSet.ts'
-import { layoutOf } from '../../../../base/scenario/file/accounts.ts'
+import { readClusterLayout } from '../../../../base/scenario/file/accounts.ts'
 import { type Input, parseInput } from '../../../../base/scenario/inputs/input.ts'
 import { inputOf, setInput } from '../../../../base/scenario/inputs/inputs.ts'
 import { type Scenario, withWorld } from '../../../../base/scenario/scenario.ts'
@@ -20,7 +20,7 @@ import { modeOf, modesOf } from '../../behavior/releases.ts'
 import { modeIn } from '../../doctor/timers.ts'
 import { withMode } from '../../scenario/inputs.ts'
 import { type Failover, failoverFields, failoverOf, MAX_CONTROLLERS } from '../../scenario/types.ts'
-import { createdSizesOf } from './createdTopic.ts'
+import { assumeAutoCreatedSizes } from './createdTopic.ts'
 import { isExpress } from './express.ts'
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'
@@ -67,19 +67,19 @@ function withStatedMode(system: Scenario, servers: readonly Source[], remarks: R
 }
 
 /** Whether the user has set a key, in the file or in its env_file. */
-export const states = ({ entries, defaults }: Source['section'], key: string): boolean =>
+export const isKeySetByUser = ({ entries, defaults }: Source['section'], key: string): boolean =>
   [...entries, ...defaults.filter(({ source }) => source === INCLUDED)].some((each) => each.key === key)
 
 /** A broker whose controllers are other processes, with a configuration of their own. */
 export const isOnlyBroker = ({ config, section }: Source): boolean =>
-  !mayHaveRole(config, 'controller') && states(section, ROLES)
+  !mayHaveRole(config, 'controller') && isKeySetByUser(section, ROLES)
 
 function withLayout(system: Scenario, servers: readonly Source[], remarks: Remarks): Scenario {
   // The roles that an operator sets are a stand-in.
   const layouts = servers.map((source) => ({
     source,
     ...source.section.layout,
-    ...layoutOf((key) => (states(source.section, key) ? source.config.given[key] : undefined)),
+    ...readClusterLayout((key) => (isKeySetByUser(source.section, key) ? source.config.given[key] : undefined)),
   }))
   let changed = system
   const take = ({ file, owner }: Source, key: string, value: string, change: Partial<Failover>): void => {
@@ -193,7 +193,7 @@ function withSize(
   const unstated = (['replicas', 'partitions'] as const).filter(
     (id) => omitted.includes(id) && !{ replicas, partitions }[id],
   )
-  const created = createdSizesOf(sources, unstated, remarks)
+  const created = assumeAutoCreatedSizes(sources, unstated, remarks)
   let changed = Object.keys(created).length > 0 ? withWorkload(system, created) : system
   for (const [id, stated] of Object.entries({ nodes, replicas, partitions }))
     if (stated) changed = withStated(changed, id, stated, remarks)

@@ -23,7 +23,7 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { isRealSetting } from '../../../../base/scenario/unsimulated.ts'
 import { keys } from '../../../../simulation/cluster/input/settingKeys.ts'
 import { failoverOf } from '../../scenario/types.ts'
-import { accountOfKey, accountsOf, type FileSetting, rowOf, settingIn } from './fileSettings.ts'
+import { accountOfKey, accountsOf, type FileSetting, findSimulatedSettingRow, toFileSetting } from './fileSettings.ts'
 import { writtenKeyOf } from './librdkafka.ts'
 import { reportForeignKeys, reportRejectedKeys } from './rejectedKeys.ts'
 import type { Remarks } from './remarks.ts'
@@ -47,7 +47,7 @@ export function collectFileValues(system: Scenario, sources: readonly Source[], 
 
   const values: FileValues = new Map()
   for (const account of accounts) {
-    const definition = isUsed(account) ? rowOf(system, account) : undefined
+    const definition = isUsed(account) ? findSimulatedSettingRow(system, account) : undefined
     if (definition) addValue(values, account, definition, remarks)
     else reportUnusedSetting(system, account, accounts, remarks)
   }
@@ -74,7 +74,7 @@ function listUsableSettings(system: Scenario, source: Source, remarks: Remarks):
   return entries.map(([key, value]) => {
     // The reader drops a value that can be a secret. That must not look like an empty default.
     const isDropped = value === '' && !isChecked(key)
-    return settingIn(source, key, isDropped ? '?' : value)
+    return toFileSetting(source, key, isDropped ? '?' : value)
   })
 }
 

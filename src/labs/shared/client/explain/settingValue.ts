@@ -34,7 +34,7 @@ function dnsTtlInForce(scenario: Scenario, variant: number): SettingWithOrigin {
 }
 
 /** Formats a setting as code, such as `retries=0`. It is only the key if the variant has no value for it. */
-export function settingCode(scenario: Scenario, variant: number, key: string): TextPiece {
+export function formatSettingAsCode(scenario: Scenario, variant: number, key: string): TextPiece {
   const setting = settingInForce(scenario, variant, key)
   if (!setting) return code(keyFor(scenario.variants[variant], key))
   return code(`${withoutPrefix(setting.key)}=${setting.value}`)

@@ -27,7 +27,7 @@ export function firstMetadataRow(trace: Trace): EventIndex {
  * Returns the event that ends the client's wait for a connection to the leader, whose name is `leader`. Attempts that
  * are refused, or whose host is unreachable, are skipped.
  */
-export function leaderHeadlineRow(trace: Trace, leader: string): EventIndex {
+export function findLeaderWaitEnd(trace: Trace, leader: string): EventIndex {
   const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
   const readyAttempts = attempts.filter(({ readyAt }) => readyAt !== undefined)
   const lostAttempt = firstEndedAttempt(attempts)
@@ -58,10 +58,10 @@ export function apiCallsIn(trace: Trace): ApiCallEvents[] {
 }
 
 /** Returns the event with which the main call starts. That is the call with the worst outcome, and the longest of those. */
-export const callStartRow = (trace: Trace): EventIndex => findMainCall(trace).row
+export const findMainCallStart = (trace: Trace): EventIndex => findMainCall(trace).row
 
 /** Returns the event with which the main call returns or throws. */
-export const callEndRow = (trace: Trace): EventIndex => findMainCall(trace).end
+export const findMainCallEnd = (trace: Trace): EventIndex => findMainCall(trace).end
 
 const findMainCall = memoize((trace: Trace): ApiCallEvents => {
   const worstFirst = apiCallsIn(trace).sort(

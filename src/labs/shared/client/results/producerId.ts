@@ -24,7 +24,7 @@ type ProducerIdEvents = {
 }
 
 /** Returns the events on the way to the producer ID. */
-export const producerIdRowsOf = memoize((trace: Trace): ProducerIdEvents => {
+export const findProducerIdEvents = memoize((trace: Trace): ProducerIdEvents => {
   const steps: EventIndex[] = []
   for (let event = 0; event < trace.rows; event++) {
     const eventKind = kindOf(trace, event)
@@ -43,17 +43,17 @@ export const producerIdRowsOf = memoize((trace: Trace): ProducerIdEvents => {
 
 /** Returns whether the producer needs an ID in this run. */
 export function requestsProducerId(trace: Trace): boolean {
-  return producerIdRowsOf(trace).steps.length > 0
+  return findProducerIdEvents(trace).steps.length > 0
 }
 
 /** Returns whether the producer still waits for its ID at the end of the run. */
 export function lacksProducerId(trace: Trace): boolean {
-  return requestsProducerId(trace) && producerIdRowsOf(trace).received === NO_EVENT
+  return requestsProducerId(trace) && findProducerIdEvents(trace).received === NO_EVENT
 }
 
 /** Returns whether a batch expires late, because its deadline passed while the producer had no ID. */
 export function isExpiryPostponed(trace: Trace, expiryEvent: EventIndex): boolean {
-  const { received } = producerIdRowsOf(trace)
+  const { received } = findProducerIdEvents(trace)
   // The creation of a batch starts its timer, and records the deadline.
   const creationEvent = armedByOf(trace, expiryEvent)
   if (received === NO_EVENT || creationEvent === NO_EVENT) return false

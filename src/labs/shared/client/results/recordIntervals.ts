@@ -22,7 +22,7 @@ import * as rule from '../../../../simulation/client/trace/rules.ts'
 import { isRequestTimeout } from '../../../../simulation/client/trace/timeoutRules.ts'
 import { IntervalBuilder, type IntervalDetails, type IntervalKind, type WaitInterval } from './batchIntervals.ts'
 import { expiryRule } from './connectionAttempts.ts'
-import { awaitedConnection, producerIdRowsOf } from './producerId.ts'
+import { awaitedConnection, findProducerIdEvents } from './producerId.ts'
 import { type QueueHeadHistory, recordIndexOf, recordLifetimeOf } from './recordIndex.ts'
 
 /** The intervals of a record. Empty if it began and ended in the same millisecond. */
@@ -93,7 +93,7 @@ class BatchIntervalBuilder extends IntervalBuilder {
   /** Splits the wait for the producer ID into the Sender's connection attempts, requests and sleeps. */
   private addProducerIdWait(to: number, held: IntervalDetails): void {
     const { trace } = this
-    const { steps } = producerIdRowsOf(trace)
+    const { steps } = findProducerIdEvents(trace)
     for (let i = lastIndexAtOrBefore(trace, steps, this.at); i < steps.length && this.at < to; i++) {
       const row = steps[i]
       const next = steps.at(i + 1)

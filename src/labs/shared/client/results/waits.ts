@@ -36,7 +36,7 @@ const OTHER_TIMED_ENDS: readonly AttemptEnd[] = ['kernel', 'rebootstrap', 'idle 
  * @param setupRule the rule by which a setup timeout would end an attempt, if the client checks one
  * @param lostAttempt if given, only the later attempts to its node count, with their backoffs
  */
-export function connectionPartsOf(
+export function divideConnectionWait(
   trace: Trace,
   eventCount: number,
   setupRule: number | undefined,

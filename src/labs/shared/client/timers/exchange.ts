@@ -49,7 +49,7 @@ const startKindByTimer: { readonly [timer: string]: number | undefined } = {
 const NO_RESPONSE = { respondedAt: undefined, receivedAt: undefined }
 
 /** Creates a lab's function that returns the exchange of a period. `compile` returns the simulation's input. */
-export function clientExchanges(compile: (scenario: Scenario, variant: number) => ClientWorld): ExchangeReader {
+export function createExchangeReader(compile: (scenario: Scenario, variant: number) => ClientWorld): ExchangeReader {
   const compileOncePerTrace = memoize((_: Trace, scenario: Scenario, variant: number) => compile(scenario, variant))
   return (trace, period, scenario, variant) => {
     const startKind = startKindByTimer[period.timer]

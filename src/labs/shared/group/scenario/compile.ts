@@ -120,14 +120,14 @@ const MAX_JOINED_POLLS_MS = 100
 const MAX_JOINED_RECORDS = 500
 
 /** Returns how many quick polls a run takes as one. That is for librdkafka, whose poll returns only one record. */
-export function joinedPollsOf({ fetchesInBackground }: GroupWorld['behavior'], msPerRecord: number): number {
+export function countJoinedPolls({ fetchesInBackground }: GroupWorld['behavior'], msPerRecord: number): number {
   if (!fetchesInBackground) return 1
   const fittingPolls = Math.max(1, Math.floor(MAX_JOINED_POLLS_MS / msPerRecord))
   return Math.min(MAX_JOINED_RECORDS, fittingPolls)
 }
 
 /** Compiles a fault of a consumer. `index` is its position in the scenario's faults. */
-export function groupFaultOf(fault: Fault, index: number): GroupFault {
+export function compileGroupFault(fault: Fault, index: number): GroupFault {
   const { kind, node, at, until = Infinity, slower = DEFAULT_EXTRA_LATENCY, on: _isEnabled, ...fieldsOfKind } = fault
   return {
     index,

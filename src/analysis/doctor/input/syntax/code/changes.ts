@@ -7,7 +7,7 @@
 // An item is one statement, argument or entry. Its `shape` is its text with each string replaced by `~~~`. Its `bracket`
 // is the one around it, which has the text `before` it, and an `owner`, the item in which it opens.
 
-import { keyNamed } from '../../keys.ts'
+import { findKeyByLooseName } from '../../keys.ts'
 import { SETTER_NAMES } from './entries.ts'
 import { readCodeKey } from './names.ts'
 import { type Bracket, type Item, MAX_HEAD } from './outline.ts'
@@ -109,7 +109,7 @@ function findTarget(keyExpression: string): WriteTarget | undefined {
   const constantName = CONSTANT.exec(keyExpression)?.[1].replace(CONSTANT_AFFIXES, '')
   const name = readCodeKey(keyExpression)?.key ?? constantName
   if (name === undefined) return KEY_WITH_FIXED_START.test(keyExpression) ? undefined : {}
-  const key = keyNamed(name)
+  const key = findKeyByLooseName(name)
   return key ? { key } : undefined
 }
 

@@ -4,7 +4,7 @@
 //   ProducerConfig.LINGER_MS_CONFIG               linger.ms
 //   StreamsConfig.producerPrefix("linger.ms")     producer.linger.ms
 
-import { isKafkaKey, keyNamed } from '../../keys.ts'
+import { findKeyByLooseName, isKafkaKey } from '../../keys.ts'
 import { stringIn } from './values.ts'
 
 export type CodeKey = {
@@ -68,8 +68,8 @@ function readConstant(expression: string): CodeKey | undefined {
   if (!belongsToKafka) return undefined
 
   const dottedName = toDottedName(constant)
-  // Some constants leave out the unit, such as METADATA_MAX_AGE_CONFIG. `keyNamed` adds it.
-  const key = isKafkaKey(dottedName) ? dottedName : keyNamed(dottedName)
+  // Some constants leave out the unit, such as METADATA_MAX_AGE_CONFIG. `findKeyByLooseName` adds it.
+  const key = isKafkaKey(dottedName) ? dottedName : findKeyByLooseName(dottedName)
   if (key) return { key, owner }
 
   const isStreamsKey = dottedName === 'application.id' || dottedName === 'processing.guarantee'

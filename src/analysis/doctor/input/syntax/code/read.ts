@@ -10,7 +10,7 @@
 import { definitionOf } from '../../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../../base/kafka/verdicts/types.ts'
 import type { ReadOptions } from '../../context.ts'
-import { componentIn, isKafkaKey } from '../../keys.ts'
+import { findComponentInName, isKafkaKey } from '../../keys.ts'
 import { type AddNote, noNote, type Pair } from '../../pair.ts'
 import { isStandIn } from '../../placeholders.ts'
 import type { CodeDoubt } from '../../types.ts'
@@ -212,5 +212,5 @@ function findBlockName(block: CodeBlock): string {
 /** Returns the kind of client that some names mention, unless they mention several. */
 function findOnlyClient(names: string): ConfigComponent | undefined {
   const clients = [...new Set(names.toLowerCase().match(/producer|consumer|admin/g))]
-  return clients.length === 1 ? componentIn(clients[0]) : undefined
+  return clients.length === 1 ? findComponentInName(clients[0]) : undefined
 }

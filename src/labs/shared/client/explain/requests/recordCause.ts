@@ -17,7 +17,7 @@ import * as kind from '../../../../../simulation/client/trace/events.ts'
 import * as producerKind from '../../../../../simulation/client/trace/producerEvents.ts'
 import * as producerRule from '../../../../../simulation/client/trace/producerRules.ts'
 import { isSynLost } from '../../results/connectionAttempts.ts'
-import { awaitedConnection, isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
+import { awaitedConnection, findProducerIdEvents, isExpiryPostponed } from '../../results/producerId.ts'
 import { lastBatchRow, lastSendRow, recordIndexOf } from '../../results/recordIndex.ts'
 import { faultBefore } from '../faultSentences.ts'
 import { isErrorResponse } from './recordSentences.ts'
@@ -62,7 +62,7 @@ const isExpired = (trace: Trace, row: number): boolean =>
 /** What delayed an expired batch: the outcome of its request, or what blocked the first batch of its partition. */
 function expiryCause(trace: Trace, row: number): number | undefined {
   const batch = fieldOf(trace, row, 'batch')
-  if (isExpiryPostponed(trace, row)) return producerIdRowsOf(trace).received
+  if (isExpiryPostponed(trace, row)) return findProducerIdEvents(trace).received
   if (wordAt(trace, row, 'from') === 'IN_FLIGHT') return requestOutcomeRow(trace, lastSendRow(trace, batch, row), row)
   return heldBefore(trace, subjectOf(trace, row), row)
 }
@@ -107,7 +107,7 @@ function requestOutcomeRow(trace: Trace, sent: number, until: number): number | 
 
 /** Why the producer had no ID when `top` happened: the outcome of its last request, or the node that it waited for. */
 function producerIdCause(trace: Trace, top: number): number | undefined {
-  const step = producerIdRowsOf(trace).steps.findLast((row) => row < top)
+  const step = findProducerIdEvents(trace).steps.findLast((row) => row < top)
   if (step === undefined) return undefined
   if (kindOf(trace, step) === kind.SEND) return requestOutcomeRow(trace, step, top)
   if (kindOf(trace, step) !== producerKind.AWAITS_PRODUCER_ID) return step

@@ -25,7 +25,7 @@ import * as producerKind from '../../../../../simulation/client/trace/producerEv
 import * as producerRule from '../../../../../simulation/client/trace/producerRules.ts'
 import { SEND_TIMED_OUT_TOPIC } from '../../../../../simulation/client/trace/rules.ts'
 import { errorOf, sendRowOf } from '../../results/batchError.ts'
-import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
+import { findProducerIdEvents, isExpiryPostponed } from '../../results/producerId.ts'
 import { closingRowOf, hasBatchFailed, recordIndexOf } from '../../results/recordIndex.ts'
 import { isProducerTrace, peerOf } from '../peers.ts'
 import type { RowDescriber } from '../sentences.ts'
@@ -237,7 +237,7 @@ const describeDeduplication: RowDescriber = (trace, row) =>
   `${capitalize(peerOf(trace, row))} acknowledges batch ${fieldOf(trace, row, 'batch')} without writing it again. Its sequence number matches partition ${fieldOf(trace, row, 'partition')}, offset ${fieldOf(trace, row, 'offset')}.`
 
 function describeProduceOutcome(trace: Trace, row: number): string {
-  const api = producerIdRowsOf(trace).steps.includes(row) ? 'INIT_PRODUCER_ID' : 'PRODUCE'
+  const api = findProducerIdEvents(trace).steps.includes(row) ? 'INIT_PRODUCER_ID' : 'PRODUCE'
   const what = `${api} request ${fieldOf(trace, row, 'request')} to ${peerOf(trace, row)}`
   if (wordAt(trace, row, 'outcome') === 'response') return `${what} gets a response${errorsText(trace, row)}.`
   const closing = closingRowOf(trace, row)
