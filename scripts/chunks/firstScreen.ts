@@ -33,6 +33,7 @@ function importsOf(modules: Modules, ...files: string[]): Set<string> {
   return found
 }
 
+const ANALYSIS_OR_CHART = /\/src\/(analysis|drawing\/chart)\//
 const LAB_CODE = /\/src\/(labs|simulation)\//
 
 /** What the page can load at any time, except through the code of a lab. */
@@ -78,7 +79,13 @@ function scriptNames(modules: Modules): Map<string, string> {
     if (shared.has(id)) return `${threads}-views-${labs}`
     return `${threads}-${labs}`
   }
-  return new Map([...all].map((id) => [id, nameOf(id)]))
+  const names = new Map([...all].map((id) => [id, nameOf(id)]))
+  // Other screens share parts of a sweep's analysis and charts, which would otherwise be a dozen small scripts.
+  for (const id of importsOf(modules, SWEEP_ENTRY)) {
+    const isOnlyOfSweep = !all.has(id) && !forWorkers.has(id)
+    if (isOnlyOfSweep && ANALYSIS_OR_CHART.test(id)) names.set(id, 'page-sweep')
+  }
+  return names
 }
 
 /** Returns the function that names the script of a module, such as `page-quorum`. Other modules get no name. */
