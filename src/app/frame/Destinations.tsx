@@ -3,9 +3,9 @@ import { loadAll } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { navigateToCourse, navigateToScreen } from '../state/addressBar.ts'
+import { goToReview } from '../state/goToReview.ts'
 import { usePanels } from '../state/panels.ts'
 import { type AppState, isReview, useAppState } from '../state/state.ts'
-import { goToReview } from '../state/switchLab.ts'
 import { useWayBack } from '../state/wayBack.ts'
 
 const TimeoutList = lazy(() => loadAll('choices').then(() => import('../choose/TimeoutList.tsx')))

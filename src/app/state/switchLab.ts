@@ -6,13 +6,12 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
 import { withWorld } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
-import { loadSystem, navigateToCurrentScenario, navigateToScenario, withLab } from './addressBar.ts'
+import { navigateToCurrentScenario, navigateToScenario, withLab } from './addressBar.ts'
 import type { ScenarioEdit } from './edits.ts'
-import { reportLoadError } from './loadError.ts'
+import { keepScenario } from './goToReview.ts'
 import { type CarriedValues, withOwnValues } from './ownValues.ts'
 import { appState, isReview, setAppState } from './state.ts'
 import { commitDraft } from './undo.ts'
-import { scenarioWithView } from './view/storedView.ts'
 
 /** Opens a lab with its last scenario, or else its first preset. Both Back and undo return to the current lab. */
 export async function goToLab(name: string): Promise<void> {
@@ -36,21 +35,6 @@ export const openPreset = (preset: Preset): Promise<void> =>
 /** Opens a preset as it is written. */
 export const openExample = ({ scenario }: Preset): Promise<void> =>
   leaveFor(scenario.lab, () => navigateToScenario(scenario))
-
-/** Opens "Review a system". Both Back and undo return to the current lab. */
-export async function goToReview(): Promise<void> {
-  if (isReview(appState())) return navigateToCurrentScenario()
-  keepScenario()
-  const system = await loadSystem().catch(reportLoadError)
-  if (system) await navigateToScenario(system)
-}
-
-/** Remembers the scenario for the return to its lab. */
-function keepScenario(): void {
-  const state = appState()
-  if (!isReview(state))
-    setAppState({ lastScenarios: { ...state.lastScenarios, [state.draft.scenario.lab]: scenarioWithView(state) } })
-}
 
 /** Calls `open` once a lab is loaded, and remembers the current scenario for the return to its own lab. */
 export async function leaveFor(lab: string, open: (page: LabPage) => Promise<void>): Promise<void> {
