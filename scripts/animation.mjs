@@ -7,6 +7,12 @@ const STEP_MS = 120
 const PAUSE_MS = 1800
 const COLORS = 256
 
+/** Returns a still PNG with as few colors as the animation. The package contains the pictures, so their size counts. */
+export function reduceColors(png) {
+  const image = UPNG.decode(png)
+  return Buffer.from(UPNG.encode(UPNG.toRGBA8(image), image.width, image.height, COLORS))
+}
+
 /** A screenshot has no pointer, so the page gets a dot that follows it. */
 function showPointer() {
   const dot = document.body.appendChild(document.createElement('div'))

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { recordDrags } from './animation.mjs'
+import { recordDrags, reduceColors } from './animation.mjs'
 import { withBuiltPage } from './builtPage.mjs'
 import { root } from './sources.mjs'
 
@@ -36,7 +36,8 @@ await withBuiltPage(async (open) => {
     await prepare?.(page)
     await page.locator(complete).first().waitFor({ timeout: 900_000 })
     await page.waitForTimeout(SETTLE_MS)
-    writeFileSync(join(root, `docs/${name}.png`), link === '' ? await recordDrags(page) : await page.screenshot())
+    const picture = link === '' ? await recordDrags(page) : reduceColors(await page.screenshot())
+    writeFileSync(join(root, `docs/${name}.png`), picture)
     await page.close()
     console.log(`Wrote docs/${name}.png`)
   }
