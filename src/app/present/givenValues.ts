@@ -1,8 +1,8 @@
 // Lists the values that an audience needs to answer the opening question of a presentation.
 //
 // They are the timers that the result depends on, the main inputs, the user's changes, and the faults. For 2 offline servers,
-// both variants have `max.block.ms 60 s` and `SYN retries 127 s`, and only Kafka 4.4 has `Setup timeout 10 s`. The timers are
-// in their declared order, so that their order does not give the answer away.
+// both variants have `max.block.ms 60 s` and `SYN retries 127 s`, and only Kafka 4.4 has a setup timeout, of 10 s to 30 s.
+// The timers are in their declared order, so that their order does not give the answer away.
 
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { extraTimerOf, questionOf } from '../../analysis/results/picture/pictureQuestion.ts'

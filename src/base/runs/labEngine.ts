@@ -12,7 +12,7 @@ import type { Trace } from '../core/trace/trace.ts'
 export type RunInput = object & {
   /** True if other fields are derived from `seed`, so that another seed needs a new compilation. */
   readonly isCompiledForSeed?: boolean
-  /** The clients that the variant has chosen. `planOf` adds them, and its trace gets them. */
+  /** The clients that the variant has chosen. `compilePlan` adds them, and its trace gets them. */
   readonly chosenClients?: NonNullable<Trace['clients']>
 }
 

@@ -165,8 +165,8 @@ export function clientPicksOnlyOneBroker({ trace, analysis, setback }: Connectio
   return { text: `${describeSetback(trace, setback)} ${describeOnlyTarget(analysis.onlyTarget)}` }
 }
 
-// The following sentences also describe a tested cause, in results/statements.ts. `settingCode` writes a setting with its
-// value, such as metadata.recovery.strategy=none.
+// The following sentences also describe a tested cause, in results/statements.ts. `formatSettingAsCode` writes a setting
+// with its value, such as metadata.recovery.strategy=none.
 
 /** `key` is the setting that makes the client return. */
 export const describeRebootstrap = (scenario: Scenario, key: string): RichText => [

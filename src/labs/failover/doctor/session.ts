@@ -4,7 +4,8 @@
 // for about a minute. The check reports that, and proposes the default of 9000 if a second run shows that it helps. It
 // also reports a timer that is set on the wrong role, such as a session on a server that is only a broker.
 //
-// `config.given` has the settings of the file, and `inForce(config)` the timers that really count. Times are in ms.
+// `config.given` has the settings of the file, and `withTimersInForce(config)` has the timers that really count.
+// Times are in ms.
 
 import type {
   AllReadings,

@@ -1,6 +1,6 @@
 // Puts together the failover lab's part of a review, and writes what a review says about the system, which is the
 // user's scenario without faults. There are three such texts:
-// - The facts sum it up, such as "1,000 records/s" with the detail "12 partitions, 3 replicas".
+// - The facts sum it up, such as "1000 records/s" with the detail "12 partitions, 3 replicas".
 // - The assumptions are what the results rest on, such as "There are 3 controllers, on hosts of their own."
 // - What is left out is not tested at all, such as a full disk.
 
