@@ -124,7 +124,7 @@ function findTimersOfFinding(
 
 /**
  * Returns the lanes of all variants, with the origin of its value under the name of each timer. `run` simulates
- * `shownScenarioOf(finding)`, and has `findingQuestionOf` as its question. `sections` has the report about each client or
+ * `chooseFindingScenario(finding)`, and has `findingQuestionOf` as its question. `sections` has the report about each client or
  * broker in the file, and the first one contains the finding.
  */
 export function findingLanesOf(

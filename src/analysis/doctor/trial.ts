@@ -3,7 +3,8 @@
 //
 // For example, a check can freeze a broker, require that no record fails, and offer a delivery.timeout.ms of 60 s and of
 // 120 s. `runTrial` runs the user's values first. If records fail, it returns the first candidate with which they do not,
-// and which makes no other case worse. A case is another seed or timing of the same fault.
+// also in a few other cases. A case is another seed or timing of the same fault. If the fix makes something else worse, the
+// result lists that as a trade-off.
 //
 // The file has three parts: that search, the scenario that simulates a configuration, and changes of a configuration.
 

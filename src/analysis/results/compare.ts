@@ -3,7 +3,8 @@
 // How a wait ends comes first: one that succeeds is better than one that fails, however long it takes, and one that does
 // not end is the worst. For example, a record that is delivered after 50 s is better than one that fails after 30 s.
 // With the same end, the amount decides. Only `amountsDiffer` says whether two amounts differ. They must be further apart
-// than such runs spread anyway, which is the threshold. So 90,006 ms and 90,000 ms are a tie, but 12 ms and 6 ms are not.
+// than such runs spread anyway, which is the threshold. For variants side by side, 90,006 ms and 90,000 ms are a tie, but
+// 12 ms and 6 ms are not.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 

@@ -1,7 +1,7 @@
 // Puts the result of a sweep into words. A sweep tests many values of one input, its axis, to find the safe ranges, in
 // which all requirements hold. The answer has a headline, a summary below it, and remarks with the details:
 //
-//   Keep the fetch timeout at 1.4 s to 2.4 s
+//   Keep the fetch timeout at 1.4 s to 2.9 s
 //   Your value, 2000 ms, has a margin of 619 ms. Tested from 600 ms to 3000 ms.
 //   At 1380 ms, elections = 0 fails at 2 of 580 start times.
 //

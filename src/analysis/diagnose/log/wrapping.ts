@@ -5,7 +5,7 @@
 //
 // A wrap can be within a word or in place of a space, so the parts have two readings: "time" and "out" can be "timeout"
 // or "time out". A part is called full if it is as wide as the widest line so far. It reaches the right margin, and was
-// most likely cut within a word: at 20 columns, "\trequest.timeout.ms =" and " 3000" are one setting, but a short
+// most likely cut within a word: at 28 columns, "\trequest.timeout.ms =" and " 3000" are one setting, but a short
 // "acks = 1" and "retries = 0" are two. A text is wrapped in one way, so after a few wraps the reading is known.
 
 import type { Line } from './lines.ts'

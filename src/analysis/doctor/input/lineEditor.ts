@@ -1,7 +1,7 @@
 // Sets, adds and removes settings in the lines of a file of any format. It knows lines and commas, but no syntax.
 //
 // An entry is a setting as the file has it. It has its line, counted from 1, its key as `written`, and a template such
-// as `"%k": %v,`, in which %k is the key and %v the value. `lineOf` fills in a template. For example, in
+// as `"%k": %v,`, in which %k is the key and %v the value. `formatSettingLine` fills in a template. For example, in
 //
 //   {
 //     "acks": "all",

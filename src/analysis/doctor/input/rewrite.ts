@@ -1,7 +1,7 @@
 // Applies the edits of a fix to the text of a user's file, and reads the result again.
 //
 // A fix must be written in the file's own format, and there are too many formats to print each one. So the readers
-// record how each setting was written, as a template such as `props.put("%k", %v);`, and only the text of that line is
+// record how each setting was written, as a template such as `props.put(%k, %v);`, and only the text of that line is
 // edited. For example, to set linger.ms to 5 in
 //
 //   props.put("acks", "all");

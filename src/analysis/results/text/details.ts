@@ -14,7 +14,7 @@ import { extentOf } from '../waits/extent.ts'
 import { describeWait, waitSummaryOf } from '../waits/waitSummary.ts'
 import { formatStop } from './instants.ts'
 
-/** What `differenceOf` returns for two readings that hardly differ. */
+/** What `gradeDifference` returns for two readings that hardly differ. */
 const NO_DIFFERENCE = 0
 /** What it returns if, for example, only one of two variants has a problem. */
 const DIFFERENCE_IN_KIND = 2

@@ -1,7 +1,7 @@
 // Names the system in which the safe range of a timeout was found, because the range holds only there. For example:
 //
 //   Tested with Kafka 4.4, 3 Java consumers, the classic protocol and default settings.
-//   Tested with Kafka 3.7, 3 brokers, 6 partitions, a Java producer, acks=1, retries=3 and 2 more changed settings.
+//   Tested with Kafka 3.7, 3 brokers, 6 partitions, a Java producer, acks=1, retries=3, linger.ms=20 and 2 more changed settings.
 //
 // A `system` is a scenario with only one variant, so the index of its variant is always 0.
 
