@@ -72,22 +72,26 @@ const isVoter = ({ world }: PresentQuorum, { node }: Member): boolean => world.v
 function chooseObserversSharingCard(quorum: PresentQuorum, members: readonly Member[]): Member[] {
   const observers = members.filter((member) => isObserver(quorum, member))
   const isAffected = ({ node }: Member): boolean =>
+    // `hits.peer` is the node at the other end of a faulty link.
     quorum.world.faults.some((fault) => fault.node === node || fault.hits?.peer === node)
+  // `ownCards` hands out a limited number of cards, and `rest` has the observers that are left over.
   return ownCards(observers, isAffected).rest
 }
 
 function buildNode(quorum: PresentQuorum, { name, node, host, site }: Member): ClusterNode {
-  // A link fault without a peer affects all links of its node.
+  // A link fault without a peer affects all links of its node. A `FaultTarget` selects the scenario's faults that
+  // match, and its method `at` returns those that are in force at an instant.
   const faultsOfAllLinks = new FaultTarget(
     quorum.source,
     (fault) => isLinkFault(fault) && fault.node === host && fault.peer === undefined,
   )
   return {
     name,
+    // The nodes of a quorum are equals, so none of them stands in the middle of the picture.
     place: 'around',
     site,
     cardAt: (at, chosenTimerIds = []) => nodeCard(quorum, node, at, faultsOfAllLinks.at(at), chosenTimerIds),
-    // It is the event behind the card: the start of the node's pause or stop, or else of its role.
+    // Returns the event behind the card: the start of the node's pause or stop (HAPPENED), or else of its role.
     rowAt: (at) => quorum.lastRow(quorum.outageOf(node, at) ? HAPPENED : ROLE, node, at),
   }
 }
@@ -115,6 +119,7 @@ function buildLinks(quorum: PresentQuorum, members: readonly Member[]): ClusterL
   return links
 }
 
+/** Returns the line between two members. Its `stateAt` returns undefined while the line is hidden. */
 function buildLink(quorum: PresentQuorum, a: Member, b: Member): ClusterLink {
   const faults = new FaultTarget(quorum.source, (fault) => affectsLink(fault, a, b) || affectsLink(fault, b, a))
   const isInSmallQuorum =
@@ -149,6 +154,7 @@ function affectsLink(fault: Fault, member: Member, other: Member): boolean {
 /** Returns whether the role of `sender` makes it send requests to `receiver`. */
 function sendsTo(quorum: PresentQuorum, sender: Member, receiver: Member, at: number): boolean {
   if (quorum.outageOf(sender.node, at)) return false
+  // A belief is the role and the leader as the node itself knows them. A follower fetches from that leader.
   const belief = quorum.beliefOf(sender.node, at)
   if (belief.leader === receiver.node) return true
   // An observer that knows no leader asks the voters.
@@ -157,6 +163,7 @@ function sendsTo(quorum: PresentQuorum, sender: Member, receiver: Member, at: nu
   return addressesAllVoters && isVoter(quorum, receiver)
 }
 
+/** Converts a message of the sequence diagram, whose `from` and `to` are indexes into the trace's subjects. */
 function buildMessage({ trace, messages }: ClusterSource, message: SequenceMessage): ClusterMessage {
   const { at, endsAt = at, isLost } = message
   return {
@@ -165,6 +172,7 @@ function buildMessage({ trace, messages }: ClusterSource, message: SequenceMessa
     to: trace.subjects[message.to].name,
     label: labelVote(trace, message),
     sentAt: at,
+    // A message travels for at least 1 ms in the picture, even on a link without latency.
     endsAt: Math.max(endsAt, at + 1),
     isRoutine: !isLost && message.api === 'Fetch' && !message.error,
     lose: isLost ? undefined : () => buildLossAction(trace, message, messages),
@@ -182,15 +190,16 @@ function labelVote(trace: Trace, { api, kind, row: sendEvent, error }: SequenceM
 }
 
 /**
- * Returns the action "Lose this message". Its fault loses the nth message of a type on a link, counted from an instant.
+ * Returns the action "Lose this message". It adds a fault that loses the nth message of a type on a link, counted from
+ * the instant at which this message is sent. So n is 1, unless equal messages are sent before it in the same ms.
  */
 function buildLossAction(trace: Trace, message: SequenceMessage, messages: readonly SequenceMessage[]): Action {
   const { at, from, to, row: sendEvent } = message
   const type = wordAt(trace, sendEvent, 'message')
   const earlierInSameInstant = messages.filter((other) => other.at === at && other.row < sendEvent)
-  const equalAhead = earlierInSameInstant.filter(
+  const earlierEqualMessages = earlierInSameInstant.filter(
     (other) => other.from === from && other.to === to && wordAt(trace, other.row, 'message') === type,
   )
   const fault = { node: trace.subjects[from].host ?? 0, peer: trace.subjects[to].host ?? 0, message: type }
-  return lossAction(fault, at, equalAhead.length + 1)
+  return lossAction(fault, at, earlierEqualMessages.length + 1)
 }

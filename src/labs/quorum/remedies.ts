@@ -1,9 +1,16 @@
 // Lists the changes that an operator can make to a quorum. The analysis tries each remedy in runs, and offers it only if
 // it helps.
 //
-// For example, a longer fetch timeout `avoids` the elections after a short pause of the leader. A shorter one `reduces` the
-// time without a leader after a crash. Both lists have ids of measures. `adjustable` turns a setting into one remedy for
-// each direction. Its `usual` range is offered by default, and a search for a requirement can use the whole `safe` range.
+// For example, a longer fetch timeout `avoids` the elections after a short pause of the leader. A shorter one `reduces`
+// the time without a leader after a crash. Both fields list ids of measures.
+//
+// The `options` of a remedy are the sets of new values to try, the smallest change first. If the user has stated a
+// requirement, such as a longest outage, a search tries the wider `range` instead. `isLastResort` means that the remedy
+// is tried only if none before it helps. `isDesign` marks a change that is not a line of configuration, such as an
+// upgrade.
+//
+// `adjustable` turns a setting into two remedies, `lower` and `higher`. Their `options` are the round values within
+// `usual`, or none if that is false, and their `range` those within `safe`. `MARGIN` is a safety factor of 1.25.
 
 import {
   adjustable,
@@ -33,7 +40,9 @@ const MAX_ELECTION_TIMEOUT_MS = 3000
 
 /** Returns the remedies in the order in which they are tried. `currentValue` returns the value of a setting in ms. */
 export function remedies(scenario: Scenario, currentValue: Present): Remedy[] {
+  // A fault is `on` unless the user has switched it off.
   const faults = scenario.world.faults.filter(({ on }) => on)
+  // Votes are slow if a check of the election timeout against the latencies fails. 0 is the index of the variant.
   const isVoteSlow = timeoutAdviceFor(scenario, 0).some(({ key, holds }) => key === ELECTION && !holds)
   const requestTimeoutMs = Math.max(
     currentValue(REQUEST),
@@ -41,6 +50,7 @@ export function remedies(scenario: Scenario, currentValue: Present): Remedy[] {
     findLeastRequestTimeoutMs(scenario),
   )
   const [shorterFetchTimeout, longerFetchTimeout] = adjustFetchTimeout(scenario, currentValue, isVoteSlow)
+  // These are the longer fetch timeouts again, each together with the request timeout from above.
   const bothTimeoutsLonger = longerFetchTimeout.options.map((values) => ({ ...values, [REQUEST]: requestTimeoutMs }))
 
   // Kafka 4.0 has pre-vote (KIP-996), which helps with a cut link or a pause of any length. Otherwise it comes last.
@@ -65,23 +75,28 @@ function adjustFetchTimeout(scenario: Scenario, currentValue: Present, isVoteSlo
   const shorterMs = isFarAboveDefault ? DEFAULT_FETCH_TIMEOUT_MS : MIN_FETCH_TIMEOUT_MS
   // A shorter fetch timeout comes with an election timeout of at most the default, unless the votes need more time.
   const electionTimeout = isVoteSlow ? {} : atMost(currentValue, ELECTION, DEFAULT_ELECTION_TIMEOUT_MS)
-  const mayStay = currentMs >= DEFAULT_FETCH_TIMEOUT_MS && faults.some(({ kind }) => kind === 'pause')
+  const mayKeepTimeout = currentMs >= DEFAULT_FETCH_TIMEOUT_MS && faults.some(({ kind }) => kind === 'pause')
 
   return adjustable(currentValue, FETCH, {
     safe: [MIN_FETCH_TIMEOUT_MS, Math.max(MAX_FETCH_TIMEOUT_MS, currentMs)],
+    // The values to choose from are the round times that are long enough for a Fetch without new records.
     steps: ROUND_TIMES.filter((ms) => outlastsIdleFetch(ms, scenario.world.latency)),
+    // `needs` returns the other settings that must change along with a value.
     needs: (ms) => (ms < currentMs ? electionTimeout : {}),
     lower: {
       usual: isLeaderGone ? only(shorterMs) : false,
       reduces: OUTAGE_MEASURES,
-      // The drawback is shown with a pause that is 100 ms shorter than the new timeout.
+      // `exposes` returns a fault that shows the drawback of the new value. Here that is a pause of the leader that is
+      // 100 ms shorter than the new timeout, and the measure to look at is `elections`.
       exposes: (ms) => lasting('if the leader pauses for', 'pause', ms - 100, 'elections'),
     },
     higher: {
       usual: [DEFAULT_FETCH_TIMEOUT_MS, MAX_FETCH_TIMEOUT_MS],
       avoids: TIMEOUT_MEASURES,
       noteFor: () =>
-        mayStay ? 'If such a pause is rare, an election is the normal response, and the timeout can stay.' : undefined,
+        mayKeepTimeout
+          ? 'If such a pause is rare, an election is the normal response, and the timeout can stay.'
+          : undefined,
     },
   })
 }

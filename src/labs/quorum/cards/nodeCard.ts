@@ -9,6 +9,10 @@
 //
 // A text of the type `Words` can be a list of wordings, the longest first. The picture takes the first that fits. Times
 // are in ms, and `at` is the instant that is shown. A node has an outage while it is `paused` or `stopped`.
+//
+// A `…Row` is one line of the card. But `quorum.lastRow` returns an event: the node's latest one of a kind, up to `at`.
+// `quorum.nextTimer` returns the running timer that expires first. Without a list of ids, it looks only at the timers
+// that end a role, such as a follower's fetch timer.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -40,6 +44,7 @@ export function nodeCard(
   const beliefRow =
     isStopped || belief.role === 'Resigned' ? describeFormerRole(belief) : describeBelief(quorum, belief, at)
   const needsRow = outage ? textRow('') : describeNeeds(quorum, belief, at)
+  // The card shows the text in `instead` while no timer is running.
   const roleTimerRow: TimerRow = {
     kind: 'timer',
     running: outage ? undefined : quorum.nextTimer([node], at),
@@ -69,6 +74,7 @@ export function observersCard(quorum: PresentQuorum, nodes: readonly number[], a
 
 /** Says whether a stopped node has shut down in order, or has just stopped. */
 function describeStop(quorum: PresentQuorum, node: number, at: number): Words | undefined {
+  // A HAPPENED event records a pause, a stop or the like. Its word is `left` when an orderly shutdown has completed.
   const lastEvent = quorum.lastRow(kind.HAPPENED, node, at)
   const hasShutDown = lastEvent !== NO_EVENT && wordAt(quorum.source.trace, lastEvent, 'what') === 'left'
   return faultWords([{ kind: hasShutDown ? 'shut down' : 'stop' }])
@@ -103,6 +109,7 @@ function formatEpochAndLeader(quorum: PresentQuorum, { node, epoch, leader }: Be
 
 /** Returns whether a node follows a leader that no longer leads, or misses one of its own epoch or a later one. */
 function isOutdated({ epoch, leader }: Belief, actualLeader: Belief | undefined): boolean {
+  // An epoch has at most one leader, so it is enough to compare the epochs.
   if (leader !== NONE) return actualLeader?.epoch !== epoch
   return actualLeader !== undefined && actualLeader.epoch >= epoch
 }
@@ -143,6 +150,7 @@ function idleFetchMs({ world: { config, latency } }: PresentQuorum): number {
   return config.maxFetchWait + 2 * latency
 }
 
+/** Returns the line that counts the votes or pre-votes that a node has collected, with a flag for each voter. */
 function describeVotes(quorum: PresentQuorum, { node, role }: Belief, at: number): TextRow {
   const { trace } = quorum.source
   const countEvent = quorum.lastRow(kind.VOTES, node, at)
@@ -159,8 +167,9 @@ function describeVotes(quorum: PresentQuorum, { node, role }: Belief, at: number
 }
 
 /**
- * Returns the line with the next of the chosen timers. If the user has chosen none but those of roles, the line is a
- * detail.
+ * Returns the line with the second timer. If the user has chosen timers that the line of the role's timer does not
+ * cover, it shows the one that expires first. Otherwise the card chooses, and sets `isDetail` so that a small picture
+ * can leave the line out.
  */
 function buildSecondTimerRow(
   quorum: PresentQuorum,
@@ -197,6 +206,7 @@ function findLateRequest(
   return isLate || isTimeoutTooShort ? requestTimer : undefined
 }
 
+/** Returns the node's log end offset and high watermark as texts, as far as they are known at this instant. */
 function listLogFacts(quorum: PresentQuorum, node: number, at: number): string[] {
   const readLatest = (eventKind: number, field: string): number => {
     const event = quorum.lastRow(eventKind, node, at)

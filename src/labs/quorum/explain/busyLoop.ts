@@ -47,6 +47,10 @@ export function busyLoopOf(trace: Trace, spinEvent: EventIndex): BusyLoop | unde
   }
 }
 
+/**
+ * Returns the action that is due. A node without a leader can only be waiting for its election timer. A follower has
+ * two timers, so if its fetch timer has not expired, the cause is the timer for UpdateRaftVoter.
+ */
 function findReason(trace: Trace, spinEvent: EventIndex, state: StateInterval): BusyLoop['why'] {
   const followsLeader = state.role === 'Follower' && state.leader !== NONE
   if (!followsLeader) return 'election timer'

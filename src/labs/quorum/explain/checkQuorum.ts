@@ -51,6 +51,7 @@ export function explainCheckQuorumExpiry(
   { voters }: QuorumWorld,
 ): CheckQuorumFailure {
   const leader = nodeOf(trace, expiryEvent)
+  // `armedByOf` returns the event that last set the expired timer. A higher index means a later event.
   const lastResetEvent = armedByOf(trace, expiryEvent)
   const otherVoters = voters.filter((voter) => voter !== leader)
   const { lastHandled, firstMissing } = findFetchesBefore(trace, expiryEvent, otherVoters.length)
@@ -66,6 +67,7 @@ export function explainCheckQuorumExpiry(
   const majority = Math.floor(voters.length / 2) + 1
   const lossEvents = missingVoters.map((voter) => voter.lost).filter((event) => event !== NO_EVENT)
   return {
+    // The leader counts toward the majority only if it is a voter itself.
     needed: voters.includes(leader) ? majority - 1 : majority,
     came: fetchingVoters,
     missed: missingVoters,
@@ -110,6 +112,7 @@ function findSenderOfMissingFetch(
   expiryEvent: EventIndex,
 ): number | undefined {
   const eventKind = kindOf(trace, event)
+  // A Fetch can be missing in 3 ways: it arrives at a paused leader, it is lost, or it is still on its way.
   if (eventKind === kind.ARRIVED) {
     const staysInInbox = isFetchAtLeader(trace, event, leader) && arrivesDuringPause(trace, event, leader)
     return staysInInbox ? fieldOf(trace, event, 'from') : undefined

@@ -28,6 +28,7 @@ export function findFaultOfLoss(trace: Trace, event: EventIndex): EventIndex {
   if (kindOf(trace, event) !== MISSED) return NO_EVENT
   const recordedFault = armedByOf(trace, event)
   if (!hasKind(trace, recordedFault, FAULT)) return NO_EVENT
+  // Only a cut needs the correction that the header describes.
   if (!isLostOnCutLink(trace, event)) return recordedFault
 
   const isStillActive = timeOfRow(trace, event) < fieldOf(trace, recordedFault, 'until')
@@ -43,8 +44,8 @@ export function isSingleLoss(trace: Trace, event: EventIndex): boolean {
 }
 
 /**
- * Returns whether a fault has changed anything. Nodes are always active, so only events that the fault caused count. A
- * slow link writes no events, so it is assumed to have an effect.
+ * Returns whether a fault has changed anything. Nodes write events all the time, so only events that point back to the
+ * fault count. A slow link only delays messages and writes no events, so it is assumed to have an effect.
  */
 export function faultHadEffect(trace: Trace, faultEvent: EventIndex): boolean {
   const faultKind = wordAt(trace, faultEvent, 'what')
@@ -56,6 +57,7 @@ export function faultHadEffect(trace: Trace, faultEvent: EventIndex): boolean {
   return false
 }
 
+/** Returns whether an event points back to a fault: as its direct cause, or as what has set it up (`armedBy`). */
 function isEffectOfFault(trace: Trace, event: EventIndex, faultEvent: EventIndex): boolean {
   const eventKind = kindOf(trace, event)
   // These only mark the start and the end of a fault.
@@ -83,7 +85,8 @@ function dropsMessage(trace: Trace, cutEvent: EventIndex, lossEvent: EventIndex)
   const hasEnded = fieldOf(trace, cutEvent, 'until') <= timeOfRow(trace, lossEvent)
   if (hasEnded) return false
 
-  // A cut lies between one node and its peer. The peer NONE stands for all other nodes.
+  // A cut lies between one node and its peer. The peer NONE stands for all other nodes. `way` is the direction that is
+  // cut, as seen from `cutNode`.
   const cutNode = nodeOf(trace, cutEvent)
   const { peer, way } = faultTargetOf(trace, cutEvent) ?? {}
   const isPeer = (node: number): boolean => peer === NONE || peer === node

@@ -3,6 +3,13 @@
 //
 // For example, after the leader is killed, n2's fetch timer expires ("so it asks for pre-votes"), and later "n2 becomes
 // the leader." A milestone without a `text` gets the usual sentence of its event.
+//
+// The `role` of a milestone is its part in the story, and not a Raft role: an `expiry` of a timer, a won `election`, or
+// any other `change`. An `effect` completes the sentence "The timeout expires, so …". A story that lacks room leaves
+// out the `isMinor` milestones first. A `companion` is another event that is told together with the milestone.
+//
+// The kinds of events are MISSED for a lost message, PARKED for a Fetch that the leader starts to hold, and ROLE for a
+// node that changes its state. The rule of an event says why it has happened.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -35,6 +42,7 @@ export function milestoneOf(trace: Trace, event: EventIndex): LabMilestone | und
   if (kind === MISSED) return describeLostMessage(trace, event)
   if (kind === PARKED) return describeWaitingFetch(trace, event)
   if (kind === REQUEST_TIMEOUT) return { role: 'expiry', isMinor: true }
+  // Under this rule, a candidate's election timer expires and its backoff starts.
   if (hasRule(trace, event, BACKOFF_TIMED_OUT)) return { role: 'expiry', effect: 'it tries again after a backoff' }
   if (kind === ROLE) return describeTransition(trace, event)
   return undefined
@@ -92,8 +100,10 @@ function describeTransition(trace: Trace, event: EventIndex): LabMilestone | und
   const to = wordAt(trace, event, 'to')
   if (to === 'Leader') return { role: 'election', text: `${subjectAt(trace, event).name} becomes the leader.` }
 
+  // A rule belongs to a `setting` if a configured value, here a timeout, has decided when the event happens.
   const isCausedByTimeout = ruleOf(trace, event).owner === 'setting'
   if (isCausedByTimeout) {
+    // If a candidate times out in an epoch with several candidates and no winner, the story also tells the split vote.
     const earlierCandidates = findLosingCandidates(trace, event).filter((candidate) => candidate.row < event)
     const companion = describeSplitVote(trace, earlierCandidates)
     return { role: 'expiry', effect: describeTimeoutEffect(from, to), companion }
@@ -125,5 +135,6 @@ function findLosingCandidates(trace: Trace, event: EventIndex): StateInterval[] 
   return state?.role === 'Candidate' ? losingCandidatesOf(trace, state.epoch) : []
 }
 
+/** Returns whether the node of an event is one of several candidates in an epoch that nobody wins. */
 const isVoteSplit = (trace: Trace, event: EventIndex): boolean =>
   event !== NO_EVENT && findLosingCandidates(trace, event).length > 1

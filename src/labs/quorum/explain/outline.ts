@@ -3,8 +3,14 @@
 // The causes of the first candidate are not enough. After the leader is killed, the story has a fetch timeout, a split
 // vote, an election timeout and the winner of the second election. Elections that only repeat this become one step.
 //
-// Each `tell…` function returns steps. The `row` of a step is its event. A step without a `text` gets the usual sentence
-// of that event. A gap is a time without a leader that can commit, and the measure `leaderless` is the sum of the gaps.
+// An election is one epoch with at least one candidate. A contest is a series of elections up to the first that is
+// `won`, so the example has one contest of two elections. A gap is a time without a leader that can commit, and the
+// measure `leaderless` is the sum of the gaps.
+//
+// Each `tell…` function returns steps. A `row` is always the index of an event, so a lower one is earlier. A step
+// without a `text` gets the usual sentence of its event, and an `isMinor` step is shown only if there is room. A
+// `StateInterval` is a node's time in one role, from the event `row` to the event `endRow`. A timeout is given as the
+// state that it leads to.
 
 import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
@@ -50,12 +56,14 @@ import { findResetBlocker } from './missingReset.ts'
  * times out. The story then shows the timer that comes closest.
  */
 export function outlineOf(trace: Trace, world: QuorumWorld, measure: string): OutlineStep[] | undefined {
+  // This measure counts how often a healthy leader repeats BeginQuorumEpoch.
   if (measure === 'repeats') return tellRepeats(trace, world)
   if (measure === 'elections') return tellElectionCount(trace, world)
   if (measure === 'leaderless') return tellTimeWithoutLeader(trace, world)
   return undefined
 }
 
+/** Returns the story of the measure `elections`, or undefined if the run has no election, timeout or resignation. */
 function tellElectionCount(trace: Trace, world: QuorumWorld): OutlineStep[] | undefined {
   const contests = splitIntoContests(electionsOf(trace, world))
   const steps = contests.length > 0 ? tellContests(trace, world, contests) : tellTimeouts(trace)
@@ -65,6 +73,7 @@ function tellElectionCount(trace: Trace, world: QuorumWorld): OutlineStep[] | un
   return sortSteps([...steps, ...lostMajority])
 }
 
+/** Returns the story of the gaps. It ends with a new leader, with the old leader's return, or without any leader. */
 function tellTimeWithoutLeader(trace: Trace, world: QuorumWorld): OutlineStep[] | undefined {
   const lastGap = listLeaderlessGaps(trace, world).at(-1)
   if (!lastGap) return undefined
@@ -72,13 +81,15 @@ function tellTimeWithoutLeader(trace: Trace, world: QuorumWorld): OutlineStep[] 
 
   const elections = electionsOf(trace, world)
   const contests = splitIntoContests(elections)
-  // An isolated voter can go on with its elections while the others have a leader.
+  // An isolated voter can go on with its elections while the others have a leader. Those elections cause no gap, so
+  // they are left out.
   const endsWithFailedContest = contests.length > 1 && !findWinner(contests[contests.length - 1])
   if (endsWithFailedContest && !staysWithoutLeader) contests.pop()
   const steps = contests.length > 0 ? tellContests(trace, world, contests) : tellTimeouts(trace)
 
   const resumedFetch = tellResumedFetch(trace, world, lastGap.to)
   if (resumedFetch) steps.push(resumedFetch)
+  // If neither an election nor a Fetch ends the last gap, the end of a fault does. These steps would not explain that.
   const endsWithElection = elections.some(({ won }) => won?.at === lastGap.to)
   const endsWithRepair = !staysWithoutLeader && !endsWithElection && !resumedFetch
   if (steps.length === 0 || endsWithRepair) return undefined
@@ -135,6 +146,10 @@ function tellTimeouts(trace: Trace): OutlineStep[] {
   return steps
 }
 
+/**
+ * Returns the step at which a pre-vote fails, given the state that follows it. If a timer has ended the pre-vote, or
+ * the node does not return to a leader, the usual sentence is used.
+ */
 function tellFailedPreVote(trace: Trace, { row, node, role, leader }: StateInterval): OutlineStep {
   if (role !== 'Follower' || findExpiredStateTimer(trace, row) !== undefined) return { row }
   const text = `${raftNodeName(trace, node)} does not win the pre-vote, and follows ${raftNodeName(trace, leader)} again.`
@@ -197,11 +212,13 @@ function tellContests(trace: Trace, world: QuorumWorld, contests: readonly Conte
 
 /** Returns whether a timeout that is too short has started a contest, and not a failure of the leader or the candidate. */
 function replacesHealthyLeader(contest: Contest): boolean {
-  // `isHeard` means that another node learns of the election, and `need` says why there had to be one.
+  // `isHeard` means that another node learns of the election. `need` says what had become of the old leader: it was
+  // still working (`unnecessary`), had resigned at its check-quorum timeout, or had stepped down for a higher epoch.
   const { isHeard, need } = contest[0]
   return isHeard && ['unnecessary', 'check-quorum', 'stepped down'].includes(need)
 }
 
+/** Returns the steps of one contest, from its trigger to its winner or its last failed election. */
 function tellContest(trace: Trace, world: QuorumWorld, contest: Contest): OutlineStep[] {
   const steps = tellTrigger(trace, contest[0])
   const stepDown = tellStepDown(trace, contest)
@@ -217,7 +234,11 @@ function tellContest(trace: Trace, world: QuorumWorld, contest: Contest): Outlin
   return [...steps, { row: winner.row, text: describeWin(raftNodeName(trace, winner.node), failedElections) }]
 }
 
-/** Returns what starts an election. A voter whose pre-votes have failed for a while has an earlier timeout too. */
+/**
+ * Returns the `trigger` of an election, which is the timeout or the resignation that starts it. If the candidate's
+ * pre-votes have failed for a while, its first fetch timeout under the old leader was earlier, and is told too. If both
+ * are the same event, `sortSteps` removes the duplicate.
+ */
 function tellTrigger(trace: Trace, { trigger, old: oldLeader, node }: Election): OutlineStep[] {
   const steps: OutlineStep[] = []
   const leadsSinceEvent = oldLeader?.row ?? NO_EVENT
@@ -257,8 +278,10 @@ function tellSplitVote(trace: Trace, world: QuorumWorld, election: Election): Ou
 function tellCampaignStart(trace: Trace, winner: StateInterval, failedElections: number): OutlineStep | undefined {
   const campaignStart = findCampaignStart(winner)
   const { row, node } = campaignStart
+  // A leader that resigns sends EndQuorumEpoch, which shortens the fetch timers of its followers.
   if (findShorteningEndEpoch(trace, row) !== NO_EVENT)
     return { row, text: `${raftNodeName(trace, node)} has learned of the resignation, and asks for votes.` }
+  // The start of the first election is already told as the trigger.
   if (failedElections === 0) return undefined
   const timeoutEvent = findElectionTimeoutBefore(trace, campaignStart)
   return { row: timeoutEvent === NO_EVENT ? row : timeoutEvent }

@@ -31,6 +31,7 @@ export function preVoteRejections(trace: Trace, endEvent: EventIndex): string[] 
   const sentences: string[] = []
   for (let event = preVote.row + 1; event < endEvent; event++) {
     if (kindOf(trace, event) !== kind.ARRIVED || !isAtSameNode(trace, event, endEvent)) continue
+    // The cause of a message's arrival is the event that has sent it.
     const sentEvent = causeOf(trace, event)
     if (!isRejection(trace, sentEvent)) continue
     const voterName = subjectAt(trace, sentEvent).name
@@ -50,11 +51,15 @@ export function rejectionReason(trace: Trace, sentEvent: EventIndex): string {
 
 /** Returns whether a response to a Vote or PreVote request grants the vote. */
 export function isGranted(trace: Trace, sentEvent: EventIndex): boolean {
+  // The extra fields of such a response are the leader that the voter knows, and 1 or 0 for its decision.
   const [_leader, granted] = restFieldsOf(trace, sentEvent)
   return granted === 1
 }
 
-/** A follower rejects a pre-vote once it has fetched from its leader. */
+/**
+ * Returns why a pre-vote is rejected. A follower rejects it if it has fetched successfully since it began to follow its
+ * leader. Any other node rejects it only because of its log.
+ */
 function explainRejectedPreVote(trace: Trace, sentEvent: EventIndex, state: StateInterval): string {
   if (state.role !== 'Follower') return NEWER_LOG
   const leaderName = nameKnownLeader(trace, state)
@@ -68,6 +73,7 @@ function explainRejectedPreVote(trace: Trace, sentEvent: EventIndex, state: Stat
   return NEWER_LOG
 }
 
+/** Returns why a real vote is rejected: the voter's role, a known leader, an earlier vote, or else its log. */
 function explainRejectedVote(trace: Trace, sentEvent: EventIndex, state: StateInterval): string {
   const leaderName = nameKnownLeader(trace, state)
   if (state.role === 'Follower') return `follows ${leaderName}`

@@ -2,8 +2,12 @@
 // its fetch timeout of 2 s expires. Without pre-vote, n3 starts an election at once."
 //
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
-// The first entry that fits is shown, and the picture gets a lane for each of its `timers`. An election is `unnecessary`
-// if the old leader was still healthy, and it `isHeard` if another node learns of it.
+// The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
+//
+// In an election, `node` is the first candidate, `trigger` the timeout that started it, and `old` the previous leader's
+// time in that role. Its `need` is `unnecessary` if that leader was still healthy, and it `isHeard` if another node
+// learns of it. `timeouts` has the states that voters entered when their fetch timer expired. `gaps` are the times
+// without a working leader. A `row` or `endRow` is the event that begins or ends a state.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -74,6 +78,7 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
   if (hasOutage(trace, timeout.node, timeout))
     return { text: `${name} cannot fetch while it is frozen, so its fetch timeout of ${limit} expires.`, timers }
 
+  // `before` is the state that the timeout has ended, in which the node still knew its leader.
   const leader = timeout.before?.leader ?? timeout.node
   if (!areLinked(world, timeout.node, leader, timeout.at))
     return { text: `${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`, timers }
@@ -85,11 +90,14 @@ function describeTimeout({ trace, world, config, nameOf }: Facts, timeout: State
     return { text, timers }
   }
 
-  // A lost Fetch still counts as in flight, which keeps the follower from sending the next one.
+  // A lost Fetch still counts as in flight, which keeps the follower from sending the next one. `stuckFetch` exists if
+  // the follower has sent no further Fetch, and its `until` is when the request timeout expires.
   const losesOneMessage = blockingEvent !== NO_EVENT && isSingleLoss(trace, blockingEvent)
   const stuckFetch = losesOneMessage ? findHeldRequestSlot(trace, config, timeout.row, blockingEvent) : undefined
   if (!stuckFetch) return { text: describeMissingResponse(name, config), timers }
   if (stuckFetch.until >= timeout.at) return { text: describeLateRetry(name, config), timers: ['fetch', 'request'] }
+  // The request timeout has expired in time. But up to Kafka 3.7, which tracks requests `by id`, it does not wake the
+  // thread, so there is no retry.
   if (world.behavior.requestSlots === 'by id') {
     const text = `This release does not repeat a lost Fetch, so ${name}’s fetch timeout of ${limit} expires.`
     return { text, timers }

@@ -4,9 +4,15 @@
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
 // The first entry that fits is shown, and the picture gets a lane for each of its `timers`.
 //
-// The fact `loss` describes the longest `gap`, or time without a working leader, that a fault has caused. It has the old
-// `leader` and `how` it was lost, the first fetch `timeout`, the `failed` elections, and the state of the new leader if one
-// has `won`. During `idle`, the old leader is back, but no majority has fetched from it yet.
+// A gap is a time without a leader that can commit. The fact `loss` describes the longest gap that a fault has caused:
+// - `leader` is the old leader, and `how` says how it was lost. `stopped` means killed, and `paused` means frozen.
+// - `timeout` is the first fetch timeout during the gap, if there is one.
+// - `failed` has the elections during the gap that nobody wins.
+// - `won` is the new leader's state, if an election ends the gap.
+// - `idle` is the time in which the old leader is back, but no majority has fetched from it yet.
+//
+// `elections` and `timeouts` cover the whole run. `measure` is the id of the measure to explain. A `row` is the index
+// of an event.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -22,6 +28,7 @@ import { describeSlowFetch } from './mechanisms.ts'
 
 /** Fits if the new leader is replaced too, because the fetch timeout is too short for an idle Fetch. */
 export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections, nameOf }) => {
+  // `slowFetch` exists if a follower of a healthy leader times out, and its `limit` is the timeout that is too short.
   if (!loss?.won || slowFetch?.limit !== 'fetchTimeout') return undefined
   const { won: successor, leader } = loss
   const isSuccessorReplaced = elections.some((election) => election.row > successor.row && election.old === successor)
@@ -40,6 +47,7 @@ export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
   if (!successor) return { text: `${name} resigns, and the run ends before a successor has won an election.` }
 
   const successorName = nameOf(successor.node)
+  // The successor reacts if the leader's EndQuorumEpoch has shortened the fetch timer that made it ask for votes.
   const reactsToResignation = findShorteningEndEpoch(trace, findCampaignStart(successor).row) !== NO_EVENT
   if (failedElections.length > 0 || !reactsToResignation) {
     const text = `${name} resigns, but its successor does not win at once. So the voters elect ${successorName} only in a later attempt.`
@@ -58,6 +66,7 @@ export const leaderResigns: Entry = ({ trace, loss, hasPreVote, nameOf }) => {
 export const leaderRestarts: Entry = ({ trace, history, loss, nameOf }) => {
   if (loss?.how !== 'stopped' || loss.timeout) return undefined
   const { leader, gap } = loss
+  // A node that was the leader before a restart starts in the role Resigned, and that event has the rule ROLE_AT_START.
   const { states } = history.of(leader)
   const resignsAtRestart = states.some(
     ({ role, row, at }) => role === 'Resigned' && hasRule(trace, row, ROLE_AT_START) && at <= gap.to,
@@ -98,7 +107,7 @@ export const leaderRespondsTooLate: Entry = ({ loss, timeouts, elections, config
   const endsWithoutTimeout = !loss.won && !loss.timeout
   if (!endsWithoutTimeout) return undefined
   const backAt = loss.gap.to
-  // Such a timer was already running when the leader came back.
+  // A timer that expires less than one fetch timeout after the leader's return was started before that return.
   const expiresAfterReturn = timeouts.some(({ at }) => backAt <= at && at < backAt + config.fetchTimeout)
   if (!expiresAfterReturn) return undefined
   return {
@@ -148,6 +157,7 @@ export const followersReplaceLeader: Entry = (facts) => {
   if (isOldLeaderBack) return undefined
   const detection = describeDetection(facts, loss)
   if (!detection) return undefined
+  // No follower has timed out during the gap. Either the run ends first, or something else has started the election.
   if (!loss.timeout) return loss.won ? undefined : { text: `${detection} The run ends before that.`, timers: ['fetch'] }
 
   const { text, timers = [] } = describeElection(facts, loss)
@@ -166,7 +176,8 @@ function describeDetection({ world, config, nameOf }: Facts, { how, leader, gap 
     return `The followers notice that ${name} is frozen only after their fetch timeout of ${timeout}.`
   if (how !== 'cut off') return undefined
 
-  // A leader also counts as cut off if its links work, but too many followers are stopped.
+  // A leader also counts as cut off if its links work, but too many followers are stopped. The sentence below would
+  // then be wrong, so there is none if the leader has links to a majority.
   const linkedVoters = world.voters.filter((voter) => areLinked(world, leader, voter, gap.from))
   if (2 * linkedVoters.length > world.voters.length) return undefined
   return `The followers notice that ${name} is cut off only after their fetch timeout of ${timeout}.`

@@ -4,6 +4,10 @@
 // Each exported function is an entry of table.ts. It gets the facts of a run, and returns undefined if it does not fit.
 // The first entry that fits is shown. `measure` is the id of the measure to explain, and `gaps` are the times without a
 // working leader. `loss` describes the longest gap that a fault has caused.
+//
+// `timeouts` lists the expired fetch timers. An election that is `won` has the winner's state in that field. In `loss`,
+// `withoutMajority` has the parts of the gap in which no voter can reach a majority, `failed` the elections in the gap
+// that nobody wins, and `timeout` its first fetch timeout.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -32,6 +36,8 @@ export const majorityIsGone: Entry = (facts) => {
   if (majority.exists) return undefined
   const shortage = describeMissingMajority(world, majority.running)
 
+  // The second sentence says what follows from the missing majority. If the user looks at the number of elections, it
+  // explains that number if it can.
   const electionsInGap = elections.filter(({ at }) => at >= lastGap.from)
   if (measure === 'elections') {
     if (!hasPreVote && electionsInGap.some(({ won }) => !won))
@@ -82,6 +88,7 @@ export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, 
   if (timeouts.length > 0 && measure !== 'leaderless') return undefined
 
   const leader = leaderships[0].node
+  // The number of voters that the leader reaches can change only when a fault starts or ends.
   const faultTimes = faultTimesOf(history, world).filter((at) => at < trace.until)
   const fewestReached = Math.min(...faultTimes.map((at) => countReachableVoters(history, world, leader, at)))
   const voterCount = world.voters.length

@@ -5,6 +5,10 @@
 // The first entry that fits is shown, and the picture gets a lane for each of its `timers`. The fact `slowFetch` is the
 // first time that a follower times out in this way, and its `limit` is the timeout that is too short. `gaps` are the times
 // without a working leader, and `measure` is the id of the measure to explain.
+//
+// An idle Fetch is one that finds no new records, so that the leader holds it for `maxFetchWait`. `timeouts` lists all
+// expired fetch timers. An election is `won` if it produces a leader, and its `need` is `unnecessary` if the old leader
+// was still healthy.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { roundTripAt } from '../results/formula.ts'
@@ -28,6 +32,7 @@ export const votesAreTooSlow: Entry = (facts) => {
   const roundTripMs = findShortestRoundTripMs(facts)
   if (!hasElectionTimeout || roundTripMs < config.electionTimeout) return undefined
 
+  // Mention the fetch timeout only if it is too short as well.
   if (slowFetch?.limit !== 'fetchTimeout') {
     const text = `${describeSlowVotes(config, roundTripMs)} So no voter gets its votes in time.`
     return { text, timers: ['election'] }
@@ -85,6 +90,7 @@ export const followersTimeOutTogether: Entry = ({ slowFetch, config, elections, 
   if (!slowFetch || !hasPreVote || election?.need !== 'unnecessary') return undefined
   // If the wait at the leader alone fills the fetch timeout, that is the more important fact.
   if (config.fetchTimeout <= config.maxFetchWait) return undefined
+  // The pre-vote lasts from the timeout that triggers the election until the node becomes a candidate.
   const isDuringPreVote = (at: number): boolean => election.trigger.at <= at && at < election.at
   const doesOtherTimeOut = timeouts.some(({ node, at }) => node !== election.node && isDuringPreVote(at))
   if (!doesOtherTimeOut) return undefined

@@ -6,6 +6,11 @@
 // A track is one line of the lane. The 2 voters that matter most have their own tracks. The other voters share one, and so
 // do the observers. While its nodes differ, a shared track names those that are furthest from following: "n4: candidate".
 // The number of tracks does not depend on the run, so the lanes below stay in place while a user drags a timer.
+//
+// Three different times of trouble occur below. A leader is unavailable while it cannot commit, for example because it
+// is frozen or cut off. A cut is a time in which a link drops messages. A response gap is a follower's time after
+// either of those, or after a lost message, until its next Fetch succeeds. For example, if a cut ends at 5 s and n2
+// gets a response at 5.4 s, n2 "waits for n1" until 5.4 s.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -31,11 +36,14 @@ import { findFaultEventAt, unavailableLeaders, withEffectiveCuts } from '../resu
 import { nodeNames, nodeOf, raftNodeName } from '../trace/rows.ts'
 import { roleTones } from './node.ts'
 
-/** Observers have a track only up to this many nodes. More voters than this share one, which names the working leader. */
+/**
+ * Observers are drawn only if there are at most this many nodes in all. With more voters than this, the lane has a
+ * single track, which names the working leader.
+ */
 const MAX_NODES = 5
 const VOTERS_WITH_OWN_TRACK = 2
 
-/** How a node or a group of nodes is drawn at an instant. `state` is the Raft state behind it. */
+/** How a node or a group of nodes is drawn at an instant. `tone` selects the color, and `state` is its Raft state. */
 type Look = { readonly tone: Tone; readonly label: string; readonly state: StateInterval | undefined }
 
 /** What all tracks need to know about a run. Its `world` has only the cuts that have dropped a message. */
@@ -51,6 +59,7 @@ type RunFacts = {
 
 export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
   const run = readRunFacts(trace, world)
+  // All tracks of a lane share one table of label texts.
   const labels = new Labels()
   if (world.voters.length > MAX_NODES) {
     const track = buildTrack(trace, labels, run.changeTimes, (at) => findLookOfQuorum(run, at))
@@ -80,6 +89,8 @@ function groupNodes({ world, history }: RunFacts, { losses }: FetchResults): num
   const leaders = leadershipsOf(history)
     .toSorted((a, b) => a.at - b.at)
     .map(({ node }) => node)
+  // The most interesting nodes come first: the first leader, nodes that freeze or stop, later leaders, and followers
+  // that lose a message. The set keeps only the first mention of each node.
   const nodesByInterest = new Set([
     ...leaders.slice(0, 1),
     ...history.outages.map(({ node }) => node),
@@ -98,15 +109,16 @@ function groupNodes({ world, history }: RunFacts, { losses }: FetchResults): num
   return [...groups.values()]
 }
 
+/** Returns the track of one node, or of several that share it. */
 function buildGroupTrack(run: RunFacts, fetches: FetchResults, labels: Labels, nodes: readonly number[]): Track {
   const { trace, history } = run
-  const followers = nodes.map((node) => findResponseGaps(run, fetches, node))
+  const gapsOfNodes = nodes.map((node) => findResponseGaps(run, fetches, node))
   const stateTimes = nodes.flatMap((node) => history.of(node).states).map(({ at }) => at)
-  const gaps = followers.flatMap(({ gapsByLeader }) => [...gapsByLeader.values()].flat())
+  const gaps = gapsOfNodes.flatMap(({ gapsByLeader }) => [...gapsByLeader.values()].flat())
   const changeTimes = [...run.changeTimes, ...stateTimes, ...gaps.flatMap(({ from, to }) => [from, to])]
 
   const track = buildTrack(trace, labels, changeTimes, (at) => {
-    const looks = followers.map((follower) => findLookOfNode(run, follower, at))
+    const looks = gapsOfNodes.map((gapsOfNode) => findLookOfNode(run, gapsOfNode, at))
     return combineLooks(trace, nodes, looks)
   })
   return { ...track, name: nodeNames(trace, nodes) }
@@ -123,6 +135,7 @@ function buildTrack(trace: Trace, labels: Labels, changeTimes: readonly number[]
       if (spans.labelOf(lastSpan).name === label) continue
       spans.setEnd(lastSpan, at)
     }
+    // A new span lasts to the end of the run, until the next one shortens it.
     spans.push(at, trace.until, tone, label, findEventOfSpan(trace, at, state))
   }
   return spans.finish(trace.until)
@@ -147,6 +160,7 @@ function findLookOfQuorum(run: RunFacts, at: number): Look {
   return { tone: 'leads', label: `${raftNodeName(run.trace, leader.node)} leads`, state: leader }
 }
 
+/** Returns the look of one node. An outage hides its role, and a follower is healthy only if its Fetches succeed. */
 function findLookOfNode(run: RunFacts, { node, gapsByLeader }: ResponseGaps, at: number): Look {
   const state = findStateAt(run, node, at)
   const outage = outageAt(run.history, node, at)
@@ -197,7 +211,10 @@ function findStateAt({ history }: RunFacts, node: number, at: number): StateInte
 const isWorkingLeader = (run: RunFacts, node: number, at: number): boolean =>
   findStateAt(run, node, at)?.role === 'Leader' && !isInAnyRange(run.unavailableTimes.get(node) ?? [], at)
 
-/** Both the starts and the ends of the ranges must be in ascending order. */
+/**
+ * Returns whether a range contains the instant. It is a binary search (`countUpTo`), so both the starts and the ends of
+ * the ranges must be in ascending order.
+ */
 function isInAnyRange(ranges: readonly Range[], at: number): boolean {
   const lastStarted = ranges[countUpTo(ranges, at, ({ from }) => from) - 1]
   return lastStarted !== undefined && at < lastStarted.to
@@ -216,6 +233,7 @@ type FetchResults = {
 type FetchResponse = { readonly follower: number; readonly at: number }
 type FetchLoss = FetchResponse & { readonly leader: number }
 
+/** Returns the successful and the lost Fetches. A reset of the fetch timer shows a success, and MISSED is a loss. */
 function readFetchResults(trace: Trace): FetchResults {
   const responses: FetchResponse[] = []
   const losses: FetchLoss[] = []
@@ -231,7 +249,7 @@ function readFetchResults(trace: Trace): FetchResults {
   return { responses: groupBy(responses, ({ follower }) => follower), losses }
 }
 
-/** For each voter as its leader, the times in which a node has not had a response again after some trouble. */
+/** The response gaps of one node. They depend on whom it follows, so there is a list for each possible leader. */
 type ResponseGaps = { readonly node: number; readonly gapsByLeader: ReadonlyMap<number, readonly Range[]> }
 
 /** A gap starts when a message is lost, the leader is back or a cut ends. It lasts until the node's next response. */

@@ -4,6 +4,9 @@
 // For example, a follower sends a Fetch at 500 ms over a link of 100 ms. It arrives at 600 ms, the leader holds it until
 // 1100 ms, and the response is back at 1200 ms. A fetch timer of 500 ms has expired by then, so the search goes on after
 // the end of the period.
+//
+// A period starts at `armedAt`, would expire at its `deadline`, and is over at `endedAt`. Its `node` and `peer` are the
+// names of the node that runs the timer and of the one that it waits for.
 
 import type { TimerExchange, TimerPeriod } from '../../../base/core/timers.ts'
 import {
@@ -37,6 +40,7 @@ export function quorumExchangeOf(trace: Trace, period: TimerPeriod): TimerExchan
   if (responseEvent === undefined) return { request, sentAt, arrivedAt, respondedAt: undefined, receivedAt: undefined }
 
   const receivedAt = findArrivalTime(trace, responseEvent)
+  // If the timer ran on after the response was back, this exchange does not explain how long it ran.
   const timerKeepsRunning = receivedAt !== undefined && receivedAt < Math.min(period.endedAt, period.deadline)
   if (timerKeepsRunning) return undefined
   return { request, sentAt, arrivedAt, respondedAt: timeOfRow(trace, responseEvent), receivedAt }
@@ -44,6 +48,7 @@ export function quorumExchangeOf(trace: Trace, period: TimerPeriod): TimerExchan
 
 /** Returns the SENT event of the period's last request. It is found by time, because routine periods store no events. */
 function findLastRequest(trace: Trace, period: TimerPeriod): EventIndex | undefined {
+  // `firstRowFrom` returns the first event at or after an instant.
   const firstEvent = firstRowFrom(trace, period.armedAt)
   const lastEvent = firstRowFrom(trace, period.endedAt) - 1
   for (let event = lastEvent; event >= firstEvent; event--) {
@@ -79,6 +84,7 @@ function findResponse(trace: Trace, requestEvent: EventIndex): EventIndex | unde
   const sequenceNumber = fieldOf(trace, requestEvent, 'nth')
   const responseType = `${requestType} answer`
 
+  // True while the latest request of this type that the peer has taken up from the sender is the one that we follow.
   let isHandlingRequest = false
   for (let event = requestEvent + 1; event < trace.rows; event++) {
     if (nodeOf(trace, event) !== peer) continue

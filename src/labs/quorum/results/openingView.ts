@@ -3,6 +3,10 @@
 // For example, if a follower times out and replaces a healthy leader, the event is that timeout. The range runs from the
 // last reset of its fetch timer to the new leader. If nothing goes wrong, the view shows the fetch timer that came
 // closest to expiring. A gap is a time without a leader that can commit.
+//
+// An election has a `trigger`, which is the timeout or resignation that started it, the `old` leader, and the state of
+// the winner if it is `won`. Its `need` says what had become of the old leader, and is `unnecessary` if that was still
+// healthy. It `isHeard` if another node learns of it. A `row` is the index of an event.
 
 import {
   armedByOf,
@@ -51,6 +55,7 @@ export function openingViewOf(trace: Trace, world: QuorumWorld): InitialView & {
   }
 }
 
+/** Returns the most important thing that happens. The last resort is the whole run, with its first event. */
 function chooseHighlight(trace: Trace, world: QuorumWorld): Highlight {
   // An unnecessary election matters only if one of its Vote requests has reached another node.
   const { voted: epochsWithVote } = quorumHistory(trace)
@@ -64,10 +69,14 @@ function chooseHighlight(trace: Trace, world: QuorumWorld): Highlight {
   if (metric.of === 'margin')
     return highlightBusyLoop(trace) ?? highlightDelayedFetch(trace, world) ?? highlightMargin(trace, metric.reset.row)
 
-  return highlightLostLeader(trace, world) ?? highlightFetchTimeout(trace, world) ?? leaderLost(0, 0, trace.until)
+  return (
+    highlightLostLeader(trace, world) ??
+    highlightFetchTimeout(trace, world) ??
+    buildLeaderLostHighlight(0, 0, trace.until)
+  )
 }
 
-function leaderLost(event: EventIndex, from: number, to: number): Highlight {
+function buildLeaderLostHighlight(event: EventIndex, from: number, to: number): Highlight {
   return { rank: RANK_LEADER_LOST, event, from, to }
 }
 
@@ -77,16 +86,17 @@ function highlightUnnecessaryElection(trace: Trace, world: QuorumWorld, election
   const timerStartedAt = findTimerStart(trace, trigger.row)
   if (winner) {
     const retry = findRetryOfNextElection(election, electionsOf(trace, world))
-    if (!retry) return leaderLost(trigger.row, timerStartedAt, winner.at)
-    // The backoff or the timeout before the retry shows that the next election has failed.
+    if (!retry) return buildLeaderLostHighlight(trigger.row, timerStartedAt, winner.at)
+    // The next election has failed too, and the view points at that failure. If the retry follows a backoff, the
+    // failure is the event that has started the backoff. Otherwise it is the start of the retry itself.
     const failureEvent = hasRule(trace, retry.row, BACKED_OFF) ? armedByOf(trace, retry.row) : retry.row
-    return leaderLost(failureEvent, timerStartedAt, findEndOfGap(trace, world, retry.at))
+    return buildLeaderLostHighlight(failureEvent, timerStartedAt, findEndOfGap(trace, world, retry.at))
   }
 
   // If the leader stepped down for an epoch that no node won, the gap matters more than what led to it.
   const gap = listLeaderlessGaps(trace, world).find(({ from }) => from === oldLeader?.to)
-  if (gap) return leaderLost(trigger.row, trigger.at, gap.to)
-  return leaderLost(trigger.row, timerStartedAt, findEndOfGap(trace, world, election.at))
+  if (gap) return buildLeaderLostHighlight(trigger.row, trigger.at, gap.to)
+  return buildLeaderLostHighlight(trigger.row, timerStartedAt, findEndOfGap(trace, world, election.at))
 }
 
 /** If the next election reaches another node but fails, returns the election that follows it. */
@@ -99,16 +109,17 @@ function findRetryOfNextElection(election: Election, elections: readonly Electio
 function highlightLostLeader(trace: Trace, world: QuorumWorld): Highlight | undefined {
   // A gap with which the run begins does not count.
   const gap = listLeaderlessGaps(trace, world).find(({ row }) => row !== NO_EVENT && timeOfRow(trace, row) > 0)
+  // This is the moment at which an observer first follows a new leader.
   const recovery = observerRecovery(trace, world.observers)
-  if (gap && recovery && gap.from <= recovery.at) return leaderLost(recovery.row, gap.from, recovery.at)
+  if (gap && recovery && gap.from <= recovery.at) return buildLeaderLostHighlight(recovery.row, gap.from, recovery.at)
 
   const resignation = unreplacedResignation(trace, world)
-  if (resignation) return leaderLost(resignation.row, findTimerStart(trace, resignation.row), trace.until)
+  if (resignation) return buildLeaderLostHighlight(resignation.row, findTimerStart(trace, resignation.row), trace.until)
   if (!gap) return undefined
 
   // After a resignation on request, the successor's chain of causes holds the messages of the handover.
   const handover = electionsOf(trace, world).find(({ need, won }) => need === 'resigned' && won?.at === gap.to)
-  return leaderLost(handover?.won?.row ?? gap.row, gap.from, gap.to)
+  return buildLeaderLostHighlight(handover?.won?.row ?? gap.row, gap.from, gap.to)
 }
 
 /** Shows the first fetch timeout, and the state that it leads to. */

@@ -1,9 +1,12 @@
 // Reads the measures of a quorum's run, and tells whether the run is long enough to show its outcome.
 //
-// A reading has a value, a severity, and the id of its sentence in wordings.ts. The severity depends on the rest of the
-// run. For example, an election is a `problem` if the leader was healthy, but `ordinary` if the leader was killed.
+// A reading has a value, the event that shows it (`row`), and the id of its sentence in wordings.ts (`wording`). Its
+// severity is `none`, `ordinary`, `problem` or `failure`, and depends on the rest of the run. For example, an election
+// is a `problem` if the leader was healthy, but `ordinary` if the leader was killed.
 //
-// A gap is a time without a leader that can commit. The quiet time is how long all timers need to react to a change.
+// A gap is a time without a leader that can commit. The quiet time is how long all timers need to react to a change,
+// about 3.5 s with the defaults. The `need` of an election says what had become of the old leader, and is `unnecessary`
+// if that was still healthy. An election `isHeard` if another node learns of it.
 
 import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import { NO_EVENT, type Trace } from '../../../base/core/trace/trace.ts'
@@ -35,6 +38,7 @@ function readElections(trace: Trace, world: QuorumWorld): QuorumReading {
   const elections = electionsOf(trace, world)
   const isProblem = hasAvoidableElection(trace, world) && !hasLongOutage(trace, world)
   const events = elections.map(({ row }) => row)
+  // The last two arguments are the id of the sentence, and the noun for what is counted.
   return countReading(events, isProblem ? 'problem' : 'ordinary', 'elections', chooseElectionNoun(elections))
 }
 
@@ -53,7 +57,8 @@ function hasAvoidableElection(trace: Trace, world: QuorumWorld): boolean {
   const elections = electionsOf(trace, world)
   const hasNewLeader = elections.some(({ won }) => won)
   return elections.some(({ need, isHeard, old: oldLeader, at }) => {
-    // No other node hears of the elections of an isolated voter. Next to a change of the leader, they hardly matter.
+    // No other node hears of the elections of an isolated voter. They count only if the run has no change of the
+    // leader, which would matter much more.
     if (need === 'unnecessary') return isHeard || !hasNewLeader
     if (need !== 'paused' || !isHeard || !oldLeader) return false
     const isBackSoon = outageAt(quorumHistory(trace), oldLeader.node, at + computeQuietMs(world)) === undefined
@@ -67,6 +72,10 @@ function hasLongOutage(trace: Trace, world: QuorumWorld): boolean {
   return listLeaderlessGaps(trace, world).some(({ from, to }) => to - from > longOutageMs)
 }
 
+/**
+ * Reads the sum of the gaps. It is `ordinary` if the same leader continues after them, a `failure` if the quorum is
+ * left without a leader, and a `problem` otherwise.
+ */
 function readTimeWithoutLeader(trace: Trace, world: QuorumWorld): QuorumReading {
   const gaps = listLeaderlessGaps(trace, world)
   const value = leaderlessTime(trace, world)
@@ -78,13 +87,16 @@ function readTimeWithoutLeader(trace: Trace, world: QuorumWorld): QuorumReading 
   const keepsLeader = !lastsToEnd && electionsOf(trace, world).length === 0
   if (keepsLeader) return { severity: 'ordinary', outcome: 'leader kept', wording: 'leader unavailable', value, row }
 
-  // A quorum that changes its leader again and again can end between 2 leaders by chance.
+  // A quorum that changes its leader again and again can be between 2 leaders when the run ends. So a short last gap
+  // after other gaps does not show that the leader is lost for good.
   const mayBeChance = gaps.length > 1 && lastGap.to - lastGap.from <= computeQuietMs(world)
   const isLost = lastsToEnd && !mayBeChance
   return {
+    // The gap would go on in a longer run, so the value is only a lower bound.
     atLeast: lastsToEnd,
     severity: isLost ? 'failure' : 'problem',
     wording: 'no leader',
+    // This sentence replaces the other one if the gap turns out to outlast all timers.
     endlessWording: isLost ? 'never a leader' : undefined,
     value,
     row,
@@ -116,6 +128,7 @@ function readMargin(trace: Trace, world: QuorumWorld): QuorumReading | undefined
     const wording = leaderlessTime(trace, world) > 0 ? 'margin' : 'stable margin'
     return { value: metric.ms, row: metric.reset.row, severity: 'ordinary', wording }
   }
+  // If the main metric is not the margin, it is the time without a leader.
   const hasGap = metric.ms > 0
   const isUsedUp = hasGap || fetchTimeouts(trace).length > 0 || electionsOf(trace, world).length > 0
   return isUsedUp ? { value: 0, row: NO_EVENT, severity: 'none', tone: 'plain', wording: 'no margin' } : undefined
@@ -150,6 +163,8 @@ export function progressOf(trace: Trace, world: QuorumWorld, faultsEndAt: number
   const settledAt = Math.max(undisturbedAt, lastChangeAt) + quietMs
   if (!endsWithoutLeader(trace, world) && settledAt <= trace.until) return { settledAt }
 
+  // The run has not settled. `tryUntil` tells the caller up to which length a longer run is worth trying. The trouble
+  // repeats by itself if it outlasts the faults by far, or if timeouts pile up until the end.
   const changesLongAfterFaults = lastChangeAt > undisturbedAt + 2 * quietMs
   const changesNearEnd = lastChangeAt > trace.until - quietMs
   const hasManyTimeouts = fetchTimeouts(trace).length > 2 * world.voters.length

@@ -11,10 +11,13 @@ import { electionsOf, fetchTimeouts, type Trigger } from './elections.ts'
 import { quorumMetric } from './metric.ts'
 import { listLeaderlessGaps } from './workingLeader.ts'
 
+/** Returns the figure in ms as `headline`, its label as `of`, and the event as `row`. */
 export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
+  // `metric.of` says which of the two figures applies. A margin comes with the `reset` at which it was smallest.
   const metric = quorumMetric(trace, world)
   const event = metric.of === 'margin' ? metric.reset.row : findStartOfTrouble(trace, world)
-  // A run that was stopped before anything happened has no value. 0 ms would be misleading.
+  // If a limit of the simulation has stopped the run before anything happened, there is no value. 0 ms would be
+  // misleading.
   const isStoppedEarly = event === NO_EVENT && findLimitEvent(trace) !== NO_EVENT
   return { headline: isStoppedEarly ? undefined : metric.ms, of: metric.of, row: event, facts: [] }
 }

@@ -18,7 +18,8 @@ export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
   const hasEffectiveFault = effects.includes('has an effect')
   return remarksOn(faults, (fault, index) => {
     if (effects[index] !== 'has no effect') return undefined
-    // A link between 2 followers can be idle next to other faults. So it is reported only if no fault has an effect.
+    // To isolate a node, a user can cut several links, and a link between 2 followers may never carry a message. That
+    // is no mistake. So a link fault is reported only if none of the faults has an effect.
     if (isLinkFault(fault) && hasEffectiveFault) return undefined
     return explainMissingEffect(fault, faults)
   })
@@ -32,15 +33,18 @@ function judgeEffect(trace: Trace, faultIndex: number): 'never starts' | 'has an
 
 const isLinkFault = ({ kind }: Fault): boolean => kind === 'cut link' || kind === 'slow link'
 
+/** Returns the remark on a fault that caused no event, or undefined if it has an effect after all. */
 function explainMissingEffect(fault: Fault, faults: readonly Fault[]): RemarkText | undefined {
   const name = `n${fault.node + 1}`
   const time = formatPreciseDuration(fault.at)
+  // Only a leader can resign, or append records to the log.
   if (fault.kind === 'resign' || fault.kind === 'append')
     return noEffect(`${name} is not the leader at ${time}`, 'Choose the leader.')
   if (fault.kind === 'lose message' || isLinkFault(fault))
     return noEffect('no such message is sent while it lasts', 'Make it longer, or choose other nodes.')
 
-  // Faults of one kind that overlap act as one, whose events belong to the first. The second still has an effect.
+  // What remains are the faults of a node, such as a freeze. Two of one kind that overlap act as one, whose events all
+  // belong to the first. With freezes from 1 s to 3 s and from 2 s to 5 s, the second has no events, but adds 2 s.
   if (faults.some((other) => prolongs(fault, other))) return undefined
   return noEffect(`${name} is already stopped or frozen at ${time}`, 'Move or remove one of the faults.')
 }

@@ -5,6 +5,13 @@
 //
 // A part ends when a timer expires, when a majority is lost or back, or with a working leader. The timers of all voters
 // run side by side. Only the first one counts, which detects the loss of the leader, and then those of the voter that wins.
+//
+// The rule of an event says why it has happened, such as FETCH_TIMED_OUT. A part gets the rule of what ends it, and so
+// tells who decides its length: a setting, the latency, a fault, or the client's own code. Rules are stored as numbers,
+// and `ruleByNumber` returns the object. For an expiry, `armedByOf` returns the event that has started the timer.
+//
+// Parts are added in order, and each starts where the previous one has ended. A part that would end before that is
+// skipped, so the code below can offer an end without checking whether it is already covered.
 
 import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
@@ -41,7 +48,10 @@ import {
   unavailableLeaders,
 } from './workingLeader.ts'
 
-/** What a part waits for. The label follows the words "waits for", and the rule is what ends the part. */
+/**
+ * What a part waits for. The label follows the words "waits for", and the rule is what ends the part. `isRest` means
+ * that its timer has started before the part. `isRoundTrip` means that it is only the travel time of messages.
+ */
 type Awaited = Pick<WaitPart, 'label' | 'rule' | 'isRest' | 'isRoundTrip'>
 
 const ANY_LEADER: Awaited = { label: 'a leader', rule: ruleByNumber(NO_RULE) }
@@ -62,7 +72,7 @@ const timerLabels = new Map([
 ])
 
 /** The work on one gap. `parts` is the list for the whole run, to which the parts of this gap are added. */
-type Division = {
+type GapContext = {
   readonly trace: Trace
   readonly world: QuorumWorld
   readonly gap: RunInterval
@@ -77,6 +87,8 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
   for (const { won } of electionsOf(trace, world)) {
     if (won) winnerByTime.set(won.at, won)
   }
+  // A gap ends with a winner, or when a majority fetches again from an `idle` leader, which is the old one after a
+  // fault.
   const idleLeaders = unavailableLeaders(trace, world).filter(
     ({ why, endRow }) => why === 'idle' && endRow !== NO_EVENT,
   )
@@ -84,10 +96,10 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
 
   const parts: WaitPart[] = []
   for (const gap of listLeaderlessGaps(trace, world)) {
-    const division = { trace, world, gap, parts }
+    const context = { trace, world, gap, parts }
     const winner = winnerByTime.get(gap.to)
-    addPartsBeforeEnds(division, endEvents.slice(countEndsUpTo(gap.from), countEndsUpTo(gap.to)), winner)
-    addLastParts(division, winner, idleLeaderByEnd.get(gap.to))
+    addPartsBeforeEnds(context, endEvents.slice(countEndsUpTo(gap.from), countEndsUpTo(gap.to)), winner)
+    addLastParts(context, winner, idleLeaderByEnd.get(gap.to))
   }
   return [{ measure: 'leaderless', parts }]
 }
@@ -120,24 +132,26 @@ function listPossibleEnds(trace: Trace, world: QuorumWorld): EventIndex[] {
 
 /** Adds the parts that end at the given events of a gap. `winner` is the Leader state that ends the gap, if one does. */
 function addPartsBeforeEnds(
-  division: Division,
+  context: GapContext,
   endEvents: readonly EventIndex[],
   winner: StateInterval | undefined,
 ): void {
-  const { trace } = division
+  const { trace } = context
   const isExpiry = (event: EventIndex): boolean => timerLabels.has(ruleOf(trace, event))
   const firstExpiry = endEvents.find(isExpiry)
   for (const event of endEvents) {
     const isFirst = event === firstExpiry
     const isOfLoser = winner !== undefined && hasKind(trace, event, ROLE) && nodeOf(trace, event) !== winner.node
+    // The first expiry detects the loss of the leader, whichever voter has it. Later expiries of voters that do not win
+    // change nothing about when the gap ends.
     if (isOfLoser && !isFirst && isExpiry(event)) continue
 
-    if (hasRule(trace, event, FETCH_TIMED_OUT)) addFetchTimeout(division, event, isFirst)
-    else if (hasRule(trace, event, ELECTION_TIMED_OUT)) addElectionTimeout(division, event, isFirst)
-    else if (hasRule(trace, event, BACKED_OFF)) addBackoff(division, event, isOfLoser)
+    if (hasRule(trace, event, FETCH_TIMED_OUT)) addFetchTimeout(context, event, isFirst)
+    else if (hasRule(trace, event, ELECTION_TIMED_OUT)) addElectionTimeout(context, event, isFirst)
+    else if (hasRule(trace, event, BACKED_OFF)) addBackoff(context, event, isOfLoser)
     // The election timer of a candidate expires, and its backoff starts.
-    else if (hasRule(trace, event, BACKOFF_TIMED_OUT)) addPartUntilEvent(division, event, ELECTION_TIMEOUT)
-    else addPartUntilEvent(division, event, describeEnd(trace, event))
+    else if (hasRule(trace, event, BACKOFF_TIMED_OUT)) addPartUntilEvent(context, event, ELECTION_TIMEOUT)
+    else addPartUntilEvent(context, event, describeEnd(trace, event))
   }
 }
 
@@ -148,84 +162,90 @@ function describeEnd(trace: Trace, event: EventIndex): Awaited {
   return label ? { label, rule, isRest: false } : ANY_LEADER
 }
 
-function addFetchTimeout(division: Division, expiryEvent: EventIndex, isFirst: boolean): void {
-  const { trace, world } = division
-  // A leader that resigns names its successors, and each waits by its place in that list.
+/** Adds the parts up to the expiry of a fetch timer. `isFirst` means that no timer has expired earlier in the gap. */
+function addFetchTimeout(context: GapContext, expiryEvent: EventIndex, isFirst: boolean): void {
+  const { trace, world } = context
+  // A leader that resigns sends EndQuorumEpoch with a list of successors. That replaces the fetch timer with a backoff
+  // that depends on the voter's place in the list, so the wait is not for the fetch timeout.
   const resignationEvent = findShorteningEndEpoch(trace, expiryEvent)
   if (resignationEvent !== NO_EVENT) {
-    addPartUntilEvent(division, resignationEvent, RESIGNATION)
+    addPartUntilEvent(context, resignationEvent, RESIGNATION)
     const rule: Rule = { id: 'successor-backoff', owner: 'client' }
-    addPartUntilEvent(division, expiryEvent, { label: 'the backoff of a successor', rule })
+    addPartUntilEvent(context, expiryEvent, { label: 'the backoff of a successor', rule })
     return
   }
 
   let isRest = false
   const resetEvent = armedByOf(trace, expiryEvent)
   if (resetEvent !== NO_EVENT) {
-    // A response that is on its way when the leader fails still resets the timer.
-    addPartUntilEvent(division, resetEvent, isFirst ? LAST_RESPONSE : ANY_LEADER)
+    // A response that is on its way when the leader fails still resets the timer, so the gap can start before the
+    // timer.
+    addPartUntilEvent(context, resetEvent, isFirst ? LAST_RESPONSE : ANY_LEADER)
     // A timer that has started before this part contributes only the rest of its timeout.
-    const partMs = timeOfRow(trace, expiryEvent) - findNextStart(division)
+    const partMs = timeOfRow(trace, expiryEvent) - findNextStart(context)
     isRest = partMs !== world.config.fetchTimeout
   }
-  addPartUntilEvent(division, expiryEvent, { ...describeEnd(trace, expiryEvent), isRest })
+  addPartUntilEvent(context, expiryEvent, { ...describeEnd(trace, expiryEvent), isRest })
 }
 
-function addElectionTimeout(division: Division, expiryEvent: EventIndex, isFirst: boolean): void {
-  const { trace } = division
+function addElectionTimeout(context: GapContext, expiryEvent: EventIndex, isFirst: boolean): void {
+  const { trace } = context
   const startEvent = armedByOf(trace, expiryEvent)
   if (startEvent !== NO_EVENT) {
-    // A Vote request can start an election timer that has no time left. The wait was then for that request.
+    // If the timer starts after an earlier expiry, the time up to its start went into an exchange of votes. That also
+    // holds if a Vote request starts a timer that has no time left.
     const expiresAtOnce = timeOfRow(trace, startEvent) === timeOfRow(trace, expiryEvent)
-    if (!isFirst || expiresAtOnce) addPartUntilEvent(division, startEvent, VOTES)
+    if (!isFirst || expiresAtOnce) addPartUntilEvent(context, startEvent, VOTES)
   }
-  addPartUntilEvent(division, expiryEvent, describeEnd(trace, expiryEvent))
+  addPartUntilEvent(context, expiryEvent, describeEnd(trace, expiryEvent))
 }
 
-function addBackoff(division: Division, endEvent: EventIndex, isOfLoser: boolean): void {
-  const { trace, world } = division
-  // The setting of a backoff is only its maximum. The winner does not wait for the backoff of another voter.
+function addBackoff(context: GapContext, endEvent: EventIndex, isOfLoser: boolean): void {
+  const { trace, world } = context
+  // The setting of a backoff is only its maximum, so it is blamed only if the backoff has reached it. It is not blamed
+  // for the backoff of a loser either, because the winner does not wait for that.
   const isRandom = isOfLoser || measureTimerMs(trace, endEvent) < world.config.electionBackoffMax
   const rule: Rule = isRandom ? { id: 'random-backoff', owner: 'client' } : ruleOf(trace, endEvent)
-  addPartUntilEvent(division, endEvent, { ...describeEnd(trace, endEvent), rule })
+  addPartUntilEvent(context, endEvent, { ...describeEnd(trace, endEvent), rule })
 }
 
 /** Returns how long the timer has run that expires at this event. */
 const measureTimerMs = (trace: Trace, expiryEvent: EventIndex): number =>
   timeOfRow(trace, expiryEvent) - timeOfRow(trace, armedByOf(trace, expiryEvent))
 
-/** Fills the rest of a gap. An idle leader is one that is back, but that no majority has fetched from yet. */
+/** Fills the rest of a gap, after the last expiry. An idle leader is back, but no majority has fetched from it yet. */
 function addLastParts(
-  division: Division,
+  context: GapContext,
   winner: StateInterval | undefined,
   idleLeader: UnavailableLeader | undefined,
 ): void {
-  const { gap } = division
+  const { gap } = context
   // No event begins a gap at the start of the run, so the first event stands in.
   const startEvent = gap.row === NO_EVENT ? 0 : gap.row
   if (winner) {
-    addPart(division, gap.to, winner.row, VOTES)
+    addPart(context, gap.to, winner.row, VOTES)
   } else if (idleLeader) {
-    addPart(division, idleLeader.from, startEvent, ANY_LEADER)
-    addPart(division, gap.to, idleLeader.endRow, NEXT_FETCH)
+    addPart(context, idleLeader.from, startEvent, ANY_LEADER)
+    addPart(context, gap.to, idleLeader.endRow, NEXT_FETCH)
   } else {
-    addPart(division, gap.to, startEvent, ANY_LEADER)
+    addPart(context, gap.to, startEvent, ANY_LEADER)
   }
 }
 
-function addPartUntilEvent(division: Division, endEvent: EventIndex, awaited: Awaited): void {
-  addPart(division, timeOfRow(division.trace, endEvent), endEvent, awaited)
+function addPartUntilEvent(context: GapContext, endEvent: EventIndex, awaited: Awaited): void {
+  addPart(context, timeOfRow(context.trace, endEvent), endEvent, awaited)
 }
 
 /** Adds a part from the end of the previous one until `to`, unless it would be empty. `event` ends or explains it. */
-function addPart(division: Division, to: number, event: EventIndex, awaited: Awaited): void {
-  const { trace, world, parts } = division
-  const from = findNextStart(division)
+function addPart(context: GapContext, to: number, event: EventIndex, awaited: Awaited): void {
+  const { trace, world, parts } = context
+  const from = findNextStart(context)
   if (to <= from) return
   // Without a majority, no timer and no message can help.
   const reason = majorityAt(trace, world, from).exists ? awaited : MAJORITY
 
-  // Neighbors with the same rule object become one part, but each expiry of a setting keeps its own.
+  // Neighbors with the same rule object become one part. But a rule with a setting is not merged, so that two election
+  // timeouts in a row stay two parts.
   const previous = parts.at(-1)
   const continuesPrevious = previous?.to === from && previous.rule === reason.rule && !reason.rule.setting
   if (continuesPrevious) parts[parts.length - 1] = { ...previous, to }
@@ -233,4 +253,4 @@ function addPart(division: Division, to: number, event: EventIndex, awaited: Awa
 }
 
 /** Returns the instant at which the next part starts. */
-const findNextStart = ({ gap, parts }: Division): number => Math.max(gap.from, parts.at(-1)?.to ?? 0)
+const findNextStart = ({ gap, parts }: GapContext): number => Math.max(gap.from, parts.at(-1)?.to ?? 0)

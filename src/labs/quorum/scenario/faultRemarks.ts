@@ -25,12 +25,14 @@ function remarkOnFault(fault: Fault, scenario: Scenario): RemarkText | undefined
   const missingNode = [fault.node, fault.peer].find((index) => index !== undefined && !nodes[index])
   if (missingNode !== undefined) return noTarget(nameNode(missingNode), formatCount(nodes.length, 'node'))
 
+  // Only a leader can resign, or append records to the log.
   const needsLeader = fault.kind === 'resign' || fault.kind === 'append'
   if (needsLeader && nodes[fault.node].observer) return noEffect('an observer is never the leader', 'Choose a voter.')
   if (needsLeader && faults.some((other) => startsDuringPause(fault, other)))
     return noEffect(`${nameNode(fault.node)} is frozen then`, 'Move it after the freeze.')
   if (fault.kind === 'lose message' && nodes.length === 1) return noEffect('there is no other node', 'Add one.')
 
+  // There is a remark if the fault starts at or after the end of the run.
   const lateRemark = lateFaultRemark(fault.at, endOf(scenario))
   if (lateRemark) return lateRemark
   return fault.message ? remarkOnUnsentMessage(fault.message, scenario) : undefined
@@ -46,6 +48,7 @@ function startsDuringPause(fault: Fault, other: Fault): boolean {
 
 /** Returns a remark if no variant ever sends the request or response that a fault is to lose. */
 function remarkOnUnsentMessage(message: NonNullable<Fault['message']>, { variants }: Scenario): RemarkText | undefined {
+  // A behavior has the switches of a variant's release. `updateVoter` has two values that start with `sent`.
   const behaviors = variants.map(quorumBehaviorOf)
   const sendsPreVote = behaviors.some(({ preVote }) => preVote !== 'none')
   if (message.startsWith('PreVote') && !sendsPreVote) return suggestRelease('4.0')

@@ -17,6 +17,7 @@ const MAX_DRIFT_MS = 30_000
 /** Real followers time out up to 12 ms apart. The first wins the election if its Vote request arrives in that time. */
 const FOLLOWER_OFFSETS_MS = [12, 4, 8]
 
+/** Returns the ways to vary the scenario. The comments on the returned fields say what the analysis does with each. */
 export function verification(scenario: Scenario): Verification {
   const { nodes } = scenario.world
   const [leader, ...followers] = [...nodes.keys()].filter((index) => !nodes[index].observer)
@@ -26,21 +27,31 @@ export function verification(scenario: Scenario): Verification {
   const longestCycleMs = Math.max(MAX_FETCH_WAIT, ...cyclesByLeader.flat())
   // Followers with different cycles drift against each other, so one cycle does not cover all their relative positions.
   const doFollowersDrift = cyclesByLeader.some((cyclesMs) => new Set(cyclesMs).size > 1)
+  // A `steady` run starts with a leader that has long been elected. Without a `followerOffset`, all followers then
+  // fetch in the same ms, which real hosts do not.
   const doFollowersStartTogether = quorum.start === 'steady' && !quorum.followerOffset && followers.length > 1
 
-  // A follower sends UpdateRaftVoter once, after a fetch timeout. The response restarts its fetch timer.
+  // In newer releases, a follower sends UpdateRaftVoter once, after one fetch timeout. The response restarts its fetch
+  // timer, so the followers are in their usual rhythm only some cycles after that.
   const sendsUpdateVoter = quorum.behavior.updateVoter.startsWith('sent')
   const startupEndsAt = sendsUpdateVoter ? quorum.config.fetchTimeout + 2 * longestCycleMs : 0
   const killLeader: Fault = { kind: 'stop', node: leader, at: 2 * longestCycleMs, on: true }
 
   return {
+    // The faults are started at several points within this time.
     period: longestCycleMs,
+    // Some runs give the input with this id one of these values.
     ...(doFollowersStartTogether && { hostTiming: { id: 'followerOffset', values: FOLLOWER_OFFSETS_MS } }),
+    // Until then, the run is not typical of a quorum that has been up for long.
     startupEndsAt,
+    // Within this time, the followers pass through all their relative positions.
     ...(doFollowersDrift && { driftTime: Math.max(...cyclesByLeader.map(findCommonCycleMs)) }),
-    // A stable quorum has no beginning, so 0 ms is a point in its Fetch cycle like any other.
+    // Returns whether a fault at 0 ms may be moved too. In a steady quorum, 0 ms is a point in the Fetch cycle like any
+    // other. But a link that is slow for the whole run is part of the setup.
     startsAnyTime: (fault) => quorumOf(scenario)?.start === 'steady' && !isAlwaysSlowLink(fault),
+    // These are other ways to set up the same quorum.
     arrangements: listOtherLeaders(scenario, leader, followers),
+    // A proposed change is also tried with these faults, to find its drawbacks.
     usualFaults: [{ label: 'if the leader is killed', fault: killLeader, measure: 'leaderless' }],
   }
 }

@@ -90,19 +90,24 @@ export const isFetchTimeout = (trace: Trace, event: EventIndex): boolean =>
 export const isShortened = (trace: Trace, timerEvent: EventIndex): boolean =>
   hasRule(trace, timerEvent, rule.FETCH_TIMER_SHORTENED)
 
-/** Returns the event at which the EndQuorumEpoch was received that shortened an expired fetch timer, or `NO_EVENT`. */
+/**
+ * If a fetch timer has expired early because the leader resigned, returns the event at which the follower received that
+ * EndQuorumEpoch. Otherwise returns `NO_EVENT`. The search follows the chain of events backward from the expiry. At its
+ * longest, that chain is: the request is received, the node becomes a follower, the timer is shortened, it expires.
+ */
 export function findShorteningEndEpoch(trace: Trace, expiryEvent: EventIndex): EventIndex {
   const armedBy = armedByOf(trace, expiryEvent)
   const isArmedByFetchTimer = hasKind(trace, armedBy, kind.FETCH_TIMER)
 
-  // A timer that expires in the step that sets it has no event of its own, so `armedBy` is already its cause.
+  // A timer that is shortened to 0 ms expires at once and has no event of its own. Then `armedBy` is already its cause.
   let cause = armedBy
   if (isArmedByFetchTimer && isShortened(trace, armedBy)) cause = causeOf(trace, armedBy)
-  // A message with a higher epoch first makes the node a follower.
+  // If the request has a higher epoch, it first makes the node a follower, so it lies one step further back.
   if (hasKind(trace, cause, kind.ROLE)) cause = causeOf(trace, cause)
   if (receivesEndQuorumEpoch(trace, cause)) return cause
 
-  // If a timer expires before its recorded deadline, look for an EndQuorumEpoch that the node has received meanwhile.
+  // The chain has not led to the request. But if the timer has expired before its recorded deadline, something has
+  // shortened it. So look for an EndQuorumEpoch that the node has received while the timer ran.
   if (!isArmedByFetchTimer) return NO_EVENT
   const hasReachedDeadline = fieldOf(trace, armedBy, 'deadline') <= timeOfRow(trace, expiryEvent)
   if (hasReachedDeadline) return NO_EVENT
