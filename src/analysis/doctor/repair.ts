@@ -4,6 +4,10 @@
 // change that removes it, and ask again. For example, Kafka rejects request.timeout.ms=60s, so the first step makes it
 // 60000. That can uncover a conflict with delivery.timeout.ms=40000, which a second step repairs. Each step becomes a
 // finding. It offers its changes as a fix, unless there is an objection: a sentence on why they may not be right.
+//
+// A rejection lists the settings that take part in it as `involved`, the one to change first. It is either about one
+// value that is invalid by itself (`isAboutOneValue`), or about something else, such as a conflict between settings.
+// `config.given` has the values of the file, together with the defaults of its framework.
 
 import { code, type RichText, type TextPiece } from '../../base/core/text/richText.ts'
 import { PROTOCOL_KEY } from '../../base/kafka/settings/groupProtocol.ts'
@@ -74,7 +78,8 @@ function identify({ shape, involved }: Rejection): string {
 /** Returns the best changes that remove a rejection, or an empty list. */
 function chooseChanges(config: Configuration, rejection: Rejection, excludedFixes: readonly Changes[]): Changes {
   let candidates = repairCandidates(config, rejection)
-  // The application may need a key, so each fix for a conflict is first tried with a default in place of a removal.
+  // The application may read a key of the file itself, and fail without it. So each fix for a conflict is first tried
+  // in a form that writes the default value of such a key instead of removing it.
   if (!isAboutOneValue(rejection))
     candidates = candidates.flatMap((changes) => [keepNeededKeys(config, changes), changes])
 
@@ -85,7 +90,8 @@ function chooseChanges(config: Configuration, rejection: Rejection, excludedFixe
     .filter((changes) => removesRejection({ config, rejection, changes }, presentIds))
   const firstCandidate = helpfulCandidates[0] ?? []
 
-  // If the author's own value does harm, removing it is no better.
+  // For an invalid value or a misspelled name, the first candidate is what the author meant. It is taken even if there
+  // is an objection to it, because the next one, a removal, is no better. For a conflict, a harmless candidate wins.
   if (isAboutOneValue(rejection) || rejection.shape === 'name-unknown') return firstCandidate
   return helpfulCandidates.find((changes) => !findObjection({ config, rejection, changes })) ?? firstCandidate
 }
@@ -95,7 +101,8 @@ function removesRejection({ config, rejection, changes }: RepairStep, presentIds
   for (const remaining of rejectionsOf(withChanges(config, changes))) {
     if (identify(remaining) === identify(rejection)) return false
     if (presentIds.has(identify(remaining))) continue
-    // A change may uncover a conflict, which a later step repairs. It must not be invalid itself, or only move a conflict.
+    // This rejection is new. A conflict is acceptable, because a later step repairs it. But the change must not be an
+    // invalid value itself. And a fix for two settings in the wrong order (`ordering`) must not just move the conflict.
     if (isAboutOneValue(remaining) || rejection.shape === 'ordering') return false
   }
   return true
@@ -117,6 +124,10 @@ function needsAuthor({ shape, involved }: Rejection): boolean {
   return SHAPES_THAT_NEED_AUTHOR.includes(shape) || isProtected(involved[0] ?? '')
 }
 
+/**
+ * Returns the finding for a step. It has either a `fix` with its effect in `withFix`, or the objection in `noFix`, or
+ * neither.
+ */
 function toFinding(step: RepairStep, repairedConfig: Configuration, isOnlyStep: boolean): Finding {
   const { rejection } = step
   const finding: Finding = {
@@ -167,6 +178,7 @@ function hasCommentInValue(step: RepairStep): boolean {
 /** Returns sentences that start like "linger.ms=5s fails with ConfigException." */
 function describeRejection(step: RepairStep): RichText {
   const { config, rejection } = step
+  // At the stage `timer`, the program has already started, and fails only when it first uses the value.
   const fails = rejection.stage === 'timer' ? 'is accepted, but fails later' : 'fails'
   // `saysOfValue` is the reason without the name of the first setting.
   const startsWithFirstKey = findRejectedKey(step) === rejection.involved[0]

@@ -81,18 +81,20 @@ const SUCCESSORS = new Map([
 
 /** Returns the candidates for a rejection, the best first. The last one removes all of its settings from the file. */
 export function repairCandidates(config: Configuration, rejection: Rejection): Candidate[] {
+  // `involved` has all settings that take part in the rejection, including those that have their defaults.
   const keysInFile = rejection.involved.filter((key) => isSetByFile(config, key))
   const removals = keysInFile.map((key) => ({ key }))
   if (rejection.shape === 'name-unknown') {
     const renames = keysInFile.map((key) => findRename(config, key)).filter((rename) => rename !== undefined)
     return [...renames, removals]
   }
+  // Some settings do not fit the chosen group.protocol. The author probably wants that protocol, so they go first.
   if (rejection.shape === 'group-protocol') {
     const removalsThatKeepProtocol = removals.filter(({ key }) => key !== 'group.protocol')
     return [removalsThatKeepProtocol, removals]
   }
 
-  // One of the rejected timeouts may have been meant in seconds.
+  // One of the rejected timeouts may have been meant in seconds, as in delivery.timeout.ms=60. Those fixes come first.
   const rejectedSettings = Object.fromEntries(keysInFile.map((key) => [key, config.given[key]]))
   const unitFixes = unitFixesOf({ ...config, given: rejectedSettings })
   const singleChanges = [...listSingleChanges(config, rejection), ...removals]
@@ -134,7 +136,8 @@ function listSingleChanges(config: Configuration, { shape, involved }: Rejection
     case 'class-not-found':
       return listAssignorChanges(config)
     case 'ordering':
-      // A value at its bound is valid but leaves no margin, so the default is the better fix.
+      // One setting must be below another one. A value at that bound is valid but leaves no margin. So the better fix
+      // is the default, which the caller offers by removing the setting.
       return []
     default:
       return involved.length > 0 ? guessIntendedValues(config, involved[0]) : []
@@ -143,6 +146,7 @@ function listSingleChanges(config: Configuration, { shape, involved }: Rejection
 
 /** Kafka requires delivery.timeout.ms to be at least linger.ms + request.timeout.ms. */
 function listDeliveryChanges(config: Configuration): SettingChange[] {
+  // The default of linger.ms has grown in Kafka 4.0. With the newest one, the fix still holds after an upgrade.
   const inNewestRelease = { ...config, kafka: releasesOf('producer').at(-1) ?? config.kafka }
   const leastDeliveryMs = numberIn(inNewestRelease, LINGER) + numberIn(config, REQUEST)
   const raiseDelivery = changeTo(DELIVERY, leastDeliveryMs)
@@ -175,6 +179,7 @@ function guessIntendedValues(config: Configuration, key: string): SettingChange[
   const { type = '', max, words = listUsualWords(key) } = definitionIn(config, key) ?? {}
   const values: (string | number)[] = []
 
+  // For example, `30s` becomes `30000`.
   const valueInKafkaFormat = intendedValue(key, text)
   if (valueInKafkaFormat !== undefined) values.push(valueInKafkaFormat)
 

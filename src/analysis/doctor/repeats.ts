@@ -58,6 +58,10 @@ function identify(finding: ReportedFinding): string {
   return JSON.stringify([id, severity, sentence, fix, mayBeRejected(finding) ? line : undefined])
 }
 
+/**
+ * Returns whether Kafka rejects the setting (`broken`), or would if the application passes it on as written
+ * (`mayBeBroken`).
+ */
 function mayBeRejected({ severity, mayBeBroken }: ReportedFinding): boolean {
   return severity === 'broken' || mayBeBroken === true
 }
@@ -93,18 +97,23 @@ export function joinFindingsByFix(findings: readonly ReportedFinding[]): Reporte
   return [...groups.values()].map(joinFindings)
 }
 
-/** Returns whether a run shows the finding, and its fix only changes settings. An `action` is a step such as an upgrade. */
+/**
+ * Returns whether a simulation shows the finding, which then has a `scenario`, and its fix only changes settings. An
+ * `action` is a step such as an upgrade.
+ */
 function isJoinable(finding: ReportedFinding): boolean {
   const { fix, scenario } = finding
   if (!fix || fix.action) return false
   return scenario !== undefined && !mayBeRejected(finding)
 }
 
+/** Returns a text that is the same for the findings to join. */
 function identifyFix({ fix }: ReportedFinding, joinableFindings: readonly ReportedFinding[]): string {
   const changes = fix?.changes ?? []
   const isWholeFix = (change: SettingChange): boolean =>
     joinableFindings.some((finding) => isEqual(finding.fix?.changes, [change]))
-  // A fix can consist of the fixes of other findings. It then goes with the finding that has its first change.
+  // A fix can consist of the fixes of other findings. For example, one finding needs the changes A and B, a second only
+  // A, and a third only B. The first then joins the second, which has its first change.
   const consistsOfOtherFixes = changes.every(isWholeFix)
   return JSON.stringify(consistsOfOtherFixes ? changes.slice(0, 1) : changes)
 }
@@ -130,9 +139,12 @@ function joinTexts(texts: readonly RichText[]): RichText {
   return joinRichText(shortenedTexts, ' ')
 }
 
-/** Removes the last sentences of a text if the next text has them too, such as a remark on a framework's default. */
+/**
+ * Removes the last sentences of a text if the next text has them too, such as a remark on a framework's default. A text
+ * is a list of pieces, which are strings and formatted words.
+ */
 function removeRepeatedEnding(text: RichText, nextText: RichText = []): RichText {
-  // With the same run, the next text starts with this one's last sentence.
+  // If two findings describe the same run, the next text can start with this one's last sentence.
   const [nextStart] = nextText
   if (typeof nextStart === 'string' && text.at(-1) === ` ${nextStart}`) return text.slice(0, -1)
 

@@ -44,6 +44,7 @@ export function buildSettingLines(section: Section, config: Configuration, verdi
     lines.push({ key, given: value, from, ...findStatus(key, config, verdict) })
   }
 
+  // `effective` has the values that Kafka changes by itself, such as enable.idempotence after retries=0.
   for (const key of Object.keys(verdict.effective)) {
     if (!Object.hasOwn(config.given, key)) lines.push({ key, ...findStatus(key, config, verdict) })
   }
@@ -53,12 +54,14 @@ export function buildSettingLines(section: Section, config: Configuration, verdi
 function describeEntry({ key, value, line, hidden }: Entry, config: Configuration, verdict: Verdict): SettingLine {
   const result = findStatus(key, config, verdict)
   if (!hidden) return { key, line, given: value, ...result }
-  // Of a hidden value such as a class name, nothing is left to validate.
+  // Kafka's rules have seen only the stand-in, so `accepted` would prove nothing. The exception is a setting whose
+  // value our checks read (`isChecked`).
   const isAcceptedUnseen = result.status === 'accepted' && !isChecked(key)
   const status = isAcceptedUnseen ? 'not checked' : result.status
   return { key, line, status, says: result.says ?? 'Its value is left out of this report.' }
 }
 
+/** Returns the first status that applies: rejected, unknown, not checked, and then adjusted or accepted. */
 function findStatus(key: string, config: Configuration, verdict: Verdict): SettingStatus {
   // A rejection can involve several settings. It is shown at the first one that is given.
   const isGiven = (involvedKey: string): boolean => Object.hasOwn(config.given, involvedKey)
@@ -114,6 +117,7 @@ export function withOrigins({ entries, ignored }: Section, lines: readonly Setti
 
 /** Returns a sentence such as "Not checked: client.rack and 2 serializers.", or undefined if the checks cover all settings. */
 export function describeUnchecked({ settings, findings }: SectionReport): string | undefined {
+  // Only a setting that is in the file has a line number.
   const linesOfFile = settings.filter(({ line }) => line)
   const uncheckedKeys = linesOfFile.filter((line) => isUnchecked(line, findings)).map(({ key }) => key)
   if (uncheckedKeys.length === 0) return undefined

@@ -4,6 +4,9 @@
 // Any value below the default gives up some tolerance for a faster detection, and our own advice makes that trade. So an
 // expiry is a finding only below the shortest value that we propose. For example, a pause of 10 s expires both a session
 // timeout of 7 s and one of 10 s. Only 7 s is a finding, because we propose values down to 10 s. Times are in ms.
+//
+// Here, a trial is what `runTrial` does: it runs the user's value, and if that does harm, it looks for the first of the
+// candidates that does not. A candidate is a list of changed settings.
 
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
@@ -32,6 +35,7 @@ type ShortTimeout = Pick<Check, 'components' | 'source'> & {
   readonly timer: string
   /** Its name in a sentence, such as `request timeout`. */
   readonly name: string
+  /** Returns the lab's trade-offs. Each has the `delay` that its timer must outlast, and the `words` for the finding. */
   tradeOffs(system: Scenario): readonly TradeOff[]
   /** Returns undefined if the timeout has no effect, or if another check reports its value. */
   triedIn(config: Configuration): TimeoutToTry | undefined
@@ -40,6 +44,7 @@ type ShortTimeout = Pick<Check, 'components' | 'source'> & {
 /** A run goes on for this long after the delay, which leaves time for a retry or a rebalance. */
 const RECOVERY_MS = 25_000
 
+/** Returns the check for one timeout. */
 export function shortTimeoutCheck(timeout: ShortTimeout): Check {
   const { timer, name, source, components } = timeout
   return {
@@ -49,6 +54,7 @@ export function shortTimeoutCheck(timeout: ShortTimeout): Check {
     rule: `A ${name} below its default is run with a delay that a healthy system can have.`,
     source,
     components,
+    // The finding is left out if the fix of another one, which is no less severe, changes this setting.
     yieldsToOthers: true,
     examine: (config, runner) => examineTimeout(timeout, config, runner),
   }
@@ -79,7 +85,8 @@ async function examineTimeout(
   const safeValueMs = Math.min(Math.max(leastProposedMs, 2 * tradeOff.delay.length), defaultMs)
   const candidates = isBelowAdvice ? [[changeTo(key, safeValueMs)], [changeTo(key, defaultMs)]] : []
 
-  // In the result of a trial, `before` says whether the user's value does harm, before any fix.
+  // A value below our advice first runs with a delay of 0, because it is worse if it expires even then. In the result
+  // of a trial, `before` says whether the user's value does harm, before any fix.
   if (isBelowAdvice) {
     const trialWithoutDelay = await runTrial(config, runner, planTrial(healthy, tradeOff, 0, candidates))
     if (trialWithoutDelay?.before) {
@@ -116,6 +123,7 @@ function planTrial(
   return {
     ...setup,
     measure: (_trace, _scenario, readings) => readings[delay.measure]?.value > 0,
+    // A candidate counts as a fix only if this harm does not occur with it.
     avoids: [delay.measure],
     candidates,
   }
@@ -134,6 +142,8 @@ function describeTrial(
     severity,
     keys: [key],
     sentence: ['With ', settingIn(config, key), outcome],
+    // This adds the scenario, the fix, and the fix's drawback. The empty text would say why there is no run, but there
+    // is one.
     ...evidenceOf(trial, '', describeRunWithFix, 'A real failure is detected later.'),
   }
 }

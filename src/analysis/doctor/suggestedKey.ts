@@ -79,6 +79,7 @@ function findSuggestion({ component, kafka }: Configuration, key: string): strin
     librdkafkaKeys.has(key) || keysOf(component).includes(key) || listComponentsWithKey(key).length > 0
   if (isRealSetting) return undefined
 
+  // Try a missing unit, then the same words in another order, and only then a similar spelling.
   const keyWithUnit = matchWord(`${key}.ms`, knownKeys)
   if (keyWithUnit) return keyWithUnit
   const sortedWords = sortWords(key)
@@ -106,6 +107,7 @@ export function listComponentsWithKey(key: string): readonly string[] {
 /** Returns the value of `key` in the unit and format of `intendedKey`. It is undefined if it is hidden, or cannot be converted. */
 export function convertValueForKey({ given }: Configuration, key: string, intendedKey: string): string | undefined {
   const writtenValue = given[key].trim()
+  // `intendedValue` corrects the form of a value, such as `30s` to `30000`.
   const value = intendedValue(intendedKey, given[key]) ?? writtenValue
   const msPerWrittenUnit = findMsPerUnit(key)
   const hasOtherUnit = msPerWrittenUnit !== undefined && msPerWrittenUnit !== findMsPerUnit(intendedKey)

@@ -6,7 +6,13 @@
 // also in a few other cases. A case is another seed or timing of the same fault. If the fix makes something else worse, the
 // result lists that as a trade-off.
 //
-// The file has three parts: that search, the scenario that simulates a configuration, and changes of a configuration.
+// The file has three parts: the search for a fix, the scenario that simulates a configuration, and changes of a
+// configuration.
+//
+// "Trial" has two meanings here. `runTrial` is the whole test of a configuration. `runner.trials` and `trialOf` are
+// about single simulations, of which usually only the readings are kept. The search is written as generators: one
+// yields the simulations that it needs, and continues with their results. `performWith` runs such a generator to its
+// end.
 
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
@@ -63,7 +69,10 @@ export type CheckPlan<Measure = AllReadings> = Setup & {
   isGood?(measure: Measure, config: Configuration): boolean
   /** The fixes to try, the smallest first. */
   readonly candidates: readonly Candidate[]
-  /** Settings whose lower values are tried after those. The lab's remedies have the values, and what must go with them. */
+  /**
+   * The keys of settings whose lower values are tried after the candidates. The values come from the lab's remedies,
+   * which are its known ways to improve a result. A remedy also has the other settings that must change with them.
+   */
   readonly lowers?: readonly string[]
   /** If no candidate helps, the other settings of the file may return to their defaults. */
   readonly mayReset?: boolean
@@ -128,6 +137,7 @@ export async function runTrial<Measure = AllReadings>(
   if (!scenario) return undefined
   const { avoids = [] } = plan
   const requirements = avoids.map((id) => requireAbsence(scenario, id))
+  // An id that is not among the lab's ordinary measures is that of an extra measure.
   const withExtras = avoids.some((id) => !(id in labOf(scenario).measures))
   const search: FixSearch<Measure> = { plan, runner, config, scenario, requirements, withExtras }
 
@@ -137,6 +147,7 @@ export async function runTrial<Measure = AllReadings>(
 
   const found = await findFix(search, givenRun)
   if (!found) {
+    // `keepNeededKeys` replaces a removal by the default value, if the application may read that key itself.
     const noFix = objectionTo(config, keepNeededKeys(config, plan.candidates.at(0) ?? []))
     return noFix ? { scenario, before, noFix } : { scenario, before }
   }
@@ -152,6 +163,7 @@ async function findFix<Measure>(
 ): Promise<ConfirmedFix<FixOption> | undefined> {
   const { plan, runner, config, scenario } = search
   const goal = createGoal(search, givenRun)
+  // The baseline has the runs of the user's values in each case. Each candidate is compared with them.
   const baseline = await performWith(
     Baseline.of(givenRun.model, withOnlyVariant(scenario, 0), CASE_COUNT),
     runner.trials,
@@ -165,6 +177,7 @@ async function findFix<Measure>(
       const usableOptions = options.filter((option) => option !== undefined)
       return performWith(findFirstFix(baseline, usableOptions, goal), runner.trials)
     }
+    // An upgrade has one candidate, which changes no setting.
     const candidates = upgrade
       ? [[]]
       : [...plan.candidates, ...listLowerValues(givenRun.model, scenario, plan.lowers ?? [])]
@@ -175,7 +188,10 @@ async function findFix<Measure>(
   return undefined
 }
 
-/** Tries each candidate, and then no candidate, with these keys back at their defaults. Only the changes that it needs stay. */
+/**
+ * Returns a fix that also puts other settings back to their defaults. It tries each candidate together with all resets,
+ * and then the resets alone. From the first that helps, it drops each change without which the fix still helps.
+ */
 async function findFixWithResets(
   findFirstHelping: CandidateTest,
   candidates: readonly Candidate[],
@@ -211,6 +227,7 @@ function listLowerValues(model: LabModel, scenario: Scenario, keys: readonly str
   if (keys.length === 0) return []
   const getPresentValue = createPresentValueReader(scenario)
   const candidates: Candidate[] = []
+  // A remedy's `range` is a list of alternatives, each with the new values by their keys.
   for (const { range = [] } of model.remedies(scenario, getPresentValue)) {
     for (const values of range) {
       // The first key is the one that the remedy is about. The others must change with it.
@@ -243,15 +260,19 @@ function prepareOption(
   const fix: Fix = upgrade
     ? { changes, action: `Upgrade to Kafka ${upgrade}.`, verifiedBy: 'run' }
     : { changes, verifiedBy: 'run' }
+  // The variant with the index 1 is the one with the fix.
   return { fix, config, comparison, scenario: withOnlyVariant(comparison, 1) }
 }
 
 /** Returns what an option must achieve: a good run of the same length as the user's, and the requirements in all cases. */
 function createGoal<Measure>(search: FixSearch<Measure>, { model, until }: Run): FixGoal<FixOption> {
   return {
-    // The check has judged its own fault, so what gets worse under that is a cost.
+    // `findFirstFix` normally rejects a candidate that adds a failure under the scenario's fault. Here, the check
+    // itself says what must not happen. So with `mayFail`, any other failure is only reported as a drawback of the fix.
     mayFail: true,
-    // This generator yields the trials to run, and gets their results back.
+    // `screens` is the quick test that a candidate must pass before it is compared with the baseline. It first yields
+    // one simulation, which is not extended and has no limit on its events (`Infinity`). `passes` then tests the other
+    // cases.
     *screens({ scenario, config }) {
       const trial = trialOf(model, { scenario, withTrace: true }, { until, extend: false }, Infinity)
       const [{ measured }] = yield [{ ...trial, withExtras: search.withExtras }]
@@ -267,6 +288,7 @@ function createGoal<Measure>(search: FixSearch<Measure>, { model, until }: Run):
 function addTradeOffs({ fix, costs }: ConfirmedFix<FixOption>, mayRise: readonly string[]): Fix {
   const tradeOffs: string[] = []
   for (const cost of costs) {
+    // A cost is what gets worse under one fault, and each of its moves is one measure that changes.
     const moves = cost.moves.filter(({ id }) => !mayRise.includes(id))
     if (moves.length > 0) tradeOffs.push(describeTradeOff({ ...cost, moves }))
   }
@@ -334,6 +356,7 @@ function toVariant(setup: Setup, name: string, config: Configuration): Variant {
   const clients = simulatesLibrdkafka ? ({ [role]: 'librdkafka' } as const) : undefined
 
   const configAsRead = librdkafka ? { ...config, given: librdkafkaValuesOf(config) } : config
+  // A check can choose the settings to simulate. With `adapt`, it can also change the rest of the variant.
   const texts = setup.settings?.(configAsRead) ?? configAsRead.given
   const settings: { [key: string]: Value } = {}
   for (const [key, text] of Object.entries(texts)) {
@@ -357,7 +380,10 @@ export function simulatedValueOf(setting: SettingRow, text: string): Value {
 export const simulates = (setup: Setup, key: string): boolean =>
   settingKeysIn(setup).includes(key) && setup.uses?.(key) !== false
 
-/** A result for `Setup.adapt`, with which a variant has the second fault of the world instead of the first. */
+/**
+ * A result for `Setup.adapt`, with which a variant has the second fault of the world instead of the first. Each pair is
+ * the index of a fault, and whether it is on.
+ */
 export const withSecondFault: Pick<Variant, 'world'> = {
   world: {
     faults: [

@@ -53,7 +53,8 @@ function explainKey(config: Configuration, key: string): Finding | undefined {
   // Serializers and other plugins have settings of their own.
   if (!whereValid && !intendedKey) return undefined
 
-  // If the keys only look like Kafka's, the application often reads them, and passes each value on under the right name.
+  // `isGuessed` means that the keys only look like Kafka's, as in an application's own file. The application then often
+  // reads them, and passes each value on under the right name. So we cannot say that the key is ignored.
   if (config.isGuessed && intendedKey) {
     const sentence = [
       code(key),
@@ -69,6 +70,8 @@ function explainKey(config: Configuration, key: string): Finding | undefined {
   if (intendedKey) sentence.push(' Did you mean ', code(intendedKey), '?')
   if (defaultInForce) sentence.push(` Its default of ${defaultInForce} applies.`)
 
+  // A key that is valid nowhere is a typo. That is risky if the user now gets a default instead of the value they
+  // wrote.
   const isTypo = !whereValid
   const isTypoWithEffect = isTypo && defaultInForce && defaultInForce !== config.given[key].trim()
   const severity = isTypoWithEffect ? 'risky' : 'notable'
@@ -83,6 +86,7 @@ function explainKey(config: Configuration, key: string): Finding | undefined {
     sentence,
     ...fixOrReason,
   }
+  // If the fix could do harm, this replaces it by the reason against it.
   return withoutHarm(finding, config)
 }
 
@@ -119,6 +123,7 @@ function proposeFix(config: Configuration, key: string, intendedKey: string | un
   if (intendedKey === undefined) return declineFix(mayStayReason)
   // A change without a value removes its key.
   const removals = mayServeOthers(config, key) ? [] : [{ key }]
+  // The file already has the right key too, so all that is left to do is to remove the wrong one.
   if (isSetByFile(config, intendedKey)) {
     if (removals.length === 0) return declineFix(mayStayReason)
     return { fix: { changes: removals, verifiedBy: 'verdict' }, noRun: NO_RUN }
@@ -127,7 +132,8 @@ function proposeFix(config: Configuration, key: string, intendedKey: string | un
   if (DELETING_KEY.test(intendedKey)) return declineFix(`Once ${intendedKey} takes effect, Kafka may delete records.`)
   const value = convertValueForKey(config, key, intendedKey)
   if (value === undefined) return declineFix('The value may be a secret, so it is not shown in a fix.')
-  // The file may be for an older release, where the value has another meaning.
+  // The key is real in another release or component of Kafka, where its value can have another meaning. So that value
+  // must not shorten a timeout here.
   const isJavaKeyElsewhere = !librdkafkaKeys.has(key) && describeWhereValid(config, key)
   if (isJavaKeyElsewhere && shortensTimeout(config, intendedKey, value)) {
     return declineFix(`${intendedKey}=${value} would shorten a timeout, so no fix sets it.`)

@@ -5,6 +5,9 @@
 //   2. The cause of the main result, as trials have found it. If the variants differ, each has its own after its name.
 //   3. What decides each other problem, such as `decided by retries=0`.
 //   4. The caveats.
+//
+// The causes come from `run.analysis`, which is absent if no trials were made. For each variant, it has an answer with
+// the explanations of its measures. A caveat is a note such as a warning that a fault has no effect.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
@@ -40,6 +43,8 @@ export function reasonOf(run: Run, compared: Compared): string {
 function describeSharedFaults(run: Run, variants: readonly ComparedVariant[]): string {
   const { scenario } = run
   const { faults } = scenario.world
+  // Variants and faults are given by their indexes. An idle fault is enabled, but does nothing, as when it has no
+  // target.
   const hasEffectIn = (variant: number, fault: number): boolean =>
     isFaultEnabledIn(scenario.variants[variant], fault, faults[fault]) && !isIdleIn(run, variant, fault)
   const sharedFaults = [...faults.keys()].filter((fault) => variants.every(({ index }) => hasEffectIn(index, fault)))
@@ -68,6 +73,7 @@ function labelDifferingTexts(variants: readonly ComparedVariant[], texts: readon
   return texts.map((text, position) => (text ? `${capitalize(variants[position].name)}: ${text}` : ''))
 }
 
+/** Returns the sentences about the causes in one variant. */
 function describeCauses(run: Run, variant: number): CauseTexts {
   const explanation = findMainExplanation(run, variant)
   const main = explanation ? `${toPlainText(explanation.sentence)} ${explanation.conclusion ?? ''}`.trim() : ''
@@ -75,6 +81,7 @@ function describeCauses(run: Run, variant: number): CauseTexts {
   const answer = run.analysis?.answers[variant]
   const notes = answer?.notes ?? []
   const phrases = [...listOtherCauses(run, variant), ...notes.map(toPlainText)]
+  // `badShare` reads like `a failure in 12 of 50 runs`.
   if (answer?.badShare) phrases.push(`chance: ${answer.badShare}`)
   const rest = phrases.length > 0 ? toPlainText(asSentence([phrases.join('; ')])) : ''
   return { main, rest }

@@ -3,6 +3,9 @@
 // A scenario can store a `view`: the visible range, the selected event, the playhead, and what is unfolded. For example, a
 // link that was shared while zoomed to 5 s to 40 s must be drawn with that range. For all that the view leaves open, this
 // file makes the same choice as the page does when it opens the link. The result is a `Snapshot`. All times are in ms.
+//
+// `compared` has the indexes of the one or two variants that the result is about. An `EventRef` is the index of a
+// variant, and as `row` the position of an event in its trace. The playhead is the time at which playback stands.
 
 import { clipRange, type Range } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
@@ -100,11 +103,13 @@ function chooseLanes(
   const { view = {} } = run.scenario
   const groups = run.variants.map(({ group }) => group)
   const drawn = drawnVariants(run.traces.length, compared, storedEvent?.variant, view.allVariants)
+  // `revealed` lists the hidden lanes that are shown only because they have the selected event.
   const choice = { open: drawn, measures: statedMeasures(run, compared), ...readUnfoldedLanes(view), revealed: [] }
 
   // The lane of the selected event is unfolded, unless the selection only follows the playhead.
   const revealsEvent = storedEvent !== undefined && view.playhead === undefined
   const revealed = revealsEvent ? withRevealed(groups, choice, storedEvent) : []
+  // These timers decide the result, so they are drawn although the question lacks them.
   const extraTimers = extraTimersOf(run, compared)
   const timeline = timelineLanesOf(run, groups, { ...choice, revealed, was: baselineRun, extraTimers })
   // A real run is a recording of the same scenario on real Kafka.
@@ -118,6 +123,7 @@ function chooseRange(run: ShownRun, compared: Compared): Range {
   // An edit that shortens the run keeps the axis.
   const axisEndAt = Math.max(run.until, view.range?.[1] ?? 0)
   const wholeAxis = { from: 0, to: axisEndAt }
+  // A view with hardly any options, as in a plain link, gets the range that the page would open with.
   const range = leavesRangeOpen(view) ? initialRange(run, compared) : findStoredRange(run)
   if (!range) return wholeAxis
   return clipRange(range, axisEndAt) ?? wholeAxis
@@ -140,8 +146,10 @@ function chooseCursorTime(
   storedEvent: EventRef | undefined,
 ): number {
   if (!selectedEvent) return 0
+  // A story is the few events that lead to the result of one variant. The page also stores a selection just to remember
+  // whose story it tells (`selectsOtherStory`), and the user has not picked that event.
   const isUsersEvent = storedEvent !== undefined && !selectsOtherStory(run, compared, storedEvent)
-  // A lab with steps stays at its outcome.
+  // In a lab that counts steps instead of time, the cursor stays at the selected event.
   const followsStory = !isUsersEvent && !isStepBased(run.scenario)
   const storyEvent = followsStory ? storyMomentOf(run, compared, selectedEvent.variant)?.event : undefined
   const event = storyEvent ?? selectedEvent

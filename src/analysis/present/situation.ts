@@ -63,8 +63,10 @@ export function openingQuestionOf(scenario: Scenario, measureId: string): string
 }
 
 function fitsQuestionOf(preset: Preset, scenario: Scenario): boolean {
+  // The user has chosen another measure than the one that the preset asks about.
   if (scenario.measure !== preset.scenario.measure) return false
-  // A question is meant to be edited, and so is a running system with an `invitation` to break it.
+  // A question is meant to be edited, and so is a running system with an `invitation` to break it. `keepsPremise` is
+  // true for such a system after any edit, and for a question until another fault replaces its own.
   const isMeantToBeEdited = preset.place || preset.invitation
   if (isMeantToBeEdited) return keepsPremise(preset, scenario)
   // The question of an example can state its values, so any edit can make it wrong.

@@ -6,6 +6,10 @@
 //
 // Of many repeats, it tells the first and the last, and folds the others into the last step. A rolling restart of 6
 // consumers has the shutdown and the return of the first, and 1 step for the other 5. All times are in ms.
+//
+// A milestone has a `role`, such as `fault`, `repair`, `expiry` or `election`. Any other step on the way, such as a
+// rebalance, is a `change`. `timed` is the timer period that ends at the milestone, if one does, and `row` is its event
+// in the trace.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatOrdinal } from '../../base/core/text/grammar.ts'
@@ -63,11 +67,13 @@ function chooseMilestones(run: ShownRun, variant: number, story: readonly Milest
 
   const laneGroups = run.variants.map(({ group }) => group)
   const drawnTimerIds = questionOf(run, laneGroups).timers
-  // After each fault or repair, a timer is told only once.
+  // After each fault or repair, a timer is told only once. So an expiry is identified by its timer and by the time of
+  // the last fault or repair (`lastChangeAt`). `newExpiries` has only the first one of each such pair.
   const getExpiryKey = ({ at, timed }: Milestone): string => `${timed?.timer.id} ${all.lastChangeAt(at)}`
   const keysInStory = new Set(story.filter(({ role }) => role === 'expiry').map(getExpiryKey))
   for (const expiry of all.newExpiries()) {
     if (expiry.at > endAt || keysInStory.has(getExpiryKey(expiry))) continue
+    // An expiry that gives the application an exception is told even if its timer is not drawn.
     if (expiry.isFailure || drawnTimerIds.includes(expiry.timed.timer.id)) chosen.push(expiry)
   }
   return [...new Set(chosen)].sort(inOrder)
@@ -129,6 +135,7 @@ function joinRepeatedFault(steps: Step[], mustBeTold: ReadonlySet<Milestone>): S
 function describeStep(step: Step, sentence: string, repeatNumber: number): string {
   const [first] = step
   const repairCount = step.filter(({ role }) => role === 'repair').length
+  // Only `joinRepeatedFault` makes a step that has both faults and repairs.
   if (first.role === 'fault' && repairCount > 0) return `The fault repeats ${repairCount} more times.`
   if (first.timed && repeatNumber > 1) return `${sentence} This is the ${formatOrdinal(repeatNumber)} time.`
   if (step.length > 1) return `${sentence} This step includes ${step.length - 1} more like it.`

@@ -8,6 +8,9 @@
 //
 // A change consists of steps, each with one value. `changed` is always the scenario that has them in its first variant.
 // A wrapper is a library around librdkafka, which can alter a value before it passes it on.
+//
+// An input is a value that the user can edit. It has one id in all releases, while its key in a file can differ between
+// them. The tested value is the one that Kafka or librdkafka gets, and the written value is the one in the file.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
@@ -40,7 +43,7 @@ export type Owner =
   | 'JVM'
   | 'design'
 
-/** A step, which changes one input. `id` is the key in force. */
+/** A step, which changes one input. `id` is the key that is in force for that input. */
 export type ValueChange = {
   readonly input: Input
   readonly id: string
@@ -104,6 +107,7 @@ export function appliedOf(changed: Scenario, steps: readonly ValueChange[]): App
   return [...stepsByOwner].map(([owner, ownerSteps]) => writeOwnerPart(changed, owner, ownerSteps))
 }
 
+/** Returns the heading and the lines for the steps that one owner applies. */
 function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueChange[]): Applied {
   // The place is the file that gets the lines. It decides their syntax, and can need a comment that says where they go.
   const wrapper = wrapperIn(changed, owner)
@@ -112,6 +116,7 @@ function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueCh
   // In nested YAML, keys that share a level must follow each other.
   if (place.isNested) settings.sort(([keyA], [keyB]) => (keyA < keyB ? -1 : 1))
   const testedSettings = testedSettingsOf(changed, steps)
+  // The `cluster` workload simulates the brokers together with their producer and consumers.
   const isWholeSystem = componentOf(changed.world.workload) === 'cluster'
 
   const blocks: CommentedLines[] = []
@@ -128,6 +133,7 @@ function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueCh
     blocks.push({ comments, lines: place.linesOf(key, writtenValue, previousKey) })
     previousKey = key
   }
+  // The second argument says whether these are the first lines.
   if (steps.some(addsRacks)) blocks.push(rackLinesOf(changed, blocks.length === 0))
 
   const lines = blocks.flatMap((block) => [...block.comments, ...block.lines])
@@ -187,9 +193,10 @@ export function testedSettingsOf(changed: Scenario, steps: readonly ValueChange[
   const isLibrdkafka = steps.some(({ id }) => librdkafkaClientOf(changed, ownerOf(changed, id)))
   const settings: { [key: string]: string } = {}
   for (const { input, to } of steps) {
-    // An upgrade can rename a setting.
+    // An upgrade can rename a setting, so the key is that of the changed variant. An input without a key gets no line.
     const key = input.keyIn?.(changed, 0)
     if (!key) continue
+    // `writtenIn` converts the unit. For example, librdkafka counts its queue in kilobytes.
     const storedValue = input.writtenIn?.(changed, 0, to) ?? to
     // Only the Java client takes the class name of an assignor.
     const keepsShortName = isLibrdkafka && key === ASSIGNOR_KEY
@@ -218,6 +225,7 @@ export function realValueOf(key: string, value: Value): string | undefined {
  * than its session. The result is empty if the default is long enough.
  */
 export function requestTimeoutFor(kafka: string, sessionMs: Value | undefined): Settings {
+  // A draft is a proposal for a client that never shipped, so no rules of Kafka apply to it.
   if (sessionMs === undefined || releaseById(kafka)?.draft) return {}
   const { rejections } = verdictOf({ component: 'consumer', kafka, given: { [SESSION_KEY]: String(sessionMs) } })
   const isDefaultTooShort = rejections.some(({ shape }) => shape === REQUEST_TIMEOUT_RULE)
@@ -230,6 +238,8 @@ function widenGroupBounds(kafka: string, given: Settings): Settings {
   if (!Object.keys(given).some((key) => key.startsWith('group.consumer.'))) return {}
   const bounds: { [key: string]: string } = {}
   for (const { involved } of verdictOf({ component: 'broker', kafka, given }).rejections) {
+    // A rejection involves the given timeout and the bound that it violates. The bound moves to the value of the
+    // timeout.
     const [key, otherKey] = involved
     if (BOUND_KEY.test(otherKey)) bounds[otherKey] = given[key]
   }
@@ -242,10 +252,12 @@ function widenGroupBounds(kafka: string, given: Settings): Settings {
 export function ownerOf(scenario: Scenario, id: string): Owner {
   const component = componentOf(scenario.world.workload)
   if (settingKeys.includes(settingIdOf(id))) {
+    // A setting of a topic or a server declares its `owners`. `isOfGroup` marks a setting of the consumers.
     const { owners, isOfGroup } = declaredSetting(id)
     if (owners) return declaredOwners[owners[0]]
     return isOfGroup ? 'consumers' : usualOwners[component]
   }
+  // The remaining inputs are no settings of Kafka. `kafka` is the release, and `placement` is how replicas are spread.
   if (id.startsWith('tcp_')) return 'host'
   if (id === DNS_TTL_KEY) return 'JVM'
   if (id === 'replicas') return 'topic'

@@ -1,5 +1,8 @@
 // Writes the value that a measure has reached at an instant, so that the numbers count up during playback. If writes
 // stop from 5 s to 36 s, the text is `25 s so far` at 30 s, and `31 s` from 36 s on. All instants are in ms.
+//
+// A result is either a wait or a count. Of a wait's reading, `atLeast` says that the run ends first, and `fails` says
+// that it ends in an error. A tone is the color of the text.
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { failureWords, type Reading } from '../../base/core/measure.ts'
@@ -36,12 +39,13 @@ export function describeMeasureAt(
   const knownAt = reading.value === 0 ? 0 : run.until
   const extent = extentOf(run, variant, measureId) ?? { from: knownAt, to: knownAt }
 
-  // A counter gets its color once its result has begun, but it is never green.
+  // A counter gets its color once its result has begun, but it never gets the green of `good`.
   const finalTone = chooseResultTone(run, measureId, variant)
   const tone = at >= extent.from && finalTone !== 'good' ? finalTone : 'plain'
   return { value: describeValueAt({ run, variant, measureId, reading, extent }, at), tone }
 }
 
+/** Returns the text of a measure at an instant, such as `3 so far`. A measure that `isFlag` is only yes or no. */
 function describeValueAt(counter: Counter, at: number): string {
   const { run, variant, measureId, reading, extent } = counter
   const { unit, isFlag } = labOf(run.scenario).measures[measureId]
@@ -57,6 +61,10 @@ function describeValueAt(counter: Counter, at: number): string {
   return unit === 'count' ? describeCountAt(counter, at) : describeWaitAt(counter, at)
 }
 
+/**
+ * Returns `3 so far`, or the final count after the last event. If the count so far is not known, it returns `800 by the
+ * end`.
+ */
 function describeCountAt({ run, variant, measureId, reading, extent }: Counter, at: number): string {
   if (at >= extent.to) return formatNumber(reading.value)
   const eventTimes = countedAt(run, variant, measureId)
@@ -79,6 +87,7 @@ function describeWaitAt({ run, variant, measureId, reading, extent }: Counter, a
     return reading.fails ? `${failureWords(reading, 'failed')} after ${amount}` : amount
   }
 
+  // A measure can have several waits, as in a rolling restart. Each consists of parts, which are stretches of time.
   const waits = waitsIn(run, variant).filter(({ measure }) => measure === measureId)
   const longestSoFarMs = Math.max(...waits.map(({ parts }) => totalLengthOf(partsWithin(parts, { from: 0, to: at }))))
   if (longestSoFarMs !== 0) return `${formatResultDuration(longestSoFarMs, isInMillis(run, measureId))} so far`

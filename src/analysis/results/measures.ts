@@ -39,7 +39,10 @@ export const rankSeverity = (reading: Reading | undefined): number =>
 /** Returns whether a reading is a problem or a failure. */
 export const isBad = (reading: Reading | undefined): boolean => rankSeverity(reading) >= PROBLEM_RANK
 
-/** Returns whether a reading is bad, or a count such as a single failed record. That has no severity, because its time has it. */
+/**
+ * Returns whether a reading is bad, or is a count above 0 with the severity `none`. A single failed record is such a
+ * count: its severity is given to another measure, the time until the record fails.
+ */
 export function isProblem({ unit }: Measure, reading: Reading | undefined): boolean {
   if (isBad(reading)) return true
   return unit === 'count' && reading?.severity === 'none' && reading.value > 0
@@ -102,7 +105,9 @@ export function chooseMainMeasure(results: Results): string {
   if (preset?.measure === undefined || !rankedIds.includes(preset.measure)) return mostSeriousId
   if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
 
-  // The preset's measure gives way if an edit changes the situation, makes it 0, or causes a failure of another kind.
+  // The user has edited the preset. Its measure gives way to the most serious one in three cases. The edit changes the
+  // situation, which is the nodes, the workload and the faults (`keepsPremise`). Or the measure no longer occurs. Or
+  // another measure is now a failure while this one is not, and the preset does not expect a failure.
   if (!keepsPremise(preset, scenario)) return mostSeriousId
   const rankWorst = (id: string): number =>
     Math.max(...readings.map((variantReadings) => rankSeverity(variantReadings[id])))
@@ -117,6 +122,7 @@ export const isChosenMeasure = ({ scenario, question }: Results, id: string): bo
 
 /** Returns the variants that a link or file compares: those of its view, or else the default. */
 export function comparedOf(results: Results): Compared {
+  // `overlay` names two variants that are drawn on top of each other.
   const pair = results.scenario.view?.overlay ?? results.scenario.view?.compared
   return pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(results)
 }
@@ -182,7 +188,8 @@ export function formatMeasureAmount(results: Results, id: string, variant: numbe
   if (labOf(results.scenario).measures[id].unit === 'count') return prefix + formatCounted({ value, isRough }, noun)
 
   const showsMillis = isInMillis(results, id)
-  // A lower bound must not be rounded up, so the digits that are not shown are cut off first.
+  // `atLeast` says that the run ends before the wait does. Such a lower bound must not be rounded up, so the digits
+  // that are not shown are cut off first: 25,900 ms is `at least 25 s`.
   const stepMs = atLeast && !showsMillis ? findShownPrecisionMs(value) : 1
   return prefix + formatResultDuration(value - (value % stepMs), showsMillis)
 }

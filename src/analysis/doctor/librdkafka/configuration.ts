@@ -25,10 +25,12 @@ export function librdkafkaConfigOf(
   config: Configuration,
   repairs: readonly SettingChange[],
 ): Configuration {
+  // A wrapper is a library around librdkafka. It fixes some values, whatever the file says.
   const fixedByWrapper = Object.entries(fixedSettingsOf(section.wrapper)).map(([key, value]) => ({ key, value }))
   const valuesById: Record<string, string> = {}
   const namesById: Record<string, string> = {}
-  // A later setting wins over an earlier one. A repair without a value removes its setting.
+  // A later setting wins over an earlier one, so the file's `entries` override the `defaults` of its framework. A
+  // repair without a value removes its setting.
   for (const { key, value } of [...section.defaults, ...section.entries, ...repairs, ...fixedByWrapper]) {
     const id = inputIdOf(key)
     if (!id || isForOtherClient(key, config)) continue
@@ -38,6 +40,8 @@ export function librdkafkaConfigOf(
   }
 
   const newestRelease = clusterReleases[clusterReleases.length - 1].id
+  // An `unresolved` key has a placeholder as its value, for example. An `unseen` one can be set in a file that was not
+  // read.
   const keysWithUnknownValue = [...(section.unresolved ?? []), ...(section.unseen ?? [])]
   return {
     ...config,

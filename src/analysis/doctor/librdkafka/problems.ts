@@ -51,7 +51,10 @@ export function findGivenText({ given }: LibrdkafkaConfig, mainName: string): st
   return given.findLast(([name]) => mainNameOf(name) === mainName)?.[1]
 }
 
-/** Returns the problem for something that keeps the client from starting. */
+/**
+ * Returns the problem for something that keeps the client from starting. The rejection `says` why in a sentence. If two
+ * settings conflict, its `remedy` is a change that resolves that.
+ */
 export function rejectionProblem(rejection: LibrdkafkaRejection, config: LibrdkafkaConfig): LibrdkafkaProblem {
   const { reason, keys, says, remedy } = rejection
   if (reason === 'unknown') return describeUnknownKey(rejection, config)
@@ -65,9 +68,11 @@ export function rejectionProblem(rejection: LibrdkafkaRejection, config: Librdka
     return { ...problem, texts: conflictTexts, candidates: [[remedy]] }
   }
 
+  // Otherwise the value itself is invalid.
   const text = findGivenText(config, key) ?? ''
   const candidates: SettingChange[][] = guessIntendedValues(key, text).map((value) => [{ key, value }])
-  // Java takes 0 or -1 for some settings whose default is right for librdkafka.
+  // The value may come from a Java client, which accepts 0 or -1 for some settings. librdkafka's default is then right,
+  // so the last candidate removes the key.
   if (text === '' || INTEGER.test(text)) candidates.push([{ key }])
   return { ...problem, texts: texts.value, candidates }
 }
@@ -107,6 +112,7 @@ function listFixesForUnknownKey(
   if (isAlreadySet) return [[removal]]
 
   const text = findGivenText(config, key)
+  // A value that is not known, such as a password, cannot be written under the new name.
   if (text === undefined) return []
   return [[removal, { key: intendedKey, value: intendedValue(intendedKey, text) ?? text }]]
 }
@@ -153,6 +159,7 @@ export function findMisreadNumbers(
     if (usedNumber === undefined) continue
 
     const key = definition.name
+    // This is how a person reads the text. For example, `010` means 10, and `90s` means 90000 in a setting in ms.
     const intendedText = Number.isNaN(Number(text)) ? intendedValue(name, text) : String(Number(text))
     const isReadAsIntended = Math.abs(Number(intendedText) - usedNumber) < 1
     const isRejected = rejections.some(({ reason, keys }) => reason === 'value' && keys[0] === key)

@@ -40,6 +40,7 @@ export function librdkafkaReport(section: Section, options: Options): SectionDra
   const fullVerdict = verdictOf(config)
   const verdict = areDefaultsKnown ? fullVerdict : keepOnlySettingsOfFile(fullVerdict, section)
 
+  // The findings say where these versions behave differently.
   const olderVersions = options.librdkafka ? [] : librdkafkaVersions.filter((version) => version !== config.version)
   const allFindings = findingsOf(section, config, olderVersions)
   // An admin client is judged as a producer, but it sends no records.
@@ -53,6 +54,7 @@ export function librdkafkaReport(section: Section, options: Options): SectionDra
     section,
     verdict: toJavaVerdict(section, verdict),
     settings: [...linesOfFile, ...adjustedLines],
+    // The bars show the lengths of the timeouts, each inside the one that limits it.
     bars: isAdmin ? [] : barsOf(config, verdict, areDefaultsKnown),
     findings: bySeverity(findings),
     upgrade: [],
@@ -98,7 +100,10 @@ function keepOnlySettingsOfFile(verdict: LibrdkafkaVerdict, section: Section): L
   }
 }
 
-/** Returns the line of the table for one setting of the file. */
+/**
+ * Returns the line of the table for one setting of the file. `given` is the value as written, `used` is the one that
+ * the library uses, and `says` is a remark. A `hidden` value, such as a password, is never shown.
+ */
 function describeEntry(
   entry: Entry,
   section: Section,
@@ -106,6 +111,7 @@ function describeEntry(
   verdict: LibrdkafkaVerdict,
 ): SettingLine {
   const { key, line, value, hidden } = entry
+  // The file can use an alias, such as linger.ms, but a verdict has only the main name, queue.buffering.max.ms.
   const mainName = mainNameOf(key)
   const setting = hidden ? { key, line } : { key, line, given: value }
 
@@ -150,7 +156,10 @@ function findAdjustedDefaults(section: Section, verdict: LibrdkafkaVerdict): [ke
   return adjustedDefaults
 }
 
-/** Returns a verdict in the form that those of the Java clients have, so that a report has only one form. */
+/**
+ * Returns a verdict in the form that those of the Java clients have, so that a report has only one form. In that form,
+ * `effective` has only the adjusted values, while librdkafka's verdict also lists the given ones.
+ */
 function toJavaVerdict(section: Section, verdict: LibrdkafkaVerdict): Verdict {
   const { rejections, warnings } = verdict
   const adjustedDefaults = findAdjustedDefaults(section, verdict)

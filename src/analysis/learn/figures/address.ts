@@ -21,6 +21,7 @@ const MAX_QUOTED_LENGTH = 40
 /** Returns the address of a figure in this state. The timer with which the figure opens anyway is left out. */
 export function addressOfFigure({ figure, situation, kafka, timer, values }: FigureState): string {
   const parameters: string[] = []
+  // `values` has only the user's edits, by the ids of their inputs. Undefined is the end of a fault that never ends.
   if (timer !== figure.opening.timer) parameters.push(`${TIMER_KEY}=${timer}`)
   for (const [id, value] of Object.entries(values)) parameters.push(`${nameOfKey(figure, kafka, id)}=${value ?? NEVER}`)
   const path = `learn/${figure.id}/${situation.id}/${kafka}`
@@ -40,7 +41,8 @@ export function parseFigureAddress(address: string): {
     return { state: openedFigure(figures[0]), problems: [problem] }
   }
 
-  // Each step returns the next state, and adds to the problems.
+  // Each step returns the next state, and adds to the problems. The order matters: the situation decides which releases
+  // exist, and the release decides the names of the keys.
   const problems: string[] = []
   state = readSituation(state, situationId, problems)
   state = readRelease(state, kafka, problems)
@@ -66,6 +68,7 @@ function openByJavaKey(key: string): FigureState | undefined {
   if (!found) return undefined
   const { figure, timer } = found
   const opened = openedFigure(figure, timer)
+  // A situation is what happens in the figure, such as an offline broker. It `shows` the timers that it suits best.
   const situation = figure.situations.find(({ shows }) => shows?.includes(timer)) ?? opened.situation
   const release = releasesOf(figure, situation).findLast(
     ({ kafka }) => kafka !== LIBRDKAFKA && figureInputOf(scenarioOfFigure(figure, situation, kafka), key),
@@ -107,7 +110,8 @@ function readTimer(state: FigureState, timer: string, problems: string[]): Figur
 /** Reads the value of a setting, or a time of a fault. */
 function readValue(state: FigureState, key: string, text: string, problems: string[]): FigureState {
   const { figure, kafka } = state
-  // A value outlasts a change of the client, so the keys of both are known. The address has the client's own name of each.
+  // An edited value stays if the user switches between the Java client and librdkafka, so the settings of both are
+  // known. A setting has one id, but the address has the name that the chosen client uses for it.
   const ids = Object.keys({ ...figure.keys, ...figure.inLibrdkafka?.keys })
   const knownKeys = ids.map((id) => nameOfKey(figure, kafka, id))
   const isSetting = knownKeys.includes(key)

@@ -26,7 +26,8 @@ export function headlineOfFigure(run: Run, periods: readonly TimerPeriod[], { me
 
 /** Returns whether a headline ends with the length of the wait, or with a detail after that, such as `on 2 partitions`. */
 function endsWithWait({ sentence, linkedWords }: Headline, hasDetail: boolean): boolean {
-  // Linked words are about another measure or other runs, and come last.
+  // A headline can end with words about another measure or other runs, which link to those. Our words cannot follow
+  // them.
   if (linkedWords) return false
   // A sentence is a list of strings and highlights. The length of the wait is its only highlight.
   const waitIndex = sentence.findIndex((piece) => typeof piece !== 'string')
@@ -37,6 +38,7 @@ function endsWithWait({ sentence, linkedWords }: Headline, hasDetail: boolean): 
 /** Returns the words that follow the length of a wait. They are empty unless a timeout ends it with an error, or takes half of it. */
 function describeTimer(run: Run, periods: readonly TimerPeriod[], measureId: string): string {
   const reading = run.readings[ONLY_VARIANT][measureId]
+  // `atLeast` says that the run ends before the wait does, so no timer has ended it.
   if (!reading || reading.atLeast) return ''
   // A wait is divided into parts, each with what ends it.
   const parts = measuredPartsOf(run, ONLY_VARIANT, measureId)
@@ -57,6 +59,8 @@ function describeFailingTimeout(timers: readonly Timer[], periods: readonly Time
 
 /** Returns the words about the timeout whose parts add up to at least half of the wait. */
 function describeLongestTimeout(timers: readonly Timer[], parts: readonly EndedPart[], waitMs: number): string {
+  // A share adds up the parts that end in the same way, such as three request timeouts. `isTimed` says that a timer
+  // ends them.
   const [largestShare] = sumPartsByEnd(parts)
   if (!isTimed(largestShare) || largestShare.total < waitMs / 2) return ''
   const timer = timerOfPart(timers, largestShare)

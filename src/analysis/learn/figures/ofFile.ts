@@ -5,6 +5,10 @@
 // Those values become the figure's defaults, so a drag of a timer is an edit as in Learn. For example, a producer with
 // request.timeout.ms=7000 and compression.type=lz4 gets the producer's figure with a request timeout of 7 s, and
 // compression.type is named as unused. All labs must be loaded.
+//
+// A setting of the file has a key, and the simulation has inputs, which are the values that a user can edit. An input
+// has an id, which is usually Kafka's key. The scenario of a figure has one variant, so the index of a variant is
+// always 0.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { definitionOf as librdkafkaDefinitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
@@ -51,13 +55,15 @@ const BROKER_SESSION_INPUT = `broker.${SESSION_KEY}`
  * a controller has two. There is none if Kafka rejects the file, or if no figure has its component or release.
  */
 export function timerFiguresOf({ section, settings, verdict }: SectionReport, report: Report): TimerFigure[] {
+  // `later` is an error that Kafka throws only when a timer first uses the value.
   const isRejected = verdict.verdict === 'rejected' || verdict.later !== undefined
   // A figure would show defaults for the settings that were not read.
   if (isRejected || unreadNotes(report).length > 0) return []
   if (isForLibrdkafka(report.context, section)) return createLibrdkafkaFigures(section, settings)
 
   const config = givenConfigOf(section, releaseOfSection(section, report).value)
-  // Names, addresses and credentials are no values of a run.
+  // A setting without a `given` value is hidden, or is not in the file. Of those, only the ones that are in the file
+  // and that our checks read are kept. Names, addresses and credentials are no values of a run.
   const fileSettings = settings.filter(({ key, line, given }) => given !== undefined || (line && isChecked(key)))
   const timerFigures = chooseFigures(config).map((choice) => createFigure(choice, fileSettings, config))
   return timerFigures.filter((timerFigure) => timerFigure !== undefined)
@@ -84,6 +90,7 @@ function toLibrdkafkaSetting({ given, used, ...setting }: SettingLine): SettingL
   return isWorthListing ? setting : undefined
 }
 
+/** Returns the figures that suit the component. An admin client and a topic have none. */
 function chooseFigures(config: GivenConfig): FigureChoice[] {
   const { component, given } = config
   const subject = subjectOf(config)
@@ -113,7 +120,8 @@ function createFigure(
   const original = figures.find(({ id }) => id === figureId)
   if (!original) return undefined
 
-  // The oldest release of a figure stands for ZooKeeper.
+  // A situation lists in `notIn` the figure's releases that lack it. A cluster with ZooKeeper counts as the oldest of
+  // the figure's releases, whatever its own release is.
   const listedRelease = impliedValues.mode === 'ZooKeeper' ? original.releases[0].kafka : kafka
   const situations = original.situations.filter(
     (situation) => !situation.notIn?.includes(listedRelease) && hasSituation(original, situation, kafka),
@@ -145,6 +153,7 @@ function offersValues(scenario: Scenario, values: FigureValues): boolean {
   })
 }
 
+/** Returns the values that a setting of the file gives the figure's inputs, or the reason why it gives none. */
 function decideUse(
   { key, given, status }: SettingLine,
   config: GivenConfig,
@@ -180,6 +189,7 @@ function findInputIds(key: string, config: GivenConfig): string[] {
   }
   if (!isChecked(key)) return []
   if (config.component !== 'broker') return [key]
+  // A node that may also be a controller gives its value to the input of the controllers too.
   if (key === SESSION_KEY)
     return mayHaveRole(config, 'controller') ? [SESSION_KEY, BROKER_SESSION_INPUT] : [BROKER_SESSION_INPUT]
   // A broker has keys such as request.timeout.ms too. In its figure, these inputs belong to the producer.

@@ -52,10 +52,12 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
 
   const variants = headlineVariantsOf(run, compared)
   if (variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
+  // Only a question has a `place`, which is its position among the questions.
   const isQuestion = Boolean(preset.place)
   if (isQuestion) return answerQuestion(run, preset, answers, variants)
 
-  // The answer knows nothing about the client of an added variant.
+  // The rest is about an example. Its answer knows nothing about a variant that the user has added with other
+  // `clients`, such as librdkafka.
   const addedVariants = variants.filter(({ index }) => index >= preset.scenario.variants.length)
   if (addedVariants.some(({ index }) => scenario.variants[index].clients)) return undefined
   const fittingAnswers = answers.filter(
@@ -72,6 +74,7 @@ export function prependQuestion(answer: string, scenario: Scenario): string {
 
 /** Returns the first answer whose conditions are true, in variants that tested them. Its text has the numbers of the run. */
 export function firstSupported<Answer extends PresetAnswer>(answers: readonly Answer[], run: Run): Answer | undefined {
+  // `moments` are expressions that name events of the run. Like the conditions, they can refer to variants.
   const testedAnswers = answers.filter(({ when, moments = {} }) => {
     const variants = findNamedVariants([...when, ...Object.values(moments)])
     return variants.every((variant) => countsAsEvidence(run, variant))
@@ -100,15 +103,22 @@ function answerQuestion(
 
 /** Returns whether the user's edits leave the situation that the answer of an example was written for. */
 function fitsEdits(run: Run, preset: Preset, { needsUnchanged, fitsAnySize }: PresetAnswer): boolean {
+  // An answer that `needsUnchanged` is about something that no edit can follow, such as a recording.
   if (needsUnchanged && differsFromPreset(preset.scenario, run.scenario)) return false
-  // An edit that does not matter to the answer is undone before the comparison with the preset.
+  // An edit that does not matter to the answer is undone before the comparison with the preset. With `fitsAnySize`,
+  // that is the number of nodes.
   const edited = fitsAnySize ? withWorld(run.scenario, { nodes: preset.scenario.world.nodes }) : run.scenario
   // While the picture keeps its measure over edits (`run.question`), the end of a fault is a number like any other.
   const situation = run.question ? restoreFaultEnds(preset.scenario, edited) : edited
+  // The premise is the preset's nodes, workload and faults, at any times. If the preset has a slider for the number of
+  // nodes, `resizedPreset` gives it the edited number, so that moving this slider counts as a change of a number.
   return keepsPremise(preset, situation) && differsOnlyInNumbers(resizedPreset(preset, edited), edited)
 }
 
-/** Returns whether an answer is about a compared variant. A claim, which has `moments`, can compare other variants than its preset. */
+/**
+ * Returns whether an answer is about a compared variant. This is in doubt only if the picture shows a claim from a
+ * document, which can compare other variants than its preset. Only such a picture has `moments`.
+ */
 function isAboutCompared(run: Run, compared: Compared, { when }: PresetAnswer): boolean {
   if (!run.question?.moments) return true
   return findNamedVariants(when).some((variant) => compared.includes(variant))
@@ -164,6 +174,7 @@ function findNamedVariants(expressions: readonly string[]): number[] {
 /** Returns whether an answer may rest on a variant's run. */
 function countsAsEvidence(run: Run, variant: number): boolean {
   if (rejectedClientOf(run.scenario, variant) || isStopped(run, variant)) return false
+  // Here, a premise is something that the lab assumes, such as a stable quorum. Without it, the run is not realistic.
   const lacksPremise = Boolean(untestedIn(run, variant).premise)
   if (lacksPremise) return false
   // A problem is real even in a run that ends early. A good result counts only if it was tested.

@@ -8,6 +8,9 @@
 //
 // A wait consists of parts, such as one for each request. A period is one time that a timer runs. A repair is the end of a
 // fault. All times are in ms.
+//
+// A milestone is an important event of the run, and `tell` returns its sentence. An explanation has a `text`, and in
+// `timers` the ids of the timers that it names.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -48,12 +51,14 @@ export function waitMomentsOf(run: ShownRun, variant: number, measureId: string)
   if (!ending) return undefined
 
   const startAt = ending.parts[0].from
+  // A milestone that is `timed` is also the end of a timer's period, and is left out.
   const changes = resultMilestonesOf(run, variant, measureId).all.filter(
     ({ role, at, timed }) => (role === 'repair' || role === 'election') && !timed && at > startAt,
   )
   const notableMs = NOTABLE_SHARE * totalLengthOf(ending.parts)
   const wait = { run, variant, ending, periods, changes, notableMs }
 
+  // If no timer ends the deciding part, a repair does.
   if (!isTimed(ending.part)) return explainEndByRepair(wait)
   return ending.timer && explainEndByTimer(wait, ending.timer)
 }
@@ -80,6 +85,8 @@ function explainEndByTimer(wait: ExplainedWait, timer: Timer): WrittenExplanatio
   const lastStep = describeLastStep(wait, timer, endAt)
   const lastChange = changes.findLast(({ at }) => at < endAt)
 
+  // The first sentence names the last thing that happens before the end: another timeout, or else a repair or an
+  // election.
   const earlierTimeout = findEarlierTimeout(wait, timer, lastChange?.at ?? 0)
   if (earlierTimeout) {
     const start = `At ${formatTime(wait, earlierTimeout.at)}, the ${termOf(earlierTimeout.timer)} expires.`
@@ -88,6 +95,7 @@ function explainEndByTimer(wait: ExplainedWait, timer: Timer): WrittenExplanatio
 
   const timers = [timer.id]
   if (lastChange) return { text: `${describeChange(wait, lastChange)} The wait ends only after ${lastStep}.`, timers }
+  // Nothing has changed before the timer expires, so any election follows it.
   const election = changes.find(({ role }) => role === 'election')
   if (election) return { text: `The wait ends after ${lastStep}. Then ${describeMilestone(wait, election)}`, timers }
   return { text: `The wait ends after ${lastStep}.`, timers }
@@ -115,6 +123,7 @@ function describeLastStep(wait: ExplainedWait, timer: Timer, endAt: number): str
   const name = nameTimer(wait, timer)
   const time = formatTime(wait, endAt)
   if (timer.isInterval) return `${name} at ${time}`
+  // A process can notice an expiry long after the deadline, if it checks only now and then.
   if (period && endAt - period.deadline >= wait.notableMs) {
     return `${name} is detected ${formatTime(wait, endAt - period.deadline)} late, at ${time}`
   }
@@ -123,6 +132,8 @@ function describeLastStep(wait: ExplainedWait, timer: Timer, endAt: number): str
 
 /** Returns `the second request timeout`, `consumer 2’s setup timeout` or `the next heartbeat`. */
 function nameTimer(wait: ExplainedWait, timer: Timer): string {
+  // `sends` is the message that an interval sends each time. A timer that `isPerNode` runs on several nodes, so its
+  // node is named.
   if (timer.sends) return `the next ${timer.sends}`
   if (timer.owner === 'kernel' && timer.isInterval) return 'the kernel’s next retransmission'
   const ordinal = timer.isInterval ? '' : (ORDINALS[countEarlierExpiries(wait)] ?? 'last ')

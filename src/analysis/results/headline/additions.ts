@@ -5,6 +5,9 @@
 //   The quorum holds no elections, but in 48 of 50 runs the quorum holds 1 unnecessary election
 //
 // "But" can follow only a headline that is still one clause (`followsOneClause`). Otherwise a new sentence starts.
+//
+// A sentence is a list of strings and highlighted amounts, and the `tone` of an amount is its color. The `phrase` of a
+// variant is how a sentence refers to it, such as `with acks=1`.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { joinWords } from '../../../base/core/wording.ts'
@@ -67,6 +70,7 @@ function stateHarm(
   harmedVariants: readonly NamedVariant[],
   isOtherVariantSpared: boolean,
 ): Sentence {
+  // A single harmed variant is compared with itself, so its clause is always true of both.
   const [first, second = first] = harmedVariants
   const clause = clauseOf(run, measureId, first.index)
   const isTrueOfBoth = joinWords(clause) === joinWords(clauseOf(run, measureId, second.index))
@@ -94,8 +98,11 @@ function isGoodNews(run: Run, variant: number): boolean {
   const mainId = chooseMainMeasure(run)
   const reading = run.readings[variant][mainId]
   if (!reading || isBad(reading)) return false
+  // A count with `hasNothingToCount` is 0 only because nothing was at risk. A lab marks a neutral result as `plain`.
   if (reading.hasNothingToCount || reading.tone === 'plain') return false
   const { unit, better } = labOf(run.scenario).measures[mainId]
+  // A time that is no problem sounds good, and so does a count of successes. Any other count must be 0, or be one that
+  // a healthy run has too (`isHealthy`).
   if (unit === 'ms' || better === 'more') return true
   return reading.value === 0 || reading.isHealthy === true
 }

@@ -10,6 +10,9 @@
 //
 // "330 s with eager rebalancing" credits the protocol. If the variants also differ in a timeout, that can be false. Their
 // names are then quoted too, as the headings of their lanes, and a sentence lists all their differences.
+//
+// Each part of a name has its `text`, and in `afterWith` the form in which it follows "with". That is undefined if it
+// does not fit there. A part can also have a `topic`, which is the setting that it states.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
@@ -59,6 +62,8 @@ export function nameCompared(scenario: Scenario, compared: Compared): ComparedNa
   const addsRelease = mustAddRelease(names)
   const differences = indexes.length > 1 ? pairDifferencesOf(scenario, indexes[0], indexes[1]) : []
 
+  // Two kinds of differences need no place in the names: a setting that only one of the releases has (`isOfRelease`),
+  // and the release itself, if the phrase adds it.
   let differencesToState = differences.filter(({ isOfRelease }) => !isOfRelease).length
   if (addsRelease) differencesToState--
   const areNamesComplete = stateAllDifferences(names, differencesToState)
@@ -87,6 +92,7 @@ function shortenNames(scenario: Scenario, indexes: readonly number[]): ShortName
   const comparedNames = indexes.map((index) => allNames[index])
   const isInAll = (names: readonly NamePart[][], { text }: NamePart): boolean =>
     names.every((name) => hasPart(name, text))
+  // For example, "Kafka 3.9" next to "Kafka 3.9, acks=1" has no part of its own, so both names stay whole.
   const canShorten = comparedNames.every((name) => name.some((part) => !isInAll(comparedNames, part)))
 
   return indexes.map((index) => {
@@ -133,6 +139,7 @@ function describeContext(names: readonly ShortName[]): string {
   return [...texts].join(', ')
 }
 
+/** Returns whether two variants have the same old release, and neither of their short names says so. */
 function shareUnstatedOldRelease(names: readonly ShortName[]): boolean {
   const [{ kafka }] = names
   if (names.at(1)?.kafka !== kafka) return false
@@ -171,7 +178,10 @@ function joinTexts([firstText, ...otherTexts]: readonly string[]): string {
   return details.includes('(') ? `${firstText}, ${details}` : `${firstText} (${details})`
 }
 
-/** Returns the parts of each variant's name. The last part has the suffix that tells equal names apart, such as ` (2)`. */
+/**
+ * Returns the parts of each variant's name: those of the name that the scenario has `stored`, and those that we have
+ * `added` to tell it from others. The last part has the suffix that tells equal names apart, such as ` (2)`.
+ */
 const divideAllNames = memoize((scenario: Scenario): NamePart[][] =>
   composedNamesOf(scenario).map(({ stored, added, suffix }, variant) => {
     const storedParts = stored === undefined ? [] : divideStoredName(scenario, variant, stored.trim())
@@ -193,6 +203,7 @@ function divideStoredName(scenario: Scenario, variant: number, name: string): Na
     if (rest === phrase.text) return parts
     rest = rest.slice(`${phrase.text}, `.length)
   }
+  // The rest is free text. It is known to fit after "with" only if we wrote it, as the name of a preset's variant.
   const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
   const isFromPreset = presetVariants.some(
     (presetVariant) => presetVariant.name === name || presetVariant.name === rest,
@@ -209,7 +220,7 @@ function findPhraseAtStart(scenario: Scenario, variant: number, name: string): N
     { text: UNLIMITED_RETRIES, afterWith: UNLIMITED_RETRIES },
   ]
   const isAtStart = ({ text }: NamePart): boolean => name === text || name.startsWith(`${text}, `)
-  // Each list takes longer to make than the one before it.
+  // Each list takes longer to make than the one before it, so it is made only if the earlier ones have no match.
   return (
     fixedPhrases.find(isAtStart) ??
     phrasesAfterWith(scenario, variant).find(isAtStart) ??

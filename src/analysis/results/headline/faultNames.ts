@@ -11,7 +11,10 @@ import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
 
 export const NO_FAULT = 'no fault'
 
-/** Returns the names of the faults that a variant has and some of its `peers` lack. The peers include the variant itself. */
+/**
+ * Returns the names of the faults that a variant has and some of its `peers` lack. The peers are the indexes of the
+ * variants that it must be told from, and include the variant itself.
+ */
 export function nameDifferingFaults(scenario: Scenario, variant: number, peers: readonly number[]): string[] {
   const { faults } = scenario.world
   const isEnabledIn = (index: number, fault: Fault): boolean =>
@@ -22,6 +25,7 @@ export function nameDifferingFaults(scenario: Scenario, variant: number, peers: 
   const faultsToName = differingFaults.filter((fault) => isEnabledIn(variant, fault))
   const hasSharedFault = faults.some((fault) => !differingFaults.includes(fault) && isEnabledIn(variant, fault))
   if (faultsToName.length === 0) return [hasSharedFault ? 'no further fault' : NO_FAULT]
+  // If all variants also share a fault, `a freeze` could mean that one. So the name then has its host.
   return faultsToName.map((fault) => findShortestName(scenario, fault, differingFaults, hasSharedFault))
 }
 
@@ -32,6 +36,7 @@ export function nameDifferingFaults(scenario: Scenario, variant: number, peers: 
 function findShortestName(scenario: Scenario, fault: Fault, allFaults: readonly Fault[], needsHost: boolean): string {
   const { world, lab } = scenario
   const nameKind = ({ kind }: Fault): string => {
+    // A kind of fault can have its own words for the name of a variant, in `asVariant`.
     const { asVariant, noun = 'fault' } = faultKindOf(scenario, kind)
     return asVariant ?? withArticle(noun)
   }

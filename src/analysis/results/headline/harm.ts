@@ -4,6 +4,9 @@
 // are no duplicates, but only because no record gets through. So the headline reads:
 //
 //   The log has no duplicates, but the record fails after 120 s
+//
+// A reading is bad (`isBad`) if its severity is `problem` or `failure`. It `fails` if its wait ends in an error, and
+// has `atLeast` if the run ends before the wait does. A measure with `isLoss` counts failed or lost records.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
@@ -54,15 +57,19 @@ function isSeparateProblem(run: Run, variant: number, otherId: string): boolean 
 
   const other = run.readings[variant][otherId]
   if (!other || !isBad(other)) return false
+  // This is a count of expiries that do no harm by themselves, or a value that a healthy run has too.
   if (measures[otherId].isHarmless || other.isHealthy) return false
 
   const main = run.readings[variant][mainId]
   if (!main || !isBad(main)) return true
+  // Both results are bad, so the rest asks whether they are the same thing. `partOf` names a wait that includes this
+  // one.
   const isOnePartOfOther = measures[otherId].partOf === mainId || measures[mainId].partOf === otherId
   if (isOnePartOfOther) return false
   // What else waits or fails during a wait without an end is its consequence.
   if (main.atLeast || neverEnds(main)) return false
-  // One failed record is both a count and a time that ends in an error.
+  // One failed record is both a count and a time that ends in an error. So after "the record fails after 30 s", a count
+  // is news only if it is above 1. After a count of failed records, the time until one fails is no news.
   if (main.fails && measures[otherId].isLoss) return other.value > 1
   if (other.fails && measures[mainId].isLoss) return false
   return !isSameWait(main, other)
@@ -83,8 +90,9 @@ function mustBeStated(run: Run, comparedVariants: readonly number[], variant: nu
   const readsAsAllClear = comparedVariants.every(isMainFineIn)
   const isFailure = readings[variant][measureId]?.severity === 'failure'
 
-  // Without a `question`, no measure is kept over edits. An unchanged preset shows its trade-offs on purpose, and the
-  // line below its headline has them.
+  // A run's `question` has the measure that its picture keeps over edits. Without one, no edit can hide a problem. An
+  // unchanged preset shows its trade-offs on purpose, and the line below its headline has them. So in both cases, only
+  // a failure behind an all-clear is stated.
   if (!question || isUnchangedPreset(scenario)) return isFailure && readsAsAllClear
   if (readsAsAllClear) return true
   if (isWorseThanBaseline(run, variant, measureId)) return true

@@ -67,10 +67,12 @@ export const headlineText = ({ sentence }: Headline | { readonly sentence: Sente
 
 /** Returns the headline about the run on the screen, before other seeds are considered. */
 function describeThisRun(run: Run, compared: Compared, variants: readonly NamedVariant[]): Draft {
+  // Some runs have no result to state, and get a sentence that says why.
   const noResult = describeNoResult(run, variants)
   if (noResult) return { headline: { sentence: noResult }, isOneClause: false }
 
-  // The measure decides whether the statement needs the length of the run, so it is written twice.
+  // A count that keeps growing needs the length of the run, as in "40 elections in 5 min". Only the statement tells
+  // which measure it is about. So it is written once to find the measure, and again with the length.
   const indexes = variants.map(({ index }) => index)
   const { id: measureId, isOneClause } = mainStatementOf(run, compared)
   const runLength = describeRunLength(run, indexes, measureId)
@@ -87,13 +89,15 @@ function describeThisRun(run: Run, compared: Compared, variants: readonly NamedV
   const untestedVariants = variants.filter(({ index }) => !isTested(run, index))
   if (isAllClear && untestedVariants.length > 0) {
     const warning = describeUntested(run, untestedVariants, variants.length)
-    // A run with a `question` has a picture. Above that, the headline always starts with the measure that is drawn.
+    // A run with a `question` has a picture. Above that, the headline always starts with the measure that is drawn. All
+    // variants count as in trouble here, so that no amount is green.
     const start = run.question ? [...colorAmounts(run, statement, indexes), '. '] : []
     return { headline: { sentence: [...start, ...warning] }, isOneClause: true }
   }
 
   const scope = describeScope(run, indexes, measureId)
   const headline = { sentence: [...coloredStatement, scope].filter((part) => part !== '') }
+  // If the statement is already about the harm, there is nothing to add.
   if (!harm || harm.id === measureId) return { headline, isOneClause }
   const addition = describeHarm(run, harm, variants, isOneClause)
   return { headline: appendLinkedWords(headline, addition, { kind: 'measure', measure: harm.id }), isOneClause: false }
@@ -107,6 +111,7 @@ function findVariantsInTrouble(
   isOneClause: boolean,
 ): readonly number[] {
   const harmedVariants = harm?.variants ?? []
+  // `sometimes` is a problem that the trials have found with only some seeds and fault times.
   const unluckyVariants = variants.filter((variant) => run.analysis?.answers[variant]?.sometimes)
   const variantsInTrouble = [...harmedVariants, ...unluckyVariants]
   // One clause stands for both variants, so trouble in either one counts for both.

@@ -72,6 +72,7 @@ export function shownReleaseOf({ variants, world }: Scenario, variant: number): 
 /** Returns the figure of the main measure, and then those of the variant's other problems. */
 export function headFiguresOf(run: Run, variant: number, options: HeadOptions): HeadFigure[] {
   const { hasResultLane, at, was: baselineRun } = options
+  // A result's lane already draws the main measure, so the head then has only the other problems.
   const otherProblems = otherOutcomesOf(run, variant)
   if (hasResultLane) return otherProblems
 
@@ -80,6 +81,8 @@ export function headFiguresOf(run: Run, variant: number, options: HeadOptions): 
     const earlier = changePrefix(baselineRun, run, variant, mainFigure.id)
     return [{ ...mainFigure, earlier }, ...otherProblems]
   }
+  // The extent of a result is the time of its wait or of its counted events. A result without one shows only at the
+  // end.
   const begunProblems = otherProblems.filter(({ id }) => {
     const startAt = extentOf(run, variant, id)?.from ?? run.until
     return startAt <= at
@@ -93,7 +96,8 @@ function writeHeadFigure(run: Run, variant: number, measureId: string, at: numbe
   const { value, tone } = cellAtCursor ?? cellOf(run, variant, measureId)
   const measureName = labOf(run.scenario).measures[measureId].column
   const hasEnded = at === undefined || at >= (extentOf(run, variant, measureId)?.to ?? 0)
-  // "future fails after 60 s" has its own subject, so it cannot continue the name of the measure.
+  // With `isInFuture`, the call returns normally, and only its future has the error. "future fails after 60 s" has its
+  // own subject, so it cannot continue the name of the measure.
   const hasOwnSubject = hasEnded && run.readings[variant][measureId]?.isInFuture
   const separator = hasOwnSubject ? ': ' : ' '
   return { id: measureId, words: [measureName + separator, value, ''], isFailure: tone === 'bad' }
@@ -110,6 +114,8 @@ function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions):
   if (scopes[variant] && doScopesDiffer) return `${measureName}: ${scopes[variant]}`
   if (hasResultLane) return describeNoFailure(run, variant)
 
+  // A lab that counts steps instead of time has no timers that would show the cause. So its head names the first cause
+  // from the table of results.
   if (!isStepBased(run.scenario)) return ''
   const [firstCause] = tableOf(run).rows[variant].decidedBy
   if (!firstCause) return ''

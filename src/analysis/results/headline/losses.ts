@@ -28,6 +28,7 @@ export function addedLossOf(
 
   const isSingleRecord = readingsByVariant.every((readings) => readings[lossId]?.value === 1)
   if (!isSingleRecord) return { id: lossId, variants: variantsWithLoss }
+  // Only the reading of a time has `fails`, which says that its wait ends in an error.
   const failsInAllVariants = (measureId: string): boolean =>
     readingsByVariant.every((readings) => readings[measureId]?.fails)
   const timeUntilFailureId = Object.keys(readingsByVariant[0]).find(failsInAllVariants)

@@ -36,6 +36,7 @@ export function otherOutcomesOf(run: Run, variant: number): OutcomeText[] {
   const outcomes: OutcomeText[] = []
   for (const id of problemIds) {
     const { partOf, isLoss } = measures[id]
+    // `partOf` names a measure whose wait includes this one. `isLoss` marks a count of failed or lost records.
     const isPartOfOtherProblem = partOf !== undefined && problemIds.includes(partOf)
     if (id === mainId || isPartOfOtherProblem) continue
     const reading = run.readings[variant][id]
@@ -55,7 +56,8 @@ export function describeNoFailure(run: Run, variant: number): string {
 
   const { measures } = labOf(run.scenario)
   if (measureIds.some((id) => measures[id].isLoss)) return 'No record fails or is lost'
-  // A time with `harm` is that of a call which could have failed. Its figure shows that it has not.
+  // This run counts no records, so another call can stand for success. A time whose measure has a `harm` text is that
+  // of a call which could have failed. Its figure, which is its value in a few words, shows that it has not.
   const mainId = chooseMainMeasure(run)
   const callId = measureIds.find((id) => id !== mainId && measures[id].unit === 'ms' && measures[id].harm)
   if (callId) return formatMeasureFigure(run, callId, variant)
@@ -86,10 +88,12 @@ function writeOutcome(run: Run, variant: number, measureId: string): OutcomeText
   const { unit, column: measureName } = labOf(run.scenario).measures[measureId]
   const reading = run.readings[variant][measureId]
   if (!reading) return ['', '', '']
+  // A wait that never ends has no amount, so it gets its whole clause, such as `writes never resume`.
   if (unit === 'ms' && neverEnds(reading)) {
     return divideAtHighlight(writeClause(run.scenario, reading, formatMeasureAmount(run, measureId, variant)))
   }
 
+  // A figure is a list of strings and highlights, such as `record failed after ` and `60 s`. Some have no highlight.
   const figure = writeFigureWords(run, measureId, variant)
   const [before, amount, after] = divideAtHighlight(figure)
   if (amount === '') {
@@ -98,9 +102,11 @@ function writeOutcome(run: Run, variant: number, measureId: string): OutcomeText
     return standsOut ? ['', before, ''] : [before, '', '']
   }
   if (unit === 'ms') {
+    // A bare `60 s` would not say what was measured.
     const isOnlyAmount = figure.length === 1
     return [isOnlyAmount ? `${measureName} ` : before, amount, after]
   }
+  // The rest is about counts. One that grows for as long as the run lasts needs the length of the run.
   if (growsWithRun(run, variant, measureId)) return [before, amount, `${after} in ${formatRunLength(run.until)}`]
   const canStillGrow = reading.isEndless || isOpenCount(run, variant, measureId)
   return [before, amount, canStillGrow ? `${after} so far` : after]

@@ -51,6 +51,7 @@ function findDifferences(scenario: Scenario, first: number, second: number): Pai
   const inputDifferences = findInputDifferences(scenario, first, second)
   differences.push(...inputDifferences)
 
+  // A switch that the user can also edit as an input, such as the mode of the cluster, is listed only once.
   for (const name of new Set([...changedSwitches(a), ...changedSwitches(b)])) {
     if (switchValue(a, name) === switchValue(b, name)) continue
     const isListedAsInput = inputDifferences.some(({ id }) => id === name)
@@ -76,6 +77,7 @@ function findInputDifferences(scenario: Scenario, first: number, second: number)
     const values = [input.get(scenario, first), input.get(scenario, second)]
     const texts = values.map((value) => (value === undefined ? 'none' : formatInputValue(input, value)))
     if (texts[0] === texts[1]) continue
+    // Only an input with a key in Kafka or Linux has `keyIn`. It is named by that key, and any other by its label.
     const name = input.keyIn ? input.id : `the ${lowerFirst(input.label)}`
     differences.push({
       id: input.id,

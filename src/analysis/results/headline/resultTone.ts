@@ -29,7 +29,11 @@ export function chooseResultTone(run: Run, measureId: string, variant: number): 
 
 /** Returns the tone of the limit at which a wait fails, or of the timers that take most of it. Undefined for any other wait. */
 export function toneOfWait(run: Run, variant: number, wait: Wait): 'kernel' | 'setting' | undefined {
+  // `deadline` is the key of a limit on the whole wait, such as delivery.timeout.ms. It is set only if the wait fails
+  // there.
   if (wait.deadline !== undefined) return 'setting'
+  // A wait is divided into parts by what ends them. The owner of a part says whose timer that is: the kernel's or
+  // Kafka's.
   const parts = shownPartsOf(wait, waitContextOf(run, variant))
   const halfOfWaitMs = totalLengthOf(parts) / 2
   for (const owner of ['kernel', 'setting'] as const) {
@@ -50,11 +54,14 @@ function chooseToneOfTime(run: Run, measureId: string, variant: number, reading:
 
 function chooseToneOfCountOrMargin(run: Run, measureId: string, variant: number, reading: Reading): ResultTone {
   if (reading.tone) return reading.tone
+  // The lab has not chosen a tone, so the severity decides.
   if (reading.severity === 'problem' || reading.severity === 'failure') return 'bad'
   // For example, it is no success that no record is lost if no write succeeds.
   if (run.readings.every((readings) => readings[measureId]?.hasNothingToCount)) return 'plain'
 
   const { better } = labOf(run.scenario).measures[measureId]
+  // What is left is no problem. It is still not green if it counts something unwanted, such as 2 necessary elections,
+  // or if the variant fails in another measure.
   const countsUnwantedEvents = reading.value > 0 && better === 'less' && !reading.isHealthy
   if (countsUnwantedEvents) return 'plain'
   const isNextToFailure = Object.values(run.readings[variant]).some((other) => other?.severity === 'failure')

@@ -5,6 +5,11 @@
 // and one clause states it for both. The failed records are the `contrasted` topic.
 //
 // The rank of a reading is the position of its severity in: none, ordinary, problem, failure.
+//
+// Two readings differ "in kind" if the result occurs, finishes or is a failure in only one of them. They "read
+// differently" if they need different sentences, which another amount can cause too. A reading has `atLeast` if the run
+// ends before its wait does. `scenario.measure` is the measure that the user has chosen, and `question.measure` is the
+// one that the picture keeps.
 
 import { type Reading, severities } from '../../../base/core/measure.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -116,7 +121,9 @@ function chooseMain(pair: Pair, commonIds: readonly string[]): string {
   const isAskedFor = id === (scenario.measure ?? question?.measure)
   if (isAskedFor) return id
 
-  // If only one variant keeps a record, the other seems to lose it. So the headline first says whether there is a loss.
+  // Take a count of successes, such as the records that are kept. If it is 0 in only one variant, that one seems to
+  // lose records, which need not be true. So the headline then starts with the measure `lost`, which says whether it
+  // does.
   const { unit, better } = labOf(scenario).measures[id]
   const countsSuccesses = unit === 'count' && better === 'more'
   const [readingA, readingB] = getReadings(pair, id)
@@ -153,9 +160,12 @@ function chooseContrasted(
 function isWorthStating(pair: Pair, measureId: string, mainId: string): boolean {
   const rank = findWorstRank(pair, measureId)
   if (rank >= PROBLEM_RANK) return true
+  // The measure is no problem in either variant. One with a `place` is important enough to always be in the table of
+  // results.
   const isAlwaysInTable = Boolean(labOf(pair.results.scenario).measures[measureId].place)
   const isMainProblem = findWorstRank(pair, mainId) >= PROBLEM_RANK
-  // A problem needs no ordinary figure next to it, unless nothing else tells the variants apart.
+  // Such a measure is stated if it occurs, and the main one is no problem either. In any other case, a measure is
+  // stated only if the amounts of the main one do not tell the variants apart.
   if (isAlwaysInTable && rank >= ORDINARY_RANK && !isMainProblem) return true
   if (!haveSameAmount(pair, mainId)) return false
   return isAlwaysInTable || differInKind(pair, measureId)
@@ -188,6 +198,7 @@ function haveSameAmount(pair: Pair, measureId: string): boolean {
 function areEquallyLong(pair: Pair, measureId: string): boolean {
   const [readingA, readingB] = getReadings(pair, measureId)
   if (!readingA || !readingB) return false
+  // Only a count has a noun, such as "election".
   const isFinishedWait = !readingA.noun && !readingA.atLeast
   if (!isFinishedWait || differInKind(pair, measureId)) return false
   const measure = labOf(pair.results.scenario).measures[measureId]

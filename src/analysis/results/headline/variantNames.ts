@@ -3,7 +3,8 @@
 //
 // So a name that somebody has chosen is kept. A default name, which is empty or only that of the release, gets the
 // differences from the variant's peers: the two above are shown as `acks=1` and `acks=all`. So does a name that two
-// variants share. Peers are the variants whose names do not tell them apart. Those that differ in nothing get their numbers.
+// variants share. Peers are the variants whose names do not tell them apart. Those that differ in nothing get their
+// numbers. An input is a value that the user can edit, such as a setting or a latency.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
@@ -93,6 +94,7 @@ export function describeValue(input: Input, value: Value, comparedValues: readon
   const isTime = bounds?.unit === 'ms'
   if (settingKeys.includes(id) && !isTime) return `${id}=${value}`
 
+  // If one of the compared times is not a whole number of seconds, or is 0, all are written in ms.
   const needsMillis = isTime && comparedValues.some((ms) => Number(ms) % 1000 !== 0 || ms === 0)
   const amount = needsMillis ? formatMillis(Number(value)) : formatInputValue(input, value)
   const name = label.replace(CAPITAL_OF_ORDINARY_WORD, (letter) => letter.toLowerCase())
@@ -111,6 +113,7 @@ function joinName({ stored, added }: UnnumberedName): string {
   return texts.join(', ')
 }
 
+/** Returns the stored name of a variant, and the differences to add to it. */
 function composeName(scenario: Scenario, index: number): UnnumberedName {
   const variant = scenario.variants[index]
   const stored = variant.name.trim() ? variant.name : releaseName(variant.kafka)
@@ -119,6 +122,7 @@ function composeName(scenario: Scenario, index: number): UnnumberedName {
   if (!hasDefaultName(variant)) return { stored, added }
 
   if (differences.length === 0) {
+    // Next to `retries=0`, a plain "Kafka 3.9" would not say what the comparison is about.
     if (isAloneWithUnlimitedRetries(scenario, index)) return { stored, added: [toPartAfterWith(UNLIMITED_RETRIES)] }
     return { stored, added }
   }
@@ -150,11 +154,12 @@ function findDifferencesFromPeers(scenario: Scenario, index: number): NamePart[]
   const peers = [...variants.keys()].filter((other) => hasLostName || isPeer(variants[other]))
   if (peers.length <= 1) return []
 
+  // A value at its default is normally left out. It is named if the variant's own name cannot tell it from its peers.
   const sharesName = variants.filter(({ name }) => name === variant.name).length > 1
   const includesDefaults = hasLostName || sharesName
   const valueTexts = describeDifferingValues(scenario, index, peers, includesDefaults)
   const switchTexts = describeDifferingSwitches(scenario, index, peers, includesDefaults)
-  // The cluster mode is both an input and a switch.
+  // The cluster mode is both an input and a switch, and must be named only once.
   const newSwitchTexts = switchTexts.filter((text) => !valueTexts.some((valueText) => valueText.endsWith(` ${text}`)))
   return [
     ...valueTexts.map(toPartAfterWith),
@@ -223,6 +228,7 @@ const areDifferent = (values: readonly unknown[]): boolean => new Set(values).si
 /** Returns the value that applies. Kafka can override a default. For example, retries=0 disables idempotence. */
 function getValueInForce(scenario: Scenario, variant: number, input: Input): Value | undefined {
   const setting = effectiveValueOf(scenario.variants[variant], input.id, componentOf(scenario.world.workload))
+  // `rule` is the rule by which Kafka has replaced the value, and `changed` says that the user has set it.
   const isOverriddenDefault = setting?.rule && !setting.changed
   return isOverriddenDefault ? setting.value : input.get(scenario, variant)
 }

@@ -29,7 +29,8 @@ export function withWorstVariant(results: Results, compared: Compared): Compared
   const { scenario, readings, question } = results
   const [first, second] = compared
   if (second === undefined) return compared
-  // A run with a `question` has a picture that draws the compared variants, so they stay. So do those of an unchanged preset.
+  // A run with a `question`, which says what to draw, has a picture of the compared variants. The headline must match
+  // that picture, so they stay. So do those of an unchanged preset, whose author has chosen them.
   if (question) return compared
   const preset = sourcePresetOf(scenario)
   if (preset && !differsFromPreset(preset.scenario, scenario)) return compared
@@ -76,10 +77,14 @@ function isLeftOutOnPurpose(results: Results, preset: Preset, variant: number, p
   const hasMainProblem = (index: number): boolean => isBad(readings[index][mainId])
 
   const isAloneWithProblem = hasMainProblem(variant) && !pair.some(hasMainProblem)
+  // The pair already shows the problem, or this variant lacks it. It stays out, unless the user has added or renamed
+  // it.
   if (!isAloneWithProblem) {
     const isFromPreset = presetVariants[variant]?.name === scenario.variants[variant].name
     return presetVariants.length > 1 && isFromPreset
   }
+  // Only this variant has the problem. It stays out only if it is as the preset has it, and the preset compares two
+  // others.
   const isUnedited =
     sameWorld(preset.scenario, scenario) && isEqual(presetVariants[variant], scenario.variants[variant])
   const doesPresetCompareOthers = preset.compare !== undefined && !preset.compare.includes(variant)

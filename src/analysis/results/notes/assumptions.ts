@@ -18,6 +18,7 @@ const SHORT_FAULT_MS = 200
 /** Returns the scenario's own note, what is not simulated as it is given, and the likely mistakes of its author. */
 export function scenarioCaveatsOf(scenario: Scenario): string[] {
   const releases = scenario.variants.map(({ kafka }) => kafka)
+  // A substitution note says that a release is simulated with the behavior of another one.
   const caveats = [scenario.note ?? '', ...substitutionNotesOf(releases), ...describeUnsimulated(scenario)]
   const isWrittenByUser = sourcePresetOf(scenario) === undefined
   if (isWrittenByUser) caveats.push(describeShortFault(scenario), describeInstanceIds(scenario))
@@ -29,7 +30,8 @@ export function idempotenceNotesOf({ variants, world }: Scenario, variant: numbe
   const component = componentOf(world.workload)
   const propertiesByVariant = variants.map(({ config }) => propertiesOf(config, component))
   const properties = propertiesByVariant[variant]
-  // The validation marks the setting that is disabled, and each one that conflicts with it, such as retries=0.
+  // The validation returns a field for each setting. The first entry of a field's `note` is its kind:
+  // enable.idempotence is `switched off`, and each setting that conflicts with it, such as retries=0, `switches off`.
   const { fields } = validateProperties(variants[variant], properties, component)
   const disabledFields = fields.filter(({ note }) => note?.[0] === 'switched off')
   const conflictingFields = fields.filter(({ note }) => note?.[0] === 'switches off')
@@ -60,7 +62,8 @@ function describeInstanceIds(scenario: Scenario): string {
     return settings?.[INSTANCE_KEY] === 'per-consumer'
   })
   if (!hasStaticMembers) return ''
-  // If the user's consumers are known to share an ID, that is already listed among what is not simulated.
+  // `openOf` lists the settings of the user's files that are not simulated, each with a reason. If it says that the
+  // consumers share an ID, another note already has that.
   const isKnownToShareId = openOf(scenario).some(({ reason }) => reason === 'shared')
   if (isKnownToShareId) return ''
   return `Where ${INSTANCE_KEY} is set, each consumer has its own. Consumers that share one fence each other.`

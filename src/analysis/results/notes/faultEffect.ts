@@ -21,6 +21,7 @@ import { notableRows } from '../story/notableEvents.ts'
 
 /** Returns whether two runs have the same notable events, apart from the start and end of faults. */
 export function sameEvents(traceA: Trace, traceB: Trace): boolean {
+  // The digest is a hash of all events.
   if (traceA.digest === traceB.digest) return true
   const eventsA = listComparedEvents(traceA)
   const eventsB = listComparedEvents(traceB)
@@ -35,7 +36,7 @@ export function sameEvents(traceA: Trace, traceB: Trace): boolean {
 export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, faultIndex: number): boolean | undefined {
   const startEvent = findFaultStartEvent(trace, faultIndex)
   if (startEvent === undefined) return undefined
-  // A lab can have its own rule.
+  // A lab can have its own rule, `isMet`, which answers the same question.
   if (isMet) return isMet(trace, startEvent)
 
   const faultEndAt = fieldOf(trace, startEvent, 'until')
@@ -49,6 +50,7 @@ export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, faultInd
 
 /** Returns the event at which a fault began, or undefined if it never did. */
 export function findFaultStartEvent(trace: Trace, faultIndex: number): EventIndex | undefined {
+  // `trace.rows` is the number of events.
   for (let event = 0; event < trace.rows; event++) {
     if (kindOf(trace, event) === FAULT && fieldOf(trace, event, 'fault') === faultIndex) return event
   }

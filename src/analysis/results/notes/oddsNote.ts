@@ -3,6 +3,8 @@
 //
 // The headline states the odds (headline/additions.ts). The exception is an unchanged preset that shows a rare failure on
 // purpose. It gets a note instead: "This run is unlucky. Its failure occurs in 12 of 50 runs."
+//
+// `odds.share` has them in words, such as `48 of 50 runs`, and `odds.id` is the id of the measure.
 
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import type { Sometimes, VariantAnswer } from '../analysis.ts'
@@ -65,7 +67,10 @@ export function stateOdds({ scenario }: Run, { id, reading }: Sometimes): string
   return stateReading(scenario, reading, formatMeasureAmount(typicalResults, id, 0))
 }
 
-/** Returns the action that opens a run with the other outcome: a usual one without the problem, or else an example of it. */
+/**
+ * Returns the action that opens a run with the other outcome. If the shown run has the problem, that is a `usual` run
+ * without it. Otherwise it is an `example` of the problem. A case is one seed with one timing of the faults.
+ */
 export function toOtherRunAction({ usual, example }: Sometimes): Extract<NoteAction, { kind: 'case' }> {
   return { kind: 'case', show: usual ?? example, isUsual: usual !== undefined }
 }

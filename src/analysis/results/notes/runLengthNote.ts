@@ -5,6 +5,10 @@
 //
 // A run with a fixed length comes with such a longer run, `run.longer`. An automatic run usually has none, because it
 // already lasts as long as is worth trying.
+//
+// Each variant has a `progress`. It has `settledAt` if its outcome is known. Otherwise it has `tryUntil`, the time
+// after which a longer run is not worth trying, and can have a clause about what is still `ongoing`. `until` is the
+// length of a run in ms.
 
 import type { Measured } from '../../../base/runs/laterOutcome.ts'
 import { isSettled } from '../../../base/runs/outcome.ts'
@@ -19,9 +23,11 @@ import { endsTooEarly, findLaterProblem, formatRunLength, isEndless, isOutcomeKn
 
 /** Returns sentences about an outcome that is open when the run ends, or undefined if it is known. */
 export function runLengthNote(run: Run, compared: Compared): string | undefined {
+  // A variant that was stopped early, at a limit or by an exception, would not get further in a longer run.
   if (run.traces.some((_, variant) => isStopped(run, variant))) return undefined
   if (!run.longer) return isSettled(run) ? undefined : describeOpenOutcome(run)
   if (!endsTooEarly(run)) return undefined
+  // What is still open will never end, so the note does not point to a longer run.
   if (isEndless(run)) return describeNotSettling(run.scenario, run.longer)
   return describeLongerRun(run, run.longer, compared)
 }
@@ -54,6 +60,8 @@ function describeLongerRun(run: Run, longerRun: Measured, compared: Compared): s
   }
 
   const laterProblemId = findLaterProblem(run)
+  // The headline already says that a wait never ends, so "before the outcome is known" would contradict it. The note
+  // only adds the later problem, which it states by making that the chosen `measure`.
   if (laterProblemId && isKnownToNeverEnd(run)) {
     const laterProblem = stateLaterResult({ ...scenario, measure: laterProblemId })
     return `The picture ends at ${length}. A run of ${longerLength} shows a further problem. ${laterProblem}.`

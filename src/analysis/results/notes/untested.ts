@@ -70,6 +70,7 @@ export function idleFaultsOf(
   scenario: Scenario,
   run?: { readonly trace?: Trace | undefined; readonly readings: Readings },
 ): IdleFault[] {
+  // A lab's `faultRemarks` follow from the scenario alone, and its `unmetFaults` from the events of one run.
   const alwaysIdle = selectIdleFaults(scenario, model.faultRemarks?.(scenario), { dependsOnRun: false })
   if (!run?.trace) return alwaysIdle
   const remarksOnRun = model.unmetFaults?.(run.trace, scenario, run.readings)
@@ -78,6 +79,7 @@ export function idleFaultsOf(
   return [...alwaysIdle, ...onlyInThisRun]
 }
 
+/** Returns the idle faults of a variant's run, and remembers them for its trace. */
 const findIdleFaultsOnce = memoize((trace: Trace, { model, scenario, readings }: Run, variant: number) =>
   idleFaultsOf(model, withOnlyVariant(scenario, variant), { trace, readings: readings[variant] }),
 )
@@ -126,7 +128,8 @@ function isUnfinished(run: Run, variant: number): boolean {
   if (isStopped(run, variant)) return run.traces[variant].ended !== 'thrown'
   if (isOutcomeKnown(run, variant)) return false
 
-  // By `tryUntil`, all timers have had their time, so a state that goes on is an outcome.
+  // `tryUntil` is the time by which all timers of the lab have had their time. What still goes on then is the outcome,
+  // such as a quorum that keeps electing. If a longer run was made (`run.longer`), the checks below use that instead.
   const progress = run.progress[variant]
   const hasOutlastedTimers = !run.longer && 'tryUntil' in progress && run.until >= progress.tryUntil
   if (hasOutlastedTimers) return false
@@ -137,6 +140,8 @@ function isUnfinished(run: Run, variant: number): boolean {
 /** Returns whether a measure is a count that could still grow if the run went on. */
 export function isOpenCount(run: Run, variant: number, measureId: string): boolean {
   const { unit, better, needsWholeRun, isFlag } = labOf(run.scenario).measures[measureId]
+  // More time can add to a count of unwanted events. That does not apply to a count of successes, to one that is read
+  // at the last instant (`needsWholeRun`), or to a yes or no (`isFlag`).
   const canGrow = unit === 'count' && better !== 'more' && !needsWholeRun && !isFlag
   if (!canGrow || !isUnfinished(run, variant)) return false
 

@@ -41,7 +41,10 @@ export const NO_LIMIT = 'no limit'
 /** A caption names up to this many nodes, and only counts more. */
 const MAX_NAMED_NODES = 2
 
-/** Returns the slots for a lane that has at least one period. */
+/**
+ * Returns the slots for a lane that has at least one period. `shown` has the timer, the `periods` that the lane draws,
+ * the expiries that are `hidden` behind those, and `all` periods of the timer in the run.
+ */
 export function slotsOf(shown: ShownTimer, { run }: CaptionContext, options: CaptionOptions): CaptionSlots {
   const { purpose, drawn = shown.periods } = options
   const { nodes, runsOnNodes } = findNodesToName(shown)
@@ -78,6 +81,8 @@ export function limitOf({ jitter, owner }: Timer, periods: readonly TimerPeriod[
 
 /** Returns why the limit differs from its setting, such as ` (ends with its record)`. It is empty if they are equal. */
 function explainLimit(timer: Timer, periods: readonly TimerPeriod[]): string {
+  // `shortenedBy` says why one period is shorter than the setting. A `formula`, such as `1.5 × 2 s`, applies to all
+  // periods.
   const areAllShortened = periods.every((period) => period.shortenedBy)
   const reason = areAllShortened ? periods[0].shortenedBy : timer.formula
   return reason ? ` (${reason})` : ''
@@ -89,6 +94,7 @@ function explainLimit(timer: Timer, periods: readonly TimerPeriod[]): string {
  */
 function findNodesToName({ periods, all, hidden = [] }: ShownTimer): Pick<CaptionSlots, 'nodes' | 'runsOnNodes'> {
   const { nodeCount, peerCount } = countNodesAndPeers(all)
+  // A caption about several expiries also covers those for which the lane has no room.
   const describedPeriods = periods.length > 1 ? periods.concat(hidden) : periods
   if (nodeCount > 1 && nodeCount >= peerCount) return { nodes: listNames(describedPeriods, 'node'), runsOnNodes: true }
   if (peerCount > 1) return { nodes: listNames(describedPeriods, 'peer'), runsOnNodes: false }

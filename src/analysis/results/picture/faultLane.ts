@@ -68,7 +68,9 @@ function buildLane(run: RunWithAxis, isIncluded: (faultIndex: number) => boolean
   const bars: FaultBar[] = []
   for (const { from, to, label, faults } of entries) {
     const rowIndex = chooseRow(rows, from)
+    // Each row is a track of bars (`span`). They have no direction, and `within` gives the track a row of its own.
     rows[rowIndex] ??= new TrackColumns('span', labels, undefined, { within: true })
+    // The bar has the color `fault`, and no event that a click would select.
     rows[rowIndex].push(from, to, 'fault', label, NO_EVENT)
     bars.push({ faults, track: rowIndex, from, to, label })
   }
@@ -104,6 +106,7 @@ export function listFaultBars(
     const isOutside = faults[index].node >= nodes.length || faults[index].at > axisEndAt
     return isIncluded(index) && !isOutside
   })
+  // Faults share a bar if they have the same start and end, and differ only in their host.
   const indexesByBar = groupBy(drawnIndexes, (index) => {
     const fault = faults[index]
     return `${fault.at} ${findBarEnd(scenario, fault, axisEndAt)} ${equalFaultsKeyOf(fault, nodes, lab)}`

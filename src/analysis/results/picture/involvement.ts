@@ -4,6 +4,10 @@
 // For example, a zone fails with consumer 1 in it. The consumer's session timeout ends the first part of the wait, so
 // that period is `deciding`. The session of the zone's broker expires meanwhile. That expiry is one of the events of the
 // wait, so its period is `involved`. A request of consumer 1 also times out, but delays nothing, so it is neither.
+//
+// An event is given by its position in the trace, in fields named `row`. A period starts with the event `armedRow`, and
+// ends with `endRow`. The marks of a result are what its lane draws: a bar for each part of a wait, or a dot for each
+// counted event.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -45,6 +49,7 @@ function findInvolvement(run: Run, variant: number, periods: readonly TimerPerio
   const result = resultMarksOf(run, variant, measureId)
   if (result.marks.length === 0 || periods.length === 0) return { deciding: new Set(), involved: new Set() }
 
+  // The result is the longest wait of its measure, but its lane also draws the others, as in a rolling restart.
   const shorterWaits = shorterWaitsOf(run, variant, measureId, result.parts)
   const drawnParts = [...result.parts, ...shorterWaits.flatMap((wait) => wait.parts)]
   const deciding = findDecidingPeriods(drawnParts, periods)
@@ -74,6 +79,8 @@ function collectResultEvents(run: Run, variant: number, measureId: string, resul
     for (const part of wait.parts) events.add(part.row)
   }
 
+  // Causes are looked up only for the first events of a count, for the end of a wait, and for the key event, which is
+  // the one that best explains the result.
   const tracedMarks = form === 'count' ? marks.slice(0, MAX_TRACED_EVENTS) : marks.slice(-1)
   const tracedEvents = [findKeyEvent(run, variant, measureId), ...tracedMarks.map((mark) => mark.row)]
   for (const event of tracedEvents) {
@@ -93,9 +100,11 @@ export function findPeriodThatEnds(part: EndedPart, periods: readonly TimerPerio
   return periods.findLast(({ end, endedAt }) => end === 'expired' && part.from < endedAt && endedAt <= part.to)
 }
 
+/** Returns whether a period runs at the end of a part, and expires there or is still running when the run ends. */
 function canEndPart({ armedAt, deadline, endedAt, end }: TimerPeriod, part: EndedPart): boolean {
   const coversEndOfPart = armedAt < part.to && part.to <= endedAt
   if (!coversEndOfPart) return false
+  // `isTimed` says that a timer ends the part.
   if (isTimed(part)) return end === 'expired' && deadline <= part.to
   // The wait is still open when the run ends.
   return end === 'running'

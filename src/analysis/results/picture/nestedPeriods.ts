@@ -54,13 +54,15 @@ export function chooseNestedPeriods(
   const { timer, all } = usual
   const killedAt = failedNodes.get(timer.id)?.killedAt ?? Infinity
   const isKilled = killedAt < shownUntilMs
+  // On a node that is killed, the lane draws only the last period that has started by then.
   const recordedPeriods = isKilled ? keepLastArmedBy(all, killedAt) : chooseOnLiveNode(picture, usual)
 
   const instantPeriod = recordedPeriods.length === 0 ? makeInstantPeriod(picture, timer, lengthMs) : undefined
   const wholePeriods = instantPeriod ? [instantPeriod] : dropRepeatedLosses(picture, timer, recordedPeriods)
   const periods = cutOffAt(wholePeriods, all, shownUntilMs)
 
-  // The usual lane's failed connection belongs to its first period, so it applies only if this lane starts with that too.
+  // `failure` is a connection that fails at once, which explains why the timer hardly runs. It belongs to the usual
+  // lane's first period, so it applies only if this lane starts with that too, and shows the whole run.
   const keepsFailure = shownUntilMs === Infinity && recordedPeriods[0] === usual.periods[0]
   const failure = keepsFailure ? usual.failure : undefined
   return {
@@ -81,8 +83,10 @@ function chooseOnLiveNode({ run, wait }: NestedPicture, usual: ShownTimer): Time
   if (periods.length === 0) return periods
   const startsWithFailure = usual.failure !== undefined && periods[0] === usual.periods[0]
   const countsRetries = timer.count !== undefined
+  // Even short periods tell something if they show a failed connection, or if each of them is a retry.
   if (startsWithFailure || countsRetries) return periods
 
+  // A period matters if it expires, fails, loses packets, or uses a visible part of its time during the wait.
   const mattersForResult = periods.some((period) => mattersDuringWait(period, wait))
   if (!mattersForResult) {
     const firstFaultAt = run.scenario.world.faults.at(0)?.at ?? 0
@@ -123,6 +127,7 @@ function makeInstantPeriod(
 
 /** Returns whether a record can pass a timer at once. An interval, such as linger, allows that only if it is 0. */
 function canTakeNoTime(timer: Timer, lengthMs: number): boolean {
+  // Only a timer that a record can skip has a text for that case, such as `send() returns at once`.
   if (timer.withoutWait === undefined) return false
   return !timer.isInterval || lengthMs === 0
 }

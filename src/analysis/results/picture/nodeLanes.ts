@@ -42,8 +42,11 @@ export function withNodeLanes(run: Run, variant: number, labGroup: LaneGroup, ch
   const orderedIds = orderedLanes.map(({ id }) => id)
 
   const timerLanes = [...timerLanesByLaneId.values()].flat()
+  // `isUnfolded` marks the lanes that an option has added below the picture.
   const addedLanes = [...labLanes, ...timerLanes].map((lane): Lane => ({ ...lane, isUnfolded: true }))
-  // Arrows name their destination by its index in `labGroup`, so those lanes come first. `selectLanes` then reorders them.
+  // Arrows name their destination by its index in `labGroup`, so those lanes come first. `selectLanes` then reorders
+  // them, and corrects the indexes. Its last argument names the lanes that keep their details, which here are all of
+  // them.
   return selectLanes({ ...labGroup, lanes: [...addedLanes, ...pictureLanes] }, orderedIds, orderedIds)
 }
 
@@ -57,6 +60,7 @@ function repeatsResult({ id, role, measures = [], tracks }: Lane, measureId: str
 function buildTimerLanes(run: Run, variant: number, labGroup: LaneGroup, choice: NodeChoice): Map<string, Lane[]> {
   const { lanes: labLanes, periods: variantPeriods = [] } = labGroup
   const { pictureLanes, measureId, shownUntilMs } = choice
+  // The periods to draw depend on when the result happens, and on which periods lead to it.
   const result = {
     ...resultMarksOf(run, variant, measureId),
     ...involvementOf(run, variant, variantPeriods, measureId),
@@ -70,6 +74,7 @@ function buildTimerLanes(run: Run, variant: number, labGroup: LaneGroup, choice:
     if (checkLane) return checkLane
     const drawnPeriods = chooseShownPeriods(timer, periodsOfNode, result, failedConnections)
     const drawnTimer = { timer, all: periodsOfNode, variantPeriods, ...drawnPeriods }
+    // The set would have the periods to draw in full color. It is empty, so all are pale.
     return timerLaneOf(run, variant, drawnTimer, new Set(), shownUntilMs)
   }
 
@@ -87,6 +92,7 @@ function buildTimerLanes(run: Run, variant: number, labGroup: LaneGroup, choice:
     for (const { timer, periodsByNode } of timers) {
       const periods = periodsByNode.get(node)
       if (!periods) continue
+      // The timer either runs on this node, or runs elsewhere and waits for it.
       const subtitle = periods[0].node === node ? `on ${node}` : `for ${node}`
       timerLanes.push(placeBelow(laneId, buildPaleLane(timer, node, periods), subtitle))
     }
@@ -95,7 +101,10 @@ function buildTimerLanes(run: Run, variant: number, labGroup: LaneGroup, choice:
   return timerLanesByLaneId
 }
 
-/** Returns the timers that have a lane in the picture. They lose their input, so that their lanes get no grip. */
+/**
+ * Returns the timers that have a lane in the picture. They lose their `input`, so that their lanes get no grip, and
+ * `racesWith`, which asks for a row with the awaited request.
+ */
 function listPictureTimers(run: Run, variant: number, pictureLanes: readonly Lane[]): Timer[] {
   const allTimers = run.model.timers?.(run.scenario, variant) ?? []
   return pictureLanes

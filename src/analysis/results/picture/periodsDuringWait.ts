@@ -3,6 +3,9 @@
 // The timer's "usual lane", in the main picture, has only the periods that decide the result. The nested picture draws
 // more. For example, a record waits from 5 s to 125 s for a broker that is offline. The request timeout then has the
 // period of the record and that of the next metadata request, and the kernel has each attempt to connect.
+//
+// A period runs from `armedAt` to `endedAt`. Its `end` says whether it has expired, was reset, was stopped, or is still
+// running.
 
 import type { Range } from '../../../base/core/range.ts'
 import { periodKnownAt, type Timer, type TimerPeriod } from '../../../base/core/timers.ts'
@@ -19,13 +22,15 @@ export function choosePeriodsDuringWait(usual: ShownTimer, wait: DrawnWait): Tim
 
 /** Returns whether a timer runs all the time or on several nodes, like that of a heartbeat or a session. */
 function isAlwaysRunning({ timer, all }: ShownTimer): boolean {
+  // `sends` is the message that an interval sends each time, such as a heartbeat.
   if (timer.isPerNode || timer.sends) return true
   return all.some(({ end }) => end === 'reset')
 }
 
 /**
- * Returns the periods of the usual lane, because such a timer has ticks for its many others. If those periods neither
- * expire nor touch the wait, the first period that does touch it replaces them.
+ * Returns the periods of the usual lane. Such a timer has too many others to draw, and the lane already shows each of
+ * those as a tick. If the usual periods neither expire nor touch the wait, the first period that does touch it replaces
+ * them.
  */
 function chooseAlwaysRunningPeriods(usual: ShownTimer, wait: DrawnWait): TimerPeriod[] {
   const touchesWait = ({ armedAt, endedAt }: TimerPeriod): boolean => armedAt <= wait.to && endedAt >= wait.from
@@ -67,7 +72,10 @@ function chooseAttemptPeriods(usual: ShownTimer, wait: DrawnWait): TimerPeriod[]
   return allInWait.slice(0, 1)
 }
 
-/** Returns whether a period overlaps the wait. For a timer that counts retries, it must also say what it retries. */
+/**
+ * Returns whether a period overlaps the wait. If a setting such as `retries` limits how often the timer runs (`count`),
+ * only the periods with a `purpose`, such as `the record`, are such retries.
+ */
 function belongsToWait(period: TimerPeriod, timer: Timer, wait: DrawnWait): boolean {
   if (timer.count && period.purpose === undefined) return false
   return period.armedAt < wait.to && period.endedAt > wait.from
@@ -77,5 +85,6 @@ function belongsToWait(period: TimerPeriod, timer: Timer, wait: DrawnWait): bool
 function cutAtLimit(period: TimerPeriod, wait: DrawnWait): TimerPeriod {
   const outlastsLimit = wait.isLimited && period.endedAt > wait.to
   if (!outlastsLimit) return period
+  // The result is a copy that is still running at the end of the wait.
   return periodKnownAt(period, wait.to) ?? period
 }

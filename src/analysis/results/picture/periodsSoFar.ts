@@ -12,7 +12,11 @@ import { hasExpired, listDrawnPeriods, type ShownPeriods } from './shownPeriods.
 /** At the instant of a reset, one period ends and the next one begins. */
 const MAX_PERIODS_AT_INSTANT = 2
 
-/** Returns what a lane draws at `now`. `whole` is what it draws for the whole run, and `all` are the timer's periods. */
+/**
+ * Returns what a lane draws at `now`. `whole` is what it draws for the whole run, and `all` are the timer's periods. In
+ * both `whole` and the result, the `periods` have either all expired or none has. So a period that follows expired ones
+ * is `next`. `hidden` has the expiries for which there is no room, and `failure` is a connection that fails at once.
+ */
 export function periodsSoFar(whole: ShownPeriods, all: readonly TimerPeriod[], now: number): ShownPeriods {
   if (now === Infinity || whole.periods.length === 0) return whole
 
@@ -52,7 +56,11 @@ function findRunningPeriod(first: TimerPeriod, all: readonly TimerPeriod[], now:
   return listPeriodsKnownAt(candidates, now).find(({ end }) => end === 'running')
 }
 
-/** Returns the uneventful periods at `now`. A run folds a stretch of those into the `routine` of the period after them. */
+/**
+ * Returns the uneventful periods at `now`. A session that each heartbeat resets would have thousands of periods. So a
+ * run does not list them, but keeps their times in the `routine` of the period after them. This restores the ones at
+ * `now`.
+ */
 function unfoldRoutineAt(period: TimerPeriod, now: number): TimerPeriod[] {
   const { routine, armedAt } = period
   if (!routine || now < routine.from || now >= armedAt) return []

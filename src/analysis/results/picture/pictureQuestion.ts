@@ -7,6 +7,10 @@
 // scenario that does not have it.
 //
 // In this file, `groups` has the lanes of each variant, together with the periods of its timers.
+//
+// A period is one time that a timer runs. A question's `timers` are the ids of the timers that have a lane. The last of
+// them can be `added`, which have a lane only because the user has changed them. `scenario.measure` is the user's own
+// choice of a measure.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
@@ -26,6 +30,7 @@ import { shorterWaitsOf } from './shorterWaits.ts'
 
 /** Returns the question that the run carries, or else that of its preset, or else one that suits its result. */
 export function questionOf(run: Run, groups: readonly LaneGroup[]): PictureQuestion {
+  // `canAsk` says that the run has the question's measure, and that the user has not chosen another.
   if (run.question && canAsk(run, run.question)) return withOnlyKnownTimers(run, run.question)
   return findPresetQuestion(run) ?? chooseQuestion({ ...run, question: undefined }, groups)
 }
@@ -37,10 +42,13 @@ export function questionAfterEdit(
   groups: readonly LaneGroup[],
 ): PictureQuestion {
   const { scenario: lastScenario, question: lastQuestion } = runBeforeEdit
-  // A preset gets its own timers back, and one that started healthy also its measure.
+  // If the preset's question still fits the scenario, or fits it again, it wins as long as that keeps the measure. So
+  // the preset gets its own timers back. A preset that starts healthy has a provisional question, and also gets its
+  // measure back.
   const presetQuestion = findPresetQuestion(run)
   const fitsPreset = presetQuestion?.isProvisional || presetQuestion?.measure === lastQuestion?.measure
-  // A question with moments belongs to a claim in a document, so that of the preset does not replace it.
+  // A link in a document can show a claim, whose question marks events (`moments`). The preset's question does not
+  // replace that.
   if (presetQuestion && fitsPreset && !lastQuestion?.moments) return presetQuestion
 
   const hasUserChosenMeasure = lastScenario.measure !== run.scenario.measure
@@ -117,6 +125,7 @@ export function extraTimerOf(
   const drawnVariants = variants.filter((variant) => variant !== undefined)
   const variantsWithProblem = drawnVariants.filter((variant) => isBad(run.readings[variant][measure]))
 
+  // The candidates are collected in order of importance, and the first one without a lane wins.
   const candidates: (string | undefined)[] = []
   for (const variant of variantsWithProblem) {
     candidates.push(timersBehind(run, groups[variant], variant, measure).find((id) => id !== undefined))

@@ -41,6 +41,7 @@ export function chooseQuestionTimers(run: Run, groups: readonly LaneGroup[], res
   const causeIds = result.causesByVariant.flat()
   const presetIds = sourcePresetOf(run.scenario)?.picture?.timers ?? []
 
+  // A set keeps the first place of each id, so this is a ranking without repeats.
   const rankedIds = new Set([...decidingIds, ...causeIds, ...presetIds, ...expiringIds])
   const knownIds = [...rankedIds].filter((id) => id !== undefined && labIds.includes(id))
   const chosenIds = new Set(knownIds.slice(0, MAX_QUESTION_TIMERS))
@@ -48,6 +49,10 @@ export function chooseQuestionTimers(run: Run, groups: readonly LaneGroup[], res
   return labIds.filter((id) => chosenIds.has(id))
 }
 
+/**
+ * Returns the expired periods of the compared variants. Beside a problem, these are only the ones that lead to it
+ * (`involved`), or that have an outcome.
+ */
 function listRelevantExpiries(run: Run, groups: readonly LaneGroup[], result: ComparedResult): TimerPeriod[] {
   return result.variants.flatMap((variant) => {
     const { periods = [] } = groups[variant]

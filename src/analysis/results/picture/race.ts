@@ -39,6 +39,9 @@ export function findRace(
   return undefined
 }
 
+/**
+ * Returns whether the response takes a good part of the timeout. A period that loses packets (`losses`) does not count.
+ */
 function isSlow({ sentAt, receivedAt = sentAt }: TimerExchange, { armedAt, deadline, losses }: TimerPeriod): boolean {
   if (losses?.length) return false
   return receivedAt - sentAt >= SLOW_SHARE * (deadline - armedAt)
@@ -53,6 +56,7 @@ function buildRace(timer: Timer, period: TimerPeriod, exchange: TimerExchange, n
   const peer = timer.racesWith?.peer ?? period.peer ?? 'the peer'
   const steps = listSteps(exchange, peer, isExact)
     .filter((step) => step.from <= now)
+    // A step that still goes on has no label, because that would reveal its length.
     .map((step) => (step.to > now ? { ...step, to: now, labels: [] } : step))
   const { end, captions } = describeEnd(exchange, period, now, isExact)
   return { from: exchange.sentAt, to: steps.at(-1)?.to ?? exchange.sentAt, steps, end, captions }
@@ -60,6 +64,8 @@ function buildRace(timer: Timer, period: TimerPeriod, exchange: TimerExchange, n
 
 /** Returns the way out, the time at the peer, and the way back. It omits a step that takes no time or never ends. */
 function listSteps(exchange: TimerExchange, peer: string, isExact: boolean): RaceStep[] {
+  // The request is sent and arrives at the peer, which responds. Then the response is received. A time is absent if
+  // that never happens.
   const { request, sentAt, arrivedAt, respondedAt, receivedAt } = exchange
   const steps: RaceStep[] = []
 

@@ -27,6 +27,7 @@ export function findResultBars({ form, marks }: ResultMarks): ResultBars {
   return {
     endAt: barEnds[barEnds.length - 1],
     endsInBar: ({ endedAt }) => hasBarBetween(endedAt, endedAt),
+    // `hasBarBetween` includes both ends. The added 1 ms excludes a period that starts just when a bar ends.
     meetsBar: ({ armedAt, endedAt }) => hasBarBetween(armedAt + 1, endedAt),
   }
 }

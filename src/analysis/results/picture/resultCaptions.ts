@@ -27,12 +27,15 @@ function listCaptions(run: Run, variant: number, measureId: string, result: Resu
   if (!reading) return ['does not apply']
   // An amount is `600 ms`, and its figure is `600 ms margin`.
   const amount = formatMeasureAmount(run, measureId, variant)
+  // The marks are the bars or dots of the lane. A result without any does not occur. Only a wait has causes to name.
   if (result.marks.length === 0) return [formatMeasureFigure(run, measureId, variant) || amount, 'none']
   if (result.form !== 'wait') return [formatMeasureFigure(run, measureId, variant) || amount, amount]
+  // The highlight is the colored words of the headline, such as `waits forever`.
   if (neverEnds(reading)) return [highlightOf(run.scenario, reading, amount), amount]
   if (result.isInstant) return writeInstantCaptions(run, variant, measureId, result.parts)
 
   const failure = reading.fails ? `${failureWords(reading)} after ${amount}` : undefined
+  // Some measures add up several separate waits, which the caption calls gaps.
   const gapCount = joinRanges(result.marks).length
   if (gapCount > 1) return [`${failure ?? amount} in ${gapCount} gaps`, `${amount} total`]
 
@@ -46,6 +49,7 @@ function listCaptions(run: Run, variant: number, measureId: string, result: Resu
 function writeInstantCaptions(run: Run, variant: number, measureId: string, parts: readonly EndedPart[]): string[] {
   const length = formatResultDuration(totalLengthOf(parts), isInMillis(run, measureId))
   const instant = `at ${formatMeasureAmount(run, measureId, variant)}`
+  // `atLeast` says that the run ends before the wait does.
   const isStillWaiting = run.readings[variant][measureId]?.atLeast
   const longForm = isStillWaiting ? `still waits after ${length}` : `${instant}, after a wait of ${length}`
   const shortForm = isStillWaiting ? 'still waits' : instant
@@ -73,7 +77,10 @@ export function writeShorterWaitCaptions(
   return captions
 }
 
-/** Returns a figure with each form of its causes, such as `30 s, until the request timeout expires`. */
+/**
+ * Returns a figure with each form of its causes, such as `30 s, until the request timeout expires`. `details` are ready
+ * words to append. With `hasOtherParts`, the wait is longer than the timeout that ends it, so "until" would mislead.
+ */
 function appendCauses(figure: string, { details, endingTimeout, hasOtherParts }: WaitCauses): string[] {
   const captions = details.map((detail) => figure + detail)
   if (!endingTimeout) return captions

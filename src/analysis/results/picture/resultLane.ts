@@ -1,6 +1,10 @@
 // Builds the lane of a variant's result, which is the first lane of its picture. It has the marks of the result (bars for
 // a wait, dots for a count), a caption with the figure and its main cause, and what the result was before the user's
 // edits. For example, a bar says "10 s, until the request timeout expires", and a dashed outline says "was 30 s".
+//
+// A track is one series of marks in a lane: bars (`span`) or dots. A mark has a color (`tone`), and the event that a
+// click on it selects (`row`). The tracks here have `refers`, because those events belong to other lanes.
+// `finish(Infinity)` returns a track without cutting it off.
 
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
@@ -55,6 +59,7 @@ export function resultLaneOf(
       form,
       dividers: findDividers(result),
       minorCaptions: shorterWaits.map((wait) => wait.captions),
+      // In a large run, one mark can stand for several records.
       hasMarkForEach: marks.length === reading?.value && !reading.isRough,
       fails: reading?.fails === true,
       error: reading?.fails ? findError(run.traces[variant], reading.row) : undefined,
@@ -91,6 +96,7 @@ function markShorterWaits(run: Run, variant: number, measureId: string, result: 
 }
 
 function buildShorterTrack(marks: readonly ShorterWaitMark[], labels: Labels): Track {
+  // `within` puts these bars in a row of their own, below the result.
   const track = new TrackColumns('span', labels, undefined, { refers: true, within: true })
   for (const { from, to, tone, captions, row: event } of marks) track.push(from, to, tone, captions[0], event)
   return track.finish(Infinity)
@@ -139,6 +145,7 @@ function describeBaseline(run: Run, baselineRun: Run, variant: number, measureId
   if (form === 'count') return { bars: [], label: `was ${formatCounted(before)}` }
 
   const amount = formatMeasureAmount(baselineRun, measureId, variant)
+  // The exact values differ, but the label is left out if the user would see no difference.
   const wasAbsent = marks.length === 0
   if (wasAbsent && now?.severity === 'none') return undefined
   if (!wasAbsent && hasSameOutcome && amount === formatMeasureAmount(run, measureId, variant)) return undefined

@@ -49,9 +49,13 @@ export function resultMarksOf(run: Run, variant: number, measureId: string): Res
 
   const parts = measuredPartsOf(run, variant, measureId)
   const isHarmless = !isProblem(measure, reading)
+  // A lab can divide a wait into parts by what ends them. Without those, only the length and one event are known.
   if (parts.length === 0) return { form, isHarmless, marks: [markUndividedTime(trace, measure, reading)], parts }
 
+  // `deadline` is the key of the limit at which the wait fails, if it does.
   const isLimited = measuredWaitOf(run, variant, measureId)?.deadline !== undefined
+  // For example, a client waits from 5 s and reconnects at 19 s. If the value is 19 s, it includes 5 s from before the
+  // wait.
   const isInstant = countedBeforeOf(run, variant, measureId, parts) > 0
   const marks = parts.map((part) => markPart(part, isLimited))
   return { form, isHarmless, isLimited, isInstant, parts, marks }
@@ -64,8 +68,10 @@ function chooseForm({ unit, better }: Measure): ResultMarks['form'] {
 
 /** Returns a dot for each counted event. A count without events has one dot at the end of the run. */
 function markCountedEvents(trace: Trace, reading: Reading, tone: Tone): ResultMark[] {
+  // `rows` has the counted events, and `row` is the one event that shows the result. Both are positions in the trace.
   const countedEvents = reading.rows?.length ? reading.rows : [reading.row]
-  // The reading's own event can be one that only reveals the result, such as a truncation. Nothing counts before that.
+  // The reading's own event can be one that only reveals the result. For example, records are written early, and a
+  // later truncation loses them. No dot may come before that event, so each takes the later of the two.
   const revealingEvent = countedEvents.includes(reading.row) ? NO_EVENT : reading.row
   const marks = countedEvents.map((countedEvent): ResultMark => {
     const event = Math.max(countedEvent, revealingEvent)
@@ -77,6 +83,7 @@ function markCountedEvents(trace: Trace, reading: Reading, tone: Tone): ResultMa
 
 /** Returns the bar of a part. It has the color of the timer that ends the part, or of the limit that ends the wait. */
 function markPart(part: EndedPart, isWaitLimited: boolean): ResultMark {
+  // The owner is `kernel` or `setting`, which are also colors. A part that no timer ends is `pending`.
   const ownTone = ownerOfPart(part) ?? 'pending'
   return { from: part.from, to: part.to, row: part.row, tone: isWaitLimited ? 'setting' : ownTone }
 }
@@ -89,6 +96,7 @@ function markUndividedTime(trace: Trace, measure: Measure, reading: Reading): Re
   return { from, to: from + lengthMs, row, tone: hasTimerColor ? tone : 'pending' }
 }
 
+/** Returns when the measured time ends. The reading's event is at that end, or with `startsAtEvent` at its start. */
 function findEndTime(trace: Trace, measure: Measure, reading: Reading): number {
   // `atLeast` means that the run ends before the measured time does.
   if (reading.row < 0 || reading.atLeast) return trace.until

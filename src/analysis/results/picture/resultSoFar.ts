@@ -2,6 +2,9 @@
 //
 // A wait that goes on says "12 s so far", and its present part has the color of the timer that it waits for. Once it is
 // over, it has its usual label. A count says "3 so far" until the run ends. All times are in ms.
+//
+// A track is one series of bars or dots, which are called marks. It is stored as columns: `from`, `to`, `tone` and
+// `label` each have one entry for each mark. An entry of `label` is an index in the lane's `labels`.
 
 import { toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
@@ -28,6 +31,8 @@ export function resultSoFar(wholeLane: Lane, result: ResultMarks, moment: Moment
   if (at === Infinity) return wholeLane
   if (!wholeLane.result || !run.readings[variant][measureId]) return wholeLane
 
+  // A mark must not link to an event that is still to come. `tellsOutcomes` says that the labels could reveal how a bar
+  // ends.
   const knownRow = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
   const cutLane = cutLaneAt(wholeLane, { at, knownRow, tellsOutcomes: true })
   const [mainTrack, minorTrack] = cutLane.tracks
@@ -42,7 +47,8 @@ export function resultSoFar(wholeLane: Lane, result: ResultMarks, moment: Moment
     const isCaptionOfResult = label.name !== '' && mainTrack.label.includes(index)
     return isCaptionOfResult ? toLabel(caption) : label
   })
-  // `cutLaneAt` takes the color from a part that goes on, and this puts it back.
+  // `cutLaneAt` removes the color of a part that still goes on. Here, the color says which timer runs, so it is
+  // restored.
   const tone = wholeMainTrack.tone.slice(0, mainTrack.tone.length)
   return {
     ...cutLane,
@@ -54,6 +60,7 @@ export function resultSoFar(wholeLane: Lane, result: ResultMarks, moment: Moment
       dividers: wholeLane.result.dividers?.filter((dividerAt) => dividerAt < at) ?? [],
       fails: hasEnded && wholeLane.result.fails,
       error: hasEnded ? wholeLane.result.error : undefined,
+      // The result from before the user's edits is shown only next to the final one.
       was: undefined,
     },
   }

@@ -58,6 +58,7 @@ function selectVisibleLanes(
   { measures, allLanes, revealed, opened }: LaneChoice,
 ): LaneGroup {
   const revealedIds = revealed.filter((entry) => entry.variant === variant).flatMap((entry) => entry.lanes)
+  // These lanes are visible even if they are details, and `selectLanes` also keeps their detail tracks.
   const detailedIds = allLanes ? listIds(group.lanes) : revealedIds
   const resultLanes = group.lanes.filter((lane) => drawsAnyMeasure(lane, measures))
   const visibleLanes = group.lanes.filter(({ id }) => mainIds.has(id) || detailedIds.includes(id))
@@ -83,6 +84,7 @@ function withEqualScales(groups: readonly LaneGroup[]): readonly LaneGroup[] {
   return groups.map((group) => ({ ...group, lanes: group.lanes.map(scaleLane) }))
 }
 
+/** Returns the group with the inner lanes of the expanded lane right below it. */
 function withInnerLanes(group: LaneGroup, expanded: ExpandedLane): LaneGroup {
   const lanes: Lane[] = []
   for (const lane of group.lanes) {
@@ -104,6 +106,7 @@ export function withRevealed(
   }
   if (isEventVisibleWith(choice.revealed)) return choice.revealed
 
+  // First try to open only the variant. If that does not show the event, its detail lanes are needed too.
   const isInMainLane = isEventVisibleWith([...choice.revealed, { variant, lanes: [] }])
   const neededLaneIds = isInMainLane ? [] : findLanesWithEvent(groups[variant], event)
   const isVariantOpen = listOpenVariants(choice).includes(variant)
@@ -114,6 +117,8 @@ export function withRevealed(
 /** Returns the id of the first lane that draws an event, and for an arrow also that of its destination. May be empty. */
 function findLanesWithEvent({ lanes }: LaneGroup, event: EventIndex): readonly string[] {
   for (const lane of lanes) {
+    // A track is one series of marks. `row` has the event of each mark, and `arrival` the event at the head of each
+    // arrow.
     const track = lane.tracks.find(({ row, arrival }) => row.includes(event) || arrival?.includes(event))
     if (!track) continue
     const destinationIndex = track.other
@@ -136,6 +141,7 @@ export function drawnVariants(
 
 /** Returns a lane that needs only one row. It keeps its dots, and the track that has the longest span. */
 export function asOneRow(lane: Lane): Lane {
+  // A track with `within` would need a second row.
   const mainTracks = lane.tracks.filter(({ detail, within }) => !detail && !within)
   const longestSpanMs = Math.max(...mainTracks.map(measureLongestSpan))
   const keptTrack = mainTracks.find((track) => measureLongestSpan(track) === longestSpanMs)

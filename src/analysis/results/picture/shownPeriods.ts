@@ -8,6 +8,12 @@
 //
 // A result is a wait, a count, or a margin, which is the time that a timer has left. A "bar" is the time of a wait, and
 // for the other results the whole run. An "interval" is a timer whose expiry is no failure, such as a backoff.
+//
+// A period runs from `armedAt` to `endedAt`, on a `node` that can wait for a `peer`. Its `end` says whether it has
+// expired at its `deadline`, was reset, was stopped, or is still running. A part is a stretch of the measured wait, and
+// a mark is what the result's lane draws for a part or a counted event. For example, a wait of 31 s can have a part of
+// 30 s and one of 1 s, each with a mark. The period of the request timeout ends the first, and the two marks form one
+// bar.
 
 import { upperBound } from '../../../base/core/binarySearch.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
@@ -97,13 +103,18 @@ export function chooseShownPeriods(
   const lastExpiry = drawn.at(-1)
   if (!lastExpiry) {
     if (awaitedPeriod) return { periods: [awaitedPeriod] }
+    // A failed connection can explain why a timeout hardly runs, but says nothing about an interval.
     return chooseWithoutExpiry(all, result, timer.isInterval ? [] : failedConnections)
   }
   if (awaitedPeriod || timer.isInterval) return { periods: drawn, next: awaitedPeriod, hidden }
   return { periods: drawn, next: findNextAttempt(lastExpiry, all, result), hidden }
 }
 
-/** Returns the expiries during a result. The most important ones get their place first, and the others fill the gaps. */
+/**
+ * Returns the expiries during a result: those that are `drawn`, and those that are `hidden` for lack of room. They get
+ * their places in three rounds: the ones that end a part of the wait, the ones that are related to the result, and the
+ * others.
+ */
 function chooseExpiries(
   timer: Timer,
   all: readonly TimerPeriod[],
@@ -115,15 +126,19 @@ function chooseExpiries(
   const expiries = all.filter((period) => hasExpired(period) && period.endedAt <= decidedAt)
 
   const decidingPeriods = expiries.filter((period) => deciding.has(period)).sort(byEndTime)
+  // The awaited period has not expired. It is added only to keep its place free, and is removed again from `drawn`.
   if (awaitedPeriod) decidingPeriods.push(awaitedPeriod)
 
+  // An expiry is related if it comes at the end of a mark, or if it is a timeout that leads to the result and ends in
+  // its bar. The mark of a margin ends at the deadline of its timer.
   const markEnds = new Set(marks.map((mark) => mark.to))
   const relatedExpiries = expiries.filter((period) => {
     const endsWithMark = markEnds.has(form === 'margin' ? period.deadline : period.endedAt)
     return endsWithMark || (!timer.isInterval && involved.has(period) && endsInBar(period))
   })
 
-  // A consumer that is cut off has timeouts too, but the wait is for the one that takes over.
+  // For a wait, the other expiries must be on a node that has a deciding or related one, if any node has. For example,
+  // a consumer that is cut off has timeouts too, but the wait is for the one that takes over.
   const relatedNodes = new Set([...decidingPeriods, ...relatedExpiries].map(({ node }) => node))
   const acceptsAnyNode = form !== 'wait' || relatedNodes.size === 0
   const fitsResult = (period: TimerPeriod): boolean =>
@@ -150,6 +165,8 @@ function findNextAttempt(expiry: TimerPeriod, all: readonly TimerPeriod[], resul
     if (!lastAttempt) return undefined
     return { ...lastAttempt, endedAt: waitEndAt, end: 'running', endRow: NO_EVENT, stoppedBy: undefined }
   }
+  // Otherwise the next attempt is drawn only after a deciding expiry, and only if it visibly takes time within the
+  // wait.
   if (!result.deciding.has(expiry)) return undefined
   return laterAttempts.find((period) => {
     const stopsForKnownReason = period.end === 'stopped' && period.stoppedBy !== undefined
@@ -175,7 +192,8 @@ function chooseWithoutExpiry(
   if (usesVisibleTime(closest) || lossyAttempts.length > 0)
     return { periods: addNonOverlapping([closest], lossyAttempts) }
 
-  // The timer hardly runs. If a connection fails at once, the lane shows that as the reason.
+  // The timer hardly runs. If a connection fails at once, the lane shows that as the reason. It then draws this timer's
+  // last period on that connection up to the failure, provided that this one hardly runs either.
   const failure =
     duringResult.find(hasFailedConnection) ??
     failedConnections.find((period) => period.node === closest.node && meetsBar(period))
@@ -184,12 +202,16 @@ function chooseWithoutExpiry(
     ({ node, peer, endedAt }) => node === failure.node && peer === failure.peer && endedAt <= failure.endedAt,
   )
   if (!periodAtFailure || usesVisibleTime(periodAtFailure)) return { periods: [closest] }
-  // After many refusals, a setup timeout has grown far beyond the value of its slider.
+  // `nominal` is a period's limit before jitter. After many refusals, a setup timeout has grown far beyond the value of
+  // its slider. Such a period would confuse, so the lane then keeps the closest one.
   const hasSameLimit = periodAtFailure.nominal === closest.nominal
   return hasSameLimit ? { periods: [periodAtFailure], failure } : { periods: [closest] }
 }
 
-/** Returns the periods that have the most to do with the result. The list is never empty. */
+/**
+ * Returns the periods that have the most to do with the result, which is the first of the lists below that has any.
+ * `duringResult` has the periods that overlap its bar. With `isHarmless`, the result is no problem.
+ */
 function listCandidates(
   all: readonly TimerPeriod[],
   duringResult: readonly TimerPeriod[],

@@ -41,6 +41,7 @@ export function strongPeriodsOf(
     const periods = listDrawnPeriods(shownTimer)
     // A lane that shows a failed connection is always strong.
     if (shownTimer.failure) return periods
+    // A cause in another variant counts too, because the same timer then explains why the variants differ.
     const causesOfTimer = causesInAnyVariant.filter((cause) => cause.timer === shownTimer.timer.id)
     const causingNodes = new Set(causesOfTimer.map((cause) => cause.node))
     const evidence = { result, bars, hasProblemCause, nearestToExpiry, causingNodes }
@@ -59,8 +60,10 @@ function isStrong(period: TimerPeriod, evidence: Evidence): boolean {
   return hasExpired(period) ? isStrongExpiry(period, evidence) : isStrongWithoutExpiry(period, evidence)
 }
 
+/** Returns whether an expiry that ends no part of the wait is strong all the same. */
 function isStrongExpiry(period: TimerPeriod, { result, bars, hasProblemCause, causingNodes }: Evidence): boolean {
-  // Only the first events of a count are traced to their causes. If a timer causes one, all its expiries are strong.
+  // A count or a margin has a bar without an end. Only the first events of a count are traced to their causes, so if
+  // this timer causes one, all its expiries are strong. They are also strong if no timer causes a problem.
   const isWait = bars.endAt !== Infinity
   if (!isWait) return causingNodes.size > 0 || !hasProblemCause
 
@@ -69,8 +72,10 @@ function isStrongExpiry(period: TimerPeriod, { result, bars, hasProblemCause, ca
   const endsDuringWait = bars.endsInBar(period)
   // An attempt that still loses packets after the wait has held up nothing.
   const losesPacketsAfterWait = !endsDuringWait && Boolean(period.losses?.length)
+  // If the wait is no problem, there is no cause to set apart from the other expiries.
   if (result.isHarmless && !losesPacketsAfterWait) return true
 
+  // Otherwise the expiry must be on a node where this timer is a cause, and end during the wait or lead to it.
   if (!causingNodes.has(period.node)) return false
   return endsDuringWait || result.involved.has(period)
 }
@@ -82,6 +87,8 @@ function isStrongWithoutExpiry(period: TimerPeriod, evidence: Evidence): boolean
   // The timer causes the result elsewhere, so this period shows the difference.
   if (causingNodes.size > 0) return true
 
+  // Only the period that comes closest to its limit is left. Next to a real cause, it must also visibly run during the
+  // result.
   if (period !== nearestToExpiry) return false
   if (!hasProblemCause) return true
   return takesVisibleTime && bars.meetsBar(period)

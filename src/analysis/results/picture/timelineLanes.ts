@@ -62,6 +62,7 @@ function chooseLanes(run: Run, labGroups: readonly LaneGroup[], choice: Timeline
   const { allTimers, nested, hasResult, eachNode, extraTimers, was, shownUntil } = choice
   // The question names the measure and the timers that the picture is about.
   const question = questionOf(run, labGroups)
+  // By default, no detail lane is visible, none is revealed for a selected event, and no lane is expanded.
   const laneChoice = { measures: [question.measure], allLanes: false, revealed: [], opened: undefined, ...choice }
   if (isStepBased(run.scenario)) return shownLanes(labGroups, laneChoice)
 
@@ -120,13 +121,17 @@ function cutAtShownTimes(run: Run, { groups, faults }: TimelineLanes, choice: Ti
 
   function cutLane(lane: Lane, variant: number): Lane {
     const at = cutTimes[variant]
+    // `pictureOf` has already cut the lanes of the result and of the timers.
     const isAlreadyCut = lane.result !== undefined || lane.timer !== undefined
     if (at === Infinity || isAlreadyCut) return lane
     if (choice.showsAllFaults && lane.id === emptyFaultLane.id) return lane
 
+    // `step` is set only in a lab that counts steps. `knownRow` keeps a mark from linking to an event that is still to
+    // come.
     const { step } = groups[variant]
     const knownRow = (event: EventIndex): EventIndex => keepEventIfKnownAt(run.traces[variant], event, at)
-    // In the lane of a node, a label such as `request, no response` would reveal how its span ends.
+    // In the lane of a node, which is a lane without a `kind`, a label such as `request, no response` would reveal how
+    // its span ends. `tellsOutcomes` warns `cutLaneAt` of that.
     const tellsOutcomes = !lane.kind && !step
     return cutLaneAt(lane, { at, step, knownRow, tellsOutcomes })
   }

@@ -34,6 +34,7 @@ export function timerLaneOf(
   const context = { run, variant, at: shownUntilMs }
   const periods = listDrawnPeriods(soFar)
   const labeledPeriods = periods.length > MAX_LABELED_PERIODS ? [] : periods
+  // Each label is a list of forms from long to short, of which the picture draws one that fits.
   const periodLabels = labeledPeriods.map((period) => timerCaptionsOf({ timer, all, periods: [period] }, context))
   const labels = new Labels()
   const track = buildTrack(timer, periods, periodLabels, labels, context)
@@ -79,10 +80,13 @@ function buildTrack(
   let previousEndAt = -Infinity
   for (const [index, period] of periods.entries()) {
     const { armedAt, endedAt, deadline, endRow: endEvent, armedRow: armedEvent } = period
+    // Periods can overlap, but the lane has one row. So a bar starts only where the previous one ends.
     const from = Math.max(armedAt, previousEndAt)
     // Only the last period shows its time left, which would otherwise lie under the next one.
     const to = period === periods.at(-1) ? Math.max(endedAt, deadline) : endedAt
     const label = periodLabels[index]?.[0] ?? ''
+    // A click selects the event that ends the period, or else the one that starts it. The timer's `owner` gives the bar
+    // its color.
     const eventToSelect = endEvent < 0 ? armedEvent : endEvent
     track.push(from, to, timer.owner, label, keepEventIfKnownAt(run.traces[variant], eventToSelect, at))
     previousEndAt = endedAt
@@ -92,7 +96,9 @@ function buildTrack(
 
 /** Returns the periods whose request may be drawn in a row below the timer, which is called a race. */
 function choosePeriodsForRace({ timer, periods, next }: ShownTimer): readonly TimerPeriod[] {
-  // The words of a late response would stand below the next attempt, although that one succeeds.
+  // `next` is the attempt after the expired periods. If that one succeeds, its request is drawn. Otherwise, the words
+  // about an earlier response that came too late would stand below it. A timer that responses reset (`racesWith`) keeps
+  // its own periods.
   if (next?.end === 'stopped' && !timer.racesWith) return [next]
   return periods
 }
@@ -104,6 +110,7 @@ function listResets(timer: Timer, drawn: readonly TimerPeriod[], all: readonly T
   if (!startsRepeatedly) return []
 
   const isOnFirstNode = ({ node, peer }: TimerPeriod): boolean => node === drawn[0].node && peer === drawn[0].peer
+  // The ticks stop where the lane goes on with a period of another node.
   const otherNodeStartAt = drawn.find((period) => !isOnFirstNode(period))?.armedAt ?? Infinity
   const resets: TimerMarks['resets'][number][] = []
   for (const period of all) {

@@ -21,7 +21,8 @@ type TimerSetting = {
 export function findTimerSetting(scenario: Scenario, variant: number, timer: Timer): TimerSetting {
   // An input is anything that the user can edit: a setting of Kafka, a sysctl, or a part of the world.
   const inputId = timer.input
-  // Without an input, or in a variant that lacks the timer, there is no value to read.
+  // Without an input, or in a variant that lacks the timer (`absence`), there is no value to read. The timer can still
+  // be known by another key, and `keyFor` gives that the name of the variant's client.
   if (inputId === undefined || timer.absence) {
     const name = inputId ?? timer.otherKeys?.[0]
     if (!name) return { key: undefined }
@@ -33,6 +34,7 @@ export function findTimerSetting(scenario: Scenario, variant: number, timer: Tim
   const keyInVariant = input?.keyIn?.(scenario, variant) ?? inputId
   const key = documentedKeyOf(withoutPrefix(keyInVariant))
 
+  // The length is not the value for a timer of the kernel, or for one with a `formula` such as `1.5 × 2 s`.
   const isLengthTheValue = timer.owner === 'setting' && !timer.formula
   if (!input || !isLengthTheValue) return { key }
   // Kafka can use a larger value than the one that is set.

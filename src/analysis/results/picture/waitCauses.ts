@@ -4,6 +4,8 @@
 // A wait is divided into parts, each of which a timer or something else ends. A share adds up the parts that end in the
 // same way: two kernel timeouts of 127 s are one share with a `total` of 254 s and a `count` of 2. A caption has room for
 // the largest one or two shares, and for the timeout that ends the wait.
+//
+// `isTimed` says that a timer ends a part or a share. A timer is either a timeout or an interval, such as a backoff.
 
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { sum } from '../../../base/core/sum.ts'
@@ -53,7 +55,8 @@ export function describeWaitCauses(
   parts: readonly EndedPart[],
 ): WaitCauses {
   const context = waitContextOf(run, variant)
-  // A limit on the whole wait ends it, whatever its parts are.
+  // `deadline` is the key of a limit at which the whole wait fails, such as delivery.timeout.ms. Its parts then do not
+  // matter.
   const limitKey = measuredWaitOf(run, variant, measureId)?.deadline
   if (limitKey !== undefined) return { details: [], endingTimeout: findOnlyTimerWithKey(context.timers, limitKey) }
 
@@ -63,8 +66,10 @@ export function describeWaitCauses(
   const [largest] = shares
   const isFilledByTimer = isTimed(largest) && hasDominantShare(wait)
   if (wait.lengthMs < MIN_NOTABLE_MS && !isFilledByTimer) return { details: [] }
+  // One share stands for the whole wait only if both show the same time after rounding.
   if (hasDominantShare(wait) && addsUpToWait([largest], wait)) return describeOnlyShare(largest, context)
 
+  // `atLeast` says that the run ends before the wait does, so no timeout has ended it.
   const isStillWaiting = run.readings[variant][measureId]?.atLeast
   const endingTimeout = isStillWaiting ? undefined : findEndingTimeout(parts, context.timers)
   return describeSeveralShares(wait, endingTimeout)
@@ -119,11 +124,13 @@ function describeSeveralShares(wait: CaptionedWait, endingTimeout: Timer | undef
   if (!endingTimeout) return { details: [...pairForms, `, including ${describeShare(largest, wait)}`] }
 
   const isOfEndingTimeout = (share: Share<EndedPart>): boolean => isTimed(share) && share.timerId === endingTimeout.id
+  // The timeout that ends the wait also takes the largest share, in one expiry or in several.
   if (isOfEndingTimeout(largest)) {
     if (largest.count === 1) return { details: pairForms, endingTimeout, hasOtherParts: true }
     return { details: [...pairForms, `, including ${formatCount(largest.count, termOf(endingTimeout))}`] }
   }
 
+  // Something else takes the largest share. The form with two shares is used only if one of them is the ending timeout.
   const sequenceForm = `: ${describeShare(largest, wait)}, then ${termWithArticle(endingTimeout)}`
   const details = largestTwo.some(isOfEndingTimeout) ? [...pairForms, sequenceForm] : [sequenceForm]
   return { details, endingTimeout, hasOtherParts: true }

@@ -38,18 +38,22 @@ export function waitEndingOf(
   const reading = run.readings[variant][measureId]
   const { form, parts } = resultMarksOf(run, variant, measureId)
   const isSingleWait = form === 'wait' && joinRanges(parts).length === 1
+  // `atLeast` says that the run ends before the wait does.
   const endsWithSuccess = !reading?.fails && !reading?.atLeast
   if (!isSingleWait || !isBad(reading) || !endsWithSuccess) return undefined
 
   const timers = run.model.timers?.(run.scenario, variant) ?? []
   const part = endingPartOf(parts, timers)
   if (!part) return undefined
+  // A timer ends the wait.
   if (isTimed(part)) {
     const periodsOfTimer = periods.filter((period) => period.timer === part.timerId)
     return { parts, part, timer: timerOfPart(timers, part), period: findPeriodThatEnds(part, periodsOfTimer) }
   }
 
-  // A repair ends the wait. A running timeout that leads to the result comes first, and then the one that the lab names.
+  // A repair ends the wait, so we look for the timeout of Kafka that was running then, and would have expired first.
+  // One that leads to the result (`involved`) is preferred. Otherwise it must be the one that the lab names for this
+  // part of the wait.
   const repairAt = part.to
   const timeouts = timers.filter(({ isInterval, owner }) => !isInterval && owner === 'setting')
   const runningPeriods = periods

@@ -49,6 +49,7 @@ type NodePlace = { readonly path: readonly string[]; readonly depth: number; rea
 type Walk = {
   readonly text: string
   readonly lineCounter: LineCounter
+  /** Tells the user about a line. The kind `unread` says that settings may be missing from the report. */
   readonly note: AddNote
   /** All documents of the file share this budget. It is negative once it is exceeded. */
   nodesLeft: number
@@ -67,8 +68,12 @@ const ASSIGNMENT = /^([\w.-]+)=(.*)$/s
 /** Captures the spaces before the first text in the lines below `name: |`. */
 const BLOCK_INDENT = /\n( {1,40})\S/
 
-/** Returns the leaves of each document of a file. All values stay text, so that large numbers keep their digits. */
+/**
+ * Returns the leaves of each document of a file. With the `failsafe` schema, all values stay text, so that large
+ * numbers keep their digits.
+ */
 export function parseLeaves(writtenText: string, note: AddNote): Leaf[][] {
+  // Placeholders such as Maven's `@name@` and Helm's `{{ … }}` are not valid YAML, so they are replaced first.
   const textWithoutTokens = replaceBuildTokens(writtenText)
   const text = removeTemplateActions(textWithoutTokens, note)
   const isTemplate = text !== textWithoutTokens
@@ -125,10 +130,12 @@ function visitMap(walk: Walk, map: YAMLMap, place: NodePlace): void {
     const items = isSeq(node) ? node.items.map((item) => resolveAlias(walk, item)) : [node]
     if (!spendNodes(walk, items.length + 1)) return
 
+    // `<<: *common` copies the entries of another map into this one, so they get the path of this map.
     if (name === '<<') {
       for (const item of items) visitNode(walk, item, { ...place, isMerged: true })
       continue
     }
+    // A list such as `[a, b]` is one value, `a,b`. A list with items such as `A=1` has a leaf for each variable.
     const isPlainList = isSeq(node) && items.every((item) => isScalar(item) && !ASSIGNMENT.test(scalarText(item)))
     const isLeaf = !node || isScalar(node) || isPlainList
     if (!isLeaf) {
@@ -208,6 +215,7 @@ function resolveAlias(walk: Walk, node: unknown): unknown {
 
 /** Returns the form of an entry of a map, such as `  "%k": %v,` in JSON. */
 function buildTemplate(walk: Walk, map: YAMLMap, key: unknown, value: unknown): string {
+  // In `{ a: 1 }`, the text before the key is no indentation.
   const isInLineOfBracket = map.flow && locate(walk, key).line === locate(walk, map).line
   const indent = isInLineOfBracket ? '' : indentOf(walk, key)
   const isLastEntry = key === map.items.at(-1)?.key

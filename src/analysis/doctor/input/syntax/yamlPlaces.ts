@@ -3,6 +3,9 @@
 // Settings with the same scope are checked together. Usually, a scope is the number of the document and the path of a
 // map. For example, the settings in `broker: { config: { … } }` of the first document have the scope `0 broker`. Spring
 // Boot and Quarkus find a property by its full name instead, so their properties share one scope, wherever they are.
+//
+// A component is a producer, a consumer, an admin client, a broker or a topic. A `deployment` is what the container,
+// resource or chart around a setting tells about it, such as the component that it `runs`.
 
 import { type Document, type DocumentPart, fullName } from '../deployment/document.ts'
 import { findComponentInName } from '../keys.ts'
@@ -10,7 +13,10 @@ import type { Deployment, Pair } from '../pair.ts'
 import { isProfileKey, isSpringKey } from '../spring.ts'
 import type { Leaf } from './yamlLeaves.ts'
 
-/** A `component` is what the file names. A `hint` is only preferred if the keys fit several components. */
+/**
+ * Where a setting belongs. `inherits` is another scope, whose settings apply unless this one overrides them.
+ * `component` is set if the file names it, while a `hint` is only preferred if the keys fit several components.
+ */
 export type SettingPlace = Pick<Pair, 'scope' | 'inherits' | 'hint' | 'component' | 'deployment'>
 
 /** What a whole document says about the places of its settings. */
@@ -48,6 +54,7 @@ const SIGN_OF_QUARKUS = /^(%[\w,-]+\.)?(quarkus|mp\.messaging)\./
 
 export function findDocumentTraits(document: Document, index: number): DocumentTraits {
   const fullNames = document.leaves.map(fullName)
+  // A document for a profile of Spring, such as `prod`, overrides the common properties, so it gets its own scope.
   const isSpringProfile = fullNames.some(isProfileKey)
   return {
     index,
@@ -70,9 +77,11 @@ export function findPlaceOfMap(
   // If we know what a part runs, all of its maps are for that program.
   if (part && (deployment?.runs || deployment?.framework)) return { scope: `${index} ${part.path.join()}`, deployment }
 
+  // The owner is the map that the settings are about. For `broker.config`, that is `broker`.
   const ownerPath = WRAPPER_MAP.test(path.at(-1) ?? '') ? path.slice(0, -1) : path
   const ownerName = ownerPath.at(-1) ?? ''
   const parentScope = `${index} ${ownerPath.slice(0, -1).join()}`
+  // `orders.producer` and `orders.consumer` are both in the scope of `orders`, and differ in their component.
   if (COMPONENT_MAP.test(ownerName))
     return { scope: parentScope, component: findComponentInName(ownerName), deployment }
 
@@ -86,6 +95,7 @@ export function findPlaceOfMap(
   }
 }
 
+/** Returns the component that the path or the resource mentions, or else `broker` if they seem to deploy Kafka itself. */
 function guessComponent(
   path: readonly string[],
   resourceKind: string,
@@ -103,7 +113,8 @@ export function findFrameworkProperty(
   placeOfMap: SettingPlace,
   traits: DocumentTraits,
 ): FrameworkProperty | undefined {
-  // The variables of a container are for that container alone.
+  // The variables of a container are for that container alone, so they do not join the scope of the application. A
+  // `missingFile` is a file with more variables of a container, which was not read.
   const isInContainer = placeOfMap.deployment?.runs || placeOfMap.deployment?.missingFile
   const place = isInContainer ? placeOfMap : traits.applicationPlace
   const name = fullName(leaf)

@@ -59,9 +59,11 @@ function mayHideSettings(lines: readonly string[], index: number): boolean {
   const line = lines[index].slice(0, MAX_ACTION_LINE_LENGTH)
   if (!line.includes('{{') || SILENT_LINE.test(line)) return false
   const startsWithAction = line.trimStart().startsWith('{{')
+  // The line has its own name, as in `config: {{ toYaml .Values.config }}`, so that name decides.
   if (!startsWithAction) return SETTINGS_PARENT.test(line) && INSERTED_MAP.test(line)
 
-  // With `{{ … | nindent 4 }}`, the printed text has 4 spaces, wherever the action is.
+  // The action is alone in its line, so its text belongs to the nearest name above it that is indented less. With `{{ …
+  // | nindent 4 }}`, the printed text has 4 spaces, wherever the action is.
   const statedIndent = /indent (\d+)/.exec(line)?.[1]
   const indent = statedIndent === undefined ? measureIndent(line) : Number(statedIndent)
   const linesAbove = lines.slice(Math.max(0, index - MAX_LINES_TO_PARENT), index)
@@ -96,6 +98,7 @@ export function noteFirstError(
   const documentText = text.slice(document.range?.[0], document.range?.[2])
   if (isTemplate && !KAFKA_NAME.test(documentText)) return
 
+  // An error at the end of the file is reported at the last line that has text.
   const lastCharacterOffset = text.trimEnd().length - 1
   const offset = Math.max(0, Math.min(mistakeOffset, lastCharacterOffset))
   note(lineCounter.linePos(offset).line, INVALID_NOTE, 'unread')
