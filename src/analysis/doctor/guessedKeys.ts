@@ -3,6 +3,9 @@
 // A file can have `app.lingerMs: 500`, which an application or a Helm chart reads and then passes on to Kafka. The
 // application may fail without that key, and would ignore a new one. So a fix may only change the values of existing keys.
 // A change without a value is one that removes its key.
+//
+// A `Configuration` is what the checks know about one client, broker or topic. Its `given` has the values by key: those
+// of the file, and the defaults of its framework that the file does not override.
 
 import { definitionOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { Configuration, SettingChange } from './check.ts'
@@ -18,11 +21,13 @@ export function keepNeededKeys(config: Configuration, changes: readonly SettingC
   return changes.map((change) => keepKey(config, change))
 }
 
+/** Returns the change, with a removal replaced by the default value if the application may read that key. */
 function keepKey(config: Configuration, change: SettingChange): SettingChange {
   const { key } = change
-  // Applications often read Spring's properties themselves too.
+  // Spring's properties are known to reach Kafka, but the application's own code often reads them too.
   const mayBeReadByApplication = config.isGuessed || config.framework?.startsWith('spring')
   if (!mayBeReadByApplication || !isSetByFile(config, key)) return change
+  // Writing the default has the same effect on Kafka as removing the key. Without a default, the removal stays.
   const value = change.value ?? findDefault(config, key)
   if (!value) return change
   return config.isGuessed ? asNumber({ key, value }, config.given[key]) : { key, value }

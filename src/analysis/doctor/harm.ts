@@ -4,6 +4,10 @@
 // fix is not offered if it touches security or an identity, works against the file's framework, makes writes less durable,
 // or needs more brokers than the cluster is known to have. Each `find…Harm` function returns its reason as a sentence for
 // the user, or undefined if it sees no harm. A change without a value is one that removes its key.
+//
+// `config` is one client, broker or topic before the fix, and `fixed` is the same after it. Their `given` has the
+// values by key. `verdictOf` applies Kafka's own validation, and each rejection in its result names the keys that are
+// `involved`.
 
 import { numberIn, valueIn, verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration, SettingChange } from './check.ts'
@@ -71,6 +75,7 @@ export function findHarmOfFix(
 /** Returns whether a setting is about security, an identity or an address. Only the author may change it. */
 export const isProtected = (key: string): boolean => SECURITY_KEY.test(key) || IDENTITY_KEY.test(key)
 
+/** Objects to a change that the file's framework would drop, or that would replace a value that it needs. */
 function findFrameworkHarm(config: Configuration, { key, value }: SettingChange): string | undefined {
   if (value === undefined) return findRemovalHarm(config, key)
   const { framework = 'none', component } = config
@@ -83,6 +88,7 @@ function findFrameworkHarm(config: Configuration, { key, value }: SettingChange)
   return overridesFramework(config, key, value) ? `${name} relies on its own value of ${key}.` : undefined
 }
 
+/** Objects to the removal of a key if the framework, and not Kafka, would then choose its value. */
 function findRemovalHarm(config: Configuration, key: string): string | undefined {
   const frameworkThatSetsIt = sourceOf(config, key)
   if (frameworkThatSetsIt) return `${frameworkThatSetsIt} sets ${key}, so it cannot be removed.`
@@ -102,6 +108,7 @@ function overridesFramework(config: Configuration, key: string, value: string): 
   return isSetByWorker || (key === 'enable.auto.commit' && value !== 'false')
 }
 
+/** Objects to a fix that moves a setting down in `VALUES_BY_DURABILITY`, such as from acks=all to acks=1. */
 function findDurabilityHarm(
   config: Configuration,
   changes: readonly SettingChange[],
@@ -115,6 +122,8 @@ function findDurabilityHarm(
   if (onlyCorrectsValues) return undefined
 
   for (const [key, values] of Object.entries(VALUES_BY_DURABILITY)) {
+    // The value in force includes defaults and the client's own adjustments, so a change of another key can lower it
+    // too. A value that is not in the list has the rank -1.
     const rankBefore = values.indexOf(valueInForce(config, key) ?? '')
     const rankAfter = values.indexOf(valueInForce(fixed, key) ?? '')
     const isLessDurable = rankAfter >= 0 && rankAfter < rankBefore
@@ -126,7 +135,9 @@ function findDurabilityHarm(
 /** Objects to a replication factor or a min.insync.replicas for which the cluster may be too small. */
 function findReplicationHarm(config: Configuration, fixed: Configuration): string | undefined {
   if (config.component !== 'broker' && config.component !== 'topic') return undefined
-  // The repair of a rejected line keeps the author's number, unless that is known to be too high.
+  // If the number of brokers is not certain, a fix normally counts only on those that the file suggests, and at least
+  // on 1. But if Kafka rejects the file, the fix repairs a line and keeps the author's number, so the cluster is
+  // assumed to be large enough.
   const isRepair = verdictOf(config).verdict === 'rejected'
   const countIfUnknown = isRepair ? Number.POSITIVE_INFINITY : 1
   const brokers = certainBrokers(config) ?? Math.max(countBrokersForFix(config), countIfUnknown)
@@ -135,6 +146,7 @@ function findReplicationHarm(config: Configuration, fixed: Configuration): strin
   const tooHighKey = factorKeys.find((key) => isRaisedAbove(maxFactor, numberIn(config, key), numberIn(fixed, key)))
   if (tooHighKey) return `The cluster may have too few brokers for ${tooHighKey}=${valueIn(fixed, tooHighKey)}.`
 
+  // Writes go on while 1 broker is down only if min.insync.replicas is below the replicas of every topic.
   let fewestReplicas = Math.min(brokers, givenFactor(fixed) ?? countIfUnknown)
   if (config.component === 'broker') {
     // The offsets topic inherits the broker's min.insync.replicas.

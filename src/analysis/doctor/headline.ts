@@ -17,9 +17,16 @@ import { failsInReview, type Report, type ReportedFinding, type SectionReport } 
 import { isOfStreams } from './streamsRules.ts'
 import { usesTransactions } from './transactions.ts'
 
-/** `upgrade` has what changes in the release that the user wants to upgrade to. */
+/**
+ * The results for one section. `verdict` says whether Kafka accepts its values, and `findings` come from all checks.
+ * `upgrade` has the findings about the release that the user wants to upgrade to.
+ */
 type SectionResults = Pick<SectionReport, 'section' | 'verdict' | 'findings' | 'upgrade'>
-/** What the report says about the file as a whole. It is `complete` once the runs have ended. */
+/**
+ * What the report says about the file as a whole. It is `complete` once the simulations have ended. `librdkafka` is the
+ * version of that library whose rules were applied, if it reads the file. `approximated` is the user's own version, if
+ * those rules only stand in for it. `to` is the release of a planned upgrade.
+ */
 type FileResults = Omit<Report, 'sections'>
 type WithSeverity = { readonly severity: FindingSeverity }
 
@@ -62,6 +69,10 @@ export function writeSectionHeadline(
   return sentences.join('. ')
 }
 
+/**
+ * Returns the first sentence. It names the worst of these: an unread part, a rejection, a problem, or the limits of the
+ * check.
+ */
 function describeOutcome(
   config: GivenConfig,
   results: SectionResults,
@@ -71,7 +82,7 @@ function describeOutcome(
   const subject = subjectOf(config)
   if (hasUnreadPart(file)) return describePartlyReadFile(subject, results, file)
 
-  // `approximated` is the user's version of librdkafka, if the rules of another one stand in for it.
+  // The headline names the user's own version, even if the rules of another one stand in for it.
   const software = file.librdkafka ? `librdkafka ${file.approximated ?? file.librdkafka}` : `Kafka ${config.kafka}`
   const rejection = describeRejection(software, config, results, allFindings)
   if (rejection) return rejection
@@ -96,12 +107,14 @@ function describeRejection(
   allFindings: readonly ReportedFinding[],
 ): string | undefined {
   const subject = subjectOf(config)
-  // A rejection that rests on a guess is not broken, but only risky.
+  // A rejection that rests on a guess gives only a risky finding. So without a broken one, the headline says "may".
   const rejects = allFindings.some(isBroken) ? 'rejects' : 'may reject'
   // A wrapper is a library around librdkafka that changes its settings.
   if (section.wrapper && verdict.rejections.some(({ shape }) => shape === 'wrapper')) {
     return `${wrappers[section.wrapper].name} ${rejects} this ${subject} configuration`
   }
+  // Kafka also rejects a `sasl.login.refresh.*` value outside its range. The verdict lacks some of these settings, so
+  // the finding `login-refresh` reports that.
   if (verdict.verdict === 'rejected' || allFindings.some(({ id }) => id === 'login-refresh')) {
     const sentence = `${software} ${rejects} this ${subject} configuration`
     // If the keys only look like Kafka's, there is no finding about a key that the file lacks. So the headline names it.
@@ -110,11 +123,15 @@ function describeRejection(
     if (isExplainedByFinding || !firstRejection) return sentence
     return `${sentence}, because of ${formatList(firstRejection.involved)}`
   }
+  // Kafka Streams has a validation of its own, and each finding from that is a rejection.
   if (allFindings.some(isOfStreams)) return `Kafka Streams ${config.kafka} ${rejects} this configuration`
   return undefined
 }
 
-/** Returns words such as "Kafka 4.4 accepts this producer configuration". They say so if the file does not show all final values. */
+/**
+ * Returns words such as "Kafka 4.4 accepts this producer configuration". They are weaker if a value is only computed
+ * when the application runs (`hasComputed`), or if later code can override one.
+ */
 function describeAcceptance(software: string, subject: string, { entries, hasComputed }: Section): string {
   if (hasComputed) return `${software} accepts the known values of this ${subject} configuration`
   if (entries.some(canBeOverridden)) return `${software} accepts the written values of this ${subject} configuration`
@@ -124,6 +141,7 @@ function describeAcceptance(software: string, subject: string, { entries, hasCom
 /** Continues `accepts` with the worst problem. Returns undefined if the complete check has found none. */
 function describeProblems(accepts: string, results: SectionResults, file: FileResults): string | undefined {
   const { section, verdict, findings, upgrade } = results
+  // `later` is a value that Kafka accepts at the start, but that fails when its timer is first used.
   if (verdict.later) return `${accepts}, but fails later`
   const brokenFindings = findings.filter(isBroken)
   if (brokenFindings.length > 0) return describeBroken(accepts, brokenFindings)
@@ -132,6 +150,8 @@ function describeProblems(accepts: string, results: SectionResults, file: FileRe
 
   const counts = countFindings(findings)
   const withCounts = counts ? `${accepts}, with ${counts}` : undefined
+  // A review simulates the file in many more failures. The headline mentions a failed review only if no risky finding
+  // already warns the reader.
   const hasRisk = findings.some(({ severity }) => severity === 'risky')
   if (hasRisk || !failsInReview(section, file)) return withCounts
   return `${withCounts ?? accepts}, but records fail or are lost in its review`
@@ -151,6 +171,7 @@ function describeLimitsOfCheck(
   { section, findings }: SectionResults,
   file: FileResults,
 ): string {
+  // A hidden entry, such as an address, has only a stand-in for its value.
   const showsNoValue = section.hasComputed && section.entries.every(({ hidden }) => hidden)
   if (showsNoValue) {
     return `This ${subjectOf(config)} configuration cannot be judged, because the file does not show its final values`
@@ -158,10 +179,12 @@ function describeLimitsOfCheck(
   if (hasSkipped(file)) return `${accepts}, but the file has settings that are not checked`
   // The Scala clients have no runs, and without runs, most checks do not apply.
   if (config.component.startsWith('old-')) return `${accepts}, but what it does in a failure is not checked`
-  // The findings about unknown values were left out (certainty.ts).
+  // In a guessed section, the keys only look like Kafka's. An unresolved key has a value that is not in the file. In
+  // both cases, the findings that rest on unknown values were left out (certainty.ts).
   if (isGuessed(section) || section.unresolved?.length) {
     return `${accepts}. Only the values in the file were checked, and the other settings are not known`
   }
+  // A finding has a scenario if it comes from a simulation.
   const hasRuns = findings.some(({ scenario }) => scenario)
   if (file.librdkafka && !hasRuns) return `${accepts}. Only its values were checked`
   // Only a whole review can show that the settings hold in all of its failures.

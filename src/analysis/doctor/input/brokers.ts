@@ -5,6 +5,9 @@
 //
 // A pair is one key with its value, and a group has the pairs of one component. A pair's `deployment` is what the container,
 // resource or chart around it tells. The result is a fact: a number with its evidence, and a basis that says if it is a guess.
+//
+// A deployment's `runs` says what it starts: a component such as a broker, or just some `application`. A group's
+// `origin` is the pair that stands for the group, and so has the group's deployment.
 
 import type { PairGroup } from './components.ts'
 import { chosen, type Fact, guessed } from './context.ts'
@@ -23,20 +26,21 @@ export function brokerCounts(
 
   const countOfFile = findCountOfFile(pairs, groups)
   return (group) => {
-    const count = findOwnCount(group) ?? countOfFile
+    const count = findCountOfDeployment(group) ?? countOfFile
     if (!count) return undefined
     if (isApartFromDeployedBrokers(group, pairs)) {
       return { ...count, basis: 'guess', evidence: 'The file does not show that its servers use these settings.' }
     }
-    // This is a file such as docker-compose.override.yml.
+    // A file such as docker-compose.override.yml is merged with another one, which can have more brokers.
     if (/override/i.test(fileName)) return { ...count, basis: 'guess', evidence: 'The file overrides another one.' }
     return count
   }
 }
 
 /** Returns the number that the group's own deployment states, if that deployment has the brokers. */
-function findOwnCount({ component, origin }: PairGroup): BrokerCount {
-  // A chart that provisions topics deploys their brokers.
+function findCountOfDeployment({ component, origin }: PairGroup): BrokerCount {
+  // A Helm chart that creates topics below `provisioning.topics` also deploys their brokers. The `scope` of a pair in
+  // YAML has its path, joined by commas.
   const isTopicOfChart = component === 'topic' && origin.scope.includes('provisioning,topics')
   if (component !== 'broker' && !isTopicOfChart) return undefined
   return origin.deployment?.brokers
@@ -54,6 +58,7 @@ function findCountOfFile(pairs: readonly Pair[], groups: readonly PairGroup[]): 
     return statedCounts.every(({ value }) => value === firstCount.value) ? firstCount : undefined
   }
 
+  // No deployment states a number. A guess is only possible for the plain file of a single server.
   const deploysAnything = pairs.some(({ deployment }) => deployment?.runs)
   if (deploysAnything || servers.length !== 1) return undefined
   return isBrokerAndOnlyVoter(servers[0]) ? guessed(1, 'The server is a broker and the only voter.') : undefined

@@ -9,6 +9,11 @@
 //
 // The section also has the `defaults` that a framework or an image gives Kafka. A section is guessed if its keys only
 // look like Kafka's, and follow no documented convention.
+//
+// A pair's `key` is Kafka's name, and `written` is the file's spelling. An entry is a pair without its secrets. A
+// group's `origin` is the pair that stands for it. Its `deployment` is what the container, resource or chart around it
+// tells. `note(line, text, kind, topic)` tells the user about a line. The kind `skipped` says that settings went
+// unchecked, and the topic lets the report join similar notes.
 
 import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
@@ -53,6 +58,7 @@ export function buildSection(
 ): { readonly section: Section; readonly computedPairs: readonly Pair[] } {
   const { options, note } = source
   const { component, origin, identified, convention } = group
+  // A release that the user has chosen wins over that of the container's image.
   const imageRelease = options.kafka ? undefined : findImageRelease(group, file)
   const kafka = imageRelease?.value ?? file.kafka
   const framework = options.framework ? chosen(options.framework) : (group.framework ?? noFramework)
@@ -62,11 +68,15 @@ export function buildSection(
   const builtInDefaults = listBuiltInDefaults(input)
   const writtenPairs = listWrittenPairs(input)
   const pairs = findPairsInEffect(writtenPairs, input)
+  // Values from an included file, such as an `env_file`, count as defaults, because a fix cannot edit their lines.
   const defaults = overrideDefaults(builtInDefaults, includedDefaults(pairs))
   const knownEntries = listEntries(pairs)
   const given = Object.fromEntries([...defaults, ...knownEntries].map(({ key, value }) => [key, value]))
 
-  // Find what is not known. `unseenKeys` may be set by a file with variables that was not read.
+  // Find what is not known. There are five reasons why a key is unresolved. An unseen key may be set by a file with
+  // variables that was not read. A computed key has a placeholder or an expression as its value, and so gets no entry.
+  // An undecided key is valid or not depending on one of those. The image may have its own default for a key. And a
+  // lookalike is a key that a nearby line seems to set under another name.
   const unseenKeys = noteUnseenKeys({ component, origin, pairs }, source)
   const computedPairs = pairs.filter((pair) => isChecked(pair.key) && !toRedactedEntry(pair))
   const computedKeys = computedPairs.map(({ key }) => key)
@@ -78,6 +88,7 @@ export function buildSection(
   const lookalikeKeys = noteLookalikes(file, input)
 
   const brokers = file.brokersOf(group)
+  // The place is the syntax and the prefix with which a fix can add a key to this file.
   const place = keyPlaceOf(group, framework.value, convention.value)
   const partitions = findPartitionCount(group)
   const { layout, lacksRack, msk } = origin.deployment ?? {}
@@ -163,7 +174,7 @@ function findPairsInEffect(writtenPairs: readonly Pair[], { group, kafka, note }
   return mayHaveEnums ? winners.map((pair) => withEnumValue(pair, { component, kafka }, note)) : winners
 }
 
-/** Returns the entries for the pairs whose values are in this very file. */
+/** Returns the entries for the pairs whose values are in this very file, and not in one that it includes. */
 function listEntries(pairs: readonly Pair[]): Entry[] {
   const pairsOfFile = pairs.filter((pair) => !pair.isIncluded)
   return pairsOfFile.map((pair) => toRedactedEntry(pair)).filter((entry) => entry !== undefined)
@@ -174,6 +185,7 @@ function listIgnored(pairs: readonly Pair[]): Ignored[] {
   const ignoredEntries: Ignored[] = []
   for (const { ignored: reason, ...pair } of pairs) {
     if (!reason || pair.isIncluded) continue
+    // A pair with an unknown value gives no entry, but it must still be listed. So it gets an empty value.
     const entry = toRedactedEntry(pair) ?? toRedactedEntry({ ...pair, value: '' })
     if (!entry) continue
     const ignored = { ...entry, ...reason }
@@ -186,7 +198,9 @@ function listIgnored(pairs: readonly Pair[]): Ignored[] {
 function listKeysThatImageMaySet(input: SectionInput): readonly string[] {
   if (!isBrokerAsDeployed(input)) return []
   const { deployment, format } = input.group.origin
-  // The image that reads a plain list of variables may have defaults of its own.
+  // A deployment is partial if an image, a chart or another file may add settings. A plain list of variables has no
+  // deployment, but is partial too, because an unknown image reads it. `SAMPLE_KEYS` are the replication settings of
+  // the internal topics, which images often lower to 1.
   const isForUnknownImage = format === 'environment' && input.framework === 'none'
   const isPartial = deployment?.isPartial ?? isForUnknownImage
   return isPartial ? [...SAMPLE_KEYS, ...(deployment?.ownDefaults ?? [])] : []
@@ -195,7 +209,8 @@ function listKeysThatImageMaySet(input: SectionInput): readonly string[] {
 /** Adds a note if a KRaft server without any defaults lacks the name of its controller listener. */
 function noteMissingControllerListener(pairs: readonly Pair[], { group, framework, note }: SectionInput): void {
   const { deployment, line } = group.origin
-  // These images write only their variables into the file of the server.
+  // These images write only their variables into the file of the server. So a missing variable is a missing setting, if
+  // it is certain that nothing else adds settings (`isPartial` is false).
   const hasOnlyVariables = framework === 'apache-image' || framework === 'confluent-image'
   if (!hasOnlyVariables || deployment?.isPartial !== false) return
   if (pairs.some(({ key }) => key === 'controller.listener.names')) return

@@ -5,6 +5,10 @@
 // it gives a group for a producer and one for a consumer, and both get a common key such as `bootstrap.servers`.
 //
 // A pair is one key with its value and its line. A fact is a value with the evidence for it, which the user sees.
+//
+// A pair's `component` is set if the file names it, and is `clients` for a setting that all clients share. Its `hint`
+// is weaker: it comes from a name around the pair, such as `producerConfig`, and only breaks a tie. An exclusive key is
+// one that only a single component has, which is its owner. `intendedKey` corrects a typo in a key.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
@@ -50,10 +54,13 @@ const SHOWN_BY_KEYS: Evidence = { basis: 'file', evidence: 'The keys show it.' }
 export function groupUnnamed(pairs: readonly Pair[], { options, note }: Source): PairGroup[] {
   const guess = guessComponent(pairs, options.name)
   const components = findComponentsWithExclusiveKeys(pairs)
+  // The old Scala clients have keys such as zookeeper.connect that now belong to other components, so their files are
+  // never split.
   const isScalaClient = guess.value.startsWith('old-')
   if (components.length < 2 || isScalaClient) return [createGroup(guess.value, pairs, guess)]
 
-  // The user may have pasted several files, one after the other.
+  // The user may have pasted several files, one after the other. A repeated key suggests that, and so does a broker,
+  // which shares no file with a client. Otherwise it is one file, whose common keys go to each component.
   const hasRepeatedKey = listKeys(pairs).length < pairs.length
   const mayBeJoinedFiles = hasRepeatedKey || components.includes('broker')
   const separateFiles = mayBeJoinedFiles ? cutIntoFiles(pairs, components) : undefined
@@ -100,6 +107,7 @@ export function guessComponent(
   return breakTie(bestFits, pairs, fileName)
 }
 
+/** Returns the old Scala producer or consumer if the keys show one. Neither of them has bootstrap.servers. */
 function findScalaClient(keys: readonly string[]): ConfigComponent | undefined {
   if (keys.includes('bootstrap.servers')) return undefined
   if (keys.includes('metadata.broker.list') || keys.includes('producer.type')) return 'old-producer'
@@ -111,7 +119,10 @@ function findScalaClient(keys: readonly string[]): ConfigComponent | undefined {
   return SCALA_CLIENTS.find((client) => keys.every((key) => hasKey(client, key)))
 }
 
-/** Leaves out a Helm chart's own names, such as `minInsyncReplicas`. They say little about a map next to them that goes to a broker. */
+/**
+ * Leaves out the keys that a Helm chart spells in its own way (`isRenamed`), such as `minInsyncReplicas`, if the other
+ * keys are in a map for a broker. The chart's own names say little about who reads that map.
+ */
 function withoutKeysOfChart(keys: readonly string[], pairs: readonly Pair[]): readonly string[] {
   const keysOfChart = new Set(pairs.filter(({ isRenamed }) => isRenamed).map(({ key }) => key))
   const otherKeys = keys.filter((key) => !keysOfChart.has(key))
@@ -119,6 +130,10 @@ function withoutKeysOfChart(keys: readonly string[], pairs: readonly Pair[]): re
   return hasMapForBroker ? otherKeys : keys
 }
 
+/**
+ * Chooses among components that fit equally well: by a name around a pair, then by the file's name, and then by a
+ * guess.
+ */
 function breakTie(
   components: readonly ConfigComponent[],
   pairs: readonly Pair[],
@@ -166,17 +181,18 @@ function distributePairs(pairs: readonly Pair[], components: readonly ConfigComp
 
   const groups: PairGroup[] = []
   for (const component of components) {
-    const ownPairs = pairs.filter((pair) => belongsTo(pair, component))
-    if (ownPairs.length === 0) continue
-    const namingPair = ownPairs.find((pair) => pair.component === component)
+    const pairsOfComponent = pairs.filter((pair) => belongsTo(pair, component))
+    if (pairsOfComponent.length === 0) continue
+    const namingPair = pairsOfComponent.find((pair) => pair.component === component)
     const identified: Evidence = namingPair
       ? { basis: 'file', evidence: `Line ${namingPair.line} is in the part for this component.` }
       : SHOWN_BY_KEYS
-    groups.push(createGroup(component, ownPairs, identified))
+    groups.push(createGroup(component, pairsOfComponent, identified))
   }
   return groups
 }
 
+/** Returns the components that have a key. If none has it, the first one gets it, so that it is still reported. */
 function findReceivers(key: string, components: readonly ConfigComponent[]): ConfigComponent[] {
   const correctKey = intendedKey(key) ?? key
   const withKey = components.filter((component) => hasKey(component, correctKey))
@@ -202,7 +218,10 @@ function cutIntoFiles(pairs: readonly Pair[], components: readonly ConfigCompone
   )
 }
 
-/** Returns the index of the first pair in a range that repeats a key of the previous file, or that follows a gap between lines. */
+/**
+ * Returns the index of the pair with which the next file starts, from `earliest` to `latest`. That is the first pair
+ * that repeats a key of the previous file, or that follows a gap such as an empty line. Without one, it is `latest`.
+ */
 function findStartOfFile(pairs: readonly Pair[], previousStart: number, earliest: number, latest: number): number {
   const previousKeys = new Set(listKeys(pairs.slice(previousStart, earliest)))
   for (let index = earliest; index < latest; index++) {

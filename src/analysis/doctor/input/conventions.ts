@@ -12,6 +12,10 @@
 //
 // Such a documented way is a convention. A section has the settings of one client, broker or topic. A pair is one of them:
 // its `key` is Kafka's name, `written` is the file's spelling, and `within` has the names of the enclosing blocks.
+//
+// A pair's `format` is the syntax of its line, and its `component` is set only if the file names it. Its `deployment`
+// is what the container or resource around it tells. The `Source` has the whole text, and the user's `options`, such as
+// the file's `name`.
 
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
@@ -27,7 +31,7 @@ export type SectionCandidate = {
   readonly component: ConfigComponent
   readonly pairs: readonly Pair[]
   readonly framework?: Fact<FrameworkId> | undefined
-  /** The framework whose own prefix the keys have. */
+  /** The framework whose reader has taken these keys, such as `spring-boot` for those below `spring.kafka`. */
   readonly readBy?: FrameworkId | undefined
   /** All pairs of the same map or file, also those that are no settings. */
   readonly neighbors: readonly Pair[]
@@ -127,6 +131,7 @@ const NO_CONVENTION = guessed('none', 'The application or the chart decides whet
 
 /** Returns the convention of the first key if each key has one, and otherwise `none`. It ignores what the user has said. */
 export function findConvention(candidate: SectionCandidate, source: Source): Fact<ConventionId> {
+  // A pair without a written key is no line of the file. It only shows that a server or a client exists.
   const writtenPairs = candidate.pairs.filter((pair) => pair.written !== '')
   // A server or a client without settings has no key that could be mistaken.
   if (writtenPairs.length === 0)
@@ -150,19 +155,26 @@ function isReadBySpring(_pair: Pair, { readBy, neighbors }: SectionCandidate, { 
   return !isPlainClientFile
 }
 
+/** Returns whether Connect or MirrorMaker gets the pair. Of the variables, only those that start with `CONNECT_` count. */
 function isReadByConnect({ format, written }: Pair, { readBy }: SectionCandidate): boolean {
   if (readBy !== 'connect' && readBy !== 'mirror-maker') return false
   return format !== 'environment' || written.startsWith('CONNECT_')
 }
 
+/** Returns whether the pair is a `KAFKA_` variable that the image of a broker turns into a setting. */
 function isVariableOfImage({ written, format }: Pair, { component, framework, pairs }: SectionCandidate): boolean {
   if (component !== 'broker' || format !== 'environment' || !written.startsWith('KAFKA_')) return false
-  // The framework of a broker is its image.
+  // The framework of a broker is its image, and is a guess if the rules of that image may not apply. If the file names
+  // no image, the variables themselves must show a server.
   if (framework) return framework.basis !== 'guess'
   return pairs.some(isOnlyForServer)
 }
 
-/** An application has a KAFKA_PORT or a KAFKA_NUM_PARTITIONS too. It has no key of a server with 3 or more words. */
+/**
+ * Returns whether only a server would have this variable. An application can have a KAFKA_PORT or a
+ * KAFKA_NUM_PARTITIONS too, so a key needs 3 or more words, and must be unknown to the Java clients and to librdkafka
+ * (`definitionOf`).
+ */
 function isOnlyForServer({ key, written }: Pair): boolean {
   if (SERVER_VARIABLE.test(written)) return true
   const isLongKey = key.split('.').length > 2
@@ -182,12 +194,16 @@ function isInTerraformResource({ within = [], component }: Pair): boolean {
   return within[0] === 'resource' || within.includes('server_properties')
 }
 
+/** Returns whether the pair is in a map of source code that a client gets as its configuration. */
 function isGivenToClient(pair: Pair, candidate: SectionCandidate, { text, options }: Source): boolean {
+  // The maps of Terraform have the format `code` too, but only they have enclosing blocks.
   if (pair.format !== 'code' || pair.within) return false
   if (KAFKA_CONSTANT.test(pair.written)) return true
   // The classes of the .NET client have a property for each setting, such as `LingerMs`.
   const isDotnetProperty = /^[A-Z][a-z]\w+$/.test(pair.written)
   if (!isDotnetProperty && !hasKafkaSpelling(pair, candidate)) return false
+  // A pasted snippet is meant as a configuration. A whole file must also use a class that takes such a map, or the
+  // promise API of Confluent's JavaScript client.
   return isPasted(options.name) || TAKES_MAP.test(text) || usesPromiseApi(text)
 }
 
@@ -197,13 +213,19 @@ function isAtTopOfFile(pair: Pair, candidate: SectionCandidate, { options, isApp
   if (format === 'environment' || format === 'code' || !hasKafkaSpelling(pair, candidate)) return false
   const block = within.at(-1)
   if (block !== undefined) return format === 'properties' && SETTINGS_FILE.test(block)
+  // A framework such as Spring reads the file of an application, and does not pass top-level keys on to Kafka.
   if (isApplication) return false
+  // A pasted text is taken as Kafka's own file, unless it has a pair without a key, such as one that stands for a
+  // container.
   if (isPasted(options.name)) return !candidate.neighbors.some(({ key }) => key === '')
   const isSettingsFile = format === 'properties' || SETTINGS_FILE.test(options.name ?? '')
   return isSettingsFile && !hasMostlyForeignKeys(candidate)
 }
 
-/** An application reads a file with mostly other keys, or a lone `retries` among them, key by key. */
+/**
+ * Returns whether the file seems to be an application's own, which reads it key by key. A foreign key is one that is no
+ * setting of Kafka. If the only settings have common names such as `retries`, a single foreign key is enough.
+ */
 function hasMostlyForeignKeys({ component, pairs, neighbors, framework }: SectionCandidate): boolean {
   if (component === 'broker' || framework?.value === 'streams') return false
   const foreignPairs = neighbors.filter(({ key }) => !isAnySetting(key) && !/schema|serial|^confluent\./.test(key))
@@ -212,6 +234,7 @@ function hasMostlyForeignKeys({ component, pairs, neighbors, framework }: Sectio
   return foreignPairs.length > Math.max(TOLERATED_FOREIGN_KEYS, neighbors.length / 2)
 }
 
+/** Returns whether a heading such as `# producer` or an option such as `--producer-property` says whose setting this is. */
 function isNamedByText(pair: Pair, candidate: SectionCandidate): boolean {
   const isTopLevel = !pair.within?.length
   return pair.component !== undefined && isTopLevel && hasKafkaSpelling(pair, candidate)

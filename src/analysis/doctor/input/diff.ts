@@ -5,6 +5,10 @@
 //
 // A section has the settings of one client, broker or topic, and an entry is one of them. Its `key` is Kafka's name, and
 // `written` is the file's. Its `template` is the form of its line, with `%k` for the key and `%v` for the value.
+//
+// So a change is what a fix wants, and removes its key if it has no value. An edit makes that change in one line of the
+// file. Equal brokers or clients share a section, and `copies` has the entries of the further ones, which need the same
+// edits.
 
 import { dotnetMemberOf, dotnetPropertyOf, isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
 import { toWrittenValue } from '../../../base/kafka/librdkafka/wrappers.ts'
@@ -95,7 +99,8 @@ function planEdit(section: Section, entries: readonly Entry[], change: SettingCh
   if (value === undefined) return entry ? { kind: 'remove', entry } : undefined
   if (entry) return createEdit('set', entry, entry, spellChangedValue(section, entry, value))
 
-  // A line that has the setting under a name that never reaches Kafka is renamed. Copies have no list of such lines.
+  // The file may have the setting under a name that never reaches Kafka. That line then gets the working name
+  // (`rename`), and no line is added. Only the section itself lists such lines, and its copies do not.
   const ignoredEntries = entries === section.entries ? section.ignored : []
   const misnamed = ignoredEntries.find((ignored) => ignored.key === key && ignored.rename)
   if (misnamed?.rename) {
@@ -108,6 +113,10 @@ function planEdit(section: Section, entries: readonly Entry[], change: SettingCh
   return createEdit('add', newLine.model, newLine, spellValue(section, newLine, value))
 }
 
+/**
+ * Returns the edit that writes `valueText` with this spelling. `entry` is the line to change, or the model of a new
+ * line.
+ */
 function createEdit(kind: 'set' | 'add', entry: Entry, { written, template }: Spelling, valueText: string): Edit {
   // Kubernetes takes only strings for variables. YAML reads `40s` as one, but `40000` needs quotes.
   const isUnquotedYamlVariable = isVariable(written) && /^\s.*: %v$/.test(template ?? '')
@@ -124,6 +133,7 @@ function spellNewLine(
 ): (Spelling & { readonly model: Entry }) | undefined {
   const { format, component, context, place } = section
   const models = rankModels(entries)
+  // Quarkus needs a level of YAML for each word of a key, and an edit adds only one line.
   const needsSeveralLevels = place?.syntax === 'nested-yaml' && key.includes('.')
   if (models.length === 0 || needsSeveralLevels) return undefined
   const [model] = models
@@ -133,7 +143,7 @@ function spellNewLine(
   const springKey = isStreams
     ? `spring.kafka.streams.properties.${component}.${key}`
     : `spring.kafka.${component}.properties.${key}`
-  // Spring Boot also takes a complete name at the top level of a YAML document.
+  // Spring Boot also takes a complete name at the top level of a YAML document, so no nested map has to be found.
   if (format === 'spring-yaml') return { model, written: springKey, template: '%k: %v' }
   if (format === 'spring-properties') return { model, written: springKey }
   if (model.written.startsWith('SPRING_')) return { model, written: toVariableName(springKey), template }
@@ -143,9 +153,11 @@ function spellNewLine(
     return { model, written: dotnetPropertyOf(key), template: template?.replace('"%v"', '%v') ?? '%k = %v,' }
   if (format === 'code') return { model, ...spellInCode(section, model, isStreams ? `${component}.${key}` : key) }
 
+  // No framework fixes the name, so it follows the best model whose own name shows a pattern.
   const similarModel = models.find((candidate) => imitateName(candidate, key)) ?? model
   const written = imitateName(similarModel, key) ?? key
   if (format !== 'json') return { model: similarModel, written, template: similarModel.template }
+  // A new line goes above its model, so in JSON it always needs a comma.
   const templateWithoutComma = similarModel.template?.replace(/,$/, '') ?? '"%k": %v'
   return { model: similarModel, written, template: `${templateWithoutComma},` }
 }
@@ -159,16 +171,19 @@ function rankModels(entries: readonly Entry[]): Entry[] {
   return visibleFirst.sort((a, b) => prefixLength(b) - prefixLength(a))
 }
 
+/** Returns whether a line like this one could hold any other key. A chart's own name (`isRenamed`) could not. */
 function canBeModel({ key, written, isRenamed, hidden }: Entry): boolean {
   if (isRenamed) return false
   // The arguments of a resource, such as `replication_factor`, and the replicas of a topic are outside the map of settings.
   const isArgumentOfResource = /^[a-z]+(_[a-z]+)+$/.test(written)
   const isReplicaCount = key === 'replication.factor' && written !== key
-  // A profile such as `%dev.` that only changes an address must not get a fix that all profiles need.
+  // A key such as `%dev.kafka.bootstrap.servers` belongs to one profile of Quarkus. A new line like it would fix only
+  // that profile. Addresses are among the `hidden` values.
   const isAddressOfProfile = hidden && written.startsWith('%')
   return !isArgumentOfResource && !isReplicaCount && !isAddressOfProfile
 }
 
+/** Returns the spelling of a new key in source code: a string with the model's quotes, in the model's template. */
 function spellInCode({ wrapper }: Section, model: Entry, key: string): Spelling {
   const quote = model.written.startsWith("'") ? "'" : '"'
   // Kafka takes a string for a setting of any type. A wrapper computes with some values, so `spellValue` chooses their type.
@@ -193,9 +208,11 @@ function toVariableName(key: string): string {
 function spellChangedValue(section: Section, entry: Entry, value: string): string {
   if (isNumberObjectOfWrongType(section, entry)) return `"${value}"`
   const { writtenValue = '' } = entry
+  // In code, `fallbackIn` finds the `"1"` in a lookup such as `os.getenv("ACKS", "1")`.
   const oldDefault = section.format === 'code' ? fallbackIn(writtenValue) : undefined
   if (oldDefault) return replaceDefaultOfLookup(writtenValue, oldDefault, value)
 
+  // To set 5 in `${A:${B:0}}`, this keeps `${A:${B:` and closes both braces again. A plain value has no opening.
   const placeholders = section.format.startsWith('spring-') ? SPRING_PLACEHOLDERS : SHELL_PLACEHOLDERS
   const opening = placeholders.exec(writtenValue)?.[0] ?? ''
   const depth = opening.split('{').length - 1
@@ -231,6 +248,7 @@ function spellValue({ format, wrapper }: Section, { written, template = '' }: Sp
   if (!formatQuotesStrings || templateHasQuotes || INTEGER.test(value)) return value
   const isBoolean = value === 'true' || value === 'false'
   const isFraction = /^\d+\.\d+$/.test(value)
+  // A wrapper around librdkafka computes with these values, so they must not become strings.
   if (wrapper !== undefined && (isBoolean || isFraction)) return value
   // Code gets a boolean in quotes, because Python writes `True`, and every library takes the word as a string.
   return isBoolean && format !== 'code' ? value : `"${value}"`

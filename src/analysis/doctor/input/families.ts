@@ -9,6 +9,9 @@
 //   linger.ms                                                         linger.ms
 //
 // The pairs with the same stem are a family, and are checked together. So this example has three families.
+//
+// The three `remove…Prefix` functions each return the stem and the pair without its prefix, or undefined if the key has
+// another form. A checked key is a setting whose value the check reads, and a Kafka key is any setting that Kafka has.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { findComponentInName, findKeyByLooseName, isChecked, isKafkaKey, MAX_KEY_LENGTH, squash } from './keys.ts'
@@ -36,6 +39,10 @@ export function splitIntoFamilies(pairs: readonly Pair[]): PairFamily[] {
   return Array.from(membersByStem, ([stem, members]) => ({ stem, pairs: members.map(({ pair }) => pair) }))
 }
 
+/**
+ * Returns a pair with its stem. The prefixes with a name come first, because the general patterns match their start
+ * too.
+ */
 function removePrefix(pair: Pair): StemmedPair {
   return (
     removeNamedStreamsPrefix(pair) ?? removeNamedClientPrefix(pair) ?? removeOtherPrefix(pair) ?? { stem: '', pair }
@@ -47,7 +54,8 @@ function removeNamedStreamsPrefix(pair: Pair): StemmedPair | undefined {
   if (!match) return undefined
   const [prefix, key] = match
   if (!isKafkaKey(key)) return undefined
-  // What looks like the name of an application can be the first word of a key.
+  // What looks like the name of an application can be the first word of a key. `kafka.streams.delivery.timeout.ms` is
+  // delivery.timeout.ms, and not timeout.ms for an application called `delivery`.
   const isKeyWithoutName = isKafkaKey(pair.key.replace(KAFKA_PREFIX, ''))
   return isKeyWithoutName ? undefined : { stem: prefix, pair: { ...pair, key } }
 }
@@ -65,7 +73,8 @@ function removeOtherPrefix(pair: Pair): StemmedPair | undefined {
   if (!match) return undefined
   const [prefix, stem, client = ''] = match
   const key = pair.key.slice(prefix.length)
-  // The broker has names of this form too: `group.consumer.max.size`.
+  // Some of Kafka's own keys only look prefixed, such as the broker's `group.consumer.max.size`. Such a key stays whole
+  // if it starts with `group.`, or if the rest would be no checked setting.
   const isPrefixPartOfKey = isKafkaKey(pair.key) && (prefix.startsWith('group.') || !isChecked(key))
   if (isPrefixPartOfKey) return undefined
   const stemmed = { stem, pair: { ...pair, key, component: findComponentInName(client) ?? pair.component } }

@@ -4,6 +4,11 @@
 // A pair is one key with its value, and a scope has the pairs that belong together, such as those of one map or container.
 // The reader of each framework takes its pairs from a scope, and the rest counts as plain settings. Each group then gets
 // its convention, which is the documented way in which its keys reach Kafka. Without one, the group is only a guess.
+//
+// A group `exists` if a framework or a container implies its component, even without a setting. With `certainly`, it is
+// always checked. With `alone`, it is checked only if the file has nothing else. Its `unit` names one of several
+// clients, such as a channel. A scope can inherit another one, as a profile inherits the common settings, and is then
+// its heir.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { componentNames } from '../headline.ts'
@@ -23,6 +28,7 @@ import { buildPlainGroups } from './plainGroups.ts'
 import { type FileReading, MAX_GROUPS, TOO_MANY } from './settings.ts'
 import { isGuess } from './types.ts'
 
+/** A group with its convention, which is `none` if its keys only look like Kafka's. */
 export type JudgedGroup = PairGroup & { readonly convention: Fact<ConventionId> }
 
 type FrameworkReader = {
@@ -60,6 +66,7 @@ export function findGroups(pairs: readonly Pair[], reading: FileReading): Judged
   return selectedGroups.map((group) => ({ ...group, component: chosenComponent, identified: chosen(chosenComponent) }))
 }
 
+/** Returns whether only its keys suggest the group's component, so that the user's choice may replace it. */
 function isUnnamed({ exists, pairs }: PairGroup): boolean {
   return !exists && pairs.every(({ component }) => !component)
 }
@@ -68,7 +75,8 @@ function isUnnamed({ exists, pairs }: PairGroup): boolean {
 function* iterateScopes(pairs: readonly Pair[], reading: FileReading): Generator<Pair[]> {
   const pairsByScope: ReadonlyMap<string | undefined, Pair[]> = groupBy(pairs, ({ scope }) => scope)
   const inFileOrder = [...pairsByScope.values()]
-  // The keys of a profile of Quarkus can stand anywhere among the others.
+  // The keys of a profile of Quarkus can stand anywhere in the file, even first. Their scopes still come after the
+  // others.
   const allScopes = [...inFileOrder.filter((scope) => !isProfile(scope)), ...inFileOrder.filter(isProfile)]
   const scopes = allScopes.slice(0, MAX_SCOPES)
   for (const scope of scopes) {
@@ -86,9 +94,11 @@ function isProfile(scope: readonly Pair[]): boolean {
 /** Returns whether common settings need no group of their own, because a scope that inherits them is checked instead. */
 function isCoveredByHeirs(common: readonly Pair[], scopes: readonly Pair[][], { options }: Source): boolean {
   const heirs = scopes.filter(([{ inherits }]) => inherits === common[0].scope)
-  // An application also runs without a profile, unless it is read as deployed.
+  // An application can also run without a profile, so its common settings are normally checked alone too. A review
+  // reads it as it is deployed (`isDeployed`), and then only the active profiles count.
   if (options.isDeployed && heirs.some(isProfile)) return true
-  // A role of a Helm chart, or a named binder of Spring Cloud Stream, has all common settings if it overrides none.
+  // A role is a kind of node in a Helm chart, or a named binder of Spring Cloud Stream. The common settings never run
+  // without one. If a role overrides none of them, its check covers them all.
   const roles = heirs.filter(([{ hint, binder }]) => hint === 'broker' || binder !== undefined)
   if (roles.length === 0) return false
   const commonKeys = new Set(common.map(({ key }) => key))
@@ -101,6 +111,7 @@ function collectGroups(scopes: Iterable<Pair[]>, reading: FileReading): JudgedGr
   const otherGroups: JudgedGroup[] = []
   for (const scope of scopes) {
     for (const group of findGroupsInScope(scope, reading)) {
+      // With `hasImplied`, the caller wants each client or broker that the file implies, even if it has only defaults.
       const isImplied = Boolean(group.exists || group.unit)
       if (hasSomethingToCheck(group) || (isImplied && reading.options.hasImplied)) groupsToCheck.push(group)
       else otherGroups.push(group)
@@ -116,18 +127,25 @@ function collectGroups(scopes: Iterable<Pair[]>, reading: FileReading): JudgedGr
   return otherGroups.filter(showsComponent).slice(0, MAX_GROUPS)
 }
 
-/** `exists` is set if a framework or a container implies the component, `certainly` or only if it is `alone` in the file. */
+/**
+ * Returns whether a group certainly exists, has a setting whose value the check reads, or shows a client in another
+ * way.
+ */
 function hasSomethingToCheck({ pairs, exists }: PairGroup): boolean {
   if (exists === 'certainly') return true
   return pairs.some(({ key, component }) => {
-    // An address alone does not tell which client uses it. A serializer does, even if all timeouts are defaults.
+    // An address shows a client only if the file names that client. A serializer always shows one, even if all timeouts
+    // are defaults. Neither counts for a group that is checked only if it is `alone`.
     if (key === 'bootstrap.servers') return component !== undefined && !exists
     if (isChecked(intendedKey(key) ?? key)) return true
     return isSerializerKey(key) && !exists
   })
 }
 
+/** Returns the groups of one scope. Each framework's reader takes its pairs in turn, and the rest are plain settings. */
 function findGroupsInScope(scope: readonly Pair[], reading: FileReading): JudgedGroup[] {
+  // If a container or a resource runs a component itself, such as a broker, no framework for clients reads its
+  // settings.
   const runs = scope[0].deployment?.runs
   const isDeployedComponent = runs !== undefined && runs !== 'application'
   const hasNoFramework = reading.options.framework === 'none' || isDeployedComponent

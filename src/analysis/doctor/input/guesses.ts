@@ -15,11 +15,14 @@ import { productIn, wordsOf } from './products.ts'
 import { isCommonName } from './settings.ts'
 
 /**
- * Returns the pairs that may be meant for Kafka, or none. They need a key that only Kafka has, a value that it rejects, or
- * else its name around several keys or around a named client. `kafka.retries` alone is not enough, and gets a note.
+ * Returns the pairs that may be meant for Kafka, or none. One of these signs is enough: a key that only Kafka has, the
+ * word Kafka around several keys or next to the word producer or consumer, or a value that Kafka rejects.
+ * `kafka.retries` alone is not enough, and gets a note.
  */
 export function selectPlausiblePairs<Item extends Pair>(pairs: readonly Item[], { options, note }: Source): Item[] {
+  // A pair is dropped at once if the nearest product that the words around it name is another one, such as Redis.
   const candidates = pairs.filter((pair) => productIn(listWordsAround(pair)) !== 'other')
+  // No sign is needed if the user has chosen the component, or if a container or a resource is known to run one.
   const isInDeployedComponent = candidates.some(({ deployment }) => typeof deployment?.runs === 'object')
   if (options.component || isInDeployedComponent) return candidates
 

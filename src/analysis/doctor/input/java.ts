@@ -3,6 +3,8 @@
 // A section has the settings of one client, broker or topic, without secrets. For example, the variable
 // `KAFKA_MIN_INSYNC_REPLICAS=${MIN_ISR:-2}` is first normalized to `min.insync.replicas=2`. It is then grouped with the
 // other settings of its broker, and that group becomes the section "Broker".
+//
+// `writtenPairs` are the pairs as the parser has found them. The `source` has the file's text and the user's options.
 
 import { brokerCounts } from './brokers.ts'
 import type { Fact } from './context.ts'
@@ -33,6 +35,8 @@ export function buildJavaSections(source: Source, writtenPairs: readonly Pair[])
   const pairs = preparePairs(source, writtenPairs)
   const groups = findGroups(pairs, readingOf(source))
   const kafka = releaseOf(source.text, pairs, groups)
+  // Each section needs these three things that only the whole file can tell. A lookalike is a setting that a nearby
+  // line seems to set under another name.
   const fileFacts = {
     kafka: source.options.kafka ?? kafka.value,
     brokersOf: brokerCounts(source, pairs, groups),
@@ -47,8 +51,9 @@ function preparePairs(source: Source, writtenPairs: readonly Pair[]): Pair[] {
   const msk = readMskDeployment(source)
   const pairsWithDeployment = msk ? writtenPairs.map((pair) => ({ deployment: msk, ...pair })) : writtenPairs
   const normalizedPairs = pairsWithDeployment.flatMap(normalizePair)
-  // The deployed application reads only its active profiles.
+  // With `isDeployed`, only the profiles of Quarkus that are active in production are read.
   const activePairs = isDeployed ? deployedPairs(normalizedPairs, source) : normalizedPairs
+  // With `hasImplied`, the cluster's brokers get a section even if the file has no setting for them.
   return msk && hasImplied ? withImpliedBroker(activePairs, msk) : activePairs
 }
 

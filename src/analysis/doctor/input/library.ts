@@ -4,6 +4,10 @@
 // The signs are tried from the strongest to the weakest, and the first one decides. For example, `import confluent_kafka`
 // shows librdkafka, while the file name `app.py` only suggests it. The result is a fact: a value with a sentence for the
 // user, which is `shown` by the file, `guessed`, `assumed` or `chosen`. A pair is one key of the file with its value.
+//
+// `definitionOf` looks a key up in librdkafka. `splitName` divides a name such as `kafka.producer.linger.ms` into a
+// prefix and a key of either library, and returns undefined if it has no such key. Each `detect…` and `guess…` step
+// returns undefined if it sees no sign.
 
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import { strategies } from '../../../base/kafka/librdkafka/rules.ts'
@@ -54,7 +58,8 @@ export function detectLibrary(source: Source, allPairs: readonly Pair[], syntax:
   const text = source.text.slice(0, MAX_TEXT_LENGTH)
   const pairs = allPairs.slice(0, MAX_PAIRS)
 
-  // A few lines of code without a literal setting can look like properties.
+  // Imports are the strongest sign. A few lines of code without a literal setting can look like properties, so a text
+  // without any known key is searched for imports too.
   const mayBeCode = syntax === 'code' || !pairs.some(splitName)
   const usage = mayBeCode && !JVM_FILE.test(fileName) ? libraryUsedIn(text) : undefined
   if (usage?.family === 'other') {
@@ -89,6 +94,10 @@ function detectJavaByCode(text: string, syntax: Syntax, fileName: string): Fact<
   return undefined
 }
 
+/**
+ * Assumes Java if the user has chosen a component that is no current client, a framework, or a release before Kafka
+ * 2.0.
+ */
 function detectJavaByOptions({ options }: Source): Fact<Library> | undefined {
   const mayBeClient = /^(producer|consumer|admin)$/.test(options.component ?? 'producer')
   const hasFramework = (options.framework ?? 'none') !== 'none'
@@ -115,6 +124,7 @@ function namesJavaClass({ key, value = '' }: Pair): boolean {
 }
 
 function isForKafkaItself({ key, deployment }: Pair): boolean {
+  // `runs` is an object if the pair's container or resource starts a component of Kafka, and not just an application.
   const isInDeployedComponent = typeof deployment?.runs === 'object' || deployment?.framework !== undefined
   return isInDeployedComponent || KEY_OF_KAFKA_ITSELF.test(key)
 }
@@ -128,7 +138,9 @@ function detectByExclusiveKeys(pairs: readonly Pair[]): Fact<Library> | undefine
   const librdkafkaSettings = settings.filter(showsLibrdkafka)
   const javaSettings = settings.filter(({ key }) => isJavaOnly(key))
   if (librdkafkaSettings.length > 0) return weighSettings(librdkafkaSettings, javaSettings)
+  // With only Java's keys, the later steps still get their turn, since a Python file can have such a key by mistake.
   if (javaSettings.length > 0) return undefined
+  // The old Scala producer has these keys too, but a key that only it has would already have shown Java.
   const shared = settings.find(({ key }) => KEYS_SHARED_WITH_SCALA.includes(key))
   if (!shared) return undefined
   return guessed('librdkafka', `Line ${shared.line} sets ${shared.key}, which librdkafka and the Scala producer have.`)
@@ -166,11 +178,13 @@ function weighSettings(librdkafkaSettings: readonly Setting[], javaSettings: rea
   return createFact('java', `Line ${line} sets ${key}, a setting of the Java clients.`)
 }
 
+/** Guesses librdkafka if the file seems to be in a language such as Python, Go or C#. */
 function guessByLanguage(text: string, fileName: string, pairs: readonly Pair[]): Fact<Library> | undefined {
   const dotnetAddress = pairs.find(({ written }) => findKeyOfDotnetProperty(written) === 'bootstrap.servers')
   if (dotnetAddress) return guessed('librdkafka', `Line ${dotnetAddress.line} has a name of the .NET client.`)
   if (NON_JVM_FILE.test(fileName) && pairs.length > 0)
     return guessed('librdkafka', 'The name of the file shows a language whose usual client is librdkafka.')
+  // Lines such as `"acks": "all",` look like a map in Python, but may be JSON for any library.
   const isPastedJson = text.split('\n').every((lineText) => JSON_MEMBER.test(lineText))
   if (isPastedJson) return undefined
   const codePair = pairs.find(isCodeOutsideJvm)
@@ -184,7 +198,10 @@ function isCodeOutsideJvm({ format, written, template = '' }: Pair): boolean {
   return /%k\s*:/.test(template) || findKeyOfDotnetProperty(written) !== undefined
 }
 
-/** Guesses librdkafka if it has all the keys, and a key in a block is one that only Kafka's old Scala clients have too. */
+/**
+ * Guesses librdkafka if it knows every key of the file, and a nested key is one that among Kafka's own components only
+ * the old Scala clients have. Those clients are the less likely reader.
+ */
 function guessByCombination(pairs: readonly Pair[]): Fact<Library> | undefined {
   const currentComponents = configComponents.filter((component) => !component.startsWith('old-'))
   const isOutdated = (key: string): boolean =>

@@ -10,6 +10,11 @@
 //
 // setting linger.ms replaces the 0 after the key. A new setting goes above a neighbor, with that neighbor's indentation
 // and a comma. Removing linger.ms drops its line, and also the comma before it, because it was the last of its list.
+//
+// A line can also hold a secret, so the diff shows only the words that an edit declares as `harmlessText`, which are
+// those of the settings themselves. An entry is `hidden` if its own value may be a secret, and that value is then not
+// known here. An edited line keeps its `oldText`. Its `newText` is undefined once it is removed, and `insertedBefore`
+// has the new lines above it.
 
 import { type EditedLine, formatHunks, listResultingLines } from './changedLines.ts'
 import { type Edit, formatSettingLine, shownValueOf } from './diff.ts'
@@ -54,6 +59,7 @@ export class LineEditor {
     this.oldLines = text.split(/\r\n?|\n/)
   }
 
+  /** Records one edit. `text` and `diff` give the result of all edits. */
   apply(edit: Edit): void {
     const { entry } = edit
     const newSetting = edit.kind === 'remove' ? '' : formatSettingLine(edit, edit.value)
@@ -69,6 +75,7 @@ export class LineEditor {
   /** Removes the comma or the backslash before each removed last item. Call it after all edits. */
   dropSeparators(entries: readonly Entry[]): void {
     for (const removedLine of this.removedLastItems) {
+      // Go up to the nearest line that still has something, since the settings above may be removed too.
       let lineNumber = removedLine
       while (lineNumber > 0 && this.isGone(lineNumber)) lineNumber = this.findPreviousLine(lineNumber)
 
@@ -78,6 +85,7 @@ export class LineEditor {
         line.newText = line.newText.replace(SEPARATOR, '')
         continue
       }
+      // The line itself is removed, but new lines take its place. The last of them now ends the list.
       const lastInserted = line.insertedBefore.pop()
       if (lastInserted !== undefined) line.insertedBefore.push(lastInserted.replace(SEPARATOR, ''))
     }
@@ -142,6 +150,8 @@ export class LineEditor {
     if (sharesLine) return removeFromSharedLine(entry, lines[0])
 
     for (const line of lines) line.newText = undefined
+    // A line without a template is a plain `key=value`, which needs no cleanup. Any other one is remembered for
+    // `dropEmptyMaps` and `dropSeparators`.
     if (!entry.template) return
     if (NESTED_TEMPLATE.test(entry.template)) this.removedNestedKeys.push(entry.line)
     if (!SEPARATOR.test(lines[0].oldText)) this.removedLastItems.push(entry.line)
@@ -150,18 +160,21 @@ export class LineEditor {
   /** Adds a setting before its neighbor: in a line of its own, or in the same line if the neighbor shares that. */
   private add(edit: ValueEdit, harmlessText: string): void {
     const { entry: neighbor, template = '' } = edit
+    // A complete name such as `spring.kafka.producer.properties.linger.ms` cannot stand next to a nested neighbor.
     const isFullSpringName = template === '%k: %v' && edit.written.startsWith('spring.')
     if (isFullSpringName) return this.addBeforeSpringMap(edit, harmlessText)
     const indent = this.findIndentIfAlone(neighbor)
     if (indent === undefined) return addToSharedLine(edit, this.editLine(neighbor.line, harmlessText))
 
-    // A plain key can repeat in joined files, and a statement for another variable. A map has each key only once.
+    // Two clients can ask for the same new key. A map or a framework's file must get it only once. A plain key may
+    // repeat, because the text can be several joined files, or code that fills several variables.
     const mustBeUnique = FRAMEWORK_KEY.test(edit.written) || NESTED_TEMPLATE.test(template)
     if (mustBeUnique && !this.claimKey(neighbor.line, edit.written)) return
 
     const previousText = this.oldLines[this.findPreviousLine(neighbor.line) - 1] ?? ''
     const setting = formatNewSetting(edit, previousText)
     const { insertedBefore } = this.editLine(neighbor.line, harmlessText)
+    // The template of a variable of Kubernetes has two lines, which already have their indentation.
     if (countLines(neighbor) > 1) insertedBefore.push(...setting.split('\n'))
     else insertedBefore.push(indent + setting.trimStart())
   }
@@ -246,7 +259,8 @@ function formatNewSetting(edit: ValueEdit, precedingText: string): string {
   const { template = '' } = edit
   const setting = formatSettingLine(edit, edit.value)
   const followsCommaOrBracket = /[,([]\s*$/.test(precedingText)
-  // After a brace, a call or an assignment to an element is a statement. HOCON and Terraform allow the comma.
+  // A brace can also start a block of statements, which take no comma. So the template must be that of a map's item.
+  // HOCON and Terraform do not need the comma, but allow it.
   const startsMap = /\{\s*$/.test(precedingText) && MAP_ITEM_TEMPLATE.test(template)
   const isListItem = (followsCommaOrBracket || startsMap) && template !== ''
   if (isListItem && !setting.endsWith(',')) return `${setting},`

@@ -29,11 +29,13 @@ export function createLookalikeFinder(
   const readLines = new Set(groups.flatMap(({ pairs }) => pairs.map(({ line }) => line)))
   const unreadKeys = fileKeys.filter(({ line }) => !readLines.has(line))
   return ({ component, pairs }) => {
-    // Code has no keys, so the names at the start of the nearest lines count.
+    // For YAML and the like, the unread keys in the same maps count. The parser of source code lists no `FileKey`, so
+    // there the names at the start of the nearest lines count.
     const names =
       fileKeys.length > 0
         ? listNamesInSameMaps(pairs, fileKeys, unreadKeys)
         : listNamesInNearbyLines(pairs, text, readLines)
+    // `squash` removes case and separators. `minIsr` is a common short form of min.insync.replicas.
     const squashedNames = names.map((name) => squash(name).replace('minisr', 'insyncreplicas'))
     const isSet = (key: string): boolean => pairs.some((pair) => pair.key === key)
     return [...keysOf(component)].filter((key) => hasLookalike(key, squashedNames) && !isSet(key))
@@ -68,6 +70,7 @@ function findMapPaths(pairs: readonly Pair[], fileKeys: readonly FileKey[]): Set
   for (const { name, line } of fileKeys) {
     const kafkaKey = kafkaKeysByLine.get(line)
     if (!kafkaKey) continue
+    // Cut off Kafka's whole key if the name ends with it, or else the last word, such as `lingerMs`.
     const pathLength = name.endsWith(kafkaKey) ? name.length - kafkaKey.length : name.lastIndexOf('.') + 1
     paths.add(name.slice(0, pathLength).replace(INNER_MAP, ''))
   }

@@ -17,6 +17,10 @@ import { type RecognizedName, recognizeSettingName } from './settingNames.ts'
 const CLIENTS = ['producer', 'consumer', 'admin'] as const
 type Client = (typeof CLIENTS)[number]
 
+/**
+ * Besides these fields, a mention has Kafka's `key`, the words before it (`prefix`), and whether it `isCertain` to be
+ * Kafka's.
+ */
 export type SettingMention = RecognizedName & {
   readonly line: number
   /** Undefined unless it is a number, a duration, `true`, `false` or `all`, and so no secret. */
@@ -24,7 +28,10 @@ export type SettingMention = RecognizedName & {
   readonly isEmpty: boolean
   /** The last client that the names around it mention. */
   readonly client: Client | undefined
-  /** It is the same for the names of one map that have the same prefix. It is empty without a prefix, and in code. */
+  /**
+   * Mentions in one map with the same prefix, such as SINK_ACKS and SINK_RETRIES, have the same family. If one of them
+   * is Kafka's, the others count too. It is empty without a prefix, and in code.
+   */
   readonly family: string
 }
 
@@ -74,8 +81,10 @@ export function findAllMentions(text: string, syntax: Syntax): SettingMention[] 
   for (const [index, lineText] of lines.entries()) {
     const indent = lineText.search(/\S/)
     if (indent < 0) continue
+    // What Kafka has printed itself is no mention. Only a line that the user has pasted next to the log is one.
     if (syntax === 'log' && !PASTED_LINE.test(lineText)) continue
 
+    // Only the lines that are indented less still enclose this one.
     headers = headers.filter((header) => header.indent < indent).slice(-MAX_HEADERS)
     const line = index + 1
     const content = normalizeLine(lineText.slice(indent, indent + MAX_LINE_LENGTH))
@@ -116,6 +125,7 @@ function joinVariable(nameLine: string, value: string): string {
   return nameLine.replace(VARIABLE_NAME_LINE, (_, name) => `${name}=${value}`)
 }
 
+/** Adds a mention to `mentions` for each `name=value` in a line whose name is a setting in any spelling. */
 function addMentionsOfLine(
   mentions: SettingMention[],
   content: string,

@@ -5,6 +5,9 @@
 // `kafka.cfg.` and the syntax `environment-list`.
 //
 // A group has the pairs (keys with values) of one client or broker. Its convention is the way in which they reach Kafka.
+//
+// A prefix is always stored with periods, so `kafka.cfg.` stands for `KAFKA_CFG_`. The framework of a broker is its
+// image. A group's `origin` is the pair that stands for it if it has no setting.
 
 import { isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
 import { isPrefix, MAX_PREFIXES, type PlaceSyntax } from '../../../base/scenario/declared/places.ts'
@@ -16,6 +19,7 @@ import type { KeyPlace } from './types.ts'
 /** Returns the place of a group. Returns undefined if a line with Kafka's own key fits the file, or if nothing shows another place. */
 export function keyPlaceOf(group: PairGroup, framework: FrameworkId, convention: ConventionId): KeyPlace | undefined {
   const model = group.pairs.findLast(({ written }) => written !== '') ?? group.origin
+  // Alpakka's block `kafka-clients` and a Helm chart's block of overrides take Kafka's keys without a prefix.
   if (convention === 'alpakka') return { syntax: 'hocon', prefixes: [] }
   if (convention === 'chart') return model.format === 'yaml' ? { syntax: 'yaml', prefixes: [] } : undefined
   if (group.component === 'broker') return findBrokerPlace(model, framework, convention)
@@ -24,6 +28,8 @@ export function keyPlaceOf(group: PairGroup, framework: FrameworkId, convention:
 
 function findBrokerPlace(model: Pair, framework: FrameworkId, convention: ConventionId): KeyPlace | undefined {
   const imagePrefix = findImagePrefix(framework)
+  // With the convention `image`, the broker's settings are variables, so the model shows their syntax. Otherwise, a
+  // known image gets a plain variable, and any other broker takes Kafka's own key.
   const isModelVariable = convention === 'image'
   if (!isModelVariable) return imagePrefix ? { syntax: 'environment', prefixes: [imagePrefix] } : undefined
   const modelPrefix = model.written.startsWith('KAFKA_CFG_') ? 'kafka.cfg.' : 'kafka.'
@@ -36,6 +42,7 @@ function findImagePrefix(framework: FrameworkId): string | undefined {
   return undefined
 }
 
+/** Returns the place of a client, or undefined unless its framework has given it a prefix that is safe to write. */
 function findClientPlace(
   model: Pair,
   framework: FrameworkId,
@@ -49,6 +56,7 @@ function findClientPlace(
   return { syntax: detectSyntax(model, prefixes[0]), prefixes: prefixes.slice(0, MAX_PREFIXES) }
 }
 
+/** Returns the syntax for a new line of a client, from the format of the model and from the prefix. */
 function detectSyntax(model: Pair, prefix: string): PlaceSyntax {
   const { format } = model
   if (format === 'environment') return detectVariableSyntax(model)

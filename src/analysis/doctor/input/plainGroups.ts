@@ -7,6 +7,10 @@
 //   app.kafka.request.timeout.ms=10000     Both clients get it. Such a pair has the component `clients`.
 //   app.kafka.producer.acks=all
 //   app.kafka.consumer.group.id=billing
+//
+// A pair's `deployment` is what the container or resource around it tells. The `reading` has the file's text, the
+// user's options and `note`, which tells the user about a line. It `isApplication` if the file has keys of a framework
+// such as Spring.
 
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
 import { groupNamed, groupUnnamed, guessComponent, type PairGroup } from './components.ts'
@@ -41,14 +45,16 @@ export function buildPlainGroups(pairs: readonly Pair[], reading: FileReading): 
     (family) => family.stem === '' || family.pairs.some(({ key }) => reading.isSetting(key)),
   )
   if (families.length > MAX_GROUPS) reading.note(families[MAX_GROUPS].pairs[0].line, TOO_MANY, 'unread')
+  // A shared file has other things beside one component's settings, so an unknown name in it need not be a mistake.
   const isSharedFile = families.length > 1 || /^application\b/.test(reading.options.name ?? '')
-  const canHaveNoBroker = areVariablesOfClient(pairs, reading)
+  const rulesOutBroker = areVariablesOfClient(pairs, reading)
 
   const groups = families.slice(0, MAX_GROUPS).flatMap((family) => {
+    // A log that was pasted next to an application's file is still Kafka's own output, and can be a broker's.
     const isOfApplication = runs === 'application' || (reading.isApplication && family.pairs[0].format !== 'log')
     if (isOfApplication) return groupApplicationFamily(family.pairs, reading)
     const familyGroups = groupFamily(family, isSharedFile, reading)
-    const hasMistakenBroker = canHaveNoBroker && familyGroups.some(({ component }) => component === 'broker')
+    const hasMistakenBroker = rulesOutBroker && familyGroups.some(({ component }) => component === 'broker')
     return hasMistakenBroker ? regroupForClients(family.pairs, reading) : familyGroups
   })
   return groups.map((group) => withMicronautPrefix(group, reading))
@@ -63,6 +69,7 @@ function buildDeployedGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>,
   return {
     ...group,
     pairs: keepSettings(group.pairs, reading, { notesUnknownKeys: areImageRulesKnown }),
+    // With `certainly`, the group is checked even without a setting. With `alone`, only if the file has nothing else.
     exists: areImageRulesKnown ? 'certainly' : 'alone',
   }
 }
@@ -82,7 +89,9 @@ function groupApplicationFamily(pairs: readonly Pair[], reading: FileReading): P
   return groups.filter(({ component }) => component !== 'broker')
 }
 
+/** Returns the groups of a family that can be for any component. */
 function groupFamily(family: PairFamily, isSharedFile: boolean, reading: FileReading): readonly PairGroup[] {
+  // The reader of Kafka Streams has already seen the keys without a prefix, so only a family with one is tried again.
   const streamsGroups = family.stem === '' ? undefined : findStreamsGroups(family.pairs, reading)
   if (streamsGroups) return streamsGroups
   const settings = keepSettings(family.pairs, reading, { notesUnknownKeys: isForKafkaAlone(family, isSharedFile) })
@@ -97,6 +106,7 @@ function isForKafkaAlone({ stem, pairs }: PairFamily, isSharedFile: boolean): bo
   return !isSharedFile || pairs.some(({ key, component }) => !component && isChecked(key))
 }
 
+/** Groups a family again that was mistaken for a broker's. It keeps only the settings of clients and topics. */
 function regroupForClients(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
   const settings = pairs
     .filter(isForClientOrTopic)
@@ -117,7 +127,10 @@ function findStreamsGroups(pairs: readonly Pair[], reading: FileReading): readon
   return readStreams(prefixedPairs, reading)?.groups
 }
 
-/** Returns the groups of a family's settings. Those without a client's name next to some with one are common to the clients. */
+/**
+ * Returns the groups of a family's settings. A pair is named if its prefix says whose it is, as `producer.acks` does.
+ * If some pairs name a client, and the unnamed ones look like a client's too, all clients share the unnamed ones.
+ */
 function groupByComponent(settings: readonly Pair[], reading: FileReading): PairGroup[] {
   const unnamedPairs = settings.filter(({ component }) => !component)
   const clientPairs = settings.filter(({ component }) => isClient(component))
@@ -127,6 +140,7 @@ function groupByComponent(settings: readonly Pair[], reading: FileReading): Pair
   const groups = otherNamedPairs.length > 0 ? groupNamed(otherNamedPairs, undefined) : []
   if (clientPairs.length > 0) {
     const commonPairs = areUnnamedCommon ? unnamedPairs.map((pair): Pair => ({ ...pair, component: 'clients' })) : []
+    // A client's own setting wins over a common one, whichever line comes first.
     const overridingPairs = clientPairs.map((pair) => ({ ...pair, priority: (pair.priority ?? 0) + LAYER_PRIORITY }))
     groups.push(...groupNamed([...commonPairs, ...overridingPairs], reading.options.component))
   }

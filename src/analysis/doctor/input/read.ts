@@ -3,6 +3,10 @@
 // The text is first parsed into pairs, each a key with its value and line. The pairs are then sorted into sections, one for
 // each client, broker or topic. For example, `acks=all` and `linger.ms=5` give one section, "Producer". The result also has
 // notes about the lines that were not understood, and facts, which are what the file says beside its settings.
+//
+// The steps share a `Source`: the text, the user's options, and `note`, which tells the user about a line. A note can
+// have a kind. `unread` means that a part of the file was not read, and `skipped` that Kafka settings are in no
+// section. `generic` is for a key such as `retries` that may or may not be Kafka's.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { hasSkipped } from '../noteGroups.ts'
@@ -77,6 +81,8 @@ export function readInput(written: string, options: OptionsWithFiles = {}): Conf
   const collector = createNoteCollector()
   const file = parseFile({ text, options, note: collector.add })
   const { source, syntax } = file
+  // A broker's settings in the same text would always show Java, so only the clients' settings decide, if there are
+  // any. There is no result for a library without rules here.
   const library = detectLibrary(source, file.clientPairs.length > 0 ? file.clientPairs : file.pairs, syntax.value)
   if (!library) return { sections: [], context: { ...UNREAD_CONTEXT, syntax }, notes: collector.list(), facts: [] }
 
@@ -108,6 +114,7 @@ function rejectFile(says: string): ConfigInput {
 function parseFile(sourceWithComments: Source): ParsedFile {
   const { text, options } = sourceWithComments
   const { pairs, keys, syntax } = parseText(sourceWithComments)
+  // YAML, JSON and code are parsed only up to `MAX_STRUCTURED` characters. A longer text also keeps its comments.
   const wasTooLongToParse = text.length > MAX_STRUCTURED && pairs.length === 0
   const source = {
     ...sourceWithComments,
@@ -165,6 +172,8 @@ function addNotesAndFacts(
   // The lines of a profile that the deployed application does not use are left out.
   const inactiveLines = inactiveLinesOf(source, pairs)
   const isActive = ({ line }: { readonly line: number }): boolean => !inactiveLines.has(line)
+  // A mention is anything in the plain text that looks like a setting with a value. Those that no section has were
+  // skipped.
   const mentions = isUnreadable ? [] : mentionsOf(source, syntax).filter(isActive)
   const read = { syntax, pairs, sections, mentions }
 
@@ -172,6 +181,7 @@ function addNotesAndFacts(
   noteSkipped(source, read, listNotes())
   if (syntax === 'code') noteFlinkTimeout(source)
   const notes = listNotes()
+  // Java refuses a whole properties file for one malformed `\u` escape, so none of its settings would reach Kafka.
   if (notes.some(({ says }) => says === MALFORMED)) return { sections: [], context, notes, facts: [] }
   const facts = collectFacts(source, read, placedPairs).filter(isActive)
   return { sections, context, facts, notes: hasSections ? notes : explainMissingSections(notes) }

@@ -9,6 +9,9 @@
 //
 // A pair is a setting as it was parsed, and an entry is its redacted form. `writtenValue` is the file's spelling of the
 // value, such as `3s` for 3000.
+//
+// A key `isChecked` if the check reads its value. A `hidden` value is only a stand-in, so no report shows it as the
+// user's.
 
 import { similarWord } from '../../../base/core/text/spelling.ts'
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
@@ -57,6 +60,8 @@ export function toRedactedEntry(pair: Pair): Entry | undefined {
   const redactedValue = redactForJava(pair)
   if (!redactedValue) return undefined
   const entry = createEntry(pair, redactedValue)
+  // The real addresses are gone after this, so the entry records what the checks need, such as that there is only one
+  // server.
   const addresses = addressesIn(pair.key, pair.value)
   return addresses ? { ...entry, addresses } : entry
 }
@@ -74,10 +79,12 @@ function createEntry({ key, written, line, template, isRenamed, doubt }: Pair, r
   return entry
 }
 
+/** Returns what may stay of a value. Returns undefined if the check needs the value, and the file does not have it. */
 function redactForJava(pair: Pair): RedactedValue | undefined {
   const { key, value } = pair
   const trimmedValue = value?.trim() ?? ''
-  // These match numbers such as `0.8`, and versions such as `3.3-IV3`.
+  // These two are harmless and needed, but the rules below would drop or cut them: a number for the refresh of a login,
+  // such as `0.8`, and a protocol version, such as `3.3-IV3`.
   const isRefreshNumber = key.startsWith('sasl.login.refresh.') && /^-?\d{0,9}\.?\d{1,9}$/.test(trimmedValue)
   const isProtocolVersion = key === PROTOCOL_VERSION_KEY && /^\d(\.\d{1,2}){1,2}(-IV\d)?$/.test(trimmedValue)
   if (isRefreshNumber || isProtocolVersion) return { value: trimmedValue }
@@ -86,6 +93,7 @@ function redactForJava(pair: Pair): RedactedValue | undefined {
     const mayStay = isNumberOrBoolean && HARMLESS_KEY.test(key) && !SECRET_KEY.test(key)
     return mayStay ? { value: trimmedValue } : DROPPED
   }
+  // Of an ID, the checks only need to know whether it is empty.
   if (ID_KEY.test(key)) {
     const isEmpty = value !== undefined && trimmedValue === ''
     return { value: isEmpty ? '' : 'id', hidden: true }
@@ -100,6 +108,7 @@ function redactForJava(pair: Pair): RedactedValue | undefined {
   return withWrittenValue(redactText(value), pair)
 }
 
+/** Returns what may stay of a value, by the type that librdkafka gives its setting. A free text never stays. */
 function redactForLibrdkafka(pair: Pair): RedactedValue {
   const { key, value, written, writtenValue = '' } = pair
   if (key === 'transactional.id' && value?.trim()) return { value: 'id', hidden: true }
@@ -111,6 +120,7 @@ function redactForLibrdkafka(pair: Pair): RedactedValue {
   if (key === ASSIGNOR_KEY) return { value: mapListItems(value, redactAssignor), ...enumSpelling }
   if (isChecked(key) && /^-?\d{1,30}$/.test(value)) return withWrittenValue(value, pair)
 
+  // A key with a typo is treated as the setting that it means. The type `api` is for a callback or another object.
   const definition = definitionOf(key) ?? definitionOf(intendedLibrdkafkaKey(key) ?? '')
   if (!definition || definition.type === 'string' || definition.type === 'api') return DROPPED
   const isAllowedWord = (definition.words ?? []).includes(value.toLowerCase())
@@ -120,7 +130,10 @@ function redactForLibrdkafka(pair: Pair): RedactedValue {
   return { ...withWrittenValue(safeValue, pair), ...enumSpelling }
 }
 
-/** Adds the file's spelling if the value was computed from it and has stayed whole. That spelling then holds nothing else. */
+/**
+ * Adds the file's spelling, such as `30 * 1000` for 30000, if that is safe. It is safe if redaction has left the value
+ * whole, because the spelling then holds nothing but that value.
+ */
 function withWrittenValue(safeValue: string, { value, writtenValue }: Pair): RedactedValue {
   const isComputed = writtenValue !== undefined && writtenValue !== value
   const hasStayedWhole = safeValue === value && safeValue !== ''

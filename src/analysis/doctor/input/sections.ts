@@ -4,6 +4,9 @@
 // Equal components share a section, so that a finding is stated once. For example, a Compose file with three brokers
 // that differ only in `node.id` and `listeners` gives one section, "Broker". The settings of the other two become its
 // `copies`, so that a fix changes them too. A broker with other timeouts gets a section of its own, "Broker 2".
+//
+// An entry is one setting of a section. `ignored` has those that never reach Kafka, and `unresolved` the keys whose
+// values are not known. A `basis` says whether something is shown by the file, chosen, assumed or guessed.
 
 import { buildSection, type WholeFile } from './buildSection.ts'
 import { noteComputed } from './computedValues.ts'
@@ -28,12 +31,16 @@ const GENEROUS_LOG_LIMIT = /^(retention\.\w+=(-1|[1-9]\d{6,17})|segment\.ms=[1-9
 export function sectionsOf(groups: readonly JudgedGroup[], file: WholeFile, source: Source): Section[] {
   const results = groups.filter(isCheckedWithThisFile).map((group) => buildSection(group, file, source))
   const sections = results.map((result) => result.section)
+  // The values that are only known when the application runs get one note for the whole file.
   const computedPairs = results.flatMap((result) => result.computedPairs)
   noteComputed(computedPairs, sections, source.note)
   return joinEqualSections(sections)
 }
 
-/** A client whose settings are all in another file is checked with that file. */
+/**
+ * Returns false for a client whose settings all come from an included file, such as an `env_file`. It is checked with
+ * that file.
+ */
 function isCheckedWithThisFile({ component, pairs }: JudgedGroup): boolean {
   if (component === 'broker' || pairs.length === 0) return true
   return pairs.some((pair) => !pair.isIncluded)
@@ -63,6 +70,7 @@ function addCopy(section: Section, copy: Section): Section {
   return {
     ...section,
     ignored: [...section.ignored, ...copy.ignored.filter(isInNewLine)],
+    // The place has the prefixes under which a fix adds a key. The joined section needs those of both.
     ...(section.place && { place: joinedPlace(section.place, copy.place) }),
     copies: copy.entries.some(isInNewLine) ? [...section.copies, copy.entries] : section.copies,
   }
@@ -71,6 +79,8 @@ function addCopy(section: Section, copy: Section): Section {
 /** Returns a text that is the same for sections that differ only in their identity. */
 function computeSignature(section: Section): string {
   const { component, entries, defaults, ignored, unresolved, context, ofStreams } = section
+  // Listeners are not compared below, but a mistake in them must keep a broker apart. `addresses` names that mistake,
+  // or else says that a client has only one server.
   const hasRejectedListeners = entries.some(({ addresses }) => addresses && addresses !== 'one server')
   return JSON.stringify([
     component,

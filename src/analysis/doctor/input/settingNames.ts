@@ -60,6 +60,7 @@ export function recognizeSettingName(
     const setting = knownNamesByWords.get(words.slice(-length).join(''))
     if (!setting) continue
     const contextWords = wordsOf([...textsBefore, written].join(' '))
+    // `productIn` looks at the last product that the words name, so `kafka.zookeeper` is another product's.
     if (productIn(contextWords) === 'other') return undefined
     const prefix = words.slice(0, -length).join(' ')
     return { ...setting, prefix, isCertain: isCertainlyForKafka(setting, written, contextWords) }
@@ -68,6 +69,7 @@ export function recognizeSettingName(
   return undefined
 }
 
+/** Returns whether the name itself, or the words around it, show that the setting is Kafka's. */
 function isCertainlyForKafka({ key, name }: KnownName, written: string, contextWords: readonly string[]): boolean {
   // A health check or a script that waits for Kafka has retries too.
   if (key === 'retries') return KAFKA_RETRIES_VARIABLE.test(written)

@@ -3,6 +3,10 @@
 // For example, if a file sets `acks=1` in line 3 and `acks=all` in line 9, Kafka gets only the second. The first is
 // dropped, and the user gets a note about line 3. A default that a log merely lists is dropped too, and so is a setting
 // whose validity depends on a value that is not in the file.
+//
+// An entry is a pair without its secrets. `note(line, text, kind, topic)` tells the user about a line, and the report
+// joins the notes with the same topic. `rejectionsOf` applies Kafka's own validation, and each rejection names the keys
+// that are `involved`.
 
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent, GivenConfig } from '../../../base/kafka/verdicts/types.ts'
@@ -42,12 +46,15 @@ function isPlainRepeat(pair: Pair, earlier: Pair): boolean {
 /** Drops the defaults that a log lists. Kafka validates some values only if they are set, so these must not count as set. */
 export function dropLoggedDefaults(pairs: readonly Pair[], component: ConfigComponent, kafka: string): Pair[] {
   function isLoggedDefault({ key, value, mayBeDefault }: Pair): boolean {
+    // `mayBeDefault` marks a pair from a list of all settings, whether or not someone has set them.
     if (!mayBeDefault) return false
+    // A producer logs acks=all as -1.
     const normalizedValue = key === 'acks' && value === '-1' ? 'all' : value
     return normalizedValue === definitionOf(component, kafka, key)?.default
   }
 
-  // A backoff that is set alone is also the maximum, so the logged maximum is needed.
+  // If reconnect.backoff.ms is set without its maximum, Kafka uses it as the maximum too. So the logged maximum must
+  // stay even if it is the default, or the check would apply that rule by mistake.
   const setsBackoff = pairs.some((pair) => pair.key === 'reconnect.backoff.ms' && !isLoggedDefault(pair))
   return pairs.filter((pair) => {
     if (setsBackoff && pair.key === 'reconnect.backoff.max.ms') return true
@@ -68,6 +75,9 @@ export function dropUndecidedEntries(
   note: AddNote,
 ): readonly Entry[] {
   if (unknownKeys.length === 0 || !hasComponent(config)) return entries
+  // Kafka's validation runs three times: with the unknown keys at their defaults, very short, and very long. An entry
+  // is dropped if it conflicts with the defaults, but one of the extremes would resolve that. If it conflicts with both
+  // extremes, it is a real mistake, and stays.
   const unknownTimes = unknownKeys.filter((key) => key.endsWith('.ms'))
   const conflictsWithDefaults = findConflictingKeys(config, unknownKeys)
   const conflictsWithShortTimes = findConflictingKeys(setAll(config, unknownTimes, SHORT_TIME_MS), unknownTimes)

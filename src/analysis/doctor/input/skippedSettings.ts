@@ -9,6 +9,9 @@
 //     sessionTimeoutMs: 9000     listed as skipped, unless a section has this line
 //   zookeeper:
 //     sessionTimeoutMs: 4000     not listed
+//
+// A pair is a key with its value as the parser has found it. An entry is a pair that has made it into a section. A
+// section's `unresolved` keys were read, but their values are not in the file.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
@@ -56,6 +59,8 @@ export function unreadSettings(source: Source, read: Read, understood: readonly 
 /** Adds one note that lists the skipped settings, except those whose lines already have one of the `notes`. */
 export function noteSkipped(source: Source, read: Read, notes: readonly InputNote[]): void {
   if (read.syntax === 'log') return
+  // A note of the kind `elsewhere` only says that more settings can come from another place, and explains no skipped
+  // one.
   const explainingNotes = notes.filter(({ elsewhere }) => !elsewhere)
   const skipped = findSkippedMentions(source, read, explainingNotes)
   if (skipped.length > 0) source.note(skipped[0].line, describeSkipped(skipped, source.text), 'skipped')
@@ -68,12 +73,15 @@ function findSkippedMentions({ options }: Source, read: Read, explained: readonl
   const unresolvedKeys = new Set(sections.flatMap((section) => section.unresolved ?? []))
   const readKeys = new Set([...entries.map(({ key }) => key), ...unresolvedKeys])
   const readSettings = new Set(entries.map(({ key, value }) => `${key}=${value}`))
+  // Two kinds of pair were understood although they have no entry: a default in a log, and a key whose value is not
+  // known.
   const pairsReadWithoutEntry = pairs.filter(
     ({ key, value, format }) => format === 'log' || (!value && unresolvedKeys.has(key)),
   )
   const coveredLines = new Set([...entries, ...pairsReadWithoutEntry, ...explained].map(({ line }) => line))
 
-  // A value can stand in the line below its name. A line that names the setting again is no such value.
+  // A value can stand in the line below its name, as with `- name: KAFKA_ACKS` and `value: all`. The mention and the
+  // entry can then be one line apart. An entry's line that mentions the key itself is no such line.
   const linesWithOnlyValue = new Set(entries.map(({ key, line }) => `${key} ${line}`))
   for (const { key, line } of mentions) linesWithOnlyValue.delete(`${key} ${line}`)
 
@@ -85,7 +93,8 @@ function findSkippedMentions({ options }: Source, read: Read, explained: readonl
     if (isForOtherComponent) return false
     if (!readKeys.has(key)) return true
 
-    // The key was read in another line. Without a value of its own, this line may only lead to that one.
+    // The key was read in another line. A mention without a plain value may only lead to that line, as a variable does.
+    // Code can also repeat the same value, for example in a constant. Any other mention is a second, skipped setting.
     if (value === undefined) return false
     const repeatsReadValue = syntax === 'code' && readSettings.has(`${key}=${value}`)
     return !repeatsReadValue

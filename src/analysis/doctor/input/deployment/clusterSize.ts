@@ -4,6 +4,10 @@
 //
 // A server is a container that runs Kafka as a broker, a controller or both. A count is NaN if the file does not tell
 // it. The names of a container's `variables` lack the prefix `KAFKA_`.
+//
+// A variable's value is undefined if it is a placeholder without a default. `fields` has the names directly below the
+// container, such as `env_file`. `deployment.runs` says whether the container starts a server or just some
+// `application`.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
@@ -17,6 +21,7 @@ export function withClusterSizes(containers: readonly Container[]): DocumentPart
   const hasSeveralClusters = clusters.length > 1
   const isGroupingUnclear = hasSeveralClusters && mayBeOneCluster(allServers)
 
+  // There are three outcomes: a certain count, a count with a doubt, which makes it a guess, and no count at all.
   const countedServers = clusters.flatMap((servers) => {
     const isCountable = !isGroupingUnclear && !hasOtherHosts(servers, containers)
     const count = isCountable ? countWithRole(servers, 'broker') : Number.NaN
@@ -37,7 +42,10 @@ function identifyCluster({ variables }: Container): string {
   return addresses.split(',').map(withoutLocalHost).sort().join()
 }
 
-/** Turns the voter `1@localhost:9093` into `1`. Any other address is only trimmed. */
+/**
+ * Turns the voter `1@localhost:9093` into `1`, so that its local host and port are not compared. Any other address is
+ * only trimmed.
+ */
 function withoutLocalHost(address: string): string {
   return address.trim().replace(/@.*/, (host) => (/localhost|127\.0\.0\.1/.test(host) ? '' : host))
 }
@@ -54,9 +62,12 @@ function hasOtherHosts(servers: readonly Container[], allContainers: readonly Co
   const [server] = servers
   if (servers.length === 1 && isTemplateForEachNode(server)) return true
 
+  // With KRaft, a voter that is not among the file's controllers must run somewhere else.
   const addressCount = identifyCluster(server).split(',').length
   if (server.variables.has('CONTROLLER_QUORUM_VOTERS')) return addressCount > countWithRole(servers, 'controller')
 
+  // The rest is about ZooKeeper. In Kubernetes, that is usually a resource of its own, so its absence shows nothing. In
+  // Compose, an outside ensemble of several servers or the host's network suggests brokers on other hosts.
   if (kubernetesKind(server)) return false
   const startsZooKeeper = allContainers.some(({ image }) => image.includes('zookeeper'))
   if (startsZooKeeper) return false

@@ -4,6 +4,11 @@
 // `command: kafka-topics.sh --create` it only runs a tool, and its variables are no settings of a broker.
 //
 // A leaf is one value of the YAML document with its path, such as `image` below `['services', 'kafka']`.
+//
+// The result for each container is its `deployment`. That says what it `runs`, which image's rules turn its variables
+// into settings (`framework`), and its release (`kafka`). It `isPartial` if the server may get settings that the file
+// does not show. `shown` and `guessed` pair a value with a sentence for the user, and give it the basis `file` or
+// `guess`.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { type Fact, type FrameworkId, frameworkNames, guessed, shown } from '../context.ts'
@@ -88,7 +93,8 @@ function readContainer(document: Document, path: readonly string[], leaves: read
   const mounts = joinValues(leavesIn(/^(volumes|volumeMounts|configs)$/))
   const deployment = describeDeployment(container, command, mounts)
 
-  // If the file that such a field names was read, its variables have already replaced the field.
+  // These fields name another file with variables. If that file was read, its variables have already replaced the
+  // field. So a field that is still here means that the file is missing.
   const missingFile = leavesIn(/^(env_file|envFrom|extends)$/).at(0)?.line
   return { ...container, deployment: missingFile ? { ...deployment, missingFile } : deployment }
 }
@@ -112,7 +118,8 @@ function readKafkaVariables(environment: readonly Leaf[]): Map<string, string | 
 function describeDeployment(container: DeclaredContainer, command: string, mounts: string): Deployment {
   const { line, image, variables, fields } = container
   const kafka = releaseOfImage(image, line)
-  // A service without an image may be a fragment of any container.
+  // A service without an image, a command or a build is a fragment, which another file completes. It may be any
+  // container, so it is not called an application, and no image's rules apply to it.
   const isFragment = image === '' && command === '' && !fields.has('build')
   const runs = detectServer(container, command)
   if (!runs) return isFragment ? {} : { runs: 'application', kafka }
@@ -139,20 +146,24 @@ function detectServer(container: DeclaredContainer, command: string): Fact<'brok
 
   const names = [...variables.keys()]
   const hasListenerOrRole = names.some((name) => LISTENER_OR_ROLE.test(name))
+  // With a command of its own, the image no longer tells. The container may start a server only if it has the variables
+  // of one, and its command is no known tool.
   if (replacesImageCommand(command)) {
     if (!hasListenerOrRole || isToolCommand(command)) return undefined
     return guessed('broker', `The container in line ${line} has the variables of a server.`)
   }
   if (isKafkaImage(image)) {
-    // Confluent's image does not start without variables.
+    // Confluent's image does not start a server without variables, so such a container is not one.
     const isConfluentImage = /\bcp-/.test(image)
     const isUnconfigured = names.length === 0 && !hasVariableFile(container) && command === ''
     return isConfluentImage && isUnconfigured ? undefined : server
   }
+  // The image is not known, so only the variables can show a server.
   const brokerVariables = names.filter((name) => BROKER_VARIABLE.test(name))
   return hasListenerOrRole || brokerVariables.length > 1 ? server : undefined
 }
 
+/** Returns whether a command only runs a tool or a setup script, such as `kafka-topics --create` or `./init.sh`. */
 function isToolCommand(command: string): boolean {
   if (/topic|init|setup|create|seed/.test(command)) return true
   // A command such as `sleep 5 && ./start.sh` can still start a server.

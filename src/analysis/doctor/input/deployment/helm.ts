@@ -6,6 +6,9 @@
 //     image: { repository: bitnami/kafka, tag: 3.7.1 }
 //     controller: { replicaCount: 3 }     These nodes are brokers too, unless controllerOnly is set.
 //     broker: { replicaCount: 2 }
+//
+// A leaf is one value of the YAML document with its line. A part is the values below one path, together with the
+// `deployment` that they describe. A combined node is both a controller and a broker.
 
 import { type Fact, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
@@ -44,6 +47,7 @@ function findSubchartPaths({ leaves }: Document): string[][] {
   return [...paths.values()]
 }
 
+/** Returns what one chart deploys. `top` is the top of the file, which can fill in what the chart leaves out. */
 function describeDeployment(chart: Chart, top: Chart): Deployment {
   // In a chart for Kafka itself, the image and the replicas are at the top, and the settings may be below `kafka`.
   // Only such a chart has a release of Kafka at the top. The replicas at the top of any other chart are no brokers.
@@ -53,12 +57,14 @@ function describeDeployment(chart: Chart, top: Chart): Deployment {
 
   const layout = findControllerLayout(chart) ?? topLayout
   const hasZooKeeper = usesZooKeeper(chart)
+  // The chart writes the real address. This stand-in only tells the checks that the brokers use ZooKeeper.
   const zooKeeperAddress: Default = { key: 'zookeeper.connect', value: 'host:2181', source: 'The chart', hidden: true }
   return {
     brokers: countBrokers(chart) ?? topBrokers,
     kafka: findRelease(chart, top) ?? topRelease,
     layout: hasZooKeeper ? undefined : layout,
     defaults: hasZooKeeper ? [zooKeeperAddress] : [],
+    // A chart can add settings that its values do not show.
     isPartial: true,
   }
 }
@@ -70,6 +76,10 @@ function usesZooKeeper({ at }: Chart): boolean {
   return at('zookeeper.enabled')?.value === 'true' || Boolean(at('externalZookeeper.servers')?.value)
 }
 
+/**
+ * Returns the number of nodes with the broker role. Bitnami's chart counts controllers and brokers separately. Without
+ * those two counts, a single one such as `replicaCount` applies.
+ */
 function countBrokers({ at }: Chart): Fact<number> | undefined {
   const controllers = at('controller.replicaCount')
   const brokers = at('broker.replicaCount')
@@ -83,6 +93,7 @@ function countBrokers({ at }: Chart): Fact<number> | undefined {
   const hasNoCombinedNodes = at('controller.controllerOnly')?.value === 'true' || at('kraft.enabled')?.value === 'false'
   if (hasNoCombinedNodes) return createBrokerCountFact(brokerOnlyCount, evidence)
   if (controllers) return createBrokerCountFact(parseLeafCount(controllers) + brokerOnlyCount, evidence)
+  // Only the pure brokers are stated. The chart's default controllers are added, which makes the number a guess.
   const doubt = `By default, the chart adds ${DEFAULT_CONTROLLERS} combined nodes.`
   return createBrokerCountFact(DEFAULT_CONTROLLERS + brokerOnlyCount, evidence, doubt)
 }

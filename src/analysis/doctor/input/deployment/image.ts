@@ -10,6 +10,7 @@ import type { Default } from '../types.ts'
 
 type Image = {
   readonly name: RegExp
+  /** Whose rules turn the variables into settings. It is `none` for an image that just passes them on. */
   readonly framework: FrameworkId
   /** When it starts from the sample server.properties in Kafka's archive. Bitnami's defaults are in the table of frameworks. */
   readonly usesSample?: 'always' | 'without variables'
@@ -62,6 +63,7 @@ export function releaseOfImage(reference: string, line: number): Fact<string> | 
   const name = withoutTag(reference)
   const tag = reference.slice(name.length + 1)
   const isConfluent = CONFLUENT_IMAGE.test(name)
+  // The tags of debezium/kafka are versions of Debezium.
   const hasKafkaVersions = isKafkaImage(reference) && !name.includes('debezium')
   if (!isConfluent && !hasKafkaVersions) return undefined
 
@@ -71,6 +73,8 @@ export function releaseOfImage(reference: string, line: number): Fact<string> | 
     return assumed(knownImage.lastRelease, `This is the last release of the image in line ${line}.`)
 
   const [, precedingVersion, version = ''] = VERSION_TAG.exec(tag) ?? []
+  // The tag is certainly a release if the image is known, or if a version of Scala or Strimzi comes before it. Any
+  // other image may count its own versions, so its tag is only a guess, and needs a period.
   const isCertain = isConfluent || precedingVersion !== undefined || knownImage !== undefined
   if (isCertain) {
     const release = findReleaseByVersion(version, isConfluent ? 'confluent' : 'apache')
@@ -89,9 +93,12 @@ export function findReleaseByVersion(
   vendor: 'apache' | 'confluent' | 'unknown' = 'unknown',
 ): string | undefined {
   const kafkaVersion = vendor === 'confluent' ? toKafkaVersion(version) : version
+  // `substituteOf` has a result only for a version that our table lacks but that can exist, such as a future one.
   const isPlausible = vendor !== 'unknown' || Number.parseInt(version, 10) <= MAX_MAJOR
   if (substituteOf(kafkaVersion) && isPlausible) return kafkaVersion
 
+  // `patchesOf` lists the known patches that a version stands for, so `3.7` gives all of 3.7.x. If there is none, the
+  // last patch of the same minor release counts.
   let patch = patchesOf(kafkaVersion).at(-1)
   if (!patch && vendor !== 'confluent') patch = patchesOf(minorOf(version)).at(-1)
   if (!patch) return undefined

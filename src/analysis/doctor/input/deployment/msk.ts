@@ -2,6 +2,9 @@
 //
 // For example, a cluster with `number_of_broker_nodes = 3` and `kafka_version = "3.6.0"` has 3 brokers that use
 // ZooKeeper. The service also sets some keys itself, so Kafka's defaults for them must not be assumed.
+//
+// The result is a `Deployment`. It `isPartial`, because the service adds settings that the file does not show. Its
+// `defaults` are the service's values that are known here, and `ownDefaults` are the keys whose values are not.
 
 import { expressValues } from '../../../../base/kafka/platforms.ts'
 import { compareVersions } from '../../../../base/kafka/versions.ts'
@@ -42,7 +45,8 @@ function readBrokerCount(text: string, match: RegExpExecArray): Fact<number> | u
 /** Returns the settings that the service gives its brokers, as far as their values are known. */
 function listServiceDefaults({ text, options }: Source, isExpress: boolean): Default[] {
   const defaults: Default[] = []
-  // MSK sets the mode, so it follows the release that the user chooses. Kafka 4 has no ZooKeeper.
+  // MSK sets the mode itself. If the user checks the file against Kafka 4, which has no ZooKeeper, the cluster would
+  // use KRaft. The address below is a stand-in, which only tells the checks the mode.
   const hasZooKeeper = VERSION_WITH_ZOOKEEPER.test(text) && compareVersions(options.kafka ?? '3', '4') < 0
   if (hasZooKeeper) defaults.push({ key: 'zookeeper.connect', value: 'host:2181', source: SERVICE_NAME, hidden: true })
   if (isExpress) {

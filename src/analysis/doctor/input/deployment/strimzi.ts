@@ -3,6 +3,9 @@
 // Each kind of resource has them in its own place. For example, a resource with `kind: Kafka` has the settings of its
 // brokers below `spec.kafka.config`. Their number is in `spec.kafka.replicas`, or in the resources of the kind
 // `KafkaNodePool`. Each resource is one document of the YAML file.
+//
+// The result is a list of parts. A part is the path of one such map, with its `deployment`: the component that it
+// `runs`, the `framework` that reads the map, and the release. `document.at` looks up a value by its dotted path.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { compareVersions } from '../../../../base/kafka/versions.ts'
@@ -34,7 +37,7 @@ export function strimziParts(resource: Document, allDocuments: readonly Document
     case 'KafkaTopic':
       return [createPart(resource, 'spec', { runs: citeResource(resource, 'topic') })]
     case 'KafkaConnect':
-      // Only a worker has plugin.path, so the reader of Connect recognizes one.
+      // Only a worker has plugin.path. Implying that key makes the reader of Connect take the map for a worker's.
       return [createConnectPart(resource, { key: 'plugin.path', value: '' })]
     case 'KafkaConnector':
       return [createConnectPart(resource, { key: 'connector.class', value: resource.at('spec.class')?.value })]
@@ -62,11 +65,15 @@ function createPart(resource: Document, dottedPath: string, deployment: Deployme
   }
 }
 
+/** Returns the part for a worker or a connector. `implies` is a setting that is read as if it were in the map. */
 function createConnectPart(resource: Document, implies: NonNullable<DocumentPart['implies']>): DocumentPart {
   return { ...createPart(resource, 'spec.config', { framework: citeResource(resource, 'connect') }), implies }
 }
 
-/** Returns a part for each map called `config`, and always one for the connector of the first mirror. */
+/**
+ * Returns a part for each map called `config`. The connector of the first mirror always gets one, because its clients
+ * exist even without a setting.
+ */
 function findMirrorMakerParts(resource: Document): DocumentPart[] {
   const paths = new Set<string>()
   for (const { path } of resource.leaves) {
@@ -92,7 +99,7 @@ function describeCluster(cluster: Document, allDocuments: readonly Document[]): 
   const combinedNodes = pools.some(
     (pool) => countReplicas('broker', [pool]) > 0 && countReplicas('controller', [pool]) > 0,
   )
-  // A pasted fragment can leave out the rack.
+  // A pasted fragment has no `kind`, and may just leave out the rack. Only a whole resource shows that there is none.
   const isWholeResource = cluster.at('kind') !== undefined
   return {
     runs: citeResource(cluster, 'broker'),

@@ -6,6 +6,9 @@
 // The code is not parsed, but cut into items. An item is a statement, an argument or an entry of a map. Its `bracket` is
 // the one that encloses it, and its `position` there counts from 0. The `shape` of a text has no comments, and its
 // strings are filled with `~`. So a call in a comment or a string does not count.
+//
+// In `new NewTopic("orders", 6, 3)`, the item `3` has the position 2. Its bracket has the `sign` `(`, the text `new
+// NewTopic` `before` it, and the whole statement as its `owner`.
 
 import { lineNumberAt, noNote, type Source } from '../pair.ts'
 import { constantsIn } from '../syntax/code/constants.ts'
@@ -35,6 +38,7 @@ const CLUSTER_DEFAULT = -1
 
 /** Returns the facts of a text of source code. */
 export function findFactsInCode({ text, options }: Source): FileFact[] {
+  // In Python and Ruby, any `#` outside a string starts a comment.
   const hasScriptComments = isScript(text, options.name)
   const { shape } = withoutComments(text, hasScriptComments)
   const facts: FileFact[] = []
@@ -50,6 +54,7 @@ export function findFactsInCode({ text, options }: Source): FileFact[] {
   return facts
 }
 
+/** Returns the fact that one item shows, if any. `resolveConstants` gives the value of an expression such as `REPLICAS`. */
 function findFactInItem(
   item: Item,
   resolveConstants: (expression: string) => string | undefined,
@@ -64,6 +69,7 @@ function findFactInItem(
   if (expression === undefined) return undefined
   const replicas = Number(resolveConstants(expression) ?? expression)
   if (replicas === CLUSTER_DEFAULT) return undefined
+  // An expression that is no number gives NaN. The topic still counts, with an unknown number of replicas.
   return { kind: 'new topic', replicas: replicas || undefined, line }
 }
 
@@ -77,6 +83,7 @@ function isListenerProperties({ bracket, shape }: Item): boolean {
 function isRandomGroupId({ text, shape, bracket, position }: Item): boolean {
   if (!RANDOM_VALUE.test(text)) return false
   const containsOtherItems = /[{,;]/.test(shape)
+  // A statement or a map has the text of all items in it. Only the innermost item shows which key gets the value.
   if (containsOtherItems) return false
   // The key is in the same item as its value, or it is the argument before it. A named argument is no key.
   const isSecondArgument = bracket?.sign === '(' && position === 1

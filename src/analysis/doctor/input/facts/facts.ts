@@ -1,6 +1,9 @@
 // Collects the facts of a file: what it says beside the Kafka settings that were read from it. For example, its code
 // creates a topic with 3 replicas, or it sets `spring.kafka.listener.concurrency=4`, which is for Spring and not for Kafka.
 // A review needs these facts, and never sees the text.
+//
+// A key (`FileKey`) is any name in the file, whether or not it is for Kafka. A pair is a key with its value that a
+// reader took for a possible setting. A section has the settings of one client, broker or topic.
 
 import { hasKey } from '../keys.ts'
 import type { FileKey, Pair, Source } from '../pair.ts'
@@ -24,7 +27,8 @@ const PROPERTY_LINE = /^[ \t]*[\w%-]+\.[\w.[\]-]+[ \t]*[=:].*/gm
 export function collectFacts(source: Source, read: Read, placedPairs: readonly Pair[]): FileFact[] {
   const { keys = [], options } = source
   const placeholders = placeholdersIn(read.sections, read.pairs)
-  // A key of this file can define a placeholder such as `${LINGER:5}` of this file, or of another one.
+  // A line such as `LINGER=20` can give the value for a placeholder such as `${LINGER:5}`, and is then a `definition`.
+  // The placeholder can be in this file, or in another one, whose names are in `options.placeholders`.
   const localNames = placeholders.filter((fact) => fact.kind === 'placeholder').map(({ name }) => name)
   const placeholderNames = new Set([...localNames, ...(options.placeholders ?? [])])
   const facts = [
@@ -36,7 +40,7 @@ export function collectFacts(source: Source, read: Read, placedPairs: readonly P
     ...placeholders,
     ...definitionsIn(keys, placeholderNames),
   ]
-  // Any other line that looks like a Kafka setting is reported as unread.
+  // These lines are accounted for. Any other line that looks like a Kafka setting becomes an `unread setting`.
   const understoodLines = [
     ...findKeysOfConnectWorker(keys, read),
     ...placedPairs,
@@ -55,7 +59,10 @@ function extractCode({ text }: Source, { syntax }: Read): string {
   return ''
 }
 
-/** Returns the keys such as `session.timeout.ms` that a worker of Connect uses for its own group, and not for its clients. */
+/**
+ * Returns the keys such as `session.timeout.ms` that a worker of Connect uses for its own group, and not for its
+ * clients. A key inside a value or a command (`isInner`) does not count.
+ */
 function findKeysOfConnectWorker(keys: readonly FileKey[], { sections }: Read): FileKey[] {
   const isWorker = sections.some(({ context }) => context.framework.value === 'connect')
   if (!isWorker) return []

@@ -33,6 +33,7 @@ export function findFactsInKeys(keys: readonly FileKey[]): FileFact[] {
   return [...factsOfSingleKeys, ...findProvisionedTopics(keys), ...keys.flatMap(findListedTopics)]
 }
 
+/** Returns the fact that one key shows, if any. An unknown value becomes `?`, which is neither empty nor a number. */
 function findFactInKey({ name: writtenName, value: writtenValue = '?', line }: FileKey): FileFact | undefined {
   const name = squash(writtenName.slice(-MAX_KEY_LENGTH)).replace(/\]$/, '')
   // This gives undefined for a placeholder without a default. Most keys match no name below, and never need it.
@@ -56,8 +57,10 @@ function findFactInKey({ name: writtenName, value: writtenValue = '?', line }: F
   }
   if (name.endsWith('brokerrack')) {
     const rack = resolveValue()
+    // The name of a rack may be private, so the fact has only its hash. That is enough to tell racks apart.
     if (rack) return { kind: 'rack', hash: fnvText(FNV_START, rack), line }
   }
+  // A `broker.rack` with a placeholder arrives here too. In all these cases, each broker gets its rack when it starts.
   if (RACK_SOURCE.test(name)) {
     const rackSource = resolveValue() ?? writtenValue
     if (rackSource !== '' && rackSource !== 'false') return { kind: 'computed rack', line }

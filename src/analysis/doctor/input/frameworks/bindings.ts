@@ -7,6 +7,9 @@
 //   spring.cloud.stream.binders.eu.type=kafka
 //
 // A pair is one key with its value. Pairs with the same `scope` are checked together, with those of the scope that they inherit.
+//
+// A pair's `binder` is set if it stands below a named binder, in `spring.cloud.stream.binders.eu.environment`. Such
+// pairs already have a scope of their own, which inherits the common one.
 
 import type { Pair } from '../pair.ts'
 import { isSpringKey } from '../spring.ts'
@@ -25,7 +28,7 @@ const BINDING_KEY = /^spring\.cloud\.stream\.(?:kafka\.)?bindings\.([^.]+)\.([^.
 export function withBinderScopes(pairs: readonly Pair[]): readonly Pair[] {
   const springPairs = pairs.filter(({ key }) => isSpringKey(key))
   const hasNamedBinder = springPairs.some(({ binder }) => binder)
-  // Each profile has a further scope.
+  // Without profiles, all pairs outside the binders share one scope. Each profile adds another.
   const scopesOutsideBinders = new Set(springPairs.filter(({ binder }) => !binder).map(({ scope }) => scope))
   if (!hasNamedBinder || scopesOutsideBinders.size !== 1) return pairs
 
@@ -43,8 +46,9 @@ export function withBinderScopes(pairs: readonly Pair[]): readonly Pair[] {
 
 /**
  * Returns a pair without a key for the first output binding and the first input binding that have no Kafka setting of
- * their own. Such a pair makes the check look at the binding's client (its `unit`). That client gets the settings of the
- * binder, even those that each other binding overrides. `settings` are the Kafka settings among the `pairs`.
+ * their own. Such a pair makes the check look at the client of that binding, which is its `unit`. Otherwise, a setting
+ * of the binder would go unchecked if all other bindings override it. One binding of each kind is enough, because all
+ * plain ones get the same settings. `settings` are the Kafka settings among the `pairs`.
  */
 export function findPlainBindings(pairs: readonly Pair[], settings: readonly PlacedPair[]): PlacedPair[] {
   const unitsWithSettings = new Set(settings.map(({ unit }) => unit))

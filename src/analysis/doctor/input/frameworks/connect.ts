@@ -8,6 +8,9 @@
 //
 // A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix, and a
 // later layer overrides an earlier one. `placeInLayer` removes the prefix, and records the client and its `unit`, such as `A->B`.
+//
+// A connector's tasks copy the records, and own the clients. A setting that is `ignored` stays in its group, with a
+// sentence that says why it never reaches Kafka, and perhaps with the name that would work (`rename`).
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { PairGroup } from '../components.ts'
@@ -59,6 +62,7 @@ const MIRROR_MAKER_LAYERS = [
 
 /** Returns the clients of a worker or a connector, or undefined if the pairs are not for Connect. */
 export function readConnect(pairs: readonly Pair[], reading: FileReading): FrameworkResult | undefined {
+  // The first pair that only Connect would have is the evidence, and gives the groups their line (`origin`).
   const telltalePair = pairs.find(({ key, written }) => isConnectKey(key) || WORKER_VARIABLE.test(written))
   if (!telltalePair && reading.options.framework !== 'connect') return undefined
   const origin = telltalePair ?? pairs[0]
@@ -142,6 +146,8 @@ function choosePrefix({ component, pairs }: PairGroup, { connector, isMirrorConn
   const hasOverride = pairs.some(({ priority = 0 }) => priority >= OVERRIDE_PRIORITY)
   // MirrorMaker's connectors create their consumer themselves, with the settings below `source.consumer.`.
   if (isMirrorConnector && component === 'consumer' && !hasOverride) return 'source.consumer.'
+  // A connector needs `.override.`. Without connector.class, an override that is not ignored still shows a connector,
+  // and would win over a new line with the plain prefix.
   const hasWorkingOverride = hasOverride && !pairs.some(({ ignored }) => ignored)
   return connector || hasWorkingOverride ? `${component}.override.` : `${component}.`
 }
@@ -154,6 +160,8 @@ export function readMirrorMaker(pairs: readonly Pair[], reading: FileReading): F
   if (!isRecognized && reading.options.framework !== 'mirror-maker') return undefined
 
   const origin = telltalePair ?? pairs[0]
+  // In a file of MirrorMaker, `producer.acks` without a cluster or a flow (`unit`) has no effect. It is marked as
+  // ignored only if the file itself shows MirrorMaker, and not just the user's choice.
   const ignored = { says: 'MirrorMaker reads the settings of a client only after the alias of a cluster.' }
   const settings = pairs
     .flatMap((pair) => placeInLayer(pair, MIRROR_MAKER_LAYERS))
@@ -161,6 +169,7 @@ export function readMirrorMaker(pairs: readonly Pair[], reading: FileReading): F
   const groups = buildClientGroups(settings, reading, {
     framework: citeFramework('mirror-maker', origin, 'a setting of MirrorMaker'),
     always: ['producer', 'consumer'],
+    // A flow's client also gets the settings of the cluster that it connects to.
     contains: isClusterOfClient,
   })
   const prefixedGroups = groups.map((group) => ({ ...group, prefixes: chooseMirrorMakerPrefixes(group, pairs) }))
@@ -199,7 +208,10 @@ function listFlowsOrClusters(pairs: readonly Pair[]): string[] {
   return flows.length > 0 ? flows : listCapturedNames(CLUSTER_ADDRESS_KEY)
 }
 
-/** Completes the groups. Both readers take all pairs, so none is left for another framework. */
+/**
+ * Completes the groups. With `exists: 'alone'`, a client without a checked setting is reported only if the file has
+ * nothing else to check. Connect and MirrorMaker take all pairs, so the `rest` for other frameworks is empty.
+ */
 function toResult(groups: readonly PairGroup[], origin: Pair, pairs: readonly Pair[]): FrameworkResult {
   const exactlyOnce = pairs.some(enablesExactlyOnce)
   return { groups: groups.map((group) => ({ ...group, origin, exactlyOnce, exists: 'alone' })), rest: [] }

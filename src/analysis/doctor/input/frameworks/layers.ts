@@ -8,6 +8,9 @@
 //
 // A pair is one key with its value. `placeInLayer` turns both lines into pairs with the key request.timeout.ms, and gives the
 // second a higher priority. `buildClientGroups` then makes a group for the producer of `orders`, which has both pairs.
+//
+// There are two kinds of name here. The `component` is the kind of client, such as `producer`, or `clients` for all
+// kinds. The `unit` is one particular client of that kind, such as `orders`.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { groupNamed, type PairGroup } from '../components.ts'
@@ -53,6 +56,7 @@ export function placeInLayer(pair: Pair, layers: readonly RegExp[]): PlacedPair[
   const layerIndex = layers.findLastIndex((layer) => layer.test(pair.key))
   if (layerIndex < 0) return []
   const { key, client = '', unit } = layers[layerIndex].exec(pair.key)?.groups ?? {}
+  // Quarkus calls its consumers `incoming` and its producers `outgoing`.
   const clientName = client.replace('incoming', 'consumer').replace('outgoing', 'producer')
   const component = findComponentInName(clientName) ?? 'clients'
   return [{ ...pair, key, unit, component, priority: layerIndex * LAYER_PRIORITY + (pair.priority ?? 0) }]
@@ -71,6 +75,8 @@ export function buildClientGroups(pairs: readonly PlacedPair[], reading: FileRea
   const needsSharedGroups = sharedSettings.length > 0 && (namesClient || knowsNoClient)
   const sharedGroups = needsSharedGroups ? groupNamed(sharedSettings, reading.options.component) : []
 
+  // A general group stands for a kind of client as a whole. It is dropped at the end if that kind has units, because
+  // each of their groups has the shared settings too.
   const generalGroups: PairGroup[] = sharedGroups.map((group) => ({ ...group, framework }))
   for (const component of always) {
     if (hasGroupFor(component, sharedGroups)) continue
@@ -137,8 +143,8 @@ export function citeFramework(framework: FrameworkId, { line }: Pick<Pair, 'line
 }
 
 /**
- * Returns the client's setting that a name stands for, such as linger.ms for `lingerMs`. IDs and addresses do not count,
- * because applications often read them.
+ * Returns the client's setting that a name stands for, such as linger.ms for `lingerMs`. IDs and addresses do not
+ * count, because applications often read them. Nor does timeout.ms, which any name `timeout` would match.
  */
 export function clientKeyNamed(name: string): string | undefined {
   const key = findKeyByLooseName(name)

@@ -8,6 +8,9 @@
 //
 // A pair is one key with its value, and a group has the pairs of one client. A layer is the pattern of a prefix, and a
 // later layer overrides an earlier one. `placeInLayer` removes the prefix, and records the client and its channel (`unit`).
+//
+// A setting that is `ignored` stays in its group, with a sentence that says why it never reaches Kafka. A prefix such
+// as `%prod.` has already been removed from each key, and is in the pair's `profile`.
 
 import type { PairGroup } from '../components.ts'
 import { isChecked, isJavaClientKey } from '../keys.ts'
@@ -47,7 +50,8 @@ export function readQuarkus(pairs: readonly Pair[], reading: FileReading): Frame
   if (!hasChannel && streamsPairs.length === 0) return undefined
 
   const kafkaPairs = withoutOtherConnectors(placedPairs)
-  // A fix gets a prefix such as `%prod.` too, because the settings of a profile override those without one.
+  // A fix gets a prefix such as `%prod.` too, because the settings of a profile override those without one. The pairs
+  // of a profile come after those that it inherits, so the last pair shows the profile.
   const profile = pairs.at(-1)?.profile
   const profilePrefix = profile ? `%${profile}.` : ''
   const channelGroups = buildChannelGroups(kafkaPairs, profilePrefix, reading)
@@ -82,6 +86,7 @@ function findSplitChannelName(key: string): ChannelPrefix | undefined {
   const words = channelAndKey.split('.')
   const isKnownKey = (name: string): boolean => name === 'connector' || (isChecked(name) && isJavaClientKey(name))
   const keyStart = words.findIndex((_, index) => index > 0 && isKnownKey(words.slice(index).join('.')))
+  // Either no known key was found, or the name has a single word and needs no repair.
   if (keyStart < 2) return undefined
 
   const nameWords = words.slice(0, keyStart)
@@ -126,7 +131,8 @@ function withoutOtherConnectors(pairs: readonly PlacedPair[]): PlacedPair[] {
   return pairs.filter((pair) => {
     if (!pair.unit) return true
     const connector = connectorsByChannel.get(channelId(pair))
-    // A channel without a connector gets the only one that the application has.
+    // A channel without a connector gets the only one that the application has. That is taken to be Kafka's if there is
+    // a setting outside the channels, a key of Kafka, or a value that mentions Kafka.
     return connector === undefined ? applicationUsesKafka : connector.includes('kafka')
   })
 }
@@ -140,6 +146,7 @@ function buildChannelGroups(pairs: readonly PlacedPair[], profilePrefix: string,
   const framework = citeFramework('quarkus', firstChannelPair, 'a channel of SmallRye')
   return buildClientGroups(settings, reading, { framework }).map((group) => ({
     ...group,
+    // A channel has a client even if the file sets nothing for it, so its group is always checked.
     exists: 'certainly',
     prefixes: [profilePrefix + choosePrefix(group)],
     exactlyOnce: group.pairs.some(({ key }) => key === 'transactional.id'),
@@ -167,6 +174,7 @@ function buildGroupsOfStreams(
   return buildStreamsGroups([...settings, ...commonSettings], reading, framework, `${profilePrefix}kafka-streams.`)
 }
 
+/** Returns whether a pair has one of Quarkus's prefixes. The others are left to the readers of other frameworks. */
 function isReadHere(pair: Pair): boolean {
   if (STREAMS_PREFIX.test(pair.key)) return true
   return LAYERS.some((layer) => layer.test(pair.key)) || placeSettingOfExtension(pair).length > 0

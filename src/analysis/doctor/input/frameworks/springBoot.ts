@@ -7,6 +7,10 @@
 //
 // A pair is one key with its value, and a group has the pairs of one client. A pair with the component `clients` is for
 // all clients. Of two pairs with the same key, the one with the higher priority wins.
+//
+// A property is a pair that still has Spring's key, and a setting is one whose key has been translated to Kafka's. An
+// ignored setting `says` why. It can have the name that would work: `rename` if a fix may write it, and `instead` if
+// only the author may. `squash` removes case and separators from a name, as Spring does when it compares names.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import type { PairGroup } from '../components.ts'
@@ -55,6 +59,7 @@ const STREAMS_BINDER_PREFIX = 'spring.cloud.stream.kafka.streams.binder.configur
 /** A property of one client wins over a common one. Among equals, a key below `properties` wins. */
 const CLIENT_PRIORITY = 2
 const PASSED_ON_PRIORITY = 1
+/** A property of Kafka Streams wins over all of those. */
 const STREAMS_PRIORITY = 4
 
 const NOT_PASSED_ON = 'Spring Boot passes only its own properties to Kafka.'
@@ -86,6 +91,8 @@ function normalizeProperty(pair: Pair): Pair {
 /** Returns the Kafka settings among the properties below `spring.kafka`, with Kafka's keys. */
 function readBootSettings(properties: readonly Pair[], { options, note }: FileReading): Pair[] {
   const settings = properties.map((pair) => toClientSetting(pair, note)).filter((setting) => setting !== undefined)
+  // In a file that Spring Boot loads itself, a line such as `SPRING_KAFKA_PRODUCER_ACKS=all` has no effect. Any other
+  // file may be a list of variables for the environment.
   if (!BOOT_FILE.test(options.name ?? '')) return settings
   return settings.map((setting) => {
     const isTopLevelVariable = !setting.within?.length && isVariable(setting.written)
@@ -97,14 +104,16 @@ function readBootSettings(properties: readonly Pair[], { options, note }: FileRe
 function toClientSetting(property: Pair, note: AddNote): Pair | undefined {
   const match = CLIENT_PROPERTY.exec(property.key)
   if (!match) return undefined
-  const [, client = '', passedOn, name] = match
+  const [, client = '', propertiesPrefix, name] = match
   const component = findComponentInName(client) ?? 'clients'
-  const priority = (client ? CLIENT_PRIORITY : 0) + (passedOn ? PASSED_ON_PRIORITY : 0)
+  const priority = (client ? CLIENT_PRIORITY : 0) + (propertiesPrefix ? PASSED_ON_PRIORITY : 0)
   const setting: Pair = { ...property, component, priority }
-  if (passedOn) return name.startsWith('spring.') ? undefined : { ...setting, key: name }
+  // A key such as `spring.json.trusted.packages` is for Spring's own serializers.
+  if (propertiesPrefix) return name.startsWith('spring.') ? undefined : { ...setting, key: name }
 
   const uncheckedKey = findUncheckedKey(name)
   if (uncheckedKey) return { ...setting, key: uncheckedKey }
+  // What is left counts only if it is another spelling of a setting whose value the check reads, and is not empty.
   const key = RENAMED_PROPERTIES.get(squash(name)) ?? findKeyByLooseName(name) ?? ''
   if (!isChecked(key) || property.value === '') return undefined
 
@@ -145,9 +154,9 @@ function findUncheckedKey(name: string): string | undefined {
 function toStreamsSetting(property: Pair, note: AddNote): Pair | undefined {
   const match = STREAMS_PROPERTY.exec(property.key)
   if (!match) return undefined
-  const [, passedOn, name] = match
+  const [, propertiesPrefix, name] = match
   const setting = { ...property, key: name, priority: STREAMS_PRIORITY }
-  if (passedOn) return setting
+  if (propertiesPrefix) return setting
   if (squash(name) === 'replicationfactor') return { ...setting, key: 'replication.factor' }
 
   // This splits `consumer.properties.max-poll-records` into `consumer.` and `max-poll-records`.
@@ -157,6 +166,7 @@ function toStreamsSetting(property: Pair, note: AddNote): Pair | undefined {
     const key = clientPrefix + clientKey
     return { ...setting, key, ignored: { says: NOT_PASSED_ON, instead: STREAMS_PREFIX + key } }
   }
+  // These two are settings of Streams itself, so no client's group could list them as ignored. They get a note instead.
   const streamsKey = ['processing.guarantee', 'commit.interval.ms'].find((key) => squash(key) === squash(name))
   if (streamsKey) {
     const says = `${NOT_PASSED_ON} Unless your own code passes this one on, write ${STREAMS_PREFIX}${streamsKey}.`
@@ -177,10 +187,12 @@ function buildGroupsOfClients(
   const hasBinder = framework.value === 'spring-cloud-stream'
   const settingsOfBoot = bootSettings.map((setting) => ignoreIfCommonIsolation(setting, bootSettings))
   const settings = hasBinder ? binderSettings(properties, settingsOfBoot) : settingsOfBoot
+  // If Streams is configured and no setting names a client, the common settings are only checked as those of Streams.
   const usesOnlyStreams = streamsSettings.length > 0 && settings.every(({ component }) => component === 'clients')
   if (usesOnlyStreams) return []
 
   const rules = { framework, always: findImpliedClients(properties, bootSettings), origin: properties[0] }
+  // With a binder, each binding has a client, also one without settings. A fix needs the binder's prefix for it.
   if (!hasBinder) return buildClientGroups(settings, reading, rules)
   const groups = buildClientGroups([...settings, ...findPlainBindings(properties, settings)], reading, rules)
   return groups.map((group) => ({ ...group, prefixes: [binderPrefixOf(group, settings)] }))
@@ -203,7 +215,11 @@ function detectFramework(properties: readonly Pair[], keys: readonly FileKey[]):
   return citeFramework('spring-boot', properties[0], 'a property of Spring Boot')
 }
 
-/** Marks an isolation level for all clients as ignored, because KafkaProperties.Consumer always has one of its own. */
+/**
+ * Marks `spring.kafka.properties.isolation.level` as ignored. KafkaProperties.Consumer always has an isolation level of
+ * its own, read_uncommitted by default, which replaces the common one. That is no mistake if the values are the same,
+ * or if the consumer's level is set too.
+ */
 function ignoreIfCommonIsolation(setting: Pair, allSettings: readonly Pair[]): Pair {
   if (setting.key !== 'isolation.level' || setting.value?.trim() === 'read_uncommitted') return setting
   const isSetForOneClient = allSettings.some(({ key, component }) => key === setting.key && component !== 'clients')
@@ -216,7 +232,10 @@ function ignoreIfCommonIsolation(setting: Pair, allSettings: readonly Pair[]): P
   return { ...setting, ignored: rename === setting.written ? { says } : { says, rename } }
 }
 
-/** Returns the clients with any property, if there are common timeouts. Even one with only a serializer gets those. */
+/**
+ * Returns the clients that must be checked even without a Kafka setting of their own. If the file has a timeout for all
+ * clients, a producer with only a serializer gets it too. So any property shows that its client exists.
+ */
 function findImpliedClients(properties: readonly Pair[], bootSettings: readonly Pair[]): ConfigComponent[] {
   const hasCommonTimeout = bootSettings.some(({ component, key }) => component === 'clients' && key.endsWith('.ms'))
   if (!hasCommonTimeout) return []

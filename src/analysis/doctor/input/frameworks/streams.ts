@@ -44,12 +44,13 @@ const STREAMS_PROTOCOL_NOTE =
 export function readStreams(pairs: readonly Pair[], reading: FileReading): FrameworkResult | undefined {
   const hasPrefixesInCode = pairs[0].format === 'code' && /StreamsConfig\.\w+(Prefix|_PREFIX)/.test(reading.text)
   const streamsPairs = pairs.filter((pair) => showsStreams(pair, hasPrefixesInCode))
-  const strongPairs = streamsPairs.filter(({ key }) => key !== 'application.id')
-  // Streams has serdes instead of serializers. A plain client ignores a copied application.id.
+  const unambiguousPairs = streamsPairs.filter(({ key }) => key !== 'application.id')
+  // application.id is the weakest sign. Streams has serdes instead of serializers, so a file with a serializer is a
+  // plain client's, which ignores a copied application.id. Such a file needs another sign of Streams.
   const isPlainClient = pairs.some(({ key }) => isSerializerKey(key))
-  const telltalePair = isPlainClient ? strongPairs.at(0) : streamsPairs.at(0)
+  const telltalePair = isPlainClient ? unambiguousPairs.at(0) : streamsPairs.at(0)
   // Other programs have an application.id too, so that key needs a setting of Kafka next to it.
-  const isForKafka = strongPairs.length > 0 || pairs.some(({ key }) => isChecked(withoutClientPrefix(key)))
+  const isForKafka = unambiguousPairs.length > 0 || pairs.some(({ key }) => isChecked(withoutClientPrefix(key)))
   const isRecognized = telltalePair !== undefined && isForKafka
   if (!isRecognized && reading.options.framework !== 'streams') return undefined
   const framework = citeFramework('streams', telltalePair ?? pairs[0], 'a setting of Kafka Streams')
@@ -62,7 +63,7 @@ function showsStreams({ key, written, scope }: Pair, hasPrefixesInCode: boolean)
   // The scope of a pair in YAML has its path, joined by commas.
   const isBelowKafkaStreams = / kafka,streams\b/.test(scope) || written.startsWith('kafka.streams.')
   if (isBelowKafkaStreams && isChecked(key)) return true
-  // Code also uses this class only for the name of the address.
+  // Code for a plain client sometimes borrows `StreamsConfig.BOOTSTRAP_SERVERS_CONFIG`, so that constant shows nothing.
   if (written.startsWith('StreamsConfig.') && key !== 'bootstrap.servers') return true
   return hasPrefixesInCode && CLIENT_LAYER.test(key)
 }
@@ -88,6 +89,7 @@ export function buildStreamsGroups(
   if (protocol && /^streams$/i.test(protocol.value?.trim() ?? '')) reading.note(protocol.line, STREAMS_PROTOCOL_NOTE)
 
   const settings = pairs.filter(({ key }) => key !== 'group.protocol').flatMap((pair) => placeInLayer(pair, LAYERS))
+  // Streams sets some keys itself, such as enable.auto.commit=false. A line with another value is marked as ignored.
   const fixedValues = exactlyOnce ? FIXED_WITH_EXACTLY_ONCE : streamsValues
   const clientSettings = settings
     .filter(isForClient)
@@ -100,6 +102,7 @@ export function buildStreamsGroups(
       origin: pairs[0],
       prefixes: [outerPrefix + choosePrefix(group, pairs)],
       exactlyOnce,
+      // Streams always has a producer and a consumer, so both are checked even without a setting.
       exists: 'certainly',
       ofStreams: group.component === 'producer' ? producerChecks : checkProtocol(protocol),
     }),
@@ -107,6 +110,7 @@ export function buildStreamsGroups(
 
   const topicPairs = findTopicSettings(settings)
   if (topicPairs.length === 0) return clientGroups
+  // The group of the topics borrows its framework and its evidence from the first client.
   return [...clientGroups, { ...clientGroups[0], ofStreams: {}, prefixes: [], component: 'topic', pairs: topicPairs }]
 }
 
@@ -122,6 +126,7 @@ function doubtIfGuaranteeUnknown(framework: Fact<FrameworkId>, guarantee: Pair |
   return guessed(framework.value, `The processing guarantee in line ${guarantee.line} is not in the file.`)
 }
 
+/** Returns whether a setting reaches a client. One without a prefix does if the producer or the consumer has that key. */
 function isForClient({ component, key }: Pair): boolean {
   if (component === 'clients') return CLIENTS.some((client) => hasKey(client, key))
   return component !== 'topic'
@@ -146,17 +151,22 @@ function findTopicSettings(settings: readonly Pair[]): Pair[] {
 function readCommitTiming(pairs: readonly Pair[], exactlyOnce: boolean): StreamsSettings {
   const interval = findLastPair(pairs, 'commit.interval.ms')
   if (!exactlyOnce || !interval) return {}
-  // It looks only at the timeout that has the prefix.
+  // StreamsConfig looks only at the timeout with the prefix `producer.`, and not at a plain transaction.timeout.ms.
   const timeout = findLastPair(pairs, 'producer.transaction.timeout.ms')
   const transactionTimeout = timeout ? Number(timeout.value) : DEFAULT_TRANSACTION_TIMEOUT_MS
   return { commit: { line: interval.line, interval: Number(interval.value), transactionTimeout } }
 }
 
+/**
+ * Returns a group.protocol that Kafka Streams rejects, with the first release that does so (`from`). Otherwise it
+ * returns `{}`.
+ */
 function checkProtocol(protocol: Pair | undefined): StreamsSettings {
   if (!protocol?.value || /^(classic|streams)$/i.test(protocol.value.trim())) return {}
   return { invalid: { key: protocol.key, line: protocol.line, from: '4.1', allowed: 'classic or streams' } }
 }
 
+/** Does the same for the guarantees exactly_once and exactly_once_beta, which Kafka 4.0 has removed. */
 function checkGuarantee(guarantee: Pair | undefined): StreamsSettings {
   if (!guarantee?.value || !/^exactly_once(_beta)?$/.test(guarantee.value.trim())) return {}
   const { key, line } = guarantee

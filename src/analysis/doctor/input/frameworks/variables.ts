@@ -18,6 +18,7 @@ const SCRIPT_VARIABLE =
  */
 const VARIABLE_PREFIX =
   /^(?:(?=SPRING_(?:KAFKA|CLOUD_STREAM)_|MP_MESSAGING_)|CONNECT_(?!TIMEOUT|RETR)|(?:\w*?_)??KAFKA_(?:CFG_)?)/
+/** In the name of a variable, one underscore stands for a period, two for an underscore and three for a hyphen. */
 const SEPARATORS: { readonly [underscores: string]: string } = { _: '.', __: '_', ___: '-' }
 
 /** Apache's and Confluent's images remove only `KAFKA_` (KafkaDockerWrapper, kafka.properties.template). */
@@ -37,6 +38,10 @@ const BITNAMI_ALIASES = new Set(
   socket.request.max.bytes socket.send.buffer.bytes ssl.endpoint.identification.algorithm transaction.state.log.min.isr
   transaction.state.log.replication.factor zookeeper.connect zookeeper.connection.timeout.ms`.split(/\s+/),
 )
+/**
+ * Of two pairs with the same key, the one with the higher priority wins. This lifts an alias above the `KAFKA_CFG_`
+ * form.
+ */
 const ALIAS_PRIORITY = 2
 
 /** The first step returns the variable with Kafka's name as its key. The list is empty if the variable is no setting. */
@@ -45,9 +50,12 @@ export function fromVariable(variable: Pair): Pair[] {
   const prefix = VARIABLE_PREFIX.exec(variable.key)?.[0]
   const name = variable.key.slice(prefix?.length ?? 0).toLowerCase()
   const key = name.replace(/_{1,3}/g, (underscores) => SEPARATORS[underscores])
+  // A variable without a prefix counts only if it is a setting that the check reads, or one that shows a worker of
+  // Connect.
   const isKnownKey = isChecked(key) || /^(config|offset)\.storage\.topic$/.test(key)
   if (prefix === undefined && !isKnownKey) return []
-  // Without a container, only the prefix separates a worker of Connect from a broker. Its own scope keeps them apart.
+  // Pairs with the same `scope` are checked together. Outside a container (`deployment`), only the prefix separates a
+  // worker of Connect from a broker, so the worker's variables get a scope of their own.
   const needsOwnScope = prefix === 'CONNECT_' && !variable.deployment?.runs
   const scope = needsOwnScope ? `${variable.scope} connect` : variable.scope
   return [{ ...variable, key, scope, format: 'environment' }]
@@ -74,6 +82,7 @@ export function throughImage(pairs: readonly Pair[], image: FrameworkId): Pair[]
     if (wrongPrefix === '' || !hasKey('broker', pair.key)) continue
     const says = `${frameworkNames[image]} takes this setting only from a variable of the form ${imagePrefix}NAME.`
     const rename = imagePrefix + pair.written.slice(wrongPrefix.length)
+    // A fix may rename the variable, unless another one already sets the same key with the right prefix.
     settings.push({ ...pair, ignored: keysThatReachBroker.has(pair.key) ? { says } : { says, rename } })
   }
   return settings

@@ -14,6 +14,10 @@
 // The keys cannot show that if the comments name 2 different clients, because clients share many keys.
 //
 // A pair is one key with its value. Pairs with the same `scope` are checked together.
+//
+// A part has the settings below one heading, with the component that they are for. `shareAnyKey` tells whether two
+// lists set the same key, which suggests separate files. `definitionOf` looks a key up in librdkafka, and its `client`
+// is set if only a producer or only a consumer uses that key.
 
 import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
@@ -52,7 +56,9 @@ export function applyHeadings(source: Source, pairs: readonly Pair[], library: L
   const replacements = new Map<Pair, Pair>()
   for (const part of parts) {
     const { component, line } = part
-    // The first client of a kind stays in the scope of the settings above all headings, which the clients share.
+    // The first part of each kind stays in the scope of the settings above all headings, which the clients share. A
+    // second producer needs its own scope, or it would be merged with the first. So does a broker or a topic next to a
+    // framework, whose reader would take its settings too.
     const isFirstOfKind = parts.find((other) => other.component === component) === part
     const isForServer = component === 'broker' || component === 'topic'
     const needsOwnScope = !isFirstOfKind || (hasFramework && isForServer)
@@ -63,7 +69,10 @@ export function applyHeadings(source: Source, pairs: readonly Pair[], library: L
   return pairs.map((pair) => replacements.get(pair) ?? pair)
 }
 
-/** Returns whether a pair is at the top level, and nothing else says whose it is. Its scope has at most the number of a part. */
+/**
+ * Returns whether a pair is at the top level, and nothing else says whose it is. The scope of such a pair has no names,
+ * but only numbers, such as that of its part of the text.
+ */
 function isPlain({ scope, component, deployment }: Pair): boolean {
   return !component && !deployment && /^[\d ]*$/.test(scope)
 }
@@ -82,6 +91,7 @@ function divideIntoParts(settings: readonly Pair[], headings: readonly Component
   const parts: Part[] = []
   const firstHeadingLine = headings[0].line
   const topSettings = settings.filter(({ line }) => line < firstHeadingLine)
+  // A server.properties has settings above its first comment. They start the broker's part, which later parts can join.
   const startsWithBroker =
     library === 'java' && topSettings.length > 0 && guessComponent(topSettings).value === 'broker'
   if (startsWithBroker) parts.push({ component: 'broker', word: '', line: firstHeadingLine, pairs: topSettings })
@@ -101,6 +111,7 @@ function divideIntoParts(settings: readonly Pair[], headings: readonly Component
 
 /** Returns the component that a heading names, or a broker if more keys fit that. Returns undefined if none fits either. */
 function chooseComponent(word: string, pairs: readonly Pair[], library: Library): ConfigComponent | undefined {
+  // The one word that names no component is `server`, as in `# server.properties`.
   const named = findComponentInName(word) ?? 'broker'
   if (library === 'librdkafka') return named === 'producer' || named === 'consumer' ? named : undefined
   const fittingCount = countFittingKeys(named, pairs)
@@ -124,12 +135,16 @@ function isSameServer(first: Part, next: Part): boolean {
 /** Returns the parts that count. In the file of one client, a heading can only say which client that is. */
 function confirmParts(parts: Part[], settings: Pair[], library: Library, { options, note }: Source): Part[] {
   const chosenComponent = options.component
+  // If the user has chosen a component that has all the keys, the whole text is its file. Otherwise the parts count,
+  // provided that one of them is for that component.
   if (chosenComponent) {
     const hasChosenPart = parts.some(({ component }) => component === chosenComponent)
     return hasChosenPart && !hasAllKeys(chosenComponent, settings, library) ? parts : []
   }
   if (!isFileOfOneClient(settings, parts, library)) return parts
 
+  // The text is one client's file. If a heading names a client that has all the keys, that client gets them all. A
+  // heading for another client is overruled, and the user is told so.
   const clientParts = parts.filter(({ component }) => CLIENTS.includes(component))
   const owner = clientParts.find(({ component }) => hasAllKeys(component, settings, library))
   const overruledPart = clientParts.find(({ component }) => component !== owner?.component)
@@ -137,7 +152,10 @@ function confirmParts(parts: Part[], settings: Pair[], library: Library, { optio
   return owner ? [{ ...owner, pairs: settings }] : []
 }
 
-/** `settings` are all those of the text, and `parts` is what its headings would make of them. */
+/**
+ * Returns whether the text is the file of one client, so that its headings are only comments. `settings` are all those
+ * of the text, and `parts` is what its headings would make of them.
+ */
 function isFileOfOneClient(settings: readonly Pair[], parts: readonly Part[], library: Library): boolean {
   const namedClients = CLIENTS.filter((client) => parts.some(({ component }) => component === client))
   if (namedClients.length > 1) return false
@@ -145,6 +163,7 @@ function isFileOfOneClient(settings: readonly Pair[], parts: readonly Part[], li
   const settingsOfParts = parts.map(({ pairs }) => pairs)
   const settingsInAnyPart = new Set(settingsOfParts.flat())
   const otherSettings = settings.filter((pair) => !settingsInAnyPart.has(pair))
+  // A single heading above all settings divides nothing. If they all fit it, it counts, even if they fit a client too.
   const hasOneHeadingForAll = parts.length === 1 && otherSettings.length === 0
   if (hasOneHeadingForAll && hasAllKeys(parts[0].component, settings, library)) return false
   // Parts with different syntaxes have different scopes.

@@ -19,10 +19,12 @@ const FIRST_CONTENT_LINE = /^([ \t]*)[^#\s]/m
 
 /** Returns the pairs of a text. It is parsed as a whole, unless its parts cannot be one file. */
 export function parseText(source: Source): ParsedText {
+  // If the user has chosen a syntax, it holds for the whole text.
   const headings = source.options.syntax ? [] : findHeadings(source)
   if (headings.length === 0) return readPairs(source)
   const partTexts = cutAtHeadings(source.text, headings)
-  // This first attempt only finds out the syntaxes, so it adds no notes.
+  // This first attempt only finds out the syntaxes, so it adds no notes. A syntax with the basis `default` was only
+  // assumed, and shows nothing.
   const recognizedParts = partTexts
     .map((text) => readPairs({ ...source, text, note: noNote }))
     .filter(({ pairs, syntax }) => pairs.length > 0 && syntax.basis !== 'default')
@@ -45,6 +47,10 @@ function cutAtHeadings(text: string, headings: readonly ComponentHeading[]): str
   )
 }
 
+/**
+ * Returns whether the parts cannot be one file: their syntaxes differ, they are JSON, or they repeat a key of flat
+ * YAML.
+ */
 function areSeparateFiles(parts: readonly ParsedText[], partTexts: readonly string[], wholeText: string): boolean {
   const syntaxes = new Set(parts.map(({ syntax }) => syntax.value))
   // A heading above an indented line is a comment inside a document. But a log has indented lines too.
@@ -61,7 +67,10 @@ function startsIndented(text: string): boolean {
   return indentation !== ''
 }
 
-/** Keeps the maps of different parts apart. Properties and variables stay in the scope that the whole text shares. */
+/**
+ * Keeps the maps of different parts apart, by putting the part's number before the pair's scope, and before the scope
+ * that it `inherits`. Properties and variables stay in the scope that the whole text shares.
+ */
 function withScopeOfPart(pair: Pair, partIndex: number): Pair {
   if (pair.format === 'properties' || pair.format === 'environment') return pair
   const inherits = pair.inherits ? `${partIndex} ${pair.inherits}` : pair.inherits

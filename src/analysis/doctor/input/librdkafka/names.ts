@@ -35,6 +35,7 @@ export function splitName(pair: Pair): { readonly prefix: string; readonly key: 
   const isVariable = /^[A-Z\d]+_[A-Z\d_]+$/.test(pair.key)
   const name = isVariable ? pair.key.toLowerCase().replace(/_+/g, '.') : pair.key
   if (isClientSetting(name)) return { prefix: '', key: name }
+  // The shortest prefix is tried first. It must end in a word such as `kafka`, so that `redis.retries` does not count.
   for (const period of name.matchAll(/\./g)) {
     const prefix = name.slice(0, period.index + 1)
     const key = name.slice(prefix.length)
@@ -51,6 +52,7 @@ function isClientSetting(key: string): boolean {
 export function isTakenByBinding({ key, value }: Pair): boolean {
   // Python's clients take a serializer object, which has no value here. The name of a class is a text, and goes to the library.
   if (isSerializerKey(key)) return value === undefined
+  // A boolean setting of librdkafka itself can have such a name too, and does reach the library.
   return BINDING_KEY.test(key) && definitionOf(key)?.type !== 'boolean'
 }
 

@@ -3,6 +3,10 @@
 // A section has the settings of one client, without secrets. For example, a Python file with `Producer({'linger.ms': 5})`
 // and `Consumer({'group.id': 'billing'})` gives the sections "Producer" and "Consumer". The convention of a section is the
 // documented way in which its keys reach the library. Without one, the section is only a guess.
+//
+// A pair is one key with its value, and a scope has the pairs that belong together, such as those of one map. An entry
+// is a pair without its secrets. `definitionOf` looks a key up in librdkafka. A private key is an address, an ID or a
+// security setting.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
@@ -33,11 +37,13 @@ export function buildLibrdkafkaSections(
   if (options.component && scopes.length > 0 && clients.length === 0)
     note(1, `The file has no settings of librdkafka for ${componentWithArticle(options.component)}.`)
 
+  // A map with only credentials is left out next to a real configuration, but is checked if the file has nothing else.
   const clientsWorthChecking = clients.filter(isWorthChecking)
   const checkedClients = clientsWorthChecking.length > 0 ? clientsWorthChecking : clients
   const sections = checkedClients
     .map((client) => readClient(client, pairs, source))
     .filter((section) => section !== undefined)
+  // This tells the user which values are only known when the application runs.
   noteComputed(sections.flatMap(listComputedEntries), sections, note)
   return { sections: mergeEqualSections(sections), placedPairs: clients.flatMap((client) => client.pairs) }
 }
@@ -45,7 +51,7 @@ export function buildLibrdkafkaSections(
 /** Returns whether a client has more than addresses, IDs and security settings, or is known to exist anyway. */
 function isWorthChecking({ component, pairs }: ClientPairs): boolean {
   if (pairs.some(({ key }) => !isPrivateKey(key) || !definitionOf(key))) return true
-  // An address alone does not tell which client uses it.
+  // An address alone does not tell which client uses it. The basis `default` means that the kind was only assumed.
   const isKindKnown = component.basis !== 'default'
   return isKindKnown && pairs.some((pair) => isAddress(pair) || pair.key === 'group.id')
 }
@@ -60,6 +66,7 @@ function readClient(client: ClientPairs, allPairs: readonly Pair[], source: Sour
   const writtenSection = createSection({ ...client, pairs }, applyUserChoice(convention, source), source.note)
   // The promise API of Confluent's JavaScript client changes some settings before it passes them on.
   const section = throughPromiseApi(writtenSection, source)
+  // A container can take more variables from a file that was not read. That file may set any of the `unseen` keys.
   const unseen = noteUnseenKeys({ component: section.component, origin: pairs[0], pairs }, source)
   return unseen.length > 0 ? { ...section, unseen } : section
 }
@@ -69,7 +76,9 @@ function createSection({ component, pairs }: ClientPairs, convention: Fact<Conve
   const unresolvedKeys = settings
     .filter(({ key, value }) => value === undefined && definitionOf(key) && !isPrivateKey(key))
     .map(({ key }) => key)
+  // A value is unresolved if it is not in the file. That limits the verdict only if it is more than a free text.
   const hasComputed = unresolvedKeys.some((key) => definitionOf(key)?.type !== 'string')
+  // The place tells a fix to write a new key in the spelling of .NET, such as `LingerMs`.
   const place = findDotnetPlace(pairs)
   return {
     title: capitalize(componentNames[component.value]),

@@ -3,6 +3,10 @@
 //
 // A file has many other keys too. For example, `kafka.linger.ms` is a setting under the prefix `kafka.`. The key
 // `kafka.lingre.ms` counts too, so that the typo is reported, but `kafka.topic` is the application's own.
+//
+// `definitionOf` looks a key up in librdkafka. `splitName` divides a name into its prefix and a key of librdkafka or of
+// a Java client, and returns undefined for any other name. A binding is the library for the application's language, and
+// takes some keys for itself.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
@@ -33,11 +37,15 @@ export function findClientScopes(pairs: readonly Pair[], source: Source): Prefix
   const { options, note } = source
   if (pairs.length > MAX_PAIRS) note(pairs[MAX_PAIRS].line, `Only the first ${MAX_PAIRS} settings are read.`, 'unread')
   const scopes = splitIntoScopes(findSettings(pairs.slice(0, MAX_PAIRS), source), note)
+  // If the user has chosen both the library and the client, a single scope counts whatever it looks like.
   const isConfirmedByUser = scopes.length === 1 && options.library && options.component
   return isConfirmedByUser ? scopes : scopes.filter(looksLikeClient)
 }
 
-/** Returns the pairs that are settings, or were meant to be. Their keys are safe to show. */
+/**
+ * Returns the pairs that are settings, or were meant to be. Their keys are safe to show. There are three cases: a
+ * setting of librdkafka, a setting that only the Java clients have, and an unknown name that may be a typo.
+ */
 function findSettings(pairs: readonly Pair[], { text, note }: Source): PrefixedPair[] {
   const removedKeys = new Set(Array.from(text.matchAll(REMOVAL), ([, key]) => key))
   const knownNames = pairs.map(splitName)
@@ -49,6 +57,7 @@ function findSettings(pairs: readonly Pair[], { text, note }: Source): PrefixedP
   for (const [index, pair] of pairs.entries()) {
     const knownName = knownNames[index]
     const { prefix, key } = knownName ?? splitUnknownName(pair.key, knownPrefixes)
+    // If the code takes a key out of the map again, the client may never get the written value.
     const value = removedKeys.has(key) ? undefined : readPassedValue(pair, key)
     const setting = { ...pair, prefix, key, value, writtenValue: pair.writtenValue ?? pair.value }
     if (isTakenByBinding(setting) || pair.component === 'topic') continue
@@ -59,9 +68,12 @@ function findSettings(pairs: readonly Pair[], { text, note }: Source): PrefixedP
       if (key.includes('.') || key === 'acks' || key === 'retries') settings.push(setting)
       continue
     }
+    // From here on, librdkafka does not know the key. That is no mistake if the code removes it first.
     if (removedKeys.has(key)) continue
     const isSettingOfJava = knownName !== undefined
     if (isSettingOfJava) {
+      // It counts if the client gets it, or if it has Java's exact spelling. A variable such as `KAFKA_MAX_BLOCK_MS`
+      // may be the application's own.
       if (goesStraightToClient(setting) || pair.written.includes(key)) settings.push(setting)
       continue
     }
@@ -84,7 +96,10 @@ function splitUnknownName(name: string, knownPrefixes: readonly string[]): { pre
   return { prefix, key: name.slice(prefix.length) }
 }
 
-/** Outside of code and plain properties, the application has settings of its own next to the client's. */
+/**
+ * Returns whether the client gets the pair as it is, which holds for a key without a prefix in code or in properties.
+ * Anywhere else, the application has settings of its own next to the client's.
+ */
 function goesStraightToClient({ prefix, format }: PrefixedPair): boolean {
   return prefix === '' && (format === 'code' || format === 'properties')
 }
@@ -112,14 +127,22 @@ function splitIntoScopes(settings: readonly PrefixedPair[], note: AddNote): Pref
   })
 }
 
-/** The first setting stands for its scope. Its field `scope` names its map, and `inherits` the map that this one overrides. */
+/**
+ * Returns whether the scope `heir` also gets the settings of `base`. The first setting of each stands for it. Within
+ * one map (the field `scope`), the longer prefix inherits from the shorter one. A map that overrides another one, as a
+ * profile does, names it in `inherits`, and gets its settings without a prefix.
+ */
 function inheritsFrom([heir]: readonly PrefixedPair[], [base]: readonly PrefixedPair[]): boolean {
   if (heir === base) return false
   if (heir.scope === base.scope) return heir.prefix.startsWith(base.prefix)
   return heir.inherits === base.scope && base.prefix === ''
 }
 
-/** A map for a new topic, for the schema registry or for other software has some names of a client too, and fails this test. */
+/**
+ * Returns whether a scope configures a Kafka client. It needs the brokers' address, or else at least half of its keys
+ * must be a client's. A map for a new topic, for the schema registry or for other software has some such keys too, so
+ * the most common ones do not count.
+ */
 function looksLikeClient(settings: readonly PrefixedPair[]): boolean {
   if (settings.some(isAddress)) return true
   const distinctiveSettings = settings.filter(({ key }) => !/^(ssl\.|retries$|compression\.type$)/.test(key))
@@ -128,6 +151,10 @@ function looksLikeClient(settings: readonly PrefixedPair[]): boolean {
   return areHalfKnown && knownSettings.some(showsKafka)
 }
 
+/**
+ * Returns whether a known key is Kafka's where it stands: in code, at the top level, below a name such as `kafka`, or
+ * anywhere if only librdkafka has it.
+ */
 function showsKafka({ key, format, scope, prefix }: PrefixedPair): boolean {
   if (format === 'code' || isLibrdkafkaOnly(key)) return true
   const namesAround = scope + prefix

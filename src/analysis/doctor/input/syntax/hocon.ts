@@ -3,6 +3,9 @@
 // HOCON does not tell a nested block from a period in a name. `kafka.producer { linger.ms = 5 }` is one field with the
 // path ['kafka', 'producer', 'linger', 'ms'], so we must find out where Kafka's key starts. The result is a pair with the
 // key `linger.ms` and the value `5`. Its scope, which it shares with the other settings of that client, is `kafka.producer`.
+//
+// A field is any assignment in the file, and a pair is a field that is a setting of Kafka. A pair's `component` says
+// for certain which client it is for. Its `hint` only suggests one, from the name of its block.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { findComponentInName, hasKey, isJavaClientKey } from '../keys.ts'
@@ -133,6 +136,8 @@ function isScalaClientKey(key: string): boolean {
 function moveCommonSettingsToClients(pairs: readonly Pair[]): Pair[] {
   const pairsByScope = groupBy(pairs, ({ scope }) => scope)
   const namesClient = (scope: string): boolean => pairsByScope.get(scope)?.[0].hint !== undefined
+  // A client's scope is one whose name mentions a client, while its parent's does not. That parent has the common
+  // settings, and is dropped once its clients have them.
   const clientScopes = new Set(
     [...pairsByScope.keys()].filter((scope) => namesClient(scope) && !namesClient(parentScope(scope))),
   )

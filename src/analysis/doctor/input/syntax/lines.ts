@@ -82,7 +82,11 @@ function classifyLine(lineText: string): LineKind {
   return COMMAND_LINE.test(lineText) ? 'command' : 'property'
 }
 
-/** Returns the properties. In a file with Spring profiles, each later document overrides the first, whose scope is ''. */
+/**
+ * Returns the properties. Pairs with the same `scope` are checked together. In a file with Spring profiles, each
+ * document after a `#---` gets a scope of its own, which `inherits` the settings of the first document, whose scope is
+ * ''.
+ */
 function readPropertyLines(lines: readonly string[], separatorLines: readonly number[], note: AddNote): Pair[] {
   const { entries, notes } = readProperties(lines.join('\n'))
   for (const { line, says } of notes) note(line, says)
@@ -104,6 +108,7 @@ function toPair({ key, value, line }: Property, lineText: string): Pair {
   const [textBeforeValue, indent, writtenKey, writtenSeparator] = PROPERTY_START.exec(lineText) ?? ['']
   const separator = writtenSeparator.replace(/\s+/, ' ') || '='
   const template = `${indent}%k${separator}%v`
+  // Java has removed the backslashes from the key and the value. A fix must find them in the line as they are written.
   const hasEscapes = lineText.includes('\\') && !isContinued(lineText)
   const written = hasEscapes && writtenKey.includes('\\') ? writtenKey : key
 

@@ -157,12 +157,14 @@ function looksLikeJson(text: string): boolean {
   const outsideStrings = text.replace(JSON_STRING_OR_COMMENT, '"')
   const startsWithBracket = /^["\s]*[{[]/.test(outsideStrings)
   if (!startsWithBracket) return false
+  // `"config": {` is a piece of a larger map, and no whole document.
   const startsWithQuotedKey = /^\s*["']?[\w.]+["']\s*:/.test(text)
   if (startsWithQuotedKey) return false
   const hasSignOfCode = /[a-z'#]/i.test(outsideStrings.replace(JSON_WORD, ''))
   return !hasSignOfCode
 }
 
+/** Recognizes YAML by a line such as `kafka:` that has a child in the next line, or a block or a map as its value. */
 function findNestedYaml(lines: readonly string[]): Fact<Syntax> | undefined {
   const filledLines = lines.filter((line) => line !== '')
   const parentLine = filledLines.find((line, index) => {
@@ -185,6 +187,8 @@ function findFlatYaml(lines: readonly string[]): Fact<Syntax> | undefined {
   if (indents.size !== 1) return undefined
   const hasOnlyPairs = filledLines.every((line) => YAML_PAIR.test(line) && !SIGN_AGAINST_YAML.test(line))
   if (!hasOnlyPairs) return undefined
+  // If both syntaxes give the same values, the choice does not matter. Otherwise it is a guess, and the user gets a
+  // note.
   const differsAsProperties = filledLines.some((line) => YAML_ONLY.test(line))
   return {
     value: 'yaml',
@@ -195,11 +199,14 @@ function findFlatYaml(lines: readonly string[]): Fact<Syntax> | undefined {
 
 /** Recognizes HOCON, or a part of a program without its declarations. Both can have blocks in braces. */
 function findHoconOrCode(lines: readonly string[]): Fact<Syntax> | undefined {
-  // A value in a properties file can look like code, or like the start of a block.
+  // A value in a properties file can look like code, or like the start of a block. So next to a Kafka property, code
+  // does not count at all, and a block only if a line closes it.
   const hasProperties = lines.some(isKafkaProperty)
   const canHaveBlocks = !hasProperties || lines.some((line) => CLOSING_BRACE.test(line))
   const hoconBlock = canHaveBlocks ? findSign(lines, [HOCON_BLOCK], 'hocon', 'starts a block of HOCON') : undefined
 
+  // HOCON can have quoted keys, as code does. A line such as `kafka {` decides for HOCON, if no `;` or `(` shows a
+  // program.
   const hasBareBlock = lines.some((line) => BARE_BLOCK.test(line))
   const hasStatementOrCall = lines.some((line) => /[;(]/.test(line))
   if (hoconBlock && hasBareBlock && !hasStatementOrCall) return hoconBlock

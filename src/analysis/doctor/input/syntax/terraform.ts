@@ -6,6 +6,10 @@
 //   replication_factor = 3                     An argument, which some providers use in place of such a key.
 //
 // The parser gives a flat list of fields, each with a path such as `resource.kafka_topic.orders.replication_factor`.
+//
+// A field's `written` is its name as the file has it, and its `template` is the form of its line, for a fix. Pairs with
+// the same `scope` are checked together. A pair's `component` says for certain whose setting it is, and its `hint` only
+// suggests that.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
@@ -43,6 +47,7 @@ export function readTerraform(text: string, note: AddNote): Pair[] {
   return [...heredocPairs, ...mapPairs].sort((a, b) => a.line - b.line)
 }
 
+/** Returns the settings in a heredoc, or none unless its path or one of its names shows that it is for Kafka. */
 function readHeredoc(heredoc: SourceField, note: AddNote): Pair[] {
   const { value: content = '', line, path } = heredoc
   const component = findComponentByPath(heredoc)
@@ -76,8 +81,10 @@ function readMap(fields: readonly SourceField[]): Pair[] {
   const scope = isTopic ? mapPath.replace(CONFIG_SUFFIX, '') : mapPath
 
   function isSetting(name: string, key: string): boolean {
-    // Next to arguments, a name with periods is a mistake.
+    // Next to arguments such as `replication_factor`, only other arguments count. A name with periods is a mistake
+    // there.
     if (hasArguments) return key !== name
+    // This is a variable for a container.
     if (key.startsWith('KAFKA_')) return true
     return hasKafkaKeys && (key.includes('.') || isChecked(key))
   }

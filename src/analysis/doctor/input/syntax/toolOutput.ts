@@ -7,6 +7,9 @@
 //     min.insync.replicas=1 sensitive=false synonyms={DEFAULT_CONFIG:min.insync.replicas=1}
 //
 //   Topic: orders  PartitionCount: 6  ReplicationFactor: 3  Configs: min.insync.replicas=2      `kafka-topics --describe`
+//
+// Each setting becomes a pair: a key with its value and line. It is marked with `mayBeDefault` if Kafka prints it even
+// when nobody has set it. A later step drops such a pair if its value is the default.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { findComponentInName, isChecked } from '../keys.ts'
@@ -88,6 +91,7 @@ function addSettingsOfLine(pairs: Pair[], lineText: string, line: number, block:
     return
   }
 
+  // A line such as `linger.ms = 5` counts only below the header of a known component. Other classes log settings too.
   if (!block.origin.component) return
   const loggedSetting = LOGGED_SETTING.exec(lineText)
   if (!loggedSetting) return
@@ -116,6 +120,7 @@ function addIfChecked(pairs: Pair[], key: string, value: string | undefined, lin
 function parseValue(key: string, printedValue: string): string | undefined {
   const value = printedValue.trim().replace(/^\[|\]$|\bclass /g, '')
   if (value === '' || value === 'null') return undefined
+  // Kafka prints an ID that is not set as -1, and the default assignors by their classes.
   const isUnsetId = key.endsWith('.id') && value === '-1'
   if (isUnsetId || DEFAULT_ASSIGNORS.test(value)) return undefined
   return value

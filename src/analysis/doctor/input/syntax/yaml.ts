@@ -6,6 +6,11 @@
 // - It is a property of Spring or Quarkus, such as `spring.kafka.producer.acks: all`.
 // - Its value is a whole file, as below `server.properties: |` in a ConfigMap. That file is read too.
 // - It is a plain setting, such as `linger.ms: 5` in a map for Kafka, or the variable `KAFKA_NODE_ID: 1`.
+//
+// A document is what stands between two `---`. A part is a container, a resource or a chart in it, and its `deployment`
+// says what that `runs`. A pair's place has its `scope`, which it shares with the pairs that are checked together with
+// it, and can have a `hint` at its component. A leaf's `template` is the form of its line, with `%k` for the name and
+// `%v` for the value.
 
 import type { FileAt } from '../context.ts'
 import { type Document, type DocumentPart, documentOf, isBelow } from '../deployment/document.ts'
@@ -34,11 +39,13 @@ type YamlFormat = 'yaml' | 'json'
 /** What is known about a document while its leaves are read. */
 type DocumentContext = {
   readonly document: Document
+  /** What holds for the whole document, such as the `kind` of a Kubernetes resource. */
   readonly traits: DocumentTraits
   /** The containers, resources and charts in the document. An inner part comes before the one that contains it. */
   readonly parts: readonly DocumentPart[]
-  /** These two have the paths of maps, joined with commas. */
+  /** The paths of the maps that are for Kafka, each joined with commas. */
   readonly kafkaMaps: ReadonlySet<string>
+  /** The paths of the maps that describe a topic, in the same form. */
   readonly topicMaps: ReadonlySet<string>
   /** The document has no nesting, so each leaf is taken for a setting. */
   readonly isFlat: boolean
@@ -105,7 +112,10 @@ function readDocument(
   return [...pairs, ...declareParts(context)]
 }
 
-/** Returns a pair for each server or resource, because it exists even without a setting. Its key can be empty. */
+/**
+ * Returns a pair for each server or resource, because it exists even without a setting. The pair's key is empty, unless
+ * the part `implies` a setting, as a KafkaConnector implies connector.class.
+ */
 function declareParts({ parts, traits, format }: DocumentContext): Pair[] {
   const pairs: Pair[] = []
   for (const part of parts) {
@@ -122,6 +132,7 @@ function declareParts({ parts, traits, format }: DocumentContext): Pair[] {
 function readLeaf(keyedLeaf: KeyedLeaf, context: DocumentContext): Pair[] {
   const { leaf, key, mapPath } = keyedLeaf
   const part = context.parts.find(({ path }) => isBelow(leaf.path, path))
+  // Strimzi passes on only the maps that are known as parts, so nothing else in its resource is a setting.
   if (!part && isStrimzi(context.document)) return []
   const place = findPlaceOfMap(mapPath, part, context.traits)
 
@@ -131,11 +142,13 @@ function readLeaf(keyedLeaf: KeyedLeaf, context: DocumentContext): Pair[] {
     return [{ ...content, ...property }]
   }
 
+  // The value of a setting or a variable can have several lines too, as sasl.jaas.config often does.
   const isEmbeddedFile = holdsFile(leaf) && !isKafkaKey(key) && !isVariable(key)
   if (isEmbeddedFile) {
     if (context.seenFiles.has(leaf.value)) return []
     context.seenFiles.add(leaf.value)
-    // A file in a container's command may be for any program.
+    // A file in a container's command may be for any program, so it does not count as the settings of what the
+    // container runs.
     const partOfFile = part?.deployment.runs ? undefined : part
     const placeOfFile = findPlaceOfMap([...mapPath, leaf.name], partOfFile, context.traits)
     return readEmbeddedFile(leaf, context.note).map((pair) => moveIntoDocument(pair, leaf, placeOfFile))
@@ -145,8 +158,11 @@ function readLeaf(keyedLeaf: KeyedLeaf, context: DocumentContext): Pair[] {
   return setting ? [setting] : []
 }
 
+/** Returns the pair for a leaf that is neither a framework's property nor a file, or undefined if it is no setting. */
 function readPlainSetting(keyedLeaf: KeyedLeaf, place: SettingPlace, context: DocumentContext): Pair | undefined {
   const { leaf, key, mapPath } = keyedLeaf
+  // The key differs from the name if it is nested (`linger: { ms: 5 }`) or has a chart's own spelling (`lingerMs`).
+  // Such a pair is usually marked as `isRenamed`, so that a fix does not imitate its line.
   const hasOtherName = key !== leaf.name
   // A chart leaves a value empty to keep the default.
   if (hasOtherName && leaf.value === '') return undefined
@@ -187,6 +203,7 @@ function describeLeaf(
   let content: Omit<Pair, 'key' | 'scope'> = { written: name, value, line, format, template, within: path }
   if (isIncluded) content = { ...content, isIncluded }
   if (value === undefined || !UNQUOTED_TEMPLATE.test(template)) return content
+  // A line at the top level may really be from a properties file, so its value stays as it is written.
   if (path.length === 0 && !isFrameworkProperty) return content
 
   // The tool that reads the file interprets a value without quotes before it passes it on.

@@ -62,6 +62,7 @@ export function findKafkaMaps(keyedLeaves: readonly KeyedLeaf[]): Set<string> {
   return kafkaMaps
 }
 
+/** Returns whether one leaf is enough to show that its map is for Kafka. */
 function isClearlyForKafka({ leaf, key }: KeyedLeaf): boolean {
   // Many resources have `replicas`, but only those of a KafkaTopic have become a key.
   if (leaf.name === 'replicas') return key !== leaf.name

@@ -6,6 +6,9 @@
 // the value of linger.ms is no longer certain. The code can be in any language, and is only matched with patterns.
 // An item is one statement, argument or entry. Its `shape` is its text with each string replaced by `~~~`. Its `bracket`
 // is the one around it, which has the text `before` it, and an `owner`, the item in which it opens.
+//
+// In `props.put("acks", "all")`, the item `"acks"` has the `position` 0. Its bracket has the `sign` `(` and `props.put`
+// before it, and the whole statement is the owner. A `callee` is the name of the function before a bracket.
 
 import { findKeyByLooseName } from '../../keys.ts'
 import { SETTER_NAMES } from './entries.ts'
@@ -75,6 +78,10 @@ function isKeyOfWritingCall({ position }: Item, bracket: Bracket): boolean {
   return bracket.items.length === 2 && SETTER_CALL.test(method)
 }
 
+/**
+ * Reads `map.put(key, value)` or `map.remove(key)`. Without a variable before the method, the enclosing item builds the
+ * map.
+ */
 function readWritingCall(keyExpression: string, bracket: Bracket): MapWrite | undefined {
   const target = findTarget(keyExpression)
   if (!target) return undefined
@@ -89,6 +96,8 @@ function readWritingStatement(item: Item, head: string): MapWrite | undefined {
     isImplicitReceiver(receiver) ? { ...target, holder: item } : { ...target, receiver }
 
   const indexed = INDEXED_WRITE.exec(head)
+  // The shape hides strings, so the key is cut from the real text at the same offsets. Groups 1 and 2 are the map and
+  // the key of an assignment, and groups 3 and 4 those of a `del`.
   const keyRange = indexed?.indices?.[2] ?? indexed?.indices?.[4]
   if (indexed && keyRange) {
     const target = findTarget(item.text.slice(...keyRange).trim())
@@ -102,8 +111,9 @@ function readWritingStatement(item: Item, head: string): MapWrite | undefined {
 const isImplicitReceiver = (name: string): boolean => name === 'this' || name === 'it'
 
 /**
- * Returns what a write to this key changes, or undefined if it is not a key that a check uses. A constant of the
- * application is taken to have the name of its key.
+ * Returns what a write to this key changes. That is `{ key }` for a known setting, and `{}` for a computed key, which
+ * can be any setting. It is undefined if the key cannot be one that a check uses. A constant of the application, such
+ * as `KAFKA_ACKS_KEY`, is taken to have the name of its key.
  */
 function findTarget(keyExpression: string): WriteTarget | undefined {
   const constantName = CONSTANT.exec(keyExpression)?.[1].replace(CONSTANT_AFFIXES, '')

@@ -9,6 +9,10 @@
 // set any key, so both settings are marked as overridable. If a change names its key, that setting has no value at all.
 //
 // Each `at` is an offset in the text, which tells what comes first.
+//
+// A variant here is not a scenario's. It is one way through the conditions in the code: a map with an `if` has one list
+// of settings with that branch, and one without. A map `isInUse` once a client has been created with it. Its `head` is
+// the code that creates it. A base is either a variable's `map`, or the `call` of a function in this file.
 
 import { groupBy } from '../../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../../base/core/memoize.ts'
@@ -44,6 +48,7 @@ const NEW_CLIENT =
 /** Returns a configuration for each map with settings, unless it is only a part of others. */
 export function findCodeConfigurations(allMaps: readonly CodeMap[], settingsByMap: SettingsByMap): CodeConfiguration[] {
   const merger = new MapMerger(settingsByMap)
+  // Merging the variants also fills `takenOverMaps`, so the filter at the end must come after it.
   const finalMaps = merger.findMapsOfClients(allMaps)
   const configurations = [...settingsByMap.keys()].map((map) => ({
     map,
@@ -54,6 +59,7 @@ export function findCodeConfigurations(allMaps: readonly CodeMap[], settingsByMa
   return configurations.filter(({ map }) => map.isInUse || !merger.takenOverMaps.has(map))
 }
 
+/** Combines each map with its bases, and remembers which maps have served as a base. */
 class MapMerger {
   /** The maps that were merged into others so far. */
   readonly takenOverMaps = new Set<CodeMap>()
@@ -88,6 +94,7 @@ class MapMerger {
     return variants.map((settings) => this.mergeWithBases(map, settings, 0))
   }
 
+  /** Returns the changes with an unknown result, of a map and of its direct bases. */
   listChangesWithBases(map: CodeMap): MapChange[] {
     const baseMaps = this.resolveBases(map).map((base) => base.map)
     return [map, ...baseMaps].flatMap((changedMap) => this.listUnknownChanges(changedMap))
@@ -121,6 +128,7 @@ class MapMerger {
     return inherited
   }
 
+  /** Returns the bases of a map whose own maps are found in this file. */
   private readonly resolveBases = memoize((map: CodeMap): ResolvedBase[] => {
     const bases: ResolvedBase[] = []
     for (const base of map.bases) {
@@ -138,6 +146,10 @@ class MapMerger {
     return candidates.length === 1 ? candidates[0] : undefined
   }
 
+  /**
+   * Returns the changes whose result the text does not show. `update(other)` is no such change if the file shows all
+   * entries of its `source`. A change that `isBeforeUse`, such as `tune(map)`, counts only if a client gets the map.
+   */
   private readonly listUnknownChanges = memoize((map: CodeMap): MapChange[] =>
     map.changes.filter(({ source, isBeforeUse }) => {
       if (isBeforeUse && !map.isInUse) return false
@@ -149,6 +161,7 @@ class MapMerger {
   private showsAllEntries(base: MapBase): boolean {
     const baseMap = this.findMapOfBase(base)
     if (!baseMap || baseMap.entries.length === 0) return false
+    // Each parameter has a change at `BEFORE_ALL_CODE`, which stands for its caller. That one is handled below.
     const isChangedByCode = baseMap.changes.some(({ at }) => at > BEFORE_ALL_CODE)
     if (isChangedByCode) return false
     // A parameter also has what its caller has put into it. For a call, only what the function adds matters.
@@ -156,8 +169,10 @@ class MapMerger {
   }
 }
 
+/** Returns whether the map sets the entry itself. An inherited entry has the offset at which its base is taken over. */
 const isOwnEntry = ({ at, start }: PlacedEntry): boolean => at === start
 
+/** Returns the entry without a value if a later change names its key, and as overridable if one can set any key. */
 function applyLaterChanges(entry: PlacedEntry, changes: readonly MapChange[]): MapEntry {
   const laterChanges = changes.filter(({ at }) => at > entry.at)
   if (laterChanges.some(({ key }) => key === entry.key)) return markAsUnknown(entry)

@@ -7,6 +7,11 @@
 //
 // An item is one statement, argument or entry of the code. Its `shape` is its text with each string replaced by `~~~`.
 // Its `bracket` is the one around it, which has the text `before` it, and an `owner`, the item in which it opens.
+//
+// In `props.put("linger.ms", 5)`, the key and the value are two items, at the `position` 0 and 1 of a bracket with the
+// `sign` `(`. In `'linger.ms': 5`, they are one item. A shape is as long as its text, so a pattern can be matched
+// against the shape, and the result cut from the text. `readCodeKey` gives the key for a string or for one of Kafka's
+// constants.
 
 import { isKafkaKey } from '../../keys.ts'
 import { type CodeKey, readCodeKey } from './names.ts'
@@ -76,6 +81,7 @@ export function findCodeEntry(item: Item): CodeEntry | undefined {
 /** Reads `put(key, value)`, `Map.of(key, value, …)`, `entry(key, value)` or `{ key, value }`. The item is the key. */
 function readArgumentEntry(item: Item): CodeEntry | undefined {
   const { text, bracket, position, line } = item
+  // Keys and values take turns, so a key has an even position.
   if (!bracket || position % 2 !== 0) return undefined
   const valueItem = bracket.items[position + 1]
   if (!valueItem) return undefined
@@ -100,6 +106,7 @@ function findSetterLayout(keyItem: Item, { sign, before, owner, at }: Bracket): 
   if (!groups) return undefined
   const { receiver = '', method, link } = groups
 
+  // In a chain of calls, a new setting is just one more `.put(…)`, without a variable or a semicolon.
   const fromKeyOn = owner.shape.slice(keyItem.start - owner.start)
   const isChained = link !== undefined || receiver === '.' || FOLLOWED_BY_CALL.test(fromKeyOn)
   const callee = isChained ? `.${method ?? link}` : `${receiver}${method}`
@@ -109,8 +116,10 @@ function findSetterLayout(keyItem: Item, { sign, before, owner, at }: Bracket): 
 
 /** Returns the layout of `entry(key, value),` or `{ key, value },` inside the brackets of a map. */
 function findPairLayout(valueItem: Item, { sign, before, owner }: Bracket): Layout | undefined {
+  // The pattern must cover all the text before the bracket, or else the bracket belongs to some other call.
   const isPair = PAIR_CALL.exec(before)?.[1] === before
   if (!isPair || !owner.bracket) return undefined
+  // `("linger.ms", "batch.size")` has the form of a pair too.
   const isListOfTwoKeys = isKafkaKey(readCodeKey(valueItem.text)?.key ?? '')
   if (isListOfTwoKeys) return undefined
 
@@ -165,6 +174,7 @@ function readPropertyEntry(item: Item): CodeEntry | undefined {
 function readPrintedEntry({ text, bracket, line, start, ending }: Item): CodeEntry | undefined {
   const match = PRINTED_ENTRY.exec(text)
   if (!match || bracket?.sign !== '{') return undefined
+  // In `if (x) { retries=3; }`, the braces are a block of code, and no printed map.
   const isStatement = ending === ';' || bracket.before.endsWith(')')
   if (isStatement) return undefined
   const [, key, value] = match

@@ -10,6 +10,10 @@
 //
 // An item is one statement, argument or entry of the code. Its `shape` is its text with each string replaced by `~~~`.
 // Its `bracket` is the one around it, which has the text `before` it, and an `owner`, the item in which it opens.
+//
+// An entry's `holder` is the item that builds or changes its map. A `callee` is the function before a bracket, such as
+// `Producer`. A base is either a variable's `map`, or the `call` of a function in this file. Each `at` is an offset in
+// the text.
 
 import { branchesOf } from './blocks.ts'
 import { findMapWrite, MERGE_NAMES, mayChangeArguments, mergesUnseenEntries, SPREAD } from './changes.ts'
@@ -87,6 +91,8 @@ function recordUse(variables: VariableTable, item: Item): void {
 
   const base = variables.findBase(shape.replace(AROUND_ARGUMENT, ''), block, at)
   const callee = findCallee(bracket.before)
+  // First, the item may give its entries to the map around it, as in `dict(common)` or `{**common}`. It is then a base
+  // of that map. If the item does not show its entries, that is also a change, which can replace earlier ones.
   const isMerged = mergesUnseenEntries(item, callee)
   const isPartOfOuterMap = !isArgument || WRAPPER_CALL.test(callee)
   if (isPartOfOuterMap && (isMerged || base)) {
@@ -95,6 +101,7 @@ function recordUse(variables: VariableTable, item: Item): void {
     if (base) outerMap.bases.push(base)
   }
 
+  // Second, if the item is a variable, its map remembers the function that gets it.
   if (!base || !('map' in base)) return
   const passedMap = base.map
   passedMap.users.push(callee)
@@ -103,8 +110,10 @@ function recordUse(variables: VariableTable, item: Item): void {
   const calleeParameter: MapBase = { call: dropThis(callee), isParameter: true, at }
   passedMap.bases.push(calleeParameter)
 
+  // Third, a call such as `tune(config)` may change the map in any way, unless a client already has it.
   if (passedMap.isInUse || !isArgument || isMerged || !mayChangeArguments(bracket, callee)) return
-  // In .NET, `section.Bind(config)` fills its argument, so that change counts even if no client is seen to get the map.
+  // Such a change normally counts only if a client is seen to get the map (`isBeforeUse`). In .NET,
+  // `section.Bind(config)` certainly fills its argument, so it always counts.
   const isBeforeUse = !callee.endsWith('.Bind')
   passedMap.changes.push({ at, line, source: calleeParameter, isBeforeUse })
 }
@@ -126,6 +135,7 @@ function isPartOfOwnersMap({ text, shape }: Item, { sign, before }: Bracket): bo
   if (sign === '(') return WRAPPER_CALL.test(before.slice(-MAX_CALLEE_LENGTH))
   if (sign !== '{') return false
   if (IMPLICIT_RECEIVER.test(shape)) return true
+  // A nested `{ key, value }` or an `if` still belongs to the outer map, unless it changes a variable of its own.
   const isInnerBlock = /^(\{|if\b|else\b)/.test(shape)
   return isInnerBlock && !findChangedVariable(shape)
 }

@@ -6,6 +6,11 @@
 //
 // Code has many other maps, so a map counts only if its keys or the names around it show that it is Kafka's. A map with
 // conditions has several variants, each a list of settings that apply together. The pairs of one variant share a `scope`.
+//
+// An entry is any key with a value in a map, and a setting is an entry whose key has the form of Kafka's. A
+// configuration is a map together with the maps that it takes over. A map's `head` is the code that creates it, such as
+// `producer = Producer(`, and its `users` are the functions that it is passed to. An entry's `form` is `word` for a key
+// without quotes, and `property` for one such as `LingerMs`.
 
 import { definitionOf } from '../../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../../base/kafka/verdicts/types.ts'
@@ -111,6 +116,8 @@ function isKafkaMap(map: CodeMap, settings: readonly MapEntry[]): boolean {
   const names = `${map.head} ${map.users.join()}`
   if (OTHER_PURPOSE.test(names) || OTHER_RECEIVER.test(map.head)) return false
 
+  // Without such a certain sign, the map needs more of Kafka's keys than entries that are no settings. Or else it must
+  // be named after a client, and have nothing but settings.
   const otherEntryCount = map.entries.filter((entry) => !hasFormOfSetting(entry, map)).length
   if (settings.filter(speaksForKafka).length > otherEntryCount) return true
   const isNamedForClient = findOnlyClient(names) !== undefined
@@ -121,6 +128,7 @@ function isKafkaMap(map: CodeMap, settings: readonly MapEntry[]): boolean {
 /** Returns whether the key is written as a constant of Kafka, such as `ProducerConfig.ACKS_CONFIG`. */
 const isKafkaConstant = ({ owner }: MapEntry): boolean => owner !== undefined
 
+/** Returns whether a key is evidence that its map is Kafka's, and is not just a name that other software has too. */
 function speaksForKafka(entry: MapEntry): boolean {
   const { key, form } = entry
   if (isKafkaConstant(entry) || form === 'property') return true
@@ -160,12 +168,17 @@ function listPairs(configuration: CodeConfiguration, mapIndex: number, file: Cod
   return pairs
 }
 
-/** Returns why a client in production may get other settings than those of this map, if there is a reason. */
+/**
+ * Returns why a client in production may get other settings than those of this map, if there is a reason. The map is in
+ * a `test`, or differs by `branch`. Or the file does not show that a client gets it (`isFinal`), so that other code may
+ * add to it. It is then a function's `parameter`, or else a `part`.
+ */
 function findDoubt({ map, variants, isFinal }: CodeConfiguration, file: CodeFile): CodeDoubt | undefined {
   if (file.isTest) return 'test'
   if (variants.length > 1) return 'branch'
   if (isFinal) return undefined
-  // A few pasted lines are meant as the whole configuration. Other code can add to any other map.
+  // A few pasted lines are meant as the whole configuration. But other code can add to a map that it can import, that
+  // is passed to a function, or that is created inside a block such as a function.
   const isImportable = file.isModule && !DOTNET_LOCAL.test(map.head)
   const canBeExtended = isImportable || map.users.length > 0 || map.block !== undefined
   if (!canBeExtended) return undefined
@@ -176,7 +189,8 @@ function findDoubt({ map, variants, isFinal }: CodeConfiguration, file: CodeFile
 function findValue(entry: MapEntry, { changes }: CodeConfiguration, file: CodeFile): string | undefined {
   const { key, isOverridable } = entry
   if (isOverridable && file.needsFinalValues) return undefined
-  // A later line that replaces a setting also leaves it without a value. A constant must not bring the old one back.
+  // A value can be missing for two reasons. It may be a constant such as `LINGER`, which is looked up here. Or a later
+  // change has replaced it, and then the lookup must not bring the old value back.
   const mayBeReplaced = changes.length > 0 && !isOverridable
   let value = entry.value
   if (value === undefined && !mayBeReplaced) value = file.evaluateWithConstants(entry.writtenValue)
@@ -196,6 +210,7 @@ function findIndentBefore(text: string, offset: number): string {
 function guessComponent({ head, users, block, entries }: CodeMap): ConfigComponent | undefined {
   const userNames = users.join()
   const constantClasses = entries.map(({ owner }) => owner).join()
+  // A map for Kafka Streams configures several clients.
   if (constantClasses.includes('StreamsConfig')) return undefined
   const isNamedForTopic = /NewTopic|TopicSpec|topic_?conf/i.test(head + userNames)
   if (constantClasses.includes('TopicConfig') || isNamedForTopic) return 'topic'

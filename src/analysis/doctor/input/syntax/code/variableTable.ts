@@ -9,6 +9,10 @@
 // which means that the second takes over its entries.
 //
 // An item is one statement, argument or entry of the code. Its `shape` is its text with each string replaced by `~~~`.
+//
+// A `block` is an indented part of the code, such as a function, and its `header` is its first line. A map's `head` is
+// the code that creates it, whose names can tell what it is for. A change is code whose effect on a map the text does
+// not show. Each `at` is an offset in the text, which tells what comes first.
 
 import { around, functionAround, functionName } from './blocks.ts'
 import { MERGE_NAMES } from './changes.ts'
@@ -55,7 +59,10 @@ export class VariableTable {
     return map
   }
 
-  /** Returns the map that a change of a variable goes to. That is a copy if a client already has its settings. */
+  /**
+   * Returns the map that a change of a variable goes to. If a client has already been created with it (`isInUse`), the
+   * change can only be meant for the next client. The variable then gets a new map, with the old one as its base.
+   */
   getMapForChange(variable: string, block: CodeBlock | undefined): CodeMap {
     const map = this.findVariable(variable, block) ?? this.createVariable(variable, variable, block)
     const isEmpty = map.entries.length === 0 && map.bases.length === 0
@@ -94,7 +101,10 @@ export class VariableTable {
     this.mapsByStatement.set(item, map)
     if (base) map.bases.push(base)
     const copiesVariable = base !== undefined && 'map' in base
+    // In `map = merge(map, other)`, the new map is assumed to keep the entries of the earlier one.
     if (earlierMap && !copiesVariable) map.bases.push({ map: earlierMap, at })
+    // In `map = loadConfig()`, the function can set anything, unless it is later found in this file. `new Properties()`
+    // adds nothing.
     const isResultOfFunction = base !== undefined && 'call' in base && !CONSTRUCTOR.test(base.call)
     if (isResultOfFunction) addMapChange(map, { at, line, source: base })
     this.recordLastOperand(map, item)
@@ -119,6 +129,7 @@ export class VariableTable {
     for (const functionBlock of functions) {
       const map = this.variablesByFunction.get(functionBlock)?.get(name)
       if (map) return map
+      // A parameter has no assignment, so its map is created when it is first used.
       const [, ...parameters] = functionBlock.header.split(/[(),]/)
       const declaration = parameters.find((parameter) => parameter.split(/\W+/).includes(name))
       if (declaration) return this.createParameter(name, declaration, functionBlock)
@@ -146,6 +157,7 @@ export class VariableTable {
     return map
   }
 
+  /** Lets a name stand for a map from now on: in the map's function, or everywhere for a field such as `this.props`. */
   private bindVariable(variable: string, map: CodeMap): void {
     const name = dropThis(variable)
     const isField = name !== variable

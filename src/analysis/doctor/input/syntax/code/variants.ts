@@ -9,6 +9,9 @@
 // and ssl.protocol, because a branch with only such a security setting is not worth a variant of its own.
 //
 // Each entry has the path of its `branches`, such as `['if 2']` for the condition in line 2, or `['function 7', 'else 9']`.
+//
+// A branch is major if it has a setting that is worth checking, and then gets a variant. Any other branch is minor, and
+// is merged into the common settings, which all variants share.
 
 import { groupBy } from '../../../../../base/core/groupBy.ts'
 import type { MapEntry } from './codeMap.ts'
@@ -24,6 +27,8 @@ const NO_BRANCH = ''
 /** Returns one list of settings for each way through the branches that is worth checking. */
 export function splitIntoVariants(entries: readonly MapEntry[]): MapEntry[][] {
   const entriesByPath = groupBy(entries, joinPath)
+  // A function counts as a branch too, since it may never be called. But the one that sets up the map is assumed to
+  // run, so its settings are common.
   const setupPath = findSetupPath(entries)
   const branches = [...entriesByPath.values()].filter(([first]) => ![NO_BRANCH, setupPath].includes(joinPath(first)))
 
@@ -49,6 +54,7 @@ export const markAsOverridable = (entry: MapEntry): MapEntry => ({ ...entry, isO
 
 const joinPath = (entry: MapEntry): string => entry.branches.join()
 
+/** Returns whether an entry has a known value, and is a setting that can conflict with others. */
 function isWorthChecking({ key, value }: MapEntry): boolean {
   return Boolean(value) && !INDEPENDENT_KEY.test(key)
 }
@@ -61,7 +67,10 @@ function findSetupPath(entries: readonly MapEntry[]): string {
   return /^function \d+$/.test(path) ? path : NO_BRANCH
 }
 
-/** Adds a branch with nothing to check to the common settings. Those that it also sets are kept, but can become uncertain. */
+/**
+ * Adds a minor branch to the common settings. If both set a key, the common entry stays, but can become uncertain. An
+ * address becomes unknown. Another value becomes overridable if the branch's value is not known.
+ */
 function mergeMinorBranch(common: readonly MapEntry[], branch: readonly MapEntry[]): MapEntry[] {
   const markedCommon = common.map((entry) => {
     const replacements = branch.filter(({ key }) => key === entry.key)
