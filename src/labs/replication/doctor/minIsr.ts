@@ -5,6 +5,13 @@
 //
 // A cluster of 3 or more brokers is judged by runs, in minIsrRuns.ts. The lab cannot simulate a smaller cluster, so that
 // is judged here, from the values alone.
+//
+// `config` is one `component` of the user's file, a broker or a topic, and `config.given` has its settings.
+// `givenFactor` is the replication factor in the file, if there is one. `factorOf` is the number of replicas that the
+// check counts on: that factor or else an assumed 3, limited by the number of brokers.
+//
+// An outcome is the second half of a finding. Its `sentence` is a list of pieces of text. `noRun` and `noFix` tell the
+// user why there is no run or no fix. `withFix` says what happens with the fix, and `cost` what it makes worse.
 
 import type { Check, CheckResult, Configuration } from '../../../analysis/doctor/check.ts'
 import {
@@ -36,13 +43,15 @@ export const minIsrCheck: Check = {
   },
 }
 
+/** Returns whether the check applies: the node stores partitions, its release has the setting, and enough is known. */
 function canBeJudged(config: Configuration): boolean {
   if (!storesPartitions(config) || !replicationBehaviorOf(config.kafka).minInsyncReplicas) return false
   const minIsr = minIsrOf(config)
-  // The minimum exceeds only the factor that is assumed here. The real topics can have enough replicas.
+  // For example, 5 brokers set a minimum of 4 and no factor. That exceeds the assumed factor of 3, but the real topics
+  // may have 5 replicas. A finding would be a guess.
   const mayHaveHigherFactor = isFactorAssumed(config) && factorOf(config) < minIsr && minIsr <= countBrokers(config)
   if (mayHaveHigherFactor) return false
-  // If nothing in the file shows a second broker, 1 copy is all that it can have.
+  // If nothing in the file shows a second broker, 1 copy is all that it can have, so a minimum of 1 is no finding.
   return minIsr !== 1 || !showsOnlyOneBroker(config)
 }
 
@@ -54,6 +63,10 @@ const isFactorAssumed = (config: Configuration): boolean => givenFactor(config) 
 /** Returns whether the user's input has the settings of a broker next to those that are checked. */
 const includesBroker = ({ others }: Configuration): boolean => others.some(({ component }) => component === 'broker')
 
+/**
+ * Returns whether the cluster seems to have a single broker. If a broker's file does not give the size of the cluster,
+ * its highest replication factor stands in for that.
+ */
 function showsOnlyOneBroker(config: Configuration): boolean {
   if (config.component === 'broker' && !config.brokers) return countBrokersForFix(config) === 1
   return !hasBrokersForRun(config) && countBrokers(config) === 1
@@ -102,6 +115,7 @@ function mayInheritMinimum(config: Configuration): boolean {
 /** Returns a sentence to append if a broker does not set default.replication.factor. Otherwise returns ''. */
 function warnOfDefaultFactor(config: Configuration, { severity, fix }: MinIsrOutcome): string {
   if (config.component !== 'broker' || !isFactorAssumed(config) || severity === 'fine') return ''
+  // The warning is left out if there is a fix that does not touch the factor.
   const hasFixWithoutFactor = fix?.changes.every(({ key }) => key !== factorKey(config))
   if (hasFixWithoutFactor) return ''
   return ' Unless something else sets default.replication.factor, a topic that is created without a factor has only 1 replica.'
@@ -116,6 +130,10 @@ function judgeSmallCluster(config: Configuration): MinIsrOutcome | undefined {
   return needsSecondReplica ? reportFailingWrites(config) : reportSingleCopy(config)
 }
 
+/**
+ * Returns the outcome for a small cluster in which writes fail, always or while a broker is down. A fix is offered only
+ * if they always fail: it lowers the minimum to the number of replicas.
+ */
 function reportFailingWrites(config: Configuration): MinIsrOutcome {
   const guessNote = describeGuess(config)
   const isBrokerCountGuessed = guessNote !== ''
@@ -132,8 +150,12 @@ function reportFailingWrites(config: Configuration): MinIsrOutcome {
   return { ...outcome, withFix: [], cost }
 }
 
-/** Returns undefined for a topic if the finding of its broker already says the same. */
+/**
+ * Returns the outcome for a small cluster in which a record can have a single copy. Returns undefined for a topic if
+ * the finding of its broker already says the same.
+ */
 function reportSingleCopy(config: Configuration): MinIsrOutcome | undefined {
+  // A minimum above 1 gets here only if there is a single replica, and Kafka lowers the minimum to that.
   const isMinimumLowered = minIsrOf(config) > 1
   const isOwnMinimumLowered = isMinimumLowered && MIN_ISR in config.given
   if (config.component === 'topic' && includesBroker(config) && !isOwnMinimumLowered) return undefined

@@ -7,6 +7,11 @@
 //
 // A schedule lists the steps of a run with the brokers A, B and C. `p` produces a record, `f B` lets B fetch, `c C`
 // crashes C, `d C` lets the controller detect that, and `r C` restarts it. With `[k=0]`, a crash loses the whole log.
+//
+// `factorOf` is the factor in the user's file, or an assumed 3 if `givenFactor` finds none. `runTrial` runs a schedule
+// with the user's settings, and then with the `candidates` for a fix. It returns undefined if the lab cannot simulate
+// the values. `evidenceOf` turns its result into the fields of an outcome: the scenario to open, the `fix`, and the
+// sentence `withFix`, or else the reasons `noRun` and `noFix`.
 
 import type { CheckResult, CheckRunner, Configuration, SettingChange } from '../../../analysis/doctor/check.ts'
 import { factorKey, givenFactor, MIN_ISR, minIsrOf } from '../../../analysis/doctor/cluster.ts'
@@ -39,7 +44,8 @@ const SAFE_MIN_ISR = 2
 /** Returns the outcome for a cluster of at least 3 brokers, with a fix if a run confirms one. */
 export async function judgeByRuns(config: Configuration, run: CheckRunner): Promise<MinIsrOutcome> {
   const changes = listSafeChanges(config)
-  // While each write needs all replicas, an unclean election loses none. With a spare replica, it does.
+  // While each write needs all replicas, an unclean election loses no record. But the fix adds a spare replica, which
+  // can lag and then be elected. So the fix must also turn unclean elections off.
   const needsAllReplicas = factorOf(config) > 1 && countSpareReplicas(config) <= 0
   const needsCleanElections = needsAllReplicas && allowsUncleanElection(config)
   if (needsCleanElections) changes.push(changeTo(UNCLEAN, 'false'))
@@ -49,7 +55,8 @@ export async function judgeByRuns(config: Configuration, run: CheckRunner): Prom
   if (outcome.severity === 'fine') return outcome
   if (!outcome.fix) return noFix ? { ...outcome, noFix } : outcome
 
-  // A new replication factor does not change existing topics, but a new minimum does.
+  // A new minimum applies to existing topics at once, but a new replication factor does not. So the user may have to
+  // add replicas to them first.
   const needsReassignment = needsMoreReplicas(config, minIsrOf(withChanges(config, changes)))
   const topics = config.component === 'topic' ? 'the topic' : 'each existing topic'
   const action = `First give ${topics} 3 replicas with a partition reassignment.`
@@ -71,7 +78,8 @@ function listSafeChanges(config: Configuration): SettingChange[] {
   const factor = Math.max(factorOf(config), SAFE_FACTOR)
   const minIsr = Math.min(Math.max(minIsrOf(config), SAFE_MIN_ISR), factor - 1)
   const factorChange = changeTo(factorKey(config), factor)
-  // New topics get the assumed factor only if the brokers set it.
+  // New topics get the assumed factor only if the brokers set it. So the fix sets it, unless `objectionTo` finds that
+  // this would do harm.
   const lacksDefaultFactor = config.component === 'broker' && givenFactor(config) === undefined
   const setsDefaultFactor = lacksDefaultFactor && !objectionTo(config, [factorChange])
 
@@ -81,6 +89,7 @@ function listSafeChanges(config: Configuration): SettingChange[] {
   return changes
 }
 
+/** Returns whether topics have, or may have, too few replicas for the new minimum. */
 function needsMoreReplicas(config: Configuration, newMinIsr: number): boolean {
   if (factorOf(config) < SAFE_FACTOR) return true
   // Kafka's default replication factor is 1, so a higher minimum cannot rely on the assumed one.
@@ -130,6 +139,7 @@ const toEquivalentMinIsr = (config: Configuration): number => replicas.length - 
 const WRITE_WITH_ALL_UP = { title: 'A write with all replicas in sync', schedule: 'p; f B; f C; f B; f C' }
 const WRITE_WITH_ONE_DOWN = { title: 'A write with 1 broker down', schedule: 'c C; d C; p; f B; f B' }
 
+/** Shows how a write fails if the partition has no spare replica. */
 async function showFailingWrite(
   config: Configuration,
   run: CheckRunner,
@@ -143,7 +153,9 @@ async function showFailingWrite(
     : title
   const result = await runTrial(config, run, {
     ...partitionSetup(fullTitle, schedule, toEquivalentMinIsr),
+    // This renames the variant with the user's settings if the run only stands for them.
     adapt: (tried) => (tried === config && isEquivalentRun ? { name: 'the equivalent configuration' } : {}),
+    // A fix works if the run has an acknowledged record.
     isGood: ({ acked }) => acked.value > 0,
     candidates,
   })
@@ -169,6 +181,7 @@ async function showSingleReplica(
   candidates: Candidates,
 ): Promise<MinIsrOutcome> {
   const title = 'The only replica loses its log (B and C stop first, to leave 1 replica)'
+  // The last argument sets the minimum to 1. `lossTrial` looks for lost records, here with no fix to try.
   const oneReplica = partitionSetup(title, `c B; d B; c C; d C; p; ${LEADER_LOSES_LOG}`, () => 1)
   const result = await runTrial(config, run, lossTrial(oneReplica, []))
 

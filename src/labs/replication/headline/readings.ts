@@ -2,6 +2,10 @@
 //
 // `countReading` takes the events to count, the severity if there are any, the id of a sentence in wordings.ts, and the
 // noun for what is counted. A count of 0 looks like good news, so it gets other words if there was nothing to count.
+//
+// Writes are `blocked` if they stay impossible until the run ends, and `paused` if they become possible again. A write
+// is `rejected` if too few replicas are in sync, is `leaderless` if it finds no leader, and has `failed` if it gets an
+// error after the leader has appended it. `tone: 'plain'` draws a count in a neutral color.
 
 import { countReading, type Reading, type Readings } from '../../../base/core/measure.ts'
 import type { EventIndex, Trace } from '../../../base/core/trace/trace.ts'
@@ -12,8 +16,10 @@ import type { PartitionWordingId } from '../wordings.ts'
 /** Returns, for each measure, one event for each record or write that counts. */
 export function listCountedEvents(trace: Trace): { readonly [id in PartitionMeasure]: readonly EventIndex[] } {
   const { records, blockedIntervals, refused, leaderless } = partitionOutcomes(trace)
+  // Each of these fields of a record is the event at which that has happened to it, or undefined if it never did.
   const listRecordEvents = (outcome: 'lost' | 'unseen' | 'failed' | 'acked'): EventIndex[] =>
     records.map((record) => record[outcome]).filter((event) => event !== undefined)
+  // A block runs from the event `from` to the event `to`, which is undefined if it never ends.
   const lastingBlocks = blockedIntervals.filter(({ to }) => to === undefined)
   const firstTemporaryBlock = blockedIntervals.find(({ to }) => to !== undefined)
   return {
@@ -31,6 +37,7 @@ export function listCountedEvents(trace: Trace): { readonly [id in PartitionMeas
 
 export function readingsOf(trace: Trace): Readings<typeof partitionMeasures, PartitionWordingId> {
   const events = listCountedEvents(trace)
+  // The noun is `acknowledged record`, or `sent record` with acks=0.
   const recordNoun = `${successWord(trace)} record`
   const hasSuccess = events.acked.length > 0
   const staysBlocked = events.blocked.length > 0
@@ -66,6 +73,6 @@ function readTemporaryBlock(blocks: readonly EventIndex[], staysBlocked: boolean
 function readAcknowledgedRecords(acks: readonly EventIndex[], hasLoss: boolean, noun: string): PartitionReading {
   const keepsRecords = acks.length > 0 && !hasLoss
   if (keepsRecords) return countReading(acks, 'ordinary', 'records kept', noun)
-  // The severity is repeated because `countReading` gives a count of 0 none.
+  // `countReading` gives a count of 0 the severity `none`, so the severity is set again here.
   return { ...countReading(acks, 'ordinary', 'records acknowledged', noun), severity: 'ordinary', tone: 'plain' }
 }

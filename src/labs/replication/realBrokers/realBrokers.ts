@@ -3,6 +3,10 @@
 // In these runs, replica fetches were let through one at a time, and brokers were killed and restarted according to a
 // schedule. For example, `p; f B; c A; r A` produces a record, lets B fetch, crashes A, and restarts it. `order` is the
 // order of the brokers in the partition's assignment. An era is a range of releases that replicate by the same rules.
+//
+// The field `variant` of a run or a spec is the id of its era, and not a variant of a scenario. A few releases are
+// exceptions that deviate from their era, which `differsFromEra` reports. Bounds limit a search through all possible
+// schedules, for example to 2 records and 1 crash.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { minorOf, substituteOf } from '../../../base/kafka/versions.ts'
@@ -43,6 +47,10 @@ export function realRunsOfVariant(scenario: Scenario, variantIndex: number): Rea
   return runs.filter((run) => canStandForRelease(run.release, wantedRelease))
 }
 
+/**
+ * Returns whether a recording applies to a release of the same era: it has the same minor version, or neither is an
+ * exception.
+ */
 function canStandForRelease(recordedRelease: string, wantedRelease: string): boolean {
   if (minorOf(recordedRelease) === minorOf(wantedRelease)) return true
   return !differsFromEra(recordedRelease) && !differsFromEra(wantedRelease)
@@ -104,9 +112,11 @@ function isWithinBounds(schedule: string, bounds: PartitionBounds): boolean {
   const losesLog = schedule.includes('k=')
 
   if (countSteps('p') > bounds.records) return false
+  // The step `s` removes a slow follower from the ISR, and `pl` is an election of the preferred leader.
   if (countSteps('s') > bounds.slowDrops) return false
   if (countSteps('pl') > bounds.preferredMoves) return false
   if (crashes > bounds.crashes) return false
+  // These bounds demand a full recovery between two crashes, which cannot be read from the schedule alone.
   if (crashes > 1 && bounds.repairBeforeNextCrash) return false
   if (restarts > 0 && !bounds.restarts) return false
   if (losesLog && !bounds.crashMayLoseLog) return false

@@ -40,6 +40,8 @@ export function decidingRule(trace: Trace, event: EventIndex): Rule {
   // The rule already blames a setting, such as acks.
   if (ruleOfEvent.setting !== undefined) return ruleOfEvent
 
+  // A record counts as lost when a leader is elected that lacks it, so the cause of a loss is that election. The
+  // removal is the event at which the record left that broker's log, if it ever had it.
   const electionEvent = causeOf(trace, event)
   const removalEvent = findRecordRemoval(trace, event)
   const blamesElection = removalEvent === NO_EVENT || isUncleanElection(trace, electionEvent)
@@ -49,8 +51,8 @@ export function decidingRule(trace: Trace, event: EventIndex): Rule {
 /** Returns the event and its causes. The search takes the nearest first, so the limit leaves out the most indirect. */
 function collectCauses(trace: Trace, startEvent: EventIndex): EventIndex[] {
   const queue = [startEvent]
-  // A loss is explained by the removal of its own records. Its election points to the leader's latest truncation instead,
-  // which may have removed other records.
+  // The election behind a loss points to the new leader's latest truncation, which may have removed other records. So
+  // the search adds the removal of the lost records here, and skips that pointer below.
   const electionOfLoss = isLoss(trace, startEvent) ? causeOf(trace, startEvent) : NO_EVENT
   if (electionOfLoss !== NO_EVENT) queue.push(findRecordRemoval(trace, startEvent))
 
@@ -59,7 +61,8 @@ function collectCauses(trace: Trace, startEvent: EventIndex): EventIndex[] {
     const event = queue.shift() as EventIndex
     if (event === NO_EVENT || found.has(event)) continue
     found.add(event)
-    // The acknowledgment is where a loss begins. It has its own chain of causes.
+    // The acknowledgment of the lost record is listed, but its causes are not. They explain the write, and not the
+    // loss.
     if (event !== startEvent && kindOf(trace, event) === kind.ACKNOWLEDGED) continue
 
     queue.push(causeOf(trace, event))
@@ -73,13 +76,18 @@ function collectCauses(trace: Trace, startEvent: EventIndex): EventIndex[] {
 const isLoss = (trace: Trace, event: EventIndex): boolean =>
   [kind.ACKED_LOST, kind.VISIBLE_LOST].includes(kindOf(trace, event))
 
-/** Returns whether an event is a step that says the same as its first effect, such as `A crashes`. Most steps do. */
+/**
+ * Returns whether an event is a step of the schedule that says the same as its first effect, which is the next event.
+ * For example, both say `A crashes`. Most steps do, except where the first effect is an election, a cut of a log or a
+ * rejected write.
+ */
 function isStepRepeatedByEffect(trace: Trace, event: EventIndex): boolean {
   if (kindOf(trace, event) !== kind.STEP) return false
   const firstEffectKind = kindOf(trace, event + 1)
   return ![kind.ELECTED, kind.LOG_CUT, kind.WRITE_REFUSED].includes(firstEffectKind)
 }
 
+/** Returns one entry of the list of causes. `source` says where its rule comes from, and `owner` who decides it. */
 function describeCause(trace: Trace, event: EventIndex): CauseLink {
   const rule = effectiveRule(trace, event)
   const [description, details] = describeRow(trace, event)

@@ -34,10 +34,11 @@ export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: 
   const parsedSchedule = validateSchedule(workload.schedule)
   const steps = 'steps' in parsedSchedule ? parsedSchedule.steps : []
   const spec = partitionSpecOf(variantOf(scenario, variant), workload)
+  // `question` is the partition to simulate, and `rowLimit` the most events that its trace may have.
   return { partition: { question: spec, steps, until: instant(endOf(scenario)), rowLimit } }
 }
 
-/** Returns the partition that a variant describes. Only `partitionLimits` bounds the number of its records and faults. */
+/** Returns the partition that a variant describes. `order` is the order of the brokers in its assignment. */
 export function partitionSpecOf(variant: Variant, { order }: Pick<Replication, 'order'>): PartitionSpec {
   const readSetting = effectiveSettings(variant, 'topic')
   const behavior = resolveBehavior(variant)
@@ -45,10 +46,12 @@ export function partitionSpecOf(variant: Variant, { order }: Pick<Replication, '
   const featureVersion = readSetting('eligible.leader.replicas.version')
   const isFeatureEnabled = featureVersion === undefined || String(featureVersion) === '1'
   return {
+    // This is the id of the era, the range of releases that replicate by the same rules.
     variant: behaviorIdOf(variant.kafka),
     knobs: { ...behavior, eligibleLeaders: behavior.eligibleLeaders && isFeatureEnabled },
     config: resolveConfig(readSetting, behavior),
     order,
+    // Bounds limit the records and faults in a search through all schedules. A given schedule needs none.
     bounds: unbounded,
   }
 }

@@ -5,6 +5,9 @@
 // then become one span. For example, "Record m0" waits for the ISR in steps 1 to 4, is acknowledged in steps 5 to 7, and
 // is lost from step 8 on. `texts` and `names` list the same words from long to short, for cells of any width. The field
 // `row` of a state is not a row of the table, but the event that has caused the state.
+//
+// The `tone` of a state is its color. `failed` is the strong one, and `collateral` a weaker one for trouble that loses
+// no acknowledged record. A row of the kind `result` stands out, and a `detail` is drawn only on demand.
 
 import type { SpanRow, StepSpan } from '../../../analysis/results/steps/stepTable.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
@@ -58,6 +61,7 @@ function listRecordStates(
   outcomesByStep: readonly PartitionOutcomes[],
   config: PartitionConfig,
 ): States[] {
+  // The id of a record is its position among these events. SENT_TO_NOBODY is a record that no leader receives.
   const writeEvents = rowsOfKind(trace, kind.RECORD_APPENDED, kind.SENT_TO_NOBODY)
   return writeEvents.map((writeEvent, id) =>
     outcomesByStep.map(({ records }, step) => {
@@ -72,7 +76,8 @@ function listRecordStates(
  * producer can act on an error.
  */
 function describeRecordOutcome(outcome: RecordOutcome, acks: number): State | undefined {
-  // Each field is the event at which that has happened. `unseen` is the loss of a record that was never acknowledged.
+  // Each field is the event at which that has happened. `unseen` is the loss of a record that was never acknowledged. A
+  // record can have several, such as `acked` and later `lost`, so a loss is checked before what preceded it.
   const { acked, failed, unknown, lost, unseen } = outcome
   if (lost !== undefined) return { tone: 'failed', texts: ['lost'], row: lost }
   if (acked !== undefined) {
@@ -109,6 +114,7 @@ function nameAwaitedReplicas(trace: Trace, appendEvent: EventIndex, step: number
   const unconfirmed = followers.filter((follower) => !hasFetched(follower, 'confirmed'))
   const haveAllReceived = followers.every((follower) => hasFetched(follower, 'received'))
 
+  // If every follower in the ISR has confirmed the record, it can only be waiting for a larger ISR.
   if (unconfirmed.length === 0 && isr.length < config['min.insync.replicas']) return ['min.insync.replicas', 'min ISR']
   if (unconfirmed.length > 0 && haveAllReceived) {
     const names = formatList(unconfirmed.map(letterOf))
@@ -117,7 +123,10 @@ function nameAwaitedReplicas(trace: Trace, appendEvent: EventIndex, step: number
   return ['all in-sync replicas', 'the ISR']
 }
 
-/** Returns why a write gives no record in this step, or would give none. */
+/**
+ * Returns the state of the row "Writes": the write of this step is rejected or finds no leader, or a write would be
+ * blocked if there were one. Returns undefined if writes work.
+ */
 function findWriteState(
   trace: Trace,
   { refused, leaderless, blocked, blockedIntervals }: PartitionOutcomes,
@@ -170,6 +179,7 @@ const findEventInStep = (trace: Trace, events: readonly EventIndex[], step: numb
   events.find((event) => stepAt(trace, event) === step)
 
 function readIsrAfter(trace: Trace, step: number): readonly number[] {
+  // Step n happens at n × `STEP_MS` in the trace, so the first event from 1 ms later belongs to a later step.
   const firstEventAfterStep = firstRowFrom(trace, step * STEP_MS + 1)
   return isrBefore(trace, firstEventAfterStep)
 }
@@ -177,6 +187,7 @@ function readIsrAfter(trace: Trace, step: number): readonly number[] {
 const hasSameText = (a: State, b: State): boolean => a.texts[0] === b.texts[0]
 const hasSameEvent = (a: State, b: State): boolean => a.row === b.row
 
+/** Returns one span for each series of consecutive steps with the same state. Steps without a state stay empty. */
 function mergeIntoSpans(states: States, isSame: (a: State, b: State) => boolean): StepSpan[] {
   const spans: StepSpan[] = []
   for (const [step, state] of states.entries()) {

@@ -4,8 +4,14 @@
 // faults become the conditions of each host over time, and the kernel becomes a schedule of SYN retries. For example, if
 // broker 1 is stopped from 5 s to 20 s, its host accepts connections, then refuses them, and then accepts them again.
 //
-// The kind of workload says what the client does. With `send`, it calls send() at time 0 and waits for metadata. With
-// `busy`, it does so while it already connects to one server. With `leader`, it needs a connection to one known broker.
+// The kind of workload says what the client does:
+// - `send`: it calls send() at time 0, and waits for metadata from its bootstrap servers.
+// - `refresh`: the same, but it asks brokers that it already knows.
+// - `busy`: like `send`, but it is already connecting to one bootstrap server.
+// - `leader`: it has fresh metadata, and needs a connection to one broker.
+// - `produce`, `consumer` and `admin` are the request workloads, whose calls are compiled elsewhere.
+//
+// A behavior holds the switches of a release. Its `procedure` names the implementation of the client's poll loop.
 
 import { FOREVER, instant, type Ms, ms, START } from '../../../../base/core/time.ts'
 import { compileKernel } from '../../../../base/kafka/kernel/timers.ts'
@@ -54,6 +60,7 @@ export function compileClient(
     until: instant(until),
     behavior,
     config: clientConfig(readSetting, componentOf(workload)),
+    // This is how much later than its timeout a select returns.
     selectOvershoot: ms(world.selectOvershootMs),
     asksApiVersions: behavior.procedure === 'poll since 0.10.2',
     hosts,
@@ -63,6 +70,7 @@ export function compileClient(
     metadata: compileMetadata(world, hosts, needsProducerId),
     caller: needsProducerId ? { ...caller, newProducer: producerBehaviorOf(variant) } : caller,
     calls: listInitialCalls(workload, hosts, behavior),
+    // The most events that the trace may have.
     rowLimit,
   }
 }
@@ -94,9 +102,12 @@ function compileMetadata(world: World, hosts: readonly Host[], needsProducerId: 
     // The client has not yet heard of a broker that has joined, and no response lists one that has left.
     knownBrokers: listBrokerIdsExcept(world, 'joined'),
     start: chooseMetadataStart(world.workload, needsProducerId),
+    // Without a given order, the client shuffles its list of nodes.
     order: undefined,
     ...(firstNodes.length > 0 && { firstNodes }),
+    // This is the content of every metadata response, from the start on.
     answers: [{ at: START, brokers: listBrokerIdsExcept(world, 'left'), rebootstrapRequired: false }],
+    // The jitter of a retry backoff is drawn again each time that the backoff is computed, as in Kafka.
     draws: 'each',
   }
 }
@@ -104,6 +115,7 @@ function compileMetadata(world: World, hosts: readonly Host[], needsProducerId: 
 /** Returns whether the metadata is up to date at the start, lacks a topic that send() has just added, or is just due. */
 function chooseMetadataStart(workload: Workload, needsProducerId: boolean): ClientWorld['metadata']['start'] {
   if (workload.kind === 'leader') return 'fresh'
+  // `topicKnown` of a producer, and `known` of a consumer or an admin client, mean that it has metadata already.
   if (workload.kind === 'produce' && workload.topicKnown) return 'fresh'
   if ('known' in workload && workload.known) return 'fresh'
   // A producer that needs its ID adds the topic itself.
@@ -114,6 +126,7 @@ function chooseMetadataStart(workload: Workload, needsProducerId: boolean): Clie
 function listFirstNodeIds(world: World, hosts: readonly Host[]): number[] {
   const firstHosts = firstBrokersOf(world).map((index) => hosts[index])
   const usesBrokerIds = knowsBrokers(world.workload)
+  // A host has two node ids: `broker` in metadata, and `boot` if it is a bootstrap server.
   return firstHosts.map((host) => (usesBrokerIds ? host.broker : host.boot)).filter((id) => id !== undefined)
 }
 
@@ -148,6 +161,7 @@ export const maxBlock = (readSetting: EffectiveSettings): Ms =>
 /** Returns the calls that are made at time 0. */
 function listInitialCalls(workload: Workload, hosts: readonly Host[], { procedure }: AnyBehavior): Call[] {
   const calls: Call[] = []
+  // `ready` is NetworkClient.ready, which starts to connect to a node. `update` requests new metadata.
   const bootstrapId = workload.kind === 'busy' ? hosts[workload.node]?.boot : undefined
   if (bootstrapId !== undefined) calls.push({ at: START, what: 'ready', node: bootstrapId })
   // A producer before 0.10.2 treats its bootstrap servers as fresh metadata, so send() must request an update
@@ -179,7 +193,7 @@ export function clientConfig(readSetting: EffectiveSettings, component: Componen
 
 function readJavaConfig(readSetting: EffectiveSettings, component: Component): ClientConfig {
   const readDuration = (key: string): Ms => settingDuration(readSetting(key))
-  // This setting of a draft replaces both the base and the maximum.
+  // A draft of the setup timeout had this single setting, which stands for both the base and the maximum.
   const draftSetupTimeout = readSetting('connections.setup.timeout.ms')
   const retryBackoff = readSetting('retry.backoff.ms')
   // A negative idle timeout is off (Selector.NO_IDLE_TIMEOUT_MS). 0.8.2 has none.
@@ -206,6 +220,7 @@ function readJavaConfig(readSetting: EffectiveSettings, component: Component): C
 
 /** Disables stall faults for a client without TLS and SASL (0.8.2), because it has no handshake that could stall. */
 function disableImpossibleFaults(behavior: AnyBehavior, world: World): World {
+  // `awaitsChannel` means that an old client waits for TLS and SASL before it uses a connection.
   const hasHandshake = behavior.procedure === 'poll since 0.10.2' || behavior.awaitsChannel
   if (hasHandshake) return world
   return { ...world, faults: world.faults.map((fault) => (fault.kind === 'stall' ? { ...fault, on: false } : fault)) }

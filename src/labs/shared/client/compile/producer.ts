@@ -50,9 +50,11 @@ export function compileProducer(
     ...capacity,
     memory,
     leaders: leadersOf(world, partitions, untilMs),
+    // After a change, metadata responses still name the old leader for this long.
     metadataLag: ms(metadataLag),
     errors: compileErrors(world),
     topicKnown,
+    // A new producer has no producer ID yet. With one thread, a call starts only when the previous one has returned.
     ...(workload.newProducer && { isNew: true }),
     ...(workload.oneThread && { oneThread: true }),
     calls: adaptCallsToRelease(expandCalls(workload, untilMs), behavior),
@@ -80,6 +82,7 @@ function compileBuffer(
   setting: EffectiveSettings,
 ): MemoryConfig | undefined {
   if (recordSize === undefined) return undefined
+  // Only old releases can turn the blocking off. Those with max.block.ms always block.
   const blocksWhenFull = isTrue(setting('block.on.buffer.full') ?? true) || setting('max.block.ms') !== undefined
   return {
     total: Number(setting('buffer.memory')),
@@ -102,7 +105,8 @@ function findBatchCapacity(
 
   const usesAllBytes = header + fittingRecords * recordSize >= batchSize
   if (usesAllBytes) return { recordsPerBatch: fittingRecords }
-  // Some bytes always stay free, so no number of records fills the batch completely.
+  // `fullAt` is the number of records with which a batch counts as full, by default `recordsPerBatch`. Here, some bytes
+  // always stay free, so that never happens.
   return { recordsPerBatch: fittingRecords, fullAt: Infinity }
 }
 
@@ -226,6 +230,9 @@ function findNextCall(cursors: readonly CallCursor[], untilMs: number): CallCurs
   return earliest
 }
 
+/**
+ * Returns how many single calls a call of the scenario stands for. Only a send has a `count`, and an interval `every`.
+ */
 function countRepeats(call: ProduceCall): number {
   if (call.what !== 'send') return 1
   return call.count ?? 1

@@ -6,7 +6,8 @@
 //   looked     Its poll loop had slept until then.     the poll that detected the timeout
 //   armed      It had sent the request at 5 s.         the event that started the timer
 //
-// Each link also cites a rule, which says where Kafka or the kernel decides that.
+// Each link also cites a rule, which says where Kafka or the kernel decides that. In the trace, `causeOf` returns the
+// event that has led to another, and `armedByOf` the event that has started its timer.
 
 import type { LabEvents } from '../../../../analysis/results/labModel.ts'
 import type { CauseLink } from '../../../../analysis/results/result.ts'
@@ -90,6 +91,10 @@ function createLink(
   }
 }
 
+/**
+ * Returns the text of the link `happened`. A SYN at the top keeps its usual sentence, and metadata that has expired
+ * since is described by its age.
+ */
 function describeInChain(
   sentence: LabEvents['sentence'],
   trace: Trace,
@@ -104,6 +109,8 @@ function describeInChain(
 /** Returns whether `event` is an earlier metadata update that had reached its maximum age by the time of the top event. */
 export function isMetadataExpiredBy(trace: Trace, event: EventIndex, topEvent: EventIndex): boolean {
   if (event === topEvent || !isMetadata(trace, event, 'updated')) return false
+  // For a successful update, `retryAt` is when the next one is due. The end of a call (UNBLOCKED) is never put down to
+  // that.
   const isEndOfCall = kindOf(trace, topEvent) === kind.UNBLOCKED
   return !isEndOfCall && timeOfRow(trace, topEvent) >= fieldOf(trace, event, 'retryAt')
 }
@@ -126,6 +133,7 @@ function isDetectedByPoll(trace: Trace, event: EventIndex): boolean {
   // librdkafka has threads and timers instead of a poll loop.
   if (usesLibrdkafka(trace, 'producer')) return false
   switch (kindOf(trace, event)) {
+    // The client chooses a node to ask for metadata. A poll matters if that choice had to wait for its end.
     case kind.CHOSEN:
       return hasKind(trace, armedByOf(trace, event), kind.POLL)
     case producerKind.BATCH:
@@ -145,11 +153,13 @@ function findArmingEvent(trace: Trace, event: EventIndex, topEvent: EventIndex):
   if (armingEvent === NO_EVENT || isSynToCachedAddress(trace, event)) return NO_EVENT
 
   const cause = causeOf(trace, event)
+  // If the same event has armed the cause too, the links of the cause will list it.
   const isListedWithCause = cause !== NO_EVENT && armedByOf(trace, cause) === armingEvent
   if (isListedWithCause) return NO_EVENT
 
   if (kindOf(trace, event) !== kind.SYN) return armsTimer(trace, armingEvent) ? armingEvent : NO_EVENT
-  // Each SYN is armed by the previous one. Further down the chain, only the start of their attempt is listed.
+  // Each SYN is armed by the previous one. Listing all would bloat the chain, so only a SYN at the top names its
+  // predecessor. One further down names the start of its attempt.
   return event === topEvent ? armingEvent : findAttemptStart(trace, event)
 }
 
@@ -157,6 +167,7 @@ function findArmingEvent(trace: Trace, event: EventIndex, topEvent: EventIndex):
 function armsTimer(trace: Trace, event: EventIndex): boolean {
   switch (kindOf(trace, event)) {
     case kind.METADATA:
+      // A failed update starts the retry backoff.
       return wordAt(trace, event, 'what') === 'failed'
     case producerKind.BATCH:
       // Only the creation of a batch starts its timer.
@@ -175,7 +186,8 @@ function armsTimer(trace: Trace, event: EventIndex): boolean {
 function findArmingRule(trace: Trace, event: EventIndex): Rule {
   if (kindOf(trace, event) !== kind.SYN) return findCitedRule(trace, event)
 
-  // A SYN arms the kernel's next retransmission, with the same delay as before or with twice that.
+  // A SYN arms the kernel's next retransmission. If that comes after the same delay as before, a sysctl has decided it
+  // (SYN_RETRANSMITTED). The first delay and each doubled one are fixed in the kernel (SYN_DOUBLED).
   const isFirstSyn = fieldOf(trace, event, 'nth') === 0
   if (isFirstSyn) return ruleByNumber(rule.SYN_DOUBLED)
   const sentAt = timeOfRow(trace, event)

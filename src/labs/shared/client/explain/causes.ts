@@ -75,7 +75,8 @@ function sortNewestFirst(chain: readonly CauseLink[], rootCause: EventIndex): Ca
     if (link.row === rootCause) return -1
     const isDetectingPoll = link.link === 'looked'
     if (!isDetectingPoll) return link.row
-    // A poll stays directly after the event that it detected.
+    // A poll stays directly after the event that it detected, which is the link before it. Half an index below that
+    // event sorts it there.
     const detectedEvent = chain[chain.indexOf(link) - 1]?.row ?? 0
     return detectedEvent - 0.5
   }
@@ -83,13 +84,17 @@ function sortNewestFirst(chain: readonly CauseLink[], rootCause: EventIndex): Ca
   return [topLink, ...causes.sort((a, b) => sortKey(b) - sortKey(a))]
 }
 
-/** Returns the event that follows `event` in the chain, or `NO_EVENT` at the root cause. */
+/**
+ * Returns the event that follows `event` in the chain, or `NO_EVENT` at the root cause. The special cases come first,
+ * then the finder of the lab, and last the cause that the trace has recorded.
+ */
 function findNextCause(
   trace: Trace,
   event: EventIndex,
   topEvent: EventIndex,
   findBetterCause: CauseFinder | undefined,
 ): EventIndex {
+  // A missing topic and an outdated address in the DNS cache lead straight to the latest fault of that kind.
   if (hasRule(trace, event, rule.TOPIC_UNKNOWN)) return faultBefore(trace, event, ['no topic']) ?? NO_EVENT
   if (hasRule(trace, event, rule.OLD_ADDRESS_CACHED)) return faultBefore(trace, event, ['new address']) ?? NO_EVENT
   if (isSynToCachedAddress(trace, event)) return findAttemptStart(trace, event)
@@ -107,6 +112,8 @@ function findRunStart(trace: Trace): EventIndex {
 function onlyPassesCauseOn(trace: Trace, event: EventIndex): boolean {
   const hasCause = causeOf(trace, event) !== NO_EVENT
   switch (kindOf(trace, event)) {
+    // These are the mechanics between two events: a poll, a random number, a connection's new state, a received
+    // response.
     case kind.POLL:
     case kind.DRAW:
     case kind.STATE:
@@ -116,6 +123,7 @@ function onlyPassesCauseOn(trace: Trace, event: EventIndex): boolean {
       return hasCause && !hasRule(trace, event, rule.OLD_ADDRESS_CACHED)
     case kind.METADATA:
       return hasCause && wordAt(trace, event, 'what') === 'requested'
+    // A request that reaches a broker which answers it, and a first SYN that gets through, are as expected.
     case kind.REACHED:
       return wordAt(trace, event, 'fate') === 'answers'
     case kind.SYN:
@@ -130,7 +138,9 @@ function onlyPassesCauseOn(trace: Trace, event: EventIndex): boolean {
 /** Returns whether a call of the application, or its record, timed out while it waited. */
 function isCallerTimeout(trace: Trace, event: EventIndex): boolean {
   const eventKind = kindOf(trace, event)
+  // UNBLOCKED is the end of a blocking call.
   if (eventKind === kind.UNBLOCKED && wordAt(trace, event, 'outcome') === 'TimeoutException') return true
+  // A poll() returns nothing, a record of librdkafka times out, or send() gives up on its topic.
   if (hasAnyRule(trace, event, [POLL_EMPTY, RECORD_TIMED_OUT, rule.SEND_TIMED_OUT_TOPIC])) return true
   const isResultOfProducerCall = eventKind === producerKind.CALLBACK || eventKind === producerKind.PARTITIONS
   return isResultOfProducerCall && hasAnyRule(trace, event, [rule.SEND_TIMED_OUT, rule.SEND_TIMED_OUT_FETCH])
@@ -158,18 +168,21 @@ const FAILURE_RULES = [rule.ADVERTISED_REFUSED, rule.TLS_MISMATCH, rule.TOPIC_UN
 function isFailure(trace: Trace, event: EventIndex): boolean {
   if (hasAnyRule(trace, event, FAILURE_RULES)) return true
   switch (kindOf(trace, event)) {
+    // An attempt of a consumer's or an admin client's call has ended, and a fault has caused that outcome.
     case ATTEMPTED:
       return kindOf(trace, causeOf(trace, event)) === kind.FAULT
     case kind.LOST:
       return true
     case kind.METADATA:
       return wordAt(trace, event, 'what') === 'failed'
+    // A Metadata request is stuck at the broker behind earlier requests of its connection.
     case kind.QUEUED:
       return wordAt(trace, event, 'api') === 'METADATA'
     case kind.SYN:
       return isSynLost(trace, event)
     case kind.RETRANSMIT:
       return wordAt(trace, event, 'fate') === 'lost'
+    // A request reaches a broker that is paused, or that never responds.
     case kind.REACHED:
       return wordAt(trace, event, 'fate') !== 'answers'
     default:

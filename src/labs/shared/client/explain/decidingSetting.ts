@@ -51,9 +51,11 @@ export function decidingSettingOf(
   const ruleOfWait = isPoll ? ruleOf(trace, event) : findDecidingRule(trace, event, records)
   const rule = unfinishedAttempt?.rule ?? ruleOfWait
   const description = unfinishedAttempt?.description ?? describeLateDetection(trace, event, scenario, variant)
+  // The `owner` of a rule says who decides, such as a setting, the kernel or the client's code.
   const factor = description ? { owner: rule.owner, rule, description } : { owner: rule.owner, rule }
 
-  // Once the reconnect backoff has grown to its maximum, the setting of that maximum decides it.
+  // `withSetting` adds the value of the setting that the rule names. Once the reconnect backoff has grown to its
+  // maximum, the setting of that maximum decides it, so `limitingKeyOf` may swap the key.
   const backoffMs = rule === rules[RECONNECT_BACKOFF] ? measureReconnectBackoff(trace, event) : 0
   const findSetting = (key: string): SettingWithOrigin | undefined => settingInForce(scenario, variant, key)
   return withSetting(factor, (key) => findSetting(limitingKeyOf(key, backoffMs, findSetting)))
@@ -74,9 +76,13 @@ function findDecidingRule(trace: Trace, event: EventIndex, records: RecordWaits 
   // Nothing woke the loop early, so the poll timeout decided.
   if (hasKind(trace, armingEvent, kind.POLL)) return ruleOf(trace, armingEvent)
 
+  // No timer explains the event. If its own rule names a setting and is about the wait that has ended, that is the
+  // answer.
   const eventRule = ruleOf(trace, event)
   if (!startsNewWait(trace, event) && eventRule.setting !== undefined) return eventRule
 
+  // Otherwise, a cause in the same ms has ended the wait, and this event only follows from it. So ask the same question
+  // about that cause. The search stops at a fault, because no setting decides when that starts.
   const cause = causeOf(trace, event)
   const hasImmediateCause = cause !== NO_EVENT && timeOfRow(trace, cause) === timeOfRow(trace, event)
   if (!hasImmediateCause || kindOf(trace, cause) === kind.FAULT) return eventRule

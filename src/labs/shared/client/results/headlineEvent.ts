@@ -30,6 +30,8 @@ export function firstMetadataRow(trace: Trace): EventIndex {
 export function findLeaderWaitEnd(trace: Trace, leader: string): EventIndex {
   const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
   const readyAttempts = attempts.filter(({ readyAt }) => readyAt !== undefined)
+  // An attempt is one connection, from its start (`at`) to its end. `readyRow` and `endRow` are the events at which it
+  // becomes ready and ends. The lost attempt is the first that has ended.
   const lostAttempt = firstEndedAttempt(attempts)
 
   // If nothing was lost, the wait ends when a connection is ready.
@@ -51,6 +53,7 @@ export function apiCallsIn(trace: Trace): ApiCallEvents[] {
     const eventKind = kindOf(trace, event)
     if (eventKind !== kind.BLOCKED && eventKind !== kind.UNBLOCKED) continue
     if (wordAt(trace, event, 'what') === 'send()') continue
+    // One thread makes the calls, so an UNBLOCKED event always ends the latest one.
     if (eventKind === kind.BLOCKED) calls.push({ row: event, end: NO_EVENT })
     else calls[calls.length - 1].end = event
   }

@@ -35,6 +35,8 @@ export const findProducerIdEvents = memoize((trace: Trace): ProducerIdEvents => 
     if (sentRequest === 'PRODUCE') break
 
     const isWait = eventKind === producerKind.AWAITS_PRODUCER_ID || eventKind === producerKind.SLEEP
+    // COMPLETED is the outcome of a request. It belongs to the steps only once the producer has begun to ask for its
+    // ID.
     const isLaterCompletion = eventKind === kind.COMPLETED && steps.length > 0
     if (isWait || sentRequest === 'INIT_PRODUCER_ID' || isLaterCompletion) steps.push(event)
   }

@@ -7,6 +7,10 @@
 //   the network         until that connection is ready
 //
 // This file writes the parts of the connection attempts, and waitsBetweenAttempts.ts those in between. Times are in ms.
+//
+// An attempt is one connection from its start (`at`) on. It has a `readyAt` if it succeeds. Its `end` says what has
+// closed it, and is `open` if nothing has. A `row` is the index of an event, and the `row` of a part is the event that
+// ends or explains it.
 
 import { endsAtLimit, type Wait, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../../base/core/trace/rules.ts'
@@ -42,6 +46,7 @@ export function divideConnectionWait(
   setupRule: number | undefined,
   lostAttempt?: ConnectionAttempt,
 ): ConnectionPart[] {
+  // A wait that has all events of the trace has not ended, so it lasts to the end of the run.
   const endAt = eventCount < trace.rows ? timeOfRow(trace, eventCount - 1) : trace.until
   const extent = { eventCount, endAt }
   const attempts = listAwaitedAttempts(trace, eventCount, lostAttempt)
@@ -52,6 +57,7 @@ export function divideConnectionWait(
   return [...attemptParts, ...partsInBetween].filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
 }
 
+/** Returns the connection attempts that the client has really waited for. */
 function listAwaitedAttempts(
   trace: Trace,
   eventCount: number,
@@ -84,6 +90,7 @@ function divideAttempt(
   return divideFailedAttempt(trace, attempt)
 }
 
+/** Returns the parts of an attempt that is still connecting when the run ends. Its rule is what would end it later. */
 function divideUnfinishedAttempt(
   trace: Trace,
   attempt: ConnectionAttempt,
@@ -99,6 +106,7 @@ function divideUnfinishedAttempt(
     rule: ruleByNumber(endRule === NO_RULE ? UNBOUNDED_WAIT : endRule),
     state: 'open',
   }
+  // If the setup timeout would end it, its deadline may already have passed without the client noticing.
   if (endRule !== setupRule) return [part]
   return splitAtDeadline(trace, part, setupDeadlineOf(attempt), eventCount)
 }
@@ -115,7 +123,10 @@ function divideFailedAttempt(trace: Trace, attempt: ConnectionAttempt): Connecti
   return [{ label: 'the network', ...span, rule: ruleByNumber(LATENCY) }]
 }
 
-/** Splits a part at its timeout's deadline. The time after that belongs to the last poll before `endEvent`. */
+/**
+ * Splits a part at its timeout's deadline. The client notices an expiry only when its poll returns, so the time after
+ * the deadline gets the rule of the last poll before `endEvent`.
+ */
 function splitAtDeadline(trace: Trace, part: ConnectionPart, deadline: number, endEvent: EventIndex): ConnectionPart[] {
   const pollRule = ruleOf(trace, previousPoll(trace, endEvent))
   return [
@@ -127,18 +138,24 @@ function splitAtDeadline(trace: Trace, part: ConnectionPart, deadline: number, e
 /** Returns the rule that would end an unfinished attempt, or NO_RULE if nothing would. */
 export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | undefined): number {
   const hasSetupTimeout = setupRule !== undefined
+  // In librdkafka, the setup timeout also covers the wait for ApiVersions, and can expire before that request does.
   if (hasSetupTimeout && isSetupBeforeVersions(attempt)) return setupRule
 
+  // The attempt is past its connecting phase, so only the timeout of a request can end it.
   const { asking: hasRequestInFlight, checking: isCheckingApiVersions } = attempt
   if (hasRequestInFlight) return Number.isFinite(attempt.expiresAt) ? attempt.expiryRule : NO_RULE
   if (isCheckingApiVersions) return NO_RULE
 
+  // The attempt is still connecting. The shorter of the setup timeout and the kernel's SYN retries ends it.
   if (hasSetupTimeout && isSetupTimeoutFirst(attempt)) return setupRule
   const willKernelGiveUp = !attempt.tcpUp && Number.isFinite(attempt.kernelGivesUpAfter)
   return willKernelGiveUp ? KERNEL_GAVE_UP : NO_RULE
 }
 
-/** Adds the node whose response ends a wait. That is the node of its last connection, unless that or the wait fails. */
+/**
+ * Adds the node whose response ends a wait, which is the node of its last connection. The wait is returned unchanged if
+ * a timer has ended that connection, or if the wait itself fails at a deadline or runs out of retries.
+ */
 export function withRespondingNode(trace: Trace, wait: Wait): Wait {
   const lastPart = wait.parts.findLast(({ row }) => row >= 0 && subjectAt(trace, row).kind === 'connection')
   // A rule that the world owns, such as the latency of the network, is not a timer.

@@ -3,6 +3,10 @@
 //
 // Polls alone can mislead. For example, the only broker has a reconnect backoff of 1 s, and the client polls for 50 ms
 // at a time until that has passed. It really waits for the backoff, so one part replaces those polls. Times are in ms.
+//
+// A part is a stretch of the wait with one reason. Its `label` follows the words "waits for", its `rule` is what ends
+// it, and its `row` is the event behind it. An attempt is one connection to the node `name`, from `at` to `endAt`. Its
+// `end` is `open` if nothing has closed it.
 
 import { partsWithin, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { LATENCY, ruleByNumber } from '../../../../base/core/trace/rules.ts'
@@ -58,6 +62,7 @@ export function listBackoffParts(trace: Trace, attempts: readonly ConnectionAtte
       row: nextAttempt?.row ?? attempt.endRow,
       rule: ruleByNumber(WAIT_RECONNECT),
     }
+    // A backoff is dropped if it ends before its deadline, as when the client gets a new list of nodes.
     const isCutShort = isBackoffDropped(trace, findBackoffStart(trace, attempt))
     parts.push(isCutShort ? { ...part, isCutShort } : part)
   }
@@ -73,8 +78,9 @@ function findBackoffStart(trace: Trace, attempt: ConnectionAttempt | undefined):
 /** Returns the polls and sleeps outside of `attemptParts`. Adjacent ones with the same rule become one part. */
 function listPollParts(trace: Trace, attemptParts: readonly WaitPart[], { eventCount, endAt }: WaitExtent): IdlePart[] {
   const polls = rowsOfKind(trace, POLL, SLEEP).filter((event) => event < eventCount)
-  const busyParts = attemptParts.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
+  const sortedAttemptParts = attemptParts.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
   const lastsWholeRun = eventCount >= trace.rows
+  // This is when the client sent the request whose response ends the wait.
   const finalRequestAt = lastsWholeRun ? Infinity : findRequestTime(trace, eventCount - 1)
   const unfinishedAttempt = connectionAttemptsIn(trace, eventCount).find(
     ({ end, readyAt }) => end === 'open' && readyAt === undefined,
@@ -83,19 +89,21 @@ function listPollParts(trace: Trace, attemptParts: readonly WaitPart[], { eventC
 
   const parts: IdlePart[] = []
   let from = 0
-  let busyIndex = 0
+  let attemptIndex = 0
   for (const [index, poll] of polls.entries()) {
     // The part starts with the poll, or after the attempts that cover that instant.
     from = Math.max(from, timeOfRow(trace, poll))
-    while (busyIndex < busyParts.length && busyParts[busyIndex].from <= from) {
-      from = Math.max(from, busyParts[busyIndex].to)
-      busyIndex += 1
+    while (attemptIndex < sortedAttemptParts.length && sortedAttemptParts[attemptIndex].from <= from) {
+      from = Math.max(from, sortedAttemptParts[attemptIndex].to)
+      attemptIndex += 1
     }
     const nextPoll = polls.at(index + 1)
     const to = nextPoll === undefined ? endAt : timeOfRow(trace, nextPoll)
     if (to <= from) continue
 
-    // In three cases, the client has waited for the network, and not for the poll's timeout.
+    // In three cases, the client has waited for the network, and not for the poll's timeout: a packet wakes the poll
+    // early; or the poll is one of a series in which nothing else happens while an attempt is connecting; or the
+    // request that ends the wait is already on its way.
     const isOpen = nextPoll === undefined && lastsWholeRun
     const wakesEarly = !isOpen && kindOf(trace, poll) === POLL && to < fieldOf(trace, poll, 'wakesAt')
     const onlyChecksAttempt = from >= connectingSince && hasRule(trace, poll, WAIT_BACKOFF) && nextPoll === poll + 1
@@ -130,6 +138,7 @@ function mergeAttemptIntervals(trace: Trace, pollParts: IdlePart[]): IdlePart[] 
   const intervalRule = ruleByNumber(WAIT_ATTEMPT_INTERVAL)
   if (!pollParts.some((part) => part.rule === intervalRule)) return pollParts
 
+  // These are the times at which librdkafka chooses a broker that it has not tried yet.
   const attemptTimes = rowsOfKind(trace, CHOSEN)
     .filter((event) => hasRule(trace, event, CHOSEN_UNTRIED))
     .map((event) => timeOfRow(trace, event))
@@ -145,6 +154,7 @@ function mergeAttemptIntervals(trace: Trace, pollParts: IdlePart[]): IdlePart[] 
       parts.push(part)
       continue
     }
+    // This wait for the interval ends with an attempt. It swallows the adjacent parts since the previous attempt.
     let from = part.from
     let earlier = parts.at(-1)
     while (earlier?.to === from && earlier.from >= previousAttemptAt) {
@@ -191,6 +201,8 @@ function replaceLastPolls(trace: Trace, parts: IdlePart[], backoffStart: EventIn
     from = parts[firstIndex].from
   }
 
+  // The node's backoff must be over when the attempt starts. It explains the polls only if it fills more than half of
+  // their time. The polls after its end are kept.
   const backoffEndAt = fieldOf(trace, backoffStart, 'until')
   if (backoffEndAt > attempt.at) return
   const takesMostOfTime = backoffEndAt - from > attempt.at - backoffEndAt
@@ -203,6 +215,7 @@ function replaceLastPolls(trace: Trace, parts: IdlePart[], backoffStart: EventIn
     to: backoffEndAt,
     row: attempt.row,
     rule: ruleByNumber(WAIT_RECONNECT),
+    // This is the whole length of the backoff, which can have begun before the part.
     backoff: backoffEndAt - timeOfRow(trace, backoffStart),
   })
   parts.push(...partsWithin(replacedPolls, { from: backoffEndAt, to: attempt.at }))

@@ -2,7 +2,8 @@
 // silent, only a client that tries it first has to wait for a timeout. So a scenario can fix the choice:
 // `world.firstBroker` is the index of the broker to try first, and with `world.inOrder` the others follow as listed.
 //
-// This file reads those two fields, and declares the inputs with which the user edits them.
+// This file reads those two fields, and declares the inputs with which the user edits them. An input that `isShared`
+// has one value for all variants, and its `path` is the place of that value in a scenario file.
 
 import { firstBrokerField, inOrderField } from '../../../../base/scenario/declared/world.ts'
 import type { Choice, Input } from '../../../../base/scenario/inputs/input.ts'
@@ -22,6 +23,7 @@ export function firstBrokersOf(world: World): number[] {
 export function choosesFirstBroker(workload: Workload): boolean {
   // A new producer can ask any broker for its producer ID, even if it knows the leaders of its topic.
   if (workload.kind === 'produce') return !workload.topicKnown || workload.newProducer === true
+  // These workloads name a broker to connect to, or the replicas of a partition.
   const namesBroker = 'node' in workload || 'replicas' in workload
   return !namesBroker
 }
@@ -41,7 +43,9 @@ export function initialBrokers({ nodes, workload }: World): number[] {
 
 /** Returns whether the client starts with the brokers of an earlier metadata response, and not its bootstrap servers. */
 export function knowsBrokers(workload: Workload): boolean {
+  // With `leader`, the client only reconnects to a leader. With `refresh`, it asks known brokers for new metadata.
   if (workload.kind === 'leader' || workload.kind === 'refresh') return true
+  // A producer can start with its topic's metadata, and a consumer or an admin client with `known` brokers.
   if ('topicKnown' in workload && workload.topicKnown) return true
   return 'known' in workload && workload.known
 }

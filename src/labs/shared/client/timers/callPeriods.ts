@@ -3,8 +3,12 @@
 // call, from 0 s to 60 s. Within it, a request timeout runs while an attempt waits for its connection, and a retry
 // backoff follows each failed attempt.
 //
-// periods.ts passes each event of the trace to this class, in order. `periods.arm` starts a period of a timer, and
-// returns undefined if its deadline is infinite. `periods.end` ignores that, and also a period that has already ended.
+// periods.ts passes each event of the trace to this class, in order. BLOCKED and UNBLOCKED are the start and the end of
+// a call. ATTEMPT and ATTEMPTED are the start and the end of one attempt within it.
+//
+// `periods.arm(timer, event, deadline, waitsFor)` starts a period of a timer at an event, and returns undefined if the
+// deadline is infinite. `waitsFor` completes the words "waits for". `periods.end` marks a period as `expired`, or by
+// default as `stopped`. It ignores undefined, and also a period that has already ended.
 
 import { rules } from '../../../../base/core/trace/rules.ts'
 import {
@@ -44,6 +48,7 @@ export class CallPeriods {
     private readonly apiCall: ApiCall | undefined,
   ) {
     const consumerCalls = apiCall?.consumer?.calls ?? []
+    // A local method never blocks and has no BLOCKED event. Without those, the nth BLOCKED event is the nth call here.
     this.plannedCalls = consumerCalls.filter((call) => !isLocalMethod(call.what))
     this.lastClientEvent = apiCall ? rowsOfKind(periods.trace, POLL, BLOCKED, UNBLOCKED).at(-1) : undefined
   }
@@ -69,7 +74,7 @@ export class CallPeriods {
     }
     const plannedCall = this.plannedCalls[this.startedCallCount]
     this.startedCallCount += 1
-    // The limit is either a setting, or the argument of this call.
+    // `input` is the id of what the user can edit to change the limit: a setting, or else the argument of this call.
     const input = rules[rule].setting ?? plannedCall?.input
     this.callPeriod = periods.arm('api', event, deadline, 'the result', { input })
   }
@@ -79,6 +84,7 @@ export class CallPeriods {
     const outcome = wordAt(periods.trace, event, 'outcome')
     const hasSucceeded = outcome === 'response' || outcome === 'metadata'
     const isPastDeadline = callPeriod !== undefined && at >= callPeriod.deadline
+    // A call can also end at its deadline for another reason: it succeeds just then, or it has used up its retries.
     const hasTimedOut = isPastDeadline && !hasSucceeded && rule !== API_RETRIES_EXHAUSTED
     periods.end(callPeriod, event, hasTimedOut ? 'expired' : 'stopped')
 
@@ -94,6 +100,7 @@ export class CallPeriods {
     if (request === 'metadata' && fieldOf(trace, event, 'attempt') === 1) this.firstMetadataAttempt = event
     periods.end(connectionWaits.get(request), event)
 
+    // An admin client limits how long a node may take to become ready, and a consumer how long a request stays unsent.
     const limitMs = apiCall.client === 'admin' ? apiCall.readyTimeout : apiCall.unsentTimeout
     if (limitMs > 0) {
       const nodeId = fieldOf(trace, event, 'node')
@@ -120,6 +127,8 @@ export class CallPeriods {
     const hasWaitExpired = isPastDeadline && wordAt(trace, event, 'outcome') === 'unsent'
     periods.end(connectionWait, event, hasWaitExpired ? 'expired' : 'stopped')
 
+    // The attempt has timed out unsent, although its own wait had time left. So the enclosing metadata call has
+    // expired.
     const hasMetadataCallExpired = !hasWaitExpired && request === 'metadata' && rule === ATTEMPT_UNSENT
     if (hasMetadataCallExpired) this.addExpiredMetadataCall(event, at, apiCall.requestTimeout)
     periods.arm('retry-backoff', event, fieldOf(trace, event, 'retryAt'), 'the next attempt')
@@ -135,6 +144,7 @@ export class CallPeriods {
     const firstAttemptAt = timeOfRow(periods.trace, firstMetadataAttempt)
     const armedAt = Math.min(firstAttemptAt, expiredAt - 1 - requestTimeoutMs)
     const armedRow = armedAt === firstAttemptAt ? firstMetadataAttempt : NO_EVENT
+    // `IN_HINDSIGHT` marks a period that only its end reveals, so no countdown is shown while it runs.
     const start = { ...IN_HINDSIGHT, armedAt, armedRow }
     const period = periods.arm('request', firstMetadataAttempt, armedAt + requestTimeoutMs, 'metadata', start)
     periods.end(period, expiryEvent, 'expired')

@@ -3,7 +3,13 @@
 // "Request timeout", and its input is request.timeout.ms.
 //
 // Every variant gets every timer, so that variants can be compared. If one lacks a timer, `absence` says why, such as
-// "not in this release" for the setup timeout of Kafka 2.6. The type `Timer` explains the other fields.
+// "not in this release" for the setup timeout of Kafka 2.6. The other fields are:
+// - `owner`: whether a setting or the kernel decides its length.
+// - `within`: the id of a timer that encloses it, and ends the wait whatever this one has left.
+// - `isInterval`: it only spaces out attempts or messages, so its expiry is no failure.
+// - `term`: its name within a sentence. `title`: its heading, if `name` would only repeat the key.
+// - `otherKeys` and `rules`: further setting keys and rule ids by which events refer to this timer.
+// - `withoutWait` and `withoutPeriod`: what the page says if nothing waits for it, or if it never runs.
 
 import { capitalize, formatCount } from '../../../../base/core/text/grammar.ts'
 import type { DeclaredTimer } from '../../../../base/core/timerOutline.ts'
@@ -79,9 +85,11 @@ export function declareClientTimers(
   const client = { scenario, variant, world, component, setting, isLibrdkafka: usesLibrdkafka(spec, 'producer') }
 
   const behavior = clientBehaviorOf(spec)
+  // A release can have a setting without enforcing it, so its behavior switches are checked too.
   const checksSetup = 'setupTimeout' in behavior && behavior.setupTimeout !== 'none'
   const neverExpiresRequests = 'requestExpiry' in behavior && behavior.requestExpiry === 'none'
   const hasRequestTimeout = hasSetting(client, REQUEST_KEY) && !neverExpiresRequests
+  // The Java client and librdkafka have different names for the same timeouts.
   const terms = termsOf(spec)
   const enclosingTimer = findEnclosingTimer(client)
   const withinCall = enclosingTimer ? { within: enclosingTimer } : {}
@@ -150,6 +158,7 @@ function declareMaxBlock(client: Client): TimerDraft {
   return { ...timer, runBy: 'application', title: 'Call of send()', withoutWait: 'send() returns at once' }
 }
 
+/** Describes the timeout that the application passes to close(). The ids of inputs count the calls from 1. */
 function declareCloseTimeout(workload: Workload): TimerDraft {
   const calls: readonly { what: string; timeout?: number }[] = 'calls' in workload ? (workload.calls ?? []) : []
   const callIndex = calls.findIndex(({ what, timeout }) => what === 'close' && timeout !== undefined)
@@ -158,9 +167,14 @@ function declareCloseTimeout(workload: Workload): TimerDraft {
   return { ...timer, input: `call.${callIndex + 1}.timeout` }
 }
 
+/**
+ * Describes the limit of a whole call of a consumer or an admin client. That is the timeout argument of the call if it
+ * has one, or else default.api.timeout.ms, or request.timeout.ms in a release without that setting.
+ */
 function declareApiTimeout(client: Client): TimerDraft {
   const { workload } = client.world
   const hasApiSetting = hasSetting(client, API_KEY)
+  // Only the workloads of a consumer and an admin client have the field `known`.
   const passesTimeout = 'known' in workload && workload.timeout !== undefined
   const acceptsTimeout = client.component === 'admin' || hasApiSetting
   const settingKey = hasApiSetting ? API_KEY : REQUEST_KEY
@@ -172,7 +186,10 @@ function declareApiTimeout(client: Client): TimerDraft {
   }
 }
 
-/** `term` is what this client calls its delivery timeout. */
+/**
+ * Describes the timer after which a record fails. Up to Kafka 2.0, that was request.timeout.ms, if anything. `term` is
+ * what this client calls its delivery timeout.
+ */
 function declareDeliveryTimeout(client: Client, term: string): TimerDraft {
   const { scenario, variant, isLibrdkafka } = client
   const expiryKey = batchExpirySetting(scenario, variant)
@@ -181,8 +198,10 @@ function declareDeliveryTimeout(client: Client, term: string): TimerDraft {
   timer.rules = ['batch-expired-unsent']
   if (scenario.lab !== CONNECTIONS_LAB) return timer
 
-  // In Connections, only a record of librdkafka waits under this timer.
+  // The Connections lab covers only the wait for metadata. A Java producer spends that inside send(), before the
+  // delivery timeout starts. In librdkafka, the record already waits under this timer.
   if (!isLibrdkafka) timer.absence = 'not before send() returns'
+  // If the user cannot edit the setting here, the timer only keeps its key.
   if (!inputOf(scenario, DELIVERY_KEY)) {
     timer.input = undefined
     timer.otherKeys = [DELIVERY_KEY]
@@ -273,6 +292,9 @@ function declareByFault({ faults }: World, name: string, runBy: string, faultKin
   return { name, runBy, owner: 'setting', input: `fault.${faultIndex + 1}.idleFor` }
 }
 
+/**
+ * Returns the setting at which a growing timer stops growing, and its value in ms. Returns no field if it cannot grow.
+ */
 function describeMaximum(client: Client, key: string): Pick<TimerDraft, 'maximum'> {
   if (!canGrow(client, key)) return {}
   const maximumKey = maximumKeyOf(key)

@@ -4,6 +4,9 @@
 // A timeout closes the connection, so a late response has no event. For example, a broker needs 40 s for a request with a
 // timeout of 30 s. The request's REACHED event records when the response would reach the client. Subtracting the link's
 // latency gives the time at which the broker sends it.
+//
+// A period is one time that a timer runs. It starts at `armedAt` with the event `armedRow`, would expire at its
+// `deadline`, and is over at `endedAt`. Its `peer` is the name of the broker that it waits for.
 
 import { countUpTo } from '../../../../base/core/binarySearch.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
@@ -61,6 +64,7 @@ export function createExchangeReader(compile: (scenario: Scenario, variant: numb
   }
 }
 
+/** Returns the exchange of the connection that a period belongs to, or undefined if there is none. */
 function findExchange(
   trace: Trace,
   world: ClientWorld,
@@ -79,7 +83,8 @@ function findExchange(
     const link = conditions[address] ?? conditions[0]
     if (startKind === kind.SEND) return followRequest(trace, events, link)
 
-    // A setup timeout waits for the SYN. That of librdkafka then also waits for ApiVersions.
+    // A setup timeout waits for the SYN. That of librdkafka then also waits for ApiVersions. So if a request is sent
+    // during the period, the timer is waiting for that request.
     const lastRequestIndex = events.findLastIndex(
       (event) => hasKind(trace, event, kind.SEND) && timeOfRow(trace, event) < period.endedAt,
     )
@@ -96,6 +101,8 @@ function findPeriodEvents(
   { armedAt, armedRow, endedAt }: TimerPeriod,
   startKind: number,
 ): PeriodEvents | undefined {
+  // A step is one event of the connection (`row`), with the state after it. Its `attempt` identifies the socket, so
+  // that the events of a later reconnect can be left out.
   const timeOfStep = (step: ConnectionStep): number => timeOfRow(trace, step.row)
   const stepsInPeriod = steps.slice(countUpTo(steps, armedAt - 1, timeOfStep), countUpTo(steps, endedAt, timeOfStep))
 
@@ -151,17 +158,23 @@ function followRequest(trace: Trace, events: readonly EventIndex[], link: Link):
   if (lostResponse !== undefined)
     return { ...outbound, respondedAt: fieldOf(trace, lostResponse, 'sentAt'), receivedAt }
 
-  // If a write waits for replicas, its response time is not yet known when it reaches the broker.
+  // REACHED says when the response is due at the client. For a write that waits for replicas, that is not yet known, so
+  // the time of the actual receipt is used.
   const dueAtClient = Math.min(fieldOf(trace, reachedEvent, 'arrivesAt'), receivedAt ?? Infinity)
   if (dueAtClient === Infinity) return { ...outbound, ...NO_RESPONSE }
 
   const wayBack = findConditionOfResponse(link, dueAtClient)
   const respondedAt = Math.max(timeOfRow(trace, reachedEvent), dueAtClient - wayBack.latencyBack)
+  // `returns` is false while packets from the broker are dropped.
   const wouldBeReceivedAt = wayBack.returns ? dueAtClient : undefined
   return { ...outbound, respondedAt, receivedAt: receivedAt ?? wouldBeReceivedAt }
 }
 
-/** Returns the link's condition when the broker sent a response. That time depends on the condition's own latency. */
+/**
+ * Returns the link's condition when the broker sent a response. The time of sending is the arrival minus the latency,
+ * which itself depends on the condition. So this looks for a condition that was active at the time which its own
+ * latency gives.
+ */
 function findConditionOfResponse(link: Link, dueAtClient: number): HostCondition {
   const fitting = link.find((condition) => activeCondition(link, dueAtClient - condition.latencyBack) === condition)
   return fitting ?? activeCondition(link, dueAtClient)

@@ -69,6 +69,7 @@ function listTimers(scenario: Scenario, variant: number): Timer[] {
     const within = ids.find((otherId) => otherId === timer.within)
     return { id, ...timer, within }
   })
+  // This gives each timer its heading and its position in the outline, and keeps the order of the list.
   return withOutline(timers, clientOutline)
 }
 
@@ -80,6 +81,10 @@ function listTimerIds(scenario: Scenario, component: Component): ClientTimerId[]
   return ids
 }
 
+/**
+ * Returns the timers that come first. `api` limits a whole call, `max-block` a send(), and `setup` a connection
+ * attempt.
+ */
 function listMainTimerIds(scenario: Scenario, component: Component, hasLibrdkafka: boolean): ClientTimerId[] {
   if (component !== 'producer') return ['request', 'api', 'setup', 'syn-retries']
   const isConnectionsLab = scenario.lab === 'client'
