@@ -6,9 +6,9 @@ import type { CodeDoubt, Default, Format, Ignored } from './types.ts'
 
 /** What a container, a resource or a chart tells about the settings in it. */
 export type Deployment = {
-  /** The controllers that its node pools have, and whether they are brokers too. */
   /** The deployment gives its brokers no `broker.rack`. */
   readonly lacksRack?: boolean
+  /** The controllers that its node pools have, and whether they are brokers too. */
   readonly layout?: { readonly controllers: number; readonly combinedNodes: boolean } | undefined
   /** The component that it starts or creates. An `application` has variables of its own. */
   readonly runs?: Fact<ConfigComponent> | 'application' | undefined
