@@ -137,7 +137,7 @@ test('a sweep and the settings load no other lab', async ({ page }) => {
   await (await openSettings(page)).getByRole('button', { name: 'Done' }).click()
   await page.getByRole('tab', { name: 'Sweep' }).click()
   await page.locator('.sweep').waitFor()
-  expect(requested.filter((url) => /\/(page|engine)-(?!start|run|views|[a-z-]*groups)/.test(url))).toEqual([])
+  expect(requested.filter((url) => /\/(page|engine)-(?!start|run|sweep|views|[a-z-]*groups)/.test(url))).toEqual([])
 })
 
 test('a link to a sweep loads the timeline and the causes when its run is shown', async ({ page }) => {
