@@ -4,7 +4,11 @@
 // The remedy of a longer delivery timeout is tried with one value after another, and the first that works gives an entry
 // such as "Delivery timeout 60 s" with the result "Failed: 801 → 0".
 //
-// Each value is compared with the unchanged variant in the same cases. A case is a seed and a start time for the faults.
+// A change is tested in several cases. A case is a seed and a start time for the faults, and it is run once without the
+// change and once with it. A move says how one measure differs: its reading `was` 801 and `is` 0.
+//
+// A function that returns an `Experiment` is a generator: it yields the trials that it needs, and gets their results
+// back.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -42,8 +46,9 @@ type AdviceRequest = {
   readonly variant: number
   /** The variant alone. */
   readonly scenario: Scenario
+  /** The causes that were found for its results. `explanations` has them by measure, with the main one first. */
   readonly answer: VariantAnswer
-  /** Its runs without a change. */
+  /** One trial of the unchanged variant for each case. The first has the case of the run on the screen. */
   readonly baseline: Baseline
   /** The id of the headline's measure. */
   readonly mainMeasure: string
@@ -65,6 +70,7 @@ const FIRST_PLACE = -1
 /** Returns what to set for a variant of a run, the best first. `answer` is what the tests say about that variant. */
 export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Experiment<Advice[]> {
   const scenario = withOnlyVariant(run.scenario, variant)
+  // If the user has set requirements that the variant misses, a change that meets them replaces the usual advice.
   let entries = yield* adviceForRequirements(run.model, scenario, run.scenario.requirements ?? [])
   if (entries.length === 0) entries = yield* adviceForProblems(run, variant, answer)
   return entries.map((advice) => withSideEffects(advice, scenario))
@@ -78,13 +84,15 @@ function withSideEffects(advice: Advice, scenario: Scenario): Advice {
 /** Returns the confirmed remedies for the problems of a variant, the best first. */
 function* adviceForProblems(run: Run, variant: number, answer: VariantAnswer): Experiment<Advice[]> {
   const scenario = withOnlyVariant(run.scenario, variant)
-  // Other seeds can have a problem that the run on the screen lacks.
+  // `sometimes` is a problem that only some cases have. It is hidden if the run on the screen is not one of them. Its
+  // `example` is a case that has the problem, so the baseline must include that case.
   const hiddenProblem = answer.sometimes?.isShown ? undefined : answer.sometimes
   const caseCount = hiddenProblem ? CASES_FOR_RARE_PROBLEM : COMPARED_CASES
   const baseline = yield* Baseline.of(run.model, scenario, caseCount, hiddenProblem?.example)
 
   const [firstMeasure] = Object.keys(answer.explanations)
   const isShownRunBad = isBad(baseline.runs[0]?.readings[firstMeasure])
+  // The advice is about the hidden problem only if the main result on the screen is fine.
   const mainMeasure = hiddenProblem && !isShownRunBad ? hiddenProblem.id : firstMeasure
   const request: AdviceRequest = { run, variant, scenario, answer, baseline, mainMeasure }
 
@@ -99,13 +107,16 @@ function* adviceForProblems(run: Run, variant: number, answer: VariantAnswer): E
 /** Tries the remedies in rounds, from the usual ones to the last resorts. Each round adds to the confirmed changes. */
 function* findChanges({ run, variant, scenario, answer, baseline, mainMeasure }: AdviceRequest): Experiment<Findings> {
   const usualRemedies = remediesFor(run.model, scenario, answer.explanations)
+  // These remedies have unusually short timeouts, which expire before the limit at which a wait fails.
   const fittedToDeadline = deadlineRemedies(baseline, answer)
   const upgrades = upgradeRemedies(run, variant)
+  // A value that removes a problem is looked for first, and then one that only makes it smaller.
   const searches = [findAvoidingOption, findReducingOption]
   let changes = yield* confirmRemedies(baseline, usualRemedies, searches, [])
   changes = yield* confirmRemedies(baseline, [...upgrades, ...fittedToDeadline], searches, changes)
 
-  // Nobody upgrades for a problem that a setting of the present release solves.
+  // Nobody upgrades for a problem that a setting of the present release solves. So the settings of newer releases are
+  // only tried if nothing was found, or only drastic changes, which affect the whole host or give up a guarantee.
   const problems = Object.keys(answer.explanations)
   const newSettings = changes.every(isDrastic) ? newSettingRemedies(run.model, scenario, problems) : []
   changes = yield* confirmRemedies(baseline, newSettings, searches, changes)
@@ -122,6 +133,7 @@ function* findChanges({ run, variant, scenario, answer, baseline, mainMeasure }:
   }
 }
 
+/** Returns a search for a value with which a wait that cannot succeed at least fails sooner. */
 function searchForSoonerError(mainMeasure: string): RemedySearch {
   return function* (baseline, remedy, listOptions) {
     const change = yield* findSoonerError(baseline, remedy, listOptions, mainMeasure)
@@ -134,7 +146,10 @@ function improvesOutcome({ move }: ConfirmedChange): boolean {
   return move.is.value === 0 || rankEnding(move.is) < rankEnding(move.was)
 }
 
-/** Returns whether a wait no longer ends with a change, under any of the faults that its costs are measured with. */
+/**
+ * Returns whether a wait no longer ends with a change, under any of the faults that its costs are measured with. A
+ * reading with `atLeast` is a wait that was still going on when its run ended.
+ */
 function preventsRecovery({ costs }: ConfirmedChange): boolean {
   return costs.some(({ moves }) => moves.some(({ was, is }) => is.atLeast && !was.atLeast))
 }
@@ -150,20 +165,25 @@ function placeByPreference(change: ConfirmedChange, findings: Findings, request:
     if (isClearlyBest) return FIRST_PLACE
   }
 
-  // Without a fault, a longer limit would only hide the user's value that makes a healthy system fail.
+  // If the system fails without any fault because the user has changed a setting, correcting that setting comes first.
+  // A longer limit elsewhere would only hide the mistake. `listOtherDefault` is empty if the setting is at its default.
   const [setting] = change.settings
   const changesCause = setting.id === answer.explanations[mainMeasure]?.cause.inputs[0]
   const correctsUsersValue = changesCause && listOtherDefault(scenario, setting.input).length > 0
+  // A verified change has removed its problem in all tested cases.
   const isVerified = change.verified !== undefined
   if (correctsUsersValue && isVerified && faultsOf(scenario).length === 0) return FIRST_PLACE
 
-  // A change of the design removes the root cause, so it need not work in every run.
+  // Verified changes keep the order of their remedies. So does a change of the design, such as more replicas: it
+  // removes the root cause, so it need not work in every run.
   if (isVerified || ownerOf(scenario, setting.id) === 'design') return remedies.indexOf(change.remedy)
+  // The other changes come after all of those, and among them a change of the cause comes first.
   return changesCause ? remedies.length : remedies.length + 1
 }
 
 /** Returns whether the worst case of a measure is clearly better with one change than with another. */
 function hasBetterWorstCase(change: ConfirmedChange, other: ConfirmedChange, measureId: string): boolean {
+  // `after` has the readings of all cases with the change, from the smallest to the largest.
   const worst = change.moves.find(({ id }) => id === measureId)?.after.at(-1)
   const otherWorst = other.moves.find(({ id }) => id === measureId)?.after.at(-1)
   if (!worst || !otherWorst) return false

@@ -44,6 +44,8 @@ export function orderByGain<Change extends RatedChange>(changes: readonly Change
   }
   const ordered = [...savingAll, ...sortByGain(preferred), ...sortByGain(lengthening), ...sortByGain(drastic)]
 
+  // A change that only lengthens the wait may follow a better one, but must not lead the list. Leading ones are
+  // dropped.
   const firstIndex = ordered.findIndex(canBeOfferedFirst)
   return firstIndex < 0 ? [] : ordered.slice(firstIndex)
 }

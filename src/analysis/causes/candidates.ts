@@ -1,10 +1,16 @@
 // Reads from one run which inputs could be the cause of a result. Trials with changed inputs decide among them later.
 //
-// A lab divides a wait into parts, and each part is ended by something, such as a timer. Parts of the same kind add up to a
-// share. For example, a client waits 262 s for metadata. The largest share is 2 connection attempts of 131 s, which the
-// kernel ends after `tcp_syn_retries=6`, so that input is the first candidate.
+// A lab divides a wait into parts. Each part has a `rule`, which is what ends it, and `rule.setting` is the key of the
+// setting behind that rule. Parts of the same kind add up to a share, whose length is its `total`. For example, a
+// client waits 262 s for metadata. That is 2 parts, each a connection attempt of 131 s, and together they are 1 share.
+// The kernel ends them after `tcp_syn_retries=6`, so that input is the first candidate. In `Candidates`, "the largest
+// part" means the largest share.
 //
-// A lab also makes statements about a run. Each is a sentence with the inputs that act in it, which are called suspects.
+// A lab also makes statements about a run. Each is a sentence with the inputs that act in it, which are called
+// suspects.
+//
+// An input is anything that the user can set. It is configurable if it is a setting of Kafka or of the kernel, or the
+// timeout argument of a call. `input.get(scenario, 0)` is its value in the only variant of the scenario.
 
 import { isTimeoutKey, type Timer } from '../../base/core/timers.ts'
 import { INJECTED_FAULT, rules } from '../../base/core/trace/rules.ts'
@@ -100,7 +106,7 @@ const LARGE_PART = 0.2
 /** Stands for the start of a timeout if an event is no expiry of one. */
 const NOT_ARMED_AT = -1
 
-/** Returns the inputs that the subject's own run proposes as its cause. */
+/** Returns the inputs that a run proposes as the cause of one measure. `base` has the readings of that run. */
 export function findCauseCandidates(
   model: LabModel,
   { scenario, measure, isTime, base, trace }: CauseSubject,
@@ -110,7 +116,8 @@ export function findCauseCandidates(
   const context = waitContextOf({ model, scenario, traces: [trace] }, 0)
   // The timeouts within a fault's part stay candidates, because a shorter one can reach another node. Trials decide.
   const parts = wait ? findPartEnds(wait, context) : []
-  // A count of failures has the wait of its first failure, which only says why that one fails.
+  // For a count of failures, the lab gives the wait of the first failure. That only says why this one fails, so it is
+  // used for `failure`, and `shares` stays empty.
   const sharesOfWait = sumPartsByEnd(parts)
   const shares = isTime ? sharesOfWait : []
   const value = base.readings[measure]?.value ?? 0
@@ -123,6 +130,7 @@ export function findCauseCandidates(
   const suspects = [...new Set([...selectSuspects(namedInputs), ...expiringInputs])]
   const actingInputs = findInputs([...listEndingKeys(shares), ...listKeysBehindEvent(trace, event)])
   const conditions = [...new Set([...namedInputs, ...findConditionOfLargestShare(observed)])]
+  // If the wait fails at a limit, this is the key of that limit, such as `delivery.timeout.ms`.
   const deadlineKey = wait?.deadline
   return {
     declaredTimers: context.timers,
@@ -140,6 +148,10 @@ export function findCauseCandidates(
   }
 }
 
+/**
+ * Returns a function that finds inputs by key or id. It only knows the factors, which are the inputs that can be a
+ * cause.
+ */
 function createInputFinder(scenario: Scenario): ObservedWait['findInputs'] {
   const factors = factorsOf(scenario)
   return (keys) => {
@@ -196,6 +208,8 @@ function listExpiredKeys(
   for (let event = 0; event < trace.rows && timeOfRow(trace, event) <= range.to; event++) {
     const { setting } = ruleOf(trace, event)
     if (!setting) continue
+    // An event that is the expiry of a timeout points to the event that armed, that is, started the timeout. Other
+    // events get a start before the run, so that they fall outside of a wait.
     const armingEvent = isTimeoutKey(context.timers, setting) ? armedByOf(trace, event) : NO_EVENT
     const armedAt = armingEvent === NO_EVENT ? NOT_ARMED_AT : timeOfRow(trace, armingEvent)
     const lengthMs = timeOfRow(trace, event) - armedAt
@@ -220,6 +234,7 @@ function listKeysBehindEvent(trace: Trace, lastEvent: EventIndex): string[] {
   return keys
 }
 
+/** If the largest share is backoffs, returns the settings of the single backoffs that are large, the last one first. */
 function findLongBackoffs(parts: readonly EndedPart[], { shares, value, findInputs }: ObservedWait): Input[] {
   if (shares.at(0)?.tone !== 'backoff') return []
   const longBackoffs = parts.filter(({ tone, from, to }) => tone === 'backoff' && to - from >= LARGE_PART * value)
@@ -236,12 +251,19 @@ function describeLargestShare({ shares, value, findInputs }: ObservedWait): Cand
   }
 }
 
+/**
+ * Returns the input for the latency or the response time, if the largest share consists of it. Otherwise the list is
+ * empty.
+ */
 function findConditionOfLargestShare({ shares, findInputs }: ObservedWait): Input[] {
   const largest = shares.at(0)
   const inputId = largest && CONDITION_BY_RULE[largest.rule.id]
   return inputId ? findInputs([inputId]) : []
 }
 
+/**
+ * Returns the change with which the other timer wins a race: the first suspect of a statement, set to its `reversedAt`.
+ */
 function findRace(statements: readonly Statement[], { findInputs }: ObservedWait): Candidates['race'] {
   for (const { suspects, reversedAt } of statements) {
     if (reversedAt === undefined) continue
@@ -251,6 +273,9 @@ function findRace(statements: readonly Statement[], { findInputs }: ObservedWait
   return undefined
 }
 
+/**
+ * Returns the suspected timeouts that do not expire in the wait, provided that a fault ends during its largest share.
+ */
 function findUnexpiredTimeouts(
   suspects: readonly Input[],
   expiringInputs: readonly Input[],
@@ -265,6 +290,8 @@ function findUnexpiredTimeouts(
   )
   if (largest.end === 'fault') return timeouts
 
+  // Something else ends the share, but a fault can still be over during it. Then only the timeouts count that are
+  // longer than the whole wait. A fault that is not `on` is disabled.
   const hasFaultEnd = context.faults.some(
     ({ on, until = Infinity }) => on && largest.from < until && until <= largest.to,
   )
@@ -272,11 +299,19 @@ function findUnexpiredTimeouts(
   return timeouts.filter((input) => Number(input.get(scenario, 0)) > waitMs)
 }
 
+/**
+ * Returns whether the largest share is backoffs that only fill the time until something else changes. Their `end` is
+ * `attempts`.
+ */
 function isFilledByBackoffs(wait: Wait, parts: EndedPart[]): boolean {
   const largest = sumPartsByEnd(withoutFillingBackoffs(wait, parts)).at(0)
   return largest?.end === 'attempts'
 }
 
+/**
+ * Returns the limit at which a wait fails, and what it was waiting for. Undefined if the limit is no input, or the wait
+ * has no parts.
+ */
 function describeFailedWait(
   deadlineKey: string,
   shares: readonly Share<EndedPart>[],
@@ -289,19 +324,24 @@ function describeFailedWait(
 
   /** Returns the input that decides the length of a part, other than the deadline itself. */
   function findInputBehind({ rule, timer, error }: WaitPart): Input | undefined {
+    // A part that a timeout limits has a `timer`. If another setting has shortened that timeout, `ownKey` is its usual
+    // key.
     const key = timer?.ownKey ?? timer?.key ?? rule.setting ?? CONDITION_BY_RULE[rule.id]
+    // With an `error`, the broker rejects the attempts during this part, so no input decides its length.
     if (error || key === undefined) return undefined
     return findInputs([key]).find((input) => input !== deadline)
   }
 
   const largeShares = shares.filter(({ total }) => total >= LARGE_PART * largest.total)
-  // A backoff can grow until its maximum decides it, so a longer backoff counts in place of the largest share.
+  // A backoff grows until its maximum decides it. So if the largest share is a backoff, and another large share has a
+  // longer backoff, the setting of the longer one counts.
   const longerBackoff = largeShares.find(
     ({ backoff = 0 }) => largest.backoff !== undefined && backoff > largest.backoff,
   )
   const waited = findInputBehind(longerBackoff ?? largest)
   const isBacklog = largest.end === 'backlog'
 
+  // `listOtherDefault` returns Kafka's default only if the input has another value.
   const decidingInputs = largeShares.map(findInputBehind).filter((input) => input !== undefined)
   const areAtDefaults = decidingInputs.every(
     (input) => isConfigurable(input) && listOtherDefault(scenario, input).length === 0,

@@ -5,6 +5,10 @@
 // half of that value, it waits 38 s, so that input is the cause.
 //
 // The rules in causeRules.ts say which trials to run. They are applied in their order, and the first that picks something decides.
+//
+// An effect is a change together with the result of its trial, and its gain is the fraction by which the result
+// improves. A factor is an input that can be a cause. The tester runs the trials within a budget, so a search can stay
+// incomplete.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -56,6 +60,7 @@ export function* findCause(
   if (!needsCause(subject, candidates)) return { ...noCause, faults: [], isComplete: true }
 
   const search = new Search(subject, tester, otherCases)
+  // This removes the faults one by one, and keeps those without which the result is different.
   const { faults, isTested: areFaultsTested } = yield* neededFaults(subject, tester)
   search.isComplete = areFaultsTested
   const evidence: Evidence = {
@@ -70,7 +75,8 @@ export function* findCause(
   for (const rule of causeRules) {
     const picked = yield* rule.pick(evidence)
     if (!picked) continue
-    // Only their removal confirms the faults.
+    // A rule picks either an effect or the faults. The faults can only be blamed if the budget allowed the trials
+    // without them.
     if (picked === 'faults' && !areFaultsTested) continue
     const main = picked === 'faults' ? undefined : picked
     const named = nameCause(evidence, main?.changes ?? [])
@@ -82,6 +88,7 @@ export function* findCause(
 /** Returns whether a result is a problem, or else a wait that is worth explaining. */
 function needsCause({ scenario, base, measure, isTime }: CauseSubject, { timers }: Candidates): boolean {
   const reading = base.readings[measure]
+  // An `ordinary` reading is one that every run has, such as a response time. Any other one is absent, or is a problem.
   if (reading?.severity !== 'ordinary') return isBad(reading)
   if (!isTime) return false
   const countsMilliseconds = labOf(scenario).measures[measure].isExact === true
@@ -98,7 +105,9 @@ function nameCause(evidence: Evidence, picked: readonly Factor[]): Pick<CauseFin
     for (const faultIndex of faults) inputIds.add(toFaultInputId(scenario, faultIndex))
   }
 
-  // A failure is a wait against a limit, and its cause names both.
+  // A wait that fails has two inputs: what it was waiting for (`waited`), and the limit that it reached (`deadline`).
+  // The cause names both, so the one that the rule has not picked is added. Backoffs that only fill the time are not
+  // named.
   let limit: Factor | undefined
   if (failure) {
     const isLimitPicked = picked.some(({ input }) => input === failure.deadline)

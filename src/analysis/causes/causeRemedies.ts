@@ -43,7 +43,7 @@ export function remediesFor(
   const causes = listTestedCauses(scenario, explanations)
   const labRemedies = listLabRemedies(model, scenario, causes)
   const causeRemedies = listRemediesForCauses(scenario, causes, labRemedies)
-  // A remedy that may fail a write is one against lost records, so it comes first.
+  // A remedy with `mayFail` adds a guarantee: it fails a write that would otherwise be lost. So it comes first.
   const againstLoss = labRemedies.filter((remedy) => remedy.mayFail)
   const otherLabRemedies = labRemedies.filter((remedy) => !remedy.mayFail)
   return [...againstLoss, ...causeRemedies, ...otherLabRemedies]
@@ -65,12 +65,14 @@ function listTestedCauses(scenario: Scenario, explanations: VariantAnswer['expla
   })
 }
 
+/** Returns the lab's remedies that have values to try. One that changes the main cause is no longer a last resort. */
 function listLabRemedies(model: LabModel, scenario: Scenario, causes: readonly TestedCause[]): Remedy[] {
   const remedies: Remedy[] = []
   for (const remedy of model.remedies(scenario, createPresentValueReader(scenario))) {
     if (remedy.options.length === 0) continue
     const inputId = findMainInputId(remedy.options[0])
     if (inputId === undefined) continue
+    // Some remedies are only tried if their input takes part in a tested cause.
     if (remedy.onlyIfCause && !causes.some(({ keys }) => keys.includes(idInForce(scenario, inputId)))) continue
     const changesMainCause = inputId === causes[0]?.input?.id
     remedies.push(changesMainCause ? { ...remedy, isLastResort: false } : remedy)
@@ -78,7 +80,9 @@ function listLabRemedies(model: LabModel, scenario: Scenario, causes: readonly T
   return remedies
 }
 
-/** The first value of an option is the point of the change. */
+/**
+ * Returns the id of the input that an option is about. That is its first one, and the others only have to go with it.
+ */
 const findMainInputId = (option: RemedyValues): string | undefined => Object.keys(option).at(0)
 
 /** Returns a remedy for each numeric setting that is a cause, without the directions that the lab's remedies cover. */
@@ -98,10 +102,13 @@ function listRemediesForCauses(
 
   const remedies: Remedy[] = []
   for (const [input, causesOfInput] of groupBy(causes, (cause) => cause.input)) {
+    // Only a numeric input has `bounds`.
     if (!input?.bounds || !settingKeys.includes(input.id)) continue
     const values = listValuesToTry(scenario, input).filter((value) => !isCoveredByLab(input.id, value))
     remedies.push({
       options: values.map((value) => ({ [input.id]: value })),
+      // The change may remove the problem of any measure. Just making one smaller only counts where this input is the
+      // cause.
       avoids: causes.map(({ measure }) => measure),
       reduces: causesOfInput.map(({ measure }) => measure),
     })
@@ -117,6 +124,8 @@ function listValuesToTry(scenario: Scenario, input: Input): number[] {
   const defaultValue = isLibrdkafka ? listOtherDefault(scenario, input)[0] : findKafkaDefault(scenario, key)
   const values = new Set([Number(defaultValue)])
 
+  // `limitKeys` are the limits that must not simply be shortened, such as the session timeout. They are listed by their
+  // current Kafka names, so an old or prefixed key is translated first.
   const canBeShorter = input.bounds?.unit === 'ms' && !limitKeys.includes(successorKeys[key] ?? realKeyOf(key))
   const shorterMs = SHORTER_TIMEOUTS_MS.find((ms) => 2 * ms <= presentValue)
   if (canBeShorter && shorterMs) values.add(shorterMs)
@@ -129,6 +138,7 @@ function listValuesToTry(scenario: Scenario, input: Input): number[] {
 /** Returns the remedies for a search of values: those of the lab, and the default for each number that the user has set. */
 export function allRemediesOf(model: LabModel, scenario: Scenario): Remedy[] {
   const labRemedies = model.remedies(scenario, createPresentValueReader(scenario))
+  // The `range` of a remedy has all its safe values, and not only the usual ones.
   const labOptions = labRemedies.flatMap(({ range = [] }) => range)
   const usersConfig = scenario.variants[0].config[componentOf(scenario.world.workload)] ?? {}
   const remedies = [...labRemedies]

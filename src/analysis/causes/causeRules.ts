@@ -1,9 +1,16 @@
 // The rules that choose the cause of a result. They go from strong evidence to weak, and the first one that picks something decides.
 //
-// Each rule takes inputs that the trace proposes, and runs trials with other values. An effect is such a change with its
-// gain, which is the fraction by which the result improves. For example, the rule "a timer ends the wait" halves the timer.
-// If a wait of 10 s then takes 5 s, the gain is 0.5, and the timer is the cause. `search.firstReal` also checks that a gain
-// is no accident, and `search.firstActing` accepts any difference. README.md has a table of the rules.
+// Each rule takes inputs that the trace proposes, and runs trials with other values. An effect is such a change with
+// its gain, which is the fraction by which the result improves. For example, the rule "a timer ends the wait" halves
+// the timer. If a wait of 10 s then takes 5 s, the gain is 0.5, and the timer is the cause. README.md has a table of
+// the rules.
+//
+// `search.tryScaled` multiplies inputs, and `search.tryValues` sets them to given values. Both return the effects. Of
+// those, `search.firstReal` returns the first that has a minimum gain which is no accident, and `search.firstActing`
+// the first that makes any difference. `search.isComplete` turns false when the budget does not allow a trial.
+//
+// The trace proposes `timers`, which end a large part of the wait, and `suspects`, which the lab names or which expire
+// during the wait. The suspects that are `acting` are seen to end a part of the wait, or to lead to the measured event.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { isTimeoutKey } from '../../base/core/timers.ts'
@@ -96,23 +103,31 @@ function* backoffProlongsWait({ longBackoffs, subject, search }: Evidence): Expe
   return yield* search.firstReal(effects, LARGE_GAIN)
 }
 
-/** For a wait that fails at a limit, what the wait was for comes first. The limit is only the cause if it is unusually short. */
+/**
+ * Picks the cause of a wait that fails at a limit. `failure.deadline` is that limit, and `failure.waited` is the input
+ * that decides the largest part of the wait. What the wait was for comes first. The limit is only the cause if it is
+ * unusually short.
+ */
 function* waitExceedsLimit(evidence: Evidence): Experiment<Picked> {
   const { failure, lowered, search, faults, subject, requiredGain } = evidence
   if (!failure) return undefined
   const { scenario } = subject
 
-  // A timeout that ends each attempt too early takes little of the wait. The backoffs between the attempts fill it.
+  // First come the timeouts that the user has set below their defaults. A request timeout of 10 ms makes each attempt
+  // fail, but takes little of the wait, because the backoffs between the attempts fill it. So it would not be found as
+  // `waited`.
   const loweredTimeouts = lowered.filter((input) => input !== failure.deadline)
   const effectsOfDefaults = yield* search.tryValues(loweredTimeouts, (input) => listOtherDefault(scenario, input))
   const tooShort = yield* search.firstReal(effectsOfDefaults, FULL_GAIN)
   if (tooShort) return tooShort
 
+  // The user has lowered the limit, and everything that it waits for is at its default.
   if (failure.isDeadlineShort) {
     const effectsOfDoubling = yield* search.tryScaled([failure.deadline], [2])
     return yield* search.firstActing(effectsOfDoubling)
   }
 
+  // A backlog is a wait for earlier work. A larger value can shorten it too, so both directions are tried.
   const waitedInputs = failure.waited ? [failure.waited] : []
   const multipliers = failure.isBacklog ? [0.5, 4] : [0.5, 0.2]
   const effectsOnWait = yield* search.tryValues(waitedInputs, (input) =>
@@ -123,7 +138,8 @@ function* waitExceedsLimit(evidence: Evidence): Experiment<Picked> {
   const suspect = yield* suspectChangesResult(evidence)
   if (suspect) return suspect
 
-  // A timer that changes nothing only fills the time until the fault is over. That is known only after it has had its trials.
+  // If other values of the `waited` timer do not help, it only fills the time until the fault is over, and the fault is
+  // the cause. But if the budget did not allow those trials, that is not known.
   const isTimerUntested = failure.waited && effectsOnWait.length === 0 && !search.isComplete
   if (isTimerUntested) return undefined
   if (faults.length > 0) return 'faults'
@@ -136,6 +152,10 @@ function listDefaultAndScaled({ scenario }: CauseSubject, input: Input, multipli
   return [...listOtherDefault(scenario, input), ...listScaledValues(scenario, input, multipliers)]
 }
 
+/**
+ * Picks the faults if the largest part of the wait ends when a fault does. It prefers a trial that shows this with a
+ * shorter fault.
+ */
 function* waitEndsWithFault(evidence: Evidence): Experiment<Picked> {
   const { isWait, largestPart, faults } = evidence
   if (!isWait || !largestPart.endsWithFault || faults.length === 0) return undefined
@@ -182,6 +202,10 @@ function neverEnds(subject: CauseSubject): boolean {
   return subject.isTime && readResult(subject)?.isEndless === true
 }
 
+/**
+ * Returns an effect of Kafka's default or of a much larger or smaller value, if it is strong enough to name the
+ * suspect.
+ */
 function* tryFarValues(evidence: Evidence, suspect: Input): Experiment<Effect | undefined> {
   const { subject, search, isWait } = evidence
   let multipliers = FAR_MULTIPLIERS
@@ -189,14 +213,18 @@ function* tryFarValues(evidence: Evidence, suspect: Input): Experiment<Effect | 
   else if (isWait) multipliers = [4]
   const effects = yield* search.tryValues([suspect], (input) => listDefaultAndScaled(subject, input, multipliers))
 
-  // A tenth of a timeout can cut a wait by 90%, and 10 times as much can make a repeating problem rare. It is still there.
+  // A tenth of a timeout can cut a wait by 90%, and 10 times as much can make a repeating problem rare. The problem is
+  // still there, so a large gain is not enough in these cases: the result must also become less severe.
   const mustRemoveProblem = subject.isTime || (subject.repeats && isConfigurable(suspect))
   let convincing = effects.filter((effect) => isFair(evidence, effect))
   if (mustRemoveProblem) convincing = convincing.filter((effect) => lowersSeverity(subject, effect))
   return yield* search.firstReal(convincing, FAR_GAIN)
 }
 
-/** With acks=0, no write waits for anything. A change that gives up a guarantee does not explain a wait that a timer ends. */
+/**
+ * Returns whether an effect may explain the result. If a timer ends the wait, a change that gives up a guarantee may
+ * not. For example, acks=0 removes the wait of each write, but that does not say why the wait was so long.
+ */
 function isFair({ subject, timers }: Evidence, { changes }: Effect): boolean {
   const isEndedByTimer = timers.some(isDuration) && !readResult(subject)?.atLeast
   return !isEndedByTimer || !weakensGuarantee(subject.scenario, changes[0])
@@ -213,7 +241,8 @@ function helpsByAccident(
   const isFailedWait = subject.isTime && !isWait
   if (isFailedWait) return false
 
-  // A timeout that does not expire ends no wait.
+  // If twice the timeout changes nothing, it does not expire in this wait. Half of it may help, but it is not the
+  // cause.
   const doesNotExpire = isWait && isConfigurable(suspect) && !acting.includes(suspect) && doubled.gain === 0
   if (doesNotExpire) return true
   // A time that helps in both directions only shifts the timing.
@@ -240,7 +269,10 @@ function* timeoutsActTogether({ subject, search, suspects }: Evidence): Experime
   return yield* search.firstReal(effects, FULL_GAIN)
 }
 
-/** No value avoids the failure or the counted event, but this timeout sets it off, and another value moves it. */
+/**
+ * Picks the timeout that sets off a failure or a counted event. The earlier rules have found no value that avoids the
+ * event, so it is enough that another value changes the result or the time of the event.
+ */
 function* timeoutExpires({ subject, isWait, acting, search, declaredTimers }: Evidence): Experiment<Picked> {
   if (isWait) return undefined
   // Any setting can end a wait that fails, but only a timeout sets off a counted event.
@@ -276,12 +308,13 @@ function* followsFaultLength({ subject, faults, search, isWait, requiredGain }: 
 
 /** Returns whether the result is a wait that succeeds before the run ends. Only such a wait can be seen to get longer. */
 function isCompletedWait(subject: CauseSubject, isWait: boolean): boolean {
+  // `atLeast` marks a wait that was still going on at the end of the run.
   return isWait && !readResult(subject)?.atLeast
 }
 
 /** Tries other values for the latency, the response time or the workload. */
 function* conditionDecides({ subject, conditions, search, requiredGain }: Evidence): Experiment<Picked> {
-  // A count that grows with the run needs a larger gain, and so a larger change.
+  // With `repeats`, the measure counts events that never stop. That needs a larger gain, and so a larger change.
   const multipliers = subject.repeats ? FAR_MULTIPLIERS : NEAR_MULTIPLIERS
   for (const condition of conditions) {
     const effects = yield* search.tryScaled([condition], multipliers)
@@ -291,7 +324,10 @@ function* conditionDecides({ subject, conditions, search, requiredGain }: Eviden
   return undefined
 }
 
-/** With half of a timeout, the next one may take over. Twice as much still shows that it ends the wait. */
+/**
+ * Picks a timer that makes the wait clearly longer when it is doubled. Halving it may have gained nothing, because
+ * another timer then takes over.
+ */
 function* longerTimerLengthensWait({ subject, search, timers, acting, isWait }: Evidence): Experiment<Picked> {
   if (!isCompletedWait(subject, isWait)) return undefined
   for (const timer of new Set([...timers, ...acting].filter(isDuration))) {

@@ -3,6 +3,10 @@
 // A variant is repeated with other seeds and fault times. Each of these runs is a sample, and the first sample is the run on
 // the screen. The sentences here give the range of the headline's measure, and shares such as "a failure in 12 of 50 runs".
 // If chance hardly matters, they say that instead: "50 random seeds give the same result for the …".
+//
+// A spread is the smallest and largest value of a measure in the samples. A gap is the difference between the results
+// of two variants. It `holds` `always` if the same variant nearly always does better, by `chance` if other seeds
+// reverse it, and `sometimes` if many seeds show no difference.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { lowerFirst } from '../../base/core/text/grammar.ts'
@@ -19,6 +23,7 @@ import { badRunsOf, describeShare, type Sample, spreadOf, spreadsOf, worstOf } f
 import { findOccasionalProblem } from './sometimes.ts'
 import type { CauseSubject } from './subject.ts'
 
+/** A variant with its samples. `subject.index` is the position of the variant in the scenario. */
 type SampledVariant = { readonly subject: CauseSubject; readonly samples: readonly Sample[] }
 
 /** A variant whose result depends on chance. `range` is the text for the values of the headline's measure. */
@@ -69,14 +74,16 @@ export function describeRoleOfChance(
     return { chance, chanceDecides, worst: undefined }
   }
 
+  // Samples can turn on Kafka's random jitter although the scenario has it off. The sentence must then say so.
   const addsJitter = varyingVariants.some(({ samples }) => samples.some((sample) => sample.addsJitter))
-  const subject = `${measure.column}, over ${describeSamples(sampledVariants)}${addsJitter ? ' with jitter on' : ''}`
+  const sentenceStart = `${measure.column}, over ${describeSamples(sampledVariants)}${addsJitter ? ' with jitter on' : ''}`
+  // This finds the worst sample of all variants. `readingGain` is negative if its second reading is the worse one.
   const [{ worst }] = varyingVariants.toSorted((a, b) =>
     readingGain(measure, b.worst.readings[measureId], a.worst.readings[measureId]),
   )
   const isWorstShown = worst.index === 0
   return {
-    chance: describeRanges(subject, varyingVariants, comparedVariants),
+    chance: describeRanges(sentenceStart, varyingVariants, comparedVariants),
     chanceDecides,
     worst: isWorstShown ? undefined : worst,
   }
@@ -98,6 +105,8 @@ function findVariation(
   const { measures } = labOf(run.scenario)
   let range = formatRange(measures[measureId], spread)
   if (badOutcome) {
+    // The share is not repeated if the note about an occasional problem is about this variant, or states the same
+    // share.
     const isShareNoted = subject.index === notedProblem?.index || badOutcome.share === notedProblem?.share
     if (!isShareNoted) range += ` (${badOutcome.text})`
   }
@@ -106,6 +115,8 @@ function findVariation(
 
 /** Returns whether chance decides how a variant ends. Without a gap to another variant, a wide range is enough. */
 function decidesResult(samples: readonly Sample[], measureId: string, gap: VariantGap | undefined): boolean {
+  // `badRunsOf` finds something only if the samples end in different ways, such as some with a failure and some
+  // without.
   if (badRunsOf(samples, measureId)) return true
   if (gap) return false
   const spread = spreadOf(samples, measureId)
@@ -140,20 +151,20 @@ function describeAgreement(run: Run, variants: readonly SampledVariant[]): strin
   return `${describeSamples(variants)} ${verb}${tolerance} for the ${label}.`
 }
 
-/** Completes `subject`, which names the measure and the samples, with the range of each variant. */
+/** Completes `sentenceStart`, which names the measure and the samples, with the range of each variant. */
 function describeRanges(
-  subject: string,
+  sentenceStart: string,
   varying: readonly VaryingVariant[],
   compared: readonly ComparedVariant[],
 ): string {
   const [first, second] = varying
-  if (first.range === second?.range) return `${subject}: ${first.range} in both variants.`
-  if (compared.length <= 1) return `${subject}: ${first.range}.`
+  if (first.range === second?.range) return `${sentenceStart}: ${first.range} in both variants.`
+  if (compared.length <= 1) return `${sentenceStart}: ${first.range}.`
   const sentences = varying.map((variant) => {
     const name = compared.find(({ index }) => index === variant.subject.index)?.name ?? ''
     return `${formatVariantPrefix({ name })}${variant.range}.`
   })
-  return `${subject}. ${sentences.join(' ')}`
+  return `${sentenceStart}. ${sentences.join(' ')}`
 }
 
 /** Returns the worst kind of outcome among the samples, or undefined if all of them end alike. */
@@ -162,6 +173,7 @@ export function badOutcomeOf(run: Run, samples: readonly Sample[]): BadOutcome |
   if (!worstRuns) return undefined
   const { id } = worstRuns
 
+  /** Returns the samples in which an outcome occurs, with their share. Undefined if all samples have it. */
   function countOutcome(words: string, occursIn: (reading: Reading) => boolean | undefined): BadOutcome | undefined {
     const runs = samples.filter(({ readings }) => {
       const reading = readings[id]
@@ -176,6 +188,7 @@ export function badOutcomeOf(run: Run, samples: readonly Sample[]): BadOutcome |
   if (unit === 'count') return countOutcome(lowerFirst(column), ({ value }) => value > 0)
   const example = worstRuns.runs[0].readings[id]
   if (example?.fails) return countOutcome('a failure', ({ fails }) => fails)
+  // `atLeast` marks a wait that was still going on at the end of its run.
   if (example?.atLeast) return countOutcome('unfinished', ({ atLeast }) => atLeast)
   const shortestBadWaitMs = spreadOf(worstRuns.runs, id)?.min ?? 0
   return countOutcome('a long wait', ({ value }) => value >= shortestBadWaitMs)
@@ -202,6 +215,7 @@ export function describeChanceIn({ holds, tally, differences }: VariantGap): str
     return 'Chance decides the difference, because the variants have different seeds.'
   if (holds === 'always') return undefined
   if (holds === 'chance') return 'Chance decides the difference.'
+  // Without `hasOdds`, the count depends on which timings happened to be sampled, so stating it would mislead.
   if (!tally.hasOdds) return 'The variants differ only in some runs.'
   const differingRuns = tally.wins[0] + tally.wins[1]
   return `The variants differ in ${differingRuns} of ${tally.runs} runs.`

@@ -3,6 +3,9 @@
 // A remedy is what a lab suggests against a problem, and one of its options is a set of values such as
 // `{ 'request.timeout.ms': 10000 }`. Not each option fits each scenario: the release can lack the setting, the user can
 // want to keep it, or Kafka can refuse to start with the new value. All scenarios in this file have one variant.
+//
+// An input is anything that the user can set. In calls such as `input.get(scenario, 0)`, the 0 is the index of that
+// variant.
 
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
@@ -72,6 +75,7 @@ function listValidSettings(scenario: Scenario, inputs: readonly Input[], values:
   const readPresentValue = (id: string): number => Number(findInput(id)?.get(target, 0))
 
   const settings: ValueChange[] = []
+  // `valuesForTarget` adds or translates the values that a consumer of librdkafka needs.
   const entries = Object.entries(valuesForTarget(target, readPresentValue, values))
   for (const [index, [inputId, to]] of entries.entries()) {
     const input = findInput(inputId)

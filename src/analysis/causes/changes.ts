@@ -5,6 +5,8 @@
 //
 // The id of a setting's input is its usual Java key. An old release or librdkafka can have another name for it, which is
 // called the key in force.
+//
+// In calls such as `input.get(scenario, 0)` and `input.set(scenario, [0], value)`, the 0 is the index of the variant.
 
 import { toSignificant } from '../../base/core/text/number.ts'
 import { sysctlNames } from '../../base/kafka/kernel/sysctls.ts'
@@ -33,7 +35,7 @@ export type Change = {
   apply(scenario: Scenario): Scenario
 }
 
-/** What a change is a change of. */
+/** An input or a fault that can be a cause, without a new value for it. */
 export type Factor = Pick<Change, 'id' | 'kind' | 'input'>
 
 const isKafkaSetting = ({ id }: Input): boolean => settingKeys.includes(settingIdOf(id))
@@ -96,7 +98,10 @@ export function listChanges(scenario: Scenario, input: Input, values: readonly V
   return changes
 }
 
-/** In a much larger group, a fault hits an idle consumer, which says nothing about the cause. */
+/**
+ * Returns the most nodes that a trial may have. In a much larger group, a fault hits an idle consumer, which says
+ * nothing about the cause.
+ */
 function maxNodesToTry(presentNodes: number): number {
   return presentNodes > limits.nodes ? 2 * presentNodes : limits.nodes
 }
@@ -109,6 +114,7 @@ export function listScaledValues(scenario: Scenario, input: Input, multipliers: 
   return choices.map(([value]) => value)
 }
 
+/** Returns a value times a multiplier, adjusted to what the input can be. */
 function scale(input: Input, value: number, multiplier: number): number {
   const { offValue, bounds } = input
   const scaled = multiplier * value

@@ -4,6 +4,11 @@
 // first sentence is the statement about the cause. Without one, it describes the faults or names the input.
 // Anything more is a fixed sentence of its own, so no clause has to fit to another. For example: "Consumer 1 processes a
 // batch for 20 s. The result depends on max.poll.records=500. A longer run shows this."
+//
+// The finding is the result of the tests. Its `factors` are the inputs that are the cause, and `faults` are the indexes
+// of the faults that the result needs. Its `behavior` is a switch whose value in the latest release avoids the problem,
+// and its `limit` is the timeout at which the wait fails. The subject is the explained measure, and `subject.base` is
+// its run.
 
 import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
@@ -45,6 +50,8 @@ export function writeCauseExplanation(model: LabModel, subject: CauseSubject, fi
   const statements = model.statements(trace, scenario, measure)
   if (cause.kind === 'none' && !behavior) return explainWithoutCause(subject, finding, statements)
 
+  // The wait was still going on at the end of the run (`atLeast`), and the lab states that no timeout limits it
+  // (`unbounded`).
   const isStillWaiting = base.readings[measure]?.atLeast === true
   const lacksTimeout = isStillWaiting && statements.some(({ about }) => about?.includes('unbounded'))
   const decidingInputs = listDecidingInputs(scenario, finding, lacksTimeout)
@@ -56,6 +63,7 @@ export function writeCauseExplanation(model: LabModel, subject: CauseSubject, fi
     ? describeFaultsAsCause(scenario, finding)
     : describeInputsAsCause(scenario, decidingInputs, statement)
   const limitSentences = limit ? describeLimit(scenario, limit, statement) : []
+  // The needed faults get a sentence of their own, unless the main sentence already names them.
   const needsFaultSentence = faults.length > 0 && !describesFaults && !statement?.namesFault
   return {
     cause,
@@ -68,6 +76,7 @@ export function writeCauseExplanation(model: LabModel, subject: CauseSubject, fi
   }
 }
 
+/** Returns the names of what decides the result: the behavior of the release, or else the inputs and the faults. */
 function listDecidingInputs(scenario: Scenario, finding: CauseFinding, lacksTimeout: boolean): DecidingInput[] {
   if (finding.behavior) return [{ text: nameBehavior(scenario, finding.behavior) }]
   const decidingInputs = finding.factors.map((factor) => toDecidingInput(scenario, factor))
@@ -136,6 +145,9 @@ function withKeyOfClient(scenario: Scenario, input: DecidingInput): DecidingInpu
   return { ...input, key: realKeyOf(input.key) }
 }
 
+/**
+ * Returns a sentence that describes the faults, and a second one if a trial with a shorter fault has confirmed them.
+ */
 function describeFaultsAsCause(scenario: Scenario, { faults, main: shorterFault }: CauseFinding): Sentences {
   const whatFails = [writeFaultSentence(scenario, faults)]
   if (!shorterFault) return [whatFails]
@@ -183,7 +195,8 @@ function explainWithoutCause(
     return toExplanation(sentences, [])
   }
 
-  // A count that is above 0 is no problem by itself, but it still gets its reason.
+  // What is left is no problem, or comes from a schedule of steps. A statement that blames nothing fits it best. If the
+  // result does occur, as a count above 0 does, it still gets its reason, so a statement with suspects may be used too.
   const occurs = reading !== undefined && reading.value > 0 && reading.severity !== 'none'
   let statement = statements.find(namesNoCause)
   if (occurs) statement ??= statements.find((candidate) => !isOnlyAboutSwitch(scenario, candidate))
@@ -197,7 +210,7 @@ function namesNoCause({ suspects, about = [] }: Statement): boolean {
   return suspects.length === 0 && about.length === 0
 }
 
-/** A statement about a switch says what a release does, and only a comparison shows that this matters here. */
+/** Returns whether a statement only says what a release does. It takes a comparison to show that this matters here. */
 function isOnlyAboutSwitch(scenario: Scenario, { suspects, about }: Statement): boolean {
   const switches: readonly string[] = switchesOf(scenario, scenario.variants[0].kafka)
   return !about && switches.includes(suspects[0])
@@ -221,12 +234,14 @@ function toDecidingInput(scenario: Scenario, factor: Factor): DecidingInput {
   if (isTime) valueText = formatSetTime(scenario, Number(value))
   else if (unit === '/s') valueText = `${value}/s`
 
+  // Only a setting has `keyIn`, which gives its key in a configuration file.
   if (!input?.keyIn) return { text: `the ${nameInput(factor)} (${valueText})` }
   return {
     key: id,
     value: input.writtenIn?.(scenario, 0, value) ?? value,
     text: isTime ? valueText : '',
     isTime,
+    // An input with a key that is no Kafka setting is a sysctl, except for the JVM's DNS cache.
     isKernel: kind === 'input' && id !== DNS_TTL_KEY,
   }
 }

@@ -3,6 +3,9 @@
 // The subject is the result to explain, such as a wait of 10 s. If half of a timeout shortens it to 5 s, that change has a
 // gain of 0.5. But a gain does not prove that the timeout is the cause. The change can be harmful, it can get the work done
 // just before the fault starts, or it can be lucky with this seed. `firstReal` runs further trials to rule those out.
+//
+// The subject has the id of its `measure`, and the unchanged run as `base`. The tester runs the trials within a budget.
+// The methods are generators, so `yield*` continues when their trials have run.
 
 import { NO_EVENT, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
@@ -98,6 +101,7 @@ export class Search {
     const { scenario, measure, base, trace } = this.subject
     const [after] = yield* this.measure([{ scenario: withChanges(scenario, changes), withTrace: true }])
     if (!after?.trace) return false
+    // The `row` of a reading is the event that shows it.
     const eventBefore = base.readings[measure]?.row ?? NO_EVENT
     const eventAfter = after.readings[measure]?.row ?? NO_EVENT
     if (eventBefore === NO_EVENT || eventAfter === NO_EVENT) return false
@@ -122,6 +126,8 @@ export class Search {
     if (hasProblem(healthyAfter) && !hasProblem(healthyBefore)) return true
 
     const waitMs = after.readings[measure]?.value ?? 0
+    // If the wait is as long as without any fault, and shorter than the time until the first fault, it has never met
+    // the fault.
     const endsBeforeFault = isTime && waitMs > 0 && waitMs < findFirstFaultTime(scenario)
     return endsBeforeFault && waitMs === healthyAfter?.readings[measure]?.value
   }
@@ -134,6 +140,8 @@ export class Search {
     const [{ kind, input, value }] = changes
     if (!input || !isDuration(input)) return false
 
+    // For example, a shorter backoff lets a record leave 400 ms sooner, just before a crash. If the crash also comes
+    // 400 ms sooner and the result is the old one again, the backoff was not the cause.
     const shorterByMs = Number(input.get(scenario, 0)) - Number(value)
     const savedMs = kind === 'setting' ? shorterByMs : shorterByMs * DELAYS_PER_REQUEST
     const canMoveFaults = savedMs > 0 && savedMs < findFirstFaultTime(scenario)

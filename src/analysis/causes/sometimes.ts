@@ -3,6 +3,9 @@
 // A variant is repeated with other seeds and fault times. Each of these runs is a sample, and the first sample is the run on
 // the screen. That run can mislead in two ways. It can be lucky: it loses nothing, but 12 of 50 runs lose records. Or it can
 // be unlucky: it fails, but most runs succeed.
+//
+// A reading has a severity. A problem is something that the system recovers from. A failure is worse: work is lost, or
+// a wait does not end. `isBad` is true for both.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -42,7 +45,8 @@ export function findOccasionalProblem(run: Run, samples: readonly Sample[]): Som
   const reading = example?.readings[id]
   if (!example || !reading) return undefined
 
-  // "Holds 2 elections" is also true of a run in which they are no problem, so the share includes such runs.
+  // The sentence can be "holds 2 elections in 12 of 50 runs". That is also true of a run whose elections are no
+  // problem. So if the shown run counts none at all, the share includes each run that counts the same thing.
   const isCountAbsentFromShownRun = isCount && !samples[0].readings[id]?.value
   const countedRuns = samples.filter((sample) => {
     if (runsWith.includes(sample)) return true
@@ -56,6 +60,7 @@ export function findOccasionalProblem(run: Run, samples: readonly Sample[]): Som
     runs: samples.length,
     share: describeShare(countedRuns, samples),
     isShown: !hiddenProblem,
+    // `hasOdds` is false if the share depends on which timings happened to be sampled, and so is no probability.
     isRare: hasOdds(countedRuns, samples) && isRare(countedRuns, samples),
     usual: findMiddle(sortByValue(runsWithout, id)),
   }
@@ -73,6 +78,7 @@ function findHiddenProblem(run: Run, samples: readonly Sample[]): PartialProblem
   for (const id of listMeasuresToCheck(run, samples)) {
     const measure = measures[id]
     const runs = samples.filter(({ readings }) => isOtherProblem(measure, readings[id], shownReadings[id]))
+    // A measure with `harm` counts something such as lost records, so each run with this problem counts as failing.
     const countsHarm = measure.unit === 'count' && measure.harm
     const failingRuns = countsHarm ? runs : runs.filter(({ readings }) => isFailure(readings[id]))
     // Next to a problem of the shown run, only a failure, harm or the headline's own measure is worth a sentence.
@@ -98,13 +104,15 @@ function listMeasuresToCheck(run: Run, samples: readonly Sample[]): string[] {
 /** Returns whether another run has a problem that the shown one lacks. More of the same problem is only a range. */
 function isOtherProblem(measure: Measure, reading: Reading | undefined, shown: Reading | undefined): boolean {
   if (!reading || measure.better === 'more') return false
+  // If the shown wait was still going on when its run ended, nobody knows whether it would have had the problem too.
   const isShownUnfinished = shown?.isCutOff || shown?.atLeast
   if (isShownUnfinished) return false
   if (isFailure(reading)) return !isFailure(shown)
 
   const shownValue = shown?.value ?? 0
   if (measure.unit === 'count') return isBad(reading) && shownValue === 0
-  // Unless it becomes a problem, a wait must be so much longer that it has another cause.
+  // A wait that turns into a problem must be longer than seeds usually make it (1.5 times). Any other wait must be so
+  // much longer that it has another cause (10 times).
   const becomesProblem = isBad(reading) && !isBad(shown)
   const threshold = becomesProblem ? thresholds.otherCase : thresholds.otherCause
   return compareReadings(measure, { value: shownValue }, { value: reading.value }, threshold) === 'worse'
@@ -125,7 +133,8 @@ function findBadLuck(run: Run, samples: readonly Sample[]): PartialProblem | und
     return { id: failureId, runsWith: failingRuns, runsWithout: succeedingRuns }
   }
 
-  // If the scenario lists its calls, other samples only move the fault away from them.
+  // If the scenario lists its calls one by one, other samples only move the fault away from those calls. Their success
+  // does not make the shown run unlucky.
   const isScripted = run.model.verification?.(withOnlyVariant(run.scenario, 0)).callsEndAt !== undefined
   if (isScripted || !isBad(shownReadings[mainId])) return undefined
   const runsWith = samples.filter(({ readings }) => isProblem(measures[mainId], readings[mainId]))

@@ -30,7 +30,8 @@ export function* findSoonerError(
   const [shownRun] = baseline.runs
   if (!shownRun) return undefined
   const waitIds = listRelevantWaits(baseline, remedy, mainMeasure)
-  // A run that was cut short for its number of events does not show that a wait never ends.
+  // `atLeast` marks a wait that was still going on at the end of the run. If the run was cut short for its number of
+  // events, that does not show that the wait never ends.
   const endlessId = shownRun.isCutShort ? undefined : waitIds.find((id) => shownRun.readings[id]?.atLeast)
   const failingId = waitIds.find((id) => shownRun.readings[id]?.fails)
   const waitId = endlessId ?? failingId
@@ -38,11 +39,13 @@ export function* findSoonerError(
 
   const goal: FixGoal<TriedChange> = {
     *screens(option): Experiment<boolean> {
+      // This runs one trial with the option, in the seed and fault time (`where`) of the shown run.
       const [{ measured }] = yield [baseline.cases.trialOf(shownRun.where, option.scenario)]
       return failsSooner(shownRun.readings[waitId], measured?.readings[waitId])
     },
   }
-  // A fix must usually cause no new failure. But here a record that would wait forever is meant to fail.
+  // `findFirstFix` usually rejects an option that causes a new failure. But here a record that would wait forever is
+  // meant to fail, and `mayFail` allows that.
   const fix = yield* findFirstFix(baseline, listOptions(), endlessId ? { ...goal, mayFail: true } : goal)
   if (!fix) return undefined
   const move = fix.moves.find(({ id, was, is }) => id === waitId && failsSooner(was, is))

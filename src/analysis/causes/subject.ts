@@ -3,6 +3,10 @@
 // That is not always the run on the screen. For example, the user's run can end after 30 s while a record still waits. The
 // subject then comes from a longer run, which shows whether the record fails. A large system is also run again, in the
 // reduced form that its trials have. A run has settled if a longer one would change no measure.
+//
+// So there are two runs in this file. `shown` is the one on the screen, and `base` is the one that trials are compared
+// with. They are often the same. A `Length` says how long a trial runs: for `until` ms, and with `extend` also beyond
+// that while its outcome is open. `index` is always the index of a variant.
 
 import type { Reading } from '../../base/core/measure.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
@@ -75,6 +79,9 @@ export function* subjectsOf(run: Run, index: number): Experiment<Map<string, Cau
   return new Map(listExplainedMeasures(run, index).map((id) => [id, buildSubject(run, baseRun, id)]))
 }
 
+/**
+ * Returns the run to compare trials with. It repeats the shown run if the trials differ from it in length or in detail.
+ */
 function* prepareBaseRun(run: Run, index: number): Experiment<BaseRun> {
   const alone = variantAlone(run.scenario, index)
   // A fault after the end of the run has no part in the problems that the run shows.
@@ -83,6 +90,7 @@ function* prepareBaseRun(run: Run, index: number): Experiment<BaseRun> {
   const scenario = variantAlone(withoutFaults(alone, laterFaults), 0)
   const length = laterFaults.length > 0 ? { until: shownLengthOf(run, index), extend: true } : chooseLength(run, index)
 
+  // The progress of a variant has `settledAt` only if its run has settled.
   const isSettled = 'settledAt' in run.progress[index]
   const shown: Measurement = { readings: run.readings[index], until: run.until, isSettled, isCutShort: false }
   const isExtended = length.until > run.until || (length.extend && !isSettled)
@@ -93,15 +101,18 @@ function* prepareBaseRun(run: Run, index: number): Experiment<BaseRun> {
   const isShortened = length.until < run.until
   if (!isExtended && !isShortened && !areOnlyTrialsReduced) return asShown
 
+  // Yielding a trial runs it. The result lacks `measured` if the run reached a limit.
   const [rerun] = yield [trialOf(run.model, { scenario, withTrace: true }, length, MAX_RUN_EVENTS)]
   return rerun?.measured ? { ...asShown, base: rerun.measured, cost: rerun.events } : asShown
 }
 
+/** Returns the subject for one measure of the shown run. */
 function buildSubject(run: Run, baseRun: BaseRun, shownMeasure: string): CauseSubject {
   const { index, scenario, base, length, cost, shown, isExtended } = baseRun
   const measure = chooseMeasure(baseRun, shownMeasure)
   const isTime = isTimeMeasure(scenario, measure)
   const shownReading = shown.readings[measure]
+  // The longer run is only mentioned if it has settled, and its reading differs noticeably from the shown one.
   const isLonger = isExtended && base.isSettled && gradeDifference(base.readings[measure], shownReading) > 0
   const repeats = keepsGrowing(run, baseRun, measure)
   const trace = base.trace ?? run.traces[index]
@@ -115,8 +126,10 @@ function buildSubject(run: Run, baseRun: BaseRun, shownMeasure: string): CauseSu
 }
 
 /**
- * Returns the id of the measure to explain. That is the most serious one if the given one shows nothing in the base run.
- * A pending record ends in another measure, and a single record's count says less than its time.
+ * Returns the id of the measure to explain. That is the given one, if it occurs in the base run. Otherwise it can be
+ * the most serious measure of the base run. For example, a record that is pending in the shown run has failed in the
+ * longer run, where nothing is pending. And a single failed record is explained by its time, which says more than its
+ * count.
  */
 function chooseMeasure({ scenario, base, shown }: BaseRun, id: string): string {
   if (occurs(base.readings[id])) return id
@@ -128,7 +141,9 @@ function chooseMeasure({ scenario, base, shown }: BaseRun, id: string): string {
 /** Returns whether a measure counts events, and nothing shows that they stop. */
 function keepsGrowing(run: Run, { index, base, isExtended }: BaseRun, measure: string): boolean {
   const reading = base.readings[measure]
+  // Only a count has `rows`, which are its events.
   if (base.isSettled || reading?.rows === undefined) return false
+  // `run.longer` is the longer run that is made if the shown one does not settle.
   const laterCount = run.longer?.readings[index][measure]?.value
   return isExtended || laterCount === undefined || laterCount > reading.value
 }
@@ -174,7 +189,8 @@ function chooseLength(run: Run, index: number): Length {
   const endsBeforeFaultsAreOver = activeFaults.some((fault) => (fault.until ?? fault.at) > until)
   if (endsBeforeFaultsAreOver) return { until: longer.until, extend: false }
 
-  // Runs that never settle are compared over the same time, unless a change may need longer to end a wait.
+  // Runs that never settle are compared over the same time. The exception is a wait that is still going on (`atLeast`),
+  // because a change may need longer to end it.
   const isStillWaiting = readings[index][chooseMainMeasure(run)]?.atLeast === true
   return { until, extend: isStillWaiting && longer.events[index] <= SMALL_LONGER_RUN_EVENTS }
 }
@@ -204,6 +220,7 @@ export function isSameWait(a: CauseSubject, b: CauseSubject): boolean {
   return false
 }
 
+/** Returns whether a wait fails, and its event (`row`) is among the events of a count (`rows`). */
 function isCountedFailure(wait: Reading, count: Reading): boolean {
   const countedEvents = count.rows ?? [count.row]
   return wait.fails === true && countedEvents.includes(wait.row)

@@ -3,7 +3,7 @@
 // An entry of the list is a choice. Its system is the blank scenario of a lab with a few inputs changed. For example, the
 // choice for the ZooKeeper session sets 3 partitions, Kafka 3.9 and the mode ZooKeeper.
 //
-// Such a system is no preset, and its scenario has no mark. It counts as the list's for as long as it equals the one that
+// Such a system is no preset, and nothing in its scenario says that it came from the list. It counts as the list's for as long as it equals the one that
 // would be built now, apart from the timeout itself. After any other edit, it is the user's own.
 
 import { assert } from '../../base/core/assert.ts'
@@ -21,11 +21,13 @@ import { keyOfChoice, type TimeoutChoice } from './choices.ts'
  * Returns the scenario that shows the safe range of a timeout. The range has two sides, and each gets an example number: the
  * timeout must outlast a harmless `delay`, and must detect a failure within a `limit`.
  *
- * A choice that only Java has ignores `client`. The parts `lab`, `model` and `tradeOffs` of its lab must be loaded.
+ * A choice that only Java has ignores `client`. A lab's code is loaded in parts, and this function needs
+ * the parts `lab`, `model` and `tradeOffs`.
  */
 export function scenarioOfChoice(choice: TimeoutChoice, client: Client = 'java'): Scenario {
   const system = buildSystem(choice, client)
   const timeout = choice.key
+  // `sides.tradeOff` is the lab's description of this timeout, which has the example numbers.
   const sides = readSides(system, { timeout })
   assert(sides !== undefined, `The system of ${timeout} lacks that timeout`)
 
@@ -35,7 +37,10 @@ export function scenarioOfChoice(choice: TimeoutChoice, client: Client = 'java')
   return withBothSides(system, { timeout, limit: limitMs, delay: delayMs })
 }
 
-/** Returns the client that has the timeout of a choice in a variant. */
+/**
+ * Returns the client that has the timeout of a choice in a variant. Only a choice that librdkafka has too has the field
+ * `librdkafka`, whose `role` says which of the variant's clients is meant.
+ */
 export function clientOfChoice(choice: TimeoutChoice, scenario: Scenario, variant = 0): Client {
   if (!choice.librdkafka) return 'java'
   const clientsByRole = scenario.variants[variant]?.clients

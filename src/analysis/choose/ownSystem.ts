@@ -3,6 +3,8 @@
 // The range has two sides. A timeout must be long enough to outlast a harmless delay, and short enough to detect a failure
 // within a limit. For example, if the user requires `outage <= 20 s`, then 20 s is the limit for a timeout that ends an outage.
 // A scenario stores the timeout, the delay and the limit under its key `bothSides`.
+//
+// A lab's code is loaded in parts, such as `choices` and `tradeOffs`. Some functions here need one of them.
 
 import { settingIdOf } from '../../base/kafka/settings/librdkafkaKeys.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
@@ -51,6 +53,8 @@ export function withChosenTimeout(scenario: Scenario, { variant, ...request }: S
   const sides = readSides(opened, opened.bothSides ?? request)
   if (!sides || sides.limit !== undefined) return opened
 
+  // `tradeOff` is the lab's description of this timeout. `failure.measure` is the wait that the timeout ends, such as
+  // `outage`.
   const { failure, exampleLimit } = sides.tradeOff
   const limitMs = findRequiredLimit(scenario, failure.measure) ?? exampleLimit
   return withBothSides(opened, { ...request, limit: limitMs })

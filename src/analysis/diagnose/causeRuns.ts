@@ -3,6 +3,10 @@
 // A client often logs one incident in several messages. For example, a producer reports request timeouts, and then that a
 // batch has expired. One run for each cause serves both messages. It has all values that the log has for this client, and
 // its target is the error that the application gets.
+//
+// An occurrence stands for all lines of the log with the same known message, and a match is an occurrence with its
+// timers. Its `settings` are those that the client logged at its start, and its `values` follow from the numbers in the
+// message.
 
 import { type CauseId, causes } from './causes.ts'
 import { isSameWriter, type Occurrence } from './log/log.ts'
@@ -41,13 +45,18 @@ function isOtherMessageOfClient(other: TimedMessage, match: TimedMessage): boole
   return other.message.id !== match.message.id && isSameWriter(match, other)
 }
 
-/** Returns whether a run that ends in the message of `target` also shows how a cause gives the message of `match`. */
+/**
+ * Returns whether a run that ends in the message of `target` also shows how a cause gives the message of `match`. Both
+ * must be simulated in the same situation, that is, with the application doing the same thing.
+ */
 function canStandFor(target: TimedMessage, match: TimedMessage, id: CauseId): boolean {
   const { run, causes: usualCauses, settings } = target.message
   if (!run || run.situation !== match.message.run?.situation) return false
+  // An error that reaches the application is the end of the incident, so its run covers the other messages.
   if (target.isError) return true
   if (!usualCauses.includes(id)) return false
-  // A run that ends in a timeout does not show a message that has none, unless it goes on to the error.
+  // The `settings` of a message are those whose timer can have expired. A run that aims at such a timeout is no example
+  // for a message that has no timer.
   const endsInTimeout = settings.length > 0
   return !endsInTimeout || match.timers.length > 0
 }

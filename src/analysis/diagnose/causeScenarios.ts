@@ -4,8 +4,10 @@
 // - A setup adds the cause to a stage, such as a fault that pauses a broker for longer than the message's timeout.
 // - The only variant has the release and the settings that the log shows.
 //
-// A message can have several stages, and a cause several setups for each. An occurrence is a known message with all of
-// its lines. Times are in ms.
+// A message names its situation in `message.run.situation`, which is what the application is doing. A situation can
+// have several stages, and a cause several setups for each. An occurrence is a known message with all of its lines, and
+// its `process` is the kind of process that logged it. Times are in ms. A stage's `runningAt` is the time from which
+// its application is running, or 0 if the message is about its start.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { listedRelease } from '../../base/kafka/releases.ts'
@@ -45,6 +47,7 @@ export function* buildCauseScenarios(
     const times = planTimes(message, stage, settings)
 
     for (const setup of listSetups(cause, stage, times)) {
+      // Some setups only make sense if the message shows that min.insync.replicas matters.
       if (setup.needsAcksAll && message.run?.situation !== 'records with acks=all') continue
       const variant = {
         name: nameVariant(message.client, logged),
@@ -67,16 +70,21 @@ function listStages({ message, process }: Occurrence): readonly Stage[] {
   const usualStages: readonly Stage[] = situations[run.situation]
   // With librdkafka, a message of the network layer is shown with a producer, whichever client logged it.
   if (message.client === 'librdkafka') return usualStages.map(forLibrdkafka)
+  // The usual stages fit if it does not matter who logs the message, or if the message belongs to one kind of process.
   if (run.isOfAnyProcess || message.process) return usualStages
 
   // Any process can log a message of the network layer. It is shown with the kind of client that did.
   if (process === 'server') return []
   if (process === 'producer') return usualStages
   if (process === 'admin') return situations.admin
+  // A consumer is left. Where a producer would send records, it polls, and otherwise it asks for metadata.
   return run.situation === 'records' ? situations.poll : situations.partitionsFor
 }
 
-/** Returns the newest release if none is known. A client must have its own release, and a controller gets the next listed one. */
+/**
+ * Returns the release for the run, which is the newest one if none is known. If the known release is not simulated, a
+ * controller gets the next newer one. A client gets undefined, and so has no run.
+ */
 function chooseRelease({ component }: Stage, knownRelease: string | undefined): string | undefined {
   const releases = releasesWith(component)
   if (knownRelease === undefined) return releases.findLast(({ id }) => isVersionNumber(id))?.id
@@ -104,7 +112,9 @@ function planTimes(message: MessageFacts, stage: Stage, settings: RunSettings): 
 function findTimeoutMs(message: MessageFacts, settings: RunSettings): number {
   const { timers } = clientOf(message.client)
   for (const key of message.settings) {
+    // This idle timeout belongs to the broker, and not to the client.
     if (key === BROKER_IDLE) continue
+    // The table has the default of each timer, and the Java setting that acts like it.
     const [, javaKey = key] = timers[key] ?? []
     const timeoutMs = settings.getNumber(javaKey)
     if (timeoutMs > 0) return timeoutMs
@@ -112,6 +122,7 @@ function findTimeoutMs(message: MessageFacts, settings: RunSettings): number {
   return USUAL_TIMEOUT_MS
 }
 
+/** Returns the ways to add a cause to a stage. A cause lists them by the name of the lab, or as `consumers`. */
 function listSetups(cause: UsualCause, stage: Stage, times: Times): readonly CauseSetup[] {
   const setupsByLab = cause.setups?.(times) ?? {}
   if (stage.setupsIn) return stage.setupsIn(setupsByLab)
@@ -121,6 +132,7 @@ function listSetups(cause: UsualCause, stage: Stage, times: Times): readonly Cau
 /** Returns the lab, the length and the world of a scenario file. */
 function buildWorld(stage: Stage, setup: CauseSetup, times: Times, settings: RunSettings): object {
   const { faults = [], sendAt = stage.runningAt, burst } = setup
+  // `times.after()` is when the message's timer has expired. A record that is sent later moves that by as much.
   const lastExpiryAt = times.after() + sendAt - stage.runningAt
   const faultEnds = faults.map((fault) => fault.until ?? 0)
   const until = Math.min(Math.max(lastExpiryAt, ...faultEnds) + AFTERMATH_MS, limits.untilMs)

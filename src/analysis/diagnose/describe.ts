@@ -3,6 +3,10 @@
 //
 // An occurrence stands for all lines with the same message. Several clients can use the same words. The text is then read
 // as the message of the first one, and `alternatives` has the same line as each of the others would mean it.
+//
+// The `settings` of a message are the keys of the timers that can have expired, the most likely one first. The `role`
+// of an occurrence is the kind of process, such as a producer. `isRoleShown` and `isWriterShown` say whether the text
+// really shows the role and the client library, or whether those are guesses.
 
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
@@ -55,6 +59,7 @@ export function describeAmbiguity(occurrences: readonly Occurrence[]): string | 
   return `The text fits ${fittingClients}. Choose your client, on the command line with --client.`
 }
 
+/** Returns whether several clients fit a message. That does not matter if it fits all of them and has no timer. */
 function needsChoiceOfClient(occurrence: Occurrence): boolean {
   if (occurrence.alternatives.length === 0) return false
   const namesTimer = occurrence.message.settings.length > 0
@@ -74,10 +79,12 @@ export function describeTimer(occurrence: Occurrence, values: ImpliedValues): Ri
   const { message, alternatives } = occurrence
   const dependsOnClient = alternatives.some((other) => other.settings.join() !== message.settings.join())
   if (dependsOnClient) {
-    const timersByClient = [message, ...alternatives].map((reading) => listTimersOfClient(reading, values))
+    const timersByClient = [message, ...alternatives].map((meaning) => listTimersOfClient(meaning, values))
     return ['The timer depends on the client: ', ...joinRichText(timersByClient, '; '), '.']
   }
   if (message.settings.length === 0) return [describeMissingTimer(message)]
+  // This is connections.max.idle.ms. A closed connection does not prove that it was idle, so the sentence has a
+  // condition.
   if (message.settings[0] === BROKER_IDLE) {
     const owner = message.client === 'java' ? '' : 'the broker’s '
     return [`If the connection was idle, the timer is ${owner}`, code(BROKER_IDLE), '.']
@@ -85,6 +92,7 @@ export function describeTimer(occurrence: Occurrence, values: ImpliedValues): Ri
   return [...nameTimers(occurrence, values), ...listTimerNotes(message, values)]
 }
 
+/** Returns words such as "request.timeout.ms (by default 30 s) in kafka-python". */
 function listTimersOfClient(message: MessageFacts, values: ImpliedValues): RichText {
   const client = clientOf(message.client)
   const timers = message.settings.length > 0 ? listTimers(message.settings, client, values) : ['none']

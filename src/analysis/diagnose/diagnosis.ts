@@ -3,6 +3,11 @@
 // This takes two steps. `diagnosisOf` uses only the text, so the page can show its result at once. `withRuns` then
 // simulates each cause with the log's numbers. The runs can change the headline. If a log has a request timeout of 10 ms,
 // and a run without any fault has the same error, then the cause `too-short` comes first.
+//
+// An occurrence stands for all lines of the log with the same known message, and a match is an occurrence with its
+// timer and its ranked causes. If other clients use the same words, `alternatives` has the message as each of them
+// would mean it. The `settings` of a message are the keys of the timers that can have expired. `BROKER_IDLE` is the key
+// of the broker's idle timeout, which is not the client's to change.
 
 import { code, type RichText } from '../../base/core/text/richText.ts'
 import { CauseRuns } from './causeRuns.ts'
@@ -93,6 +98,8 @@ export function diagnosisOf(log: Log): Diagnosis {
   const rankedCauses = allCauses.toSorted((a, b) => ranking.scoreOf(b.id) - ranking.scoreOf(a.id))
   const rankedIds = rankedCauses.map(({ id }) => id)
   const [best] = rankedCauses
+  // Nothing in the text speaks for the first cause, and there are others. So it is only first because it is the most
+  // common.
   const isUndecided = !best.evidence && rankedIds.some((id) => id !== best.id)
   const advice = isUndecided ? `Several causes fit. ${adviseToCheck(best)}` : adviseToCheck(best)
   const timeline = logTimelineOf(log)
@@ -125,7 +132,8 @@ export async function withRuns(diagnosis: Diagnosis, run: CauseRunner): Promise<
       causes: mergeCauses(['too-short', ...order], matches),
     }
   }
-  // The runs can have added `too-short` to a message. It then follows the causes that a line names.
+  // The runs can have added `too-short` to a message. It then follows the causes that a line names. If no message has
+  // it, `mergeCauses` drops it again.
   const lastNamedIndex = diagnosis.causes.findLastIndex(({ isNamed }) => isNamed)
   if (!order.includes('too-short')) order.splice(lastNamedIndex + 1, 0, 'too-short')
   return { ...diagnosis, matches, causes: mergeCauses(order, matches) }
@@ -187,18 +195,22 @@ function describeCause(id: CauseId, occurrence: Occurrence, asksForHistory = fal
 
   // Commands and metrics are between backticks.
   const confirm = cause.confirm.split('`').map((part, index) => (index % 2 === 1 ? code(part) : part))
+  // A cause has `excludedBy` if a client that has come far enough is unlikely to have it, as with a wrong address.
   const isMistakeInSetup = cause.excludedBy !== undefined
   if (asksForHistory && isMistakeInSetup && id !== 'bootstrap')
     confirm.push(' This is typical if it has never worked, or after a change.')
 
-  // The sentence `longer` can be about one timer only, which the message must then have.
+  // `longer` says whether a longer timeout helps, so it is left out if the message has no timer. If it is about one
+  // timer only, the pattern `longerTimer` matches the names of that timer, and the message must have it.
   const timers = occurrence.message.settings.filter((key) => key !== BROKER_IDLE)
   const hasTimer = longerTimer ? timers.some((key) => longerTimer.test(key)) : timers.length > 0
   if (!hasTimer) return { id, text, confirm, helps: remedies[id] }
   return { id, text, confirm, helps: `${remedies[id]} ${longer}`, longer }
 }
 
-/** Many clients have copied Kafka's words, so it is not enough that the message is in the table of Java. */
+/**
+ * Returns whether the Java client wrote a message. Many clients have copied Kafka's words, so the text must show it.
+ */
 function isCertainlyJava({ message, alternatives, isWriterShown }: Occurrence): boolean {
   return message.client === 'java' && isWriterShown && alternatives.length === 0
 }

@@ -12,7 +12,12 @@
 // 4. All others keep the usual order of their message.
 // 5. Unlikely: the text speaks against it, for example because the client has already worked.
 //
-// An occurrence stands for all lines of the log that have the same message.
+// An occurrence stands for all lines of the log that have the same message. order/clues.ts collects these kinds of
+// clues:
+//
+// A mention is a line that names a cause, and it is decisive if it also explains another such line. An inference is a
+// conclusion from several lines, which `supports` some causes and `excludes` others. A printed finding is what the
+// configuration check says about the settings that a client has logged. The progress says how far a client has come.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
@@ -80,10 +85,12 @@ export function weighEvidence(log: Log): CauseRanking {
   }
 }
 
+/** Returns the kinds of errors in a log. Messages that also occur when nothing is wrong are no `majorOccurrences`. */
 function listErrorKinds(clues: LogClues): ErrorKind[] {
   const lastByUsualCauses = new Map<string, Occurrence>()
   for (const occurrence of clues.majorOccurrences) {
-    // An inner exception stands for the message around it.
+    // If a message has an inner exception ("Caused by"), only the inner one counts. A message in the middle of such a
+    // chain is an inner exception itself, and so stays.
     const isOnlyWrapper = findInnerException(occurrence, clues.log) && !clues.innerExceptions.includes(occurrence)
     if (!isOnlyWrapper) lastByUsualCauses.set(occurrence.message.causes.join(), occurrence)
   }
@@ -152,6 +159,10 @@ function isShownBySettings(id: CauseId, { printedFindings }: LogClues): boolean 
   return printedFindings.some((finding) => finding.isDecisive && finding.cause === id)
 }
 
+/**
+ * Returns the causes of a message, the most likely one first. The unlikely ones come last, and are left out if they
+ * would be among those that are shown at once.
+ */
 function rankCauses(occurrence: Occurrence, evidence: Evidence): CauseId[] {
   const ranked = sortByScore(listCauses(occurrence, evidence), evidence)
   const likelyCauses = ranked.filter((id) => !evidence.unlikelyCauses.has(id))
@@ -162,6 +173,9 @@ function sortByScore(ids: readonly CauseId[], evidence: Evidence): CauseId[] {
   return ids.toSorted((a, b) => scoreCause(b, evidence) - scoreCause(a, evidence))
 }
 
+/**
+ * Returns the sum of the weights of all clues for a cause. The weights are so far apart that they give the ranks above.
+ */
 function scoreCause(id: CauseId, evidence: Evidence): number {
   if (evidence.unlikelyCauses.has(id)) return UNLIKELY_SCORE
 
@@ -228,6 +242,7 @@ function describeExplainedErrors(id: CauseId, evidence: Evidence): string | unde
   return `It fits ${titles.length} of the ${evidence.errorKinds.length} kinds of errors.`
 }
 
+/** Returns the reason why some causes of the log's messages have moved down, or undefined if none has. */
 function describeWhyUnlikely(evidence: Evidence): string | undefined {
   const listedCauses = evidence.log.occurrences.flatMap((occurrence) => listCauses(occurrence, evidence))
   const movedDown = listedCauses.filter((id) => evidence.unlikelyCauses.has(id))

@@ -2,6 +2,10 @@
 //
 // A message often has only an elapsed time, such as 30,012 ms, which gives a range for its timeout. If the same client has
 // logged `request.timeout.ms = 30000` at its start, or another of its messages has the exact value, that replaces the range.
+//
+// An occurrence stands for all lines with the same known message. `occurrence.message.settings` has the keys of its
+// timers, `occurrence.values` the ranges that its numbers imply, and `occurrence.settings` what its client logged at
+// its start.
 
 import { isSameWriter, type Log, type LoggedSettings, type Occurrence } from './log/log.ts'
 import { clientOf } from './messages.ts'
@@ -36,7 +40,8 @@ export function findClientSettings(occurrence: Occurrence, log: Log): LoggedSett
 /** Returns the least value of `retries` that the log allows, or undefined if it shows no limit that matters. */
 export function findRetryLimit({ retriesLeft }: Log): number | undefined {
   if (!retriesLeft) return undefined
-  // Sender.completeBatch logs what is left after the retry that it starts.
+  // `most` is the largest number of remaining retries in any line. Sender.completeBatch logs what is left after the
+  // retry that it starts, so the limit is at least 1 more.
   return retriesLeft.most < MANY_RETRIES ? retriesLeft.most + 1 : undefined
 }
 

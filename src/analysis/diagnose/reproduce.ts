@@ -51,7 +51,8 @@ export async function reproduce(
   run: CauseRunner,
 ): Promise<ReproductionAttempt> {
   const { message, alternatives } = occurrence
-  // The alternatives are what the same line means for other clients that can have written it.
+  // The alternatives are what the same line means for other clients that can have written it. If the client is open and
+  // the first choice is not Java, there is no run.
   if (message.client !== 'java' && alternatives.length > 0) return 'not simulated'
 
   const isStandIn = !isSimulatedClient(message.client)
@@ -86,6 +87,7 @@ async function findRunWithSymptom(
 function toReproduction({ scenario, traces, model }: Run, event: EventIndex, isStandIn: boolean): Reproduction {
   const [trace] = traces
   const at = timeOfRow(trace, event)
+  // The scenario opens at the time of the symptom, with that event of its only variant selected.
   const view = { playhead: at, selected: [0, event] as const }
   return { scenario: { ...scenario, view }, at, isStandIn, sentence: model.events.sentence(trace, event) }
 }
@@ -106,7 +108,11 @@ function isSymptom(trace: Trace, event: EventIndex, { kind, rule, word }: Sympto
   return !word || hasWord(trace, event, word)
 }
 
-/** Returns whether a field of an event has a word such as `NOT_ENOUGH_REPLICAS`. A trace stores it as an index in `words`. */
+/**
+ * Returns whether a field of an event has a word such as `NOT_ENOUGH_REPLICAS`. A trace stores it as an index in
+ * `words`. An event has the named `fields` of its kind, and can have any number of further values, whose type is
+ * `rest`.
+ */
 function hasWord(trace: Trace, event: EventIndex, word: string): boolean {
   const { fields, rest: typeOfRest } = declarationOf(trace, event)
   for (let index = 0; index < fields.length; index++) {

@@ -41,6 +41,7 @@ export function toJavaConfig(message: MessageFacts, logged: LoggedConfig): Logge
   }
 
   const kafka = message.run?.kafka ?? STAND_IN_RELEASE
+  // This keeps only the settings that have an effect in a run of this release.
   const usedSettings = accountFor(javaSettings, { component: 'cluster', kafka, hasConsumers: false }).filter(isUsed)
   const config = { ...javaConfig }
   for (const { key, value } of usedSettings) config[key] = typeof value === 'number' ? value : String(value)
@@ -101,16 +102,23 @@ export class RunSettings {
     return missingKeys
   }
 
+  /**
+   * Returns the key and the default that a setting has in the simulated client, or undefined if that lacks the setting.
+   */
   private findDeclaration(id: string): ReturnType<typeof settingOf> {
     return settingOf(this.software, this.toIdInLab(id), this.stage.component)
   }
 
+  /** Returns the key of a setting in a scenario file. For librdkafka, that is its own name for the setting. */
   private toFileKey(id: string): string {
     const librdkafkaKey = this.isLibrdkafka ? this.findDeclaration(id)?.key : undefined
     return librdkafkaKey || this.toIdInLab(id)
   }
 
-  /** A cluster has a producer too, so the settings of its consumers can have other ids. */
+  /**
+   * Returns the id of a setting in the stage's lab. A cluster has a producer too, so the settings of its consumers can
+   * have other ids.
+   */
   private toIdInLab(id: string): string {
     return this.stage.isOfConsumer ? consumerKey(id) : id
   }

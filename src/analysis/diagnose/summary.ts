@@ -72,6 +72,7 @@ function joinSentences(sentences: readonly (string | undefined)[]): string {
 /** Returns a hint for each of the first lines that name only causes which no message of the log lists. */
 function describeUnlistedCauses({ ranking, matches, shownCauseCount }: Findings): string[] {
   const listedCauses = matches.flatMap((match) => match.causes)
+  // `namingLines` are the lines of the log that name a cause, and `names` has the ids of their causes.
   const otherLines = ranking.namingLines.filter(({ names }) => !listedCauses.some(({ id }) => names?.includes(id)))
   return otherLines.slice(0, shownCauseCount).map(describeUnlistedCause)
 }
@@ -95,6 +96,7 @@ function describeHowToDecide(findings: Findings): string[] {
   if (missingLines.length === 0) sentences.push('The check of the first cause confirms or excludes it.')
   else sentences.push(`To tell the first causes apart, look for these: ${missingLines.join('; ')}.`)
 
+  // The text has only the application's error. `debug` is the sentence that says how to get the client's own log.
   if (!log.hasClientLog && canClientLogHelp(firstMatch, firstCauses))
     sentences.push(clientOf(firstMatch.message.client).debug)
   return sentences

@@ -6,6 +6,10 @@
 //
 // The headline is a shorter form of the one that the command prints, with its main words in color. A verdict that has a
 // condition, such as "If these reach Kafka", keeps the command's headline.
+//
+// The verdict is whether Kafka's own validation accepts the settings. A finding is the result of one of our checks, and
+// is broken, risky, notable or fine. It has a `scenario` if a simulated run shows it. `upgrade` has what changes with a
+// newer release.
 
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { Headline } from '../results/result.ts'
@@ -22,12 +26,14 @@ const OTHER_STATUSES = ['unknown', 'ignored', 'not checked'] as const
 export function writeSectionAnswer(sectionReport: SectionReport, report: Report): Headline {
   const { section, verdict, findings, upgrade } = sectionReport
   const commandHeadline = { sentence: [sectionReport.headline] }
-  // `later` is an error that Kafka only reports when a timer starts.
+  // The short form cannot state a condition. So it is not used if values are unknown or other rules than Kafka's own
+  // apply, or if Kafka accepts the settings now and only reports an error `later`, when a timer starts.
   if (!isUnqualified(section, report) || verdict.later) return commandHeadline
 
   const kafka = releaseOfSection(section, report).value
   const subject = subjectOf(givenConfigOf(section, kafka))
   if (verdict.verdict === 'rejected') {
+    // A rejection that rests on a guess is only a risky finding.
     const isCertain = findings.some(isBroken)
     if (!isCertain) return commandHeadline
     return { sentence: [`Kafka ${kafka} `, { text: 'rejects', tone: 'bad' }, ` this ${subject}`] }
@@ -44,11 +50,13 @@ const isBroken = ({ severity }: { readonly severity: FindingSeverity }): boolean
 function describeProblems(accepts: string, { section, findings }: SectionReport, report: Report): Headline | undefined {
   const riskyFindings = findings.filter(({ severity }) => severity === 'risky')
   const hasRisk = riskyFindings.length > 0
+  // If a run shows each risk, the headline counts the simulated situations in place of the findings.
   if (hasRisk && riskyFindings.every(({ scenario }) => scenario)) {
     const simulatedProblems = findings.filter(({ severity, scenario }) => severity !== 'fine' && scenario)
     const situations = formatCount(simulatedProblems.length, 'situation')
     return { sentence: [`${accepts}, but it has problems in `, { text: situations, tone: 'bad' }] }
   }
+  // The review simulates a system with the file's settings under the usual faults.
   if (!hasRisk && failsInReview(section, report)) {
     return { sentence: [`${accepts}, but `, { text: 'records fail or are lost', tone: 'bad' }, ' in its review'] }
   }

@@ -8,6 +8,10 @@
 // - A guessed section: a section has the settings of one client or broker. It is guessed if its keys only look like Kafka's,
 //   as `app.lingerMs` does. They may never reach Kafka, so its findings are at most risky too.
 // - An unresolved key: its value is not in the file, as with `acks=${ACKS}`. A finding that depends on it is left out.
+//
+// A finding has the `keys` of the settings that it is about, the main one first. A rejection is an error of Kafka's own
+// validation, and `involved[0]` is its main setting. The `entries` of a section are its settings in the file, and the
+// `ignored` ones never reach Kafka. A component is a kind of configuration, such as a producer, a broker or a topic.
 
 import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import { type ConfigComponent, configComponents, type GivenConfig } from '../../base/kafka/verdicts/types.ts'
@@ -43,6 +47,7 @@ export function withCertainty(
     .map((finding) => weakenIfUncertain(finding, doubts, section))
 }
 
+/** Returns whether the file has the values that a finding rests on. If it does not, the finding is left out. */
 function followsFromFile(
   finding: ReportedFinding,
   file: FileReading,
@@ -58,12 +63,15 @@ function followsFromFile(
   return writtenSettings.some(({ key }) => keys.includes(key))
 }
 
+/** Returns whether a finding about an unresolved key is true, whatever the value of that key is. */
 function holdsForAnyValue({ id, keys, severity }: ReportedFinding, file: FileReading, config: GivenConfig): boolean {
-  // The rules of librdkafka skip an unknown value.
+  // The rules of librdkafka skip an unknown value, so their findings cannot depend on one.
   if (file.context.library.value !== 'java') return true
+  // A key that Kafka does not know, or that the framework does not pass on, is wrong with any value.
   const isAboutNameOnly = id === 'not-passed-on' || id === unknownKeyTexts.id
   if (isAboutNameOnly) return true
-  // A rejection that depends on an unknown value was left out with its line, so the remaining ones do not.
+  // A rejection that depends on an unknown value was left out together with its line. So if Kafka still rejects this
+  // setting, the unknown values do not matter.
   return severity === 'broken' && isRejectedFor(config, keys[0])
 }
 
@@ -78,6 +86,7 @@ function withoutBlindFix(finding: ReportedFinding, section: Section, config: Con
   return { ...withoutFix, noFix }
 }
 
+/** Returns the reason why the fix of a finding must not be offered, or undefined if there is none. */
 function explainBlindFix({ id, fix }: ReportedFinding, section: Section, config: Configuration): string | undefined {
   if (!fix) return undefined
   const unseenChange = fix.changes.find(({ key }) => section.unresolved?.includes(key))
@@ -122,7 +131,8 @@ function listGuesses(file: FileReading, section: Section, config: GivenConfig): 
   const addIfGuessed = (fact: Fact<unknown>, guess: string, mattersFor: Doubt['mattersFor'] = always): void => {
     if (fact.basis === 'guess') doubts.push({ says: `This rests on the guess that ${guess}.`, mattersFor })
   }
-  // A guess does not matter if the alternatives have the same finding. Only a rejection can be compared without a run.
+  // A guess does not matter if each alternative has the same finding. For example, `linger.ms=x` is rejected in any
+  // release. Only a rejection can be compared like this, because the other findings would need further runs.
   const isRejectedByAll = (alternatives: readonly GivenConfig[], { keys }: ReportedFinding): boolean =>
     library.value === 'java' && alternatives.every((alternative) => isRejectedFor(alternative, keys[0]))
 
@@ -193,6 +203,8 @@ function listOtherDoubts(file: FileReading, { component, entries }: Section, con
     })
   }
 
+  // Settings in source code have doubts of their own. For example, they can be in a test, or later code can override
+  // them.
   doubts.push(...codeDoubtsOf(entries))
   if (unreadNotes(file).length > 0) {
     doubts.push({ says: 'The part of the file that was not read can change this.', mattersFor: always })

@@ -115,7 +115,7 @@ export function givenFactor(config: Configuration): number | undefined {
 
 // The number of brokers
 
-/** Returns the number of brokers, unless it is unknown or a guess. */
+/** Returns the number of brokers, unless it is unknown or a guess. `brokers.basis` says where the number comes from. */
 export function certainBrokers({ brokers }: Configuration): number | undefined {
   if (!brokers || brokers.basis === 'guess') return undefined
   return brokers.value

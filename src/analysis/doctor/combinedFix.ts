@@ -5,6 +5,10 @@
 // text again. If something has become worse, it adds the fixes one at a time, and leaves out those that do harm.
 //
 // A section has the settings of one client or broker in the file. A finding is broken, risky, notable or fine.
+//
+// An offer is the fix of one finding, which is a list of changes to settings. A rejection is an error of Kafka's own
+// validation, and its repair is the fix for it. `involved[0]` is the main setting of a rejection, as `keys[0]` is that
+// of a finding.
 
 import { isEqual } from '../../base/core/isEqual.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
@@ -83,13 +87,17 @@ function collectOffers(report: Report): Offer[] {
   return keptOffers
 }
 
+/** Returns whether a finding reports a value that Kafka rejects. */
 function isRejection({ id, keys, severity }: ReportedFinding, { rejections }: Verdict): boolean {
   if (severity === 'broken') return true
   // A rejection that rests on a guess is only risky, so the severity does not always tell.
   return rejections.some((rejection) => rejectionTexts(rejection).id === id && rejection.involved[0] === keys[0])
 }
 
-/** Returns whether `later` is left out because it gives a setting another value. The repair of a rejection overrules nothing. */
+/**
+ * Returns whether `later` is left out because it gives a setting another value than `earlier` does. The repair of a
+ * rejection overrules nothing, because the other checks ran with the repaired value, and their fixes may improve on it.
+ */
 function overrules(earlier: Offer, later: Offer): boolean {
   if (earlier.section !== later.section || earlier.repairsRejection) return false
   return earlier.changes.some(({ key, value }) =>
@@ -137,6 +145,8 @@ async function tryFixes(
 ): Promise<AppliedFixes | Objection> {
   const fixes = withoutReplacedChanges(offers)
   const { diff, input: changedFile } = await rewrite(fixes.flatMap(({ section, changes }) => editsOf(section, changes)))
+  // The changed text is read again, and must have exactly the intended values. Otherwise its syntax cannot express the
+  // fixes.
   const readsAsIntended = report.sections.every(
     ({ section }) => hasFixedSection(changedFile, section, fixes) || isEmptied(section, fixes),
   )
@@ -217,6 +227,10 @@ function findNewRejection(before: Report, after: Report): CheckTexts | undefined
 const listRejections = ({ sections }: Report): Verdict['rejections'] =>
   sections.flatMap(({ verdict }) => verdict.rejections)
 
+/**
+ * Returns a section's report with the objections applied. A fix that the syntax cannot express is described in place of
+ * its diff. A fix that does harm is withdrawn, together with its diff and `withFix`, the sentence about its result.
+ */
 function withObjections(sectionReport: SectionReport, objections: Selection['objections']): SectionReport {
   const findings = sectionReport.findings.map((finding): ReportedFinding => {
     const objection = objections.get(finding)
@@ -246,6 +260,7 @@ function countSeparateFixes(sections: readonly SectionReport[], accepted: readon
 
 function describeRecheck(reportAfter: Report, separateFixes: number): string {
   const remainingFindings = countFindings(listProblems(withoutRepeats(reportAfter)))
+  // The review simulates a system with the file's settings, and has a row for each situation that it tests.
   const failingRows = reportAfter.review?.failing.length ?? 0
   const sentences = ['The changed file was checked again.']
   if (remainingFindings) sentences.push(`Nothing is worse, and it has ${remainingFindings}.`)

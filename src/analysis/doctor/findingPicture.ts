@@ -12,6 +12,9 @@
 //
 // A scenario identifies a setting by the id of its input, which is the name that the Java client has for it. A file for
 // librdkafka has other names, such as socket.timeout.ms for request.timeout.ms.
+//
+// A check names its variants `GIVEN` for the file as it is, `CORRECTED` for a fix that runs alone, and `INTENDED` for
+// the value that the user probably meant. The question of a picture is the measure and the timers that it shows.
 
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
@@ -49,7 +52,10 @@ export function splitMergedFinding(finding: ReportedFinding): ReportedFinding[] 
   return [mainPart, ...otherParts]
 }
 
-/** Returns a part without its diff. It keeps its fix only if that equals the merged fix. */
+/**
+ * Returns a part without its diff. It keeps its fix only if that equals the merged fix. Otherwise it also loses the
+ * texts about the result (`withFix`) and the cost of its own fix.
+ */
 function keepOnlyMergedFix({ diff: _, ...part }: ReportedFinding, mergedFix: Fix | undefined): ReportedFinding {
   if (mergedFix && isEqual(part.fix?.changes, mergedFix.changes)) return part
   return { ...part, fix: undefined, withFix: undefined, cost: undefined }
@@ -92,6 +98,8 @@ export function findInputId(variant: Variant, name: string): string | undefined 
  * result. `groups` has the lanes of each variant.
  */
 export function findingQuestionOf(finding: ReportedFinding, run: Run, groups: readonly LaneGroup[]): PictureQuestion {
+  // The usual timers are those that the picture of this run would have without a finding. Of them, only those that
+  // decide the result are drawn, and others only to reach the minimum.
   const { measure, timers: usualIds } = questionOf(run, groups)
   const labTimers = run.model.timers?.(run.scenario, 0) ?? []
   const idsOfFinding = findTimersOfFinding(finding, run.scenario.variants[0], labTimers, groups)
@@ -136,7 +144,8 @@ export function findingLanesOf(
   const secondVariant = groups.length > 1 ? 1 : undefined
   const timeline = timelineLanesOf(run, groups, { open: [0, secondVariant] })
   const withOrigin = (lane: Lane, variantIndex: number): Lane => {
-    // The origin of a setting says nothing about a period that has another length.
+    // A period with `shortenedBy` is shorter than its setting, so the origin of the setting would not explain its
+    // length.
     if (!lane.timer || lane.timer.periods[0]?.shortenedBy) return lane
     const origin = describeOrigin(lane.timer, run.scenario, variantIndex, finding, sections)
     return origin ? { ...lane, about: origin } : lane
@@ -157,6 +166,7 @@ function describeOrigin(
   sections: readonly SectionReport[],
 ): string | undefined {
   const inputId = timer.input
+  // A timer has `absence` if this variant lacks it.
   if (inputId === undefined || timer.absence || !settingKeysIn(scenario).includes(inputId)) return undefined
   const variant = scenario.variants[variantIndex]
   if (variant.name === WITH_FIX && isChangedByFix(timer, variant, finding.fix)) return 'new'
@@ -175,6 +185,7 @@ function describeOrigin(
   const originInFile = findOriginInFile(sections, givesSimulatedValue)
   if (originInFile) return originInFile
   if (simulatedValue === setting?.default) return 'default'
+  // The run has a value that neither the file nor a default gives.
   return isLibrdkafka ? 'adjusted' : 'assumed'
 }
 
@@ -192,6 +203,7 @@ function findOriginInFile(
   givesValue: (setting: SettingChange) => boolean,
 ): string | undefined {
   const entries = sections.flatMap(({ section }) => section.entries)
+  // A `hidden` entry has only a stand-in for its value.
   const entry = entries.find((candidate) => givesValue(candidate) && !candidate.hidden)
   if (entry) return `line ${entry.line}`
 

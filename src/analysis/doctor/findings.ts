@@ -3,6 +3,10 @@
 // Each lab has a doctor, which provides its checks. A check asks one question, such as whether the delivery timeout leaves
 // time for a retry, and may run scenarios to answer it. Its result is broken, risky, notable or fine. A finding is that
 // result together with the texts of its check.
+//
+// A result has the `keys` of the settings that it is about, the main one first. It can have a `fix`, which is a list of
+// changes to settings, and a `scenario` whose run shows it. A component is a kind of configuration, such as a producer
+// or a broker.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import {
@@ -45,6 +49,7 @@ export async function runChecks(
     if (!appliesTo(check, config)) continue
     const result = await check.examine(config, run).catch((error) => fail(check.title, error))
     if (!result) continue
+    // Some checks are only worth reporting if no other fix already changes their setting.
     if (check.yieldsToOthers && isCoveredByOtherFix(result, [...findingsById.values()])) continue
     // Several labs can have the same check. The first that shows it in a run counts.
     const isAlreadyShownInRun = findingsById.get(check.id)?.scenario !== undefined
@@ -66,6 +71,7 @@ function isCoveredByOtherFix(result: CheckResult, findings: readonly Finding[]):
   )
 }
 
+/** Returns a result with the texts of its check. `withoutHarm` replaces a harmful fix with the reason against it. */
 function toFinding(check: Check, result: CheckResult, config: Configuration): Finding {
   const { id, title, rule, source } = check
   // These are sentences such as "Quarkus sets acks=1 by default."
@@ -90,6 +96,7 @@ function withBrokerCount(problem: string, brokers: number | undefined): string {
 
 /** Turns a risk into a notable finding if it comes with the defaults of Kafka or of a framework. It is then no mistake of the file. */
 function chooseSeverity(check: Check, { severity, keys }: CheckResult, config: Configuration): FindingSeverity {
+  // A check with `judgesDefaults` is about defaults that do not fit the cluster, so its risk stays.
   if (severity !== 'risky' || check.judgesDefaults) return severity
   // A change without a value removes its key.
   const removalOfAll = Object.keys(config.given).map((key) => ({ key }))
@@ -115,7 +122,8 @@ function addsNothing({ id, severity, fix, scenario }: Finding, earlier: Finding)
     const [mainCheckId] = id.split('-')
     return earlier.id === mainCheckId && earlier.severity === 'broken'
   }
-  // A wrong unit and disabled idempotence are news even if the fix is not.
+  // A broken setting, a wrong unit and disabled idempotence are worth knowing, even if an earlier finding has the same
+  // fix.
   const isAlwaysListed = severity === 'broken' || id === unitCheck.id || id === IDEMPOTENCE_CHECK_ID
   if (isAlwaysListed || !fix) return false
   const hasSameLab = scenario?.lab === earlier.scenario?.lab

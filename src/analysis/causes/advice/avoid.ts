@@ -1,8 +1,12 @@
 // Finds the first value of a remedy with which a problem is gone completely.
 //
-// For example, records fail during a pause of 20 s, and the remedy is a longer delivery timeout. Each value is first
-// screened in one run with a margin, that is, with a pause of 25 s. A value that passes must then work for many seeds and
-// fault times, which are called cases.
+// A remedy is a change that a lab suggests, and its options are the values to try, the smallest change first. For
+// example, records fail during a pause of 20 s, and the remedy is a longer delivery timeout. Each option is first
+// screened in one run with a margin, that is, with a pause of 25 s. An option that passes must then work in many cases.
+// A case is a seed and a start time for the faults. The baseline has one run of the unchanged variant for each case.
+//
+// A function that returns an `Experiment` is a generator: it yields the trials that it needs, and gets their results
+// back.
 
 import type { Measure, Reading } from '../../../base/core/measure.ts'
 import type { Experiment, Measurement } from '../../../base/runs/trial.ts'
@@ -26,7 +30,7 @@ type FoundProblem = { readonly id: string; readonly where: Case }
 
 const CONFIRMING_CASES = 2 * COMPARED_CASES
 
-/** Returns the first option with which a problem is gone: with the margin, and in all cases that `verify` runs. */
+/** Returns the first option with which a problem is gone in all tested cases, with and without the margin. */
 export function* findAvoidingOption(
   baseline: Baseline,
   remedy: Remedy,
@@ -36,21 +40,26 @@ export function* findAvoidingOption(
   const problem = findProblemToAvoid(baseline, remedy)
   if (!problem) return undefined
   const { id: problemId, where } = problem
+  // This is the requirement that the problem does not occur, such as "no records fail".
   const absence = requireAbsence(scenario, problemId)
 
+  /** The quick test: returns whether the problem is gone in the one case that showed it, with the margin. */
   function* screens(option: TriedChange): Experiment<boolean> {
     const [{ measured }] = yield [baseline.cases.trialOf(where, withMargin(option.scenario))]
     const readings = measured?.readings ?? {}
-    // A record that is still pending has not failed yet, so the absence of the problem is not enough.
+    // A record that is still pending has not failed yet, so the absence of the problem is not enough. The exception is
+    // a remedy with `mayFail`, which is meant to fail a write that would otherwise be lost.
     const endsWell = remedy.mayFail || !Object.values(readings).some(failsOrStaysOpen)
     return endsWell && holds(absence, readings[problemId])
   }
 
+  /** The thorough test: returns whether the problem is gone in many cases. */
   function* confirms(option: TriedChange): Experiment<boolean> {
     for (const harder of listHarderScenarios(option)) {
       const passesWithMargin = yield* passes(model, harder, [absence], CONFIRMING_CASES)
       if (!passesWithMargin) return false
     }
+    // `full` stands for all cases of the `verify` command, which take too long if each run is large.
     return yield* passes(model, option.scenario, [absence], baseline.isLarge ? CONFIRMING_CASES : 'full')
   }
 
@@ -60,6 +69,8 @@ export function* findAvoidingOption(
     const doesLargestHelp = yield* screens(options[options.length - 1])
     if (!doesLargestHelp) return undefined
   }
+  // `findFirstFix` applies both tests, and also rejects an option that does harm. Its `moves` are the measures that
+  // change.
   const fix = yield* findFirstFix(baseline, options, { ...toFixGoal(remedy), screens, confirms })
   const move = fix?.moves.find(({ id }) => id === problemId)
   if (!fix || !move) return undefined
@@ -79,6 +90,9 @@ function findProblemToAvoid({ cases, runs }: Baseline, remedy: Remedy): FoundPro
   return undefined
 }
 
+/**
+ * Returns whether a reading is something to avoid. A wait is only that if it fails or does not end, however long it is.
+ */
 function showsProblem(measure: Measure, reading: Reading | undefined, remedy: Remedy): boolean {
   if (measure.unit === 'ms') return failsOrStaysOpen(reading)
   if (isProblem(measure, reading)) return true
@@ -93,13 +107,15 @@ function isHarmlessAndOver(scenario: Scenario, id: string, { readings, isSettled
   return hasFault && isSettled && !isRepeated(readings[id])
 }
 
+/** Returns whether a wait ends in an error, or still goes on when its run ends. A success has the rank 0. */
 const failsOrStaysOpen = (reading: Reading | undefined): boolean => rankEnding(reading) > 0
 const isRepeated = (reading: Reading | undefined): boolean => (reading?.value ?? 0) >= REPEATED_COUNT
 
 /** Returns the scenarios in which an option must also work. */
 function listHarderScenarios({ scenario, settings }: TriedChange): Scenario[] {
   const harderScenarios = [withMargin(scenario)]
-  // A wait need not follow the length of a fault, so a longer timeout must also work if it is shorter by the margin.
+  // A longer fault does not always make the wait longer, so it may not test the timeout at all. A raised timeout must
+  // therefore also work if it is divided by the margin: 60 s is only offered if 48 s works too.
   const [setting] = settings
   const isLongerTimeout = setting.input.bounds?.unit === 'ms' && isRaised(setting)
   if (isLongerTimeout) harderScenarios.push(setting.input.set(scenario, [0], Math.round(Number(setting.to) / MARGIN)))

@@ -14,7 +14,7 @@ import { isRaised, type TriedChange, toTriedChange } from '../change.ts'
 /** An option that runs confirm, with the measures that it moves and its costs. */
 export type ConfirmedChange = ConfirmedFix<TriedChange> & {
   readonly remedy: Remedy
-  /** What it does to the measure that it was tried for. */
+  /** The reading without and with the change, for the measure that the change was tried for. */
   readonly move: Move
   /** If it avoids the problem in all tested cases: a sentence about that test. */
   readonly verified?: string
@@ -33,7 +33,10 @@ export const COMPARED_CASES = 12
 export const REPEATED_COUNT = 5
 const MAX_ENTRIES = 3
 
-/** Returns `earlierChanges`, followed by the changes that the searches find. Each search goes through all remedies in turn. */
+/**
+ * Returns `earlierChanges`, followed by the changes that the searches find. Each search goes through all remedies in
+ * turn. `baseline` has the runs of the unchanged variant, which each option is compared with.
+ */
 export function* confirmRemedies(
   baseline: Baseline,
   remedies: readonly Remedy[],
@@ -44,8 +47,10 @@ export function* confirmRemedies(
   const inputs = variableInputsOf(scenario)
   const changes = [...earlierChanges]
 
+  /** Returns the options of a remedy that fit the scenario, without those that repeat a confirmed change. */
   function listNewOptions(remedy: Remedy): TriedChange[] {
-    // An earlier change that only reduces a problem leaves room for another value that avoids it.
+    // A confirmed change blocks other values of its setting in the same direction. The exception is a change from an
+    // earlier call that only reduces its problem, because another value may still remove the problem.
     const finalChanges = changes.filter((change) => !earlierChanges.includes(change) || removesProblem(change))
     const takenSettings = finalChanges.flatMap((change) => change.settings)
     return remedy.options
@@ -58,8 +63,10 @@ export function* confirmRemedies(
   const otherRemedies = remedies.filter((remedy) => !remedy.isLastResort)
   for (const search of searches) {
     for (const remedy of [...otherRemedies, ...lastResorts]) {
-      // A remedy that may fail a write is one against lost records. Other changes cannot be judged while records are lost.
+      // A remedy with `mayFail` adds a guarantee: it fails a write that would otherwise be lost. If one is confirmed,
+      // the variant loses records. Other changes cannot be judged until that is fixed, so the search ends.
       if (changes.some((change) => change.remedy.mayFail)) return changes
+      // A last resort is only tried if nothing else has helped.
       const hasEnough = remedy.isLastResort ? changes.length > 0 : changes.length >= MAX_ENTRIES
       if (hasEnough) continue
       const change = yield* search(baseline, remedy, () => listNewOptions(remedy))
@@ -74,6 +81,9 @@ export function isDrastic({ scenario, settings, remedy }: ConfirmedChange): bool
   return remedy.givesUp !== undefined || settings.some(({ id }) => ownerOf(scenario, id) === 'host')
 }
 
+/**
+ * Returns whether a change removes its problem. A change of the design, such as more replicas, always counts as that.
+ */
 function removesProblem({ verified, remedy }: ConfirmedChange): boolean {
   return verified !== undefined || remedy.isDesign === true
 }

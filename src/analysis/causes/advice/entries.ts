@@ -4,7 +4,12 @@
 // trials that confirmed the change can have another figure, because they can be reduced to a smaller system, or end at
 // another time. So each change is run once more, in the same way as the run on the screen.
 //
-// A move says how one measure differs with a change: it `was` 801 and `is` 0, in the seed and fault time `where`.
+// Three kinds of runs occur here. The shown run is the one on the screen, whose readings are in the table. The baseline
+// has one trial of the unchanged variant for each case, that is, for each seed and fault time. The starting run gives
+// the figure before the arrow, and is either the shown run or the first trial of the baseline.
+//
+// A move says how one measure differs with a change: it `was` 801 and `is` 0, in the case `where`. A confirmed change
+// has all its `moves`, and `move` is the one that it was tried for. A gain is the fraction by which a measure improves.
 
 import type { Measure, Reading, Readings } from '../../../base/core/measure.ts'
 import type { Experiment, Trial } from '../../../base/runs/trial.ts'
@@ -52,18 +57,22 @@ type RatedEntry = RatedChange & { readonly advice: Advice }
 /** Returns an entry for each change, in the same order. */
 export function* buildEntries(changes: readonly ConfirmedChange[], context: EntryContext): Experiment<RatedEntry[]> {
   const start = chooseStartingRun(context)
+  // Yielding a list of trials runs them, and gives their results in the same order.
   const results = yield changes.map((change) => start.repeatWith(change.scenario))
   return changes.map((change, index) => buildEntry(change, start, results[index].measured?.readings ?? {}, context))
 }
 
+/** Returns the shown run if the first trial is no good copy of it, and otherwise that trial. */
 function chooseStartingRun({ run, variant, baseline }: EntryContext): StartingRun {
   const { model, scenario } = baseline.cases
   const [firstTrial] = baseline.runs
   const tableReadings = run.readings[variant]
   const toTrial = (changed: Scenario): Trial => baseline.cases.trialOf(firstTrial.where, changed)
+  // Trials simulate a large system in a reduced form. If the shown run is exact, its repetition must be exact too.
   const isOnlyTrialReduced = !run.traces[variant].reduction && model.reductionOf?.(scenario) !== undefined
   const withShownDetail = (changed: Scenario): Scenario => (isOnlyTrialReduced ? withDetail(changed, 'exact') : changed)
 
+  // The trial was stopped while its figures were still changing, and the shown run went on for longer.
   const endsBeforeShownRun = !firstTrial.isSettled && scenario.until === 'auto' && run.until > firstTrial.until
   if (endsBeforeShownRun) {
     const repeatWith = (changed: Scenario): Trial => toTrial({ ...withShownDetail(changed), until: run.until })
@@ -76,7 +85,10 @@ function chooseStartingRun({ run, variant, baseline }: EntryContext): StartingRu
   return { readings: firstTrial.readings, lengthMs: firstTrial.until, repeatWith: toTrial }
 }
 
-/** `after` has the readings of the starting run with the change. */
+/**
+ * Returns the entry for a change, with the ratings that order it. `after` has the readings of the starting run with the
+ * change.
+ */
 function buildEntry(
   confirmed: ConfirmedChange,
   start: StartingRun,
@@ -87,6 +99,7 @@ function buildEntry(
   const before = start.readings
   const restate = (move: Move): Move => withFiguresOfTable(move, before, after, context)
   const change = { ...confirmed, move: restate(confirmed.move), moves: confirmed.moves.map(restate) }
+  // `restate` returns the same object if it keeps the figures of the trials.
   const isRestated = change.move !== confirmed.move
   const lengthMs = isRestated ? start.lengthMs : baseline.runs[0].until
 
@@ -107,11 +120,15 @@ function buildEntry(
   }
 }
 
-/** Returns a gain in the run on the screen with the figures of the starting run. Any other move is returned as it is. */
+/**
+ * Returns a move with the figures of the starting run, if it is an improvement in the case of the shown run and those
+ * figures show it too. Any other move is returned as it is.
+ */
 function withFiguresOfTable(move: Move, before: Readings, after: Readings, context: EntryContext): Move {
   const { run, variant, baseline } = context
   if (move.isWorse || move.where !== baseline.runs[0].where) return move
-  // Only the run on the screen is checked for a wait that never ends.
+  // A trial only knows that a wait was still going on at its end (`atLeast`). Only the shown run is checked for a wait
+  // that never ends (`isEndless`), so its reading is used for such a wait.
   const inTable = run.readings[variant][move.id]
   const neverEnds = inTable?.isEndless && move.measure.unit === 'ms' && before[move.id]?.atLeast
   const was = neverEnds ? inTable : before[move.id]
@@ -120,13 +137,15 @@ function withFiguresOfTable(move: Move, before: Readings, after: Readings, conte
   return readingGain(move.measure, was, is) > 0 ? { ...move, was, is } : move
 }
 
-/** `lengthMs` is the length of the run that the effects start from. */
+/** Returns the texts of an entry. `lengthMs` is the length of the run that the effects start from. */
 function writeAdvice(change: ConfirmedChange, lengthMs: number, context: EntryContext): Advice {
   const { scenario, remedy, move, verified } = change
   const statedMoves = chooseStatedMoves(change, context.mainMeasure)
   const effects = statedMoves.map((stated) => describeMove(scenario, stated))
   const scope = describeScope(change, statedMoves, lengthMs, context.baseline)
+  // `move.after` has the readings of all cases with the change, from the smallest to the largest.
   const worstAfter = move.after[move.after.length - 1]
+  // A `verified` change removes the problem in all cases. An ending of rank 0 means that the example succeeds.
   const missesWorstCase = !verified && rankEnding(move.is) === 0 && !helpsWorstCase(move)
   const advice: Advice = {
     ...describeTriedChange(change),
@@ -157,15 +176,18 @@ function describeScope(
 
 /** Returns the one or two effects that an entry states. The headline's measure comes first. */
 function chooseStatedMoves({ scenario, move, moves }: ConfirmedChange, mainMeasure: string): Move[] {
-  // "Pending: 1 → 0" would hide that the record now fails.
+  // If the wait now ends in an error, that is the only effect to state. "Pending: 1 → 0" would hide that the record
+  // fails.
   if (move.is.fails) return [move]
   const { measures } = labOf(scenario)
   const otherGains = moves.filter(({ id, isWorse, was }) => id !== move.id && !isWorse && isProblem(measures[id], was))
 
   const mainGain = otherGains.find(({ id }) => id === mainMeasure)
   const isLarge = ({ was, is }: Move): boolean => was.fails || 2 * is.value < was.value
-  // A measure with a `place` is always in the table.
+  // The second effect is that on the headline's measure, or else a large one on a measure that the table always shows.
+  // Such a measure has a `place`.
   const second = mainGain ?? otherGains.find((gain) => isLarge(gain) && measures[gain.id].place)
+  // Both figures must come from the same case.
   if (!second || second.where !== move.where) return [move]
   return second === mainGain ? [second, move] : [move, second]
 }
@@ -174,6 +196,7 @@ function listGains(moves: readonly Move[]): RatedChange['statedGains'] {
   return Object.fromEntries(moves.map(({ id, measure, was, is }) => [id, readingGain(measure, was, is)]))
 }
 
+/** Returns how many of the failed or lost records a change saves. `isLoss` marks the measures that count those. */
 function rateSavedRecords({ moves }: ConfirmedChange): RatedChange['saves'] {
   const smallerLosses = moves.filter(({ measure, isWorse }) => measure.isLoss && !isWorse)
   if (smallerLosses.length === 0) return 'none'
@@ -184,7 +207,8 @@ function rateSavedRecords({ moves }: ConfirmedChange): RatedChange['saves'] {
 function lengthensWait(change: ConfirmedChange, measureId: string, before: Readings, after: Readings): boolean {
   const measure = labOf(change.scenario).measures[measureId]
   const overall = change.moves.find(({ id }) => id === measureId)
-  // A lucky run can take longer with a change that shortens the others. It is then compared with one of those.
+  // The shown run can be lucky, so that it takes longer with a change that shortens the wait in the other cases. If the
+  // change is an improvement overall, the new wait is therefore compared with the old wait of the move's example.
   const usualBefore = overall && !overall.isWorse ? overall.was : before[measureId]
   return isLongerWait(measure, usualBefore, after[measureId]) || isLongerWait(measure, overall?.was, overall?.is)
 }

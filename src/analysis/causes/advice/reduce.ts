@@ -3,6 +3,10 @@
 // For example, writes stop for 30 s while a broker is frozen, and a request timeout of 10 s shortens that. A value is
 // compared with the unchanged variant for several seeds and fault times, which are called cases. A move says how one measure
 // differs: `before` and `after` have its readings in all cases, from the smallest to the largest.
+//
+// A remedy is a change that a lab suggests, and its options are the values to try. It lists the ids of the measures
+// that it `reduces`, and of those whose problem it `avoids` completely. The baseline has the runs of the unchanged
+// variant.
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -41,26 +45,30 @@ export function* findReducingOption(
   const targetIds = (remedy.reduces ?? []).filter(isWorthReducing)
   if (targetIds.length === 0) return undefined
 
+  // `findFirstFix` takes the first option that passes `screens`, does no harm, and then passes `confirms`.
   const fix = yield* findFirstFix(baseline, listOptions(), {
     ...toFixGoal(remedy),
     *screens(option) {
       const moves = yield* baseline.compare(option.scenario)
-      return findGain(moves, targetIds) !== undefined
+      return findImprovement(moves, targetIds) !== undefined
     },
     *confirms(option, moves) {
       const addsLongWait = moves.some(
         ({ id, isWorse, is }) => isWorse && waitIds.includes(id) && is.value >= longWaitMs,
       )
       if (addsLongWait) return false
-      return yield* helpsWithMargin(baseline, option, targetIds, findGain(moves, targetIds))
+      return yield* helpsWithMargin(baseline, option, targetIds, findImprovement(moves, targetIds))
     },
   })
-  const move = findGain(fix?.moves, targetIds)
+  const move = findImprovement(fix?.moves, targetIds)
   if (!fix || !move) return undefined
   return { ...fix, remedy, move }
 }
 
-/** Returns whether the worst case succeeds with a change, and is clearly better than without it. */
+/**
+ * Returns whether the worst case succeeds with a change, and is clearly better than without it. A wait that succeeds
+ * has an ending of rank 0, and one that fails or does not end has a higher rank.
+ */
 export function helpsWorstCase({ measure, before, after }: Move): boolean {
   const worstBefore = before[before.length - 1]
   const worstAfter = after[after.length - 1]
@@ -77,7 +85,8 @@ function helpsMostCases({ measure, before, after }: Move): boolean {
   return succeeds && MEDIAN_FACTOR * after[middle].value < before[middle].value
 }
 
-function findGain(moves: readonly Move[] | undefined, targetIds: readonly string[]): Move | undefined {
+/** Returns the first move that clearly improves one of the target measures, in the worst case or in most cases. */
+function findImprovement(moves: readonly Move[] | undefined, targetIds: readonly string[]): Move | undefined {
   const improvements = moves?.filter((move) => targetIds.includes(move.id) && !move.isWorse)
   return improvements?.find((move) => helpsWorstCase(move) || helpsMostCases(move))
 }
@@ -97,20 +106,22 @@ function* helpsWithMargin(
   baseline: Baseline,
   option: TriedChange,
   targetIds: readonly string[],
-  gain: Move | undefined,
+  improvement: Move | undefined,
 ): Experiment<boolean> {
   const { model, scenario } = baseline.cases
-  // The first case always runs. Another one that shows the gain is added.
-  const example = gain?.where === baseline.runs[0].where ? undefined : gain?.where
+  // The harder scenario is run in fewer cases. They always include the first case, and `example` adds the case that
+  // showed the improvement, if that is another one.
+  const example = improvement?.where === baseline.runs[0].where ? undefined : improvement?.where
   const caseCount = baseline.isLarge ? 1 : COMPARED_CASES / 2
   const harder = yield* Baseline.of(model, withMargin(scenario), caseCount, example)
 
-  // A problem that depends on the timing can be absent from these runs, and then they say nothing.
+  // The margin shifts the timing, so the problem can be absent from these runs. They then say nothing against the
+  // option.
   const stillOccurs = targetIds.some((id) => {
     const halfOfLargest = findLargestValue(baseline, id) / 2
     return harder.runs.some(({ readings }) => (readings[id]?.value ?? 0) >= halfOfLargest)
   })
   if (!stillOccurs) return true
   const moves = yield* harder.compare(withMargin(option.scenario))
-  return findGain(moves, targetIds) !== undefined
+  return findImprovement(moves, targetIds) !== undefined
 }

@@ -9,7 +9,10 @@ import type { Line } from './lines.ts'
 import { DAY_SECONDS, stepBetween } from './times.ts'
 import { parseTimestamp } from './timestamp.ts'
 
-/** `zoned` has a date and a zone, and `dated` only a date. `counted` has no certain date, so its days count from the first. */
+/**
+ * `zoned` has a date and a time zone, and `dated` only a date. `counted` has no certain date, as in `09:20:12` or `Mar
+ * 4 09:20:12`, so its days are counted from the first such timestamp.
+ */
 export type ClockKind = 'zoned' | 'dated' | 'counted'
 
 /** `at` is in ms. With a date, it is the time since 1970 if the printed time were UTC. */
@@ -62,7 +65,8 @@ export class LogTimeReader {
     this.pendingLine = isTimeInMessage(line, time, messageIndex) ? undefined : line
     this.stamp = undefined
 
-    // A log without dates needs a time from each minute to count its days.
+    // A timestamp with a full date can be converted later, if it is needed at all. Without dates, midnight is only
+    // noticed by following the times, so one timestamp of each minute is converted at once.
     const startsWithFullYear = time[4] === '-' || time[4] === '/'
     if (startsWithFullYear) return
     const isSameMinute = this.lastCounted?.time.startsWith(time.slice(0, '09:20'.length))
@@ -85,6 +89,7 @@ export class LogTimeReader {
     return { kind: minute.kind, at: minute.startAt + readMsOfMinute(time) }
   }
 
+  /** Parses a timestamp in full. If the timestamp has no date, one can stand before it in the line. */
   private convert(time: string, lineText: string): Stamp | undefined {
     const parsed = parseTimestamp(time)
     if (!parsed) return undefined
@@ -118,7 +123,11 @@ export class LogTimeReader {
   }
 }
 
-/** Returns whether a time belongs to the words of a message, such as the end of a token. A field such as `time=` does not. */
+/**
+ * Returns whether a time is only mentioned within a message, such as the time at which a token expires. That is assumed
+ * if it comes after the start of the message in a line that is no JSON or CSV, and is not the value of a field such as
+ * `time=`.
+ */
 function isTimeInMessage({ text, place }: Line, time: string, messageIndex: number): boolean {
   if (place !== 'plain' || messageIndex >= text.length) return false
   const timeIndex = text.indexOf(time)
@@ -206,6 +215,7 @@ function countDaysSince1970(year: number, { month, day }: CalendarDay): number {
 
 /** Returns the days between two dates that are not certain, or undefined if the order of their parts stays in doubt. */
 function countDaysBetween(from: CalendarDay, to: CalendarDay): number | undefined {
+  // `03/04/2025` can be in March or in April, so both orders are tried.
   if (from.mayBeSwapped && to.mayBeSwapped) {
     const asWritten = countDaysIfValid(from, to)
     const ifSwapped = countDaysIfValid(swapMonthAndDay(from), swapMonthAndDay(to))
@@ -213,6 +223,7 @@ function countDaysBetween(from: CalendarDay, to: CalendarDay): number | undefine
     // The lines of a log are more likely days apart than months.
     return Math.abs(ifSwapped) < Math.abs(asWritten) ? ifSwapped : asWritten
   }
+  // Both years have only 2 digits, as in `25/03/04`.
   if (from.year !== undefined && to.year !== undefined) {
     const days = countDaysSince1970(2000 + to.year, to) - countDaysSince1970(2000 + from.year, from)
     return Math.abs(days) <= MAX_DAY_GAP ? days : undefined
@@ -250,6 +261,7 @@ export function offsetsTo(main: ClockKind, stamps: readonly Stamp[]): Map<ClockK
     if (Math.abs(differenceMs - offsetMs) <= SAME_TIME_MS) offsets.set(other.kind, offsetMs)
   }
 
+  // First, each timestamp is compared with its two neighbors in the text.
   for (const [index, stamp] of stamps.entries()) {
     joinIfSameTime(stamps[index - 1], stamp)
     joinIfSameTime(stamps[index + 1], stamp)

@@ -40,7 +40,11 @@ const OTHER_SYSTEM = /jdbc|sql|redis|mongo|elasticsearch|https?:\/\/|schema.?reg
 /** The errors that follow these words need not have occurred (TransactionMarkerChannelManager.tryAppendToLog). */
 const LISTS_ERRORS = 'possible causes include'
 
-/** Returns the messages in a line, at most one for each keyword and client. `chosenClient` is the id that the user has named. */
+/**
+ * Returns the messages in a line, at most one for each keyword and client. Each of the `keywords` has its `index` in
+ * the line, and as `candidates` the known messages that have it. `chosenClient` is the id of the client that the user
+ * has named.
+ */
 export function hitsIn(
   line: string,
   keywords: readonly Found[],
@@ -65,12 +69,14 @@ export function hitsIn(
       const match = pattern ? pattern.exec(text) : [message.keyword]
       if (!match || !fitsWriter(message, text, hasJavaPrefix, chosenClient)) continue
       const numbers = readCapturedNumbers(match)
+      // A message can have a further condition, for example about the release or about the line before.
       if (applies?.({ numbers, text, isOfServer, ...earlierLines }) === false) continue
       const length = lengthWithoutSpaces(match[0])
       hits.push({ message, values: readValues(message, numbers, text), text, index, length, prefix })
     }
   }
-  // A fallback is a general reading, which yields to any other message in its line.
+  // A fallback is the general meaning of an error, such as that of an error code. It yields to any other message in its
+  // line.
   return hits.some(isSpecific) ? hits.filter(isSpecific) : hits
 }
 
@@ -85,6 +91,7 @@ function cutAroundKeyword(line: string, index: number): string {
 /** Returns whether the client of a message can have written a text. */
 function fitsWriter(message: KnownMessage, text: string, hasJavaPrefix: boolean, chosenClient?: string): boolean {
   const { client, isGeneric } = message
+  // The marks of a client are words that only its lines have. A generic message is one that other software prints too.
   const hasMarksOfClient = !isGeneric && !hasJavaPrefix && clientOf(client).marks.test(text)
   if (hasMarksOfClient) return true
 
@@ -119,6 +126,7 @@ function lengthWithoutSpaces(text: string): number {
 
 /** Returns what the numbers of a message say about the settings. */
 function readValues({ values, hasOtherValue }: KnownMessage, numbers: readonly number[], text: string): ImpliedValues {
+  // `hasOtherValue` matches the forms of the message in which the number is not the value of the setting.
   if (!values || hasOtherValue?.test(text)) return {}
   const impliedValues = values(...numbers)
   const hasAllNumbers = numbers.length > 0 && numbers.every(Number.isFinite)
@@ -161,7 +169,8 @@ export function roleOf(
   { message, text, index }: Hit,
   recordRole: LoggingProcess | undefined,
 ): LoggingProcess | undefined {
-  // Of the messages of servers, a client logs only those of the network layer.
+  // `message.process` is the kind of process that usually logs a message, and `source` is the Java class that does.
+  // Clients share only the class Selector with the servers, so any other message of a server is certainly from one.
   if (message.process === 'server' && message.source !== 'Selector') return 'server'
 
   // A prefix or a logger's name before the keyword is the best evidence, and one after it is the weakest.
@@ -173,6 +182,7 @@ export function roleOf(
   // Servers are written in Java, so the message of another client is not from one.
   if (role && (isJava || role !== 'server')) return role
 
+  // Nothing names the process. A line with `[Worker ` is from Kafka Connect, which counts as a server.
   if (message.process === 'server' || text.includes('[Worker ')) return 'server'
   return message.isOfAnyProcess ? undefined : message.process
 }

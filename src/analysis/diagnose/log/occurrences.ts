@@ -6,6 +6,11 @@
 //    the whole log points to keeps its tally. If that is open, the other clients become the occurrence's alternatives.
 // 2. A general message, such as "a transaction failed", is left out if another one says how it failed.
 // 3. Tallies that report the same event in different words are merged.
+//
+// A writer is a client library, such as `java`, and a role is a kind of process, such as a producer. `writers.among`
+// keeps those of a line's possible writers that the whole log allows, and the first of them is taken to have written
+// it. The `causes` of a message are its usual ones, the most common first, and its `settings` are the keys of its
+// timers.
 
 import type { ImpliedValues, KnownMessage, MessageFacts } from '../types.ts'
 import { DAY_MS, type Stamp } from './clock.ts'
@@ -80,9 +85,12 @@ export function listOccurrences(
 
 /** Returns whether `message` is left out because the log also has `other`, which is more specific. */
 function yieldsTo(message: KnownMessage, other: KnownMessage): boolean {
+  // `replaces` has ids without the name of the client, which some ids start with.
   const isReplaced = other.replaces?.some((id) => message.id === id || message.id === `${message.client}-${id}`)
   if (isReplaced) return true
-  // A fallback is the general meaning of an error code. A minor message also occurs without a problem.
+  // A fallback is the general meaning of an error code, and only yields to a message that is no fallback. A minor
+  // message also occurs without a problem. A minor fallback yields to any such message. Another fallback only yields to
+  // a real error that can have its most common cause.
   if (!message.isFallback || other.isFallback) return false
   if (message.isMinor) return true
   return !other.isMinor && other.causes.includes(message.causes[0])
@@ -93,8 +101,9 @@ function isPartOf(tally: MessageTally, other: MessageTally): boolean {
   const { message } = tally
   const isSameError = tally.line === other.line && tally.count <= other.count && message.client === other.message.client
   if (!isSameError || other.message.isMinor || other.message.isWrapper) return false
-  // The line of a wrapper goes on with the error behind it.
+  // A wrapper is an error whose line goes on with the error behind it. Only that one is listed.
   if (message.isWrapper) return true
+  // Otherwise, the message must add nothing: it has no timer, the same most common cause, and more possible causes.
   const hasSameMainCause = message.causes[0] === other.message.causes[0]
   const leavesMoreCausesOpen = message.causes.length > other.message.causes.length
   return message.settings.length === 0 && hasSameMainCause && leavesMoreCausesOpen
@@ -128,6 +137,7 @@ function toOccurrence(
     isRoleShown: role === 'server' || tally.isRoleShown,
     isWriterShown: role === 'server' || writers.isShown(message),
     alternatives: findAlternatives(tally, allTallies, writers),
+    // The result has no client IDs, so each is replaced with a number that is the same in all tallies.
     instances: Array.from(clientIds, (clientId) => allClientIds.indexOf(clientId)),
     signs: [...tally.signs],
     innerId: tally.inner?.find((inner) => inner.message.client === message.client)?.message.id,
@@ -156,9 +166,11 @@ const withoutFunctions = ({ applies: _, values: __, ...facts }: KnownMessage): M
 function findTimes(tally: MessageTally, timeOf: (stamp: Stamp | undefined) => number | undefined): OccurrenceTimes {
   const stated = { ...tally.stated, at: timeOf(tally.stamp) }
   const { firstAt, lastAt } = findFirstAndLast(tally.entries.ends().map(timeOf))
+  // A client logs its list of settings when it is created.
   const creationStamp = tally.settingList?.stamp
   const createdAt = timeOf(creationStamp)
-  // Without dates, the clock takes 02:00 and then 22:00 for a step back. But a client is created before its errors.
+  // A `counted` timestamp has no date. A creation at 02:00 and an error at 22:00 then look like a step back of 4 hours,
+  // which puts the creation after the error. But a client is created before its errors, so it is moved a day back.
   const lacksDate = creationStamp?.kind === 'counted'
   const isOfDayBefore = lacksDate && createdAt !== undefined && lastAt !== undefined && createdAt > lastAt
   return { stated, firstAt, lastAt, createdAt: isOfDayBefore ? createdAt - DAY_MS : createdAt }

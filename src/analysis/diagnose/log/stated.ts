@@ -62,6 +62,7 @@ export function statedIn({ message, text }: Hit): StatedNumbers {
     limit,
     length: patterns.isNoExpiry ? undefined : findExpiredLengthMs(elapsed, limit),
     ...(isSinceSend && { isSinceSend }),
+    // A connection attempt has timed out, although the message has no timeout setting that could have expired.
     isKernel: message.settings.length === 0 && logEventOf(message).connectFailure === 'timed out',
     node: readBrokerId(text, message.client),
     records: readRecordCount(text),

@@ -6,6 +6,10 @@
 //
 // Several clients can have a message in the same words. Each of them gets a tally, because only the whole log shows who
 // wrote it. At the end, occurrences.ts makes that choice.
+//
+// A hit is a known message in one line, and its `values` are the ranges of the settings that its numbers imply. A
+// writer is a client library, and a role is a kind of process, such as a producer. A sign is a phrase that speaks for
+// or against a cause.
 
 import { signs } from '../signs.ts'
 import type { KnownMessage, LoggingProcess } from '../types.ts'
@@ -63,6 +67,7 @@ export class Tallies {
     const { first, last } = widenTimeSpan(tally, position.time)
     tally.first = first
     tally.last = last
+    // The entries are for the timeline. The last argument tells the clients apart, by their container and their name.
     tally.entries.add(position.line, position.stamp, stated, `${position.source} ${clientNameOf(hit)}`)
     if (shownRole !== undefined) tally.isRoleShown = true
     tally.count++
@@ -85,6 +90,7 @@ export class Tallies {
     const ofMessage = this.byMessage.get(hit.message) ?? []
     const candidates = ofMessage.filter((tally) => areSameClients(tally.writers, writers))
     const matching = candidates.find((tally) => tally.role === role && areValuesCompatible(tally.values, hit.values))
+    // If the message already has the most tallies that are allowed, the hit counts for the first one.
     if (!matching) return candidates.length >= MAX_TALLIES_PER_MESSAGE ? candidates[0] : undefined
     matching.values = chooseTighterValues(matching.values, hit.values)
     return matching

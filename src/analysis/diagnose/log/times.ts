@@ -46,6 +46,7 @@ function goesBack(from: string, to: string): boolean {
   const fromDate = readDate(from)
   const toDate = readDate(to)
   const secondsBack = readSecondOfDay(from) - readSecondOfDay(to)
+  // Without dates, a step back of more than 6 hours is taken to be a step forward, over midnight.
   if (!fromDate || !toDate) return stepBetween(1000 * secondsBack, 0) < 0
   if (fromDate !== toDate) return toDate < fromDate
   return secondsBack > 0
@@ -97,6 +98,10 @@ export class RecordTime {
     return this.time
   }
 
+  /**
+   * Takes a line without a time. It keeps the time of the record for a stack trace or for its exception, and otherwise
+   * clears it.
+   */
   private continueOrEndRecord(text: string, hasMessage: boolean): void {
     const isPythonFrame = text.startsWith('  File "')
     if (isPythonFrame) this.tracebackTime = this.time
@@ -104,6 +109,7 @@ export class RecordTime {
     const isGapBeforeException =
       text === '' && (this.firstLine === CONTINUED_TRACEBACK || SPRING_BOOT_PREFIX.test(this.firstLine))
     if (isGapBeforeException) return
+    // An indented line with a known message can be an entry of its own. It only continues the trace as a "Caused by".
     const isInStackTrace = STACK_TRACE_LINE.test(text) && (!hasMessage || text.includes('Caused by: '))
     if (isInStackTrace) return
 

@@ -79,6 +79,8 @@ export class ExceptionChain<Message extends { inner?: readonly Message[] }> {
     const continuesTrace = !hasTime && (this.python !== undefined || isJavaCause || JAVA_FRAME.test(text))
     if (!continuesTrace) this.members = []
 
+    // In Java, each "Caused by" with a known message becomes the inner exception of all messages above it, so the last
+    // one wins.
     if (isJavaCause && messages.length > 0) {
       for (const outer of this.members) outer.inner = messages
     }
@@ -91,6 +93,7 @@ export class ExceptionChain<Message extends { inner?: readonly Message[] }> {
     this.followPythonChain(linksTracebacks, startsTraceback)
   }
 
+  /** Remembers the exception above "During handling of…", and makes it the inner one of the messages that follow. */
   private followPythonChain(linksTracebacks: boolean, startsTraceback: boolean): void {
     if (linksTracebacks) {
       // The first known exception of a chain stays the inner one.

@@ -4,9 +4,15 @@
 // the entries of a log and stack frames do.
 //
 // A wrap can be within a word or in place of a space, so the parts have two readings: "time" and "out" can be "timeout"
-// or "time out". A part is called full if it is as wide as the widest line so far. It reaches the right margin, and was
-// most likely cut within a word: at 28 columns, "\trequest.timeout.ms =" and " 3000" are one setting, but a short
-// "acks = 1" and "retries = 0" are two. A text is wrapped in one way, so after a few wraps the reading is known.
+// or "time out". A text is wrapped in one way, so after a few wraps the reading is known.
+//
+// The right margin is taken to be the width of the widest line so far, and a part that reaches it is called full. A
+// full part was most likely cut wherever the margin fell, so the next part continues it. A shorter one has ended by
+// itself, or at a space. At 28 columns, "\trequest.timeout.ms =" and " 3000" are one setting, but a short "acks = 1"
+// and "retries = 0" are two.
+//
+// Each `Line` has a `source`, which is the name of its container or empty, and a `place`, which is `plain` unless the
+// line starts a JSON or CSV record or is `within` one.
 
 import type { Line } from './lines.ts'
 
@@ -110,6 +116,10 @@ export class WrappedLine {
     }
   }
 
+  /**
+   * Moves the margin if a line is the widest so far. The earlier wraps were then not at the margin, so their count
+   * starts anew.
+   */
   private widenMargin(line: Line): void {
     if (line.width > this.widestCharacters) {
       this.widestCharacters = line.width
@@ -188,6 +198,10 @@ export function settingLinesOf(parts: readonly LinePart[]): string[] {
   return lines
 }
 
+/**
+ * Returns whether `text` starts a new line of the list. After a whole `key = value` it does, unless it is the rest of a
+ * cut value.
+ */
 function startsNextSetting(lineSoFar: string, text: string, followsFullPart: boolean): boolean {
   if (ENDS_IN_VALUE.test(lineSoFar.slice(-MAX_CHARACTERS))) {
     const isRestOfValue = followsFullPart && !text.includes(' ')

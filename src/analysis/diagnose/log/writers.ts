@@ -72,7 +72,11 @@ export class Writers {
     if (message.process !== 'server' && !hasCommonWords(message)) this.impliedClients.add(message.client)
   }
 
-  /** Returns those of the clients with this message that can have written it. Returns none if the text plainly is another client's. */
+  /**
+   * Returns those of the clients with this message that can have written it. The user's choice comes first, and then
+   * the clients that the text names. Returns none if other software has the same words, and the text plainly is another
+   * client's.
+   */
   among(candidates: readonly string[], message: KnownMessage): readonly string[] {
     const chosenCandidates = candidates.filter((client) => client === this.chosenClient)
     if (chosenCandidates.length > 0) return chosenCandidates
@@ -101,6 +105,8 @@ export class Writers {
     const markedFamilies = candidates
       .filter((client) => this.clientsOfMarkedFamilies.has(client))
       .map((client) => clientOf(client).sharedMarks)
+    // If nothing points to the family of a candidate, any named client is a rival. Otherwise only one of that family
+    // is.
     if (markedFamilies.length === 0) return namedClients.length > 0
     return namedClients.some(({ sharedMarks }) => markedFamilies.includes(sharedMarks))
   }

@@ -75,7 +75,10 @@ function listSigns(occurrence: Occurrence): FoundSign[] {
   return occurrence.signs.map((index) => ({ ...signs[index], line: occurrence.line }))
 }
 
+/** Returns a mention for each cause that a line names, unless the rest of the log overrules it. */
 function listMentions(line: FoundLine, counterevidence: Counterevidence): CauseMention[] {
+  // A broker fails at a loopback address, while the coordinator has a remote one. The line with the loopback address
+  // then counts twice.
   const explainsMixedAddresses = counterevidence.progress.hasMixedAddresses && line.address === 'loopback fails'
   const isDecisive = line.isDecisive ?? explainsMixedAddresses
   const namedCauses = line.names ?? []
@@ -88,7 +91,9 @@ function isOverruled(line: FoundLine, id: CauseId, counterevidence: Counterevide
   // For example, a failed lookup after a working connection no longer shows a wrong name.
   const hasBetterExplanation = inferences.some(({ supports, excludes }) => supports.length > 0 && excludes.includes(id))
   if (hasBetterExplanation) return true
+  // Some lines only name their cause if a client has come far enough, for example if it has already got a response.
   if (line.needs && !implies(progress.fact, line.needs)) return true
+  // Some lines only count if they come before a certain message.
   if (!isInPlace(line, log.occurrences)) return true
 
   // A weak line, such as a broker's line that can be about any client, yields to a client that has worked.

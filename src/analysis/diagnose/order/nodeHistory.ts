@@ -193,11 +193,12 @@ function toFailingNode({ node, listener, sightings, failureAfterSuccess }: Conne
   if (failures.length === 0) return undefined
   const { reached, refused, unresolved } = sightings
   // If the newest line is first, a failure is read before the success that it follows.
-  const loss = failureAfterSuccess ?? failures.find((failure) => reached && isBefore(reached.first, failure))
+  const failureAfterReach =
+    failureAfterSuccess ?? failures.find((failure) => reached && isBefore(reached.first, failure))
   // An address without a node ID can be that of a bootstrap server.
-  if (node === undefined && !loss) return undefined
+  if (node === undefined && !failureAfterReach) return undefined
 
-  const mainFailure = loss ?? failures[0]
+  const mainFailure = failureAfterReach ?? failures[0]
   const hasRecovered = reached !== undefined && failures.every((failure) => isBefore(failure, reached.last))
   const hasLostName = refused !== undefined && unresolved !== undefined && isBefore(refused.first, unresolved.first)
   return {
@@ -205,7 +206,7 @@ function toFailingNode({ node, listener, sightings, failureAfterSuccess }: Conne
     listener,
     failure: mainFailure.event as ConnectFailure,
     failed: mainFailure.line,
-    reached: loss && reached && findSuccessBefore(loss, reached).line,
+    reached: failureAfterReach && reached && findSuccessBefore(failureAfterReach, reached).line,
     reachedAgain: hasRecovered ? reached.last.line : undefined,
     lostName: hasLostName ? [refused.first.line, unresolved.first.line] : undefined,
   }

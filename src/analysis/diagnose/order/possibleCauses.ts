@@ -3,6 +3,9 @@
 // The table of known messages gives the usual causes of each. The list loses those that cannot apply here: a Fetch request
 // is sent all the time, so it did not fail on an idle connection. It gains the rare causes that the log names, if they
 // act like a usual one: a host name that does not resolve looks like a wrong address.
+//
+// An occurrence stands for all lines with the same known message. Its `role` is the kind of process that logged it, and
+// its `signs` are the indexes of telling words in or next to it. The cause `broker-down` is a stopped broker.
 
 import { actsLike } from '../causeLines.ts'
 import type { CauseId } from '../causes.ts'
@@ -25,7 +28,7 @@ export function listPossibleCauses(
 ): readonly CauseId[] {
   const { message, alternatives } = occurrence
   // If several clients can have written the line, the most common cause in each comes first.
-  const firstCauses = [message, ...alternatives].map((reading) => reading.causes[0])
+  const firstCauses = [message, ...alternatives].map((meaning) => meaning.causes[0])
   const usualCauses = listUsualCauses(occurrence, hasWorked)
   const rareCauses = listRareCauses(occurrence, namedCauses)
   const candidates = [...new Set([...firstCauses, ...usualCauses, ...rareCauses])]
@@ -51,11 +54,15 @@ function listUsualCauses(occurrence: Occurrence, hasWorked: boolean): readonly C
 
 /** Returns whether the message is a timeout of a client that waits for a broker. A stopped broker can give any of those. */
 function canFollowStoppedBroker({ message, role }: Occurrence, hasWorked: boolean): boolean {
+  // A message is a timeout if it has the setting of a timer, or if it `proves` an event for which some timer must
+  // expire. Its `connection` is `new` if that was most likely still in its handshakes.
   const { connection, proves } = logEventOf(message)
   const isTimeout = message.settings.length > 0 || (proves !== undefined && !proves.isUntimed)
   if (role === 'server' || !isTimeout) return false
 
   const isInHandshake = connection === 'new'
+  // If a paused broker can give the message, the client was waiting for a response, which a stopped broker does not
+  // send either.
   const awaitsResponse = message.causes.includes('broker-paused') && !isInHandshake
   if (awaitsResponse) return true
 
@@ -82,17 +89,19 @@ function isRuledOutByRequest({ message, role, request = '' }: Occurrence, id: Ca
   const isOtherThanProduce = !message.process && !mayBeProduce(role, request)
   const isHeartbeat = /heartbeat$/i.test(request)
   switch (id) {
+    // A producer sends faster than the broker accepts.
     case 'too-fast':
       return isOtherThanProduce
     case 'too-large':
-      // A broker receives the requests of producers.
+      // A record or a request is above a size limit. A broker can log that too, because it receives the requests of
+      // producers.
       return isOtherThanProduce && role !== 'server'
     case 'follower':
-      // A commit waits for followers too.
+      // A follower is slow or cut off. Besides a write, a commit waits for followers too.
       return isOtherThanProduce && !/commit/i.test(request)
     case 'idle-dropped':
     case 'idle-closed':
-      // These requests are sent all the time.
+      // Heartbeats and fetches are sent all the time, so their connection is never idle.
       return isHeartbeat || /^fetch$/i.test(request)
     case 'commit-in-rebalance':
       return isHeartbeat
@@ -105,6 +114,7 @@ function isRuledOutByRequest({ message, role, request = '' }: Occurrence, id: Ca
 function isRuledOutBySigns(occurrence: Occurrence, id: CauseId, namedCauses: readonly CauseId[]): boolean {
   const foundSigns = occurrence.signs.map((index) => signs[index])
   if (foundSigns.some((sign) => sign.rulesOut?.includes(id))) return true
+  // A broker's response rules out causes such as a wrong bootstrap address, unless the rest of the log points to them.
   const hasBrokerResponded = foundSigns.some((sign) => sign.shows === 'response')
   return hasBrokerResponded && isExcludedByFact(id, 'response') && !namedCauses.includes(id)
 }

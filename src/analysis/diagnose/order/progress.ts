@@ -5,6 +5,9 @@
 //
 // The cause `advertised` is a wrong address in a broker's `advertised.listeners`. It needs rules of its own, because each
 // broker advertises its own address. A client can work with one broker, and still fail to reach another.
+//
+// Three things can show a fact: a known message with its lines (an occurrence), a telling line anywhere in the text (a
+// found line), and words next to a message (a sign). Each has that fact in `shows`.
 
 import type { CauseLine } from '../causeLines.ts'
 import type { UsualCause } from '../causes/parts.ts'
@@ -53,6 +56,7 @@ const RARE_DISCONNECT_MS = 300_000
 export function findClientProgress(sources: ProgressSources): ClientProgress {
   const { majorOccurrences, foundLines, foundSigns } = sources
   const milestones = listMilestones(sources)
+  // The furthest milestone is the one whose fact implies those of all others.
   const furthest = milestones.find(({ fact }) => milestones.every((other) => implies(fact, other.fact)))
 
   const hasRareDisconnects = majorOccurrences.some(isRareDisconnect)
@@ -62,7 +66,8 @@ export function findClientProgress(sources: ProgressSources): ClientProgress {
   const hasWorked = fact === 'work'
 
   const hasMixedAddresses = hasAddress(foundLines, 'loopback fails') && hasAddress(foundLines, 'coordinator is remote')
-  // To join a group, a consumer needs only the address of its coordinator.
+  // To join a group, a consumer needs only the address of its coordinator. If that is all the work that the log shows,
+  // the addresses of the other brokers are still untested.
   const workMilestones = milestones.filter((milestone) => milestone.fact === 'work')
   const hasOnlyJoined = !timesSuggestWork && workMilestones.every(({ address }) => address === 'coordinator works')
   const failsAtUntestedAddress = hasOnlyJoined ? failsAtOtherThanCoordinator(sources) : failsAtNewNode(sources.nodes)
@@ -134,6 +139,10 @@ function hasAddress(foundLines: readonly FoundLine[], address: CauseLine['addres
   return foundLines.some((line) => line.address === address)
 }
 
+/**
+ * Returns whether a client cannot connect to a broker or resolve its name, and no line shows that this is the
+ * coordinator or a loopback address.
+ */
 function failsAtOtherThanCoordinator({ majorOccurrences, foundLines }: ProgressSources): boolean {
   if (hasAddress(foundLines, 'loopback fails') || hasAddress(foundLines, 'coordinator fails')) return false
   return majorOccurrences.some(({ message }) => message.id === 'connection-broker' || message.id === 'unknown-host')
@@ -144,7 +153,10 @@ function failsAtNewNode({ hasReachedAny, failing }: Log['nodes']): boolean {
   return hasReachedAny && failing.some((node) => node.listener === 'client' && !node.reached)
 }
 
-/** Returns whether a broker fails at an address that the client has used to bootstrap, and can therefore reach. */
+/**
+ * Returns whether the connection to a broker fails at an address that is also a bootstrap server. The client has used
+ * that address to bootstrap, and can therefore reach it.
+ */
 function failsAtBootstrapServer({ message, namesBootstrapServer }: Occurrence): boolean {
   return namesBootstrapServer && message.id === 'connection-broker'
 }

@@ -25,6 +25,7 @@ type StatedLine = Occurrence['stated'] & { readonly line: number }
 
 /** Returns the figures of the line whose wait began first, or else of the first line that has a duration. */
 export function chooseFigures(occurrence: Occurrence, log: Log, timeline: LogTimeline | undefined): LineFigures {
+  // `length` is the length in ms of the timer that expired, if the line states one.
   const linesWithDuration = listLines(occurrence, log).filter(({ length }) => length)
   const [earliest] = linesWithDuration.sort((a, b) => findWaitStart(a) - findWaitStart(b) || a.line - b.line)
   if (!earliest) return { records: occurrence.stated.records }

@@ -8,6 +8,10 @@
 //
 // An occurrence is a known message with all of its lines. Its event has the words for the sentence: `what` is such as
 // "A batch expired", `textBeforeTimer` such as "A batch failed at", and `timer` such as "the delivery timeout".
+//
+// The figures are the numbers of one line: the `limit` of its wait, the `elapsed` time, and the `start` of the wait.
+// The `settings` of a message are the keys of the timers that can have expired. An event is `isUntimed` if no timer has
+// to expire for it.
 
 import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -73,6 +77,7 @@ function findProvenEvent(message: MessageFacts): ProvenEvent | undefined {
 
 /** Returns a higher number for a better opening. Each of the three criteria outweighs all later ones together. */
 function rateImportance({ occurrence, event, figures }: Candidate): number {
+  // A minor message also occurs when nothing is wrong.
   if (occurrence.message.isMinor) return 0
   const provesExpiry = event !== undefined && !event.isUntimed
   const hasReachedApplication = occurrence.isError
@@ -92,6 +97,7 @@ function describeCandidate({ occurrence, event, figures }: Candidate): RichText 
   const limitMs = figures.limit ?? (timer ? findLoggedLimitMs(occurrence, elapsedMs) : undefined)
   // An elapsed time just above the limit adds nothing.
   const statesElapsed = elapsedMs !== undefined && (limitMs === undefined || elapsedMs >= limitMs + USUAL_DELAY_MS)
+  // The number of records is only stated if the event has words for it, as in "14 records failed at".
   const records = timer && event.textAfterRecords ? figures.records : undefined
 
   const whatHappened = timer
@@ -149,6 +155,7 @@ function describeWithoutTimer(event: ProvenEvent, limitMs: number | undefined): 
   return [`${textBeforeLimit} `, strong(formatPreciseDuration(limitMs))]
 }
 
+/** Returns the note below the headline: where to look next, and what the message does and does not show. */
 function writeNote(main: Candidate, candidates: readonly Candidate[]): string {
   const { occurrence, event, figures } = main
   const sentences = [describeWhereToLook(main, candidates)]
@@ -184,6 +191,7 @@ function describeLines(occurrence: Occurrence): string {
   return time ? `The message is in line ${line}, at ${time}.` : `The message is in line ${line}.`
 }
 
+/** Returns the figures of the wait that began first, if it began before `beforeAt`. */
 function findEarliestWaitBefore(beforeAt: number, candidates: readonly Candidate[]): LineFigures | undefined {
   let earliest: LineFigures | undefined
   let earliestAt = beforeAt

@@ -59,6 +59,8 @@ export function buildFallback(
 ): KnownMessage {
   // Some causes depend on how a client is built, and a message lists only those that its client can have.
   const specialCauses = client.id === 'java' ? (['slow-batch'] as const) : client.specialCauses
+  // The message is built from a row like those in the client's own table, so it gets the title and the causes of its
+  // event.
   const row: MessageRow = [event, keyword, findTimers(client, event), options]
   const [messageOfEvent] = defineClient({ ...client, specialCauses }, [row]).messages
   // The way to simulate the event is dropped. `withRunOfError` adds one if a lab has this very error.

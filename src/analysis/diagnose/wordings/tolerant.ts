@@ -64,6 +64,7 @@ function readByWording(line: string, plainWords: string): Reading {
   const wording = [...brokerErrors, ...phrases].find((candidate) => hasWording(candidate, line, plainWords))
   const possibleClients = wording?.client ? [clientOf(wording.client)] : clients
   const candidates = wording ? possibleClients.map((client) => buildFallback(client, wording, wording.event)) : []
+  // No real keyword was found, so this makes up one at the start of the line, with the messages to try there.
   return { text: line, keywords: [{ index: 0, candidates, rows: [] }] }
 }
 

@@ -4,6 +4,9 @@
 //
 // Each builder returns a list, because a bar is left out if its time is NaN: the release lacks the setting, or its value
 // is invalid. `hasSetting` asks whether the release has a setting, and not whether the file sets it.
+//
+// `usedNumber` is the value that Kafka uses for a setting, and `config.given` has the settings that are given to Kafka.
+// `groupBars` takes a title, the start of the sentence, the worst case in ms that completes it, and the bars.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { type BatchExpiry, longestWaitsOfBatch } from '../../../base/kafka/batchExpiry.ts'
@@ -84,6 +87,7 @@ function buildDeliveryGroup(config: Configuration): readonly BarGroup[] {
 
 /** Returns how long a batch can take with all its retries, or Infinity if nothing limits that. */
 function findLongestDeliveryMs(config: Configuration): number {
+  // Each entry is a setting, and how many times a batch can wait for it, such as `['request.timeout.ms', 2]`.
   const waits = Object.entries(longestWaitsOfBatch(findBatchExpiry(config), usedNumber(config, 'retries')))
   if (waits.length === 0) return Infinity
   let totalMs = 0
@@ -91,6 +95,10 @@ function findLongestDeliveryMs(config: Configuration): number {
   return totalMs
 }
 
+/**
+ * Returns the rule by which the release expires a batch. Before the delivery timeout existed, the request timeout did
+ * that.
+ */
 function findBatchExpiry(config: Configuration): BatchExpiry {
   if (hasSetting(config, DELIVERY)) return 'delivery timeout'
   if (!hasSetting(config, REQUEST)) return 'none'
@@ -119,7 +127,8 @@ function buildConnectBar(config: Configuration, callLimitMs: number): readonly B
     const conflict = findConnectConflict(config, KERNEL_TIMEOUT_MS, callLimitMs)
     return derivedBar('Connect (only Linux limits it)', KERNEL_TIMEOUT_MS, { conflict })
   }
-  // A setup timeout that does not grow has no jitter either.
+  // If the setup timeout does not grow from one attempt to the next, `constant.setup` has its value. It then has no
+  // jitter either.
   const constantValue = verdictOf(config).constant.setup
   const ms = Number(constantValue ?? usedNumber(config, SETUP))
   const longestAttemptMs = constantValue ? ms : ms * MAX_JITTER_FACTOR
@@ -127,6 +136,9 @@ function buildConnectBar(config: Configuration, callLimitMs: number): readonly B
   return settingBar(config, 'Connect', SETUP, { ms, conflict })
 }
 
+/**
+ * Returns a conflict if one connection attempt can outlast the call, so that the client never tries its other servers.
+ */
 function findConnectConflict(config: Configuration, attemptMs: number, callLimitMs: number): string | undefined {
   // Until KAFKA-4024, clients since 0.9 connect to other servers in the meantime.
   const triesOthersMeanwhile = !isReleaseBefore(config, '0.9') && isReleaseBefore(config, '0.10.2')

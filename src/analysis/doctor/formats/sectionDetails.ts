@@ -21,11 +21,16 @@ export function writeSectionDetails({ verdict, findings, bars, settings }: Secti
   ]
 }
 
-/** Kafka itself stops at the first error, so the later ones get another label. */
+/**
+ * Returns a line for each error and warning of Kafka's validation. Kafka stops at the first error, so the later ones
+ * get another label.
+ */
 function listErrorsAndWarnings({ rejections, warns }: Verdict): string[] {
   const errors = rejections.map(({ exception, involved: [key], says, saysOfValue }, index) => {
     const label = index === 0 ? 'First error' : 'Also'
     const exceptions = exception.join(', caused by ')
+    // An error with `saysOfValue` has a second sentence that leaves the setting out, so its `says` names the setting
+    // already.
     const needsKey = key && saysOfValue === undefined
     return needsKey ? `${label}: ${exceptions} for ${key}. ${says}` : `${label}: ${exceptions}. ${says}`
   })

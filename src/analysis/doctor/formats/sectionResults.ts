@@ -91,6 +91,7 @@ function listEvidence({ rule, source, scenario, noRun, fix }: ReportedFinding, i
   const items: ListItem[] = []
   if (isVerbose) items.push(plainItem(`Rule: ${rule}`), plainItem(`Source: ${source}`))
   if (scenario) {
+    // Settings that Kafka rejects cannot run, so such a scenario has only the corrected variant.
     const runsOnlyFix = fix && scenario.variants[0].name === CORRECTED
     const text = runsOnlyFix ? `Run with the fix: ${scenario.title}.` : `Run: ${scenario.title}.`
     items.push({ text: [text], links: linksTo(scenario) })
