@@ -63,9 +63,11 @@ export function Field(props: Props) {
   const currentValue: ReplacedValue = { timeUnit: props.timeUnit, value: plain === '' ? Infinity : Number(plain) }
   const [valueBeforeTyping, setValueBeforeTyping] = useState(currentValue)
   const replaced = typedText === undefined ? currentValue : valueBeforeTyping
+  // The typed text with the unit that it is taken to have, such as `20 s` for `20`.
   const meantText = useRef('')
 
-  // If the value changes elsewhere during typing, for example by Undo, the field shows the new value.
+  // If the value changes elsewhere during typing, for example by Undo, it no longer equals the typed number. The effect
+  // then drops the typed text, so that the field shows the new value. Invalid text is expected to differ, so it stays.
   const isRate = unit === '/s' || shown.endsWith('/s')
   useEffect(() => {
     if (invalidText !== undefined) return
@@ -82,8 +84,10 @@ export function Field(props: Props) {
 
   function confirmText(): void {
     pendingText.flush()
-    // A number that was taken as seconds then says so. Any other text stays as it was typed.
+    // If a unit was added, the field goes back to `shown`, so that `20` becomes `20 s`. Any other text stays as it was
+    // typed.
     if (typedText !== meantText.current) setTypedText(undefined)
+    // The edits that the user has typed so far form one step of Undo. This ends that step.
     endGesture()
   }
 

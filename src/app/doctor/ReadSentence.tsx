@@ -1,6 +1,10 @@
 // The user has pasted a configuration or a log, and the check had to work out what it is. This sentence tells the user what
 // was concluded, such as "Read as a Java producer of Kafka 4.4." A click on a value, such as "Java producer", opens a list
 // in which the user can correct it. A value that is only a guess is marked.
+//
+// The store `useDoctor` has both what was read (`input`, `report`) and the user's corrections, which are undefined
+// until they choose one. An `OptionSelect` is the list for one such correction, and `unset` labels its entry for making
+// none.
 
 import { useId, useState } from 'react'
 import { describeReadClients } from '../../analysis/diagnose/describe.ts'
@@ -118,7 +122,7 @@ function ConfigClause({ config: { context, sections } }: { readonly config: Conf
 /** Renders `Read as a log of a Java producer of Kafka 3.9.1.` The list decides who wrote the lines that fit several clients. */
 function LogSentence({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const chosenClientId = useDoctor((state) => state.client)
-  // A match is a known message that was found in the log.
+  // A match is a known message that was found in the log. The main one has the cause that the headline names.
   const match = diagnosis.matches.at(diagnosis.mainMatch)
   const clientId = match?.message.client ?? chosenClientId
 
@@ -126,6 +130,9 @@ function LogSentence({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   if (match) clientName = describeReadClients(match)
   else if (clientId) clientName = clientOf(clientId).name
 
+  // Many clients use the same words. `isWriterShown` says that the log shows which one wrote the message, and
+  // `alternatives` are its meanings in other clients. Likewise, `isRoleShown` is false if "producer" or "consumer" is
+  // only a hint.
   const isWriterUncertain = match !== undefined && (!match.isWriterShown || match.alternatives.length > 0)
   const role = match?.isRoleShown ? match.role : undefined
   const roleName = role === 'admin' ? componentNames.admin : (role ?? 'program')

@@ -52,12 +52,15 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   })
 
   const timer = useSelectedTimer()
+  // The code for a timer's help is loaded once a timer is selected. Until it is there, the tabs stay.
   const timerModule = useOnDemand(timerColumn, timer !== undefined)
   const showsTimerHelp = timer && timerModule && !hasOnlyWhy
   const content = showsTimerHelp ? 'timer' : currentTab
 
-  const comparesMachines = useAppState(({ run }) => run !== undefined && hasMachinesInCluster(run))
-  const isAboutMachine = content === 'why' || (content === 'claims' && comparesMachines)
+  // The state machine is shown below Why. It is also shown below the claims if the run's machines are those of a
+  // client's connections.
+  const hasConnectionMachines = useAppState(({ run }) => run !== undefined && hasMachinesInCluster(run))
+  const isAboutMachine = content === 'why' || (content === 'claims' && hasConnectionMachines)
 
   // Once opened, the event list stays mounted, so that it keeps its search and filters while another tab is shown.
   const [wereEventsOpened, setEventsOpened] = useState(false)

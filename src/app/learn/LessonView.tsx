@@ -3,6 +3,10 @@
 // Each step has a scene, which is a scenario that the page runs. The numbers in the text come from that run. Most steps
 // play the run up to a moment, such as the expiry of a timeout. A step can also ask the learner for a prediction before it
 // plays on, set a task with fields to change, or let the learner choose a timeout between its two `sides`.
+//
+// A moment is an instant that is written as an expression, so that it follows the run. A step's `at` is such a moment,
+// and `instantOf` turns it into ms. A step shows one of three pictures: `LessonTimeline` for a task, `LessonSides` for
+// choosing a timeout that is neither too short nor too long, or else the `Stage`, which plays the run.
 
 import { lazy, useEffect, useMemo, useRef, useState } from 'react'
 import { addressOf, lessons } from '../../analysis/learn/course.ts'
@@ -58,6 +62,7 @@ export function LessonView({ lesson, step: wantedIndex }: Props) {
   const index = lastReadyIndex.current
   const step = steps[index]
 
+  // The answers last over a reload.
   const [answers, setAnswers] = useKeptState<Answers>('predictions', {})
   const [replayCount, setReplayCount] = useState(0)
   const mainRef = useRef<HTMLElement>(null)
@@ -85,8 +90,11 @@ export function LessonView({ lesson, step: wantedIndex }: Props) {
   // The source supplies the numbers of the text and the instants of the picture. It is undefined until the run is there.
   const source = run?.scenario === scenarioOfScene(step.scene) ? { run, moments: step.scene.moments } : undefined
   const taskValues = useTaskValues()
+  // An attempt is the state of a task: what the learner has typed, and the run with those values. Other steps have
+  // none.
   const attempt = useAttempt(step, source?.run, taskValues)
   const runOfStep = step.task ? attempt?.run : source?.run
+  // A run's `question` says which measure and which timers its picture draws.
   const drawnRun = useMemo(() => {
     const question = questionOfStep(lesson, step)
     if (!runOfStep) return undefined
@@ -101,6 +109,8 @@ export function LessonView({ lesson, step: wantedIndex }: Props) {
 
   function openInLab(): void {
     if (!drawnRun) return
+    // A step about the whole run opens on the timeline with the same lanes. Any other opens in the Cluster tab at its
+    // moment.
     const view = isAboutWholeRun(step) ? writeQuestion(drawnRun) : { tab: 'cluster' as const, playhead: endAt ?? 0 }
     const scenario = { ...drawnRun.scenario, title: lesson.title, view }
     const opened = step.sides ? withBothSides(withTaskValues(scenario, taskValues.valid), step.sides) : scenario
@@ -197,6 +207,7 @@ function findMomentsToPlay(
   const step = steps[index]
   // After a prediction, the run goes on from the question to its answer.
   if (isAnswered) return { startMoment: step.at, endMoment: step.prediction?.showsAt }
+  // A step with the same scene goes on from where the one before has stopped. A new scene starts at 0.
   const previousStep = steps[index - 1]
   const continuesScene = previousStep?.scene === step.scene
   return { startMoment: continuesScene ? previousStep.at : '0', endMoment: step.at }

@@ -33,6 +33,8 @@ export function TaskField({ input, scenario, text, onText }: Props) {
 
   const sliderRange = sliderRangeOf(input)
   const editedScenario = input.set(scenario, [0], value)
+  // A cap is another setting that keeps the timer shorter than this value. Without one, the note is Kafka's name for
+  // the input.
   const cap = capOf(editedScenario, [0], id)
   const note = cap ? `Another setting caps it at ${cap.value}` : subtitleOf(input, scenario, [0])
 

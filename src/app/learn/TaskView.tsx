@@ -27,6 +27,7 @@ const MARKS = {
 /** `attempt` has the task, what the learner has typed, and the line that the picture shows. */
 export function TaskView({ attempt }: { readonly attempt: TaskAttempt }) {
   const { task, typed } = attempt
+  // `start` is the run with the task's first values, and `typed` has the learner's text for each input.
   const { scenario } = attempt.start
   const { judgment, problem = attempt.error } = useVerdict(attempt)
   const inputs = task.inputs.map((id) => inputOf(scenario, id)).filter((input) => input !== undefined)
@@ -61,6 +62,7 @@ export function TaskView({ attempt }: { readonly attempt: TaskAttempt }) {
 /** Judges the learner's values in the background, again after each edit. */
 function useVerdict({ task, typed, start: { scenario, model } }: TaskAttempt): Verdict {
   const edited = useMemo(() => withTyped(scenario, typed), [scenario, typed])
+  // `useExperiment` runs the trials in the workers, and starts over whenever it gets another function.
   const startJudging = useMemo(() => {
     if ('problem' in edited) return undefined
     return () => judge(model, edited.scenario, task)

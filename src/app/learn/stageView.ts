@@ -4,6 +4,9 @@
 // Much of this file keeps the picture from giving away an answer. For example, a step asks which timeout expires first. Until
 // the learner has answered (`hidesAnswer`), the cards have no timers, the wait is gray, and the axis does not end where the
 // run does. All instants (`at`) are in ms.
+//
+// A step names timers in three ways: `timers` are emphasized on the cards, `lanes` get a lane in the strip, and
+// `figure.timers` are those of its figure. A question is the measure and the timers that a picture has lanes for.
 
 import { isAboutWholeRun, type Lesson, type LessonStep } from '../../analysis/learn/lesson.ts'
 import { chooseMainMeasure } from '../../analysis/results/measures.ts'
@@ -27,6 +30,7 @@ const HIDDEN_AXIS_FACTOR = 1.25
 
 /** Returns the measure and the timers of a step's lanes. Below a cluster, those are only the timers that the step names. */
 export function questionOfStep(lesson: Lesson, step: LessonStep): PictureQuestion {
+  // The step's scene can override the question of the lesson.
   const question = { ...lesson.picture, ...step.scene.picture }
   if (step.figure) return { ...question, timers: step.figure.timers.slice(-MAX_QUESTION_TIMERS) }
   if (isAboutWholeRun(step)) return question
@@ -49,7 +53,7 @@ export function axisEndOf(run: StoredRun, at: number, hidesAnswer: boolean): num
   return Math.ceil(HIDDEN_AXIS_FACTOR * at)
 }
 
-/** Returns the options of a picture that draws all variants, each up to an instant. */
+/** Returns the options of a picture that draws all variants (`open`), each up to an instant (`shownUntil`). */
 export function variantsUntil({ traces }: StoredRun, at: number): { open: number[]; shownUntil: number[] } {
   return { open: [...traces.keys()], shownUntil: traces.map(() => at) }
 }
@@ -94,6 +98,8 @@ function withGrayWait(lane: Lane, at: number): Lane {
   if (lane.result?.form !== 'wait') return lane
   const gray = tones.indexOf('pending')
   const tracks = lane.tracks.map((track) => {
+    // A track has the ends of its bars in `to`, and their colors in `tone`. The lane was cut at `at`, so a bar that
+    // ends there is still going on.
     const isOngoing = track.to.at(-1) === at
     return isOngoing ? { ...track, tone: track.tone.map(() => gray) } : track
   })
@@ -124,6 +130,7 @@ function withoutTimers(shownNode: ShownNode, isHidden: (timerId: string | undefi
   const { node, card, strong: emphasizedTimers, machine } = shownNode
   // The row of a timer stays and is empty, so that the card keeps its size.
   function emptyIfHidden(row: CardRow): CardRow {
+    // `running` is the timer that runs at this instant. If none does, `about` says which timer the row is for.
     if (row.kind !== 'timer' || !isHidden(row.running?.id ?? row.about)) return row
     return { ...row, running: undefined, label: undefined, instead: undefined }
   }

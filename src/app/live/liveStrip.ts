@@ -4,6 +4,9 @@
 // The strip grows in each frame of playback, and painting the canvas that often would be wasteful. So the lanes on the
 // canvas are empty. A `PhaseLayer` above them draws the bars, which are called phases. For each row of a lane, it has a
 // `PhaseRow`, which is a function that returns the phases within a range of time.
+//
+// An activity is what one part of the system is doing or waiting for over time, and gets one lane. A lane of faults has
+// one row for each of its tracks.
 
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from '../../analysis/results/picture/faultLane.ts'
@@ -20,7 +23,10 @@ import { PhaseLayer, type PhaseRow } from './phaseLayer.ts'
 
 type LiveStrip = Pick<TimelineProps, 'groups' | 'faults'> & { readonly layer: LayerFactory }
 
-/** Returns the strip for one or two compared variants. With `hasGrips`, the faults have controls, and the layer leaves them out. */
+/**
+ * Returns the strip for one or two compared variants. With `hasGrips`, the faults can be dragged. Their controls draw
+ * them then, so the layer leaves them out.
+ */
 export function liveStripOf(run: StoredRun, compared: Compared, hasGrips: boolean): LiveStrip {
   const comparedVariants = compared.filter((variant) => variant !== undefined)
   // Each lane that is created below adds its rows to this map, which the layer reads.
@@ -57,6 +63,7 @@ export function liveStripOf(run: StoredRun, compared: Compared, hasGrips: boolea
     return lane
   }
 
+  // A group is the lanes of one variant. Each variant needs one, even if it is not drawn.
   const activityGroups: LaneGroup[] = run.variants.map((_, variant) => ({
     lanes: compared.includes(variant) ? createActivityLanes(variant) : [],
   }))
@@ -73,7 +80,10 @@ export function liveStripOf(run: StoredRun, compared: Compared, hasGrips: boolea
   return { faults, groups, layer: (host) => new PhaseLayer(host, rowsByLane) }
 }
 
-/** Returns a row that ends where the furthest of its variants has come, and at the playhead while the future is hidden. */
+/**
+ * Returns a row that leaves out the future. It ends at the playhead while the future is hidden. A presentation can also
+ * show each variant only up to some time (`shownUntilIn`), and the row then ends at the latest of those times.
+ */
 function limitToPast(variants: readonly number[], findPhases: PhaseRow): PhaseRow {
   return (visibleRange) => {
     const state = appState()

@@ -70,7 +70,10 @@ export type PictureProps = ForwardedProps & {
   readonly head?: RenderHeader | undefined
   /** The space for the lanes, which decides their spacing. By default, there is no limit. */
   readonly room?: Room | undefined
-  /** Overrides the spacing that follows from `room`, so that the lanes stay in place after an edit. */
+  /**
+   * A fit is the spacing and the size of the lanes, and which of them are left out for lack of room. It usually follows
+   * from `room`. A parent passes its own so that the lanes stay in place after an edit.
+   */
   readonly fit?: Fit | undefined
   /** Extra tools above the legend, and replacements for the legend and the zoom buttons. */
   readonly footer?: { readonly tools?: ReactNode; readonly legend?: ReactNode; readonly zoom?: ReactNode }
@@ -108,6 +111,7 @@ function PictureWithLanes(props: PictureProps & { readonly renderHeader: RenderH
     [run, lanes, fit, renderHeader],
   )
   const hasLanes = (variant: number): boolean => lanes.groups[variant].lanes.length > 0
+  // With `nested`, the picture is a figure of some timers that are drawn inside each other.
   const isSingleFigureOfTimers = choice?.nested && run.traces.length === 1
 
   return (

@@ -3,6 +3,9 @@
 //
 // The first two follow from the run, so this file supplies them, and the owner only says what a change does (`FaultEdits`).
 // A bar is identified by a list of indexes in `world.faults`, because one bar can stand for several faults.
+//
+// There are two scenarios. The drawn one is that of the last run, and the current one has the user's latest edit. A
+// gesture is one drag, or one held key.
 
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -29,6 +32,7 @@ type PictureState = { readonly edits: FaultEdits | undefined; readonly run: Stor
 /** Returns the actions for the timeline. Each calls `readLatest`, because the edits and the run can change during a gesture. */
 export function createFaultActions(readLatest: () => PictureState, panTo: FaultActions['panTo']): FaultActions {
   return {
+    // The first fault of a bar stands for all of them.
     faultOf: ([firstIndex]) => findCurrentFault(readLatest(), firstIndex),
     snaps(faults) {
       const state = readLatest()
@@ -64,6 +68,8 @@ function findCurrentFault(state: PictureState, index: number): CurrentFault | un
   if (scenario.world.faults.length !== drawnScenario.world.faults.length) return undefined
 
   const { at, until } = fault
+  // Some kinds of faults last for a time, and others happen at one instant. In the result, `lasts` lets the user drag
+  // the end.
   const canHaveEnd = isLasting(scenario, fault)
   const resizable = state.edits?.resizable
   if (!resizable) return { at, until, lasts: canHaveEnd }

@@ -4,6 +4,10 @@
 //   <Picture run={run} grips={{ set: ({ input, variants, value }) => runAgain(input.set(run.scenario, variants, value)) }} />
 //
 // This file turns those `Grips` into the `GripActions` that the canvas calls. A gesture is one drag, or one held key.
+//
+// A grip is identified by its variant and by `key`, which is the id of its input. An input reads and writes one value
+// of the scenario. Most are durations in ms. The kernel's are counts of retries, and only those have `lengths`, which
+// is the length of the timer for each count.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { memoize } from '../../base/core/memoize.ts'
@@ -58,6 +62,7 @@ type ActiveGrip = {
 
 /** Returns the actions with which the canvas reads and changes the settings of its timers. */
 export function createGripActions(readPicture: () => PictureState): GripActions {
+  // The change that restores the value from before the current gesture. The first move sets it.
   let changeThatReverts: GripChange | undefined
   return {
     settingOf(variant, key) {
@@ -72,6 +77,8 @@ export function createGripActions(readPicture: () => PictureState): GripActions 
       const { grips, scenario, setting } = grip
       const { input } = setting
       const variants = grips.variantsOf?.(input, variant, gesture) ?? [variant]
+      // If Kafka would reject the wanted value, the grip stops at the nearest one that it accepts, and `refusal` says
+      // why.
       const { value, refusal } = acceptedValue(scenario, variants, input, wantedValue)
       // Kafka can have raised `setting.value`. The value to go back to is the one that the scenario states.
       changeThatReverts ??= { input, variants, value: Number(input.get(scenario, variant)) }
@@ -97,6 +104,7 @@ export function createGripActions(readPicture: () => PictureState): GripActions 
 function findGrip({ grips, drawn }: PictureState, variant: number, key: string): ActiveGrip | undefined {
   if (!grips) return undefined
   const scenario = grips.scenario ? grips.scenario() : drawn
+  // After a variant is added or removed, the drawn indexes are wrong until the new run arrives.
   if (!scenario || scenario.variants.length !== drawn.variants.length) return undefined
   if (grips.has?.(variant, key) === false) return undefined
   const setting = findGripSetting(scenario, variant, key)
@@ -106,6 +114,8 @@ function findGrip({ grips, drawn }: PictureState, variant: number, key: string):
 
 /** Returns the value after a key on the keyboard, as on a slider. An arrow key changes a count of retries by 1. */
 function findValueAfterKey(pressedKey: string, { value, lengths, range }: TimerSetting): number | undefined {
+  // The value can have been typed outside the slider's range. The range is widened, so that a key does not make it
+  // jump.
   const [min, max] = range
   const nextValue = valueAfterKey(pressedKey, value, Math.min(min, value), Math.max(max, value))
   if (nextValue === undefined) return undefined

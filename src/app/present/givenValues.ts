@@ -3,6 +3,10 @@
 // They are the timers that the result depends on, the main inputs, the user's changes, and the faults. For 2 offline servers,
 // both variants have `max.block.ms 60 s` and `SYN retries 127 s`, and only Kafka 4.4 has a setup timeout, of 10 s to 30 s.
 // The timers are in their declared order, so that their order does not give the answer away.
+//
+// A timer's `input` is the id of the value that decides its length, such as `request.timeout.ms`. Some timers have
+// none, because Kafka has fixed their length. `run.variants[variant].group` has the lanes of a variant, and the periods
+// of all its timers.
 
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { extraTimerOf, questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
@@ -115,7 +119,11 @@ function describeEvents(run: ShownRun, variant: number): Pick<GivenValue, 'label
   return { label: enabledIndexes.length > 1 ? 'Faults' : 'Fault', text: describeFaults(scenario, enabledIndexes) }
 }
 
-/** Returns the ids of the timers that have a lane, that end a part of the measured wait, or that delay a response. */
+/**
+ * Returns the ids of the timers that the result depends on. Those are the timers that the picture draws, the `extraId`
+ * of one that it lacks although it decides something, those that end a part of the measured wait, and those that delay
+ * a response.
+ */
 function findNeededTimers(run: ShownRun, variants: readonly number[]): Set<string> {
   const laneGroups = run.variants.map(({ group }) => group)
   const { measure, timers: drawnIds } = questionOf(run, laneGroups)
@@ -133,9 +141,11 @@ function findNeededTimers(run: ShownRun, variants: readonly number[]): Set<strin
 function findDelayingTimers(run: ShownRun, variant: number, drawnIds: readonly string[]): string[] {
   const timers = run.model.timers?.(run.scenario, variant) ?? []
   const { periods = [] } = run.variants[variant].group
+  // A timer has `racesWith` if a response resets it. In its periods, `peer` is the node from which that response comes.
   const waitingIds = timers.filter(({ id, racesWith }) => racesWith && drawnIds.includes(id)).map(({ id }) => id)
   const respondingNode = periods.find(({ timer, peer }) => peer && waitingIds.includes(timer))?.peer
   const periodsOfResponder = periods.filter(({ node }) => node === respondingNode)
+  // `otherKeys` would be further settings that belong to the timer.
   const idsWithoutSetting = timers.filter(({ input, otherKeys }) => !input && !otherKeys).map(({ id }) => id)
   return idsWithoutSetting.filter((id) => periodsOfResponder.some(({ timer }) => timer === id))
 }
@@ -157,6 +167,8 @@ function labelTimer(timer: Timer, allTimers: readonly Timer[]): string {
 
 /** Returns a timer's length, as `30 s`, `10 s to 30 s ± 20%` or `1.5 × 2 s`, or why the variant lacks the timer. */
 function describeLimit(run: ShownRun, variant: number, timer: Timer): string | undefined {
+  // `formula` says how the length follows from the input, if the two differ. `maximum` is the setting up to which the
+  // length grows, and `jitter` is the fraction by which it varies.
   const { absence, formula, maximum, jitter, input: inputId } = timer
   if (absence) return absence
   if (!inputId) return formula ?? describeFixedLimit(run, variant, timer)

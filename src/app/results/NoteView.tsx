@@ -57,7 +57,11 @@ function showLongerRun(run: StoredRun): void {
   edit((scenario) => setUntil(scenario, chooseLongerLength(run)))
 }
 
-/** Returns the automatic length, or the length in ms of the longer run if an automatic run could end before it. */
+/**
+ * Returns the length with which the scenario shows its outcome. `longer` is the run that has found that outcome. `auto`
+ * is usually enough. But if that run went beyond the end of an automatic one, or if the lab ends automatic runs early
+ * (`autoEndsAt`), its length in ms is returned.
+ */
 function chooseLongerLength({ longer }: StoredRun): number | 'auto' {
   if (!longer) return 'auto'
   const autoEndsEarlier = longer.outlastsAuto || longer.progress.some(({ autoEndsAt }) => autoEndsAt !== undefined)

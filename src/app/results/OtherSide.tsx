@@ -29,6 +29,7 @@ export function OtherSide() {
     if (!run || !timeoutEdit) return undefined
     return () => describeOtherSide(run.model, timeoutEdit)
   }, [run, timeoutEdit])
+  // This runs the trials in the workers, and starts over whenever it gets another function.
   const { result, error } = useExperiment(startTest)
 
   if (!run || !timeoutEdit) return null
@@ -53,13 +54,17 @@ function selectUpToDateRun({ run, draft, gesture }: AppState): AppState['run'] {
   return isUpToDate ? run : undefined
 }
 
-/** Returns the timeout that the last step of Undo has changed, or else the first one that differs from the baseline. */
+/**
+ * Returns the edit of a timeout, as a change from the baseline. If several were edited, it is the one that the user has
+ * changed last, or else the first one. For example, after edits from 30 s to 20 s and then to 10 s, it is 30 s to 10 s.
+ */
 function findLatestTimeoutEdit(
   { past }: AppState,
   scenario: Scenario,
   baselineScenario: Scenario,
 ): TimeoutEdit | undefined {
   const allEdits = findTimeoutEdits(scenario, baselineScenario)
+  // `past` has the steps of Undo, so this is the scenario before the last edit.
   const previousScenario = past.at(-1)?.draft.scenario
   if (!previousScenario || !isComparable(previousScenario, scenario)) return allEdits.at(0)
 

@@ -38,6 +38,7 @@ export function ReviewScreen() {
   useLayoutEffect(followSystem, [])
   useEffect(() => reportDrawn(), [])
   useEffect(listenForUndo, [])
+  // This keeps the proposed settings and the run that is drawn in the view, so that a link to the review has them.
   useDraftInView(review, selection)
   useDocumentTitle(review ? titleOf(review) : 'Review a system')
 
@@ -70,6 +71,8 @@ export function ReviewScreen() {
  * is there even without a text, so that the list stays in place.
  */
 function Notes({ review, variant }: { readonly review: Review; readonly variant: VariantReview }) {
+  // A stop is a wait of the application, such as the time for which writes stop. The button goes to the field for its
+  // limit.
   const stop = unlimitedStopOf(review, variant)
   const variantPrefix = review.variants.length > 1 ? `${variant.name}: ` : ''
   return (

@@ -11,6 +11,10 @@ import { commitDraft } from '../state/undo.ts'
 import { baselineScenarioIn, withoutEdits } from '../state/view/baseline.ts'
 import { changedView } from '../state/view/viewState.ts'
 
+/**
+ * The new `scenario`, the `pair` of indexes of the two variants, and the variant that was `removed` if there were
+ * already four. It is undefined if the changes cannot be made into a variant.
+ */
 type Comparison = ReturnType<typeof beforeAndAfter>
 
 export function BeforeAndAfter({ close: closeMenu }: { readonly close: () => void }) {
@@ -29,6 +33,8 @@ export function BeforeAndAfter({ close: closeMenu }: { readonly close: () => voi
     const { question } = view.chosen
     const newView = changedView(withoutEdits(view), { question, compared: comparison.pair, overlay: undefined })
     const newDraft = { ...draft, scenario: withSourcePreset(scenario, comparison.scenario), invalidInputs: {} }
+    // This is one step of Undo, and part of no drag. With `opened`, the page chooses the time range as for a new
+    // scenario.
     commitDraft(newDraft, undefined, 'opened', newView)
   }
   return (

@@ -15,6 +15,7 @@ export function Question() {
   if (!preset) return null
 
   const latestRevision = presetOf(preset.id)
+  // The premise is the situation that the preset describes, such as its nodes and its faults. Their times can change.
   const questionApplies = keepsPremise(preset, scenario)
   // A preset with a place in the list of questions is there to be filled in, so it does not count as edited.
   const isEdited = !preset.place && differsFromPreset(preset.scenario, scenario)

@@ -28,6 +28,8 @@ export default function TryThis() {
   }, [preset, thingsByPreset])
   if (!run || !preset || things.length === 0) return null
 
+  // Nothing stores what was tried. A thing counts as tried while the scenario has the same values as that thing's
+  // scenario.
   const triedThing = things.find(({ scenario }) => runsAlike(run.scenario, scenario))
   const hasOtherEdits = !triedThing && !runsAlike(run.scenario, preset.scenario)
   if (hasOtherEdits) return null

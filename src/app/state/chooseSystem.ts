@@ -27,6 +27,7 @@ export async function chooseSystem(onLab?: (lab: string) => void): Promise<Scena
   await loadAll('review')
   const system = takeNewSystem() ?? lastSystem
   if (system) return system
+  // The example is that of the first lab that has a review. `readWithLab` loads that lab if it is not there yet.
   return readWithLab(() => exampleOf(allOf('review')[0]), onLab)
 }
 
@@ -41,7 +42,8 @@ export function rememberRun(scenario: Scenario): void {
 
 /** Returns the scenario in the lab as a system, if the user has made it and it is new. From then on, it is not new. */
 function takeNewSystem(): Scenario | undefined {
-  // There is no draft yet if the page starts at the address of the review.
+  // The draft holds the scenario that is being edited. There is none yet if the page starts at the address of the
+  // review.
   const { draft }: Partial<AppState> = appState()
   if (!draft || isReview({ draft })) return undefined
   const { scenario } = draft
@@ -55,9 +57,10 @@ function takeNewSystem(): Scenario | undefined {
   if (isUneditedPreset) return undefined
 
   knownLinks.add(link)
-  // The title of a preset names one failure, and not a system.
+  // The title of a preset names one failure, such as "A zone fails". The review tests many, so such a title is removed.
   const hasTitleOfPreset = relatedPresets(scenario).some(({ title }) => title === scenario.title)
   return asReview(hasTitleOfPreset ? setTitle(scenario, '') : scenario)
 }
 
+/** Identifies a scenario by its link, so that a zoom or another tab does not make it a new one. */
 const linkWithoutView = (scenario: Scenario): string => encode(setView(scenario, undefined))

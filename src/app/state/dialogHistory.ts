@@ -90,27 +90,33 @@ export function pushEntry(url: string, state: unknown): string {
 }
 
 /**
- * Handles Back or Forward, and returns whether the move only closed or reopened a dialog. The entry that it has arrived
- * at may then have an outdated link, so `keepScenario` is called.
+ * Handles Back or Forward after the browser has moved, and returns whether the move only closed or reopened a dialog.
+ * In that case, the entry that the browser has arrived at can have an outdated link, because the user may have edited
+ * the scenario since. `keepScenario` is then called, so that the page stays with the current scenario.
  */
 export function handleDialogMove(keepScenario: () => void): boolean {
   const arrivedState: Partial<DialogEntry> | null = history.state
   const isAtDialogEntry = arrivedState?.dialog !== undefined
+  // The browser was at a dialog's entry and is at one now, so there is nothing to open or close.
   if (dialogEntry && isAtDialogEntry) return true
 
+  // `dialogEntry` still describes the position before the move. If the move is neither of these two, the user has gone
+  // to another scenario or screen, and the caller handles that.
   const isBack = dialogEntry !== undefined && location.hash === dialogEntry.below
   const isForward = isAtDialogEntry
   const ownStep = pendingStepBack
   pendingStepBack = undefined
   dialogEntry = isForward ? (arrivedState as DialogEntry) : undefined
 
+  // Forward opens the dialog again.
   if (dialogEntry) usePanels.setState(dialogEntry.dialog)
   if (isBack || isForward) keepScenario()
+  // The user's Back closes the innermost dialog. This module's own step back comes after the dialogs have closed.
   if (isBack && !ownStep) openDialogs.at(-1)?.()
   ownStep?.resolve()
 
   // An outer dialog, or one that opened during the step back, needs an entry again. The dialog that the user's Back has
-  // just closed does not count.
+  // just closed is still in `openDialogs` until React removes it, so it must not be counted.
   const closingDialogCount = ownStep ? 0 : 1
   if (isBack && openDialogs.length > closingDialogCount) addDialogEntry()
   return isBack || isForward

@@ -1,4 +1,4 @@
-// Puts the user's edits into the store. The scenario that is being edited is called the draft.
+// Puts the user's edits into the store. The draft is the scenario that is being edited, with its invalid inputs.
 //
 // An edit is a function from one scenario to the next, such as "set request.timeout.ms to 10 s". It becomes a step of
 // Undo, and starts a run at once (undo.ts and run.ts). A gesture is a drag, or the typing in one field. Dragging a slider
@@ -55,6 +55,7 @@ export function applyChange(scenario: Scenario, change: ScenarioEdit): Scenario 
 export function withValidInputs(draft: Draft): Draft {
   let { scenario, invalidInputs } = draft
   for (const [path, invalidInput] of Object.entries(draft.invalidInputs)) {
+    // `retry` reads the typed text again, and returns the edit that it stands for if it is valid in this scenario.
     const change = invalidInput.retry?.(scenario)
     if (!change) continue
     scenario = applyChange(scenario, change)
@@ -70,7 +71,8 @@ export function endGesture(): void {
   if (!gesture) return
   // The length of the run and the view were held still during the drag, so the scenario runs once more.
   if (isDrag(gesture)) return requestRun('edited')
-  // No lane was added while the user was typing. Now the timers that decide the result get theirs.
+  // Extra timers are those that decide the result, but that the picture would not show otherwise. They got no lanes
+  // while the user was typing, so that the picture did not jump. They get them now.
   changeView({ extraTimers: extraTimersIn(run, view.chosen.compared) })
 }
 
@@ -79,7 +81,8 @@ export function cancelGesture(gesture: Gesture): void {
   const { past, discardedFuture, gesture: currentGesture } = appState()
   const stepBeforeGesture = past.at(-1)
   if (!stepBeforeGesture || !isSameGesture(currentGesture, gesture)) return
-  // The gesture has discarded the steps of Redo. They come back too.
+  // `past` has the steps of Undo, and `future` those of Redo. The gesture has discarded the latter, so they come back
+  // too.
   returnTo(stepBeforeGesture, { past: past.slice(0, -1), future: discardedFuture })
 }
 
@@ -89,13 +92,17 @@ export function resetEdits(): void {
   const original = findResetTarget(appState())
   if (!original) return
 
-  // The title stays as it is now, but the name of the preset is taken from the original.
+  // The seed, the length, the world and the variants come from the original, and so does the name of the preset. The
+  // rest, such as the title, stays as it is now.
   const { preset: _, ...withOriginalValues } = withValuesOf(draft.scenario, original)
   const scenario = withSourcePreset(original, withOriginalValues)
 
   let resetView = withoutEdits(view)
   const hasSameVariants = original.variants.length === draft.scenario.variants.length
+  // `compared` and `overlay` hold indexes of variants, which may no longer exist.
   if (!hasSameVariants) resetView = changedView(resetView, { compared: undefined, overlay: undefined })
+  // This is part of no gesture. The reason `opened` makes the page choose the picture anew, as for a scenario that is
+  // opened.
   commitDraft({ ...draft, scenario, invalidInputs: {} }, undefined, 'opened', resetView)
 }
 

@@ -18,7 +18,9 @@ type KeptScreen = {
   readonly panels: Pick<OpenPanels, 'dialog' | 'learn' | 'isPresenting'>
   /** The link of the scenario, or the scenario if it is too long for one. Undefined if the address has it. */
   readonly scenario: string | Scenario | undefined
-  /** The checksum of the results that came with the scenario. */
+  /**
+   * The checksum of the results that came with the scenario's link or file. The page compares its own results with it.
+   */
   readonly check: string | undefined
   /** The address of the document, such as a KIP, whose claims are shown beside the scenario. */
   readonly document: string | undefined
@@ -40,7 +42,9 @@ export function keepScreen(isInAddress: () => boolean): () => void {
   const draftAtStart = appState().draft
   const scenarioFromLastReload = readKeptScreen()?.scenario
   function chooseScenarioToKeep(state: AppState): string | Scenario {
-    // Without a run, a new link would lack the picture's timers and range. So the restored one is reused until a run ends.
+    // The page can be reloaded twice in a row, before the first run has ended. A link that is made without a run would
+    // lack the picture's timers and range, so what the last reload has restored is saved again. A review has no run to
+    // wait for.
     const awaitsFirstRun = !state.run && !isReview(state) && state.draft === draftAtStart
     if (awaitsFirstRun && scenarioFromLastReload !== undefined) return scenarioFromLastReload
     return linkIfItFits(scenarioWithView(state))
@@ -49,6 +53,8 @@ export function keepScreen(isInAddress: () => boolean): () => void {
   const stopKeeping = keepOverReload(STORAGE_KEY, (): KeptScreen => {
     const { dialog, learn, isPresenting = false, tab, claim } = usePanels.getState()
     const state = isPresenting ? stateBeforePresenting : appState()
+    // `draft` holds the scenario that is being edited. The checksum in `received` and the document in `claim` each
+    // belong to one scenario object, so they are not saved after an edit.
     const { draft, received } = state
     const isAddressEnough = isInAddress() && !isPresenting
     const showsClaims = tab === 'claims' && claim?.scenario === draft.scenario

@@ -19,7 +19,10 @@ const SHARE_OF_TYPED_VALUE = 1 / 3
 /** Matches the start of `variants.1.config.producer`, and captures the index of the variant. */
 const VARIANT_IN_PATH = /^variants\.(\d+)/
 
-/** Returns the edit that lowers another setting so that the typed text is valid, or undefined if no setting helps. */
+/**
+ * Returns the edit that lowers another setting so that the typed `text` is valid, or undefined if no setting helps.
+ * `retry` reads that text again in a given scenario, and returns undefined if it is still invalid there.
+ */
 export function findLoweringEdit({ text, problem, retry }: InvalidInput, scenario: Scenario): LoweringEdit | undefined {
   const typed = parseTypedNumber(text, { unit: 'ms', name: '' })
   if (!retry || !('value' in typed)) return undefined
@@ -31,6 +34,7 @@ export function findLoweringEdit({ text, problem, retry }: InvalidInput, scenari
 
   // `otherKeys` has the settings that the typed value conflicts with.
   for (const otherKey of problem.otherKeys ?? []) {
+    // The input reads and writes this setting in the variants of the scenario.
     const input = inputOf(scenario, otherKey)
     if (!input) continue
     for (const variants of variantLists) {
@@ -39,6 +43,7 @@ export function findLoweringEdit({ text, problem, retry }: InvalidInput, scenari
       const apply: ScenarioEdit = (before) => input.set(before, variantsToLower, loweredMs)
       const makesTextValid = retry(apply(scenario)) !== undefined
       if (!makesTextValid) continue
+      // The label uses the key that the variant's client documents, because librdkafka names some settings differently.
       const shownKey = documentedKeyOf(input.keyIn?.(scenario, variantsToLower[0]) ?? otherKey)
       return { label: `Also lower ${shownKey} to ${formatInputValue(input, loweredMs)}`, apply }
     }

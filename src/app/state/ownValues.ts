@@ -5,8 +5,9 @@
 // the user has set 8 consumers and Kafka 3.9 in "A zone fails", and opens "My consumer crashes". That scenario then has
 // 8 consumers and Kafka 3.9. It does not get the 3 zones, because its lab has no brokers.
 //
-// An input is one named value of a scenario, such as `consumers` or `linger.ms`. Some presets are questions, whose values
-// are there to be filled in. The others are cases, which can depend on a certain release or setting.
+// An input is one named value of a scenario, such as `consumers` or `linger.ms`. There are two kinds of presets.
+// A question, such as "My consumer crashes", has placeholder values that the user is meant to replace. A case shows one
+// particular behavior, and may show it only with its own release or settings, so those are not replaced.
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { idleFaultsOf } from '../../analysis/results/notes/untested.ts'
@@ -34,7 +35,9 @@ import { applyChange } from './edits.ts'
 import type { Carried, RunObstacle } from './state.ts'
 
 type OwnValue = {
-  /** It is the same in all labs that mean the same thing by it, unlike the id of an input. */
+  /**
+   * The name of the input across labs, such as `brokers`. Its id does not suit, because `nodes` can also be consumers.
+   */
   readonly name: string
   readonly value: Value
   /** How the page lists it, such as `8 consumers`. */
@@ -95,15 +98,18 @@ function findOwnValues(scenario: Scenario): OwnValue[] {
   const ownValues: OwnValue[] = []
   for (const [index, input] of inputs.entries()) {
     const name = nameAcrossLabs(input, scenario)
+    // This is the variant from which the value is taken. It is undefined if the value is not the user's own.
     let variant = editedVariants[index]
-    // A user who fills in a question and leaves its brokers and zones as they are has a cluster of that size.
+    // A user who has edited any value of a question has also seen its numbers of brokers and zones, and accepted them.
+    // So these count as their own without an edit, unless they are just those of the lab's blank scenario.
     if (isFilledInQuestion && CLUSTER_SIZE_NAMES.includes(name))
       variant ??= findEditedVariant(scenario, blank, input.id)
     if (variant === undefined) continue
     const value = input.get(scenario, variant)
     if (value === undefined) continue
 
-    // An input that appears with an edit, such as the coordinator with the first consumer, was not edited itself.
+    // Some inputs appear with an edit, such as the coordinator with the first consumer. Such an input differs from the
+    // original only because the original lacks it. So it is the user's own only if it is not at its default.
     const isNewInput = !settingKeys.includes(input.id) && !inputsById(original).has(input.id)
     if (isNewInput && isDefaultValue(input, scenario, value)) continue
     ownValues.push({ name, value, text: describeValue(input, value, scenario, variant) })
@@ -115,7 +121,8 @@ function findOwnValues(scenario: Scenario): OwnValue[] {
 function listSystemInputs(scenario: Scenario): Input[] {
   const inputs = variableInputsOf(scenario).filter(({ id, isImplied }) => {
     if (SITUATION_INPUT.test(id)) return false
-    // The rate follows from another input, but it stands for the time between records, which is left out above.
+    // An implied input follows from another one, so it need not be carried over. The exception is `rate`: it follows
+    // from `recordEvery`, which is left out above.
     return !isImplied || id === 'rate'
   })
   const isSetFirst = (input: Input): boolean => RELEASE_AND_CLIENT_IDS.includes(input.id)
@@ -124,11 +131,14 @@ function listSystemInputs(scenario: Scenario): Input[] {
 
 /** Returns the name under which other labs know an input. For example, `nodes` is `brokers` if the nodes are brokers. */
 function nameAcrossLabs({ id }: Input, scenario: Scenario): string {
+  // `host` is what the lab calls its nodes: `broker`, `consumer`, or just `node` in a quorum.
   const { host } = labOf(scenario)
   if (id === 'nodes') return `${host}s`
   if (id === 'latency' && host === 'node') return 'latency between nodes'
   const component = componentOf(scenario.world.workload)
   const isConsumer = component === 'consumer' || component === 'group'
+  // A lab with both clients puts a prefix before the keys that a consumer shares with a producer. The same is done
+  // here.
   return isConsumer ? consumerKey(id) : id
 }
 
@@ -136,7 +146,8 @@ function nameAcrossLabs({ id }: Input, scenario: Scenario): string {
 function findEditedVariant(scenario: Scenario, original: Scenario, id: string): number | undefined {
   const values = listStatedValues(scenario, id)
   const originalValues = listStatedValues(original, id)
-  // A variant that was added is only a comparison. So with another number of variants, only the first one counts.
+  // A variant that the user has added is only there for comparison, and the indexes may no longer match. So only the
+  // first variant counts then. It is edited if no original variant has its value.
   if (values.length !== originalValues.length) return originalValues.includes(values[0]) ? undefined : 0
   const editedVariant = values.findIndex((value, variant) => value !== originalValues[variant])
   return editedVariant < 0 ? undefined : editedVariant
@@ -146,11 +157,15 @@ function listStatedValues(scenario: Scenario, id: string): (Value | undefined)[]
   return scenario.variants.map((_, variant) => readStatedValue(scenario, id, variant))
 }
 
-/** Returns an input's value as the scenario states it. A setting at its default has none, because that follows the release. */
+/**
+ * Returns an input's value as the scenario states it. For a setting that is left at its default, it returns undefined.
+ * Otherwise a change of the release, which can change the default, would look like an edit of the setting.
+ */
 function readStatedValue(scenario: Scenario, id: string, variantIndex: number): Value | undefined {
   if (!settingKeys.includes(id)) return inputsById(scenario).get(id)?.get(scenario, variantIndex)
   const variant = scenario.variants[variantIndex]
   const component = componentOf(scenario.world.workload)
+  // A variant has one configuration for each component, such as `producer`. The workload decides which of them applies.
   const config = variant.config[component]
   if (!config) return undefined
   const storedKey = settingOf(variant, id, component)?.key ?? id
@@ -177,6 +192,7 @@ function describeValue(input: Input, value: Value, scenario: Scenario, variant: 
     const writtenValue = input.writtenIn?.(scenario, variant, value) ?? value
     return `${documentedKeyOf(setting.key)}=${writtenValue}`
   }
+  // An input with `keyIn` is a setting of Kafka or Linux, and is written as in a properties file.
   if (input.keyIn) return `${input.id}=${value}`
 
   const label = lowerFirst(input.label)
@@ -204,6 +220,8 @@ function trySetValue(
   if (isAlreadySet) return scenario
   if (needsItsValue(preset, input.id)) return 'sets'
 
+  // The value must pass three checks: its field accepts it, the whole scenario can run, and the preset's faults still
+  // happen. The last argument is the path for an error message, which is not shown here.
   const isRefused = variants.some((variant) => 'problem' in parseInput(input, scenario, variant, String(value), ''))
   if (isRefused) return 'conflicts'
   const changed = setInput(scenario, input, variants, value)
@@ -213,7 +231,11 @@ function trySetValue(
   return disablesFault ? 'conflicts' : changed
 }
 
-/** Returns whether a preset compares values of an input, or is a case that depends on its release or setting. */
+/**
+ * Returns whether a preset must keep its own value of an input. That is so if its variants compare values of the input.
+ * It is also so if the preset is a case that has chosen this release or setting on purpose, which shows in a value
+ * other than the default.
+ */
 function needsItsValue(preset: Preset, id: string): boolean {
   const values = new Set(listStatedValues(preset.scenario, id))
   if (values.size > 1) return true

@@ -2,6 +2,8 @@
 //
 // Text that is not a valid value is stored under the path of its field, such as `world.faults.1.at`. If the user then
 // removes the first fault, that path means another fault, or none. Such a path is stale, and its text must go.
+//
+// The draft holds the scenario that is being edited, and these texts as `invalidInputs`.
 
 import type { Kernel } from '../../base/kafka/kernel/types.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
@@ -58,6 +60,7 @@ function findMissingSettings(scenario: Scenario): string[] {
   const javaKeys = settingKeysIn(scenario)
   const allKeys = [...new Set([...javaKeys, ...javaKeys.map(librdkafkaKeyOf)])]
   return scenario.variants.flatMap((variant, index) => {
+    // `settingOf` also finds a setting by the other client's key. The field exists only under the client's own key.
     const missingKeys = allKeys.filter((key) => settingOf(variant, key, component)?.key !== key)
     return missingKeys.map((key) => settingPath(index, key, component))
   })
@@ -105,5 +108,6 @@ function findStaleInVariant(before: Variant, after: Variant | undefined, index: 
 function haveSameFields(a: Kernel, b: Kernel): boolean {
   if ('release' in a) return 'release' in b && a.release === b.release
   if ('release' in b) return false
+  // A custom kernel has only a connect timeout, `giveUpAfter`. If that is null, it has no timeout, and so no field.
   return (a.giveUpAfter === null) === (b.giveUpAfter === null)
 }

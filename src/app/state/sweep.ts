@@ -6,7 +6,12 @@
 // - A `sweep` searches for the safe ranges. Those are the values that meet the user's requirements, or that suit both
 //   sides of a timeout: it is long enough for a passing delay, and short enough for a real failure.
 //
-// The last result is kept, so that Back shows it at once.
+// The last result is kept, so that Back shows it at once. Its `question` is what it was computed for: the scenario and the
+// axis, with the measure or the requirements.
+//
+// A scenario can store its axes in `vary`, and the timeout whose two sides it asks about in `bothSides`. What the tab
+// chooses by itself is no edit, so it is in the app state instead, as `curveAxis` and `shownSides`. `withShownCurve` returns
+// the scenario with these choices. The page's own `run` is the single run of the scenario that the timeline shows.
 
 import { create } from 'zustand'
 import { splitAxis } from '../../analysis/sweep/axis.ts'
@@ -90,17 +95,22 @@ export function followScenario(): () => void {
   }
 }
 
-/** Returns whether another scenario was opened, or an edit has changed the axes that the scenario stores in `vary`. */
+/**
+ * Returns whether the scenario's own axis replaces the tab's choice. It does if the user has opened another scenario,
+ * which `openings` counts, or if an edit has changed `vary`.
+ */
 function bringsOwnAxis(state: AppState, previous: AppState): boolean {
   return state.openings !== previous.openings || !isEqual(state.draft.scenario.vary, previous.draft.scenario.vary)
 }
 
 /** Returns whether something other than the scenario has changed that the result depends on. */
 function needsRestart(state: AppState, previous: AppState): boolean {
+  // Some work is put off during a drag, so its start and its end both matter.
   if (isDrag(state.gesture) !== isDrag(previous.gesture)) return true
   const hasNewRun = state.run !== previous.run
   // A sweep needs the page's own run only to suggest a missing input, range or requirement.
   if (showsSafeRange(state)) return hasNewRun && isIncomplete(withShownCurve(state))
+  // A curve is computed from the page's own run and its compared variants.
   return hasNewRun || state.edits !== previous.edits || state.view.chosen.compared !== previous.view.chosen.compared
 }
 
@@ -114,6 +124,7 @@ function startComputing(signal: AbortSignal): void {
 
 async function computeResult(signal: AbortSignal): Promise<void> {
   const { lab } = appState().draft.scenario
+  // `tradeOffs` is the part of a lab that describes the two sides of its timeouts. It is loaded on demand.
   if (!isLoaded(lab, 'tradeOffs')) await loadPart(lab, 'tradeOffs')
   signal.throwIfAborted()
 
@@ -130,16 +141,22 @@ async function computeResult(signal: AbortSignal): Promise<void> {
 function chooseSidesToShow(state: AppState): AppState['shownSides'] {
   const { scenario } = state.draft
   const { vary: axes = [], requirements, measure, bothSides: storedSides } = scenario
+  // Two axes make a map. And requirements with another axis than the timeout in `bothSides` make an ordinary sweep.
   if (axes.length > 1) return undefined
   if (requirements && !asksBothSides(scenario)) return undefined
 
+  // With requirements, the stored timeout is swept. Otherwise it is the input of the axis that the curve would have.
   const sweptKey = requirements && storedSides ? storedSides.timeout : splitAxis(updateAxis(state)).id
+  // A setting can have one key in Java and another in librdkafka. Both have the same id, so the ids are compared.
   const timeoutId = settingIdOf(sweptKey)
   const namesTimeout = (axis: string): boolean => settingIdOf(splitAxis(axis).id) === timeoutId
   const hasStoredSides = storedSides !== undefined && namesTimeout(storedSides.timeout)
+  // An example about the harm of a short timeout, such as elections in a healthy quorum, starts with the curve of that
+  // harm.
   const prefersCurve = measure !== undefined || showsHarmWithoutFault(scenario, timeoutId)
   if (!hasStoredSides && prefersCurve) return undefined
 
+  // This adds the variant to draw. It returns undefined if no variant has this input as a timeout with two sides.
   const bothSides = withShownVariant(scenario, hasStoredSides ? storedSides : startingKeyOf(scenario, timeoutId))
   if (!bothSides) return undefined
   return { bothSides, vary: [axes.find(namesTimeout) ?? timeoutId] }
@@ -156,11 +173,15 @@ function updateAxis(state: AppState): string {
   return axis
 }
 
-/** The scenario's own axis always stays. One that the page has chosen goes when its fault or its release is removed. */
+/**
+ * Returns whether the axis stays after an edit. The scenario's own axis always does. One that the page has chosen stays
+ * while it is valid, which it is not once its fault or its release is removed.
+ */
 function canKeepAxis(axis: string, scenario: Scenario): boolean {
   return axis === scenario.vary?.[0] || 'value' in parseCurveAxis(axis, scenario)
 }
 
+/** Shows what is still valid of the last curve at once, and then computes the missing points. */
 async function computeCurve(state: AppState, signal: AbortSignal): Promise<void> {
   const { run, draft, view, openings, edits, gesture } = state
   const { curve: lastCurve } = useSweep.getState()
@@ -174,13 +195,16 @@ async function computeCurve(state: AppState, signal: AbortSignal): Promise<void>
   if (reusedCurve) showCurve(reusedCurve)
   else markCurveOutdated()
 
-  // The page's own run comes first. It can also change the measure.
+  // The new points wait until the page's own run has caught up with the edits, because that run can change the measure.
+  // Its arrival restarts this function.
   const isRunCurrent = run.scenario === draft.scenario && run.edits === edits && !isDrag(gesture)
   if (!isRunCurrent) return
   const curveSoFar = reusedCurve ?? { question, points: [], isComplete: false }
+  // `hasOwnLength` says that the user has set the length of the run, which is then not extended.
   await completeCurve(curveSoFar, run, { hasOwnLength: view.fitted.hasOwnLength, signal }, showCurve)
 }
 
+/** Searches for the safe ranges, unless the last sweep already has them. */
 async function computeSweep(state: AppState, signal: AbortSignal): Promise<void> {
   const scenario = withShownCurve(state)
   const { sweep: lastSweep } = useSweep.getState()
@@ -191,6 +215,8 @@ async function computeSweep(state: AppState, signal: AbortSignal): Promise<void>
 
   const question = readSweepQuestion(state.draft.page.model, scenario)
   const hasProblems = 'problems' in question
+  // The user has changed only the swept input, for example from 30 s to 20 s. The sweep replaces that value in its runs
+  // anyway, so the last chart is still right, and stays in view while the new sweep is computed.
   if (lastSweep && !hasProblems && differsOnlyInOwnValue(lastSweep.question, question)) {
     useSweep.setState({ isOutdated: false, awaitsOwnValue: true, problems: [] })
     if (isDrag(state.gesture)) return
@@ -199,6 +225,7 @@ async function computeSweep(state: AppState, signal: AbortSignal): Promise<void>
     return showSweep(await performInPool(sweepOf(question, onProgress), signal))
   }
 
+  // Anything else makes the last chart outdated. It stays in view for now, unless it is from another lab.
   useSweep.setState({
     sweep: lastScenario?.lab === scenario.lab ? lastSweep : undefined,
     curve: undefined,

@@ -4,6 +4,10 @@
 // - A curve of a measure over the input.
 // - The safe ranges, if the scenario has a requirement such as `outage <= 10 s`.
 // - The safe range between both sides of a timeout, which can be too short or too long. This has a screen of its own.
+//
+// The draft holds the scenario that is being edited. It can store the inputs to vary in `vary`, and a timeout with two
+// sides in `bothSides`. Once the tab has started, sweep.ts puts what it really shows into the app state: `curveAxis` is
+// the input of the curve with its range, and `shownSides` is set while the tab shows both sides.
 
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -26,7 +30,8 @@ export const useShowsSafeRange = (): boolean => useAppState(showsSafeRange)
 function showsSides(state: AppState): boolean {
   if (!isSweepTab(state)) return false
   if (state.shownSides !== undefined) return true
-  // Until the sweep has started, it counts that the scenario asks for both sides, so that no other screen flashes up.
+  // `shownSides` is not set until the tab has started. Until then, the scenario's `bothSides` decides, so that no other
+  // screen flashes up first.
   const hasStarted = state.hasFirstCurve || state.curveAxis !== undefined
   return !hasStarted && state.draft.scenario.bothSides !== undefined
 }
@@ -37,6 +42,7 @@ export const useShowsSides = (): boolean => useAppState(showsSides)
 function showsOnlySides(state: AppState): boolean {
   const { scenario } = state.draft
   const isOnlySystem = scenario.world.faults.length === 0 && scenario.bothSides !== undefined
+  // A preset that still has its title is an example, and keeps its tabs even without a fault.
   const isExample = sourcePresetOf(scenario)?.scenario.title === scenario.title
   return showsSides(state) && isOnlySystem && !isExample
 }

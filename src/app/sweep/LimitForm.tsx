@@ -32,6 +32,7 @@ export function LimitForm({ scenario, id: measureId, vary, onClose }: Props) {
   const measure = labOf(scenario).measures[measureId]
   const isMoreBetter = measure.better === 'more'
   const isDuration = measure.unit === 'ms'
+  // `isExact` marks a measure in which single milliseconds matter.
   const defaultTimeUnit = measure.isExact ? 'ms' : 's'
 
   /** Returns the typed text as a whole requirement, with the operator and the unit that the user has left out. */
@@ -39,6 +40,7 @@ export function LimitForm({ scenario, id: measureId, vary, onClose }: Props) {
     const defaultOperator = isMoreBetter ? '>=' : '<='
     const addedOperator = STARTS_WITH_OPERATOR.test(text) ? '' : defaultOperator
     const mayLackUnit = isDuration && text.trim() !== ''
+    // A bare number gets the default unit, but one from 1000 on is taken as ms. A text with its own unit gets none.
     const addedUnit = mayLackUnit ? unitOfTyped(text, defaultTimeUnit) : undefined
     return `${measureId} ${addedOperator} ${text} ${addedUnit ?? ''}`
   }
@@ -48,6 +50,7 @@ export function LimitForm({ scenario, id: measureId, vary, onClose }: Props) {
     const parsed = parseRequirement(completeRequirement(), scenario, '')
     if ('problem' in parsed) return setProblem(parsed.problem)
     onClose()
+    // The question of a sweep is what it varies and what it requires. Storing it in the scenario starts the search.
     edit((before) => setQuestion(before, { vary, requirements: [formatRequirement(parsed.value)] }))
   }
 

@@ -38,6 +38,7 @@ export function SweepSentence() {
   const problems = useSweep((state) => state.problems)
   const inputs = useMemo(() => listSweptInputs(scenario), [scenario])
   const [isLimitOpen, setIsLimitOpen] = useState(false)
+  // Whether the tab shows "Safe range".
   const showsSides = useAppState((state) => state.shownSides !== undefined)
   if (firstAxis === undefined || !run) return <div className="sweep-sentence" />
 
@@ -49,6 +50,8 @@ export function SweepSentence() {
   // With requirements, the sweep searches for the values that meet them, and there is no measure to choose.
   const isCurve = !scenario.requirements
   const offersLimit = isCurve && !showsSides && hasOneAxis
+  // A sweep over two inputs can only show where a requirement holds. So with two axes, the form for a limit opens by
+  // itself.
   const showsLimitForm = isCurve && (isLimitOpen || !hasOneAxis)
   const secondInput = hasOneAxis ? suggestSecondInput(inputs, firstInputId, scenario) : undefined
   return (
@@ -103,7 +106,10 @@ function listMeasureOptions(run: StoredRun, scenario: Scenario, firstInputId: st
   return options
 }
 
-/** Stores a measure or "Safe range" in the scenario. A measure replaces an earlier choice of "Safe range". */
+/**
+ * Stores a measure or "Safe range" in the scenario. The latter is stored as `bothSides`, with the timeout and an
+ * example limit. A measure replaces an earlier choice of "Safe range".
+ */
 function chooseMeasure(id: string, firstInputId: string): void {
   edit(({ bothSides: _, ...scenario }) => {
     if (id === BOTH_SIDES) return { ...scenario, bothSides: startingKeyOf(scenario, firstInputId) }
@@ -129,7 +135,8 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
   const { id, values: typedValues } = splitAxis(texts[index])
   const parsed = parseAxis(texts[index], scenario, '')
   const parsedAxis = 'value' in parsed ? parsed.value : undefined
-  // For "Safe range", the text can name only the timeout. The sweep then chooses the values.
+  // For "Safe range", the text can name only the timeout, without values. The sweep then chooses them, and they are
+  // shown. But the last sweep can still be about another input, so its id is checked.
   const axisChosenBySweep = useSweep(({ sweep }) =>
     typedValues === '' && sweep?.question.sides ? sweep.question.axes[index] : undefined,
   )
@@ -138,7 +145,8 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
   const chooseInput = (chosenId: string): void => {
     const input = inputs.find((candidate) => candidate.id === chosenId)
     if (!input) return
-    // The range of a timeout with two sides follows their limit and their delay, so its text has no values.
+    // For a timeout with two sides, the sweep finds a suitable range by itself. So only the id is stored, without
+    // values.
     const leavesRangeToSweep = texts.length === 1 && hasTwoSides(scenario, chosenId)
     setEntry('vary', texts, index, leavesRangeToSweep ? chosenId : formatUsualAxis(input, scenario))
   }

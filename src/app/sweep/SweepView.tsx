@@ -5,6 +5,9 @@
 // - `SidesView` helps to choose a timeout that is neither too short nor too long.
 //
 // The results come from the store `useSweep`. After an edit, it keeps the earlier result and marks it as outdated.
+//
+// `run` is the single run of the scenario that the other tabs show. A grip is a handle on a chart, with which the user
+// drags their own value of the varied input.
 
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'
@@ -58,8 +61,10 @@ export function SweepView({ run, isEmbedded = false }: Props) {
   const showsSides = useShowsSides()
   const root = useRef<HTMLDivElement>(null)
   const hadFocus = useRef(false)
+  // This computes the results, and again after each edit, until the view is unmounted.
   useLayoutEffect(followScenario, [])
 
+  // `reportDrawn` marks the document as ready.
   const hasPicture = !isOutdated || problems.length > 0
   useEffect(() => {
     if (hasPicture) reportDrawn(run)
@@ -112,7 +117,8 @@ function Curves({ run, isEmbedded }: Props) {
   const openRun = curve ? openPointOfCurve : openSweptRun
   const onOpen = canEdit ? openRun : undefined
   const hasResult = sweep !== undefined || curve !== undefined
-  // The sentence shows a problem beside its field. That leaves those without a field, and all of an embedded view.
+  // The sentence shows a problem beside the field that its `path` names. So this shows only a problem without a field,
+  // or any problem of an embedded view, which has no sentence.
   const problem = problems.find(({ path }) => path === '' || isEmbedded)
   const showsCurrentTable = showsTable && !isOutdated
   return (

@@ -31,6 +31,7 @@ import { baselineScenarioIn } from '../state/view/baseline.ts'
 export function chooseOpeningAxis(state: AppState): string {
   const { scenario } = state.draft
   const inputs = listSweptInputs(scenario)
+  // `bothSides` names a timeout for which the user wants the range that is neither too short nor too long.
   const storedAxis = scenario.vary?.[0] ?? scenario.bothSides?.timeout
   const editedInput = findLastEditedInput(state, inputs)
   if (editedInput) {
@@ -40,7 +41,8 @@ export function chooseOpeningAxis(state: AppState): string {
   }
   if (storedAxis !== undefined) return storedAxis
 
-  // A setting of Kafka is what the user can change in a real system, so it comes before the cluster's size or the kernel.
+  // The main inputs are those that the scenario is about. A setting of Kafka is what the user can change in a real
+  // system, so it comes before the cluster's size or the kernel.
   const mainIds = mainInputsOf(scenario)
   const kafkaSetting = inputs.find(({ id }) => mainIds.includes(id) && settingKeys.includes(id))
   return (kafkaSetting ?? inputs[0]).id
@@ -48,9 +50,13 @@ export function chooseOpeningAxis(state: AppState): string {
 
 /** Returns the inputs that a sweep can vary, as the page names and edits them. Those with a slider in the input bar come first. */
 export function listSweptInputs(scenario: Scenario): Input[] {
+  // The page has its own version of some inputs. In a release that lacks the setting, that version sets the one which
+  // does the same job. It is preferred, so that a point of the curve gives the same run as an edit with that value.
   const panelInputs = panelInputsOf(scenario, mainInputsOf(scenario))
   const inputs = likelyInputsOf(scenario).map((input) => panelInputs.get(input.id) ?? input)
 
+  // To get the order of the input bar, this lays it out with unlimited width. `groups` are the variants that share a
+  // field.
   const panelRows: ShownInput[] = []
   for (const { id, groups } of layOutInputs(scenario).rows) {
     const input = inputs.find((candidate) => candidate.id === id)
@@ -61,13 +67,17 @@ export function listSweptInputs(scenario: Scenario): Input[] {
   return [...new Set([...barInputs, ...inputs])]
 }
 
-/** Returns the input that the user has changed last, unless the question of the sweep was changed after that. */
+/**
+ * Returns the input that the user has changed last, by going back through the edits. Returns undefined if the user has
+ * chosen what to sweep after that, because their choice counts then. The length of the run (`until`) is ignored.
+ */
 function findLastEditedInput(state: AppState, inputs: readonly Input[]): Input | undefined {
   const history = listEditHistory(state)
   for (let step = history.length - 1; step > 0; step--) {
     const before = history[step - 1]
     const after = history[step]
     if (!hasSameQuestion(before, after)) return undefined
+    // The values before such an edit cannot be compared with the present ones, so the search ends.
     if (before.variants.length !== after.variants.length || !hasSameInputs(before, state.draft.scenario))
       return undefined
     // Another release or client brings other defaults, which nobody has edited.
@@ -84,9 +94,11 @@ function findLastEditedInput(state: AppState, inputs: readonly Input[]): Input |
 /** Returns the scenario after each edit since it was opened, from the oldest to the current one. */
 function listEditHistory(state: AppState): Scenario[] {
   const { past, draft, view } = state
+  // The steps of Undo also go back to other scenarios. `opening` is the same for all edits of one opened scenario.
   const undoSteps = past.filter((step) => step.view.fitted.opening === view.fitted.opening)
   const history = [...undoSteps.map((step) => step.draft.scenario), draft.scenario]
-  // A link has no steps of Undo, but it has the values before its edits.
+  // A link has no steps of Undo, but its baseline has the values before its edits. An axis of the link's own takes
+  // precedence.
   const baselineScenario = draft.scenario.vary ? undefined : baselineScenarioIn(state)
   return baselineScenario ? [baselineScenario, ...history] : history
 }
@@ -123,6 +135,7 @@ export function withRange(text: string, scenario: Scenario): string {
   if (isChosenByUser) return text
 
   const hasValueOutside = scenario.variants.some((_, variant) => {
+    // The position is the variant's value, or its index if the axis is a list of choices.
     const position = ownPositionOf(axis, scenario, variant)
     return position !== undefined && (position < axis.from || position > axis.to)
   })

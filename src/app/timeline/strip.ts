@@ -20,6 +20,7 @@ type StripOptions = Pick<TimelineChoice, 'open' | 'was' | 'shownUntil'> & {
   readonly hasTimers?: boolean
   /** No headline says what is measured, so the name of the lane does. */
   readonly namesMeasure?: boolean
+  /** The lanes of the results are lower, because they have no room for labels. */
   readonly isBrief: boolean
 }
 
@@ -27,6 +28,8 @@ type StripOptions = Pick<TimelineChoice, 'open' | 'was' | 'shownUntil'> & {
 export function buildStrip(run: StoredRun, options: StripOptions): Pick<TimelineProps, 'groups' | 'faults'> {
   const { hasTimers, namesMeasure, isBrief, ...choice } = options
   const countsSteps = isStepBased(run.scenario)
+  // A group is the lanes of one variant. This takes the lanes of the full timeline, and filters them below. With steps,
+  // the summary is among the lanes by node, so `eachNode` asks for those.
   const simulatedGroups = run.variants.map(({ group }) => group)
   const timeline = timelineLanesOf(run, simulatedGroups, { ...choice, eachNode: countsSteps })
 
@@ -35,6 +38,7 @@ export function buildStrip(run: StoredRun, options: StripOptions): Pick<Timeline
     return timeline.groups.length > 1 ? `${lane.name}: ${nameOfVariant}` : lane.name
   }
   const rename = (lane: Lane, nameOfVariant: string): Lane => {
+    // `about` is the lane's subtitle.
     const renamed = { ...lane, name: chooseName(lane, nameOfVariant), about: '' }
     return isBrief ? { ...renamed, isBrief } : renamed
   }

@@ -4,6 +4,9 @@
 //
 // A series has the periods of one timer between two nodes. A period starts at `armedAt`, and would expire at `deadline`.
 // The time between those is its limit. All times are in ms.
+//
+// A period's `end` says how it ended: it `expired`, it was stopped, it was `reset` to start over, or it is still
+// `running`. A stretch is two or more routine periods of a series that follow each other without a pause.
 
 import { groupBy } from './groupBy.ts'
 import { RoutineRecorder } from './routineTimes.ts'
@@ -39,6 +42,7 @@ export function foldRoutine(
     const foldsExpiries = series.length > MAX_UNFOLDED_EXPIRIES && intervalIds.includes(series[0].timer)
     return foldSeries(series, createRoutineTest(series, foldsExpiries, override))
   })
+  // Periods that start in the same ms are in the order of the events that arm them.
   return folded.sort((a, b) => a.armedAt - b.armedAt || a.armedRow - b.armedRow)
 }
 
@@ -66,9 +70,12 @@ function createRoutineTest(
     periodLengthMs(period) > periodLengthMs(longest) ? period : longest,
   )
   return (period) => {
+    // These always stay, even if the lab calls them routine.
     if (period === longestPeriod || period.end === 'running' || hasOwnDetails(period)) return false
     const isRoutineForLab = override?.(period)
     if (isRoutineForLab !== undefined) return isRoutineForLab
+    // An interval, such as that of heartbeats, is meant to expire. In a very long series, all its other periods are
+    // routine.
     if (foldsExpiries) return true
     return period.end !== 'expired' && isShort(period, usualMs)
   }
@@ -84,7 +91,8 @@ function isShort(period: TimerPeriod, usualMs: number): boolean {
   const usedMs = periodLengthMs(period)
   const limitMs = period.deadline - period.armedAt
   if (usedMs <= SMALL_SHARE * limitMs) return true
-  // A timer that is reset again and again can use much of its limit each time. It may get halfway from there to the limit.
+  // A timer that is reset again and again can use much of its limit each time, so `LARGE_SHARE` does not suit it. Its
+  // bound is halfway between its usual length and its limit. With a reset each 3 s and a limit of 45 s, that is 24 s.
   const maxMs = period.end === 'reset' ? (usualMs + limitMs) / 2 : LARGE_SHARE * limitMs
   return usedMs <= maxMs && usedMs <= USUAL_LENGTH_FACTOR * usualMs
 }
@@ -109,7 +117,10 @@ function foldSeries(series: readonly TimerPeriod[], isRoutine: (period: TimerPer
   return folded
 }
 
-/** Returns the last period of a stretch, with a summary of the earlier ones in `routine`. */
+/**
+ * Returns the last period of a stretch, with a summary of the earlier ones in `routine`: when the first one started,
+ * the mean distance between their starts, and their times as `RoutineRecorder` keeps them.
+ */
 function foldStretch(earlier: readonly TimerPeriod[], last: TimerPeriod): TimerPeriod {
   const recorder = new RoutineRecorder()
   for (const period of earlier) recorder.add(period)

@@ -3,6 +3,10 @@
 //
 // For example, writes have been blocked for 25 s when a run of 30 s ends. If they resume in a run of 150 s, the wait was
 // only cut off, and is no failure. If they have been blocked for 145 s at the end of that run, the wait is endless.
+//
+// A reading is a wait in ms or a count. Its `severity` says how bad it is, up to `failure`. `atLeast` marks a wait that
+// was still going on when its run ended. A run's `Progress` has `settledAt` if it has settled. Otherwise it has
+// `tryUntil`, which is the greatest length that the lab finds worth trying.
 
 import type { Progress, Reading, Readings } from '../core/measure.ts'
 
@@ -32,6 +36,7 @@ export function withLaterOutcome(
     const laterReadings = laterRun.readings[variant]
     const progress = laterRun.progress[variant]
 
+    // The longer run has settled. If it has no failure at all, those of the shown run were only due to its early end.
     if ('settledAt' in progress) {
       const failsLater = Object.values(laterReadings).some((reading) => reading?.severity === 'failure')
       return mapReadings(readings, (reading, id) => {
@@ -40,7 +45,7 @@ export function withLaterOutcome(
       })
     }
 
-    // Nothing is endless unless the run has lasted as long as the lab finds worth trying.
+    // The longer run has not settled. Nothing is endless unless it has lasted as long as the lab finds worth trying.
     const isLongEnough = progress.tryUntil !== 0 && laterRun.until >= progress.tryUntil
     return mapReadings(readings, (reading, id) => {
       const isEndless = isLongEnough && goesOn(reading, laterReadings[id] ?? reading, addedMs) && !mayEnd(variant, id)
@@ -56,8 +61,9 @@ function markAsCutOff(reading: Reading, laterReading: Reading): Reading {
 
 /** Returns whether a count or a wait continues through a run that is `addedMs` longer. */
 function goesOn(reading: Reading, laterReading: Reading, addedMs: number): boolean {
-  // A lab gives a reading this wording only if it can be endless.
+  // `endlessWording` is the sentence for a reading that never ends. A lab provides it only if that is possible.
   const hasEndlessWording = Boolean(reading.endlessWording)
+  // Only a count has a noun for what it counts.
   const isCount = reading.noun !== undefined
   if (isCount) {
     const keepsGrowing = reading.value > 0 && laterReading.value >= MIN_COUNT_GROWTH * reading.value
@@ -65,6 +71,7 @@ function goesOn(reading: Reading, laterReading: Reading, addedMs: number): boole
   }
   const isOpenInBothRuns = reading.atLeast && laterReading.atLeast
   if (!isOpenInBothRuns || !hasEndlessWording) return false
+  // It is the same wait only if it has grown by exactly the added time. Otherwise it has ended, and another has begun.
   return laterReading.value - reading.value === addedMs
 }
 

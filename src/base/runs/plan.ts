@@ -75,6 +75,8 @@ export function compilePlan(compiler: Compiler, scenario: Scenario, options: Pla
       until === 'auto' ? inputs : compileVariants(compiler, { ...cheapestScenario, until: 'auto' }, rowLimit)
     plan = { ...plan, openInputs }
   }
+  // `rowLimit` and `maxRows` both count events. A scenario can ask to be simulated exactly, however large it is. No
+  // reduction keeps its run small then, so the caller's limit must also stop it from being extended.
   if (rowLimit && insistsOnExact(scenario)) plan = { ...plan, maxRows: rowLimit }
   return { ...plan, faultsEndAt: findFaultsEnd(scenario) }
 }

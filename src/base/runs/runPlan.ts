@@ -5,6 +5,11 @@
 // rebootstrap trigger lets them resume. The result is then "at least 254 s", and `outcome.longer` has the 333 s.
 //
 // `until` is always the length of a run in ms. The functions are generators, so that a caller can pause or stop them.
+//
+// Three runs are involved. The `outcome` is the run that is shown. `outcome.longer` can be a longer run of all
+// variants, and the longer of these two is called the longest run. The separate run has only one variant, and is not
+// kept. The plan's `openInputs` are its inputs without an end. `withLaterOutcome` marks a reading as `isEndless` if it
+// lasts through a longer run.
 
 import { limits } from '../scenario/limits.ts'
 import type { LabEngine } from './labEngine.ts'
@@ -31,6 +36,7 @@ type WaitCheck = {
   readonly endsBy?: number
 }
 
+/** Returns the run to show, in which only the waits that have passed the check are marked as endless. */
 export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
   const outcome = yield* runToOutcome(engine, plan)
 
@@ -40,6 +46,8 @@ export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
     else checks.push(yield* checkWaits(engine, plan, outcome, variant, waits))
   }
 
+  // If a wait has ended in a separate run, all variants are run for that long, so that the user can be told when it
+  // ends.
   const endsBy = Math.max(...checks.map((check) => check.endsBy ?? 0))
   const runToEndOfWaits = endsBy > 0 ? yield* runAllVariants(engine, plan, endsBy) : undefined
   const longer = runToEndOfWaits ?? outcome.longer
@@ -52,6 +60,7 @@ function findSeeminglyEndlessWaits(outcome: Outcome): string[][] {
   return withLaterOutcome(outcome, outcome.longer ?? outcome).map((readings, variant) =>
     Object.keys(readings).filter((id) => {
       const reading = readings[id]
+      // Only a count has a noun. Counts are not checked.
       const isCount = reading?.noun !== undefined
       // A lab can also know from its input that a wait is endless. That needs no check.
       const isKnownToLab = outcome.readings[variant][id]?.isEndless
@@ -70,7 +79,11 @@ function* checkWaits(
 ): Steps<WaitCheck> {
   const longestRun = outcome.longer ?? outcome
   const progress = longestRun.progress[variant]
+  // `tryUntil` is the greatest length that the lab finds worth trying, and `longestTimer` is the longest timer that
+  // could still end a wait after that.
   const timersEndAt = 'tryUntil' in progress ? progress.tryUntil + (progress.longestTimer ?? 0) : 0
+  // This is the answer if no separate run is made. A wait is then endless only if the longest run has outlasted the
+  // timers.
   const withoutSeparateRun: WaitCheck = { mayEnd: timersEndAt > longestRun.until ? waits : [] }
 
   // Chance can end a wait too, such as one of repeated elections. So a small run is followed beyond its timers.
@@ -79,6 +92,7 @@ function* checkWaits(
   const affordableMs = Math.min(limits.untilMs, estimateLength(longestRun, variant, plan.maxRows ?? limits.rows))
   const inputsWithoutEnd = plan.until === 'auto' ? plan.inputs : plan.openInputs
   const input = inputsWithoutEnd?.[variant]
+  // A separate run is pointless if it would be no longer, or if it could not outlast the timers within the limits.
   if (!input || wantedMs <= longestRun.until || timersEndAt > affordableMs) return withoutSeparateRun
 
   const runner = new Runner(engine, plan, [input], { isOnlyMeasured: true })
@@ -98,8 +112,10 @@ function estimateLength(run: Measured, variant: number, events: number): number 
   return (run.until * events) / run.events[variant]
 }
 
+/** Returns whether a wait that was still going on at the end of the shown run has ended in the separate run. */
 function hasWaitEnded(id: string, separateRun: Measured, shownRun: Measured): boolean {
   const reading = separateRun.readings[0][id]
+  // `atLeast` marks a wait that was still going on at the end of its run.
   const isStillWaiting = reading?.atLeast
   if (!isStillWaiting) return true
   // A wait that is shorter than the added time began later, so the original one has ended.

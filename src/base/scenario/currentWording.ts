@@ -26,13 +26,19 @@ const MIN_MATCH_SCORE = 2
 /** A readable link omits the names that equal its preset's. `inherits` tells whether it omits that of a variant. */
 type LinkBase = { readonly preset: Preset; inherits(variant: number): boolean }
 
-/** Returns the scenario with the current texts. It is the same object if no text changes. */
+/**
+ * Returns the scenario with the current texts. It is the same object if no text changes. `linkBase` is given if the
+ * scenario was read from a link that stores only its differences from a preset.
+ */
 export function withCurrentWording(scenario: Scenario, linkBase?: LinkBase): Scenario {
+  // The current or a former title identifies the preset best. If the user has chosen a title of their own, that stays,
+  // and the names of the variants have to tell the preset.
   const presetWithTitle = findPresetByTitle(scenario)
   const preset = presetWithTitle ?? findPresetByFormerNames(scenario)
   const title = presetWithTitle?.title ?? scenario.title
 
   const findCurrentName = (variant: Variant, index: number): string | undefined => {
+    // The link has no name for this variant, so it has the preset's, which may not fit the link's values.
     if (linkBase?.inherits(index)) return deriveName(linkBase.preset, index, scenario, variant)
     if (!preset) return undefined
     const indexInPreset = findIndexByFormerName(preset, variant.name)
@@ -47,7 +53,11 @@ export function withCurrentWording(scenario: Scenario, linkBase?: LinkBase): Sce
   return hasSameNames && title === scenario.title ? scenario : { ...scenario, title, variants }
 }
 
-/** The revisions of a preset share a title, so the world decides between them. Former names belong to the oldest. */
+/**
+ * Returns the preset that has or had the scenario's title. Its revisions share that title, so the one with the
+ * scenario's world is taken. If that does not decide, it is the oldest one, which is listed last, because former names
+ * belong to it.
+ */
 function findPresetByTitle(scenario: Scenario): Preset | undefined {
   const linkOfFormerTitle = presetFormerlyTitled(scenario.title)
   const revisions = relatedPresets(scenario).filter(
@@ -85,7 +95,10 @@ function findIndexByFormerName(preset: Preset, name: string): number | undefined
  */
 function deriveName(preset: Preset, indexInPreset: number, scenario: Scenario, variant: Variant): string | undefined {
   const original = preset.scenario.variants[indexInPreset]
+  // A name that is only the release, such as `Kafka 3.9`, cannot be outdated.
   if (!original || variant.name === releaseName(variant.kafka)) return undefined
+  // This replays the user's edit on today's preset, so that the code which renames variants after an edit does the
+  // work.
   const before = { ...preset.scenario, variants: [original] }
   const after = { ...scenario, variants: [{ ...variant, name: original.name }] }
   return renameOutdatedVariants(before, after).variants[0].name

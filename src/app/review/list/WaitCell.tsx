@@ -2,6 +2,9 @@
 //
 // If the proposed settings change the wait, the figure is like `30 s → 10 s`. The bar is then the proposed wait, and today's
 // is an outline. Otherwise an outline is the wait before the user's last edit. That has no figure, because it is not current.
+//
+// "Today" means with the system's present settings. A `FailureResult` sums up many runs of one failure at different
+// timings, and grows while they arrive. `runs` is their number so far.
 
 import type { CSSProperties } from 'react'
 import type { WaitBar } from '../../../analysis/export/document/blocks.ts'
@@ -66,7 +69,10 @@ function showsEarlierWait(
   return canBeCompared(today) && differsIn(review, measureId, earlier, today)
 }
 
-/** A result can be compared with another once it has the runs whose timings they share. */
+/**
+ * Two results can be compared only over the same timings of the failure. `sharedRuns` has those runs, once they are
+ * done.
+ */
 const canBeCompared = (result: FailureResult): boolean => result.sharedRuns !== undefined
 
 /** Returns the bar of a wait, or undefined if there is no wait that matters. */
@@ -76,6 +82,10 @@ function findBar(result: FailureResult | undefined, measureId: string, scaleMs: 
   return waitBarOf(reading, scaleMs)
 }
 
+/**
+ * `now` is a filled bar and `was` an outline. `share` is its part of the cell, and `isCut` says that the wait goes
+ * beyond that.
+ */
 const Bar = ({ kind, share, isCut }: WaitBar & { readonly kind: 'now' | 'was' }) => (
   <i className={isCut ? `${kind} cut` : kind} style={{ '--share': share } as CSSProperties} />
 )

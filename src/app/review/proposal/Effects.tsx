@@ -3,6 +3,10 @@
 //
 // The changes are the result of the review's search, a draft that the search can still replace, or the user's own
 // proposal. The review has these texts only for the values on screen.
+//
+// `changes.isDraft` and `changes.isOwn` mark the last two kinds. `changes.rows` has the result of each failure with the
+// changes. A cost, which the page calls a drawback, is a sentence about a measure that gets worse. A harm is a cost
+// that is so bad that it is shown as a warning.
 
 import type { Advice, Cost } from '../../../analysis/results/analysis.ts'
 import type { Changes, FailureResult } from '../../../analysis/review/types.ts'
@@ -70,7 +74,7 @@ function listDistinctCosts(advice: readonly Advice[]): Cost[] {
   return [...costsByText.values()]
 }
 
-/** Returns whether a cost makes a measure worse that misses its requirement in some failure. That is more than a cost. */
+/** Returns whether a cost is a harm: a measure that it makes worse misses its requirement in some failure. */
 function isHarm(cost: Cost, proposed: readonly FailureResult[]): boolean {
   return cost.measures.some((measureId) => proposed.some(({ outcomes }) => outcomes[measureId]?.status === 'fails'))
 }
@@ -90,6 +94,8 @@ function listGains(advice: readonly Advice[], { includesNotes }: { readonly incl
  * that, so it is known before the test ends. Both lists have the same order.
  */
 function describeNewFailures(today: readonly FailureResult[], proposed: readonly FailureResult[]): string | undefined {
+  // A result has a `warning` if it counts as holding, although one of its runs misses a requirement. That is no new
+  // failure.
   const holdsToday = (index: number): boolean => verdictOf(today[index]) === 'holds' && !today[index].warning
   const newlyFailing = proposed.filter((result, index) => verdictOf(result) === 'fails' && holdsToday(index))
   if (newlyFailing.length === 0) return undefined

@@ -3,6 +3,10 @@
 // A value can be valid only together with another. For example, `delivery.timeout.ms=15000` is rejected until
 // `request.timeout.ms=5000` has replaced the default of 30 s. So all values are first tried together. If that fails, each is
 // tried alone, in rounds, until a round accepts none.
+//
+// An input reads, checks and writes one named value of a scenario. Its `get` returns undefined for a variant that lacks
+// it, for example because its release is too old. The functions that start with `try` return a scenario, or the reason
+// as a string.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { settingKeys } from '../../../base/kafka/settings/form.ts'
@@ -104,9 +108,12 @@ function tryAssign(scenario: Scenario, { id, text, variants: wantedVariants }: P
   if (!parsingInput || !writingInput) return NO_VARIANT_HAS_IT
 
   let variants = wantedVariants ?? [...scenario.variants.keys()]
+  // A shared input has one value for the whole scenario. Any other is set only in the variants that have it.
   if (!writingInput.isShared) variants = variants.filter((variant) => writingInput.get(scenario, variant) !== undefined)
   if (variants.length === 0) return NO_VARIANT_HAS_IT
 
+  // With the consumer protocol, a broker's setting replaces some of the consumer's, such as session.timeout.ms. To find
+  // out whether this is one of them, it is set on a copy.
   const isReplacedIn = (variant: number): boolean =>
     replacedKeysIn(setSetting(scenario, variant, id, text), variant).includes(id)
   if (settingKeys.includes(id) && variants.some(isReplacedIn)) {
@@ -117,6 +124,7 @@ function tryAssign(scenario: Scenario, { id, text, variants: wantedVariants }: P
   const results = variants.map((variant) => parseInput(parsingInput, scenario, variant, text, id))
   const parsed = results.find((result) => 'problem' in result) ?? results[0]
   if ('problem' in parsed) return `${parsed.problem.what} ${parsed.problem.hint ?? ''}`.trim()
+  // If this value turns on the consumer protocol, the settings that the protocol replaces are removed.
   return withoutReplacedSettings(scenario, setInput(scenario, writingInput, variants, parsed.value))
 }
 

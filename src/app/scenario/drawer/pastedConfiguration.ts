@@ -9,6 +9,11 @@
 //
 // Each client reads a key as it would in its own file. So `request.timeout.ms` is the request timeout of a Java producer,
 // and the acknowledgment timeout of a librdkafka producer in the next variant.
+//
+// Whose setting it is has three names here. A section's `component` is the kind of process that its text is for. A
+// pasted setting's `roles` follow from that, and are empty in a plain list. The owners of a key are the processes that
+// have it in this scenario. In an account, `given` is the setting as it was pasted, and `key` is its name in the
+// scenario.
 
 import { mayHaveRole } from '../../../analysis/doctor/cluster.ts'
 import { hasKey, isKafkaKey } from '../../../analysis/doctor/input/keys.ts'
@@ -46,6 +51,7 @@ export function readPastedConfiguration(
   scenario: Scenario,
 ): { assignments: PastedAssignment[]; unused: string[] } {
   const config = parseConfiguration(text, scenario)
+  // The text is read for one release, which is that of the last variant.
   const { kafka: release } = scenario.variants[scenario.variants.length - 1]
   const settings = config.sections.flatMap((section) => listSettings(section, config, release))
   const groups = groupVariantsByClients(scenario).map((variants) =>
@@ -54,6 +60,7 @@ export function readPastedConfiguration(
 
   const assignments: PastedAssignment[] = []
   for (const group of groups) {
+    // Undefined means all variants.
     const variants = groups.length > 1 ? group.variants : undefined
     for (const { key, value } of group.usable) assignments.push({ id: key, text: String(value), variants })
   }
@@ -78,7 +85,8 @@ function findClientKind(scenario: Scenario): 'admin' | 'consumer' | 'producer' {
 function listSettings(section: Section, config: ConfigInput, release: string): GivenSetting[] {
   const roles = findRoles(section, config, release)
   const isLibrdkafka = isForLibrdkafka(config.context, section)
-  // A text that does not show its library is for the client of each variant.
+  // The basis `file` says that the text itself shows its library. Otherwise `isLibrdkafka` is left out, and each
+  // variant reads the setting as one of its own client.
   const showsLibrary = isLibrdkafka || config.context.library.basis === 'file'
   return section.entries.map(({ key, value }) =>
     showsLibrary ? { key, value, roles, isLibrdkafka } : { key, value, roles },
@@ -94,7 +102,11 @@ function findRoles(section: Section, config: ConfigInput, release: string): stri
   return (['broker', 'controller'] as const).filter((role) => mayHaveRole({ component, kafka: release, given }, role))
 }
 
-/** A plain list has the keys of several kinds of processes, or else only simulated keys and no sign of a consumer. */
+/**
+ * Returns whether a section is a plain list of settings, and not the file of one process. It is if it has the keys of
+ * several kinds of processes. It also is if it has only keys that we simulate, and nothing shows that it is a
+ * consumer's.
+ */
 function isPlainList({ format, component, entries, context }: Section): boolean {
   if (format !== 'properties') return false
   const kafkaKeys = entries.map(({ key }) => key).filter(isKafkaKey)
@@ -109,6 +121,7 @@ function groupVariantsByClients({ variants }: Scenario): number[][] {
   return [...byClients.values()]
 }
 
+/** Returns the account of each setting for variants with the same clients, and which settings these variants can take. */
 function readForClients(
   settings: readonly GivenSetting[],
   scenario: Scenario,
@@ -129,7 +142,10 @@ function readForClients(
   return { variants, accounts, usable }
 }
 
-/** A lab with one client has no place for the same key of another client, or of a broker. */
+/**
+ * Returns whether a setting was pasted for the process that has its key in this scenario. For example, a scenario with
+ * only a producer has no place for the `request.timeout.ms` of a consumer's file.
+ */
 function isForRightOwner({ given: { roles }, key }: SettingAccount, scenario: Scenario): boolean {
   return roles.length === 0 || listOwners(scenario, key).some((owner) => roles.includes(owner))
 }
@@ -142,6 +158,7 @@ function listOwners(scenario: Scenario, key: string): readonly string[] {
 /** Returns a sentence for each reason why no variant uses a setting: `client.id, client.rack: Not simulated.` */
 function describeUnusedSettings(groups: readonly ClientGroup[], scenario: Scenario): string[] {
   const usedSettings = groups.flatMap(({ usable }) => usable.map(({ given }) => given))
+  // Each group has an account of each setting, so those of the first group are enough to list the unused ones.
   const unusedAccounts = groups[0].accounts.filter(({ given }) => !usedSettings.includes(given))
   const accountsByReason = groupBy(unusedAccounts, (account) => explainWhyUnused(account, scenario))
   return [...accountsByReason].map(([reason, accounts]) => {
@@ -150,12 +167,14 @@ function describeUnusedSettings(groups: readonly ClientGroup[], scenario: Scenar
   })
 }
 
+/** Returns the sentence that says why a setting is not used. The most specific reason is checked first. */
 function explainWhyUnused(account: SettingAccount, scenario: Scenario): string {
   const { given, key, fate } = account
   if (fate === 'overridden') return 'Another value in the text overrides it.'
   const isJavaOnly = settingKeys.includes(key) && isMissingInLibrdkafka(scenario, key) && !definitionOf(given.key)
   if (isJavaOnly) return 'librdkafka has no such setting.'
 
+  // The lab simulates this key. So either the variants lack it, or it was pasted for another process.
   const keysOfLab = settingKeysIn(scenario)
   if (keysOfLab.includes(key)) {
     if (isForRightOwner(account, scenario) || !inputOf(scenario, key)) return NO_VARIANT_HAS_IT
@@ -163,6 +182,7 @@ function explainWhyUnused(account: SettingAccount, scenario: Scenario): string {
     return `The text sets it for the ${given.roles[0]}, and this scenario has that of the ${owners}.`
   }
 
+  // The lab does not simulate it. It is then another real setting, or a typo.
   const exists = isRealSetting(key) || isRealSetting(given.key) || given.isLibrdkafka
   if (exists) return couldChangeOutcome(key) ? 'Not simulated in this lab. A real run can differ.' : 'Not simulated.'
   const similarKey = similarWord(key, keysOfLab)

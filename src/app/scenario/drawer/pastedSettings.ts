@@ -28,6 +28,7 @@ const BLANK_OR_COMMENT = /^\s*(#|$)/
 export function withPastedSettings(scenario: Scenario, text: string): Pasted {
   const assignments: PastedAssignment[] = []
   const kafkaLines: string[] = []
+  // This splits the text into lines, and tidies a list that was copied from elsewhere, such as one with bullets.
   for (const line of repairedLines(text)) {
     const assignment = readPageInput(line, scenario)
     if (assignment) assignments.push(assignment)
@@ -35,6 +36,8 @@ export function withPastedSettings(scenario: Scenario, text: string): Pasted {
     kafkaLines.push(assignment ? '' : line)
   }
 
+  // If nothing is left for the reader of Kafka's configurations, it is skipped, or it would report that it has found no
+  // settings.
   const hasOnlyPageInputs = assignments.length > 0 && kafkaLines.every((line) => BLANK_OR_COMMENT.test(line))
   const configuration = hasOnlyPageInputs
     ? { assignments: [], unused: [] }

@@ -75,5 +75,6 @@ export function drawTimersOf(keys: readonly string[]): void {
  */
 function listTimers({ model, scenario }: StoredRun): Timer[] {
   const declaredTimers = scenario.variants.flatMap((_, variant) => model.timers?.(scenario, variant) ?? [])
+  // A variant also declares the timers that it lacks, with the reason in `absence`.
   return declaredTimers.filter(({ absence }) => !absence)
 }

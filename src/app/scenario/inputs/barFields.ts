@@ -3,6 +3,9 @@
 // An input has one field for each group of variants that share its value. For example, if two variants compare request
 // timeouts of 30 s and 10 s, that input is split into two fields. The most important fields are taken while they fit.
 // Sizes are in pixels at the usual font size, as in inputs.css.
+//
+// A `ShownInput` is an input with those `groups` of variants. Only the main inputs, which are those that the scenario
+// is about, can get a field. An example can also ask for certain sliders by their ids, and those come first.
 
 import { sum } from '../../../base/core/sum.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -68,6 +71,7 @@ export function chooseBarFields(
 function rankInput({ input, groups }: ShownInput, scenario: Scenario, requestedIds: readonly string[]): number {
   // These ranks are negative, in the order of the list.
   if (requestedIds.includes(input.id)) return requestedIds.indexOf(input.id) - requestedIds.length
+  // A size is a number of nodes.
   if (input.isSize) return RANK.size
   const firstVariant = groups[0][0]
   const isSetting = Boolean(input.keyIn?.(scenario, firstVariant))
@@ -118,11 +122,14 @@ function chooseOtherFields(
   const chosenFields: BarField[] = []
   for (const [index, field] of candidates.entries()) {
     freeWidth -= field.width + GAP
-    // Settings with choices, such as a protocol and an instance ID, are alternatives. So two of them stay together.
+    // Two settings with choices in a row, such as the group protocol and the instance ID, are alternative remedies, and
+    // should be seen together. So the second may take the place that the latency would count for, and the bar gets one
+    // more field.
     const completesPair =
       index > 0 && isSettingWithChoices(candidates[index - 1], scenario) && isSettingWithChoices(field, scenario)
     const maxCount = completesPair ? MAX_FIELDS : MAX_FIELDS - latencyFields.length
     const isWanted = index < maxCount || requestedIds.includes(field.input.id)
+    // The first fields are taken even if they do not fit. A requested one may exceed the maximum, but has to fit.
     if (index < minCount || (isWanted && freeWidth >= 0)) chosenFields.push(field)
   }
   return chosenFields

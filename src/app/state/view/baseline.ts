@@ -1,6 +1,9 @@
 // The baseline is the scenario before the user's edits. Sliders, figures and the dashed outline all compare with it. For
 // example, the user opens a preset with a timeout of 30 s, and changes that to 20 s and then to 10 s. The slider still
 // compares with 30 s. A link stores the baseline under the key `was`.
+//
+// The draft holds the scenario with the edits. Two scenarios are comparable if they have the same lab, the same kind of
+// workload and the same number of variants.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
@@ -22,12 +25,14 @@ export function baselineScenarioIn({ view, draft }: Pick<AppState, 'view' | 'dra
  * baseline gains, loses and reorders variants with the scenario. Another lab or kind of workload has no baseline.
  */
 export function baselineAfterEdit(baselineScenario: Scenario, before: Scenario, after: Scenario): Scenario | undefined {
+  // An edit keeps the objects of the variants that it does not change. So the same object at another index has been
+  // moved.
   const hasMovedVariant = after.variants.some(
     (variant, index) => variant !== before.variants[index] && before.variants.includes(variant),
   )
   if (isComparable(baselineScenario, after) && !hasMovedVariant) return baselineScenario
 
-  // A variant that is new is its own baseline.
+  // Each variant gets the baseline that it had at its index before the edit. A variant that is new is its own baseline.
   const variants = after.variants.map((variant) => baselineScenario.variants[findVariant(before, variant)] ?? variant)
   const alignedBaseline = { ...baselineScenario, variants }
   if (!isComparable(alignedBaseline, after)) return undefined
@@ -47,9 +52,12 @@ function findVariant({ variants }: Scenario, variant: Variant): number {
 export function withoutEdits(view: ViewState): ViewState {
   return changedView(view, {
     baselineScenario: undefined,
+    // The measure and the timers that the picture is about.
     question: undefined,
+    // The length of the axis that was kept over edits, and whether the user has set the length of the run.
     kept: undefined,
     hasOwnLength: false,
+    // The visible range, the range that the page had chosen, and the history of zooms.
     range: undefined,
     opens: undefined,
     trail: [],
@@ -63,7 +71,8 @@ export function findResetTarget(state: Pick<AppState, 'view' | 'draft' | 'past'>
   const baselineScenario = baselineScenarioIn(state)
   if (baselineScenario) return baselineScenario
 
-  // Once the edits have become a further variant, no value differs from the baseline. Reset then goes to the preset.
+  // The user can turn their edits into a further variant. No value differs from the baseline then, so Reset goes to the
+  // preset. That needs an edit in this session: a link that came with more variants has nothing to reset.
   const canUndo = state.past.length > 0
   if (!canUndo) return undefined
   const { scenario } = state.draft

@@ -2,6 +2,9 @@
 //
 // The variant that the user has chosen last stays in the pair, so two clicks reach any pair. For example, A and B are
 // compared. A click on C gives C and one of those two, and a click on D then gives C and D.
+//
+// `view.chosen.compared` is the pair that the user has chosen, if any. `comparedIn` returns that pair, or else the
+// run's default. An overlay draws the pair in the same lanes.
 
 import type { Compared } from '../../../analysis/results/result.ts'
 import { initialRange } from '../../../analysis/results/view.ts'
@@ -27,12 +30,15 @@ export function withVariantCompared(state: AppState, addedVariant: number): View
   const change: ViewAction = {
     compared,
     chosenLast: addedVariant,
+    // The timers that decide the results of the new pair get lanes.
     extraTimers: extraTimersIn(run, compared),
     overlay: view.chosen.overlay ? compared : undefined,
+    // The lanes that earlier selections have opened close again.
     revealed: [],
     selected: undefined,
     playhead: undefined,
     playing: false,
+    // Playback no longer draws the time after the cursor pale.
     palesFuture: false,
   }
 

@@ -3,6 +3,10 @@
 // The user chooses a pace in real ms per simulated second, and the code works with the speed in simulated ms per real ms.
 // For example, a pace of 100 is a speed of 10, so a frame of 16 ms moves the cursor by 160 ms. Without a chosen pace,
 // the speed varies along the run (automaticPace.ts). A live run is a healthy system for the user to break while it plays.
+//
+// Three values say where playback is. `playedTo` is its exact time, with a fraction of a ms. `playhead` is that time as
+// the view stores it, usually in whole ms, and the user can move it too. The cursor is the line that is drawn: it is at
+// the playhead, or at the selected event if there is no playhead.
 
 import { lastEvent } from '../../../analysis/results/story/notableEvents.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -52,7 +56,9 @@ export function playFrom(at: number, change?: ViewAction): void {
     playedTo: at,
     playhead: at,
     palesFuture: true,
+    // Playback selects each event that it passes. This flag tells such a selection from one of the user's.
     isSelectionAutomatic: true,
+    // The Sweep tab has nothing to play, so the page leaves it.
     ...withoutSweep(state),
   }))
   const playbackId = ++latestPlaybackId
@@ -62,7 +68,8 @@ export function playFrom(at: number, change?: ViewAction): void {
 /** Starts a live run that is at its start in the Cluster tab. With reduced motion, it waits for Play. */
 export function playIfLive(): void {
   const { draft, playing, view } = appState()
-  // A live scenario has an invitation to break it as its headline, until it has a fault.
+  // Only a live scenario has an invitation, which is a headline that asks the user to break it. With `Infinity`, it is
+  // returned only if the scenario has no fault at any time.
   const isLiveAndHealthy = invitationAt(draft.scenario, Infinity)
   const isAtStart = view.chosen.tab === 'cluster' && view.chosen.playhead === 0
   if (isLiveAndHealthy && isAtStart && !playing && !prefersReducedMotion()) playOrPause()
@@ -71,7 +78,10 @@ export function playIfLive(): void {
 /** Ends playback, so that nothing is pale. The playhead stays. */
 export const showWholeRun = (): void => changeView({ playing: false, palesFuture: false })
 
-/** Returns whether playback runs, or has left a part of the picture pale. It is false while a live run hides its future. */
+/**
+ * Returns whether playback runs, or has left a part of the picture pale. It is false for a live run in the Cluster tab,
+ * where what comes after the cursor is hidden and not pale.
+ */
 export function isPlaybackUnfinished(state: AppState): boolean {
   if (hidesFuture(state)) return false
   return state.playing || state.view.fitted.palesFuture
@@ -98,7 +108,11 @@ export function currentSpeedOf(state: AppState): number | undefined {
   return afterOneRealMs - playedTo
 }
 
-/** Returns the marked range, or else the run from its start. The automatic speed ends where the run's first view ends. */
+/**
+ * Returns the range that the user has marked on the axis, or else the run from its start. At the automatic speed,
+ * playback stops early, at the end of the range that the page has chosen to show the result. It does so only until the
+ * user zooms or edits.
+ */
 export function rangeToPlay(state: AppState, run: StoredRun): Range {
   const marked = markedRange(state)
   if (marked) return marked
@@ -109,7 +123,10 @@ export function rangeToPlay(state: AppState, run: StoredRun): Range {
   return { from: 0, to: Math.min(Math.ceil(endAt), run.until) }
 }
 
-/** Returns the time of the cursor in ms, with a fraction that places the messages on their links. */
+/**
+ * Returns the time of the cursor in ms, with a fraction that places the messages on their links. A cursor that stands
+ * still gets half a ms more, so that a message that takes 1 ms is drawn halfway.
+ */
 export function exactCursor(state: AppState): number {
   const movesSmoothly = state.playing && !prefersReducedMotion()
   return movesSmoothly ? state.playedTo : cursorTime(state) + STILL_CURSOR_OFFSET_MS
@@ -126,6 +143,7 @@ function playFrame(playbackId: number, lastFrameAt: number, now: number): void {
   const reachedAt = advanceCursor(state, run, range, now - lastFrameAt)
   const isPastEnd = reachedAt >= range.to
   const isOver = isPastEnd && markedRange(state) === undefined
+  // At the end, playback stops, or starts over if the range is a marked one.
   let playedTo = reachedAt
   if (isOver) playedTo = range.to
   else if (isPastEnd) playedTo = range.from + ((reachedAt - range.to) % (range.to - range.from))
@@ -141,10 +159,16 @@ function requestNextFrame(playbackId: number, lastFrameAt: number): void {
   requestAnimationFrame((now) => playFrame(playbackId, lastFrameAt, now))
 }
 
-/** The clock waits while the user chooses a fault, and until the run with that fault has arrived. */
+/**
+ * Returns whether playback stands still, which it does while the user chooses a fault, and until the run of an edit has
+ * arrived.
+ */
 function isClockWaiting(state: AppState, run: StoredRun): boolean {
   if (useFaultMenu.getState().request) return true
+  // `edits` counts the user's edits, and a run remembers the count at which it was requested.
   const isRunOutdated = run.edits < state.edits
+  // A drag edits all the time, so playback goes on during it. After an error notice or an invalid edit, no run may
+  // come.
   return isRunOutdated && !isDrag(state.gesture) && !state.notice && !cannotRun(state)
 }
 

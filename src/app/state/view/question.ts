@@ -42,13 +42,15 @@ const chooseDefaultQuestion = memoize(
 
 /**
  * Returns the question for the run after an edit. An edit must not remove or move a lane. If it would, the extra timers
- * that are in view become part of the question, and so of the link.
+ * that are in view become part of the question, and so of the link. For example, the request timeout has an extra lane
+ * because it expires. The user raises it, and it no longer decides the result, but its lane stays.
  */
 export function withKeptLanes(
   run: StoredRun & { readonly question: PictureQuestion },
   view: ViewState,
 ): PictureQuestion {
   const { question } = run
+  // The view still has the extra timers of the run before the edit.
   const oldExtraTimers = view.fitted.extraTimers?.filter((id) => !question.timers.includes(id)) ?? []
   if (oldExtraTimers.length === 0) return question
 

@@ -27,15 +27,17 @@ const SMALLEST_READABLE_SHARE = 0.05
 const AXIS_TO_WAIT_RATIO = 2.5
 
 /**
- * Returns the change of the view for a new run. `state` still has the previous run, and `runBefore` is the one before the
- * edit or the whole drag. Setting `opens` as well as `range` says that the page has chosen the range, and not the user.
+ * Returns the change of the view for a new run. `state` still has the previous run, and `runBefore` is the one before
+ * the edit or the whole drag. `compared` has the indexes of the variants in the picture. In the result, `range` is the
+ * visible range. Setting `opens` to the same object says that the page has chosen it, and not the user.
  */
 export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compared, runBefore: StoredRun): ViewAction {
   // A lab that counts steps has no time axis.
   if (isStepBased(run.scenario)) return {}
   const visible = visibleRange(state)
   const hasUserZoomed = isZoomed(state.view)
-  // The axis does not move under the pointer or during playback, and does not point to an outcome that is hidden.
+  // The axis does not move under the pointer or during playback. Nor does it move while the Cluster tab hides what
+  // comes after the cursor, because that would give the outcome away.
   const isAxisFixed = isDrag(state.gesture) || state.playing || hidesFuture(state)
 
   const mayShrink = !isAxisFixed && !hasUserZoomed && !isEqual(listFaultKinds(run), listFaultKinds(runBefore))
@@ -44,6 +46,7 @@ export function rangeAfterEdit(state: AppState, run: StoredRun, compared: Compar
 
   let instantsToShow: number[] = []
   if (!isAxisFixed) {
+    // A user who has zoomed in is not taken to the result. But they still see a fault that they have just moved.
     const resultInstants = hasUserZoomed ? [] : listResultInstants(run, compared)
     instantsToShow = [...resultInstants, ...listMovedFaultInstants(run, runBefore)]
   }
@@ -69,6 +72,7 @@ function widenRange({ from, to }: Range, instants: readonly number[], runEndAt: 
 
 /** Returns a range that fits the faults and the measured waits, if they are too small on an axis of `axisMs`. */
 function findShorterRange(run: StoredRun, compared: Compared, axisMs: number): Range | undefined {
+  // The main measure is the one in the headline. Only a duration has a length on the axis, unlike a count of records.
   const measuresWait = labOf(run.scenario).measures[chooseMainMeasure(run)].unit === 'ms'
   if (!measuresWait) return undefined
   const resultRange = resultRangeOf(run, compared)
@@ -80,12 +84,16 @@ function findShorterRange(run: StoredRun, compared: Compared, axisMs: number): R
   const neededMs = endAt - startAt
   if (neededMs >= SMALLEST_READABLE_SHARE * axisMs) return undefined
 
+  // If the time before the first fault is shorter than what has to be shown, the axis may as well start at 0.
   const startsNearZero = startAt < neededMs
   const from = startsNearZero ? 0 : Math.floor(startAt - MARGIN_SHARE * neededMs)
   return { from, to: Math.ceil(startAt + AXIS_TO_WAIT_RATIO * neededMs) }
 }
 
-/** Returns the start and the end of the result, and the near misses of timers that the Why panel tells. */
+/**
+ * Returns the start and the end of the result, and the instants at which a timer nearly expired. Those are the steps
+ * with the role `miss` in a variant's story, which is the few events that lead to its result.
+ */
 function listResultInstants(run: StoredRun, compared: Compared): number[] {
   const resultRange = resultRangeOf(run, compared)
   const instants = resultRange ? [resultRange.from, resultRange.to] : []

@@ -3,6 +3,9 @@
 //
 // A live run is a healthy system for the user to break while it plays. If its next timeout is after its end, it is first
 // run again for longer.
+//
+// A stop is an instant that Skip can go to, with the event of the expiry in `row`, if there is one. The lead-in is the
+// real second that is played before it.
 
 import { milestonesIn } from '../../../analysis/results/story/milestones.ts'
 import { lengthOf } from '../../../base/core/range.ts'
@@ -42,7 +45,10 @@ const LEAD_REAL_MS = 1000
 /** A timeout that was out of view is scrolled to this share of the visible range. */
 const POSITION_IN_VIEW = 0.7
 
-/** A variant with the timers, the waits and the main events from which its next timeout is found. */
+/**
+ * A variant with what `nextStop` searches: its `timers`, its `activities`, which say what it waits for, and its
+ * `milestones`, which are its main events, such as faults and expiries. `variant` is its index in the scenario.
+ */
 type VariantToSearch = RunningVariant & { readonly variant: number; readonly timers: readonly TimerInRun[] }
 
 /** The stretch of time that the last skip plays up to its timeout. */
@@ -63,6 +69,8 @@ export async function skipToNextTimeout(): Promise<boolean> {
   }
 
   const neededLengthMs = findNeededLength(variants, stop)
+  // If the scenario already asks for this length, another attempt would change nothing, and this function would never
+  // end.
   const canLengthen = isLiveRun(run) && neededLengthMs > run.until && neededLengthMs !== state.draft.scenario.until
   if (!canLengthen) return false
   lengthenRun(neededLengthMs)
@@ -76,7 +84,8 @@ function hasLatestRun({ run, edits, notice }: AppState): boolean {
 
 /** Returns the time in ms after which the next timeout is looked for. */
 function findSearchStart(state: AppState, run: StoredRun): number {
-  // A cursor that the user has not moved is at the result. The search then starts at the moment that is drawn, or at 0.
+  // A cursor that the user has not moved is at the result, after the timeouts that lead to it. So the search starts at
+  // the moment that the Cluster tab has picked to draw, or else at 0.
   const cursorAt = isCursorUnmoved(state) ? (pickedMoment(state) ?? 0) : cursorTime(state)
   if (!state.playing || lastLeadIn?.run !== run || cursorAt < lastLeadIn.from) return cursorAt
   // A second skip during the lead-in goes on to the timeout after that.
@@ -84,7 +93,8 @@ function findSearchStart(state: AppState, run: StoredRun): number {
 }
 
 function listVariantsToSearch(state: AppState, run: StoredRun): VariantToSearch[] {
-  // Only a page that hides the future announces what its variants wait for, which is in their activities.
+  // A live run in the Cluster tab hides what comes after the cursor, and announces the timeout that each variant waits
+  // for instead. Skip has to agree with that announcement, so only then does it get the activities.
   const announcesWaits = hidesFuture(state)
   const shownVariants = announcesWaits
     ? comparedIn(run, state.view.chosen.compared).filter((variant) => variant !== undefined)
@@ -116,13 +126,16 @@ function scrollIntoView(at: number): void {
 /** Puts a paused cursor on the stop. Playback continues from shortly before it, but not from before `earliestAt`. */
 function moveCursorToStop(run: StoredRun, variant: number, stop: Stop, earliestAt: number): void {
   const state = appState()
-  // Without a selected node, the side column shows a state machine of the variant that gets selected here.
+  // These two fields clear the selected node, and say that the page has selected the event, and not the user. The side
+  // column then shows a state machine of the variant that has the timeout.
   const followVariant = { isSelectionAutomatic: true, node: undefined }
   if (!state.playing) {
     const selected = stop.row === NO_EVENT ? lastEventRef(run, stop.at, variant) : { variant, row: stop.row }
     return changeView({ ...followVariant, ...withoutSweep(state), selected, playhead: stop.at, palesFuture: true })
   }
 
+  // The speed is in simulated ms per real ms. If it is automatic, it varies, so the run is played backward from the
+  // stop.
   const fixedSpeed = fixedSpeedOf(state)
   const leadInAt = fixedSpeed
     ? stop.at - fixedSpeed * LEAD_REAL_MS

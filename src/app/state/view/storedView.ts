@@ -5,6 +5,11 @@
 //
 // There are two ways to store a time range. `from` and `to` are a zoom of the user's. `range` is an axis that the page has
 // chosen, and kept over edits. In the app state, the range that the page has chosen is called `opens`.
+//
+// `view.chosen` is the part of the view that a link stores, and `view.fitted` is what the page has decided for itself.
+// Keys that are not obvious: `brush` is the range that the user has marked on the axis, `overlay` is two variants that
+// are drawn in the same lanes, and `was` is the baseline. A selected event is its variant and its `row`, which is its
+// index in the trace.
 
 import { readQuestion } from '../../../analysis/results/picture/pictureQuestion.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
@@ -37,11 +42,13 @@ export function writeStoredView(state: AppState): View | undefined {
   const { scenario } = state.draft
   if (isReview(state)) return writeReviewView(chosen, scenario)
   const editKeys = writeEditKeys(state)
+  // The Sweep tab has no time axis and no cursor.
   if (chosen.tab === 'sweep') return { tab: chosen.tab, ...editKeys }
 
   const runEndAt = scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : scenario.until
   const choices: WritableView = { ...writeCursor(state, runEndAt), ...writeOptions(chosen, scenario) }
-  // The default of this option depends on the other keys.
+  // `eachNode` shows the lanes of each node. It is on by default if another key needs those lanes, so it is written
+  // last.
   if (chosen.eachNode !== showsEachNode(choices)) choices.eachNode = chosen.eachNode
 
   const hasChoices = Object.keys(choices).length > 0
@@ -57,10 +64,12 @@ function writeCursor(state: AppState, runEndAt: number): View {
   const marked = brush && roundOutward(brush, runEndAt)
   if (marked) keys.brush = [marked.from, marked.to]
 
+  // Without a playhead, the Cluster tab picks a moment to draw. The recipient should see the same one.
   const playhead = state.view.chosen.playhead ?? pickedMoment(state)
   if (playhead !== undefined) keys.playhead = Math.min(Math.max(playhead, 0), runEndAt)
 
   const hasValidSelection = selected && selected.variant < state.draft.scenario.variants.length
+  // An event that was selected only because playback has passed it is no choice of the user's.
   if (hasValidSelection && !isSelectionAutomatic(state)) keys.selected = [selected.variant, selected.row]
   return keys
 }
@@ -72,6 +81,7 @@ function writeOptions(chosen: ChosenView, scenario: Scenario): View {
   const keys: WritableView = {}
   if (chosen.axis === 'elastic') keys.axis = chosen.axis
   if (chosen.overlay?.every((variant) => variant < variantCount)) keys.overlay = chosen.overlay
+  // `only` limits the list of events to the differences between variants, and `opened` is the lane that is expanded.
   if (chosen.only) keys.only = chosen.only
   if (chosen.opened) keys.opened = [chosen.opened.lane, chosen.opened.first]
 
@@ -84,6 +94,7 @@ function writeOptions(chosen: ChosenView, scenario: Scenario): View {
   if (chosen.allTimers) keys.allTimers = true
   if (chosen.allLanes) keys.allLanes = true
   if (chosen.allMessages) keys.allMessages = true
+  // `realRun` draws the recording of a real cluster. Its default depends on the preset.
   if (chosen.realRun !== showsRealRun(scenario)) keys.realRun = chosen.realRun
   if (chosen.tab) keys.tab = chosen.tab
   if (chosen.tab && chosen.hideRoutine) keys.hideRoutine = true
@@ -95,6 +106,8 @@ function writeOptions(chosen: ChosenView, scenario: Scenario): View {
 /** Returns the keys for what edits have left behind: the picture's measure and timers, and the baseline, as `was`. */
 function writeEditKeys(state: AppState): View {
   const { run, draft, openings } = state
+  // `openings` counts the scenarios that were opened. Right after one is opened, the run is still that of the one
+  // before.
   const isRunOfThisScenario = run?.openings === openings
   const questionKeys = isRunOfThisScenario ? writeQuestion(run) : {}
   const baselineScenario = baselineScenarioIn(state)
@@ -102,11 +115,16 @@ function writeEditKeys(state: AppState): View {
   return was ? { ...questionKeys, was } : questionKeys
 }
 
-/** Returns the key `range`, if the visible range must be stored and `from` and `to` do not suit. */
+/**
+ * Returns the key `range`, or undefined if `writeZoom` decides instead. `range` is needed for a zoom that reaches
+ * beyond the run, and for an axis of the page's that the recipient's page might not choose.
+ */
 function writeKeptAxis(state: AppState, runEndAt: number): View | undefined {
   const { run, view } = state
   const isRunOfThisScenario = run?.openings === state.openings
   if (!isRunOfThisScenario || isStepBased(run.scenario)) return undefined
+  // `kept` is set once an edit has kept the axis. Without it and without `opens`, the page has no axis of its own to
+  // store.
   if (!view.fitted.kept && !view.fitted.opens) return undefined
 
   const visible = visibleRange(state)
@@ -118,20 +136,25 @@ function writeKeptAxis(state: AppState, runEndAt: number): View | undefined {
     return reachesBeyondRun ? keys : undefined
   }
 
-  // The recipient would take `from` and `to` for a zoom, and show the minimap.
+  // The page has chosen this range. It is not stored as `from` and `to`, because the recipient's page would take those
+  // for a zoom, and show the minimap. It is left out if there are no edits and that page would choose the same range.
   const recipientsRange = rangeWithin(initialRange(run, comparedIn(run, view.chosen.compared)), run.until)
   const isEdited = baselineScenarioIn(state) !== undefined
   return isEdited || !sameRange(visible, recipientsRange) ? keys : undefined
 }
 
-/** Returns the keys `from` and `to`, or undefined if the recipient gets the visible range without them. */
+/**
+ * Returns the keys `from` and `to`, or undefined if the recipient gets the visible range without them. `hasChoices`
+ * says whether the link stores a cursor or an option.
+ */
 function writeZoom({ chosen, fitted }: ViewState, hasChoices: boolean, runEndAt: number): Range | undefined {
   const { range } = chosen
   if (!range) {
     // The whole run is visible. That has to be stored if the page would choose a part of it.
     return fitted.opens && roundOutward({ from: 0, to: runEndAt }, runEndAt)
   }
-  // Only a link without a view gets the automatic range, so any other link must store it.
+  // The recipient's page chooses a range only for a link without choices. So a link with choices stores even the page's
+  // range.
   const isAutomatic = range === fitted.opens && !hasChoices
   return isAutomatic ? undefined : roundOutward(range, runEndAt)
 }
@@ -141,7 +164,10 @@ function roundOutward({ from, to }: Range, runEndAt: number): Range | undefined 
   return clipRange({ from: Math.floor(from), to: Math.ceil(to) }, runEndAt)
 }
 
-/** Returns the view of a review: its variant, its selected failure and measure, and the proposal that it last showed. */
+/**
+ * Returns the view of a review: the `reviewed` variant, the selected failure (`row`) and measure, and the proposal that
+ * the review last showed (`draft`).
+ */
 function writeReviewView({ reviewed, row, rowMeasure, draft }: ChosenView, { variants }: Scenario): View {
   const view: WritableView = { tab: 'review' }
   if (reviewed > 0 && reviewed < variants.length) view.reviewed = reviewed
@@ -181,8 +207,11 @@ export function readStoredView(scenario: Scenario, opening: number): ViewState {
     ...otherKeys,
     opening,
     baselineScenario: readLinkedBaseline(scenario),
+    // The measure and the timers that the picture is about.
     question: readQuestion(view),
     opens: keptAxis,
+    // `given` remembers the range that the link came with, and `picksRange` lets the first run choose one if there is
+    // none.
     given: range,
     range,
     picksRange: leavesRangeOpen(view) || tab === 'sweep',
@@ -206,7 +235,7 @@ export function applyView(scenario: Scenario, overrides: ViewChange = {}): Scena
   return withoutView(scenario)
 }
 
-/** Returns a scenario as the draft has it: without its view, except for the mark of a review. */
+/** Returns a scenario as it is stored for editing: without its view, except for the tab that says that it is a review. */
 export function withoutView(scenario: Scenario): Scenario {
   return withView(scenario, scenario.view?.tab === 'review' ? { tab: 'review' } : undefined)
 }

@@ -6,6 +6,10 @@
 //
 // In a view, `range` is the visible time range, and `opens` is the one that the page has chosen. They are the same object
 // until the user zooms. `kept` says how far the axis reaches, even if an edit has made the run shorter.
+//
+// `view.chosen` is the part of the view that a link stores, and `view.fitted` is what the page has decided for itself.
+// `compared` is the pair of variants in the picture, and `comparedIn` fills in the run's default if the user has chosen
+// none. `withViewChanged` returns a copy of the state with a change applied, so that the next decision can build on it.
 
 import type { EventRef } from '../../../analysis/results/result.ts'
 import { initialEvent, initialRange } from '../../../analysis/results/view.ts'
@@ -50,6 +54,8 @@ export function viewAfterRun(
   const lastRun = state.run
   if (!lastRun || reason === 'opened') return viewAfterOpening(state, run)
 
+  // An edit changes the indexes of events, so the selected one is looked up again. It is undefined if it no longer
+  // happens.
   const sameEvent = selectionInNewRun(lastRun, run, state.view.chosen.selected)
   const stateWithNewRun = withViewChanged({ ...state, run }, { selected: sameEvent })
   const hasSameVariants = lastRun.variants.length === run.variants.length
@@ -64,6 +70,8 @@ export function viewAfterRun(
   const nextState = withViewChanged(stateWithNewRun, pairChange)
   const change: ViewAction = { ...pairChange, selected: selectionAfterEdit(state, nextState, lastRun) }
   if (restored) return { ...change, ...restoreAxis(state.view, restored) }
+  // The variants and the example are the same here, so this means that the user has set the length of the run. The old
+  // axis is then not kept.
   if (!keepsAxis(state.view, lastRun, run.scenario)) {
     return { ...change, kept: { axisEnd: 0 }, ...refitUnlessZoomed(nextState) }
   }
@@ -72,7 +80,8 @@ export function viewAfterRun(
   const rangeChange = rangeAfterEdit(state, run, compared, runBeforeGesture ?? lastRun)
   const axisEnd = Math.max(state.view.fitted.kept?.axisEnd ?? 0, visibleRange(state).to)
   const changeWithAxis: ViewAction = { ...change, ...rangeChange, kept: { axisEnd } }
-  // If the user has clicked a node to break or repair it, the state machine goes on to the node that reacts.
+  // During playback or in a live run, a click on a node adds or ends a fault, and also selects that node. That
+  // selection is cleared, so that the side column can show the state machine of the node that reacts to the fault.
   const releasesNode = followsPlayhead(state) && !isEqual(lastRun.scenario.world.faults, run.scenario.world.faults)
   return releasesNode ? { ...changeWithAxis, node: undefined } : changeWithAxis
 }
@@ -97,7 +106,8 @@ function viewAfterOpening({ view }: AppState, run: StoredRun): ViewAction {
   const change: ViewAction = { selected: selectionInNewRun(undefined, run, selected), picksRange: false }
   if (!range) return view.fitted.picksRange ? { ...change, ...chooseRange(run, view) } : change
 
-  // A link to the timeline of a system that the user has broken can still have the time range of the Cluster tab.
+  // A live run is a healthy system that the user breaks in the Cluster tab, where the time range does not depend on the
+  // result. A link to its timeline can still have that range, which is then replaced by one that fits the result.
   const isTimeline = tab === undefined
   const hasRangeOfCluster = isTimeline && sameRange(range, findLiveClusterRange(run))
   if (hasRangeOfCluster && hasResultWithEnd(run)) return { ...change, ...withResultFitted({ run, view }) }
@@ -127,12 +137,17 @@ function renumberCompared(state: StateWithRun, lastRun: StoredRun, reason: RunRe
   const { run } = state
   const { compared, overlay } = state.view.chosen
   const newIndexes = newVariantIndexes(lastRun, run)
+  // `newIndexes` has the new index of each old variant, or undefined if it was removed. The pair stays only if both are
+  // left.
   const [first, second] = newIndexes.filter((_, oldIndex) => compared?.includes(oldIndex))
   const hasBoth = first !== undefined && second !== undefined
   const pair = hasBoth ? ([first, second] as const) : undefined
+  // `overlay` is the pair again if it is drawn in the same lanes. `revealed` has the lanes that earlier selections have
+  // opened.
   const renumbered: ViewAction = { compared: pair, overlay: overlay ? pair : undefined, revealed: [] }
 
-  // The reason of an edit can also be `repeated`, because its run is repeated if it needs more time.
+  // A variant that Undo or Redo brings back is not new. This tests for `undone` and not for `edited`, because the run
+  // of an edit arrives as `repeated` if it needed more time.
   if (reason === 'undone') return renumbered
   const addedVariant = run.variants.findIndex((_, variant) => !newIndexes.includes(variant))
   if (addedVariant < 0) return renumbered
@@ -171,14 +186,18 @@ function selectionAfterEdit(lastState: AppState, nextState: StateWithRun, lastRu
   const variant = selectedEvent(lastState)?.variant ?? 0
   if (!drawnVariantsIn(run, nextState).includes(variant)) return undefined
 
+  // With a playhead, the cursor stays at its time. So an event that is gone is replaced by the last one before that
+  // time.
   if (playhead !== undefined) {
     if (!lastSelection) return undefined
     return sameEvent ?? lastEventRef(run, playhead, variant)
   }
   if (sameEvent && !isEqual(lastSelection, findResultEvent(lastRun, variant))) return sameEvent
 
+  // The selection goes to the variant's result. If that is the default anyway, nothing has to be stored.
   const defaultEvent = selectedEvent(withViewChanged(nextState, { selected: undefined }))
   return defaultEvent?.variant === variant ? undefined : findResultEvent(run, variant)
 }
 
+/** Returns the event of a variant's result. The variant is passed as both of the pair, so that no other can be chosen. */
 const findResultEvent = (run: StoredRun, variant: number): EventRef => initialEvent(run, [variant, variant])

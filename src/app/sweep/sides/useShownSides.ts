@@ -21,6 +21,7 @@ import { useSweep } from '../../state/sweep.ts'
 export type ShownSides = {
   /** The scenario with only the variant that is drawn. */
   readonly system: Scenario
+  /** The timeout, with the failure and the delay that test it. */
   readonly sides: Sides
   /** The variant's value of the timeout in ms. */
   readonly ownValue: number | undefined
@@ -35,6 +36,7 @@ export function useShownSides(): ShownSides | undefined {
   // These fields of a scenario name the timeout and the variant. The page can have chosen them, so the draft can lack them.
   const questionFields = useAppState((state) => state.shownSides)
   return useMemo(() => {
+    // `tradeOffs` is the part of a lab that describes the two sides of its timeouts.
     if (!questionFields || !isLoaded(scenario.lab, 'tradeOffs')) return undefined
     const system = withChosenVariant({ ...scenario, ...questionFields })
     const sides = readSides(system, questionFields.bothSides)

@@ -4,6 +4,10 @@
 // example, if 0 s to 20 s are visible, the playhead moves until it is at 75% of the width, and from then on the view moves.
 // At any zoom, the page scrolls vertically to the lane of the selection. Manual scrolling or dragging is not overridden until
 // the next selection. Times are in ms.
+//
+// The selection is an event, given by its variant and its `row`, which is its index in the trace. The playhead is a
+// time that playback or the user has set. Without one, the cursor is at the selected event. `range` is undefined unless
+// the view is zoomed.
 
 import type { Axis } from '../../../drawing/timeline/axis/axis.ts'
 import { panToInstant } from '../../../drawing/timeline/axis/view.ts'
@@ -30,8 +34,8 @@ export function followPlayhead(timeline: PictureHandle): () => void {
     scrollTimer = setTimeout(() => timeline.reveal({ group: variant, row }))
   }
 
-  // An edit moves the selection as soon as its run arrives. That must not scroll the page, so a new run counts as known
-  // only after all changes that come with it.
+  // An edit moves the selection as soon as its run arrives, in a further change of the store. That must not scroll the
+  // page. So a new run becomes the known one only in a microtask, after all changes that come with it.
   let knownRun = appState().run
   const rememberRun = (): void => {
     knownRun = appState().run
@@ -46,6 +50,8 @@ export function followPlayhead(timeline: PictureHandle): () => void {
     const isChosenEvent = isNewSelection && selected && playhead === undefined
     if (isChosenEvent && state.run === knownRun && mayScroll(state)) scrollToEvent(selected)
 
+    // There is nothing to pan if the whole run is visible. And a change of the range is the user's, or this function's
+    // own.
     const isZoomed = range !== undefined
     const hasViewMoved = range !== previous.view.chosen.range
     if (!isZoomed || hasViewMoved) return
@@ -73,7 +79,10 @@ function watchPointer(signal: AbortSignal): () => boolean {
   return () => isDown
 }
 
-/** The page must not scroll away from a field or slider that is being edited, or while a link opens. */
+/**
+ * Returns false while the user drags or types, and while the run of the current scenario is on its way. The page must
+ * not scroll away from a field or slider that is being edited, or while a link opens.
+ */
 function mayScroll({ run, draft, gesture, notice }: AppState): boolean {
   if (gesture !== undefined) return false
   const isRunCurrent = run?.scenario === draft.scenario

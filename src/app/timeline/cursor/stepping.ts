@@ -3,6 +3,9 @@
 // then both of the second, and then the earliest later event of either.
 //
 // A step selects the event at its own time, so a span on the timeline is visited at both its start and its end.
+//
+// The selected event is given by its variant and its `row`, which is its index in that variant's trace of `trace.rows`
+// events. The cursor is usually at that event, but the user can also have moved it to a time between events.
 
 import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
 import {
@@ -80,9 +83,11 @@ function findStartOfSearch(
     isSelectedVariant && selected.row < trace.rows && timeOfRow(trace, selected.row) === cursorAt
   if (isCursorOnSelection) return selected.row + direction
 
-  // Events at exactly the cursor's time come before the cursor if their variant comes before the selected one. In the
-  // selected variant, the cursor is now between two events, so there is usually none at this time.
+  // Several events can be at exactly the cursor's time. Those of a variant before the selected one count as before the
+  // cursor, and those of a later variant as after it. The cursor is not on an event of the selected variant here, so if
+  // that variant has one at this time, the step goes to it in either direction.
   const tiesComeFirst = isSelectedVariant ? direction === BACKWARD : variant < selected.variant
+  // Times are whole ms, so a search from `cursorAt + 1` skips the ties.
   const firstAfterCursor = firstRowFrom(trace, tiesComeFirst ? cursorAt + 1 : cursorAt)
   return direction === FORWARD ? firstAfterCursor : firstAfterCursor - 1
 }

@@ -14,7 +14,10 @@ export type Cut = {
   readonly at: number
   /** Returns the same event if it has happened by `at`, and else `NO_EVENT`. */
   readonly knownRow: (event: EventIndex) => EventIndex
-  /** The length of a step, if the axis counts steps. A state then reaches to the next step. */
+  /**
+   * The length of a step, in a lab whose axis counts steps instead of time. A mark is then cut at the end of the
+   * current step.
+   */
   readonly step?: number | undefined
   /**
    * The label and the color of a span can say how it ends, as in `request, no response`. A wait that is still open at the
@@ -27,7 +30,10 @@ export type Cut = {
 const STATE_TONES: readonly Tone[] = ['healthy', 'leads', 'fault']
 
 export function cutLaneAt(wholeLane: Lane, cut: Cut): Lane {
+  // A placeholder says why a lane is empty, such as `not tried`, and a note is a line of text below its marks. Both are
+  // about the whole run, so they could give away what comes.
   const { placeholder: _, ...lane } = wholeLane
+  // The list of labels is built anew, so that it has no texts of later marks. `of` adds a text, and returns its index.
   const newLabels = new Labels()
   const tracks = lane.tracks.map((track) => cutTrack(track, cut, lane.labels, newLabels))
   const cutLane = { ...lane, tracks, labels: newLabels.all }
@@ -48,6 +54,7 @@ function cutTrack(wholeTrack: Track, cut: Cut, oldLabels: Lane['labels'], newLab
   }
 }
 
+/** Returns whether mark `i` is a wait, which has an outcome. Only spans can be waits, drawn singly or as a density. */
 function isWait(track: Track, i: number): boolean {
   if (track.mark !== 'span' && track.mark !== 'density') return false
   return !STATE_TONES.includes(tones[track.tone[i]])

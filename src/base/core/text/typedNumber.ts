@@ -131,6 +131,7 @@ function convertToInterval(rate: Rate, typed: string, { allowsFraction }: Quanti
   }
 }
 
+/** Returns the value of a text that is no rate, such as `-1` or `1 min 30 s`, or why it is refused. */
 function readSignedAmount(typed: string, { unit, allowsFraction }: Quantity): number | Refusal {
   const sign = /^[-−]/.test(typed) ? '-' : ''
   const meanings = listMeanings(typed.replace(/^[-−+]/, '').toLowerCase(), unit)
@@ -142,6 +143,8 @@ function readSignedAmount(typed: string, { unit, allowsFraction }: Quantity): nu
   }
 
   const { value } = allowed[0]
+  // A meaning that is not allowed still makes the text ambiguous. The user who types `1.500` for a count may have meant
+  // 1.5, and must not silently get 1500.
   const isAmbiguous = meanings.some((meaning) => meaning.value !== value)
   if (isAmbiguous) {
     const joinWithOr = (list: readonly Meaning[]): string => list.map((meaning) => sign + meaning.text).join(' or ')
@@ -184,9 +187,11 @@ function listMeaningsOfTerm({ digits, unitName }: Term, unit: Unit): readonly Me
     const factor = name === '' ? 1 : findFactor(name.toLowerCase(), unit)
     return factor === undefined ? [] : multiplyDigits(digits, name, factor)
   }
-  // A form applies every keystroke, and `5m` is also the start of `5ms`.
+  // `5m` usually means minutes. But a form applies the text while it is typed, and `5m` is also the start of `5ms`. So
+  // it gets both meanings, and is refused.
   if (unit === 'ms' && unitName === 'm') return [...readAs('min'), ...readAs('ms')]
 
+  // `1 MB` can be decimal or binary, while `1 MiB` is always binary.
   const isAmbiguousSize = unit === 'bytes' && /^[kmg]b?$/.test(unitName)
   if (!isAmbiguousSize) return readAs(unitName)
   const prefix = unitName[0]
@@ -227,6 +232,7 @@ function listDecimals(digits: string, { isScaled }: { readonly isScaled: boolean
   if (/^0,\d+$/.test(digits)) return [withCommaAsPoint]
   // `1,5` or `30,00`. Editing the `30,000` in a field leaves groups that are too short or too long.
   if (/^\d+,\d\d?$/.test(digits)) {
+    // `1,5 s` is a fraction. But `30,00` can be what is left of `30,000` after the user has deleted a digit.
     const isSurelyFraction = isScaled && !digits.endsWith('0')
     return isSurelyFraction ? [withCommaAsPoint] : [withCommaAsPoint, withoutSeparators]
   }

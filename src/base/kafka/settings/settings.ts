@@ -8,6 +8,10 @@
 //
 // A component is a group of settings. It is one process, such as `producer`, or all that affects a `topic`, a consumer
 // `group` or a whole `cluster` (types.ts). Labels are in declared/, and help texts are in texts.ts.
+//
+// A row is one `SettingRow`. A setting's key is its name for the client at hand, and its id is always the Java key. The
+// two differ only for librdkafka. A role is `producer` or `consumers`, and a variant can choose a client library for
+// each role.
 
 import type { Problem } from '../../core/problem.ts'
 import { type ClientChoice, type ClientRole, LIBRDKAFKA_NAME, usesLibrdkafka } from '../clients.ts'
@@ -130,6 +134,7 @@ function collectRanges(component: Component): RangesByKey {
 
   const draftSettings: RangesByKey = { [DRAFT_KEY]: [draftSetupTimeout] }
   if (component === 'producer') return { ...producerSettings, ...draftSettings }
+  // The consumer and the admin client are recorded as the keys that they share with the producer, and their own ones.
   const client = otherClients[component]
   const sharedWithProducer = Object.entries(producerSettings).filter(([key]) => client.shared.includes(key))
   return { ...Object.fromEntries(sharedWithProducer), ...client.own, ...draftSettings }
@@ -145,6 +150,8 @@ function collectClusterRanges(): RangesByKey {
     ...collectRanges('topic'),
     ...producerSettings,
     ...brokerSettings,
+    // These two keys exist twice as well. With the prefix, they are the session timeout in a broker's own file, as
+    // opposed to the controller's, and the cluster's default for min.insync.replicas, as opposed to the topic's.
     [OWN_SESSION_KEY]: brokerSettings[withoutPrefix(OWN_SESSION_KEY)],
     [CLUSTER_MIN_ISR_KEY]: topicSettings[withoutPrefix(CLUSTER_MIN_ISR_KEY)],
   }
@@ -165,10 +172,12 @@ function buildRow(
   const { type, min, deprecated = false } = range
   const isBoolean = type === 'boolean'
   const { words, anyCase = false } = isBoolean ? BOOLEAN_WORDS : range
-  // Brokers validate their settings. Only the 0.8.2 producer does not.
+  // In the `unchecked` releases, which are those of 0.8.2, the producer checks only the type of a value, and not its
+  // range. Brokers validate their settings in all releases. Of a topic's settings, all but `acks` are the broker's.
   const isBrokerSetting = component === 'topic' && key !== ACKS_KEY
   const isValidated = isBrokerSetting || !coversRelease(unchecked, release)
   const lastRelease = ranges.at(-1)?.to ?? newestVersion
+  // The setting of the draft also ends before the newest release. But it never shipped, so it was not removed.
   const wasRemoved = lastRelease !== newestVersion && key !== DRAFT_KEY
   return {
     key,
@@ -186,6 +195,10 @@ function buildRow(
   }
 }
 
+/**
+ * Returns the range that covers a release. A draft has the version of a real release, so the settings that only a draft
+ * has need a check of their own.
+ */
 function findRange(key: string, ranges: readonly RecordedRange[], release: Release): RecordedRange | undefined {
   if (key === DRAFT_KEY && !release.draft) return undefined
   const isKip19Draft = release.draft && coversRelease(draftRequestTimeout, release)
@@ -207,6 +220,8 @@ export function roleOfSetting(id: string, component: Component): ClientRole | un
   if (component === 'consumer') return 'consumers'
   if (component !== 'cluster' && component !== 'group') return undefined
 
+  // A group and a cluster mix the settings of clients and servers, so the id has to tell. A group has no producer. In a
+  // cluster, a key that both clients have is the producer's, because that of the consumers has a prefix.
   const isInLibrdkafka = (role: ClientRole): boolean => Object.hasOwn(librdkafkaDefinitions[role], librdkafkaKeyOf(id))
   const isOfProducer =
     Object.hasOwn(producerSettings, id) || id.startsWith('partitioner.') || isInLibrdkafka('producer')
@@ -223,11 +238,15 @@ export function librdkafkaSettingIn(key: string, component: Component): SettingR
 
 const cachedLibrdkafkaRows = new Map<string, SettingRow>()
 
-/** `key` is as a scenario stores it, such as `consumer.socket.timeout.ms` for the consumers of a cluster. */
+/**
+ * Returns librdkafka's definition of a setting, or undefined if it has none. `key` is as a scenario stores it, such as
+ * `consumer.socket.timeout.ms` for the consumers of a cluster.
+ */
 function findLibrdkafkaRow(role: ClientRole, key: string, component: Component): SettingRow | undefined {
   const mayHavePrefix = component === 'cluster' && role === 'consumers'
   const name = mayHavePrefix ? key.replace(/^consumer\./, '') : key
   if (!Object.hasOwn(librdkafkaDefinitions[role], name)) return undefined
+  // Only a key that the producer has too gets the prefix. So `consumer.session.timeout.ms` is no setting.
   const hasWrongPrefix = name !== key && consumerKey(name) !== key
   if (hasWrongPrefix) return undefined
 

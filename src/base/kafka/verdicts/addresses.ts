@@ -6,6 +6,10 @@
 // settings that Kafka's own message names. With `keys: []`, that message names none.
 //
 // Kafka  Utils.getHost, ClientUtils.parseAndValidateAddresses, QuorumConfig
+//
+// Further, `shape` is the kind of error, `involved` are the settings that the user can change, and `stage:
+// 'constructor'` says that Kafka notices it only when the client is created. `isSince` tells whether the release is at
+// least a given one.
 
 import { INT_MAX } from '../settings/numberLimits.ts'
 import {
@@ -42,11 +46,13 @@ export function checkBootstrap(judgment: Judgment): void {
   const hasServers = Boolean(values[SERVERS])
   const hasControllers = Boolean(values[CONTROLLERS])
   const key = hasControllers ? CONTROLLERS : SERVERS
-  // A configuration can be a fragment. Only the keys in `unset` are known to be missing.
+  // A configuration can be a fragment of a file, so a key that it lacks may be set elsewhere. Nothing is checked then.
+  // Only the keys in `unset` are known to be missing.
   const mayBeSetElsewhere = !isSet(judgment, key) && !unset.includes(key)
   if (mayBeSetElsewhere) return
 
   const hasBothOrNeither = hasServers === hasControllers
+  // Only an admin client of a recent release has bootstrap.controllers.
   if (definitions.has(CONTROLLERS) && hasBothOrNeither) {
     const says = `An admin client requires either ${SERVERS} or ${CONTROLLERS}, but not both.`
     reject(judgment, { shape: 'address', stage: 'constructor', involved: [SERVERS, CONTROLLERS], says })
@@ -54,6 +60,7 @@ export function checkBootstrap(judgment: Judgment): void {
   }
   const addresses = itemsOf(values[key]).filter((address) => address !== '')
   const error = findBootstrapError(judgment, addresses)
+  // Kafka's message names bootstrap.servers for either key. `isOfValue` puts the key in front of our sentence.
   if (error) reject(judgment, { stage: 'constructor', keys: [SERVERS], involved: [key], isOfValue: true, ...error })
 }
 
@@ -64,6 +71,7 @@ function findBootstrapError(judgment: Judgment, addresses: readonly string[]): V
   // With a resolve timeout, the network client resolves the addresses later. Only their form is checked now.
   if (numberOf(judgment, 'bootstrap.resolve.timeout.ms') > 0) {
     if (!ports.includes(undefined)) return undefined
+    // `exception` is the whole chain of causes, from the outermost one.
     return { ...BAD_FORM, exception: ['KafkaException', 'KafkaException', 'ConfigException'] }
   }
 
@@ -87,6 +95,7 @@ function isUnresolvable(judgment: Judgment, address: string): boolean {
 
 /** Returns the first error in the voters or the bootstrap servers of a quorum. `key` says which of them `text` has. */
 export function findQuorumAddressError(judgment: Judgment, key: string, text: string): ValueError | undefined {
+  // Before 3.9, Kafka's message does not name the setting.
   const errorIfMalformed = isSince(judgment, '3.9') ? BAD_FORM : { ...BAD_FORM, keys: [] }
   for (const item of itemsOf(text)) {
     const error = key === VOTERS ? findVoterError(judgment, item) : findAddressError(judgment, item, errorIfMalformed)

@@ -40,6 +40,7 @@ export function otherKeysOf(component: ConfigComponent, kafka?: string): Readonl
   const cached = cachedKeys.get(cacheKey)
   if (cached) return cached
 
+  // This is the recorded release that stands for `kafka`, such as the last patch release for `3.9`.
   const release = kafka && recordedReleaseOf(kafka)
   const keys = new Set<string>()
   for (const [firstRelease, lastRelease, names] of recordedNames[component]) {

@@ -48,10 +48,13 @@ function findMissingError(judgment: Judgment, key: string, { required }: Definit
 /** Stores a valid value in `judgment.values`. For an invalid one, it returns the error. */
 function parseGivenValue(judgment: Judgment, key: string, definition: Definition): ValueError | undefined {
   let text = judgment.given[key]
-  // The reader of a file can drop the value of a setting that has no recorded definition. The value is then empty.
+  // Our reader of files keeps only the values that it needs, and leaves an empty text for others. That can hit a
+  // setting that only our rules use, and that has no recorded definition. Its empty text is not the user's, so it is no
+  // error.
   const wasDropped = text === '' && definition.default && isUnrecordedKey(judgment.component, key)
   if (wasDropped) return undefined
 
+  // ConfigDef always trims a value. VerifiableProperties does so only since 0.9.
   if (hasConfigDef(judgment) || isSince(judgment, '0.9')) text = trimAsJava(text)
   if (isInteger(definition)) text = text.replace(NON_ASCII_DIGIT, toAsciiDigit)
   const findError = hasConfigDef(judgment) ? findConfigDefError : findScalaError
@@ -81,6 +84,7 @@ function findConfigDefError(
   // The 0.8.2 producer applies no validators, and reads every word but true as false.
   if (!isSince(judgment, '0.9')) return isInteger(definition) ? findBasicError(key, { type }, text) : undefined
   if (rule === 'list of') return findListError(judgment, key, definition, text)
+  // This vague name is that of the class AutoOffsetResetStrategy.Validator.
   if (rule === 'Validator') return findOffsetResetError(text)
   if (rule === 'NonEmptyString' && text === '') return { shape: 'empty', says: 'The value must not be empty.' }
   if (rule?.startsWith('ControllerQuorum')) return findQuorumAddressError(judgment, key, text)
@@ -93,7 +97,8 @@ function findConfigDefError(
 
 /** Returns the settings that the message of a ConfigException names, in their order. */
 function listKeysInMessage(judgment: Judgment, key: string, text: string, error: ValueError): string[] {
-  // KafkaConfig.populateSynonyms copies node.id to broker.id, which is parsed first.
+  // KafkaConfig.populateSynonyms copies node.id to broker.id, which is parsed first. So for `node.id=abc`, the message
+  // names broker.id.
   const isCopiedToBrokerId = key === 'node.id' && isSince(judgment, '3.1') && !('broker.id' in judgment.given)
   const reportedKey = isCopiedToBrokerId && error.shape === 'not-a-number' ? 'broker.id' : key
   // The message quotes the value before the key, and the value can name other settings.
@@ -144,11 +149,14 @@ function findScalaError(judgment: Judgment, key: string, definition: Definition,
 
   const error = findBasicError(key, definition, text)
   if (error?.shape === 'not-a-number') return { ...error, throws: 'NumberFormatException', keys: [] }
+  // A topic has its own exception for a value out of range. The rest of this function is for brokers and the Scala
+  // clients.
   if (isTopic) return error && { ...error, throws: INVALID_CONFIG }
   if (BOUND_BY_OTHER_SETTINGS.includes(key)) return undefined
 
   const outOfRange = { shape: 'out-of-range', throws: ILLEGAL_ARGUMENT }
   if (error) return { ...outOfRange, says: error.says }
+  // `findBasicError` checks only the minimum.
   const isTooLarge = max !== undefined && Number(text) > max
   return isTooLarge ? { ...outOfRange, says: `Kafka rejects values above ${max}.` } : undefined
 }
@@ -159,7 +167,8 @@ function findBasicError(key: string, { type, ...limits }: Definition, text: stri
   const acceptsAnyText = rule.type === 'string' && !rule.words
   if (acceptsAnyText) return undefined
 
-  // White space that Kafka has not removed makes any value invalid. An empty text is checked in its place.
+  // White space that Kafka has not removed makes any value invalid. But the check of the forms would ignore it, so that
+  // check gets an empty text instead, which it refuses too.
   const hasOuterSpace = text !== text.trim()
   const { refusal, says } = validateValueWithMessage(rule, hasOuterSpace ? '' : text)
   if (!refusal) return undefined

@@ -4,6 +4,10 @@
 // Like Kafka, this first parses each value by itself (values.ts), and then applies the rules of the component, which
 // compare several settings (rules/). Both steps write into a `Judgment`. That is made once for each configuration, and the
 // exported functions only read it.
+//
+// A `GivenConfig` has the component, such as `producer`, the release in `kafka`, and the `given` texts by key. It is
+// often only a fragment of a file. Its optional `base`, such as `kraft`, then supplies required settings that it leaves
+// out.
 
 import { memoize } from '../../core/memoize.ts'
 import { withBase } from './base.ts'
@@ -33,6 +37,8 @@ const rulesByComponent: { readonly [component in ConfigComponent]: (judgment: Ju
 /** Returns the verdict. Unlike Kafka, it continues after a rejection, with the rules whose own inputs are valid. */
 export function verdictOf(config: GivenConfig): Verdict {
   const judgment = judge(config)
+  // `later` is an error that occurs only when a timer starts. `effective` has the values that Kafka adjusts, and
+  // `notes` says why. `constant` has the waits, such as a backoff, that do not grow with this configuration.
   const { rejections, later, effective, constant, warns, notes } = judgment
   const verdict = summarize(judgment)
   const unknown = findUnknownKeys(config, judgment)
@@ -71,6 +77,7 @@ export function numberIn(config: GivenConfig, key: string): number {
 const judge = memoize((config: GivenConfig): Judgment => {
   const judgment = createEmptyJudgment(config)
   const { component, kafka } = judgment
+  // A topic rejects a key that it does not know. The other components ignore such a key.
   if (component === 'topic') rejectUnknownNames(judgment, findUnknownKeys(config, judgment))
   parseValues(judgment)
   const releaseHasComponent = definitionsOf(component, kafka).size > 0
@@ -85,7 +92,7 @@ const judge = memoize((config: GivenConfig): Judgment => {
 function createEmptyJudgment(config: GivenConfig): Judgment {
   const { component } = config
   const kafka = recordedReleaseOf(config.kafka)
-  // A configuration is often a fragment. Its base supplies the required settings that it leaves out.
+  // `given` now includes the settings of the base, and `unset` has the required keys that are known to be missing.
   const { given, unset } = withBase(config)
   return {
     component,
@@ -93,6 +100,8 @@ function createEmptyJudgment(config: GivenConfig): Judgment {
     given,
     unset,
     definitions: allDefinitionsOf(component, kafka),
+    // The checks fill the rest. `values` gets the valid values as Kafka parses them, and `invalid` the keys of the
+    // others.
     values: {},
     invalid: new Set(),
     rejections: [],
@@ -113,6 +122,7 @@ function findUnknownKeys({ component, given, base }: GivenConfig, judgment: Judg
   })
 }
 
+/** Returns whether this release lacks a setting that we have a definition of for another release, recorded or not. */
 function isOnlyInOtherReleases({ component, definitions }: Judgment, key: string): boolean {
   if (definitions.has(key)) return false
   return keysOf(component).includes(key) || isUnrecordedKey(component, key)

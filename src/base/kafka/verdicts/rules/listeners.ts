@@ -7,6 +7,9 @@
 //
 // A configuration can be a fragment, so a key counts as missing only if it is in `judgment.unset`. In a rejection,
 // `involved` are the settings that the user can change, and `keys` are those that Kafka's own message names.
+//
+// The `Judgment` has the release and the `given` texts, and `reject` adds a rejection to it. `says` is our sentence for
+// the user.
 
 import { formatList } from '../../../core/text/grammar.ts'
 import { ILLEGAL_ARGUMENT, isSince, itemsOf, type Judgment, reject, textOf } from '../judgment.ts'
@@ -49,8 +52,10 @@ export function checkControllerListener(judgment: Judgment): void {
   }
 
   const listeners = readListeners(judgment)
+  // Without roles, this is no KRaft server, or they are set elsewhere. And unknown listeners cannot be checked.
   if (roles.length === 0 || listeners.length === 0) return
   const hasControllerListener = listeners.some((listener) => listener.isForController)
+  // A controller must have such a listener, and a server that is only a broker must not.
   if (hasControllerListener === isController) return
   const says = isController
     ? `With the controller role, at least 1 of the ${LISTENERS} must be in ${CONTROLLER_NAMES}.`
