@@ -61,6 +61,8 @@ function listMessages({ source, run, groups }: Servers, consumersCardName: strin
     const sender = endBySubject[message.from]
     const receiver = endBySubject[message.to]
     if (!receiver) continue
+    // WAIT_EXPIRED is a consumer’s timeout. `findMessageEnd` has no card for a consumer, so this comes before the check
+    // of the sender.
     if (hasKind(run.trace, message.row, WAIT_EXPIRED)) {
       const endsAt = message.at + latencyMs
       messages.push({ ...message, from: consumersCardName, to: receiver.cardName, sentAt: message.at, endsAt })
@@ -69,9 +71,10 @@ function listMessages({ source, run, groups }: Servers, consumersCardName: strin
     if (!sender) continue
     const isBetweenBrokers = sender.brokerCount > 0 && receiver.brokerCount > 0
     const hasSharedCard = sender.brokerCount > 1 || receiver.brokerCount > 1
+    // No link joins two brokers. The routine messages of a card with several brokers are left out too.
     if (isBetweenBrokers || (hasSharedCard && message.isRoutine)) continue
 
-    // The time of a reply is that of its arrival.
+    // The time of a reply is that of its arrival, so it was sent one latency earlier.
     const sentAt = isReply(message) ? message.at - latencyMs : message.at
     const endsAt = Math.max(message.endsAt ?? 0, sentAt + latencyMs)
     messages.push({ ...message, from: sender.cardName, to: receiver.cardName, sentAt, endsAt })
@@ -79,6 +82,9 @@ function listMessages({ source, run, groups }: Servers, consumersCardName: strin
   return messages
 }
 
+/**
+ * Returns the card of a subject, or undefined for any other than the producer (`client`), the controller or a broker.
+ */
 function findMessageEnd({ kind, host }: Subject, groups: readonly BrokerGroup[]): MessageEnd | undefined {
   if (kind === 'client') return { cardName: PRODUCER, brokerCount: 0 }
   if (kind === 'controller') return { cardName: CONTROLLER, brokerCount: 0 }

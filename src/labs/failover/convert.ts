@@ -74,6 +74,7 @@ function dropUnsupportedFaults(scenario: Scenario): Scenario | undefined {
 
 const convertBrokerFaultKind = ({ kind }: Fault): string => (kind === 'stop' ? 'kill' : kind)
 
+/** Returns whether this lab has a fault’s kind, and can apply it to the address that it names. */
 function isSupported(fault: Fault, { nodes }: World): boolean {
   const kind = convertBrokerFaultKind(fault)
   if (!Object.hasOwn(failoverFaults, kind)) return false
@@ -82,6 +83,7 @@ function isSupported(fault: Fault, { nodes }: World): boolean {
   return hitsAllAddresses || !isClusterFault(kind)
 }
 
+/** Returns the variant with the producer’s settings moved to the section `cluster`. */
 function convertProducerVariant({ config, parked, ...otherFields }: Variant): Variant {
   const variant = { ...otherFields, config: { cluster: config.producer ?? {} } }
   return parked?.producer ? { ...variant, parked: { cluster: parked.producer } } : variant
@@ -107,6 +109,7 @@ function chooseRecordRate(producer: ProduceWorkload): { recordEvery: number } | 
 /** Returns the time between two records of one partition in the longest series of records, or the default if there is none. */
 function findPartitionIntervalMs({ partitions, calls }: ProduceWorkload): number {
   const sends = calls.filter((call) => call.what === 'send')
+  // A series is a send() of `count` records, one `every` so many ms.
   const series = sends.filter(({ every, count = 1 }) => every && count > 1)
   const [longest] = series.sort((a, b) => (b.count ?? 1) - (a.count ?? 1))
   if (!longest?.every) return defaultFailover.recordEvery
@@ -122,6 +125,7 @@ for (const [kindHere, kindInGroupsLab] of groupKinds) CONSUMER_FAULT_KINDS.set(k
 
 /** The group gets 3 brokers. The nodes of the old scenario are its consumers. */
 function convertGroup(scenario: Scenario, group: Extract<Workload, { kind: 'group' }>): Scenario | undefined {
+  // A backlog is the lag with which a run starts. This lab cannot start with one.
   const { partitions, recordEvery, rate, timePerRecord, backlog } = group
   if (backlog) return undefined
   const { until, world, variants } = scenario

@@ -2,9 +2,13 @@
 // controller. For example, a cluster with 3 brokers and 2 replicas gets the proposal `{ replicas: 3 }`. This file only
 // proposes, and runs decide what is offered.
 //
-// A remedy has `options`, which are the usual values, and a `range`, which a search for a requirement goes through instead.
-// `avoids` names the measures whose problem it can remove, and `reduces` those that it can make smaller. `now(key)` is the
-// present value of a setting.
+// A remedy has two lists of changes. `options` are the usual ones, which are offered without being asked for. `range`
+// is what a search goes through instead, if the user has a requirement such as "no record fails". A change maps the ids
+// of inputs to their new values.
+//
+// `avoids` names the measures whose problem a remedy can remove, and `reduces` those that it can make smaller: `failed`
+// counts failed records, and `outage` and `readGap` are the times for which writes and reads stop. `now(key)` is the
+// present value of a setting, and `failoverOf(scenario)` has the sizes of the cluster, such as its zones.
 
 import type { Present, Remedy, RemedyValues } from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'
@@ -16,14 +20,15 @@ import { failoverOf, hasConsumers } from './scenario/types.ts'
 import { tooShortQuorumTimeoutOf } from './scenario/unstableQuorum.ts'
 import { brokerFaultsOf, controllersOf } from './scenario/zones.ts'
 
-/** What the remedies of this file have in common. */
+/** What the remedies of this file have in common. `isDesign` marks a change that no configuration file can make. */
 const DESIGN_CHANGE = { avoids: ['failed'], reduces: ['outage'], isDesign: true } as const
 
 /** With broker.rack, Kafka spreads the replicas of a partition across the zones. */
 const WITH_RACKS = { placement: 'kafka' }
 
 export function listDesignRemedies(scenario: Scenario, now: Present): Remedy[] {
-  // Without a requirement, only the designs are offered that need no further broker.
+  // The small changes need no further broker, so they are `options`. The balanced cluster can need more, so only a
+  // search tries it.
   const smallChanges = listSmallChanges(scenario, now(keys.minIsr))
   return [
     enlargeQuorum(scenario),
@@ -38,7 +43,7 @@ function enlargeQuorum(scenario: Scenario): Remedy {
   const failedCount = countFailedControllers(scenario)
   const neededCount = 2 * failedCount + 1
   const isTooSmall = failoverOf(scenario).controllers < neededCount
-  // `listSmallChanges` has the quorum that survives one failure.
+  // For a single failure, `listSmallChanges` already proposes a quorum of 3.
   const isProposed = failedCount > 1 && isTooSmall && modeOf(scenario.variants[0]) === 'KRaft'
   return {
     options: isProposed ? [{ controllers: neededCount }] : [],
@@ -54,7 +59,8 @@ function countFailedControllers(scenario: Scenario): number {
   const { faults, nodes } = scenario.world
   const controllers = controllersOf(failoverOf(scenario), faults, nodes.length)
   const failedControllers = new Set(controllers?.outages.map(({ controller }) => controller))
-  // The first brokers are also the controllers with the same indexes.
+  // `outages` has only the controllers on hosts of their own. The first `combined` controllers run in the brokers with
+  // the same indexes.
   const combinedCount = controllers?.combined ?? 0
   for (const { on, node } of brokerFaultsOf(scenario)) {
     if (on && node < combinedCount) failedControllers.add(node)
@@ -69,7 +75,8 @@ function addRacks(scenario: Scenario, now: Present): Remedy {
     ...DESIGN_CHANGE,
     reduces: ['outage', 'readGap'],
   }
-  // With `movesReplicas`, a search starts with this change.
+  // No timeout helps if a zone takes too many replicas with it. `movesReplicas` then makes a search start with this
+  // change.
   return canZoneTakeTooManyReplicas(scenario, now) ? { ...remedy, movesReplicas: true } : remedy
 }
 
@@ -93,7 +100,9 @@ function listSmallChanges(scenario: Scenario, minIsr: number): RemedyValues[] {
   const { zones, replicas, restartWaitsFor, controllers } = failoverOf(scenario)
   const brokerCount = scenario.world.nodes.length
   const changes: RemedyValues[] = []
+  // A rolling restart should wait until each broker is back in its ISRs, and not only until its port is open.
   if (restartWaitsFor === 'port') changes.push({ restartWaitsFor: 'ISR' })
+  // With a timeout that is too short, several controllers would keep holding elections. The 0 is the first variant.
   if (controllers < 3 && !tooShortQuorumTimeoutOf(scenario, 0)) changes.push({ controllers: 3 })
   if (zones === 2 && brokerCount >= 3) changes.push({ zones: 3 })
   if (replicas < 3 && brokerCount >= 3) changes.push({ replicas: 3 })

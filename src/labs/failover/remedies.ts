@@ -1,9 +1,17 @@
 // Lists the changes that an operator can make against a failover's problems. Each is a remedy. For example, a shorter
 // broker session can reduce the time for which writes stop. This file only proposes, and runs decide what is offered.
 //
-// A remedy has `options`, which are the usual values, and a `range`, which a search for a requirement goes through instead.
-// `avoids` names the measures whose problem it can remove, and `reduces` those that it can make smaller. `exposes` is a
-// fault that it makes worse. `now(key)` is the present value of a setting, or NaN if the variant lacks it. Times are in ms.
+// A remedy has two lists of changes, each of which maps keys to new values. `options` are the usual ones, which are
+// offered without being asked for. `range` is what a search goes through instead, if the user has a requirement such as
+// "no record fails". A remedy whose lists are empty proposes nothing.
+//
+// `avoids` names the measures whose problem a remedy can remove, and `reduces` those that it can make smaller. The
+// measures here are `lost` and `failed` records, `expired` broker sessions, and `outage`, the time for which writes
+// stop. `exposes` is a fault that the change makes worse, so that its drawback can be measured.
+// `lasting(label, kind, lengthMs, measure, brokerIndex)` describes such a fault.
+//
+// `now(key)` is the present value of a setting, or NaN if the variant lacks it. `atLeast(now, key, 2)` is the change
+// that raises a setting to 2 unless it is higher already, and `atMost` is the opposite. Times are in ms.
 
 import {
   adjustable,
@@ -46,6 +54,7 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
     ...shortenLagTime(scenario, now),
     upgradeForLaggingFollower(scenario),
     ...clientRemedies(scenario, now),
+    // The shorter session is proposed a second time, together with shorter request timeouts.
     {
       ...shorterSession,
       options: addShorterRequestTimeouts(shorterSession.options, scenario, now, session, otherRequestKeys),
@@ -71,11 +80,13 @@ function listDurableSettings(now: Present): RemedyValues {
 /** Idempotence allows no more requests in flight. */
 const MAX_IDEMPOTENT_IN_FLIGHT = 5
 
+/** Proposes acks=all with the settings that go with it, so that no acknowledged record is lost. */
 function makeWritesDurable({ variants }: Scenario, now: Present): Remedy {
   const durable = listDurableSettings(now)
   // With acks=all, more writes get an error, so the producer has to retry them without duplicates.
   const durableWithRetries = { ...durable, retries: INT_MAX, 'enable.idempotence': 'true' }
-  // With idempotence, librdkafka lowers a limit that is not set, and Java's default is low enough.
+  // Idempotence limits the requests in flight. That only needs a change if the user has set them: librdkafka lowers its
+  // default by itself, and Java's default is low enough.
   const setsInFlight = variants[0].config.cluster?.[IN_FLIGHT] !== undefined
   const inFlightLimit = setsInFlight ? atMost(now, IN_FLIGHT, MAX_IDEMPOTENT_IN_FLIGHT) : {}
   const needsRetries = now('retries') < INT_MAX || skipsFollowers(now)
@@ -83,7 +94,9 @@ function makeWritesDurable({ variants }: Scenario, now: Present): Remedy {
     options: needsRetries ? [durableWithRetries, durable] : [durable],
     range: skipsFollowers(now) ? [{ ...durableWithRetries, ...inFlightLimit }, durable] : [durable],
     avoids: ['lost'],
+    // This change is still offered if a write then fails that would otherwise have been lost.
     mayFail: true,
+    // With acks=all, writes stop while a follower (the broker with index 1) is frozen, here for 5 s.
     exposes: () => lasting('if a follower pauses for', 'pause', 5000, 'outage', 1),
   }
 }
@@ -96,6 +109,7 @@ function lengthenReconnectBackoff({ variants }: Scenario, now: Present): Remedy 
     range: [],
     avoids: ['failed'],
     reduces: ['outage'],
+    // It is only tried if other runs have shown that this backoff is a cause of the problem.
     onlyIfCause: true,
   }
 }
@@ -127,8 +141,12 @@ function adjustSession(scenario: Scenario, now: Present, session: SessionLengths
   const { key, defaultMs, shortMs, proposedMs } = session
   // A leader that is replaced during a pause loses the records that it acknowledged on its own.
   const durability = skipsFollowers(now) ? listDurableSettings(now) : {}
-  // ZooKeeper has no setting for the heartbeat, so that is NaN there.
+  // ZooKeeper has no setting for the heartbeat. The product is NaN there, and becomes 0.
   const threeHeartbeatsMs = 3 * now(keys.heartbeat) || 0
+  // `adjustable` makes one remedy of the `steps` below the present value (`lower`), and one of those above it
+  // (`higher`). The steps within `usual` become its `options`, and those within `safe` its `range`. Both are
+  // `[least, most]`, `only(x)` is `[x, x]`, and `false` means no options. `needs` adds the settings that must go with a
+  // value.
   return adjustable(now, key, {
     safe: [leastSessionOf(key), Math.max(LONG_SESSION_MS, now(key))],
     steps: [5000, 6000, 8000, defaultMs, 10_000, 15_000, 20_000, 30_000].sort((a, b) => a - b),
@@ -139,6 +157,7 @@ function adjustSession(scenario: Scenario, now: Present, session: SessionLengths
     lower: {
       usual: only(proposedMs),
       reduces: ['outage'],
+      // A leader that only freezes for the length of the new session then loses its session.
       exposes: (sessionMs) => lasting('if the leader pauses for', 'pause', sessionMs, 'expired'),
     },
     higher: {
@@ -175,6 +194,7 @@ function addShorterRequestTimeouts(
 
 /** With a shorter lag time, the leader removes a stalled follower from the ISR sooner. */
 function shortenLagTime(scenario: Scenario, now: Present): Remedy[] {
+  // 10 s is offered as an option only if a fault stalls a follower. A search can always lower the value.
   const usual = hasFault(scenario, 'cut replication') ? only(10_000) : false
   return adjustable(now, keys.lagTime, {
     safe: [LEAST_LAG_MS, Infinity],
@@ -182,10 +202,13 @@ function shortenLagTime(scenario: Scenario, now: Present): Remedy[] {
   })
 }
 
+/** Proposes Kafka 3.1 for a release in which writes keep waiting after a lagging follower has left the ISR. */
 function upgradeForLaggingFollower(scenario: Scenario): Remedy {
   const hasFix = switchValue(scenario.variants[0], 'shrinkReleasesWrites')
   const upgrade: Remedy = {
     options: hasFix ? [] : [{ kafka: '3.1' }],
+    // `fixes` names the switch that the upgrade turns on, and `isDesign` marks a change that no configuration file can
+    // make.
     fixes: 'shrinkReleasesWrites',
     isDesign: true,
     noteFor: () => 'From this release on, removing a lagging follower releases waiting writes (KAFKA-13091).',
@@ -206,6 +229,7 @@ function lowerMinIsr(now: Present): Remedy {
     options: lowerValues.map((count) => ({ [keys.minIsr]: count, ...atMost(now, keys.offsetsMinIsr, count) })),
     avoids: ['failed'],
     reduces: ['outage'],
+    // `givesUp` names the guarantee that the change weakens. Such a remedy is tried last.
     givesUp: hasSeveralReplicasInZone
       ? `An acknowledged record can then have fewer than ${minIsr} copies, and all can be in 1 zone.`
       : `An acknowledged record can then have fewer than ${minIsr} copies.`,

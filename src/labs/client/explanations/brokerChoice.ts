@@ -1,11 +1,13 @@
 // Explains how the client gets to another broker or address, or why it does not. The page shows the explanation below the
 // result. For example: "An address refuses the connection at once. The client tries the next address of the same name".
 //
-// Each function that takes `ConnectionFacts` is one case. It returns its text if the run fits, and else undefined. table.ts
-// tries the cases in order. `timers` lists the timers that a text names, so that the picture draws them.
+// Each function that takes `ConnectionFacts` is one possible explanation. It returns its text if the run fits, and else
+// undefined. table.ts tries them in order. `timers` lists the timers that a text names, so that the picture draws them.
 //
-// Two of the facts occur in most cases. `hasEnded` says that the client has got what it waits for, such as metadata.
-// `setback` is the connection problem that takes most of that wait, and has the connection attempt that it is about.
+// The facts are about one wait of the client, from `wait.from` to `wait.to` in ms. `analysis.goal` says what it waits
+// for, such as metadata, and `hasEnded` that it has got that. `attempts` are its connection attempts, and the `host` of
+// each is the index of the broker. `setback` is the connection problem that takes most of the wait: its `problem` says
+// what goes wrong with its `attempt`, and its `end` how that ends, such as an unanswered SYN and the setup timeout.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { lengthOf } from '../../../base/core/range.ts'
@@ -47,8 +49,10 @@ const BLOCKING_KINDS = [
 
 /** Fits if brokers have left the cluster, and the client gets metadata by returning to its bootstrap servers. */
 export function clientRebootstraps({ trace, scenario, analysis, hasEnded }: ConnectionFacts): Explanation {
+  // This is the event at which the client first returns to its bootstrap servers.
   const rebootstrapEvent = analysis.rebootstrapRow
   if (rebootstrapEvent === NO_EVENT || !hasEnded || !hasDepartedBroker(scenario)) return undefined
+  // The client can also return before the trigger expires, such as when none of the brokers that it knows is available.
   const isTriggeredByTimer = hasRule(trace, rebootstrapEvent, REBOOTSTRAP_TRIGGERED)
   if (!isTriggeredByTimer) return { text: toPlainText(describeRebootstrap(scenario, RECOVERY_STRATEGY)) }
   return { text: toPlainText(describeRebootstrap(scenario, REBOOTSTRAP_TRIGGER)), timers: ['rebootstrap'] }
@@ -84,7 +88,10 @@ export function noBrokerWorks({ trace, scenario, measure, hasEnded }: Connection
   }
 }
 
-/** Returns whether a fault keeps a broker from answering any request on any of its addresses. */
+/**
+ * Returns whether a fault keeps a broker from answering any request on any of its addresses. `on` says that the fault
+ * is enabled. `address` limits it to one address, and `answers` names the requests that still get a response.
+ */
 function blocksBroker({ on, kind, address, answers }: Fault): boolean {
   const isPartial = address !== undefined || answers !== undefined
   return on && !isPartial && BLOCKING_KINDS.includes(kind)
@@ -125,6 +132,7 @@ export function clientTriesNextAddress({ trace, scenario, setback, attempts, has
 function explainFailedAddress(setback: Setback): Explanation {
   const { problem, end } = setback
   if (end === 'refused') return { text: 'An address refuses the connection at once.' }
+  // A broker that is only slow would have responded later, so the sentence does not fit it.
   if (end === 'request timeout' && problem !== 'slow response') {
     return {
       text: 'An address accepts the connection, but does not respond within the request timeout.',
@@ -149,6 +157,8 @@ export function clientConnectsInParallel(facts: ConnectionFacts): Explanation {
   const { analysis, setback, attempts, hasEnded, wait } = facts
   const getsMetadata = analysis.goal === 'metadata' && hasEnded
   if (!getsMetadata || !setback) return undefined
+  // The sentence calls the first broker silent. So its setback must still go on when the metadata arrives, and must not
+  // end with an error.
   const outlastsWait = setback.to > wait.to
   const endsWithError = setback.end === 'refused' || setback.end === 'unreachable' || setback.end === 'reset'
   if (!outlastsWait || endsWithError) return undefined
@@ -161,6 +171,7 @@ export function clientConnectsInParallel(facts: ConnectionFacts): Explanation {
 
 /** Fits if each attempt goes to the same broker without success, although the cluster has others. */
 export function clientPicksOnlyOneBroker({ trace, analysis, setback }: ConnectionFacts): Explanation {
+  // `onlyTarget` is the name of the broker that gets all attempts, if there is one.
   if (analysis.onlyTarget === undefined || !setback) return undefined
   return { text: `${describeSetback(trace, setback)} ${describeOnlyTarget(analysis.onlyTarget)}` }
 }

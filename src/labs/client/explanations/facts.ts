@@ -17,7 +17,10 @@ import { mainSetbackIn, type Setback } from './setbacks.ts'
 /** The scenario of a drawn run has only the variant that is drawn. */
 const ONLY_VARIANT = 0
 
-/** The ids of the measures that say themselves when their wait ends. Any other is explained by the wait for metadata or the leader. */
+/**
+ * The reading of each of these measures is the time at which the wait ends. Any other measure, such as the count of
+ * attempts, is explained by the wait for metadata or for the leader.
+ */
 const MEASURES_WITH_OWN_WAIT = ['connected', 'producerId', 'blocked', 'queued']
 
 /** A `DrawnRun` is one variant's trace, scenario and readings, and the measure that the headline starts with. */
@@ -38,7 +41,8 @@ export type ConnectionFacts = DrawnRun & {
 export function collectConnectionFacts(drawn: DrawnRun): ConnectionFacts {
   const { trace, scenario, measure } = drawn
   const analysis = analyzeRun(trace, scenario, ONLY_VARIANT)
-  // This measure goes on after a failed first attempt, until the client is connected.
+  // `analysis.parts` end when the first attempt to the leader fails. The measure `connected` goes on until the client
+  // is connected, so it also needs the parts of the retries.
   const parts = measure === 'connected' ? [...analysis.parts, ...analysis.retryParts] : analysis.parts
 
   // A client that has lost a working connection does not wait from the start of the run.
@@ -47,6 +51,7 @@ export function collectConnectionFacts(drawn: DrawnRun): ConnectionFacts {
   const wait = { from: startAt, to: reading?.value ?? trace.until }
 
   const { workload, nodes } = scenario.world
+  // In a workload of the kind `leader`, the client needs one certain broker, so problems with the others do not matter.
   const leaderName = workload.kind === 'leader' ? nodes[workload.node]?.name : undefined
   const relevantBrokers = leaderName === undefined ? undefined : new Set([leaderName])
   let attempts = connectionAttemptsIn(trace, trace.rows).filter(({ at }) => at <= wait.to)
@@ -76,6 +81,7 @@ export function endingInputOf({ scenario, measure, readings }: DrawnRun, key: st
   const isCount = reading?.noun !== undefined
   if (isCount || !isFinal(reading)) return undefined
 
+  // An input is a control of the page. Without one for this key, the user cannot change the setting.
   const inputValue = inputOf(scenario, key)?.get(scenario, ONLY_VARIANT)
   if (inputValue === undefined) return undefined
   // Kafka can derive another value than the one that is set, as for a delivery timeout below the request timeout.

@@ -4,8 +4,13 @@
 // For example, a broker freezes from 1 s to 41 s. A request at 2 s is one setback until it times out at 32 s. The first
 // request of the next connection is another one, until the broker answers it at 41 s.
 //
-// A `ConnectionAttempt` covers the whole life of a connection, from its first SYN to its end. Its fields named `row`, `endRow`
-// and `requestRow` are indexes of events.
+// A `ConnectionAttempt` covers the whole life of a connection, from its first SYN at `at` until `endAt`. Its `end` says
+// what closes it, such as `setup timeout`, or `kernel` if Linux gives up. `tcpUp` says that TCP has connected, and
+// `stalled` that the TLS or SASL handshake never completes. `row`, `endRow` and `requestRow` are the indexes of its
+// CONNECT event, of the event that ends it, and of its last request.
+//
+// The fate of a request is what has gone wrong with it: it is `lost` in the network, its idle connection has been
+// dropped, or the broker is `frozen` or `mute`. A request that is only slow has no fate.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -93,6 +98,8 @@ export const setbacksOf = memoize((trace: Trace): readonly Setback[] => {
   const setbacks: Setback[] = []
   for (const [index, attempt] of attempts.entries()) {
     const nextAttemptAt = attempts[index + 1]?.at ?? 0
+    // After a failure, the client pauses until its next attempt to any broker. That attempt can also have started
+    // already.
     const pauseEndsAt = Math.max(attempt.endAt, nextAttemptAt)
 
     const connectingSetback = findConnectingSetback(trace, attempt, pauseEndsAt)
@@ -104,11 +111,13 @@ export const setbacksOf = memoize((trace: Trace): readonly Setback[] => {
   return setbacks
 })
 
+/** Returns the setback of an attempt while it connects, or undefined if it connects without a problem. */
 function findConnectingSetback(trace: Trace, attempt: ConnectionAttempt, pauseEndsAt: number): Setback | undefined {
   const { at: from, endAt, end, synAt: lastSynAt } = attempt
   const hasLostSyn = attempt.synsLost > 0
   if (attempt.stalled) return { problem: 'stalled handshake', attempt, from, to: endAt, end }
   if (attempt.tcpUp) {
+    // TCP has connected with the last SYN, so the setback ends when that SYN is sent.
     return hasLostSyn ? { problem: 'unanswered SYN', attempt, from, to: lastSynAt, end: 'recovered' } : undefined
   }
 
@@ -121,7 +130,11 @@ function findConnectingSetback(trace: Trace, attempt: ConnectionAttempt, pauseEn
   return hasTimedOut ? { problem: 'slow handshake', attempt, from, to: endAt, end } : undefined
 }
 
-/** Returns what is wrong with the address of a failed attempt, if the broker has another one. */
+/**
+ * Returns what is wrong with the address of a failed attempt, or undefined if the address is not the problem. It is
+ * `cached` if a DNS cache still has the former address, `wrong` if the broker advertises a wrong one, and `old` if the
+ * broker already works at a new one.
+ */
 function findAddressProblem(
   trace: Trace,
   { row: connectEvent, host, at }: ConnectionAttempt,
@@ -156,6 +169,8 @@ function groupTroubledRequests(trace: Trace): Map<EventIndex, EventIndex[]> {
     }
     const connection = connectionBySubject.get(subject)
     if (!connection) continue
+    // `troubleEndEvent` is the response to the last troubled request, or Infinity if that never gets one. Events are
+    // numbered in order of time, so a smaller number means that this request is sent before that response.
     const waitsBehindOther = event < connection.troubleEndEvent
     if (waitsBehindOther || !requestFateOf(trace, event)) continue
 
@@ -167,6 +182,7 @@ function groupTroubledRequests(trace: Trace): Map<EventIndex, EventIndex[]> {
   return sendsByConnect
 }
 
+/** Returns a setback for each troubled request of a connection, and one for a timeout that none of them explains. */
 function listRequestSetbacks(
   trace: Trace,
   attempt: ConnectionAttempt,
@@ -181,12 +197,14 @@ function listRequestSetbacks(
     return { problem, attempt, from, to: timeOfRow(trace, responseEvent), end: 'recovered' }
   })
 
+  // If the handshake stalls or TCP never connects, `findConnectingSetback` has already reported the attempt.
   const isEndExplained = attempt.stalled || setbacks.some((setback) => setback.end === end)
   if (isEndExplained || !attempt.tcpUp) return setbacks
 
   // If a timeout still ends the connection, the broker was only slow.
   if (end === 'setup timeout') setbacks.push({ problem: 'slow handshake', attempt, from: attempt.at, to: endAt, end })
   if (end === 'request timeout') {
+    // `armedByOf` returns the event that has started the timer which expires here.
     const timerStartAt = timeOfRow(trace, armedByOf(trace, attempt.endRow))
     setbacks.push({ problem: 'slow response', attempt, from: timerStartAt, to: endAt, end })
   }

@@ -9,6 +9,10 @@
 //   given up                       ██   until the next attempt
 //
 // So the phases of one connection can overlap.
+//
+// The source is the history of each connection. Its `subject` is the node that the client talks to. Its `states` are
+// those of the client, such as CONNECTING, each with the event that starts it (`row`) and its time (`at`). The `stage`
+// of a state sums it up as `opening`, `ready` or `closed`. ABSENT means that the client has no state for the node.
 
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import {
@@ -64,7 +68,7 @@ export type Phase = {
   readonly isReopened?: boolean
 }
 
-/** `order` is the event at which the phase becomes known. */
+/** `order` is the event at which the phase becomes known. The list of all phases is sorted by it. */
 type OrderedPhase = Phase & { readonly order: EventIndex }
 
 /** A response is overdue after twice its usual time and this many ms. */
@@ -112,18 +116,23 @@ function listPhasesOfConnection(
     ...listSilentPhases(trace, connection, overdueAfterMs),
     ...listGivenUpPhases(trace, connection),
   ]
+  // librdkafka only needs a certain connection if it is to a leader. Its attempts to other nodes are just for getting
+  // any connection, such as for metadata.
   const hasSpareAttempts = usesLibrdkafka(trace, 'producer') && !isEverLeader(world, connection.subject.node)
   return hasSpareAttempts ? markAttemptsAsSpare(phases) : phases
 }
 
-/** Returns whether a node is at any time a leader that the client can need. */
+/**
+ * Returns whether a node is at any time a leader that the client can need. `caller.leader` is the only such leader in
+ * the Connections lab, and `producer.leaders` lists the leaders of all partitions after each change.
+ */
 function isEverLeader({ caller, producer }: ClientWorld, node: number | undefined): boolean {
   if (caller.leader === node) return true
   const leaderChanges = producer?.leaders ?? []
   return leaderChanges.some(({ leaders }) => leaders.includes(node))
 }
 
-/** Returns the phases, with a mark on each that starts while the connection is not ready. */
+/** Returns the phases, with `isSpare` set on each that starts while the connection is not ready. */
 function markAttemptsAsSpare(phases: readonly OrderedPhase[]): OrderedPhase[] {
   const readyPhases = phases.filter((phase) => phase.kind === 'ready')
   return phases.map((phase) => {
@@ -164,6 +173,7 @@ function listAttemptAndReadyPhases(
     const hasSucceeded = nextState.stage === 'ready'
     const isQuick = nextState.at - from <= overdueAfterMs
     if (isQuick) phase.kind = hasSucceeded ? 'opening' : 'failing'
+    // The backoff is a copy of the attempt’s phase, so that a series of failed attempts looks like one phase.
     const backsOff = !hasSucceeded && nextState.name !== 'ABSENT'
     if (backsOff)
       phases.push({ ...phase, from: nextState.at, to: findEndOfBackoff(trace, nextState), order: nextState.row })
@@ -173,6 +183,7 @@ function listAttemptAndReadyPhases(
 
 /** Returns when the backoff after a failed attempt ends, or when the next attempt starts if it follows soon after that. */
 function findEndOfBackoff(trace: Trace, closedState: ConnectionSnapshot): number {
+  // The `until` of a closed state is the end of its backoff.
   const backoffEndAt = Math.min(Math.max(closedState.at, closedState.until), trace.until)
   const nextAttempt = findNextOpenState(closedState)
   const retriesSoon = nextAttempt !== undefined && nextAttempt.at - backoffEndAt <= RETRY_WITHIN_MS
@@ -189,6 +200,7 @@ function findNextOpenState(state: ConnectionSnapshot): ConnectionSnapshot | unde
 function listGivenUpPhases(trace: Trace, { states, subject }: ConnectionHistory): OrderedPhase[] {
   const phases: OrderedPhase[] = []
   for (const state of states) {
+    // This is the event that ends the connection in this state, if any does.
     const lossEvent = state.lossRow
     if (lossEvent === NO_EVENT || !isCloseByRequestTimeout(trace, lossEvent)) continue
     const from = timeOfRow(trace, lossEvent)
@@ -224,12 +236,15 @@ function listSilentPhases(trace: Trace, { steps, subject }: ConnectionHistory, o
   // A step is one event of the connection, with the state and the number of unanswered requests after it.
   for (const { row: event, state, unanswered } of steps) {
     const eventKind = kindOf(trace, event)
+    // RECEIVE is a response. REACHED is a request that arrives at the broker, which only counts if no response is
+    // awaited, as with acks=0.
     const hasArrived = eventKind === kind.RECEIVE || (eventKind === kind.REACHED && unanswered <= 0)
     const becomesReadyOrClosed = event === state.row && state.stage !== 'opening'
     const hasTimedOut = isCloseByRequestTimeout(trace, event)
     if (hasArrived || eventKind === kind.CLOSE || becomesReadyOrClosed)
       endSilence(event, timeOfRow(trace, event), hasTimedOut)
 
+    // This comes after `endSilence`, because a timeout marks the next silence, and not the one that it ends.
     if (hasTimedOut) isReopened = true
     if (hasArrived) isReopened = false
 
@@ -243,6 +258,8 @@ function listSilentPhases(trace: Trace, { steps, subject }: ConnectionHistory, o
 /** Adds a phase for each connection that a load balancer drops. It lasts as long as the client takes it for ready. */
 function addDroppedPhases(phases: OrderedPhase[], trace: Trace, periods: readonly TimerPeriod[]): void {
   for (const { timer, end, endedAt: droppedAt, armedRow: armingEvent } of periods) {
+    // The timer `idle-limit` is that of the load balancer, which drops the connection when it expires. The event that
+    // has started the timer tells which connection that is.
     if (timer !== 'idle-limit' || end !== 'expired') continue
     const isOfSameConnection = (phase: Phase): boolean => subjectOf(trace, phase.row) === subjectOf(trace, armingEvent)
     const readyPhase = phases.findLast(

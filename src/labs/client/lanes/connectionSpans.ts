@@ -3,6 +3,14 @@
 // For example, a broker is offline. Its connection gets a span "connecting" for 10 s, then "backoff" for 50 ms, and then
 // "connecting" again. The color of a span is its tone: `setting` if a timeout of Kafka ends the wait, and `kernel` if
 // TCP does. A finished span links to the event that ended it, and an unfinished one to the event that started it.
+//
+// A state (`ConnectionSnapshot`) starts with the event `row` at the time `at`, and lasts until the `next` state. Its
+// `name` is the client’s own, such as CONNECTING, and its `stage` sums that up as `opening`, `ready` or `closed`.
+// `lossRow` is the event that ends the connection in this state, if any does. The states from one SYN to the end of
+// that connection share an `attempt`, whose `end` says what closes it.
+//
+// `spans.push(from, to, tone, label, event)` adds a span and returns its index. `detailed(name, …details)` makes a
+// label.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { type Labels, MemoizedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
@@ -55,6 +63,8 @@ export class ConnectionSpans {
     labels: Labels,
     private readonly showsAddress: boolean,
   ) {
+    // Spans with the name in `idle` are left blank. Those whose label starts with `attempt` are counted if they are too
+    // small to tell apart.
     this.spans = new TrackColumns('span', labels, undefined, { idle: 'disconnected', attempt: 'connecting' })
   }
 
@@ -74,6 +84,7 @@ export class ConnectionSpans {
     for (const state of this.states) {
       const endAt = state.next?.at ?? this.trace.until
       if (state.name === 'ABSENT' || endAt === state.at) continue
+      // The `until` of a closed state is the end of its backoff.
       const hasBackoff = state.stage === 'closed' && Number.isFinite(state.until)
       if (hasBackoff) this.addClosedState(state, endAt)
       else this.addState(state, endAt)
@@ -109,6 +120,7 @@ export class ConnectionSpans {
     if (backoffEndAt > startAt) {
       const spanEndAt = Math.min(backoffEndAt, endAt)
       const backoffLabel = this.backoffLabels.of(backoffEndAt - startAt)
+      // Any other closed state, such as AUTHENTICATION_FAILED, is a failure of its own, so the label names it first.
       if (name === 'DISCONNECTED') {
         this.spans.push(startAt, spanEndAt, 'backoff', backoffLabel, startEvent)
       } else {
@@ -173,14 +185,17 @@ function findEndEvent(trace: Trace, state: ConnectionSnapshot): EventIndex | und
 function countSynsUntilSuccess(trace: Trace, { name, attempt, next }: ConnectionSnapshot): number {
   const succeeds = name === 'CONNECTING' && attempt && next && next.stage !== 'closed'
   if (!succeeds || !hasKind(trace, attempt.synRow, SYN)) return 0
+  // `synRow` is the event of the last SYN, and `nth` counts from 0.
   return fieldOf(trace, attempt.synRow, 'nth') + 1
 }
 
+/** Returns the color and the label of a state, other than a closed one with a backoff. */
 function chooseStyle(trace: Trace, state: ConnectionSnapshot): SpanStyle {
   const { name, stage, attempt, lossRow: lossEvent, next } = state
   if (name === 'CONNECTING' && attempt) return chooseConnectingStyle(trace, state, attempt)
   if (stage === 'ready') return { tone: 'healthy', label: 'connected' }
-  // An old client calls itself CONNECTED even if its handshake stalls.
+  // An old client calls itself CONNECTED even if its handshake stalls. The name of the state then says ready, but its
+  // stage does not.
   if (isReadyState(name)) return { tone: 'plain', label: detailed('connected', 'handshake stalls') }
 
   const isStalled = attempt?.stalled && stage === 'opening'
@@ -202,6 +217,8 @@ function chooseConnectingStyle(trace: Trace, state: ConnectionSnapshot, attempt:
     return { tone, label: detailed('connecting', wordAt(trace, lossEvent, 'error')) }
   }
   if (end === 'kernel') {
+    // `isSetupTimeoutFirst` says that the setup timeout is shorter than the kernel’s. If the kernel still ends the
+    // attempt, the client cannot have checked its own timeout.
     const reason = isSetupTimeoutFirst(attempt) ? 'the setup timeout is not checked' : 'the kernel is first'
     return chooseKernelStyle(attempt, reason)
   }

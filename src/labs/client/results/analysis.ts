@@ -3,6 +3,10 @@
 // Each run has a goal. A new client wants metadata, and a producer with metadata wants a connection to its leader. For
 // example, a client's first attempt times out after 10 s, and its second one reaches another broker. Its goal is
 // `metadata`, it has 2 attempts, and the parts of its wait are the setup timeout and then the successful attempt.
+//
+// With a leader, the goal depends on the first connection to it: `connect` if that has not ended, `detect` if it fails
+// before it is ready, and `reconnect` if it is lost after that. With `detect`, the wait ends when the client notices
+// the failure.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { type EventIndex, kindOf, NO_EVENT, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
@@ -26,7 +30,9 @@ export type ConnectionAnalysis = {
   readonly goal: ConnectionGoal
   /** When the client reaches its goal, if it does. */
   readonly at: number | undefined
+  /** How the wait of send() for metadata ends, if it has to wait. */
   readonly send: SendOutcome | undefined
+  /** When a new producer gets its ID, if it requests one. */
   readonly producerId: ProducerIdOutcome | undefined
   /** The attempts to reach the goal. With a leader, only those to the leader since its connection was lost. */
   readonly attempts: readonly ConnectionAttempt[]
@@ -54,6 +60,8 @@ export const analyzeRun = memoize((trace: Trace, scenario: Scenario, variant: nu
     send: sendOutcomeOf(trace),
     producerId: producerIdOutcomeOf(trace, goalAt),
     attempts,
+    // `setupTimeoutRule` says how this release checks the setup timeout. With a lost connection, only the attempts
+    // after it count.
     parts: divideConnectionWait(trace, eventCount, setupTimeoutRule(scenario, variant), lostConnection),
     retryParts: leaderName === undefined ? [] : findRetryParts(trace, scenario, variant, leaderName),
     onlyTarget: neverGetsMetadata && hasSeveralBrokers ? findOnlyTarget(attempts) : undefined,
@@ -61,6 +69,10 @@ export const analyzeRun = memoize((trace: Trace, scenario: Scenario, variant: nu
   }
 })
 
+/**
+ * Returns the parts of the wait from a failed first attempt to the leader until a later one succeeds. It is empty
+ * without such a failure.
+ */
 function findRetryParts(
   trace: Trace,
   scenario: Scenario,

@@ -27,6 +27,7 @@ function describeCluster({ nodes, kernel, latency, service }: World): string {
 function describeClient(scenario: Scenario): string {
   const { world } = scenario
   const sentences = [describeWorkload(scenario)]
+  // A scenario can fix which brokers the client picks first, instead of leaving that to chance.
   const firstChoices = firstBrokersOf(world).map((index) => world.nodes[index].name)
   if (firstChoices.length === 1) sentences.push(`The client’s first choice is ${formatList(firstChoices)}.`)
   if (firstChoices.length > 1) sentences.push(`The client’s first choices are ${formatList(firstChoices)}.`)
@@ -39,6 +40,8 @@ function describeWorkload({ world, variants }: Scenario): string {
   // In librdkafka, the call never blocks, and the record waits instead.
   const hasLibrdkafka = variants.some((variant) => usesLibrdkafka(variant, 'producer'))
   const whoWaits = hasLibrdkafka ? 'the first record' : 'send()'
+  // The kind says what the application does. `produce`, `consumer` and `admin` belong to the Requests lab, and the
+  // others to the Connections lab. The default is `send`, in which a producer knows only its bootstrap servers.
   switch (workload.kind) {
     case 'leader':
       return `The producer needs a connection to its leader, ${nodes[workload.node]?.name ?? ''}.`

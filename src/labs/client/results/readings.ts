@@ -5,6 +5,12 @@
 //
 // Besides its value, a reading has a `severity`, which decides what the headline starts with, and a `wording`, which is
 // the id of its sentences. Its `row` is the event that shows it, and `atLeast` means that the run ends during the wait.
+// `endlessWording` replaces the wording if the wait never ends.
+//
+// With a leader, the goal depends on the first connection to it: `connect` if that has not ended, `reconnect` if it is
+// lost after it was ready, and `detect` if it fails before that. For example, the first attempt times out at 10 s, and a
+// later one succeeds at 25 s. Then `leader` is 10 s, and `connected` is 25 s. `leader` is marked `isPartial`, because it
+// covers only the start of that wait.
 
 import { countReading, type Progress, type Reading, type Readings, type Severity } from '../../../base/core/measure.ts'
 import { type EventIndex, NO_EVENT, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -66,6 +72,7 @@ function readGoalWait(trace: Trace, leader: Host | undefined): GoalWait {
     goal: goalOf(trace, attempts, leader?.name).goal,
     goalEvent,
     goalAt: goalEvent === NO_EVENT ? undefined : timeOfRow(trace, goalEvent),
+    // An attempt has failed if it has ended without ever being ready.
     failedAttempts: attempts.filter(({ end, readyAt }) => end !== 'open' && readyAt === undefined),
     send: sendOutcomeOf(trace),
   }
@@ -93,6 +100,7 @@ function readMetadataWait(trace: Trace, wait: GoalWait): ConnectionReading {
   return { wording: 'waits for metadata', endlessWording: 'never gets metadata', ...measureGoalWait(trace, wait) }
 }
 
+/** The wording for each goal, if the client has reached it and if the run ends first. */
 const LEADER_WORDINGS: { readonly [goal: string]: Record<'reached' | 'missed', ConnectionWordingId> } = {
   connect: { reached: 'stays connected', missed: 'not connected' },
   detect: { reached: 'detects', missed: 'not connected' },
@@ -135,6 +143,10 @@ function readQueuedRecord({ send }: GoalWait): ConnectionReading | undefined {
   return { value: send.waited, fails: true, row: send.row, severity: 'failure', wording: 'queued record fails' }
 }
 
+/**
+ * Returns the time until a new producer gets its ID, or undefined if it requests none. It is late if it comes clearly
+ * after the metadata.
+ */
 function readProducerIdWait(trace: Trace, { goalAt }: GoalWait): ConnectionReading | undefined {
   const outcome = producerIdOutcomeOf(trace, goalAt)
   if (!outcome) return undefined
@@ -162,7 +174,8 @@ const NO_FAILED_ATTEMPT: ConnectionReading = { value: 0, row: NO_EVENT, severity
 const attemptLengthMs = ({ at, endAt }: ConnectionAttempt): number => endAt - at
 
 function readLongestFailedAttempt(trace: Trace, { failedAttempts, goalAt }: GoalWait): ConnectionReading | undefined {
-  // Until the client has reached its goal, an attempt can still fail.
+  // If the client has not reached its goal, the open attempt can still fail. So there is no reading then, instead of a
+  // 0.
   if (failedAttempts.length === 0) return goalAt === undefined ? undefined : NO_FAILED_ATTEMPT
   const [longest] = failedAttempts.toSorted((a, b) => attemptLengthMs(b) - attemptLengthMs(a))
   return {
@@ -204,7 +217,7 @@ function readTimeUntilConnected(trace: Trace, leader: Host, goalEvent: EventInde
     value: stillWaits ? trace.until : timeOfRow(trace, connectedEvent),
     atLeast: stillWaits,
     row: connectedEvent,
-    // Without a retry, `leader` has the same wait and its severity.
+    // Without a retry, the measure `leader` is the same wait, and already reports how serious it is.
     severity: retry ? severityOfRetry : 'ordinary',
     wording: stillWaits ? 'not connected' : 'connects',
     endlessWording: 'never connects',
@@ -213,10 +226,17 @@ function readTimeUntilConnected(trace: Trace, leader: Host, goalEvent: EventInde
 
 /** Returns whether one of the addresses that the broker advertises is healthy in the end. */
 function worksAfterFaults(broker: Host): boolean {
+  // Each address has a list of conditions, one for each change during the run. `advertised` replaces them if a fault
+  // makes the broker advertise a wrong address.
   const conditionsByAddress = broker.advertised ?? broker.conditions
   return conditionsByAddress.some((conditions) => isHealthy(conditions[conditions.length - 1]))
 }
 
+/**
+ * Returns whether a broker works in this condition: packets get there (`reaches`) and back (`returns`), its port
+ * accepts them, TLS or SASL succeeds (`channel`), and it answers requests. A pause that ends within the longest
+ * possible run does not count.
+ */
 function isHealthy({ reaches, returns, unreachable, listener, channel, answers, pausedUntil }: HostCondition): boolean {
   const hasNetworkPath = reaches && returns && !unreachable
   const responds = channel === 'ready' && answers !== 'none' && pausedUntil <= limits.untilMs
@@ -237,7 +257,9 @@ const MAX_BLOCK_MARGIN_FACTOR = 1.1
 export function progressOf(trace: Trace, world: ClientWorld, readings: Readings, faultsEndAt: number): Progress {
   const maxBlockMs = finiteTimeout(world.caller.maxBlock)
   const longestUsefulWaitMs = Math.max(findConnectingLimitMs(world), MAX_BLOCK_MARGIN_FACTOR * maxBlockMs)
+  // No run longer than this is tried. If the simulated client has thrown, a longer run would stop at the same time.
   const tryUntil = trace.ended === 'thrown' ? 0 : faultsEndAt + longestUsefulWaitMs
+  // A wait is only called endless if the run outlasts this timer.
   const longestTimer = longestTimerOf(world)
   const ongoing = describeOngoingWait(readings)
   if (ongoing) return { ongoing, tryUntil, longestTimer }
@@ -246,7 +268,8 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: Readings,
   const waitsMs = [metadata, leader, blocked, queued, producerId].map((reading) => reading?.value ?? 0)
   const settledAt = Math.max(...waitsMs)
   if (!connected || !leader?.isPartial) return { settledAt }
-  // A run of automatic length ends after the first failed attempt, and only a longer one shows the retries.
+  // The first attempt to the leader has failed. With `autoEndsAt`, a run of automatic length ends after that, as if it
+  // had settled. Only a longer run shows the retries.
   if (connected.atLeast) return { autoEndsAt: settledAt, ongoing: NOT_CONNECTED, tryUntil, longestTimer }
   return { autoEndsAt: settledAt, settledAt: Math.max(settledAt, connected.value) }
 }
@@ -264,6 +287,7 @@ const DEFAULT_KERNEL_ATTEMPT_MS = 135_000
 
 /** Returns how many ms to follow a client that keeps trying: until the kernel could have given up on each address, and once more. */
 export function findConnectingLimitMs({ hosts, config, kernel }: ClientWorld): number {
+  // `finiteTimeout` returns 0 for a timeout that is too long for any run.
   const attemptMs = Math.max(DEFAULT_KERNEL_ATTEMPT_MS, finiteTimeout(attemptSchedule(kernel).givesUpAfter))
   const addresses = hosts.flatMap(({ conditions }) => conditions)
   // Without a setup timeout, only the idle timeout ends a stalled handshake.

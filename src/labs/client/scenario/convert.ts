@@ -1,6 +1,10 @@
 // Keeps the user's brokers, faults and variants when they switch between the two labs about a client: Connections (whose
 // id is `client`) and Requests. Only the workload, which is what the application does, is replaced by its closest match.
 // For example, "connect to the leader, broker 2" becomes "send one record to partition 1", which broker 2 leads.
+//
+// The `kind` of a workload is `produce`, `consumer` or `admin` in the Requests lab. In the Connections lab, the
+// producer of `send` waits for metadata from its bootstrap servers, that of `refresh` from the brokers that it knows,
+// and that of `leader` has metadata and connects to the broker with the index `node`.
 
 import type { Component } from '../../../base/kafka/settings/types.ts'
 import { setView, setWorld } from '../../../base/scenario/edit/edit.ts'
@@ -30,7 +34,9 @@ export function setClient(scenario: Scenario, client: Extract<Component, 'produc
   return replaceWorkload(scenario, { kind: client, known: knowsBrokers(world.workload) })
 }
 
-/** Returns the scenario with this workload, and without its stored view. */
+/**
+ * Returns the scenario with this workload. Its stored view of the picture is removed, because that was for the old one.
+ */
 function replaceWorkload(scenario: Scenario, workload: Workload): Scenario {
   return setView(setWorld(scenario, { workload }), undefined)
 }
@@ -51,6 +57,9 @@ function toRequestWorkload({ nodes, workload }: World): Workload {
   return { ...producer, calls }
 }
 
+/**
+ * Returns the send() at 0 s: one record for the partition that the old leader leads, or else one for each partition.
+ */
 function chooseSendCall(workload: Workload, partitionCount: number): ProduceCall {
   if (partitionCount <= 1) return { at: 0, what: 'send' }
   if (workload.kind === 'leader') return { at: 0, what: 'send', partition: workload.node % partitionCount }

@@ -4,6 +4,11 @@
 //
 // Faults on one broker have an order of precedence, in which a packet meets them: the network path, then the listener,
 // and then the broker's process. A fault is masked if an earlier one in that order keeps the client from seeing it.
+//
+// A fault starts at the time `at`, on the broker with the index `node`. `drops(fault, way)` says that it silently drops
+// all packets in one direction, as `black hole` and `cut link` do, and `refuses(fault)` that it closes the port. With
+// `mute`, a broker reads requests and does not respond, and with `stall`, its TLS or SASL handshake never completes.
+// `noEffect(reason, advice)` writes the remark for a fault that does nothing.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -74,6 +79,9 @@ function indexFaults({ lab, world, variants }: Scenario): readonly IndexedFault[
   }))
 }
 
+/**
+ * Returns the remarks on one fault. If it has no effect at all, only that is said, and not how it overlaps with others.
+ */
 function listRemarks(fault: IndexedFault, allFaults: readonly IndexedFault[], scenario: Scenario): RemarkText[] {
   const impossibility = findWhyImpossible(fault, scenario)
   if (impossibility) return [impossibility]
@@ -155,6 +163,8 @@ function covers(cover: IndexedFault, fault: IndexedFault): boolean {
 
 /** Returns what `cover` does that masks the fault, such as `closes the port`. It is undefined if the fault may still have an effect. */
 function findMaskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {
+  // The first three cases do not follow the order of precedence, so they come before it is checked. For example, a
+  // `mute` broker sends no response, so it cannot send an error either.
   if (fault.kind === 'lose message') return isMessageLostAnyway(fault, cover) ? describeBlocking(cover) : undefined
   if (LEADERSHIP_KINDS.includes(fault.kind) || LEADERSHIP_KINDS.includes(cover.kind)) return undefined
   if (fault.kind === 'answer error' && cover.kind === 'mute') return 'prevents responses to PRODUCE'
@@ -163,15 +173,20 @@ function findMaskingReason(fault: IndexedFault, cover: IndexedFault): string | u
   return blocksAllAffectedPackets(cover, fault) ? describeBlocking(cover) : undefined
 }
 
-/** Returns whether every message that a `lose message` fault is about is dropped or never sent while `cover` is active. */
+/**
+ * Returns whether every message that a `lose message` fault is about is dropped or never sent while `cover` is active.
+ */
 function isMessageLostAnyway({ message = 'request' }: Fault, cover: Fault): boolean {
   if (message === 'SYN' || message === 'request') return drops(cover, 'to broker')
   if (message === 'answer') return drops(cover, 'from broker')
+  // The remaining message is the SYN-ACK. It needs a SYN that arrives, a broker that accepts it, and the way back.
   return drops(cover, 'to broker') || drops(cover, 'from broker') || NO_SYN_ACK_KINDS.includes(cover.kind)
 }
 
 /** Returns why a fault of the same kind masks this one. A `mute` fault for only some requests does not mask a different one. */
 function findSameKindReason(fault: Fault, cover: Fault): string | undefined {
+  // The options say how a host is reported unreachable (`by`), which `error` a broker returns, and which requests a
+  // mute broker still `answers`.
   const hasSameOptions = fault.by === cover.by && fault.error === cover.error && fault.answers === cover.answers
   if (hasSameOptions) return 'does the same'
   if (fault.kind !== 'mute') return 'takes precedence'
@@ -205,6 +220,7 @@ function describeSameStart(fault: IndexedFault, others: readonly IndexedFault[])
 
 /** Returns a text for each overlap with a fault of higher precedence. It says whether that fault masks this one, or both apply. */
 function describeOverlaps(fault: IndexedFault, others: readonly IndexedFault[]): string[] {
+  // A fault without a place in the order of precedence is never masked in this way.
   if (!Number.isFinite(fault.weight)) return []
   return others
     .filter((other) => takesPrecedence(other, fault))
@@ -220,6 +236,7 @@ function formatOverlapTime(a: IndexedFault, b: IndexedFault): string {
   return Number.isFinite(endAt) ? `From ${start} to ${formatPreciseDuration(endAt)}` : `From ${start} on`
 }
 
+/** Returns what `other`, which takes precedence, does to the fault while both are active. */
 function describeOverlap(fault: IndexedFault, other: IndexedFault): string {
   const otherName = nameFault(other)
   const blocking = describeBlocking(other)
@@ -235,6 +252,7 @@ function describeOverlap(fault: IndexedFault, other: IndexedFault): string {
 
 /** Returns whether `blocker`, while it is active, hides the fault from the client. */
 function isMaskedWhileActive(fault: Fault, blocker: Fault): boolean {
+  // A fault that drops packets in a direction which the blocker leaves open still has an effect.
   const dropsMoreThanBlocker = linkDirections.some((way) => drops(fault, way) && !drops(blocker, way))
   if (dropsMoreThanBlocker) return false
   if (fault.kind === 'slow link') return linkDirections.some((way) => drops(blocker, way))

@@ -32,7 +32,8 @@ const SLIDER_MAX = 9
 export function offlineServerInputs({ world }: Scenario): Input[] {
   const offlineCount = listOfflineServers(world).length
   const isOfflineThroughout = world.faults.some((fault) => isCounted(fault, world) && fault.at === 0 && !fault.until)
-  // With `inOrder`, the slider stays when a fault is edited.
+  // With `inOrder`, the scenario is about this number, so the slider stays even if the user shortens or moves the
+  // faults.
   const needsSlider = world.inOrder || (offlineCount > 0 && isOfflineThroughout)
   if (!needsSlider) return []
 
@@ -44,9 +45,11 @@ export function offlineServerInputs({ world }: Scenario): Input[] {
       id: 'offlineServers',
       label: LABELS_BY_KIND[findCountedKind(world)] ?? 'Offline brokers',
       help: 'The brokers in bootstrap.servers that are offline. Changing it adds or removes brokers, so that the number of healthy ones stays the same.',
+      // All variants share the value, a list of changed values leaves it out, and a change adds or removes nodes.
       isShared: true,
       isImplied: true,
       isSize: true,
+      // `bounds` limits what the user can type, and `range` is the length of the slider.
       bounds: { name: 'The number of offline brokers', min, max, unit: '' },
       range: [min, Math.min(SLIDER_MAX, max)],
       path: () => 'world.faults',
@@ -63,10 +66,12 @@ function listOfflineServers(world: World): number[] {
   return [...world.nodes.keys()].filter((node) => world.nodes[node].bootstrap && isOffline(node))
 }
 
+/** Returns whether a fault makes its broker count as offline. */
 function isCounted(fault: Fault, world: World): boolean {
   return affectsWholeBroker(fault) && fault.kind === findCountedKind(world)
 }
 
+/** Returns whether a fault is enabled (`on`), and not limited to one of the broker’s addresses. */
 function affectsWholeBroker({ on, address }: Fault): boolean {
   return on && address === undefined
 }
@@ -80,10 +85,10 @@ function findCountedKind({ faults, inOrder }: World): string {
 }
 
 function setOfflineCount(scenario: Scenario, count: number): Scenario {
-  const change = count - listOfflineServers(scenario.world).length
+  const countToAdd = count - listOfflineServers(scenario.world).length
   let edited = scenario
-  for (let step = 0; step < Math.abs(change); step++) {
-    edited = change > 0 ? addOfflineServer(edited) : removeOfflineServer(edited)
+  for (let step = 0; step < Math.abs(countToAdd); step++) {
+    edited = countToAdd > 0 ? addOfflineServer(edited) : removeOfflineServer(edited)
   }
   return edited
 }

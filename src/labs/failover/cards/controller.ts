@@ -3,7 +3,9 @@
 // broker 1 is killed, the row "Broker 1 session" runs out, and then it reads "fenced at 14 s".
 //
 // `Servers` has the state of the brokers and controllers at each time `at`, in ms. A text that is a list has several ways
-// to say the same, the longest first, and the picture takes the first that fits.
+// to say the same, the longest first, and the picture takes the first that fits. A `TimerRow` shows its `running` timer,
+// or else the text `instead`. `source.runningAt` returns the timers that run at a time, chosen by their ids and by the
+// nodes that they wait for (`peers`).
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -22,6 +24,7 @@ export function controllerNode(servers: Servers): ClusterNode {
     note: usesKRaft(servers) ? undefined : 'and ZooKeeper',
     place: 'top',
     cardAt: (at) => (hasActiveController(servers, at) ? buildActiveCard(servers, at) : buildInactiveCard(servers, at)),
+    // This is the last event that has changed the state of the controllers.
     rowAt: (at) => servers.quorum.at(at).row,
     site: { subjects: [CONTROLLER] },
   }
@@ -33,7 +36,8 @@ export function sessionAt(servers: Servers, brokers: readonly number[], at: numb
   const brokerNames: string[] = []
   for (const broker of brokers) {
     const { state, isRefused } = servers.sessions[broker].at(at)
-    // The session of a fenced broker matters only if it keeps a new process from registering.
+    // The session of a fenced broker matters only if it keeps a new process of that broker from registering
+    // (`isRefused`).
     if (state !== 'fenced' || isRefused) brokerNames.push(servers.names[broker])
   }
   return servers.source.runningAt(at, { ids: ['broker-session'], peers: brokerNames })[0]
@@ -88,6 +92,7 @@ function describeLocation(servers: Servers, activeController: number): string {
   return 'active'
 }
 
+/** Returns how many controllers do not work at this time, on their own hosts or in brokers. */
 function countFailedControllers(servers: Servers, at: number): number {
   const { workload, brokers } = servers.run.input
   const failedControllers = new Set(listOutagesAt(servers, at).map(({ controller }) => controller))
@@ -98,6 +103,7 @@ function countFailedControllers(servers: Servers, at: number): number {
   return failedControllers.size
 }
 
+/** A fault of a controller that has a host of its own. `endsProcess` says that it is killed. */
 type ControllerOutage = { readonly controller: number; readonly endsProcess: boolean }
 
 function listOutagesAt(servers: Servers, at: number): ControllerOutage[] {

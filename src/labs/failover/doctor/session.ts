@@ -4,8 +4,14 @@
 // for about a minute. The check reports that, and proposes the default of 9000 if a second run shows that it helps. It
 // also reports a timer that is set on the wrong role, such as a session on a server that is only a broker.
 //
-// `config.given` has the settings of the file, and `withTimersInForce(config)` has the timers that really count.
-// Times are in ms.
+// `config` is one server of the file. `config.given` has the settings that the file sets for it, and
+// `withTimersInForce(config)` has the timers that really count. They differ because, with KRaft, only a controller
+// reads the session, and only a broker reads the heartbeat interval. `readsOwnValue` tells whether this server is the
+// one that reads a key.
+//
+// `runTrial` simulates a configuration. If `isGood` rejects the readings, it tries the `candidates` for a fix. Its
+// result has the readings `before` any change, and the `fix` if one helps. The reading `outage` is how long writes
+// stop, and `failed` counts failed records. Times are in ms.
 
 import type {
   AllReadings,
@@ -87,18 +93,23 @@ type GivenTimers = {
   readonly limitsHeartbeat: boolean
 }
 
+/** Returns the finding about the file’s timers, or undefined if there is nothing to report. */
 async function examineSession(config: Configuration, run: CheckRunner): Promise<CheckResult | undefined> {
   const given = readGivenTimers(config)
   if (!given) return undefined
   const noRunReason = whyNoRun(config)
 
+  // In some releases, a broker’s own session value limits its heartbeats. That matters when another controller takes
+  // over, so it has a run of its own. A problem there is the finding. Otherwise its sentence opens the finding below.
   const needsHeartbeatRun = given.limitsHeartbeat && canReplaceController(config) && !noRunReason
   const heartbeatResult = needsHeartbeatRun ? await examineOwnSession(config, run) : undefined
   if (heartbeatResult && heartbeatResult.severity !== 'fine') return heartbeatResult
   const opening = heartbeatResult?.sentence ?? describeIgnoredTimer(config, given)
 
+  // Each run has the settings of the producer, and the timers of the configuration that is `tried`.
   const producer = producerOf(config)
   const cluster: CheckedCluster = { config, settings: (tried) => ({ ...producer.given, ...timersInForce(tried) }) }
+  // These are the lengths of the simulated timers, and when they fire. It is undefined if the lab cannot simulate them.
   const timers = timersIn(cluster)
   if (timers && !noRunReason) return examineKilledLeader(cluster, timers, given, opening, run)
 
@@ -149,13 +160,16 @@ async function examineKilledLeader(
   const { config } = cluster
   const sessionKey = sessionKeyOf({ mode: modeIn(config) })
   const defaultSessionMs = numberIn({ ...config, given: {} }, sessionKey)
+  // ZooKeeper can grant another session than the one that the file asks for.
   const isLimitedByZooKeeper = timers.sessionTimeout !== numberIn(withTimersInForce(config), sessionKey)
 
   /** `tried` is the file's configuration, or a copy with a proposed change. */
   function rateRun({ outage, failed }: AllReadings, tried: Configuration): FindingSeverity {
+    // A server that does not read the session is not to blame for its length.
     if (!readsOwnValue(tried, sessionKey)) return 'fine'
     if (failed.value > 0) return numberIn(tried, sessionKey) > defaultSessionMs ? 'risky' : 'notable'
     if (outage.value > NOTABLE_OUTAGE_MS) return 'notable'
+    // ZooKeeper’s limit is a problem of the file’s own value, and not of a proposed one.
     return isLimitedByZooKeeper && tried === config ? 'notable' : 'fine'
   }
 
@@ -195,6 +209,8 @@ async function examineKilledLeader(
 
 /** Returns a run that kills the leader at the worst moment, right after a heartbeat. It also has time for a session of `otherSessionMs`. */
 function planKilledLeader(cluster: CheckedCluster, timers: ClusterConfig & Phases, otherSessionMs = 0): Setup {
+  // `timers.heartbeat` is an instant at which the leader sends a heartbeat. The kill is 1 ms after the first one that
+  // follows the warm-up.
   const killAt = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
   const detectionMs = Math.max(timers.sessionTimeout + timers.sessionCheckInterval, otherSessionMs)
   const runEndAt = killAt + detectionMs + RECOVERY_MS
@@ -204,6 +220,7 @@ function planKilledLeader(cluster: CheckedCluster, timers: ClusterConfig & Phase
 /** Returns the fixes to try, each as a list of changes. They set explicit values, because releases before 2.5 have other defaults. */
 function proposeTimers(config: Configuration, sessionKey: string, defaultSessionMs: number): SettingChange[][] {
   const defaultSession = changeTo(sessionKey, defaultSessionMs)
+  // `keys.session` is the key of KRaft. ZooKeeper has no heartbeat interval that the session would have to cover.
   if (sessionKey !== keys.session) return [[defaultSession]]
 
   // A controller's own interval has no effect, but its brokers may have the same.
@@ -212,6 +229,8 @@ function proposeTimers(config: Configuration, sessionKey: string, defaultSession
   const neededSessionMs = HEARTBEATS_PER_SESSION * heartbeatMs
   if (neededSessionMs <= defaultSessionMs) return [[defaultSession]]
 
+  // The default session is too short for this interval. So either the session covers the interval, or both are
+  // shortened.
   const fixes = [[changeTo(sessionKey, neededSessionMs)]]
   if (readsOwnValue(config, keys.heartbeat))
     fixes.push([defaultSession, changeTo(keys.heartbeat, defaultSessionMs / HEARTBEATS_PER_SESSION)])
@@ -268,7 +287,7 @@ async function describeKilledController(config: Configuration, setup: Setup, run
   if (!mayHaveBothRoles) return ''
   if (hasOneVoter(config)) return ' If it is also the only controller, they stop until it is back.'
   if (!canReplaceController(config)) return ' If it is also one of the two controllers, they stop until it is back.'
-  // Each controller of the run is a broker too.
+  // The run below has 3 controllers, each of which is also a broker. So it does not fit a smaller cluster.
   if (brokersInRun(config) < USUAL_NODES) return ''
 
   const trial = await runTrial(config, run, { ...withCombinedNodes(setup, config), candidates: [] })

@@ -5,6 +5,7 @@
 // of a controller in the same file, or else the default of 9 s.
 //
 // A configuration is one server. `given` has the settings that the file sets for it, and `others` the rest of the file.
+// `keys.session` and `keys.heartbeat` are the two settings above. A file without process.roles may have either role.
 
 import type { Configuration } from '../../../analysis/doctor/check.ts'
 import { mayHaveRole, showsKRaft, usesZooKeeper } from '../../../analysis/doctor/cluster.ts'
@@ -60,6 +61,7 @@ function findReadingRole(key: string): 'controller' | 'broker' {
 
 /** Returns the other server of the same file whose value of a timer counts, or undefined if there is none. */
 export function findServerThatReads(config: Configuration, key: string): GivenConfig | undefined {
+  // The component `broker` stands for any server. Only one that states its roles is known to be the other kind.
   const readers = config.others
     .filter((other) => other.component === 'broker' && other.given['process.roles'] && readsOwnValue(other, key))
     // Values that Kafka would reject are corrected first.

@@ -26,6 +26,7 @@ const MAX_MIDDLE_LINKS = 12
 export function findCauses(trace: Trace, event: EventIndex, scenario: Scenario, variant: number): readonly CauseLink[] {
   const run = runOf(trace, scenario, variant)
   const directChain = followCauses(trace, event)
+  // Only the acknowledgment that ends an outage gets the longer chain. `ended` is the event at which a record succeeds.
   const outage = run.outages.find(({ next: acknowledgedRecord }) => acknowledgedRecord?.ended === event)
   if (!outage) return directChain
 
@@ -34,6 +35,7 @@ export function findCauses(trace: Trace, event: EventIndex, scenario: Scenario, 
   if (outageLinks.length === 0) return directChain
 
   const [acknowledgment, ...directCauses] = directChain
+  // The links are sorted with the newest first, so the last fault among them is the earliest.
   const earliestFault = outageLinks.findLast((link) => hasKind(trace, link.row, FAULT))
   const origin = earliestFault ?? directCauses[directCauses.length - 1]
   const middleLinks = outageLinks.filter((link) => link.row !== origin.row)
@@ -42,6 +44,7 @@ export function findCauses(trace: Trace, event: EventIndex, scenario: Scenario, 
 
 /** Returns the chain from an event to its cause, to the cause of that, and so on. */
 function followCauses(trace: Trace, event: EventIndex): CauseLink[] {
+  // `sentence` writes the text of each link. For a producer’s event, `recordCause` helps to find the cause.
   if (isClusterEvent(trace, event)) return causeChainOf(trace, event, sentence)
   return causeChainOf(trace, event, sentence, recordCause)
 }
@@ -67,6 +70,9 @@ function explainOutagePart(trace: Trace, part: OutagePart, usualWaitMs: number):
 
   const endChain = followCauses(trace, endEvent)
   const [endLink, ...endCauses] = endChain
+  // For a delay inside the producer, the event that ends it is enough. A wait for a silent broker (`producer waits`)
+  // also gets the poll that notices its timeout, and its fault. A part in which the cluster blocks writes gets the
+  // whole chains of its end and its start.
   if (kind === 'backoff' || kind === 'backlog') return [endLink]
   if (kind === 'producer waits') return [endLink, ...endCauses.filter((link) => isPollOrFault(trace, link))]
   return [...endChain, ...followCauses(trace, startEvent)]

@@ -26,6 +26,10 @@ export function findDecidingFactor(
   return decidingFactorOf(rule, scenario, variant)
 }
 
+/**
+ * Returns the rule that decided the time of an event of a broker or the controller. That is usually the event’s own
+ * rule.
+ */
 function findDecidingClusterRule(trace: Trace, event: EventIndex, scenario: Scenario, variant: number): Rule {
   const rule = ruleOf(trace, event)
   if (hasKind(trace, event, HEARTBEAT_EXPIRED)) {
@@ -44,6 +48,7 @@ function findDecidingClusterRule(trace: Trace, event: EventIndex, scenario: Scen
  * setting, Kafka's own code decides.
  */
 export function decidingFactorOf(rule: Rule, scenario: Scenario, variant: number): DecidingFactor {
+  // `withSetting` adds the field `setting` if the rule names one, and the variant has a value for it.
   const factor = withSetting({ owner: rule.owner, rule }, (key) => settingValue(scenario, variant, key))
   const lacksSetting = factor.owner === 'setting' && !factor.setting
   if (lacksSetting) return { ...factor, owner: 'client' }

@@ -30,12 +30,14 @@ export function coverageNotes(scenario: Scenario, variant: number): LabNote[] {
     ...listUnrecordedFaults(input, world),
   ]
   if (items.length === 0) return []
+  // The `items` complete the sentence, as in "A, B or C". The level `method` marks a note that is not a warning.
   return [{ id: COVERAGE, level: 'method', text: ['No recording of a real failover covers'], items }]
 }
 
 /** A minor release is recorded with either KRaft or ZooKeeper, or not at all. */
 function listUnrecordedRelease(release: string, mode: Mode): string[] {
   const minorRelease = minorOf(lastPatchOf(release))
+  // The `failover` of a release in the table is the mode in which its failovers were recorded.
   const recordedMode = releaseTable.find(({ id }) => id === minorRelease)?.failover
   if (recordedMode === mode) return []
   return recordedMode ? [`${releaseName(release)} with ${mode}`] : [releaseName(release)]

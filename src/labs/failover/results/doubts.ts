@@ -2,9 +2,13 @@
 // requirement is that no record fails, and none does. But the user's file has a setting that can change this result and
 // is not simulated, which is called an open setting. The requirement is then "not tested", and does not pass.
 //
-// Other doubts come from a risk that a run can hide, and from consumers that never catch up. The effect `no pass` means that
-// the requirement cannot pass. If a doubt has a `key`, the user can remove it by listing that key in `assume`.
-// The rules of the open settings are in base/scenario/openRules.ts.
+// Other doubts come from a risk that a run can hide, and from consumers that never catch up. The effect `no pass` means
+// that a requirement which the run meets counts as not tested. If a doubt has a `key`, the user can remove it by
+// listing that key in the scenario’s `assume`, which declares that it has no effect.
+//
+// A requirement limits one measure, and has the same `id`. `outage` and `readGap` are the times for which writes and
+// reads stop, and `age` is how old a record is when it is read. The rules of the open settings are in
+// base/scenario/openRules.ts.
 
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { MARGIN } from '../../../analysis/results/remedy.ts'
@@ -102,11 +106,16 @@ function mayLoseZooKeeper(scenario: Scenario): boolean {
 
 /** Returns the doubt that an open setting raises, or undefined if it cannot change this measure under these faults. */
 function findDoubtAboutSetting(openSetting: Open, facts: RunFacts): Doubt | undefined {
+  // Each open setting has a rule that says what it can change, such as only `reads`, and on which occasion, such as
+  // `zone fails`.
   const { on: affected, when: occasion } = effectOfOpen(openSetting)
   if (affected === 'nothing') return undefined
   if (affected === 'reads' && !isAboutReads(facts.measure)) return undefined
   if (!occursIn(facts.scenario, occasion)) return undefined
 
+  // The rule can also compare the setting with this run. There is no verdict if that shows it to be harmless, such as a
+  // limit that the run stays below. If the verdict is certain, the doubt gets no `key`, so the user cannot assume it
+  // away.
   const verdict = verdictOfOpen(openSetting, facts)
   if (!verdict) return undefined
   const { effect, text, isCertain } = verdict
@@ -153,16 +162,20 @@ function collectRunFacts(scenario: Scenario, requirement: Requirement, readings:
     scenario,
     measure: requirement.id,
     outage: outageMs,
+    // These are the records that one producer is given while writes stop.
     waitingRecords: (outageMs * recordsPerSecond) / workload.producers / MS_PER_SECOND,
+    // `blocked` measures how long send() blocks.
     fillsBuffer: readings.blocked?.severity !== 'none',
     isKRaft: modeOf(scenario.variants[ONLY_VARIANT]) === 'KRaft',
     bytesPerMs: (recordsPerSecond * recordBytes) / workload.partitions / MS_PER_SECOND,
     usage: () => estimateUsage(scenario),
     setting: (key) => Number(settingValue(scenario, ONLY_VARIANT, key)?.value),
+    // Returns whether a record may wait longer than the limit to be written or read, with a safety factor (`MARGIN`).
     mayWait(work, limitMs) {
       const waits = work === 'reads' ? [readings.age, readings.readGap] : [readings.outage]
       return waits.some((wait) => wait && (wait.atLeast || MARGIN * wait.value > limitMs))
     },
+    // Returns whether the requirement would still hold if its wait were this much longer. A count is not affected.
     hasRoomFor(extraMs) {
       if (requirement.measure.unit !== 'ms') return true
       const reading = readings[requirement.id]
@@ -176,7 +189,8 @@ function estimateUsage(scenario: Scenario): Usage {
   const workload = failoverOf(scenario)
   const { producers, consumers, recordSize } = workload
   const { nodes, latency, service } = scenario.world
-  // A request must hold a batch, and what arrives while the one before it is replicated. That takes two round trips.
+  // A request must hold a batch, and what arrives while the one before it is replicated. That takes two round trips, or
+  // 4 one-way latencies, and the broker’s own time (`service`).
   const requestMs = Math.max(1, 4 * latency + service)
   const recordsPerRequest = Math.ceil((recordRateOf(workload) * requestMs) / MS_PER_SECOND)
   const batchBytes = Number(settingValue(scenario, ONLY_VARIANT, 'batch.size')?.value)

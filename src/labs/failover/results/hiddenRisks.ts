@@ -5,8 +5,14 @@
 // (review/risks.ts).
 //
 // Each risk gives a doubt about one requirement, whose measure is `facts.measure`. With the effect `no pass`, the
-// requirement counts as not tested, and with `fails`, it fails whatever the run shows. A reduced run simulates only a sample
-// of a large system's records and consumers.
+// requirement counts as not tested. With `fails`, it fails whatever the run shows, and `cause` is the setting to blame.
+// The user can remove a doubt that has a `key`, by assuming that this setting has no effect. With `asksForChange`, a
+// review proposes another value for it.
+//
+// Of the facts, `setting(key)` is a setting as a number, and `hasRoomFor(ms)` says whether the requirement would still
+// hold if its wait were that much longer. `failoverOf(scenario)` has the sizes of the real system.
+// `trialInputOf(scenario)` is the input that is simulated, which for a large system is reduced to a part of its records
+// and consumers.
 
 import { MARGIN } from '../../../analysis/results/remedy.ts'
 import type { Doubt, Requirement } from '../../../analysis/results/requirementTypes.ts'
@@ -50,6 +56,7 @@ export function findHiddenRisks(facts: RunFacts, readings: Readings, requirement
 
 /** A librdkafka consumer that crashes can skip the record that it is processing. */
 function checkSkippedRecord({ scenario }: RunFacts, readings: Readings, requirement: Requirement): Doubt | undefined {
+  // There is one only if the requirement is about skipped records, and allows none.
   const [doubt] = skipDoubtsAbout(requirement, readings)
   if (!doubt) return undefined
   const hasCrash = scenario.world.faults.some(({ on, kind }) => on && (kind === 'crash' || kind === 'stop zone'))
@@ -59,6 +66,7 @@ function checkSkippedRecord({ scenario }: RunFacts, readings: Readings, requirem
 /** Returns whether the auto-commit of the consumers includes the record in progress. */
 export function commitsUnfinishedIn(scenario: Scenario): boolean {
   if (!hasConsumers(scenario)) return false
+  // All consumers have the same settings, so a group of 1 is enough to read them.
   const { config } = compileMembers(groupSpecOf(scenario.variants[0]), 1)
   return config.commitsUnfinished === true
 }
@@ -67,6 +75,8 @@ export function commitsUnfinishedIn(scenario: Scenario): boolean {
 const PARTITION_FETCH_BYTES = 1_048_576
 
 /**
+ * Returns a doubt if one poll could return a backlog that takes longer to process than max.poll.interval.ms.
+ *
  * A poll returns the records of all Fetch responses that have arrived (FetchCollector.collectFetch). So a backlog of 12 s
  * on 3 brokers can come as batches of 4 s and 8 s in each run, and as 1 batch in the real system.
  */
@@ -77,6 +87,8 @@ function checkLongBacklog(facts: RunFacts, { unread, outage }: Readings): Doubt 
 
   const workload = failoverOf(scenario)
   const { partitions, consumers, recordSize, timePerRecord } = workload
+  // The backlog is what arrives while records stay unread, or while writes stop. In the worst case, one poll returns
+  // that of all the consumer’s partitions, as far as a Fetch can hold it.
   const stopMs = Math.max(readFinishedWaitMs(unread), readFinishedWaitMs(outage))
   const backlogPerPartition = (stopMs * recordRateOf(workload)) / partitions / MS_PER_SECOND
   const fetchLimitPerPartition = Math.ceil((setting('max.partition.fetch.bytes') || PARTITION_FETCH_BYTES) / recordSize)
@@ -112,6 +124,7 @@ function checkOverlappingRestarts(
   const omittedCount = failoverOf(scenario).consumers - simulatedCount
   if (omittedCount <= 0) return undefined
 
+  // The consumers restart one after another. A turn is one consumer’s downtime and the pause until the next one closes.
   const turnMs = (restart.downtime ?? DEFAULT_DOWNTIME) + (restart.gap ?? DEFAULT_GAP)
   const stopsForAllTurns = readGap.value > turnMs * (simulatedCount - 1)
   if (!stopsForAllTurns || hasRoomFor(omittedCount * turnMs)) return undefined
@@ -131,6 +144,10 @@ export const UNFETCHED_NOTE = 'unfetched records'
 
 const UNFETCHED_RISK = 'Without acks=all, a leader that fails loses the records that no follower has fetched yet.'
 
+/**
+ * Returns a doubt about lost records if a leader fails abruptly, and the producer does not have acks=all
+ * (`waitsForIsr`).
+ */
 function checkUnfetchedRecords(facts: RunFacts, readings: Readings, requirement: Requirement): Doubt | undefined {
   const { scenario, measure } = facts
   const { lost } = readings
@@ -138,6 +155,7 @@ function checkUnfetchedRecords(facts: RunFacts, readings: Readings, requirement:
   if (trialInputOf(scenario).config.waitsForIsr || !losesLeaderAbruptly(scenario, readings)) return undefined
 
   const allowsLoss = (count: number): boolean => holds(requirement, { ...lost, value: Math.max(lost.value, count) })
+  // A requirement that allows no loss fails. One that allows some is only in doubt if the loss can be larger.
   if (!allowsLoss(1))
     return {
       effect: 'fails',
@@ -162,6 +180,7 @@ function losesLeaderAbruptly(scenario: Scenario, { expired: expiredSessions }: R
   const { faults, assignments } = trialInputOf(scenario)
   // A broker that only hangs is not replaced unless its session expires.
   const abruptKinds = expiredSessions?.value ? ['kill', 'black hole', 'pause', 'isolate'] : ['kill']
+  // Each assignment lists the brokers of a partition’s replicas, the leader first.
   const leadersWithFollowers = assignments.filter((replicas) => replicas.length > 1).map(([leader]) => leader)
   return faults.some(({ kind, broker }) => abruptKinds.includes(kind) && leadersWithFollowers.includes(broker))
 }
@@ -179,7 +198,8 @@ function checkMissingRecordSize(facts: RunFacts): Doubt | undefined {
 }
 
 function fillsBufferInOutage({ scenario, waitingRecords }: RunFacts): boolean {
-  // The input has bytes in each client, but librdkafka's own setting has kilobytes.
+  // This reads the page’s input and not the setting, because the input is in bytes for each client, and librdkafka's
+  // own setting is in kilobytes.
   const bufferBytes = Number(inputOf(scenario, 'buffer.memory')?.get(scenario, 0))
   return waitingRecords * USUAL_RECORD_BYTES > bufferBytes
 }
@@ -200,7 +220,8 @@ function isOverloaded({ scenario, setting }: RunFacts): boolean {
   const recordsPerBatch = Math.max(1, setting('batch.size') / USUAL_RECORD_BYTES)
   const fillsBatchIn = (ms: number): boolean => recordsPerMs * ms > recordsPerBatch
   const roundTripMs = 2 * latency
-  // No request takes longer than 2 round trips, so most scenarios need not be compiled.
+  // The exact time of a request needs the compiled scenario, which is slow to get. No request takes longer than 2 round
+  // trips, so this check spares most scenarios that work.
   if (!fillsBatchIn(2 * roundTripMs + service)) return false
   return fillsBatchIn(requestTimeOf(trialInputOf(scenario), roundTripMs, service))
 }
@@ -211,6 +232,7 @@ const STALE_METADATA_MS = 4000
 /** A record can use up its retries while metadata still names the old leader (Sender.canRetry). */
 function checkFewRetries(facts: RunFacts): Doubt | undefined {
   const { scenario, measure, setting } = facts
+  // With acks=0, the producer gets no errors from a broker, so stale metadata uses up no retries.
   if (measure !== 'failed' || setting('acks') === 0) return undefined
   if (!canRunOutOfRetries(facts) || !losesBroker(scenario)) return undefined
   // A partition with one replica never gets a new leader.
@@ -258,6 +280,8 @@ function checkExitAtStart({ scenario, isKRaft, setting }: RunFacts): Doubt | und
 
 /** On a saturated connection, a real wait can be twice as long as that of a reduced run. */
 function checkSaturatedLink({ scenario, measure, hasRoomFor }: RunFacts, readings: Readings): Doubt | undefined {
+  // Each reduced run with a saturated connection marks its count of failed records as rough, so this is a quick first
+  // check. The time without a leader does not depend on the producer’s connection.
   if (!readings.failed?.isRough || measure === 'leaderless') return undefined
   const allowsTwiceTheWait = hasRoomFor(readings[measure]?.value ?? 0)
   if (allowsTwiceTheWait || !saturatesLink(trialInputOf(scenario))) return undefined

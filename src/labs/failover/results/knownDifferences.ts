@@ -26,9 +26,12 @@ export function knownDifferencesOf(scenario: Scenario, run: FailoverRun, variant
     )
   }
 
+  // `failedButWritten` counts the records that the producer reports as failed, although they are in the log. Only a
+  // reduced run has `trace.reduction`.
   const hasUnwantedWrites = counts.duplicates + counts.failedButWritten > 0
   if (trace.reduction && hasUnwantedWrites) {
     notes.push({
+      // These are the measures that decide whether the note applies, by being 0 or not.
       counts: ['duplicates', 'failedButWritten'],
       text: [
         `In a reduced run, the counts of duplicates and of failed but written records are rough. They can be off by a factor of ${ROUGH_FACTOR}.`,
@@ -62,6 +65,7 @@ function canControllersFailInTurn({ input }: FailoverRun): boolean {
 
 /** Returns whether the controllers lose their majority, and later have one again. */
 function regainsMajority(trace: Trace): boolean {
+  // A QUORUM event records each change among the controllers.
   const quorumEvents = rowsOfKind(trace, QUORUM)
   const firstLossEvent = quorumEvents.find((event) => lacksMajority(trace, event))
   if (firstLossEvent === undefined) return false

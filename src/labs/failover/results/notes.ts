@@ -42,14 +42,16 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
  */
 function noteIneffectiveSettings(scenario: Scenario, { input }: FailoverRun, variant: number): LabNote[] {
   const { config } = scenario.variants[variant]
-  const otherKeys = ['batch.size', 'buffer.memory']
+  const keysNotedIfUnused = ['batch.size', 'buffer.memory']
   // A broker's own session timeout could only matter if a controller can fail.
-  if (input.controllers) otherKeys.push(keys.ownSession)
+  if (input.controllers) keysNotedIfUnused.push(keys.ownSession)
 
+  // A mark is the text that the page shows beside such a setting. `isUnused` says that it has no effect whatever its
+  // value is.
   const notedMarks = settingMarks(scenario, variant).filter(({ key, isUnused }) => {
     if (!isUnused) return true
     if (key in groupSettingsIn(config)) return true
-    return otherKeys.includes(key) && key in (config.cluster ?? {})
+    return keysNotedIfUnused.includes(key) && key in (config.cluster ?? {})
   })
   return asNotes(notedMarks.map(({ text }) => text))
 }
@@ -57,10 +59,12 @@ function noteIneffectiveSettings(scenario: Scenario, { input }: FailoverRun, var
 /** Returns a note if an idempotent producer has written duplicates, which users expect it never to do. */
 function noteIdempotentDuplicates(run: FailoverRun): LabNote[] {
   if (run.duplicates.length === 0 || !run.input.producer.config.idempotent) return []
+  // `counts` names the measure that decides whether the note applies.
   return [{ counts: ['duplicates'], text: [describeIdempotentDuplicates(run)] }]
 }
 
 function describeIdempotentDuplicates(run: FailoverRun): string {
+  // This is the broker that reports a gap in the sequence numbers, if that is what leads to the duplicates.
   const rejectingBroker = findGapReporter(run)
   if (rejectingBroker === undefined)
     return 'Idempotence does not prevent these duplicates: after a batch fails, the others get new sequence numbers.'

@@ -5,8 +5,10 @@
 // until the controller notices the failure, and the second is a short election. The cluster is writable from then on,
 // but the producer waits another 21 s for the old leader. The last part is the request that succeeds.
 //
-// The cluster's parts come from the periods of the partition, each of which is a time in one state, such as `no
-// leader`. Only a `writable` period is split further, by what the producer does in it.
+// Three kinds of time ranges occur, each from `from` to `to` in ms. A period is a time in which the partition is in one
+// state, such as `no leader`. A wait (`ProducerWait`) is a time in which the producer waits for one broker. A part is a
+// piece of an outage. Each period that overlaps the outage becomes a part. Only a `writable` period is split further,
+// by the producer’s waits and by what else it does. `startRow` and `endRow` are the events that start and end a range.
 
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import {
@@ -74,6 +76,8 @@ export function findAcknowledgmentWaits(trace: Trace, records: readonly Produced
   let oldestOpenIndex = 0
   // The last round finds the outage that no acknowledgment ends, if there is one.
   for (const next of [...acknowledged, undefined]) {
+    // Skips the records that had succeeded or failed by the previous acknowledgment. The wait starts with the oldest
+    // other one.
     while (oldestOpenIndex < records.length && hasEndedBy(records[oldestOpenIndex], previousAckEvent)) oldestOpenIndex++
     if (oldestOpenIndex === records.length) break
 
@@ -91,7 +95,8 @@ function hasEndedBy(record: ProducedRecord, event: EventIndex): boolean {
 
 /** Splits an outage into adjacent parts. */
 export function splitOutage(trace: Trace, outage: Outage, history: PartitionHistory): OutagePart[] {
-  // Each broker that applies an election starts a period. The first of them stands for all.
+  // Each broker that applies an election starts another `election` period. Only the first is kept, and lasts until the
+  // next state.
   const periods = history.periods.filter(({ state }, index) => {
     const continuesElection = state === 'election' && history.periods[index - 1]?.state === 'election'
     return !continuesElection
@@ -115,6 +120,7 @@ export function splitOutage(trace: Trace, outage: Outage, history: PartitionHist
 function splitWritablePeriod(trace: Trace, { next }: Outage, period: Period, history: PartitionHistory): OutagePart[] {
   const { leader, startRow } = period
   const waits = findRelevantWaits(period, history)
+  // `next` is the record that ends the outage. From the last time that its batch is sent, only the request is awaited.
   const lastSendEvent = (next && history.lastSends[next.batch]) ?? NO_EVENT
   const lastSendAt = lastSendEvent === NO_EVENT ? Infinity : timeOfRow(trace, lastSendEvent)
   const ackEvent = next?.ended ?? NO_EVENT
@@ -128,11 +134,16 @@ function splitWritablePeriod(trace: Trace, { next }: Outage, period: Period, his
     endRow: ackEvent,
   })
 
+  /**
+   * Returns the part that starts at this time: a wait for a broker if one goes on, or else the last request if that has
+   * been sent, or else a delay inside the producer. It lasts until the next of those starts, or the period ends.
+   */
   function findPartStartingAt(from: number): OutagePart {
     const wait = waits.find((candidate) => candidate.from <= from && from < candidate.to)
     if (wait) {
       const to = Math.min(period.to, wait.to)
-      // Once the leader can respond, the rest of a wait for it is the way back.
+      // A wait for the leader itself can reach into this period. If its rest is no longer than a usual request, the
+      // response is simply on its way, and the producer is not to blame.
       const isResponseOnItsWay = wait.broker === leader && wait.to - from <= history.usualWait
       return isResponseOnItsWay ? requestPart(from, to) : { ...wait, kind: 'producer waits', wait, from, to }
     }
@@ -178,6 +189,7 @@ function hasBacklog(trace: Trace, { records, lastSends, usualWait }: PartitionHi
   let isSending = false
   let isQueued = false
   for (let event = firstRowFrom(trace, from); event < trace.rows && timeOfRow(trace, event) < to; event++) {
+    // BATCH is a change of a batch’s state, and HELD says why the producer holds a batch back.
     const changesBatchState = hasKind(trace, event, BATCH)
     if (!changesBatchState && !hasKind(trace, event, HELD)) continue
     const batch = fieldOf(trace, event, 'batch')
@@ -185,6 +197,7 @@ function hasBacklog(trace: Trace, { records, lastSends, usualWait }: PartitionHi
     if (changesBatchState && wordAt(trace, event, 'to') === 'RETRYING') return false
 
     const sendEvent = lastSends[batch] ?? NO_EVENT
+    // A backlog needs both: some batch is sent within this time, and some batch waits behind earlier ones.
     isSending ||= sendEvent > event && timeOfRow(trace, sendEvent) < to
     isQueued ||= isBacklogRule(ruleOf(trace, event))
   }

@@ -5,8 +5,13 @@
 // sentences in wordings.ts. The `row` of a reading is the event that shows it, such as the acknowledgment that ends the
 // outage.
 //
-// A large system gets a reduced run, in which one simulated record or partition stands for many. Some counts are then
-// rough.
+// `atLeast` means that the run ends during a wait, and `endlessWording` replaces the wording if that wait never ends.
+// `run.usualWait` is the longest wait for an acknowledgment in a healthy cluster, in ms. `run.outages` has only the
+// longer waits, and `run.longest` is the longest of all, even if it is usual.
+//
+// A large system gets a reduced run (`trace.reduction`), in which one simulated record or partition stands for many. So
+// a list such as `run.lost` has an event for each simulated record, and `run.counts.lost` is the number of real ones.
+// Some counts are then only rough (`isRough`).
 
 import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
@@ -54,6 +59,7 @@ export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures, 
 
 function readLostRecords({ lost, lossRow, counts, input }: FailoverRun): FailoverReading {
   const wording = lost.length > 0 ? 'records lost' : 'no record lost'
+  // With acks=0, no record is acknowledged.
   const noun = input.producer.config.acknowledged ? 'acknowledged record' : 'record'
   return { ...countReading(lost, 'failure', wording, noun), value: counts.lost, row: lossRow }
 }
@@ -61,7 +67,8 @@ function readLostRecords({ lost, lossRow, counts, input }: FailoverRun): Failove
 function readFailedRecords(run: FailoverRun): FailoverReading {
   const wording = run.failedButWritten.length > 0 ? 'records reported as failed' : 'records not sent'
   const reading = { ...countReading(run.failed, 'failure', wording, 'record'), value: run.counts.failed }
-  // Without keys, it depends on single records how many go to a partition that fails.
+  // Without keys, a few single records decide how many go to a partition that fails, and a reduced run does not have
+  // those.
   const isReducedWithoutKeys = run.trace.reduction !== undefined && !run.input.workload.keys
   return isSaturated(run) || isReducedWithoutKeys ? { ...reading, isRough: true } : reading
 }
@@ -83,6 +90,7 @@ function markRoughIfReduced(trace: Trace, reading: FailoverReading): FailoverRea
 
 function readOutage({ longest, outages, usualWait, input }: FailoverRun): FailoverReading {
   const lengthMs = longest ? lengthOf(longest) : 0
+  // `next` is the record whose acknowledgment ends the outage.
   const ackEvent = longest?.next?.ended ?? NO_EVENT
   if (outages.length === 0) return { value: lengthMs, row: ackEvent, severity: 'none', wording: 'writes go on' }
 
@@ -127,6 +135,7 @@ function readExpiredSessions({ trace, input: { faults, config } }: FailoverRun):
 
 function readBlockedSend({ trace, blocked, usualWait, input }: FailoverRun): FailoverReading {
   const name = termsOf(trace).send
+  // With one thread, a send() that blocks also delays all later ones, so the sentences are about the application.
   const { oneThread } = input.workload
   const lengthMs = blocked ? lengthOf(blocked) : 0
   if (!blocked || lengthMs <= usualWait) {
@@ -153,7 +162,10 @@ export function isSaturated({ trace, input }: FailoverRun): boolean {
 
 /** Returns whether the input has a slow link on which the producer cannot send its batches as fast as they fill. */
 export function saturatesLink(input: FailoverInput): boolean {
+  // This is how long one producer takes to fill a batch for a partition. `recordInterval` counts the records of all
+  // producers.
   const batchIntervalMs = input.scale.recordInterval * input.workload.producers * input.producer.recordsPerBatch
+  // A condition has a broker’s latencies and its time per request. There is one for each change during the run.
   const conditions = input.world.hosts.flatMap((host) => host.conditions[0])
   return conditions.some(
     ({ latencyOut, latencyBack, service }) => requestTimeOf(input, latencyOut + latencyBack, service) > batchIntervalMs,
@@ -205,10 +217,12 @@ export function progressOf(run: FailoverRun, faultsEndAt: number): Progress {
   return {
     ongoing: describeOngoing(run, lastChangeAt),
     tryUntil: estimateLatestRecoveryAt(run, faultsEndAt),
+    // No run longer than `tryUntil` is tried, and a wait is only called endless if the run outlasts `longestTimer`.
     longestTimer: Math.max(longestTimerOf(input.world), SHUTDOWN_TIMEOUT_MS),
   }
 }
 
+/** Returns whether the simulation has reported at its end that the cluster is still changing. */
 const isClusterChanging = (trace: Trace): boolean => trace.totals?.isChanging === 1
 
 function findLastClusterChangeAt(trace: Trace): number {
@@ -222,7 +236,8 @@ function findLastClusterChangeAt(trace: Trace): number {
  */
 function findRecoveryTimes({ trace, input, records, lost }: FailoverRun, lastChangeAt: number): number[] {
   const recoveredAt = input.assignments.map(() => Infinity)
-  // An application with one thread calls send() late after it has blocked. It has not recovered while it is behind.
+  // An application with one thread calls send() late after it has blocked, and `delays` says how late for each record.
+  // It has not recovered while it is behind, so the time at which a record was due counts.
   const sendDelaysMs = trace.series?.delays ?? []
   const lostAckEvents = new Set(lost)
   records.forEach(({ partition, isAcknowledged, sent: sendEvent, ended: ackEvent }, index) => {
@@ -239,6 +254,7 @@ function describeOngoing(
   { trace, input: { workload }, outages, lost }: FailoverRun,
   lastChangeAt: number,
 ): string | undefined {
+  // This is the index of the broker that a rolling restart waits for at the end of the run, or -1.
   const awaitedBroker = trace.totals?.awaitedBroker ?? -1
   if (awaitedBroker >= 0) {
     return workload.restartWaitsFor === 'ISR'
@@ -258,6 +274,8 @@ function estimateLatestRecoveryAt({ trace, input }: FailoverRun, faultsEndAt: nu
   const { config, workload, producer, world, controllers, election } = input
   const lastFaultEffectAt = Math.max(faultsEndAt, controllers ? findLastShutdownDeadline(trace) : 0)
 
+  // `controllers` is undefined if no controller fails. An election takes at least `least` ms, and up to `spread` ms
+  // more.
   const electionMs = controllers ? election.least + election.spread : 0
   // A leader checks its followers every half of the lag time, so it can take 1.5 times that to remove one.
   const detectionMs = electionMs + Math.max(2 * config.sessionTimeout, 1.5 * config.lagTime)
@@ -279,6 +297,7 @@ function findLastShutdownDeadline(trace: Trace): number {
   for (const event of rowsOfKind(trace, PROCESS)) {
     const broker = subjectOf(trace, event)
     const at = timeOfRow(trace, event)
+    // PROCESS is a change of a broker’s process. Any other change before the deadline means that the shutdown is over.
     if (wordAt(trace, event, 'state') === 'stopping') deadlineByBroker.set(broker, at + SHUTDOWN_TIMEOUT_MS)
     else if (at < (deadlineByBroker.get(broker) ?? 0)) deadlineByBroker.delete(broker)
   }

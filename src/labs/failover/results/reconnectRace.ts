@@ -6,7 +6,8 @@
 // The producer does not learn the new leader, and the race repeats after each setup timeout. The kernel of a paused
 // broker accepts the connection, so there it repeats after the request timeout of each ApiVersions request.
 //
-// A `ProducerWait` is a time in which the producer waits for one broker, for a connection or for a response.
+// A `ProducerWait` is a time in which the producer waits for one broker, for a connection or for a response. Its
+// `startRow` is the event that starts it: the CONNECT, or the SEND of the request. `run.producer().waits` lists them all.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
@@ -55,10 +56,12 @@ export function backoffAfterMetadata(retryBackoffMs: number): number {
 function isAttemptAtOldLeader(run: FailoverRun, wait: ProducerWait): boolean {
   const { trace } = run
   const partition = run.longest?.partition ?? 0
+  // A period is a time in which the partition has one state and leader.
   const periodAtStart = run.periods[partition].findLast((period) => period.from <= wait.from)
   if (periodAtStart?.leader === wait.broker) return false
 
   const startEvent = wait.startRow
+  // Setting up a connection has two steps: TCP, and then the ApiVersions request.
   if (hasKind(trace, startEvent, CONNECT)) return true
   if (wordAt(trace, startEvent, 'api') !== 'API_VERSIONS') return false
   // API_VERSIONS_LIMITED marks a request of librdkafka, which has no such race.

@@ -2,7 +2,9 @@
 // kills broker 3 and sees that writes go on. If broker 3 leads no partition, that proves little, so a note says to
 // choose broker 1.
 //
-// The `counts` of a note name the counts that decide it by being 0 or not, such as `lost`.
+// A note is a plain text, or an object whose `counts` name the measures that decide whether it applies, by being 0 or
+// not, such as `lost`. `input` is what the run has simulated: its `faults` name their broker by its index, and each of
+// its `assignments` lists the brokers of a partition, the leader first. `waitsForIsr` means acks=all.
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { type EventIndex, hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
@@ -64,6 +66,7 @@ function startsCutOff({ trace, input }: FailoverRun, event: EventIndex): boolean
 function noteFaultOfFollower(scenario: Scenario, { input }: FailoverRun): string | undefined {
   const [firstFault] = listBrokerFaults(input)
   if (!firstFault || hitsLeader(input)) return undefined
+  // A preset that hits only a follower does so on purpose.
   const isFromPreset = sourcePresetOf(scenario) !== undefined
   if (isFromPreset) return undefined
   return `Broker ${firstFault.broker + 1} leads no partition of the topic. To hit a leader, choose broker 1, which is "node": 0 in a file.`
@@ -100,7 +103,7 @@ function noteSparedMajority(
   { input: { controllers } }: FailoverRun,
   variant: number,
 ): string | undefined {
-  // The controllers take turns in the zones, starting with A.
+  // The controllers take turns in the zones, starting with A. So with an odd number in two zones, A has the majority.
   const hasMajorityInZoneA = controllers && controllers.count % 2 === 1 && failoverOf(scenario).zones === 2
   if (!hasMajorityInZoneA) return undefined
   const zoneFaults = worldOf(scenario, variant).faults.filter((fault) => fault.on && isZoneFault(fault))
@@ -128,6 +131,7 @@ function noteMissingRecordSize(scenario: Scenario, { outages, counts }: Failover
 function noteHeldBackWrites({ input, counts, outages, longest, partsOf }: FailoverRun): LabNote | undefined {
   if (!input.config.allowsUnclean || counts.lost !== 0) return undefined
   if (!longest || outages.length === 0) return undefined
+  // `longest` is the longest time without an acknowledgment, and its parts say what writes wait for.
   const isHeldBack = partsOf(longest).some(({ kind }) => kind === 'high watermark stuck')
   if (!isHeldBack) return undefined
   return {

@@ -4,6 +4,10 @@
 // each part gets a label that follows "waits for", the timer that limits it, and a rule that says whether a setting or
 // the world ends it. For example, a part of the kind `leader failed` gets the label "detection". Its timer is the
 // leader's session of 9 s, so its rule names broker.session.timeout.ms.
+//
+// So a `Wait` is a whole outage, and a `WaitPart` is a labeled part of it. `part.wait` is something else: the time in
+// which the producer waits for one broker, which can start before the part and end after it. A timer starts at
+// `armedAt`, is due at `deadline`, and stops running at `to`. `startRow`, `endRow` and `row` are events.
 
 import { partsWithin, type Wait, type WaitPart, type WaitTimer } from '../../../analysis/results/waits/wait.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
@@ -47,6 +51,7 @@ export function waitsOf(run: FailoverRun, timers: readonly Timer[]): Wait[] {
 
 function describeOutage(run: FailoverRun, outage: Outage): Wait {
   const parts = run.partsOf(outage)
+  // `next` is the record whose acknowledgment ends the outage. `respondingNode` is the broker whose response that is.
   const respondingNode = outage.next ? findRetriedLeader(run, parts) : undefined
   return { measure: 'outage', parts: describeParts(run, parts), respondingNode }
 }
@@ -74,12 +79,15 @@ function findRetriedLeader({ trace }: FailoverRun, parts: readonly OutagePart[])
  */
 function describeFirstFailure(run: FailoverRun, timers: readonly Timer[]): Wait | undefined {
   const { trace, records, failed, outages } = run
+  // `failed` has the events at which records fail. A record’s `sent`, `blocked` and `ended` are events too.
   const record = records.find(({ ended }) => ended === failed[0])
   if (!record) return undefined
   const expiredKey = failingLimitOf(trace, timers, record.ended)
   if (!expiredKey) return undefined
 
   const range = { from: timeOfRow(trace, record.sent), to: timeOfRow(trace, record.ended) }
+  // `isOfCount` says that the measure counts failures, and that this is the wait of the first. `deadline` is the
+  // setting that ends it.
   const wait = { measure: 'failed', isOfCount: true, deadline: expiredKey } as const
   const waitsForMemory = expiredKey === 'max.block.ms' && hasKind(trace, record.blocked, AWAITS_MEMORY)
   if (waitsForMemory) return { ...wait, parts: [{ ...range, row: record.ended, ...FULL_BUFFER }] }
@@ -92,11 +100,14 @@ function describeFirstFailure(run: FailoverRun, timers: readonly Timer[]): Wait 
   return failsInOutage ? { ...wait, parts } : undefined
 }
 
-/** Describes each part with regard to the next one, which can show that its setting has not decided its end. */
+/**
+ * Describes each part with regard to the next one, which can show that the part’s setting has not decided its end. Such
+ * a part is marked `isCutShort`, or gets a rule that the world owns.
+ */
 function describeParts(run: FailoverRun, parts: readonly OutagePart[]): WaitPart[] {
   return parts.map((part, index): WaitPart => {
     const described = labelOutagePart(run, part)
-    // The next append moves the high watermark, so a repair at that time is a coincidence.
+    // Only the next append moves a stuck high watermark. If a fault ends at the same time, that is a coincidence.
     if (part.kind === 'high watermark stuck') return { ...described, isCutShort: true }
 
     const next = parts.at(index + 1)
@@ -104,7 +115,8 @@ function describeParts(run: FailoverRun, parts: readonly OutagePart[]): WaitPart
     // A failure or a leader change interrupts the wait for a follower's backoff.
     const isBackoffInterrupted = part.kind === 'follower backs off' && (next.kind === 'election' || isDetection(next))
     if (isBackoffInterrupted) return { ...described, isCutShort: true }
-    // A new controller starts the sessions again. If something else ends that detection, its election has delayed
+    // A new controller starts the sessions again, so its election normally delays the detection of a failed broker. If
+    // that detection ends without a timeout, as when the broker comes back, a faster election would have changed
     // nothing.
     if (part.kind === 'no controller' && isInterruptedDetection(run, next))
       return { ...described, rule: { id: part.kind, owner: 'world' } }
@@ -188,9 +200,11 @@ function findProducerTimer({ trace }: FailoverRun, wait: ProducerWait): WaitTime
 /** Returns the timer whose expiry ends a detection: a follower's lag time, or a broker's session. */
 function findDetectionTimer({ trace, input: { config } }: FailoverRun, part: OutagePart): WaitTimer | undefined {
   const { from, to, endRow: endEvent } = part
+  // A timeout ends a detection with a change of the partition: a smaller ISR or a new leader.
   if (!hasKind(trace, endEvent, PARTITION)) return undefined
 
   if (hasRule(trace, endEvent, FOLLOWER_LAGS)) {
+    // `trace.periods` has each time that a timer has run.
     const lagPeriod = trace.periods?.find(({ timer, endRow }) => timer === 'replica-lag' && endRow === endEvent)
     // A trial records no periods. There, the start of the part stands for the last time that the follower caught up.
     const armedAt = lagPeriod?.armedAt ?? Math.min(from, to - config.lagTime)
@@ -200,6 +214,7 @@ function findDetectionTimer({ trace, input: { config } }: FailoverRun, part: Out
   const fenceEvent = causeOf(trace, endEvent)
   const { setting } = ruleOf(trace, fenceEvent)
   if (!setting || !hasKind(trace, fenceEvent, SESSION)) return undefined
+  // `armedByOf` returns the event that has last restarted the session, or -1 if it has run since the start.
   const armedAt = timeOfRow(trace, Math.max(0, armedByOf(trace, fenceEvent)))
   return { key: setting, armedAt, deadline: armedAt + config.sessionTimeout, to }
 }
@@ -213,11 +228,13 @@ function findEndingSetting(run: FailoverRun, part: OutagePart, timer: WaitTimer 
   return undefined
 }
 
+/** Returns whether the expiry of its timer is what ends a part. */
 function endsByExpiry(run: FailoverRun, part: OutagePart, timer: WaitTimer): boolean {
   // A detection only has a timer if that has expired.
   if (!part.wait) return true
   if (timer.to < timer.deadline) return false
-  // Another broker can end the outage while the request to the old leader is still waiting.
+  // Another broker can end the outage while the request to the old leader is still waiting. Its later timeout has then
+  // decided nothing.
   const outageEndsFirst = timer.to > part.to && run.outages.some((outage) => outage.to === part.to)
   return !outageEndsFirst
 }
@@ -228,5 +245,7 @@ function followsFetchTimeout({ trace, input }: FailoverRun, { from, to, endRow }
   if (endRow === NO_EVENT || controllers?.count === 1) return false
   // If the majority is back only at the start of the part, the fetch timeout has expired before.
   if (lacksMajorityIn(trace, { from: from - 1, to })) return false
+  // `least` is the shortest time that an election takes, and `decidedBy` is the setting behind it. A scenario can
+  // replace the fetch timeout with an election time of its own.
   return election.decidedBy === keys.quorumFetch && to - from >= election.least
 }

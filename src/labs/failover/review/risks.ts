@@ -35,7 +35,8 @@ export function recommendedFor(system: Scenario): string[] {
   if (Number(readSetting(system, keys.offsetsReplicas)) < RECOMMENDED_REPLICAS)
     advice.push(recommendOffsetsReplicas(system))
 
-  // A file has set it, although the simulation does not use it.
+  // `openOf` lists the settings of the user’s files that could change a result, but are not simulated. This one is
+  // among them if a file turns it off.
   const disablesControlledShutdown = openOf(system).some(({ key }) => key === 'controlled.shutdown.enable')
   if (disablesControlledShutdown) advice.push('Set controlled.shutdown.enable=true, which is the default.')
 
@@ -51,7 +52,8 @@ export function recommendedFor(system: Scenario): string[] {
 
   if (exceedsPollInterval(system)) advice.push(recommendSmallerBatches(system))
 
-  // A wrapper is a library on top of librdkafka, and decides itself when offsets are stored.
+  // librdkafka’s auto-commit can include the record in progress, and `SKIP_CURE` says how to prevent that. The advice
+  // does not fit a wrapper, which is a library on top of librdkafka that decides itself when offsets are stored.
   if (commitsUnfinishedIn(system) && !wrapperIn(system, 'consumers'))
     advice.push(`${SKIP_CURE} A crash then repeats the record in progress, and does not skip it.`)
   return advice
@@ -107,6 +109,7 @@ function listCaveatsAboutLostBroker(scenario: Scenario): string[] {
     )
   }
 
+  // `targets.brokers` is the platform that the user’s files have shown.
   const hasMskControllers = scenario.targets?.brokers === 'msk' && modeOf(scenario.variants[0]) === 'KRaft'
   if (losesZone && zones === 2 && hasMskControllers) {
     caveats.push(

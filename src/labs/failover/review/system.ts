@@ -30,7 +30,10 @@ import { failureIds, failuresOf, LEADER_ISOLATED, TWO_BROKERS } from './failures
 import { obstacleIn } from './obstacles.ts'
 import { caveatsAbout, recommendedFor, unrequiredRisksOf } from './risks.ts'
 
-/** Everything that the shared review needs from this lab. `LabReview` explains each field. */
+/**
+ * Everything that the shared review needs from this lab. The review tests the system against a list of failures, one in
+ * each row. `LabReview` explains each field.
+ */
 export const review: LabReview = {
   ...description,
   get exampleSystem() {
@@ -39,19 +42,26 @@ export const review: LabReview = {
   get usualSystem() {
     return usualSystem()
   },
+  // The settings panel shows these inputs first.
   mainInputs: ['mode', 'controllers', keys.minIsr, 'acks', 'recordSize', 'timePerRecord', 'startupTime'],
+  // These apply if the user states none.
   usualRequirements: ['lost = 0', 'failed = 0'],
+  // The list draws these measures as bars: the times for which writes and reads stop.
   waits: ['outage', 'readGap'],
   failuresOf,
   failureIds,
+  // Systems most often miss their requirements in these failures.
   likelyIds: ['broker-drops-packets', 'follower-stalls'],
+  // These failures are only tested if the user asks for them.
   optionalIds: [TWO_BROKERS, LEADER_ISOLATED],
   optionalIdsOfExample: [TWO_BROKERS],
+  // This is the stored result for the example system, so that the page can open with it.
   draftOfExample,
   factsOf: listFacts,
   assumedIn: listAssumptions,
   leftOutOf: listOmissions,
   caveatsAbout,
+  // Says why no run of a failure can show that the requirements hold.
   obstacleIn,
   asReviewed: withKafkaPlacement,
   recommendedFor,

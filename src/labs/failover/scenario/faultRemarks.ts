@@ -1,6 +1,10 @@
 // Writes the remarks that stand under the faults of a failover, if a fault has no effect, or not the one that its label
 // suggests. For example, a fault of broker 5 in a cluster of three gets "This fault has no effect, because broker 5
 // does not exist." These remarks need only the scenario. results/unmetFaults.ts has those that need a run.
+//
+// A fault lasts from `at` to `until` in ms, or for good without `until`, and `on` says that it is enabled. Its `node`
+// is the index of a broker, but `consumer` and `controller` count from 1. `noEffect(reason, advice)` writes the remark
+// for a fault that does nothing, and `noTarget(name, count)` that for a target that does not exist.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -31,6 +35,8 @@ export function faultRemarks(scenario: Scenario): FaultRemark[] {
     if (isConsumerFault(fault.kind)) return remarkOnConsumerFault(groupFaults[index], groupFaults, consumers, runEndsAt)
 
     const remark = remarkOnTarget(index, scenario)
+    // A reason why the fault has no effect comes first. Next is a start after the end of the run, and then any other
+    // remark.
     if (remark?.noEffect) return remark
     return lateFaultRemark(fault.at, runEndsAt) ?? remark
   })
@@ -85,6 +91,7 @@ function isControllerDownThroughout(faultIndex: number, scenario: Scenario): boo
   // A controller that runs in a broker has no outages of its own. Its fault acts as one of that broker.
   if (!outage) return isBrokerDownThroughout(brokerFaultsOf(scenario)[faultIndex], scenario)
 
+  // `endsProcess` marks a kill. A controller that only hangs can still be hit by another fault.
   const kills = outages.filter(({ controller, endsProcess }) => controller === outage.controller && endsProcess)
   return kills.some(({ at, until }) => at < outage.at && outage.until <= until)
 }
@@ -93,6 +100,7 @@ function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefine
   const { nodes } = scenario.world
   const { kind, node } = fault
   if (node >= nodes.length) return noTarget(`broker ${node + 1}`, formatCount(nodes.length, 'broker'))
+  // A rolling restart hits all brokers, so the state of this one does not matter.
   if (kind === 'rolling restart') return undefined
 
   const { name } = nodes[node]
@@ -112,6 +120,7 @@ function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefine
 
 /** Returns whether an earlier fault keeps the broker down for as long as this one lasts. */
 function isBrokerDownThroughout({ kind, node, at, until = Infinity }: Fault, scenario: Scenario): boolean {
+  // A restart starts a broker that is down, so it has an effect then too.
   if (kind === 'restart') return false
   const faults = faultsOfBroker(scenario, node)
   const restarts = faults.filter((fault) => fault.kind === 'restart')

@@ -52,6 +52,7 @@ const modeInput: Input = {
   id: 'mode',
   label: 'Cluster mode',
   help: 'KRaft is available from Kafka 3.3, and ZooKeeper up to 3.9.',
+  // In these functions, `index` is that of a variant. A choice is a pair of a value and its label.
   choices({ variants }, index) {
     const variant = variants[index]
     // The current mode is a choice even if the release lacks it. Each mode is its own label.
@@ -65,6 +66,7 @@ const modeInput: Input = {
     )
     return { ...scenario, variants }
   },
+  // This is the place of the value in a scenario’s file.
   path: (_, index) => `variants.${index}.knobs.mode`,
 }
 

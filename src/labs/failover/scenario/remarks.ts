@@ -91,6 +91,7 @@ export function describeReplicas(scenario: Scenario): string {
 function describeControllers(scenario: Scenario): string | undefined {
   const { faults, nodes } = scenario.world
   const workload = failoverOf(scenario)
+  // A disabled fault counts too, because a variant can turn it on.
   const allFaultsEnabled = faults.map((fault) => ({ ...fault, on: true }))
   const controllers = controllersOf(workload, allFaultsEnabled, nodes.length)
   const kraftVariants = scenario.variants.filter((variant) => modeOf(variant) === 'KRaft')
@@ -99,6 +100,7 @@ function describeControllers(scenario: Scenario): string | undefined {
   const place = locateActiveController(scenario, controllers)
   if (controllers.count <= 1)
     return `The active KRaft controller is ${place}. It is the only one, so it needs no election.`
+  // An election takes at least `least` ms, and up to `spread` ms more.
   const elections = kraftVariants.map((variant) => electionTimersOf(workload, variant))
   const shortest = formatPreciseDuration(Math.min(...elections.map(({ least }) => least)))
   const longest = formatPreciseDuration(Math.max(...elections.map(({ least, spread }) => least + spread)))
@@ -107,6 +109,7 @@ function describeControllers(scenario: Scenario): string | undefined {
 
 /** Returns `on broker 1`, `in zone A` or `controller 1`. */
 function locateActiveController(scenario: Scenario, { active, combined }: Controllers): string {
+  // `active` is the index of a controller. The first `combined` controllers run in the brokers with the same indexes.
   const runsInBroker = active < combined
   if (runsInBroker) return `on ${scenario.world.nodes[active].name}`
   const { zones } = failoverOf(scenario)
@@ -162,6 +165,8 @@ function markUnusedSettings({ behavior, workload, election }: FailoverInput): Se
 
   if (election.decidedBy !== keys.quorumFetch)
     markUnused(keys.quorumFetch, 'replaced', 'The election time of the scenario replaces this setting.')
+  // `keys.ownSession` is broker.session.timeout.ms in a broker’s own file. Older releases derive two of a broker’s
+  // timers from it. It is unused if both follow the heartbeat interval instead.
   const ignoresOwnSession =
     behavior.heartbeatTimeout === 'heartbeat interval' && behavior.registrationRetry === 'heartbeat interval'
   if (ignoresOwnSession) {
@@ -208,6 +213,7 @@ const RARE_WRITES_MS = 1000
 /** Returns the notes that say what a run simulates in place of the whole system. */
 export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] {
   const { producers, consumers } = failoverOf(scenario)
+  // `reduction` is undefined for an exact run. The input is compiled again in the form in which it has run.
   const realRecordsPerRecord = reduction?.records ?? 0
   const simulated = compile(realRecordsPerRecord > 0 ? withDetail(scenario, 'reduced') : scenario, 0)
   const notes: (LabNote | string)[] = []
@@ -215,6 +221,7 @@ export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] 
   // Only the input of a reduced run has `steps`.
   if (simulated.steps && realRecordsPerRecord > 1) {
     const text = `Reduced run: 1 simulated record stands for up to ${formatNumber(toSignificant(realRecordsPerRecord, 2))}, so counts are rounded.`
+    // The notes of several runs are joined by their `id`, and keep the text of the largest `amount`.
     notes.push({ id: 'reduced', amount: realRecordsPerRecord, text: [text] })
   }
 
@@ -226,6 +233,7 @@ export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] 
     )
   }
 
+  // A partition gets a record every `recordEvery` ms, so a broker gets them this many times as often.
   const partitionsPerBroker = Math.ceil(simulated.workload.partitions / scenario.world.nodes.length)
   const writeIntervalMs = simulated.workload.recordEvery / partitionsPerBroker
   if (producers > 1 && writeIntervalMs > RARE_WRITES_MS) {

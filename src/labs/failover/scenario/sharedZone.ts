@@ -33,12 +33,15 @@ export function failingZoneWithoutRacks(scenario: Scenario, variant: number): Fa
 /** Returns the same assignments with some brokers exchanged. The leader of partition 0 is given, so it stays. */
 export function withReplicasInZone(assignments: ReplicaAssignments, zone: FailingZone): ReplicaAssignments {
   const fixedLeader = assignments[0][0]
-  // The fixed leader cannot be exchanged. So the partition that fills the zone should be on that broker only if it is
-  // in the zone.
+  // This chooses the partition whose replicas move into the zone. The fixed leader cannot be exchanged, so a replica on
+  // it stays where it is. If that broker is in the zone, a partition with such a replica is best, and otherwise one
+  // without.
   const isLeaderInZone = zone.brokers.includes(fixedLeader)
   const chosenReplicas =
     assignments.find((replicas) => replicas.includes(fixedLeader) === isLeaderInZone) ?? assignments[0]
 
+  // Each replica outside the zone is paired with a broker in the zone that has none, and the two swap in all
+  // partitions.
   const replicasOutsideZone = chosenReplicas.filter(
     (broker) => broker !== fixedLeader && !zone.brokers.includes(broker),
   )

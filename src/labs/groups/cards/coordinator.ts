@@ -9,6 +9,10 @@
 //
 // A text of the type `Words` can be a list of wordings, the longest first. The picture takes the first that fits. Times
 // are in ms.
+//
+// `history` has the state of the coordinator and of each consumer at any time. `runningAt` returns the timers with the
+// given ids that run then, and `armedAt` is when one last started. A `TimerRow` shows its `running` timer, or else the text
+// `instead`.
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -94,6 +98,10 @@ function buildSessionRow(source: GroupSource, { name, consumers }: Members, at: 
   return { kind: 'timer', running, label, instead }
 }
 
+/**
+ * Returns the title of the line. A session is "old" if it has started before the consumer’s present process, as after a
+ * restart.
+ */
 function chooseSessionTitle(
   { history }: GroupSource,
   consumers: readonly number[],
@@ -113,12 +121,16 @@ function chooseSessionTitle(
 function isResetByCommits(source: GroupSource, consumer: number, at: number): boolean {
   const { world, history } = source
   const { protocol, heartbeatInterval, retryBackoff, maxPollInterval } = world.config
+  // Only in the classic protocol does a commit renew the session, and only commitSync() commits after each batch.
   if (protocol === 'consumer' || !world.consumers[consumer].commitsSync) return false
+  // The commits are only more frequent than the heartbeats if the records are.
   const arrivesBetweenHeartbeats = arrivalIntervalOf(world) < heartbeatInterval
   if (!arrivesBetweenHeartbeats) return false
 
   const { reading: readPartitions, batchAt: lastLongBatchAt } = history.consumers[consumer].at(at)
   if (readPartitions.length === 0) return false
+  // The consumer does not commit during a long batch, so its countdown is real then. The time is negative if it has had
+  // none.
   const hasRecentLongBatch = lastLongBatchAt >= 0 && lastLongBatchAt >= at - maxPollInterval
   if (hasRecentLongBatch) return false
 
@@ -129,6 +141,7 @@ function isResetByCommits(source: GroupSource, consumer: number, at: number): bo
   return session !== undefined && session.armedAt > renewedAfter
 }
 
+/** Returns the words that stand in place of the timer, if no session of these consumers runs. */
 function explainMissingSession({ history }: GroupSource, consumers: readonly number[], at: number): Words {
   const states = consumers.map((consumer) => history.consumers[consumer].at(at))
   if (states.some(({ isMember }) => isMember)) {

@@ -4,6 +4,11 @@
 // wait.
 //
 // Times are in ms, and `at` is the instant that is shown. Consumers are identified by their index.
+//
+// `history` has the state of the coordinator, of each consumer and of each partition at any time. `runningAt` returns
+// the timers with the given ids that run then. A timer runs in a `node`, can wait for a `peer`, and was last started at
+// `armedAt`. A consumer’s `activity` is what it does, such as `processing`. That has nothing to do with the type
+// `Activity`, which is the headline.
 
 import { memoize, memoizeByValue } from '../../../base/core/memoize.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
@@ -40,6 +45,7 @@ function describeReads(source: GroupSource, at: number): ActivityState {
   }
   const since = longestUnread.unreadSince
   const othersStoppedLater = unread.some(({ unreadSince }) => unreadSince > since)
+  // `isLongest` says that the other unread partitions have not all waited this long.
   const wait = { since, isLongest: othersStoppedLater, ...findReason(source, longestUnread.owner, at) }
 
   // The length of the wait follows these words.
@@ -74,6 +80,7 @@ function findHoldUp(source: GroupSource, consumer: number, at: number): WaitReas
   const rebalanceTimer = runningAt(at, { ids: ['rebalance'] }).find(({ peer }) => peer === undefined || peer === name)
   const untilRemoval = (reason: string): WaitReason => ({ reason, timer: firstToExpire([session, rebalanceTimer]) })
 
+  // The session has last been renewed before this process started, so it belongs to the one before a restart.
   if (session.armedAt < startedAt)
     return untilRemoval(`The coordinator waits for a heartbeat from the former process of ${name}.`)
   const isCutOff = faultsOf(source, consumer, at).some(({ kind }) => kind === 'cut link')
@@ -84,6 +91,7 @@ function findHoldUp(source: GroupSource, consumer: number, at: number): WaitReas
   const consumerTimers = runningAt(at, { ids: ['poll', 'commit'], nodes: [name] })
   const timer = firstToExpire([...consumerTimers, rebalanceTimer])
   if (activity === 'committing') return { reason: `${capitalize(name)} waits for the response to its commit.`, timer }
+  // From here on, the consumer is processing a batch. In old releases, only poll() sends heartbeats.
   if (!world.behavior.heartbeatThread)
     return untilRemoval(`The coordinator waits for a heartbeat from ${name}, which sends none during its batch.`)
   const sendsHeartbeats = runningAt(at, { ids: ['heartbeat'], nodes: [name] }).length > 0
@@ -101,19 +109,24 @@ function findRebalanceReason(source: GroupSource, at: number): WaitReason {
   const [initialDelay] = runningAt(at, { ids: ['initial-delay'] })
   if (initialDelay) return { reason: 'The coordinator waits for more consumers to join.', timer: initialDelay }
 
+  // Of the members that hold up the group, `nextHoldUp` is the one whose timer expires first.
   const holdUps = names.map((_, consumer) => findHoldUp(source, consumer, at))
   const nextTimer = firstToExpire(holdUps.map((holdUp) => holdUp?.timer))
   const nextHoldUp = holdUps.find((holdUp) => holdUp && holdUp.timer === nextTimer)
 
-  // A member that has joined has no session until the rebalance completes.
+  // These are the healthy members that have not joined again yet. Only they have a session, because one that has joined
+  // has none until the rebalance completes.
   const awaitedNames = names.filter(
     (_, consumer) => !holdUps[consumer] && findFirstExpiringSession(source, [consumer], at),
   )
-  // A member does not know the news yet if its last heartbeat arrived before the coordinator had them.
+  // `newsAt` is when the coordinator last had something new to tell, such as a rebalance. A heartbeat timer starts when
+  // a heartbeat is sent, which arrives one latency later. If that was before `newsAt`, the member does not know yet.
   const { state, newsAt } = history.coordinator.at(at)
   const heartbeats = runningAt(at, { ids: ['heartbeat'], nodes: awaitedNames })
   const heartbeatsOfUnaware = heartbeats.filter(({ armedAt }) => armedAt + world.latency < newsAt)
 
+  // All members must join, so the last one to learn of the rebalance decides. For an update of the assignments, the
+  // next heartbeat is shown.
   if (state === 'PreparingRebalance') return nextHoldUp ?? describeAwaitedJoin(heartbeatsOfUnaware.at(-1), awaitedNames)
 
   const [timer] = heartbeatsOfUnaware
@@ -151,8 +164,8 @@ function listPossibleChanges(source: GroupSource): number[] {
   const stateChanges = ascending([...history.instants(), ...faultEdges])
   const recordedPeriods = timers.flatMap(({ periods }) => periods)
 
-  // The trace only sums up routine periods, such as the usual heartbeats. They are worked out only while the reads
-  // wait.
+  // A period is one time that a timer runs. The trace only sums up routine ones, such as the usual heartbeats, and
+  // `routineWithin` works them out. That is only needed while the reads wait.
   const routinePeriods = stateChanges.flatMap((from, index) => {
     if (from > trace.until || !describeReads(source, from).wait) return []
     const range = { from, to: Math.min(stateChanges[index + 1] ?? Infinity, trace.until) }

@@ -4,7 +4,9 @@
 //   every 100 ms.
 // - The group keeps rebalancing, because timeouts remove its consumers again and again.
 //
-// A `backlog` is the lag with which a run starts. Times are in ms.
+// A `backlog` is the lag with which a run starts. Times are in ms. `run.lag` is the lag at the end of the run, and
+// `run.timeouts` has an event for each time that a timeout removes a consumer. `world` is the input of the simulation, in
+// which each partition gets a record every `recordEvery` ms.
 
 import { fieldOf, hasRule, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { usualBacklogOf } from '../../../simulation/group/consumer/records.ts'
@@ -27,9 +29,11 @@ export function lagGrowthOf(run: GroupRun): number {
   const { world, lag } = run
   if (!isOverloaded(world) && !keepsRebalancing(run)) return 0
 
-  // A group can work off a part of its backlog first, and then get stuck.
+  // A group can work off a part of its backlog first, and then get stuck. Its total gain would hide that, so with a
+  // backlog only the second half counts.
   const { lagGained, gainedIn } = world.backlog > 0 ? measureSecondHalf(run) : run
   const recordsPerArrival = world.partitions * (world.recordsAtOnce ?? 1)
+  // The lag jumps each time that records arrive. So a lag of up to two such arrivals is not growth.
   const isGrowing = lagGained > 0 && lag > 2 * recordsPerArrival
   if (!isGrowing) return 0
   const recordsPerMinute = (MINUTE_MS * lagGained) / Math.max(gainedIn, 1)
@@ -61,7 +65,7 @@ export function isOverloaded(world: GroupWorld): boolean {
   const { partitions, timePerRecord, recordEvery, latency, config, consumers } = world
   const consumerCount = countWorkingConsumers(world)
   if (consumerCount <= 0) return false
-  // Assignors balance within 1 partition.
+  // Assignors spread the partitions evenly, so the busiest consumer has its share, rounded up.
   const mostPartitions = Math.ceil(partitions / consumerCount)
   // commitSync() takes a round trip for each batch.
   const commitMsPerRecord = consumers[0].commitsSync ? (2 * latency) / config.maxPollRecords : 0
@@ -83,13 +87,17 @@ export function countWorkingConsumers({ consumers, faults }: GroupWorld): number
  * due.
  */
 export function keepsRebalancing(run: GroupRun): boolean {
+  // One fault can remove each consumer once. Only more timeouts than that show a repetition.
   if (run.timeouts.length <= run.world.consumers.length) return false
-  // Batches that fit into the poll interval can still miss every rebalance.
+  // Either a batch that is too long is running, or the timeouts themselves keep coming. The second check is needed
+  // because batches that fit into the poll interval can still miss every rebalance.
   return endsInLongFullBatch(run) || keepsTimingOutAfterFaults(run)
 }
 
 /** Returns whether the run ends during a batch that is long because of max.poll.records, and not because of a fault. */
 function endsInLongFullBatch({ trace, longBatches }: GroupRun): boolean {
+  // The rule of a long batch says why it is long. BATCH_SIZE stands for its number of records, and `takes` is its
+  // length in ms.
   const batchEvent = longBatches.at(-1)
   if (batchEvent === undefined || !hasRule(trace, batchEvent, BATCH_SIZE)) return false
   const batchEndsAt = timeOfRow(trace, batchEvent) + fieldOf(trace, batchEvent, 'takes')
@@ -126,6 +134,7 @@ export function caughtUpAt({ trace, world }: GroupRun): number | undefined {
   for (let index = 0; index < samples.length; index += 2) {
     const sampledAt = samples[index]
     const lagThen = samples[index + 1]
+    // If the first sample is already usual, the backlog was not notable.
     if (lagThen <= usualLag) return index === 0 ? undefined : sampledAt
   }
   return undefined

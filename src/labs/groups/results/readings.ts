@@ -4,6 +4,14 @@
 // For example, if a consumer crashes and its 2 partitions are unread for 47 s, the reading has the value 47000, the
 // wording `reading stops` and the detail `2 partitions`. A wording is the id of its sentences in wordings.ts. The `row`
 // of a reading is the event that shows it.
+//
+// `atLeast` means that the run ends during a wait, and `endlessWording` replaces the wording if that never ends.
+// `isHealthy` marks a value above 0 that a healthy group has too. `countReading(events, severity, wording, noun)`
+// counts events.
+//
+// The lists of a run have one event for each occurrence: `rebalances`, `removals` of members, `timeouts` that remove
+// one, and `repeats`, at which records are processed again. The `endRow` of a gap is the event that ends it, or
+// `NO_EVENT`.
 
 import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
 import { countReading, type Progress, type Reading, type Readings, type Severity } from '../../../base/core/measure.ts'
@@ -28,13 +36,13 @@ export const NOTABLE_STOP_MS = 1000
 
 /** Returns the reading of each measure. */
 export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupWordingId> {
-  const isEndless = keepsRebalancing(run)
-  const lagGrowth = readLagGrowth(run, isEndless)
-  const rebalances = readRebalances(run, isEndless)
+  const rebalancesForever = keepsRebalancing(run)
+  const lagGrowth = readLagGrowth(run, rebalancesForever)
+  const rebalances = readRebalances(run, rebalancesForever)
   return {
     lagGrowth,
     unread: readUnreadTime(run, lagGrowth, rebalances),
-    removals: readRemovals(run, isEndless),
+    removals: readRemovals(run, rebalancesForever),
     duplicates: { ...countReading(run.repeats, 'problem', 'processed twice', 'record'), value: run.processedTwice },
     rebalances,
     stopped: readStoppedTime(run),
@@ -43,24 +51,29 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupW
   }
 }
 
-function readLagGrowth(run: GroupRun, isEndless: boolean): GroupReading {
+/**
+ * Returns the records per minute by which the lag keeps growing. Its event is the first long batch, if there is one.
+ */
+function readLagGrowth(run: GroupRun, rebalancesForever: boolean): GroupReading {
   const recordsPerMinute = lagGrowthOf(run)
   if (recordsPerMinute === 0) return { value: 0, row: NO_EVENT, severity: 'none', wording: 'keeps up', noun: 'record' }
-  const wording = isEndless && !isOverloaded(run.world) ? 'keeps rebalancing' : 'falls behind'
+  const wording = rebalancesForever && !isOverloaded(run.world) ? 'keeps rebalancing' : 'falls behind'
   return { value: recordsPerMinute, row: run.longBatches[0] ?? NO_EVENT, severity: 'failure', wording, noun: 'record' }
 }
 
-function readRebalances({ trace, rebalances }: GroupRun, isEndless: boolean): GroupReading {
+function readRebalances({ trace, rebalances }: GroupRun, rebalancesForever: boolean): GroupReading {
   const reading: GroupReading = {
-    ...countReading(rebalances, isEndless ? 'failure' : 'problem', 'group count', 'rebalance'),
-    endlessWording: isEndless ? 'never stops rebalancing' : undefined,
+    ...countReading(rebalances, rebalancesForever ? 'failure' : 'problem', 'group count', 'rebalance'),
+    endlessWording: rebalancesForever ? 'never stops rebalancing' : undefined,
   }
   const [firstRebalanceEvent, secondRebalanceEvent] = rebalances
   const [firstAssignmentEvent] = rowsOfKind(trace, ASSIGNED)
+  // If the first rebalance starts before anyone has been assigned a partition, the run starts with a new group.
   const firstFormsGroup = firstRebalanceEvent < firstAssignmentEvent
   if (!firstFormsGroup) return reading
 
-  // The rebalance that forms a new group counts, but it is no problem and explains none.
+  // The rebalance that forms a new group counts, but it is no problem. So the reading points to the second one if there
+  // is one.
   if (rebalances.length > 1) return { ...reading, row: secondRebalanceEvent }
   return { ...reading, severity: 'ordinary', isHealthy: true }
 }
@@ -72,6 +85,7 @@ function readUnreadTime(run: GroupRun, lagGrowth: GroupReading, rebalances: Grou
   const outlastsRun = longestGap.endRow === NO_EVENT
   // A new group reads nothing until its first rebalance is over.
   const isStartup = !outlastsRun && rebalances.isHealthy && longestGap.from <= timeOfRow(trace, rebalances.row)
+  // Another notable gap at a different time changes the sentence.
   const stopsAgain = gaps.some((gap) => isNotable(gap) && measureOverlap(gap, longestGap) <= 0)
   const { count, isUpperBound } = countUnreadPartitions(gaps, longestGap)
   const partitions = formatCount(count, 'partition')
@@ -110,8 +124,8 @@ function countUnreadPartitions(gaps: readonly Gap[], longest: Gap): { count: num
   return { count: partitions.size, isUpperBound }
 }
 
-function readRemovals({ timeouts }: GroupRun, isEndless: boolean): GroupReading {
-  const severity = isEndless ? 'failure' : 'problem'
+function readRemovals({ timeouts }: GroupRun, rebalancesForever: boolean): GroupReading {
+  const severity = rebalancesForever ? 'failure' : 'problem'
   if (timeouts.length > 1) return countReading(timeouts, severity, 'several removals', 'time')
   return countReading(timeouts, severity, timeouts.length === 1 ? 'one removal' : 'no removal', 'consumer')
 }
@@ -147,6 +161,7 @@ export function progressOf(run: GroupRun, faultsEndAt: number): Progress {
   const ongoing = describeOngoing(run)
   if (ongoing === undefined && settledAt <= run.trace.until && !isOverloaded(run.world)) return { settledAt }
 
+  // No run longer than this is tried.
   const tryUntil = Math.max(faultsEndAt + chooseTryMs(run), estimateCaughtUpAt(run) ?? 0)
   const outlook = describeOutlook(run)
   return outlook ? { ongoing, outlook, tryUntil } : { ongoing, tryUntil }
@@ -164,6 +179,8 @@ function chooseQuietMs({ world, removals, gaps }: GroupRun): number {
   const { sessionTimeout, heartbeatInterval } = world.config
   // A consumer without partitions leaves no gap, so only its session timeout shows that it is gone.
   const hasIdleConsumer = world.consumers.length > world.partitions
+  // A consumer that starts or closes tells the coordinator. Any other fault that has had no effect yet can still expire
+  // a session.
   const hasUnannouncedFault = world.faults.some(({ kind }) => kind !== 'start' && kind !== 'close')
   const hasUnnoticedFault = hasUnannouncedFault && removals.length === 0 && gaps.length === 0
   const needsWholeSession = world.faults.length === 0 || hasIdleConsumer || hasUnnoticedFault
@@ -197,6 +214,7 @@ const CATCH_UP_MARGIN = 1.2
  */
 function estimateCaughtUpAt(run: GroupRun): number | undefined {
   const { trace, world, lag, lagGained, gainedIn } = run
+  // The lag has changed by `lagGained` records in the last `gainedIn` ms.
   const isCatchingUp = lagGained < 0 && !isOverloaded(world) && !keepsRebalancing(run)
   if (!isCatchingUp) return undefined
   const recordsWorkedOff = -lagGained
@@ -210,6 +228,7 @@ function estimateCaughtUpAt(run: GroupRun): number | undefined {
  */
 function describeOutlook({ world, pollTimeouts }: GroupRun): string | undefined {
   if (!isOverloaded(world) || pollTimeouts.length > 0) return undefined
+  // `limitKey` is the setting that limits the time between polls in this release.
   const { fullBatch: fullBatchMs, limitKey } = checkBatches(world)
   if (fullBatchMs <= world.config.maxPollInterval) return undefined
   return `The lag keeps growing, so batches become full after the run has ended. A full batch takes longer than ${limitKey}. Start with a backlog to test that, or lower max.poll.records.`

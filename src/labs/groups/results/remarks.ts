@@ -29,6 +29,7 @@ const NO_BROKERS_NOTE: LabNote = {
  */
 export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
   const run = variantRun(trace, scenario, variant)
+  // `ended` is `until` if the run has reached its planned end. Otherwise it names the limit, such as `steps`.
   if (trace.ended !== 'until') return asNotes([describeReachedLimit(run)])
 
   const runNotes = asNotes([
@@ -37,7 +38,7 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
     describeIdleConsumers(run),
     describeDoubtfulSetting(run),
   ])
-  // That is the only fault of a broker that this lab has.
+  // Moving the coordinator is the only fault of a broker that this lab has, so a user may expect more of it.
   const movesCoordinator = scenario.world.faults.some(({ kind, on }) => on && kind === 'move coordinator')
   return movesCoordinator ? [...runNotes, NO_BROKERS_NOTE] : runNotes
 }
@@ -46,6 +47,8 @@ function describeReachedLimit({ trace, world }: VariantRun): string {
   if (trace.ended !== 'steps')
     return 'The run has too many events. Use a shorter run, fewer consumers or fewer records.'
   const partitionsPerConsumer = world.partitions / world.consumers.length
+  // A consumer that fetches only in poll(), and returns fewer records than it has partitions, needs especially many
+  // polls.
   const hasSmallBatches = !world.behavior.fetchesInBackground && world.config.maxPollRecords < partitionsPerConsumer
   return hasSmallBatches
     ? 'The run has too many polls and requests. Use a shorter run, fewer consumers or more records per poll.'
@@ -67,6 +70,7 @@ function describeFailingCommits(run: VariantRun): string | undefined {
  * batches.
  */
 function describeLongBatches({ world, pollTimeouts }: VariantRun): RichText | undefined {
+  // `limitKey` is the setting that limits the time between polls in this release.
   const { fullBatch: fullBatchMs, limitKey } = checkBatches(world)
   const limitMs = world.config.maxPollInterval
   if (pollTimeouts.length > 0 || fullBatchMs <= limitMs) return undefined
@@ -117,6 +121,8 @@ function hitsIdleConsumer({ trace, gaps }: VariantRun, { consumer, at }: GroupFa
 function describeDoubtfulSetting({ scenario, variant, world }: VariantRun): RichText | undefined {
   // The result itself shows a session timeout that the coordinator rejects.
   if (world.rejectsSession) return undefined
+  // A mark is the text that the page shows beside such a setting. A value that the preset has too is not the user’s
+  // own.
   const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
   for (const { key, text } of groupSettingMarks(scenario.variants[variant])) {
     const value = scenario.variants[variant].config.group?.[key]

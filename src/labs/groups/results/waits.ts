@@ -9,6 +9,10 @@
 // That chain can miss a timeout that the group has waited for, if a restart or a second fault comes in between. The
 // time up to that timeout is then divided separately. A stop, in which one member waits for its partitions, is divided
 // like a gap.
+//
+// A gap lasts from the event `startRow` to the event `endRow`, which is `NO_EVENT` if the run ends first. FAULT and HEALED
+// are the start and the end of a fault. REMOVED means that the coordinator removes a member, and POLL_TIMEOUT that a
+// consumer's poll interval expires. The subject of an event is the consumer that it is about.
 
 import { partsWithin, sharesOf, type Wait, type WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
@@ -63,7 +67,8 @@ export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wa
   const divide = (gap: Gap | Stop): WaitPart[] => splitGap(trace, gap).map((part) => withRuleInForce(part, world))
   const waits: Wait[] = []
   if (longestGap) waits.push({ measure: 'unread', parts: divide(longestGap) })
-  // A member can stop in several rebalances, and the measure is their sum.
+  // These are all stops of the member that waits longest in total. It can stop in several rebalances, and the measure
+  // is their sum.
   const stops = longestStop ? stopsOf(trace, world) : []
   if (stops.length > 0) waits.push({ measure: 'stopped', parts: stops.flatMap(divide) })
   return waits
@@ -71,6 +76,7 @@ export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wa
 
 /** Returns the event whose rule decides most of a gap. For a gap that does not end, it is the event that starts it. */
 export function findEventDecidingGap(trace: Trace, gap: Gap): EventIndex {
+  // A share sums up the parts with the same label and rule, and has the event of the longest. The largest comes first.
   const largestShare = sharesOf(splitGap(trace, gap)).at(0)
   return largestShare?.row ?? gap.startRow
 }
@@ -93,6 +99,8 @@ function splitGap(trace: Trace, gap: Gap | Stop): WaitPart[] {
   const missedExpiry = findExpiryAfterRestart(trace, parts, gap) ?? findExpiryOfEarlierFault(trace, parts, gap)
   if (missedExpiry === undefined) return withoutSplitAtSecondFault(trace, parts)
 
+  // The gap is cut at that expiry. The time before it is divided as if the expiry ended the gap, and the rest keeps its
+  // parts.
   const partsBefore = splitGap(trace, { ...gap, endRow: missedExpiry })
   const partsAfter = partsWithin(parts, { from: timeOfRow(trace, missedExpiry), to: Infinity })
   return [...partsBefore, ...partsAfter]
@@ -115,12 +123,14 @@ function followCauses(trace: Trace, gap: Gap | Stop): WaitPart[] {
 function buildPart(trace: Trace, endEvent: EventIndex, from: number, gap: Gap | Stop): WaitPart {
   const part = { ...findReason(trace, endEvent), from, to: timeOfRow(trace, endEvent), row: endEvent }
   if (!hasRule(trace, endEvent, PROCESSING)) return part
-  // The part waits for a batch, which can have started before it.
+  // The part waits for a batch, which can have started before it. `workFrom` is that start. A timer that expires from
+  // then on decides nothing, because the batch has to finish anyway.
   const batchEvent = batchBefore(trace, endEvent)
   const workFrom = batchEvent === NO_EVENT ? from : Math.max(gap.from, timeOfRow(trace, batchEvent))
   return { ...part, workFrom }
 }
 
+/** Returns the label and the rule of the part that an event ends. */
 function findReason(trace: Trace, endEvent: EventIndex): Pick<WaitPart, 'label' | 'rule'> {
   // The start of a second fault changes what the partitions wait for, but ends no wait.
   if (hasKind(trace, endEvent, FAULT)) return UNEXPLAINED
@@ -184,5 +194,6 @@ function isTimeout(trace: Trace, event: EventIndex): boolean {
 
 /** Returns the time in ms at which the timer that expires at an event last restarted. */
 function findTimerStart(trace: Trace, expiryEvent: EventIndex): number {
+  // `since` is how many ms the timer has run.
   return timeOfRow(trace, expiryEvent) - fieldOf(trace, expiryEvent, 'since')
 }

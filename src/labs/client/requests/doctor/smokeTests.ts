@@ -1,6 +1,9 @@
 // Checks whether a client with the user's settings works at all, by running it against one healthy broker. Every usable
 // configuration passes these smoke tests. For example, request.timeout.ms=30 fails the first one, because a round trip
 // takes 100 ms there.
+//
+// A test is a scenario without variants, and the user’s settings become its variant. `uses` says which settings can
+// affect the run, and `settings` chooses those to simulate, if not all. `measure` judges the finished run.
 
 import type { Configuration, SmokeResult, SmokeTest } from '../../../../analysis/doctor/check.ts'
 import { SLOW_LATENCY } from '../../../../analysis/doctor/units.ts'
@@ -38,6 +41,7 @@ const GROUP_OR_FETCH_KEY = /^(session|heartbeat|fetch)\./
 
 /** Returns the test that a new client's first call succeeds, and that no connection times out on the way. */
 export function firstCallTest(kind: ClientKind): SmokeTest {
+  // The client starts without metadata. A producer sends one record at 0 s, and the other clients make one call.
   const workload: Workload =
     kind === 'producer' ? produceWorkload([sendAt()], { topicKnown: false }) : { kind, known: false }
   return {
@@ -48,7 +52,9 @@ export function firstCallTest(kind: ClientKind): SmokeTest {
     world: world(BROKER_COUNT, OFFLINE_BROKER_COUNT, { latency: SLOW_LATENCY, workload }),
     uses: (key) => !GROUP_OR_FETCH_KEY.test(key),
     measure(trace, scenario, readings) {
+      // `headline` is the time at which the record or the call ends. It is undefined if the run ends first.
       const endAt = resultOf(trace, scenario).headline
+      // `slowest` is the wait of a producer’s record, and `blocked` is that of another client’s call.
       const wait = readings.slowest ?? readings.blocked
       const succeeds = wait.severity !== 'failure'
       const works = succeeds && !hasTimedOutConnection(trace)
@@ -64,6 +70,10 @@ function hasTimedOutConnection(trace: Trace): boolean {
   return attempts.some(({ end }) => end === 'setup timeout' || end === 'request timeout')
 }
 
+/**
+ * Returns the end of the test’s sentence. A call can succeed and still not count as working, if a connection times out
+ * first.
+ */
 function describeOutcome(endAt: number | undefined, succeeds: boolean, works: boolean): string {
   if (endAt === undefined) return `does not complete within ${formatDuration(FIRST_CALL_RUN_MS)}`
   if (works) return `succeeds after ${formatDuration(endAt)}`

@@ -3,6 +3,7 @@
 // max.block.ms=60000."
 //
 // The two exported entries belong to the lab's table of explanations. Each returns undefined if it does not fit the run.
+// A `DrawnRun` has one variant's trace and readings, and the `measure` that the headline starts with.
 // The `timers` of an explanation are those that its text names, so that the picture can show them.
 
 import type { DrawnRun, WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
@@ -40,6 +41,7 @@ export function consumerOrAdminCall({ trace, scenario }: DrawnRun): WrittenExpla
   }
 
   const { text, suspects: namedSettings } = describeCallLimit(scenario, trace, ONLY_VARIANT)
+  // The `input` of a timer is the id of the setting that gives its length.
   const allTimers = clientTimers(scenario, ONLY_VARIANT)
   const namedTimers = allTimers.filter(({ input }) => input !== undefined && namedSettings.includes(input))
   const ending = toPlainText(text)
@@ -50,6 +52,7 @@ export function consumerOrAdminCall({ trace, scenario }: DrawnRun): WrittenExpla
 export function producerCall(run: DrawnRun): WrittenExplanation | undefined {
   const { trace, scenario, measure, readings } = run
   const { calls, record, status } = readCallerOutcome(trace, scenario)
+  // A run with records is explained by one of them, unless the headline is about a call that blocks for a notable time.
   const isAboutBlocking = measure === 'blocked' && readings.blocked?.severity !== 'none'
   const hasRecords = record !== NO_RECORD
   if (hasRecords && !isAboutBlocking) return undefined
@@ -58,15 +61,21 @@ export function producerCall(run: DrawnRun): WrittenExplanation | undefined {
   const longestCallEvent = findLongestCall(trace)?.row
   const call = calls.find(({ row: startEvent }) => startEvent === longestCallEvent)
   if (!call) return undefined
+  // `isForced` marks a close() whose timeout has expired.
   if (call.isForced) return { text: FORCED_CLOSE, timers: ['close'] }
   if (call.name === 'partitionsFor()') return explainFailedPartitionsFor(run, call)
-  // What keeps a record from succeeding also explains the call that waits for it.
+  // If a record does not succeed, the reason for that also explains why flush() or close() waits. So this leaves the
+  // run to the explanations of records.
   if (hasRecords && status !== 'ok') return undefined
   return { text: describeWaitForRecords(call.name) }
 }
 
+/**
+ * Explains a partitionsFor() that throws after a timeout. Returns undefined if it does not, or if no obstacle is known.
+ */
 function explainFailedPartitionsFor({ trace, scenario }: DrawnRun, call: BlockingCall): WrittenExplanation | undefined {
   if (call.outcome !== 'throws') return undefined
+  // `call.end` is the event at which the call throws. Its rule names the setting that has expired.
   const timeoutKey = ruleOf(trace, call.end).setting
   const obstacle = describeObstacle(trace, { from: call.at, to: call.at + call.ms })
   if (!timeoutKey || !obstacle) return undefined
@@ -76,6 +85,7 @@ function explainFailedPartitionsFor({ trace, scenario }: DrawnRun, call: Blockin
 
 /** Returns one sentence about what holds up a call during its wait, or undefined if nothing does. */
 function describeObstacle(trace: Trace, wait: Range): string | undefined {
+  // This is the problem with a connection that takes most of the wait, such as refused attempts.
   const connectionProblem = mainSetbackIn(trace, wait)
   if (connectionProblem) return describeSetback(trace, connectionProblem)
 

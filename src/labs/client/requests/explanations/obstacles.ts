@@ -3,8 +3,13 @@
 // The record is delayed, but is delivered in the end."
 //
 // The four exported entries belong to the lab's table of explanations. Each returns undefined if it does not fit the
-// run. Among the facts that they get, `mainInterval` is what the record waits for most of the time, such as metadata or
-// memory. `setback` is the problem with a connection that takes most of the wait, such as refused attempts.
+// run. The `timers` of an explanation are those that its text names, so that the picture can show them.
+//
+// The facts are about one record, and its `wait` in ms. `mainInterval.what` is what the record waits for most of the
+// time, such as `metadata` or `memory`, and `mainInterval.rule` is the rule of Kafka that ends that. `setback` is the
+// problem with a connection that takes most of the wait, such as refused attempts, and `faultBehind` finds the fault of
+// the given kinds that its broker has meanwhile. `sendRows` has one event for each request that carries the record, and
+// `errors` has the errors in the responses.
 
 import type { WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
 import type { Range } from '../../../../base/core/range.ts'
@@ -45,6 +50,7 @@ export const describeErrorResponse = (error: string): string => `The broker reje
 
 /** Explains a record that has failed, or that still waits at the end of the run. */
 export function recordDoesNotSucceed(facts: RecordFacts): WrittenExplanation | undefined {
+  // `rejected` and `blocked` are like `failed` and `pending`, for a record that never gets room in the buffer.
   if (!['failed', 'rejected', 'pending', 'blocked'].includes(facts.status)) return undefined
   const obstacle = describeObstacle(facts)
   const ending = explainEnding(facts)
@@ -57,6 +63,7 @@ export function producerFindsNewAddress(facts: RecordFacts): WrittenExplanation 
   if (status !== 'ok' || !setback) return undefined
   const fault = faultBehind(trace, setback, 'new address')
   if (!fault || fault.to > wait.to) return undefined
+  // The last request must have gone to that broker. Otherwise another leader has taken the record.
   const lastReceiver = subjectAt(trace, sendEvents.at(-1) ?? 0)
   if (lastReceiver.host !== fault.host) return undefined
   return {
@@ -91,10 +98,13 @@ export function recordSucceedsLate(facts: RecordFacts): WrittenExplanation | und
     }
   const obstacle = describeObstacle(facts)
   if (!obstacle) return undefined
+  // The sentence says that no record expires, so the count of failed records must be 0.
   if (obstacle === BACKLOG && !readings.failed?.value)
     return { text: 'Records wait behind earlier ones, but the broker answers fast enough that none of them expires.' }
 
   const attemptCount = facts.sendRows.length
+  // The headline is about duplicates, and this record has none, although it is retried. If the broker has not
+  // recognized a duplicate, then only one of the attempts has been written.
   if (measure === 'duplicated' && attemptCount > 1 && !isRecognizedAsDuplicate(facts))
     return { text: `${obstacle} The producer retries, but the broker writes only one of the attempts.` }
   if (blocksForMetadata(facts))
@@ -114,6 +124,7 @@ function blocksForMetadata({ mainInterval }: RecordFacts): boolean {
 
 /** Returns whether a broker has ignored a retry of the record's batch, because it had that batch already. */
 function isRecognizedAsDuplicate({ trace, record }: RecordFacts): boolean {
+  // `knownAgain` has, for each batch, the event at which a broker recognizes it as a duplicate.
   const { batch: batchByRecord, knownAgain: recognitionByBatch } = recordIndexOf(trace)
   return recognitionByBatch[batchByRecord[record]] !== NO_EVENT
 }
@@ -129,11 +140,13 @@ function describeObstacle(facts: RecordFacts): string | undefined {
   if (waitsForLeader && !setback) return 'The partition has no leader, so the producer has nowhere to send the record.'
 
   const lastError = errors.at(-1)
+  // If brokers reject every attempt, the error says more than a problem with a connection.
   const isEveryAttemptRejected = errors.length === sendEvents.length
   if (lastError !== undefined && (!setback || isEveryAttemptRejected)) return describeErrorResponse(lastError)
 
   if (failsBeforeConnection(facts)) return 'The broker fails before the connection is open, so no request is sent.'
   if (setback) return describeSetback(trace, setback)
+  // `isBacklog` says that the record waits behind earlier ones.
   if (mainInterval && asPart(mainInterval).isBacklog) return BACKLOG
   return undefined
 }
@@ -156,6 +169,7 @@ function failsBeforeConnection({ trace, setback, sendRows: sendEvents, mainInter
   if (!setback || sendEvents.length > 0 || mainInterval?.what !== 'connection') return false
   const fault = faultBehind(trace, setback, 'black hole', 'cut link')
   if (!fault || fault.from <= wait.from) return false
+  // The subject of an attempt’s first event identifies the node that it goes to.
   const connection = subjectOf(trace, setback.attempt.row)
   const isEverReady = connectionAttemptsIn(trace, trace.rows).some(
     (attempt) => attempt.readyAt !== undefined && subjectOf(trace, attempt.row) === connection,
@@ -167,6 +181,7 @@ function failsBeforeConnection({ trace, setback, sendRows: sendEvents, mainInter
 function explainEnding(facts: RecordFacts): WrittenExplanation {
   const { trace, scenario, record, measure } = facts
   const { text, suspects: namedSettings } = describeRecordEnd(scenario, trace, ONLY_VARIANT, record)
+  // The `input` of a timer is the id of the setting that gives its length.
   const allTimers = clientTimers(scenario, ONLY_VARIANT)
   const namedTimers = allTimers.filter(({ input }) => input !== undefined && namedSettings.includes(input))
   const endEvent = recordIndexOf(trace).ended[record]
@@ -174,6 +189,8 @@ function explainEnding(facts: RecordFacts): WrittenExplanation {
   return {
     text: toPlainText(text),
     timers: namedTimers.map(({ id }) => id),
+    // `endedBy` names the setting that has ended the measured wait. Only the measure `slowest` is the wait of this
+    // record.
     endedBy: measure === 'slowest' ? endingInputOf(facts, expiredLimit) : undefined,
   }
 }

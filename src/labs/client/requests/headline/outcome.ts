@@ -1,6 +1,10 @@
 // Sums up what the application sees in a run, and chooses the one record that the explanation is about. For example, a
 // producer sends 10 records, of which 3 fail and 1 is duplicated. The status of the run is then `failed`, and the
 // explanation follows the slowest of those 3 records.
+//
+// A record is identified by its number, from 0. A producer makes many calls and has records. A consumer or an admin
+// client has no records, and is judged by one call, `apiCall`. The `end` of a call is the event at which it returns or
+// throws, or `NO_EVENT` if it still blocks.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
@@ -36,7 +40,8 @@ export type CallerOutcome = {
 export const readCallerOutcome = memoize((trace: Trace, scenario: Scenario): CallerOutcome => {
   const apiCall = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
   const outcome = apiCall ? readCallOutcome(trace, apiCall) : readProducerOutcome(trace)
-  // A run ends early if it reaches a limit of the simulator, or if the simulated client throws.
+  // `ended` is `until` if the run has reached its planned end. It ends early if it reaches a limit of the simulator, or
+  // if the simulated client throws.
   const endsEarly = trace.ended !== 'until'
   if (endsEarly && !isComplete(scenario, outcome)) return { ...outcome, status: 'stopped' }
   return outcome
@@ -77,6 +82,7 @@ function isComplete(scenario: Scenario, { status, records, calls }: CallerOutcom
 
   let plannedRecordCount = 0
   for (const call of workload.calls) plannedRecordCount += recordsWithin(call, workload.partitions, endOf(scenario))
+  // No run has more than `limits.records` records, however many the calls ask for.
   return records.length >= Math.min(plannedRecordCount, limits.records)
 }
 
@@ -84,6 +90,8 @@ function isComplete(scenario: Scenario, { status, records, calls }: CallerOutcom
 export function chooseExplainedRecord(trace: Trace, scenario: Scenario, measure: string): number {
   const outcome = readCallerOutcome(trace, scenario)
   const measuredRecord = findMeasuredRecord(trace, outcome, measure)
+  // If the measure counts the records of the run’s own status, such as `failed`, the slowest of them is explained, and
+  // not the first.
   const usesWorstRecord = measuredRecord === NO_RECORD || measure === outcome.status
   const record = usesWorstRecord ? outcome.record : measuredRecord
   return measure === 'failed' ? preferCommonestError(trace, record) : record

@@ -3,7 +3,12 @@
 // has not settled, so a longer one is tried.
 //
 // Besides its value, a reading has a `severity`, which decides what the headline starts with, and a `wording`, which is
-// the id of its sentences. Its `row` is the event that shows it. recordReadings.ts has the readings about records.
+// the id of its sentences. `endlessWording` replaces that if the wait never ends. `row` is the event that shows the
+// reading, `name` is the call in its sentences, and `atLeast` means that the run ends during the wait.
+// recordReadings.ts has the readings about records.
+//
+// `ClientWorld` is the input of the simulation. It has a `producer`, or else the `apiCall` of a consumer or an admin
+// client.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import type { Progress, Readings } from '../../../../base/core/measure.ts'
@@ -33,11 +38,13 @@ const NOTABLE_WAIT_MS = 1000
 export function readingsOf(trace: Trace, { producer }: ClientWorld): RequestReadings {
   if (!producer) return readConsumerOrAdminCall(trace)
   return {
+    // A record counts as delayed if it takes notably longer than linger.ms.
     ...readRecords(trace, producer.config.linger + NOTABLE_WAIT_MS),
     blocked: readLongestProducerCall(trace),
   }
 }
 
+/** Returns the reading `blocked` of a producer, or undefined if it makes no call. */
 function readLongestProducerCall(trace: Trace): RequestReading | undefined {
   const call = findLongestCall(trace)
   if (!call) return undefined
@@ -62,6 +69,7 @@ export function findLongestCall(trace: Trace): TimedCall | undefined {
 
 /** Returns the send() of a record. It blocks until the record is in a batch, or has failed. */
 function readSendCall(trace: Trace, record: number): TimedCall {
+  // Each of these has one event for each record: its send(), its append to a batch, and its success or failure.
   const { called, appended, ended } = recordIndexOf(trace)
   const isInBatch = appended[record] !== NO_EVENT
   const startEvent = called[record]
@@ -77,6 +85,10 @@ function readSendCall(trace: Trace, record: number): TimedCall {
   }
 }
 
+/**
+ * Returns the outcome of a send() whose record never gets into a batch. With `future fails`, send() itself returns
+ * normally, and its future has the error.
+ */
 function readUnsuccessfulSend(trace: Trace, endEvent: EventIndex): TimedCall['outcome'] {
   if (endEvent === NO_EVENT) return 'blocks'
   return hasKind(trace, endEvent, THREW) ? 'throws' : 'future fails'
@@ -96,6 +108,7 @@ function toBlockedReading({ name, row: startEvent, end: endEvent, ms, outcome }:
 
 function readConsumerOrAdminCall(trace: Trace): RequestReadings {
   const call = apiCallIn(trace)
+  // A consumer can make only calls that never block, such as assign(). That is reported as a wait of 0 ms.
   if (!call) return { blocked: toBlockedReading({ name: 'the consumer', row: 0, end: 0, ms: 0, outcome: 'returns' }) }
   return {
     blocked: readApiCallWait(trace, call),
@@ -111,6 +124,10 @@ function readConsumerOrAdminCall(trace: Trace): RequestReadings {
   }
 }
 
+/**
+ * Returns the reading `blocked` for the call of a consumer or an admin client. `row` and `end` are its first and last
+ * event.
+ */
 function readApiCallWait(trace: Trace, { name, row, end, from, to }: CallRows): RequestReading {
   const result = end === NO_EVENT ? undefined : wordAt(trace, end, 'outcome')
   let outcome: TimedCall['outcome'] = 'throws'
@@ -122,6 +139,7 @@ function readApiCallWait(trace: Trace, { name, row, end, from, to }: CallRows): 
     const missing = name === 'poll()' ? 'records' : 'partitions'
     return { ...reading, outcome: 'empty result', wording: 'call returns nothing', detail: missing }
   }
+  // A call of 0 ms would have the severity `none`. Here it is the only result, so it must still be reported.
   const takesNoTime = to === from && outcome !== 'throws'
   return takesNoTime ? { ...reading, severity: 'ordinary' } : reading
 }
@@ -171,10 +189,13 @@ function findLastPlannedCallAt({ producer, apiCall }: ClientWorld): number {
  */
 export function progressOf(trace: Trace, world: ClientWorld, readings: RequestReadings, faultsEndAt: number): Progress {
   const { endsAt: workEndsAt, isBlocked, ongoing } = readApplicationWork(trace, world, readings)
-  // A broker can still write a request that has timed out, and with acks=0 a record succeeds before it arrives.
+  // The run must go on after the last record has ended: a broker can still write a request that has timed out, and with
+  // acks=0 a record succeeds before it arrives. So this adds the longest time that a request needs to reach a broker
+  // (`latencyOut`) and to be handled (`service`), at any time of the run.
   const hostConditions = world.hosts.flatMap((host) => host.conditions.flat())
   const longestServiceMs = Math.max(...hostConditions.map(({ service }) => service))
   const longestRequestMs = Math.max(...hostConditions.map(({ latencyOut }) => latencyOut)) + longestServiceMs
+  // Requests can also still wait in a broker’s queue. This is when the last of them is read.
   const lastReadAt = lastQueuedReadAt(trace, longestServiceMs)
   const settledAt = Math.max(workEndsAt, faultsEndAt, lastReadAt) + longestRequestMs
   const endsEarly = trace.ended !== 'until'
@@ -185,7 +206,10 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: RequestRe
   return {
     ongoing,
     isRoutine,
+    // No run longer than `tryUntil` is tried. If the simulated client has thrown, a longer run would stop at the same
+    // time.
     tryUntil: trace.ended === 'thrown' ? 0 : settledAt + findLongestUsefulWaitMs(world),
+    // A wait is only called endless if the run outlasts this timer.
     longestTimer: longestTimerOf(world),
   }
 }
@@ -198,6 +222,8 @@ const KERNEL_MARGIN_FACTOR = 1.1
 
 /** Returns how long to follow work that still goes on: until the kernel's and the client's timeouts have had their time. */
 function findLongestUsefulWaitMs(world: ClientWorld): number {
+  // This is how long the kernel retransmits data on a link without latency. `finiteTimeout` returns 0 for a timeout
+  // that is too long for any run.
   const kernelMs = finiteTimeout(dataSchedule(world.kernel.data, retransmissionTimeout(0)).givesUpAfter)
   // Only a kernel with more retries than the default needs longer.
   const retriesMs = kernelMs > DEFAULT_KERNEL_RETRIES_MS ? KERNEL_MARGIN_FACTOR * kernelMs : DEFAULT_KERNEL_RETRIES_MS
@@ -207,6 +233,7 @@ function findLongestUsefulWaitMs(world: ClientWorld): number {
 /** Returns the longest time that the client's timeouts allow for one record or call. */
 function findClientTimeoutMs({ producer, apiCall }: ClientWorld): number {
   if (producer) return finiteTimeout(producer.config.deliveryTimeout) + finiteTimeout(producer.config.maxBlock)
+  // The `budget` of a call is its total timeout.
   let longestMs = finiteTimeout(apiCall?.budget)
   for (const call of apiCall?.consumer?.calls ?? []) longestMs = Math.max(longestMs, finiteTimeout(call.budget))
   return longestMs

@@ -2,7 +2,12 @@
 // slowest takes. For example, if 3 of 10 records expire after 120 s, `failed` is 3 and `slowest` is 120 s.
 //
 // Besides its value, a reading has a `severity`, which decides what the headline starts with, and a `wording`, which is
-// the id of its sentences. Its `row` is the event that shows it.
+// the id of its sentences. `name` and `detail` fill the slots of those sentences. `outcome` tells apart the ways to
+// end, such as two exceptions. `row` is the event that shows the reading, and `atLeast` means that the run ends during
+// the wait.
+//
+// Of the statuses of a record, `rejected` and `blocked` are like `failed` and `pending`, for a record that never gets
+// room in the buffer. `unwritten` has succeeded with acks=0, but is not in the log.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import { countReading, type Reading, type Readings, type Severity } from '../../../../base/core/measure.ts'
@@ -53,6 +58,7 @@ export function readRecords(trace: Trace, delayedFromMs: number): RequestReading
     pending: countRecords(records, ['pending', 'blocked'], isStuck ? 'failure' : 'ordinary', 'records pending'),
     duplicated: {
       ...countRecords(records, ['duplicated'], 'problem', 'records duplicated'),
+      // KNOWN_AGAIN is the event at which a broker recognizes a retry, and so prevents a duplicate.
       prevented: { rows: rowsOfKind(trace, KNOWN_AGAIN), label: 'retry arrives and is ignored' },
     },
     slowest: readSlowestRecord(trace, records, delayedFromMs),
@@ -87,10 +93,12 @@ function countRecords(
     events.push(status === 'duplicated' ? writeEvent : lastEvent)
   }
   if (records.length !== 1) return countReading(events, severity, wording, 'record')
-  // The sentence about the slowest record says more about a single record, so that one must be the more serious measure.
+  // The run has a single record, and the reading `slowest` says more about it than a count does. The severity `none`
+  // lets that reading start the headline. A count of 0 is then not even shown as a figure.
   return { ...countReading(events, 'none', wording, 'record'), hasNoFigure: events.length === 0 }
 }
 
+/** Returns the reading that counts the failed records. It names their exception if all have the same. */
 function readFailedRecords(trace: Trace, records: readonly RecordSummary[]): RequestReading {
   // The broker can have written a record that the producer reports as failed.
   const isAnyWritten = records.some(({ status, writeEvent }) => status === 'failed' && writeEvent !== NO_EVENT)
@@ -99,6 +107,7 @@ function readFailedRecords(trace: Trace, records: readonly RecordSummary[]): Req
   if (records.length === 0) return { ...reading, wording: 'no records sent' }
 
   const exception = findOnlyException(trace, records)
+  // Past this line, the only record of the run has failed. Its error then gets a sentence, instead of a count.
   if (!exception || records.length > 1) return { ...reading, outcome: exception, detail: exception }
   return {
     ...reading,
@@ -137,7 +146,8 @@ function readSlowestRecord(trace: Trace, records: readonly RecordSummary[], dela
     wording,
     endlessWording: 'record waits forever',
     name: isAboutOneRecord(trace, delayedFromMs) ? THE_RECORD : SLOWEST_RECORD,
-    // The lane keeps its name over edits, so only the number of records decides it.
+    // `column` is the name of the reading’s lane. It should not change when the user edits a timeout, so only the
+    // number of records decides it.
     column: records.length <= 2 ? 'Record' : undefined,
   }
 }

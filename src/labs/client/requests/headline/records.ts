@@ -29,9 +29,11 @@ export type DeliveryStatus = (typeof statuses)[number]
 
 /** Returns what has become of a record by the end of the run. */
 export function statusOf(trace: Trace, record: number): DeliveryStatus {
-  // Each of these has one event for each record.
+  // Each of these has one event for each record, or `NO_EVENT`, which is -1: the start of its wait for room in the
+  // buffer, its append to a batch, and its success or failure.
   const { memory: memoryWaitEvents, appended: appendEvents, ended: endEvents } = recordIndexOf(trace)
   const neverGetsMemory = memoryWaitEvents[record] >= 0 && appendEvents[record] === NO_EVENT
+  // This is `ok`, the name of an exception, or undefined if the record has not ended.
   const outcome = recordOutcomeOf(trace, record)
   if (outcome === undefined) return neverGetsMemory ? 'blocked' : 'pending'
   if (outcome !== 'ok') {

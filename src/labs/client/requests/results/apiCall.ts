@@ -1,6 +1,9 @@
 // Describes the call of a consumer or an admin client: when it returns or throws, how many attempts it makes, and what
 // ends it. For example: "listTopics() throws a TimeoutException after 60 s. The client makes 2 attempts. Each ends with
 // a disconnect."
+//
+// A consumer can make several calls. The main call is the one with the worst outcome, and the longest of those. A text
+// is a list of pieces: strings, code, and numbers that link to their event.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import type { VariantResult } from '../../../../analysis/results/result.ts'
@@ -46,6 +49,7 @@ function describeCallEnd(trace: Trace, endEvent: EventIndex): TextPiece[] {
 
 /** Returns `The client makes 3 attempts. 2 attempts end with a disconnect. 1 attempt is never sent`. */
 function describeAttempts(trace: Trace, endEvent: EventIndex): TextPiece[] {
+  // `trace.rows` is the number of events, so a call that still blocks is followed to the end of the run.
   const beforeEvent = endEvent === NO_EVENT ? trace.rows : endEvent
   const attemptCount = attemptsBefore(trace, beforeEvent)
   const { disconnectedCount, unsentCount, metadataCount, errors } = tallyAttempts(trace, beforeEvent)
@@ -93,6 +97,8 @@ function tallyAttempts(trace: Trace, beforeEvent: EventIndex): AttemptTally {
     const kind = kindOf(trace, event)
     if (kind !== ATTEMPT && kind !== ATTEMPTED) continue
     const isForMetadata = wordAt(trace, event, 'what') === 'metadata'
+    // An attempt to fetch metadata is counted at its start. An attempt of the call is counted at its end, by its
+    // outcome.
     if (kind === ATTEMPT && isForMetadata) tally.metadataCount++
     if (kind === ATTEMPT || isForMetadata) continue
 
@@ -114,6 +120,8 @@ export function describeCallLimit(scenario: Scenario, trace: Trace, variant: num
   const stillBlocks = endEvent === NO_EVENT
   if (stillBlocks && hasNoTimeout(trace, startEvent)) return { suspects: [], text: ['No timeout ends the call.'] }
 
+  // The rule of the event names the setting that limits the call. It names none if the call has its own timeout
+  // argument.
   const { setting } = ruleOf(trace, stillBlocks ? startEvent : endEvent)
   const limit = setting === undefined ? 'its timeout argument' : formatSettingAsCode(scenario, variant, setting)
   const suspects = [setting ?? 'call.timeout']
@@ -128,6 +136,7 @@ export function describeCallLimit(scenario: Scenario, trace: Trace, variant: num
 function hasNoTimeout(trace: Trace, startEvent: EventIndex): boolean {
   const deadline = fieldOf(trace, startEvent, 'deadline')
   if (!Number.isFinite(deadline)) return true
-  // Before KIP-266, poll() can outlast its timeout.
+  // Before KIP-266, poll() can outlast its timeout. If it still blocks after its deadline, then that timeout does not
+  // end it.
   return wordAt(trace, startEvent, 'what') === 'poll()' && deadline < trace.until
 }

@@ -43,11 +43,16 @@ export function leaderNotes(trace: Trace, scenario: Scenario, variant: number): 
   ]
 }
 
+/**
+ * Returns whether a real controller would have moved the leader of a partition that gets records, and this run does
+ * not.
+ */
 function leaderStaysDown(trace: Trace, scenario: Scenario, variant: number): boolean {
   const { nodes, faults } = worldOf(scenario, variant)
   const allDowntimes = nodes.flatMap((broker, index) => findDowntimes(broker, index, faults, trace.until))
   const longDowntimes = allDowntimes.filter(({ from, to }) => to - from > SESSION_TIMEOUT_MS)
   if (longDowntimes.length === 0) return false
+  // `compile` returns the input of the simulation, which has the partition of each send(), and the leaders over time.
   const { producer } = compile(scenario, variant)
   if (!producer) return false
 
@@ -56,6 +61,8 @@ function leaderStaysDown(trace: Trace, scenario: Scenario, variant: number): boo
 
   return longDowntimes.some((downtime) => {
     const fencedAt = downtime.from + SESSION_TIMEOUT_MS
+    // These last from the moment at which a real controller would replace the broker until it is back. They include its
+    // own.
     const concurrentDowntimes = longDowntimes.filter(({ from, to }) => from <= fencedAt && downtime.to <= to)
     // A real cluster has no other leader either if all brokers are down.
     if (concurrentDowntimes.length === nodes.length) return false
@@ -82,6 +89,9 @@ function findDowntimes(
   return downtimes
 }
 
+/**
+ * Returns whether a fault is enabled (`on`), and leaves the client no way to use the broker. Addresses count from 1.
+ */
 function disablesBroker(fault: Fault, broker: Node): boolean {
   if (!fault.on) return false
   const affectsAllAddresses = fault.address === undefined || (fault.address === 1 && broker.addresses === 1)

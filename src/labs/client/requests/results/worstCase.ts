@@ -52,7 +52,11 @@ export function worstCaseOf(scenario: Scenario, variantIndex: number): WorstCase
 function computeForJavaProducer(scenario: Scenario, variantIndex: number, workload: ProduceWorkload): WorstCase {
   const variant = scenario.variants[variantIndex]
   const needsProducerId = workload.newProducer && isIdempotent(effectiveSettings(variant))
+  // The oldest releases have no setting that expires a batch. Nothing expires either while the producer waits for its
+  // ID.
   const batchesExpire = batchExpirySetting(scenario, variantIndex) !== undefined && !needsProducerId
+  // Since 2.1, the rule is `delivery timeout`, which covers the whole life of a batch. Older rules restart the time
+  // with each attempt or append.
   const expiryRule = producerBehaviorOf(variant).batchExpiry
 
   const terms: WorstCaseTerm[] = []
@@ -71,6 +75,7 @@ function computeForJavaProducer(scenario: Scenario, variantIndex: number, worklo
 
 /** Returns the limit of the time that send() blocks. It is undefined if send() cannot block, or if nothing limits it. */
 function findSendTerm(variant: Variant, { topicKnown, recordSize }: ProduceWorkload): WorstCaseTerm | undefined {
+  // Without the topic’s metadata, send() waits for it. The second setting is the predecessor of the first.
   if (!topicKnown) return findTerm(variant, 'max.block.ms') ?? findTerm(variant, 'metadata.fetch.timeout.ms')
   // Records with a size can fill buffer.memory. Only max.block.ms limits that wait. Before 0.9, nothing does.
   if (recordSize !== undefined) return findTerm(variant, 'max.block.ms')
@@ -81,6 +86,7 @@ function findSendTerm(variant: Variant, { topicKnown, recordSize }: ProduceWorkl
 function listBatchTerms(variant: Variant, expiryRule: ProducerBehavior['batchExpiry']): WorstCaseTerm[] {
   const retries = Number(effectiveValueOf(variant, 'retries')?.value ?? 0)
   const terms: WorstCaseTerm[] = []
+  // `longestWaitsOfBatch` says how often each setting can pass, such as `{ 'request.timeout.ms': 2 }` for twice.
   for (const [key, times] of Object.entries(longestWaitsOfBatch(expiryRule, retries))) {
     const term = findTerm(variant, key, times)
     if (term && term.value * term.times > 0) terms.push(term)
@@ -103,13 +109,16 @@ function computeForLibrdkafka(variant: Variant): WorstCase {
 function computeForCall(scenario: Scenario, variantIndex: number): WorstCase {
   const { apiCall } = compile(scenario, variantIndex)
   if (!apiCall) return NO_LIMIT
+  // A local method, such as assign(), needs no broker. The `budget` of a call is its total timeout in ms.
   const blockingCalls = apiCall.consumer?.calls.filter(({ what }) => !isLocalMethod(what)) ?? []
   const longestCall = blockingCalls.toSorted((a, b) => b.budget - a.budget).at(0) ?? apiCall
+  // `boundBy` says where that timeout comes from: the key of a setting, the argument of `the call`, or `nothing`.
   const { budget: timeoutMs, boundBy } = longestCall
   if (boundBy === 'nothing') return NO_LIMIT
 
   const terms = [{ key: boundBy === 'the call' ? OWN_TIMEOUT : boundBy, value: timeoutMs, times: 1 }]
   const worstCase: WorstCase = { terms, total: timeoutMs, ends: true, alone: false }
+  // The timeout of one attempt is only worth showing if it can expire before that of the whole call.
   if (apiCall.requestTimeout >= timeoutMs) return worstCase
   return { ...worstCase, each: { key: 'request.timeout.ms', value: apiCall.requestTimeout, times: 1 } }
 }

@@ -27,8 +27,11 @@ export function requestInputs(scenario: Scenario): readonly Input[] {
 /** Returns the inputs of one call: `call.1.at`, `call.1.count` and so on. Their labels do not name the call. */
 export function callInputs(scenario: Scenario, callIndex: number): Input[] {
   const call = listCalls(scenario)[callIndex]
+  // The declaration of a call lists the fields that its method has. `objectInputs` makes an input for each field with a
+  // label.
   const declaration: RecordField<object> = findProducerWorkload(scenario) ? produceCall : consumerCall
   const inputs = objectInputs(declaration.fieldsOf(call), scenario, {
+    // `path` is the call’s place in a scenario’s file, and `prefix` starts the ids of its inputs.
     path: `world.workload.calls.${callIndex}`,
     prefix: `call.${callIndex + 1}.`,
     get: (current) => listCalls(current)[callIndex],
@@ -37,7 +40,7 @@ export function callInputs(scenario: Scenario, callIndex: number): Input[] {
       return updateConsumerCall(current, callIndex, change)
     },
   })
-  // A timeout argument says which method it limits.
+  // The input for a timeout argument also gets `timeoutOf`, which is the method that it limits.
   return inputs.map((input) => (input.id.endsWith('.timeout') ? { timeoutOf: `${call.what}()`, ...input } : input))
 }
 

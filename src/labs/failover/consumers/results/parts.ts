@@ -2,9 +2,13 @@
 // For example, a consumer crashes, and reads stop for 47 s. The parts are "the session of consumer 1" for 45 s, and then
 // "the rebalance".
 //
-// There are two sources. The periods (readPeriods.ts) say what blocks the group. While nothing does, the group is
-// `reading`, and can only lack new records. It then waits for whatever the producer waits for, so the parts of the
-// producer's outages fill that time. Each part lasts from `from` to `to` in ms, and `endRow` is the event that ends it.
+// A period and a part both last from `from` to `to` in ms, and have a `kind` and the events `startRow` and `endRow`.
+// The periods (readPeriods.ts) cover the whole run, and say what blocks the group. The parts of a gap are those
+// periods, cut to the gap by `partsWithin`, with one refinement. While nothing blocks the group, it is `reading`, and
+// can only lack new records. It then waits for whatever the producer waits for. So the parts of the producer's outages,
+// which are the times in which no write is acknowledged, fill that time.
+//
+// A `Wait` is the form in which the picture shows a gap: its parts, each with a label and the rule that ends it.
 
 import { partsWithin, type Wait, type WaitPart } from '../../../../analysis/results/waits/wait.ts'
 import { lengthOf } from '../../../../base/core/range.ts'
@@ -44,7 +48,9 @@ export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
   for (const period of partsWithin(listReadPeriods(run)[gap.partition], gap)) {
     let coveredUntil = period.from
 
-    // A wait for a leader goes on if the consumer also loses its coordinator meanwhile.
+    // A wait for a leader goes on if the consumer also loses its coordinator meanwhile. The period then says
+    // `no coordinator`, but the producer’s parts still show the missing leader. So the previous part is extended for as
+    // long as they do.
     const previous = parts.at(-1)
     if (period.kind === 'no coordinator' && previous?.kind === 'no leader') {
       const [producerPart] = partsWithin(producerParts, period)
@@ -54,6 +60,7 @@ export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
       }
     }
 
+    // The producer’s parts replace a `reading` period where they overlap it. The time between them stays `reading`.
     if (period.kind === 'reading') {
       for (const producerPart of partsWithin(producerParts, period)) {
         if (producerPart.from > coveredUntil) parts.push({ ...period, from: coveredUntil, to: producerPart.from })
@@ -73,6 +80,7 @@ export function byReadInfluence(parts: readonly ReadPart[]): ReadPart[] {
 }
 
 function measureInfluenceMs(part: ReadPart): number {
+  // A part of the group can have a `timer`, and one of the producer can have a `wait` for a broker.
   const timerStartAt = isConsumerPart(part) ? part.timer?.armedAt : part.wait?.from
   return part.to - (timerStartAt ?? part.from)
 }
@@ -105,9 +113,11 @@ function toWait(run: ReadRun, measure: string, gap: ReadGap): Wait {
 
 function labelConsumerPart(trace: Trace, part: ConsumerPart, gap: ReadGap): WaitPart {
   const { kind, from, to, timer, startRow: startEvent, endRow: endEvent } = part
-  // The timer has expired, or it would end a part that lasts to the end of the run.
+  // The timer has expired (`timer.to` is when it stops running), or it would end a part that lasts to the end of the
+  // run.
   const endsByTimer = timer !== undefined && (timer.to >= timer.deadline || endEvent === NO_EVENT)
-  // A member that leaves the group does not wait for its session, so that timer must not cover the parts before it.
+  // If the member is removed before its session expires, it has left by itself. Its session timer has decided nothing
+  // then, so the part does not keep it.
   const leavesGroup = kind === 'session' && !endsByTimer && hasKind(trace, endEvent, REMOVED)
   // A wait for the next record ends with the delivery that ends the whole gap.
   const linkedEvent = kind === 'reading' ? gap.row : endEvent
@@ -124,6 +134,8 @@ function labelConsumerPart(trace: Trace, part: ConsumerPart, gap: ReadGap): Wait
 
 /** Returns what ends a part: a setting, or else something in the simulated world, such as the end of a fault. */
 function findEndingRule(trace: Trace, part: ConsumerPart, expiredKey: string | undefined): Rule {
+  // `expiredKey` is the setting of the part’s own timer, if that ends it. POLL_TIMEOUT is the expiry of
+  // max.poll.interval.ms.
   const setting = hasKind(trace, part.endRow, POLL_TIMEOUT) ? settingKeys.maxPollInterval : expiredKey
   if (!setting) return { id: part.kind, owner: 'world' }
   // librdkafka has several timers with one key. The rule of the part's first event tells them apart.

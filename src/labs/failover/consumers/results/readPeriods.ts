@@ -3,6 +3,11 @@
 // The simulation writes a READS event whenever that changes. For example, a consumer crashes at 5 s. Its partitions are in
 // the state `reading` until then, in `session` until the coordinator removes the consumer, in `rebalance` until another
 // consumer gets them, and then in `reading` again. Each of those times is one period. Times are in ms.
+//
+// A period has the type of a part (`ReadPart`), because parts.ts only cuts periods to the length of a gap. Its `kind`
+// is the state, and `startRow` and `endRow` are the events that start and end it. Among the kinds of events, FAULT and
+// HEALED are the start and the end of a fault, and WAIT_EXPIRED is the timeout of a consumer’s request or connection
+// attempt.
 
 import type { WaitTimer } from '../../../../analysis/results/waits/wait.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
@@ -86,6 +91,7 @@ export const listReadPeriods = memoize((run: ReadRun): ReadPart[][] => {
   const { trace, input } = run
   const eventsByPartition = groupBy(rowsOfKind(trace, READS), (event) => fieldOf(trace, event, 'partition'))
   const hasOneConsumer = input.group.world.consumers.length === 1
+  // `assignments` has one entry for each partition, of which only the index is needed.
   return input.assignments.map((_replicas, partition) => {
     const startEvents = eventsByPartition.get(partition) ?? []
     const periods = startEvents
@@ -98,7 +104,7 @@ export const listReadPeriods = memoize((run: ReadRun): ReadPart[][] => {
 /** Returns the period from one READS event to the next one of its partition, or else to the end of the run. */
 function readPeriod(run: ReadRun, startEvent: EventIndex, nextEvent: EventIndex): ReadPart {
   const { trace } = run
-  // The simulation writes no other word.
+  // The cast is safe, because the simulation writes only a `ReadState` into this field.
   const kind = wordAt(trace, startEvent, 'state') as ReadState
   const isLast = nextEvent === NO_EVENT
   const extent = {
@@ -113,6 +119,7 @@ function readPeriod(run: ReadRun, startEvent: EventIndex, nextEvent: EventIndex)
   return { kind, consumer, timer: readTimer(run, kind, startEvent, extent.to), ...extent }
 }
 
+/** Returns the timeout that limits a period, with the key of its setting, or undefined if it has none to show. */
 function readTimer(run: ReadRun, state: ConsumerState, startEvent: EventIndex, endAt: number): WaitTimer | undefined {
   const { trace, input } = run
   const deadline = fieldOf(trace, startEvent, 'deadline')
@@ -121,7 +128,9 @@ function readTimer(run: ReadRun, state: ConsumerState, startEvent: EventIndex, e
   if (!hasTimer) return undefined
 
   const timer = { armedAt: fieldOf(trace, startEvent, 'armedAt'), deadline, to: endAt }
+  // `keyInForce` returns the setting that does this job in the run, which can be the broker’s own session timeout.
   if (state === 'session') return { key: keyInForce(settingKeys.sessionTimeout, input.group.world), ...timer }
+  // `consumerKey` adds the prefix that tells a consumer’s setting from the producer’s: `consumer.request.timeout.ms`.
   const usualKey = state === 'setup' ? SETUP_KEY : REQUEST_KEY
   return { key: consumerKey(ruleOf(trace, startEvent).setting ?? usualKey), ...timer }
 }
@@ -130,8 +139,10 @@ function readTimer(run: ReadRun, state: ConsumerState, startEvent: EventIndex, e
 function findEndEvent(trace: Trace, state: ReadState, startEvent: EventIndex, nextEvent: EventIndex): EventIndex {
   const partition = fieldOf(trace, nextEvent, 'partition')
   let consumer = fieldOf(trace, startEvent, 'consumer')
+  // If nobody has the partition in this period, the event that ends it is about the consumer that gets it.
   if (consumer === NO_CONSUMER) consumer = fieldOf(trace, nextEvent, 'consumer')
 
+  // The READS event only reports the change. Its reason is among the events just before it, in the same millisecond.
   const firstEventOfInstant = firstRowFrom(trace, timeOfRow(trace, nextEvent))
   const groupEndKinds = isConsumerState(state) ? END_KINDS_BY_STATE[state] : []
   for (const kind of [...groupEndKinds, ...CLUSTER_END_KINDS]) {
@@ -168,6 +179,7 @@ function splitOffPendingAttempt(trace: Trace, period: ReadPart): ReadPart[] {
     if (!hasKind(trace, event, WAIT_EXPIRED) || findConsumer(trace, event) !== period.consumer) continue
     const expiredAt = timeOfRow(trace, event)
     const armedAt = expiredAt - fieldOf(trace, event, 'waited')
+    // An attempt that has started during this wait is not a leftover of the fault.
     if (armedAt > period.from) continue
 
     const kind = wordAt(trace, event, 'api') === 'setup' ? 'setup' : 'response'
@@ -190,6 +202,7 @@ function extendOverlongBatches(trace: Trace, periods: readonly ReadPart[]): Read
   const result: ReadPart[] = []
   for (const period of periods) {
     const coveredUntil = result.at(-1)?.to ?? 0
+    // A period is dropped if an extended one before it reaches to its end.
     const isCovered = coveredUntil > period.from && coveredUntil >= period.to
     if (isCovered) continue
 

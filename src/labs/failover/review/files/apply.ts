@@ -41,6 +41,9 @@ export function withReadFiles(
   const writtenSources = sourcesOf(files, original.variants[0].kafka, remarks)
   const sources = withExpressValues(writtenSources, remarks)
 
+  // The client libraries come first, because they decide which settings a variant can take. `withCluster` then takes
+  // the sizes, such as the brokers and replicas, and `withTargets` notes for which kind of file a proposed change is
+  // written.
   let system = withClientsOf(original, sources, remarks)
   const values = collectFileValues(system, sources, remarks)
   system = withCluster(system, sources, omitted, remarks)
@@ -52,6 +55,7 @@ export function withReadFiles(
   if (!values.has(keys.minIsr)) system = withUnstatedMinIsr(system, sources, remarks)
   noteHarmlessSettings(remarks)
 
+  // The open settings are stored in the system, so that each later result can say what it lacks.
   const parsed = parse(withOpenSettings(system, remarks.open))
   const { applied, notes, problems } = remarks
   if ('scenario' in parsed) return { system: parsed.scenario, applied, notes: [...notes], problems }
@@ -100,6 +104,7 @@ function withConsumersIfConfigured(system: Scenario, sources: readonly Source[],
 function withDefaultOffsetsFactor(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
   const key = keys.offsetsReplicas
   const brokers = sources.filter(({ owner }) => owner === 'broker')
+  // An `unresolved` key is in the file, but its value is not known, such as a placeholder.
   const isSetInFile = brokers.some(({ config, section }) => key in config.given || section.unresolved?.includes(key))
   if (brokers.length === 0 || isSetInFile || !hasConsumers(system)) return system
 
@@ -140,6 +145,7 @@ function withUnstatedMinIsr(system: Scenario, sources: readonly Source[], remark
 function noteHarmlessSettings(remarks: Remarks): void {
   const openKeys = remarks.open.map(({ key }) => key)
   const hasOpenTransactions = openKeys.includes('transactional.id')
+  // If transactions are open, their other settings, such as transaction.timeout.ms, must not be called harmless either.
   const harmlessKeys = [...remarks.harmless].filter((key) => {
     if (hasOpenTransactions && key.startsWith('transaction')) return false
     return !openKeys.includes(key)

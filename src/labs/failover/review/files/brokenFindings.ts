@@ -19,14 +19,15 @@ type BrokenSetting = { readonly open: Open; readonly note: string }
 
 /** Returns the settings of a file that the check calls broken without a run, in the releases of all variants. */
 export function brokenFindingsOf(file: ReadFile, { variants }: Scenario): BrokenSetting[] {
-  const [firstSettings, ...otherVariants] = variants.map(({ kafka }) => findBrokenSettings(file, kafka))
+  const [firstSettings, ...settingsOfOthers] = variants.map(({ kafka }) => findBrokenSettings(file, kafka))
   const isBrokenInAll = (key: string): boolean =>
-    otherVariants.every((settings) => settings.some(({ open }) => open.key === key))
+    settingsOfOthers.every((settings) => settings.some(({ open }) => open.key === key))
   return firstSettings.filter(({ open }) => isBrokenInAll(open.key))
 }
 
 function findBrokenSettings(file: ReadFile, kafka: string): BrokenSetting[] {
   const brokenSettings: BrokenSetting[] = []
+  // `quickReport` runs the checks that need no simulation. A section is the part of the file for one client or server.
   for (const { section, findings } of quickReport(file.input, { kafka }).sections) {
     const { component } = section
     if (component === 'admin') continue
@@ -34,7 +35,7 @@ function findBrokenSettings(file: ReadFile, kafka: string): BrokenSetting[] {
 
     for (const { id, severity, line, keys, sentence } of findings) {
       if (severity !== 'broken' || line === undefined) continue
-      // Java ignores a first line that follows a byte order mark.
+      // Java ignores a first line that follows a byte order mark, so a bad value in that line breaks nothing.
       if (line === ignoredLineOf(file.input)) continue
       // The file of a server is often an excerpt, so only its own values count, and not the keys that it lacks.
       const isAboutOneValue = id === INVALID_VALUE_CHECK && keys.length === 1
@@ -59,6 +60,8 @@ function translateLibrdkafkaKey(writtenKey: string, component: ConfigComponent, 
   const clients = { producer: 'librdkafka', consumers: 'librdkafka' } as const
   // Only the key matters here, so the value is unknown.
   const setting = { key: mainNameOf(writtenKey), value: '?', roles: [component], isLibrdkafka: true }
+  // The account says what a run would make of the setting. With the fate `applied`, its `key` is the one in the
+  // scenario.
   const [account] = accountFor([setting], { component: 'cluster', kafka, clients, hasConsumers: true })
   return account.fate === 'applied' ? account.key : writtenKey
 }

@@ -6,7 +6,8 @@
 // 2 libraries, none of them switches, and each gets only the files that its library can read.
 //
 // A source is the part of a file that configures one component, its `owner`. A role is `producer` or `consumers`. The
-// `targets` of a system say for which library and kind of file a proposed change is written.
+// `targets` of a system say for which library and kind of file a proposed change is written. A source's `client` is the
+// library that its file shows, if it shows one. Before a file is turned into sources, its parts are called sections.
 
 import type { ConfigInput } from '../../../../analysis/doctor/input/types.ts'
 import { ownerOf, wrapperIn } from '../../../../analysis/results/applied.ts'
@@ -54,7 +55,10 @@ export function canRead(variant: Variant, { owner, client }: Source): boolean {
   return usesClient(variant, role, client)
 }
 
-/** Returns a function that tells whether a file fits both libraries, and is to be read as librdkafka. */
+/**
+ * Returns a function that tells whether a file is to be read as librdkafka although it shows no library. That needs at
+ * least one client in the file, and librdkafka must be expected for each of them.
+ */
 export function defaultsToLibrdkafka(system: Scenario, files: readonly ReadFile[]): (input: ConfigInput) => boolean {
   return (input) => {
     let hasClient = false
@@ -110,7 +114,7 @@ function withoutEarlierWrapper(system: Scenario, sources: readonly Source[], rem
   if (!newConsumer || keepsWrapper) return system
 
   remarks.note(newConsumer.file, 'It is for another client, so the earlier settings of the consumers are removed.')
-  // `consumerPlace` names the wrapper.
+  // The target `consumerPlace` names the wrapper, so it is removed too.
   const { consumerPlace: _, ...targets } = system.targets ?? {}
   let changed: Scenario = { ...system, targets }
   for (const variant of system.variants.keys()) changed = withoutSettingsOfRole(changed, variant, 'consumers')

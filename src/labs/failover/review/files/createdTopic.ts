@@ -5,7 +5,8 @@
 // topic has the defaults. If the files only leave the creation enabled, a tool can have created the topic before. The
 // number of replicas is then "open": it could change a result, and the user is asked to state it.
 //
-// A source is the part of a file that configures one process or topic, its `owner`.
+// A source is the part of a file that configures one process or topic, its `owner`. Its `section` has what the reader has
+// found there, and `config.given` has the resulting settings. `remarks` collects what the user is told.
 
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'
@@ -31,6 +32,7 @@ export function assumeAutoCreatedSizes(
   const isUnresolved = (key: string): boolean => sources.some(({ section }) => section.unresolved?.includes(key))
   if (isUnresolved(DEFAULT_KEYS.replicas) || isUnresolved('replication.factor')) return {}
 
+  // `section.msk` is set if Amazon MSK runs the brokers. Kafka’s own defaults cannot be assumed for those.
   const brokers = sources.filter(({ owner, section }) => owner === 'broker' && !section.msk)
   const enablingBroker = brokers.find((broker) => readAutoCreate(broker) === 'true')
   if (enablingBroker) {
@@ -38,7 +40,8 @@ export function assumeAutoCreatedSizes(
     return assumeDefaults(enablingBroker, includesPartitions, remarks)
   }
 
-  // Strimzi creates the topic of a KafkaTopic without replicas with the default too.
+  // Strimzi creates the topic of a KafkaTopic resource itself, and also uses the default if that states no replicas. So
+  // it does not matter then whether the brokers create topics.
   const hasStrimziTopic = sources.some(
     ({ owner, section }) => owner === 'topic' && section.context.framework.value === 'strimzi',
   )
@@ -74,10 +77,14 @@ function readAutoCreate({ config }: Source): string | undefined {
  * Returns whether a source is more than an excerpt. Only then does a missing setting show that Kafka's default applies.
  */
 function isWholeConfiguration({ section }: Source): boolean {
+  // Only the description of a whole deployment shows that brokers have no rack, or where the controllers run
+  // (`layout`).
   const describesDeployment = section.lacksRack === true || section.layout !== undefined
   if (describesDeployment) return true
   const { convention, framework } = section.context
+  // The settings of a container image are all that its broker gets.
   const configuresImage = convention.value === 'image' || framework.value.endsWith('-image')
   if (configuresImage) return true
+  // A file that gives the server its role or its ID is taken to be complete.
   return section.entries.some(({ key }) => ['process.roles', 'node.id', 'broker.id'].includes(key))
 }

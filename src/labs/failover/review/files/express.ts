@@ -2,7 +2,8 @@
 // few others. For example, they always have min.insync.replicas=2. If a topic's file sets 1, the review uses 2, and
 // says so in a note.
 //
-// A source is the part of a file that configures one process or topic.
+// A source is the part of a file that configures one process or topic. `config.given` has its settings. `remarks` collects
+// the notes for the user, and the "open" settings, which could change a result although the run lacks them.
 
 import { expressTakes, expressValues } from '../../../../base/kafka/platforms.ts'
 import { settingKeys } from '../../../../base/kafka/settings/form.ts'
@@ -11,7 +12,9 @@ import type { Source } from './sources.ts'
 
 type FixedValues = typeof expressValues
 
-/** The replicas are a value of the topic too, because they also replace a size that the system states. */
+/**
+ * A topic gets the fixed number of replicas too, under its own key. That also replaces a number that the system states.
+ */
 const { 'default.replication.factor': fixedReplicas, ...otherFixedValues } = expressValues
 const FIXED_VALUES_BY_COMPONENT: { readonly [component: string]: FixedValues | undefined } = {
   broker: expressValues,

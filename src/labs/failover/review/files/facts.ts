@@ -30,6 +30,8 @@ const MIN_ZOOKEEPER_SERVERS = 3
 /** Returns what the files show and `system` lacks, as open settings. */
 export function listOpenSettingsFromFacts(files: readonly ReadFile[], system: Scenario): Open[] {
   const open: Open[] = []
+  // A `behavior` is something that the application’s code does. The `reason` of an open setting says why the run lacks
+  // it.
   for (const { behavior } of factsIn(files, 'behavior')) open.push({ key: behavior, reason: 'application' })
   for (const key of listOpenDeploymentKeys(files, system)) open.push({ key, reason: 'deployment' })
   if (sharesInstanceId(files, system)) open.push({ key: INSTANCE_KEY, reason: 'shared' })
@@ -71,6 +73,8 @@ function hasFewerRacksThanZones(files: readonly ReadFile[], system: Scenario): b
  * files.
  */
 function overridesPlaceholderDefault(files: readonly ReadFile[]): boolean {
+  // A definition gives a variable a value, such as `ACKS=1`. It only matters if it differs from the default, and the
+  // setting could change a result.
   const definitions = factsIn(files, 'definition')
   return factsIn(files, 'placeholder').some(({ name, key, value: defaultValue }) => {
     const couldMatter = couldChangeOutcome(key) || javaEquivalents.has(mainNameOf(key)) || key.endsWith('.ms')
@@ -89,8 +93,8 @@ function sharesInstanceId(files: readonly ReadFile[], system: Scenario): boolean
 }
 
 /**
- * Returns a setting that was seen but not read as open. Undefined if it has no effect, or the system has its value
- * anyway.
+ * Returns the open setting for a key that a file mentions, but that was not read as part of a configuration. It is
+ * undefined if the key has no effect, or if the system has its value anyway.
  */
 function judgeUnreadSetting(
   { key, value = '?', client }: FactOfKind<'unread setting'>,
@@ -99,6 +103,7 @@ function judgeUnreadSetting(
   const owner = client ?? guessOwner(key)
   const roles = owner === 'broker' ? ['broker', 'controller'] : [owner]
   const [{ kafka, clients }] = system.variants
+  // The account says what a run would make of the setting: whether it would use it, and under which `key`.
   const [account] = accountFor([{ key, value, roles }], { component: 'cluster', kafka, clients, hasConsumers: true })
   const couldMatter = isUsed(account) || account.fate === 'open'
   if (!couldMatter) return undefined
@@ -131,6 +136,7 @@ export function withNewTopic(file: ReadFile): ReadFile[] {
   const [topic] = factsIn([file], 'new topic').toSorted((a, b) => (a.replicas ?? 0) - (b.replicas ?? 0))
   if (!topic) return [file]
   const topicFile = buildTopicFile(file, topic)
+  // A section is the part of a file that configures one client, server or topic.
   const hasOwnSettings = file.input.sections.length > 0
   return hasOwnSettings ? [file, topicFile] : [topicFile]
 }
@@ -142,8 +148,10 @@ function buildTopicFile(file: ReadFile, { line, replicas }: FactOfKind<'new topi
     title: 'Topic',
     format: 'properties',
     component: 'topic',
+    // Without a number of replicas, the key is `unresolved`, which means that its value is not known.
     entries: replicas ? [{ key: REPLICAS_KEY, written: REPLICAS_KEY, value: String(replicas), line }] : [],
     unresolved: replicas ? [] : [REPLICAS_KEY],
+    // `shown` marks a value as something that the file itself shows, with the sentence that says where.
     context: { component: shown('topic', evidence), framework: noFramework, convention: shown('named', evidence) },
     defaults: [],
     ignored: [],

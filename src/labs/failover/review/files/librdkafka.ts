@@ -21,6 +21,7 @@ const PARSED_TYPE = /integer|float|boolean/
 /** Returns the values as the library reads them, by their main names. */
 export function librdkafkaSettingsOf(section: Section): Settings {
   const written = collectWrittenSettings(section)
+  // `effective` has the values as the library holds them after parsing, also those that it has derived itself.
   const { effective } = judgeSettings(section.component, written)
   const derivedKeys = written[TRANSACTIONAL_ID_KEY] ? KEYS_SET_BY_TRANSACTIONS : []
 
@@ -44,7 +45,8 @@ function collectWrittenSettings({ defaults, entries, unresolved = [] }: Section)
   const texts = new Map<string, string>()
   for (const { key, value, hidden } of [...defaults, ...entries]) {
     if (unresolved.includes(key)) continue
-    // The reader drops the text of an ID, but a static member or a transactional producer still has one.
+    // The reader hides the text of an ID, because it may be private. Whether there is an ID still matters, so it gets a
+    // stand-in.
     const isHiddenId = hidden && (key === INSTANCE_KEY || key === TRANSACTIONAL_ID_KEY)
     texts.set(mainNameOf(key), isHiddenId ? 'id' : value)
   }
@@ -52,8 +54,8 @@ function collectWrittenSettings({ defaults, entries, unresolved = [] }: Section)
 }
 
 /**
- * Returns the given keys that the library lacks, and one given key of each conflict. An invalid value is not among
- * them.
+ * Returns the given keys with which the library does not start: those that it lacks, and one of each group that
+ * conflicts. A key whose value is only invalid is not among them.
  */
 export function refusedKeysOf(component: string, given: Settings): string[] {
   const refusedKeys: string[] = []

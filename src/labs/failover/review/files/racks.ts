@@ -5,7 +5,8 @@
 // racks`. If the files show nothing, the system keeps its placement, which the review lists as an assumption. The
 // placement `in order` always stays.
 //
-// A source is the part of a file that configures one process or topic.
+// A source is the part of a file that configures one process or topic. `config.given` has its settings, and
+// `section.unresolved` has the keys whose value is not known, such as a placeholder.
 
 import { mayHaveRole } from '../../../../analysis/doctor/cluster.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -63,7 +64,9 @@ function findFileWithRack(files: readonly ReadFile[], brokers: readonly Source[]
  */
 function wouldShowRack({ section }: Source): boolean {
   if (section.msk) return false
+  // `lacksRack` is set for the description of a whole deployment that gives its brokers no rack.
   if (section.lacksRack) return true
+  // A file that gives the server its role or its ID is taken to be complete.
   const keysOfWholeFile = [ROLES, 'node.id', 'broker.id']
   return keysOfWholeFile.some((key) => isKeySetByUser(section, key))
 }

@@ -3,6 +3,10 @@
 //
 // A source is the part of a file that configures one process or topic. Each function records its findings in `remarks`.
 // It marks a setting as "open" there if that could change a result, so that the review does not rely on the default.
+//
+// `accountOfKey` says what a run would make of a setting. Its `fate` is, for example, `applied`, or `misplaced` if it
+// belongs to another process, and its `key` is the name in the scenario. `isUsed` says that the run would have the
+// setting.
 
 import { javaEquivalents } from '../../../../base/kafka/settings/librdkafkaKeys.ts'
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
@@ -27,20 +31,22 @@ export function reportRejectedKeys(system: Scenario, source: Source, remarks: Re
 /** A rejection can involve several settings, such as two timeouts in the wrong order. The first one stands for it. */
 const mainKeyOfRejection = ({ involved }: Rejection): string => involved[0]
 
+/** Returns the rejections of a source that the releases of all variants share. */
 function findCommonRejections(system: Scenario, source: Source): Rejection[] {
-  const [firstRejections, ...otherVariants] = system.variants.map(({ kafka }) =>
+  const [firstRejections, ...rejectionsOfOthers] = system.variants.map(({ kafka }) =>
     rejectionsOf({ ...source.config, kafka }),
   )
   return firstRejections.filter((rejection) => {
     const key = mainKeyOfRejection(rejection)
     // A topic rejects the setting of another component, but that is reported as misplaced.
     if (source.owner === 'topic' && accountOfKey(source, key ?? '').fate === 'misplaced') return false
-    return otherVariants.every((rejections) => rejections.map(mainKeyOfRejection).includes(key))
+    return rejectionsOfOthers.every((rejections) => rejections.map(mainKeyOfRejection).includes(key))
   })
 }
 
 /**
- * A rejection is a problem if it involves a simulated setting or a number of replicas. Otherwise it only gets a note.
+ * Reports a rejection. `says` is the sentence that explains it. It is a problem if it involves a simulated setting or a
+ * number of replicas, and otherwise only gets a note.
  */
 function reportRejection({ involved, says }: Rejection, source: Source, remarks: Remarks): void {
   const { file, config } = source
@@ -84,6 +90,7 @@ export function reportForeignKeys({ file, config, isLibrdkafka }: Source, remark
     const isKnownInRelease = definitionOf(config.component, config.kafka, key) !== undefined
     if (isKnownInRelease) continue
     remarks.note(file, `The Java clients ignore ${key}. Their setting is ${javaKey}.`)
+    // The keys in `misplaced` become open later, unless a file sets them for the right process.
     remarks.misplaced.push(ignoredSetting(javaKey))
     foreignKeys.push(key)
   }

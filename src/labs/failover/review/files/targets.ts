@@ -41,6 +41,7 @@ function findTargets(sources: readonly Source[]): Targets {
   const brokerPlatform = brokers.map(findPlatform).find((platform) => platform !== undefined)
   if (brokerPlatform) targets.brokers = brokerPlatform
   const topic = sources.find(({ owner }) => owner === 'topic')
+  // Without a file of its own, the topic is taken to be on the platform of the brokers.
   const topicPlatform = topic ? findPlatform(topic) : brokerPlatform
   if (topicPlatform === 'strimzi') targets.topic = 'strimzi'
 
@@ -80,7 +81,7 @@ function findSpringFile(sources: readonly Source[], client: string): (typeof spr
 
 /** Returns the place of the first client or server that has one, joined with those of the others in its file. */
 function findPlace(sources: readonly Source[], component: string): Place | undefined {
-  // A wrapper is a library on top of librdkafka.
+  // A wrapper is a library on top of librdkafka. Its name is enough to say how a setting is written.
   const wrapper = sources.find(({ owner, section }) => owner === component && section.wrapper)?.section.wrapper
   if (wrapper) return { framework: wrapper }
 

@@ -3,8 +3,13 @@
 //
 // A source is the part of a file that configures one process or topic, its `owner`. Each of its settings gets an
 // account, whose `fate` says what becomes of it. For example, `acks=1` is `applied` in a producer's file, and
-// `misplaced` in a broker's. A broker's min.insync.replicas is `overridden` by the topic's. A setting is "open" if it
-// could change a result but the run lacks it, and "harmless" if it cannot change one.
+// `misplaced` in a broker's. A broker's min.insync.replicas is `overridden` by the topic's. `account.given` is the
+// setting as the file has it, and `account.key` and `account.value` are as in the scenario. `isUsed` says that the run
+// has the setting.
+//
+// `remarks` has a list for each outcome. A setting is `open` if it could change a result but the run lacks it, and
+// `ignoredSetting` makes the usual entry for that. It is `harmless` if it cannot change one. A `note` only informs the
+// user, and a `problem` is something to correct.
 
 import { isChecked, isPrivateKey } from '../../../../analysis/doctor/input/keys.ts'
 import { keepsPolling } from '../../../../analysis/doctor/input/types.ts'
@@ -42,11 +47,12 @@ type FileAccount = Account<FileSetting>
  */
 export function collectFileValues(system: Scenario, sources: readonly Source[], remarks: Remarks): FileValues {
   const settings = sources.flatMap((source) => listUsableSettings(system, source, remarks))
-  // In `accountsOf`, the last setting counts.
+  // `accountsOf` lets the last setting of a key count, and here the first must. So it gets them in reverse order.
   const accounts = accountsOf(settings.toReversed(), system.variants[0].kafka).reverse()
 
   const values: FileValues = new Map()
   for (const account of accounts) {
+    // The definition has the setting’s type and limits in the simulation.
     const definition = isUsed(account) ? findSimulatedSettingRow(system, account) : undefined
     if (definition) addValue(values, account, definition, remarks)
     else reportUnusedSetting(system, account, accounts, remarks)
@@ -72,7 +78,8 @@ function listUsableSettings(system: Scenario, source: Source, remarks: Remarks):
   ]
   const entries = Object.entries(source.config.given).filter(([key]) => !skippedKeys.includes(key))
   return entries.map(([key, value]) => {
-    // The reader drops a value that can be a secret. That must not look like an empty default.
+    // The reader of the file empties the value of a setting that no check needs (`isChecked`), because it can be a
+    // secret. `?` keeps that from looking like an empty default.
     const isDropped = value === '' && !isChecked(key)
     return toFileSetting(source, key, isDropped ? '?' : value)
   })
@@ -91,6 +98,10 @@ function addValue(values: FileValues, account: FileAccount, definition: SettingR
   values.set(key, { source: given.source, kafkaKey: realKeyOf(key), value })
 }
 
+/**
+ * Returns a setting’s text as the value that a scenario stores. A choice, such as an assignor, gets its simulated name.
+ * Only a definition for another library than Java’s has a `client`.
+ */
 function parseValue(definition: SettingRow, key: string, text: string): Value {
   if (definition.allowsFraction) return Number(text)
   const isJavaAssignor = key === ASSIGNOR_KEY && !definition.client
@@ -98,6 +109,7 @@ function parseValue(definition: SettingRow, key: string, text: string): Value {
   return simulatedValueOf(definition, simulatedText)
 }
 
+/** Records a setting that the system does not take, according to its fate. */
 function reportUnusedSetting(
   system: Scenario,
   account: FileAccount,
@@ -105,6 +117,8 @@ function reportUnusedSetting(
   remarks: Remarks,
 ): void {
   const { given, fate, key } = account
+  // An open setting is shown by its name. So one whose name may be a secret goes to the last branch, which shows only
+  // its line.
   const couldMatter = fate === 'misplaced' || fate === 'open'
   if (couldMatter && hasValueAnyway(system, account)) {
     remarks.harmless.add(given.key)
@@ -150,7 +164,8 @@ function reportMisplaced(account: FileAccount, remarks: Remarks): void {
   const { file, config, owner } = given.source
   const rightOwners = ownersOf('cluster', key)
   const [rightOwner] = rightOwners
-  // A server has clients of its own, with the same names for their settings.
+  // A server has clients of its own, with the same names for their settings. So if it knows this key, such as
+  // request.timeout.ms, the key is not meant for the producer.
   if (rightOwner === 'producer' && definitionOf(config.component, config.kafka, key)) {
     remarks.harmless.add(`${key} of the ${owner}`)
     return
@@ -160,10 +175,13 @@ function reportMisplaced(account: FileAccount, remarks: Remarks): void {
     ? `On a broker, ${key} does not set the session.`
     : `A ${owner} ignores ${key}, so the review does too.`
   const hint = `It is a setting of the ${rightOwner}. Put it below a line "# ${rightOwner}", or into a file of its own.`
+  // With a misplaced acks=0 or acks=1, the review could pass a producer that really loses records. So a note is not
+  // enough.
   const isWeakAcks = key === 'acks' && !ACKS_ALL.test(String(given.value))
   if (isWeakAcks) remarks.problem(file, what, hint)
   else remarks.note(file, `${what} ${hint}`)
 
+  // If a controller reads the setting, its value is in another file, and the reason `controller` says so.
   const belongsToSeparateController = isOnlyBroker(given.source) && rightOwners.includes('controller')
   remarks.misplaced.push(belongsToSeparateController ? { key, reason: 'controller' } : ignoredSetting(key))
 }
@@ -174,6 +192,8 @@ function reportOverridden(
   accounts: readonly FileAccount[],
   remarks: Remarks,
 ): void {
+  // The minimum ISR of the offsets topic is not a line of the file. It follows from the broker’s, which is reported
+  // itself.
   if (key === keys.offsetsMinIsr) return
   const winner = accounts.find((account) => isUsed(account) && account.key === key)
   if (!winner || String(winner.value) === String(value)) return
@@ -192,7 +212,8 @@ function reportOverridden(
 function reportUnresolvedKeys(source: Source, values: FileValues, remarks: Remarks): void {
   const { file, section } = source
   for (const writtenKey of section.unresolved ?? []) {
-    // The missing file is open as a whole (sources.ts).
+    // An `unseen` key could be set by another file that was not read. That file is already open as a whole
+    // (sources.ts).
     if (section.unseen?.includes(writtenKey)) continue
     const account = accountOfKey(source, writtenKey)
     // A topic's value replaces that of a broker, but a broker's value does not tell that of a topic.
