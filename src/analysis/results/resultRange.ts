@@ -3,6 +3,9 @@
 // For a duration, the range is the whole wait, or only its start if it never ends. A count can grow until the run ends,
 // so its range covers only the first occurrence and the recovery from it. For example, the first of 6 elections starts at
 // 3.5 s, and the quorum has a leader again at 4.4 s. The range is then 3.5 to 4.4 s.
+//
+// A reading is `atLeast` if the run ends during its wait, and `isEndless` if it still goes on after all timers have had
+// their time. `compared` has the indexes of the one or two variants that the headline is about.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { findCoveringRange, joinRanges, lengthOf, type Range } from '../../base/core/range.ts'
@@ -42,6 +45,10 @@ function findRangeOfMeasure(run: Run, variant: number, measureId: string): Range
   return { from: Math.min(extent.from, firstEventAt), to: findRecoveryTime(run, variant, firstEventAt) }
 }
 
+/**
+ * Returns whether the thing that a measure is about happens in the run at all. The severity `none` usually says that it
+ * does not.
+ */
 function hasOccurred({ severity, noun, value }: Reading): boolean {
   if (severity !== 'none') return true
   // A count can be above 0 without a severity, as that of a single failed record is. Only a count has a noun.
@@ -50,11 +57,13 @@ function hasOccurred({ severity, noun, value }: Reading): boolean {
 
 /** Returns when the waits in progress at an event end, or else when the next wait ends. Without one, it is `eventAt`. */
 function findRecoveryTime(run: Run, variant: number, eventAt: number): number {
+  // Take the waits that are a problem, each as one range. A wait that `isOfCount` only belongs to a count of failures.
   const problemWaits = waitsIn(run, variant)
     .filter((wait) => !wait.isOfCount && isBad(run.readings[variant][wait.measure]))
     .flatMap((wait) => joinRanges(wait.parts))
   const endingLater = problemWaits.filter((wait) => eventAt <= wait.to && wait.to < run.until)
   const earliestStartAt = Math.min(...endingLater.map((wait) => wait.from))
+  // If a wait is in progress at the event, this keeps all that are. Otherwise it keeps the one that starts next.
   const firstWaits = endingLater.filter((wait) => wait.from <= Math.max(eventAt, earliestStartAt))
   return Math.max(eventAt, ...firstWaits.map((wait) => wait.to))
 }
@@ -65,6 +74,7 @@ export function fittedRangeOf(run: Run, compared: Compared): Range | undefined {
   if (!resultRange) return undefined
   const from = findFittedStart(run, resultRange)
   const resultEndAt = findFittedEnd(run, compared, resultRange)
+  // A range without a length cannot be zoomed to, so it goes on to the end of the run.
   const to = resultEndAt === from ? run.until : resultEndAt
   const marginMs = MARGIN_SHARE * lengthOf({ from, to })
   return { from: Math.max(0, Math.floor(from - marginMs)), to: Math.min(run.until, Math.ceil(to + marginMs)) }
@@ -88,7 +98,8 @@ function findFittedEnd(run: Run, compared: Compared, resultRange: Range): number
     const reading = readings[measureId]
     if (!reading || !compared.includes(variant)) continue
     if (reading.atLeast) return run.until
-    // If a count stops growing, the range includes its last occurrence.
+    // If a count stops growing, the range includes its last occurrence. `rows` has the counted events, and only a count has
+    // it.
     const isFinishedCount = reading.rows !== undefined && !reading.isEndless
     if (isFinishedCount) endAt = Math.max(endAt, countedAt(run, variant, measureId).at(-1) ?? endAt)
   }

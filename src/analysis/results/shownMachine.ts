@@ -4,8 +4,10 @@
 // one. It is that of the user's selection, or during playback the one that the present wait is about. For example, while
 // everyone waits for the session of broker 1 to expire, it is the machine of broker 1.
 //
-// A step is a change of a machine's state, and its `row` is the event that makes it. A subject is a node or a connection
-// in the trace, to which events belong.
+// A machine's step is a change of its state. The step's `row` is the index of the event that makes it, and `from` is the
+// earlier state, if the diagram has that transition. A story's step is something else: one of the few events that lead to
+// the result, such as the expiry of a timeout. A subject is a node or a connection in the trace, to which events belong.
+// `trace.rows` is the number of events.
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { memoize } from '../../base/core/memoize.ts'
@@ -94,6 +96,7 @@ function findMachineOfEvent(
   return undefined
 }
 
+/** Returns the machine whose state changed last before an instant. A later event has a higher index. */
 function findLastChanged(machines: readonly Machine[], at: number): Machine {
   let latest = machines[0]
   for (const machine of machines) if (stepAt(machine, at).row > stepAt(latest, at).row) latest = machine
@@ -128,6 +131,7 @@ function findMachineOfTimer(trace: Trace, machines: readonly Machine[], timer: A
   const listMachinesOf = (name: string | undefined): Machine[] =>
     machines.filter(({ subjects }) => subjects.some((subject) => trace.subjects[subject].name === name))
   const machinesOfPeer = listMachinesOf(timer.peer)
+  // `watchedBy` has the timers that another node runs about a machine, such as the controller's session timer for a broker.
   const watchedMachine = machinesOfPeer.find(({ watchedBy }) => watchedBy?.includes(timer.id))
   if (watchedMachine) return watchedMachine
   return listMachinesOf(timer.node).at(0) ?? machinesOfPeer.find(({ isConnection }) => isConnection)
@@ -164,10 +168,13 @@ const findStoryMomentOnce = memoize(findStoryMoment)
 /** Returns the transition of the timeout that ends most of the wait, or else the latest transition in the story. */
 function findStoryMoment(story: Story, run: Run, variant: number): MachineAtStep {
   const trace = run.traces[variant]
+  // A step with a negative `row` has no event in the trace.
   const storySteps = story.steps.filter((storyStep) => storyStep.row >= 0)
   // A lab without time opens at its outcome, so its machine has the last transition.
   const expiries = isStepBased(run.scenario) ? [] : listExpiriesByShare(storySteps)
 
+  // Try the expiries first, and then all steps from the last to the first, until one of them changes the state of a
+  // machine.
   for (const { row: event, role } of [...expiries, ...storySteps.toReversed()]) {
     for (const machine of machinesIn(run, variant)) {
       let step = transitionOf(trace, machine, event)
@@ -205,6 +212,7 @@ export function transitionOf(trace: Trace, { steps }: Machine, event: EventIndex
 function findFailureAfter(trace: Trace, { steps }: Machine, expiryEvent: EventIndex): MachineStep | undefined {
   const nextFailure = steps.find((step) => step.isFailure && step.row > expiryEvent)
   if (!nextFailure) return undefined
+  // Follow the failure's causes back in time, to see whether they pass through the expiry.
   let cause = nextFailure.row
   for (let depth = 0; depth < MAX_CAUSES && cause > expiryEvent; depth++) cause = causeOf(trace, cause)
   return cause === expiryEvent ? nextFailure : undefined

@@ -74,6 +74,7 @@ export function tableOf(run: Run, addedIds?: readonly string[]): Table {
 export function columnIdsOf(results: Results, addedIds: readonly string[] = []): string[] {
   const { measures } = labOf(results.scenario)
   const comparedVariants = comparedOf(results).filter((variant) => variant !== undefined)
+  // Besides its main measure, the headline can name another one in which the variants differ.
   const contrastedId = topicsOf(results, comparedVariants)?.contrasted
   const wantedIds = [chooseMainMeasure(results), contrastedId, ...addedIds]
 
@@ -81,7 +82,8 @@ export function columnIdsOf(results: Results, addedIds: readonly string[] = []):
     const reading = readings[id]
     if (!reading) return false
     if (wantedIds.includes(id) || isBad(reading)) return true
-    // A measure with a `place` has a fixed column, unless another one replaces it, or it covers only the start of a wait.
+    // A measure with a `place` has a fixed column. It loses that if the run has the measure that it `yieldsTo`, or if its
+    // reading covers only the start of a wait (`isPartial`).
     const { place, yieldsTo } = measures[id]
     const isReplaced = yieldsTo !== undefined && readings[yieldsTo] !== undefined
     return Boolean(place) && !isReplaced && !reading.isPartial
@@ -106,6 +108,7 @@ function chooseMainResult(results: Results, variant: number): string {
   const worstId = measuresBySeverity(results, [variant]).at(0) ?? mainId
   const mainReading = readings[mainId]
   if (!mainReading) return worstId
+  // The main measure stays if it is a problem, or if the user or the preset has chosen it and it occurs in this variant.
   const isAskedFor = isChosenMeasure(results, mainId) && mainReading.severity !== 'none'
   if (isAskedFor || isBad(mainReading)) return mainId
   return isBad(readings[worstId]) ? worstId : mainId
@@ -115,6 +118,7 @@ function chooseMainResult(results: Results, variant: number): string {
 export function cellOf(run: Run, variant: number, measureId: string): Cell {
   const makePlainCell = (value: string): Cell => ({ id: measureId, value, range: '', tone: 'plain' })
   const reading = run.readings[variant][measureId]
+  // A run is stopped if it ends before its outcome is known, for example at the limit on its events.
   if (!reading || isStopped(run, variant)) return makePlainCell('–')
   const { unit, isClause } = labOf(run.scenario).measures[measureId]
   // The name of such a column is a clause, like "Writes stop". The usual time between two records is no stop.
@@ -123,6 +127,8 @@ export function cellOf(run: Run, variant: number, measureId: string): Cell {
   if (reading.value === 0 && isOpenCount(run, variant, measureId)) return makePlainCell('open')
 
   const writeValue = unit === 'ms' ? writeTime : writeCount
+  // The spread has the values with other seeds and fault times, and `isWide` says that they differ much. A wait that
+  // outlasts the run (`atLeast`) gets no range.
   const spread = run.analysis?.answers[variant].spreads[measureId]
   const showsRange = spread?.isWide && !reading.atLeast
   return {

@@ -3,6 +3,10 @@
 // For example, a leader freezes at 5 s, and a record waits until 36 s in a run of 150 s. The page selects the request
 // timeout that ends most of that wait, and zooms to about 5 s to 36 s. The last functions read the options of a view that
 // a link has stored. All times are in ms.
+//
+// `compared` has the indexes of the one or two variants that the headline is about. `run.question` names the measure that
+// the picture is about, and the page keeps it while the user edits. A suggestion (`opens`) is a range that the lab proposes
+// to show first. A field `row` is the index of an event, and `trace.rows` is the number of events.
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Reading } from '../../base/core/measure.ts'
@@ -46,12 +50,14 @@ export function initialEvent(run: Run, [first, second = first]: Compared): Event
   // The headline starts with its main measure, and can contrast the variants in another one.
   const topics = topicsOf(run, [first, second])
   const mainId = topics?.main ?? chooseMainMeasure(run)
-  // A question names the measure that the picture is about. If that occurs, it decides between the variants.
+  // Choose the variant that has more of the contrasted measure. If the run has a question, and the main measure occurs,
+  // that measure decides instead.
   const occursInEither = occurs(run.readings[first][mainId]) || occurs(run.readings[second][mainId])
   const answersQuestion = run.question !== undefined && occursInEither
   const contrastedId = answersQuestion ? mainId : (topics?.contrasted ?? mainId)
   const variant = hasMore(run.readings[second][contrastedId], run.readings[first][contrastedId]) ? second : first
 
+  // Choose the measure in that variant. It must be one that gets a cause in the table, or else the first of those is used.
   const preferredId = isBad(run.readings[variant][mainId]) ? mainId : contrastedId
   const idsWithCause = listExplainedMeasures(run, variant)
   const event = findKeyEvent(run, variant, idsWithCause.includes(preferredId) ? preferredId : idsWithCause[0])
@@ -76,6 +82,7 @@ export function findKeyEvent(run: Run, variant: number, measureId: string): Even
   // A wait that fails is explained by its failure, and not by its parts.
   const longestPart = reading?.fails ? undefined : sharesOf(partsOf(waitsIn(run, variant), measureId)).at(0)
   const event = chosenByLab ?? longestPart?.row ?? reading?.row ?? START_OF_RUN
+  // A reading or a part without an event has -1.
   return Math.max(event, START_OF_RUN)
 }
 
@@ -109,6 +116,7 @@ function findMainRange(run: ShownRun, compared: Compared): Range {
   const isCount = labOf(run.scenario).measures[chooseMainMeasure(run)]?.unit === 'count'
   const ranges: Range[] = [...suggestions, ...listFaultStarts(run)]
   for (const [variant, { opens }] of run.variants.entries()) {
+    // `counted` is the time in which the counted events occur.
     if (isCount && opens?.counted) ranges.push(opens.counted)
     if (suggestions.length === 0 && compared.includes(variant)) ranges.push(findRangeUntilSettled(run, variant))
   }
@@ -136,6 +144,7 @@ function listFaultStarts({ scenario, until }: Run): Range[] {
     .map(({ at }) => ({ from: at, to: at }))
 }
 
+/** Returns the time until nothing changes any more, with room for a label. It is the whole run if that never happens. */
 function findRangeUntilSettled(run: Run, variant: number): Range {
   const progress = run.progress[variant]
   return { from: 0, to: 'settledAt' in progress ? LABEL_ROOM_FACTOR * progress.settledAt : run.until }

@@ -18,7 +18,10 @@ import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 /** These keys are simulated through the input `replicas`, and not as settings. */
 const REPLICAS_KEYS = ['replication.factor', 'default.replication.factor']
 
-/** The assumptions that are about how the application behaves, and not about a value. */
+/**
+ * For these reasons, the assumption is about how the application behaves, and not about a value. They are: a framework that
+ * keeps polling for a hanging handler, Kafka Streams staying in its group, and an instance id that the consumers share.
+ */
 const behaviorByReason: { readonly [reason in OpenReason]?: string } = {
   keepsPolling: 'the group removes a consumer that hangs',
   staysInGroup: 'a consumer leaves the group when it closes',
@@ -33,12 +36,16 @@ export function assumptionOf(system: Scenario, key: string): string {
   return formatList([...clauses])
 }
 
-/** A user can also assume a key that is not open, because a risk of a run names it. */
+/**
+ * Returns the assumption for a key that is not open. A user can assume one such as `retries`, if a run has a warning that
+ * names it.
+ */
 function describeKeyThatIsNotOpen(system: Scenario, key: string): string {
   if (!isSimulated(key)) return `${key} has no effect`
   return `${nameSetting(system, key)} causes no failure that the runs do not show`
 }
 
+/** Returns the assumption for one reason why a key is open. */
 function describeOpenKey(system: Scenario, { key, reason, detail }: Open): string {
   const behavior = behaviorByReason[reason]
   if (behavior) return behavior
@@ -62,6 +69,7 @@ function isSimulated(key: string): boolean {
 
 /** Returns the key as the user's client spells it, which can differ in librdkafka. */
 function nameSetting(system: Scenario, key: string): string {
+  // `ownerOf` returns whose setting it is, such as the producer or the consumers. Each can use another client library.
   const isLibrdkafka = librdkafkaClientOf(system, ownerOf(system, key)) !== undefined
   return isLibrdkafka ? realKeyOf(librdkafkaKeyOf(key)) : withoutPrefix(key)
 }
@@ -74,6 +82,7 @@ function formatSimulatedSetting(system: Scenario, key: string): string | undefin
   const values = new Set<Value>()
   for (const variant of system.variants.keys()) {
     const value = input.get(system, variant)
+    // `writtenIn` converts the value if the user's client has another unit, such as kilobytes.
     if (value !== undefined) values.add(input.writtenIn?.(system, variant, value) ?? value)
   }
   if (values.size === 0) return undefined

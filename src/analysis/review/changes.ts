@@ -1,9 +1,17 @@
 // Explains the changes that a review proposes: what each one gains, what it costs, and whether an upgrade would do too.
 // For example, a longer delivery timeout gets the result "Failed: 801 → 0 if a follower stalls".
 //
-// The search (causes/valueSearch.ts) has already chosen the changes. A row is one failure with its results, and has a test
-// `before` and `after` the changes. A need is one requirement in one row, such as `failed = 0` if a follower stalls.
-// A probe checks a need quickly, by repeating only the worst runs that are known.
+// The search (causes/valueSearch.ts) has already chosen the changes, which are in `search.chosen`. These terms are used
+// below:
+//
+//   row     one failure, such as "A follower stalls". It has a test `before` the changes ("today") and one `after` them.
+//   need    one requirement in one row (`RowRequirement`). `need.row` is the row's index, and `need.index` is the
+//           requirement's index in that row. `requirement.id` is the id of its measure.
+//   test    all runs of a row with one set of values. `worst` has its worst run for each measure.
+//   probe   a quick check of a need, which repeats only the worst runs that are known.
+//
+// A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
+// in the same order. The system has one variant, with index 0.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
@@ -40,6 +48,8 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
 
   return drafts.map((draft): Advice => {
     const { need: draftedNeed, chosen, ...draftedAdvice } = draft
+    // The search gives each change one need that is missed without it. If there is only one change, it explains all gains,
+    // so the largest one can be shown.
     const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, rows) : draftedNeed
     const { before, after } = rows[need.row]
     const gain = describeGainOverToday(search.system, need, rows[need.row]) ?? draft.result
@@ -69,13 +79,14 @@ function draftAdvice(search: ValueSearch, rows: readonly ComparedRow[]): Experim
   const listedRows = rows.filter(isListed)
   const shownMeasures = shownMeasuresOf(rows)
   return adviceOfSearch(search, {
+    // The worst value of a need with all changes. A need that still fails has no gain to show.
     worstOf({ row, index, requirement }) {
       const { after } = rows[row]
       if (after.statusAt(index) === 'fails') return undefined
       return after.worst.get(requirement.id)?.reading
     },
     costsOf(row, measureId) {
-      // `adviceOfReview` adds the costs in the shown measures by itself.
+      // `adviceOfReview` adds the costs in the shown measures by itself. A row that the review does not list has no costs.
       if (shownMeasures.includes(measureId) || !listedRows.includes(rows[row])) return []
       return costsInRows([rows[row]], measureId).map(({ cost }) => cost)
     },
@@ -92,16 +103,17 @@ function describeGainOverToday(
   const { id } = requirement
   const was = before.worst.get(id)?.reading
   const is = after.worst.get(id)?.reading
-  // Today's figure says nothing if it is within the limit, or if it only depends on the length of the run.
+  // Today's figure says nothing if it is within the limit, as when only a rule about the settings fails the need. Nor does
+  // it if records go on failing until the run ends (`isGrowing`), since the count then depends on the run's length.
   const lacksUsefulFigure = holds(requirement, was) || isGrowing(Object.fromEntries(before.worst), id)
   if (lacksUsefulFigure) return `Meets ${formatRequirement(requirement)}`
   if (!was || !is || was.value === is.value) return undefined
   return describeMove(system, { id, was, is })
 }
 
-/** Returns the end of a result, if its gain is not simply that of this one change over today. */
+/** Returns words to add to a result whose gain is not simply that of this one change over today, or an empty string. */
 function describeBasis(draft: SearchedAdvice, drafts: readonly SearchedAdvice[], heldToday: boolean): string {
-  // Only the other changes make this one necessary, so the figure before the arrow is not today's.
+  // The need holds today, and only the other changes would break it. So the figure before the arrow is not today's.
   if (heldToday) return ', compared with the other changes alone'
   const sharesNeed = drafts.some((other) => other.need === draft.need && other.chosen !== draft.chosen)
   return sharesNeed ? ', together with another change' : ''
@@ -134,6 +146,7 @@ function* findCauseOfCost(
   { cost, id: measureId, test, worst }: RowCost,
 ): Experiment<CostWithCause> {
   if (chosen.length === 1) return { cause: chosen[0], cost }
+  // For each change, run the worst case (`where`) of the cost with all the other changes.
   const results = yield chosen.map((omitted) => {
     const otherChanges = chosen.filter((change) => change !== omitted)
     const scenario = failureScenarioOf(applyValueChanges(system, 0, stepsOf(otherChanges)), test.failure)
@@ -152,6 +165,7 @@ function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Expe
   const notes = new Map<Chosen, string>()
   const metNeeds = probes.needs.filter((need) => !unmet.includes(need))
   for (const { remedy, changes } of candidatesIn(probes.model, system)) {
+    // A remedy is a change that the lab proposes. If it is an upgrade, `fixes` names the switch that its bug fix turns on.
     const bugFix = remedy.fixes
     if (!bugFix) continue
     const [upgrade] = changes
@@ -160,7 +174,9 @@ function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Expe
     const note = `This works around ${bugs}. After an upgrade to Kafka ${newRelease}, the worst runs pass without it.`
 
     for (const change of chosen) {
+      // Without a need of its own, nothing shows what the change is for.
       if (!change.need) continue
+      // Changes that already have a note are left out too, so that the user can drop all of them after the upgrade.
       const remainingChanges = chosen.filter((other) => other !== change && !notes.has(other))
       const withoutChange = applyValueChanges(system, 0, stepsOf(remainingChanges))
       const fixedSystems = [setSwitch(withoutChange, 0, bugFix, true), upgrade.apply(withoutChange, 0)]
@@ -185,6 +201,10 @@ function describeNewlyUntested(rows: readonly ComparedRow[]): string | undefined
   return `The changes may not be safe. A requirement that holds today is not tested with them ${formatList(conditions, 'or')}. Resolve that before you apply them.`
 }
 
+/**
+ * Returns whether a row, or one of its measures, holds today and is not tested with the changes. Without an id, `statusFor`
+ * is about the whole row.
+ */
 function isNewlyUntested({ before, after }: ComparedRow): boolean {
   if (before.statusFor() === 'holds' && after.statusFor() === 'not tested') return true
   return after.required.some(({ id }) => before.statusFor(id) === 'holds' && after.statusFor(id) === 'not tested')

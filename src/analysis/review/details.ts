@@ -4,9 +4,15 @@
 //   cause       why a requirement fails, and what decides the result, such as `request.timeout.ms 30 s`.
 //   near miss   for a row that holds, the limit that it comes closest to.
 //
-// The test of a row keeps only readings, so each detail repeats the worst run with its trace. Such a run is a
-// `CauseSubject`. A case is one timing of the row: a seed, and a start of the faults. The row's `main` measure is the one
-// that it is about, such as its most serious failure or its longest wait.
+// A row's test (`RowTest`) has many runs, one for each case. A case is one timing: a seed, and a start of the faults.
+// `test.worst` has the worst run for each measure, with its case in `where`. `test.main` is the id of the measure that the
+// row is about, such as its most serious failure or its longest wait. `test.statusFor(id)` is the verdict on one measure,
+// and `test.statusFor()` that on the row. A verdict can also come from a rule about the settings: `acks=1` can lose
+// records, even if no run does.
+//
+// The test keeps only readings, so each detail repeats a worst run with its trace. The result is a `CauseSubject`, whose
+// `base` has the readings and whose `cost` is its number of events. A function that returns an `Experiment` is a generator.
+// It yields the trials that it needs, and gets back their results in the same order.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'
@@ -80,7 +86,8 @@ function chooseTestToExplain(test: RowTest): RowTest {
   const isAsInOriginal = (id: string, { reading }: WorstRun): boolean => {
     const originalReading = original.worst.get(id)?.reading
     if (!originalReading || original.statusFor(id) !== test.statusFor(id)) return false
-    // A note can have the number of records.
+    // A note can state the number of failed records, so that must be equal. Of the other measures, only the main one must
+    // have about the same value.
     if (isCountOfFailures(reading)) return originalReading.value === reading.value
     if (id !== mainMeasure) return true
     return compareReadings(labOf(scenario).measures[id], originalReading, reading, thresholds.sameCase) === 'same'
@@ -88,7 +95,7 @@ function chooseTestToExplain(test: RowTest): RowTest {
   return [...test.worst].every(([id, worstRun]) => isAsInOriginal(id, worstRun)) ? original : test
 }
 
-/** Only a count has a noun, such as `record`. */
+/** Returns whether a reading counts failures, such as lost records. Only a count has a `noun`, such as `record`. */
 function isCountOfFailures(reading: Reading): boolean {
   return Boolean(reading.noun) && reading.severity === 'failure'
 }
@@ -99,9 +106,12 @@ export function* traceRowCase(cases: Cases, where: Case, measure: string): Exper
   const [{ events, measured }] = yield [trial]
   if (!measured?.trace) return undefined
   const { trace, isSettled } = measured
+  // The search for a cause repeats this run with other values. If it has settled, those trials may each go on until they
+  // settle too. If not, they all get its length, so that they can be compared.
   const length = { until: isSettled ? trial.plan.until : measured.until, extend: isSettled }
   const scenario = cases.shown(where)
   const subject = subjectOfTrial({ index: 0, scenario, measure, base: measured, length, trace, cost: events })
+  // `repeats` says that a count would go on growing in a longer run.
   return { ...subject, repeats: !isSettled && !subject.isTime }
 }
 
@@ -115,9 +125,11 @@ function* findNotes(test: RowTest): Experiment<LabNote[]> {
   if (!mainRun) return []
   const { scenario } = mainRun
   const sentences: string[] = []
-  // A row that tests only some measures is expected to do other harm.
+  // `failure.measures` limits a row to a few measures, such as lost records. Other harm is expected there, and gets no
+  // note.
   const testsAllMeasures = !test.failure.measures
   for (const [id, { reading }] of test.worst) {
+    // A measure has no status if no requirement is about it.
     const isUnrequiredHarm = isCountOfFailures(reading) && test.statusFor(id) === undefined
     if (isUnrequiredHarm && testsAllMeasures) sentences.push(describeUnrequired(scenario, id, reading))
   }
@@ -140,6 +152,7 @@ function* findLabNotes({ cases, worst }: RowTest, mainRun: CauseSubject): Experi
     if (!isCountAboveZero || occursInMainRun) continue
 
     const otherRun = yield* traceRowCase(cases, where, id)
+    // A note's `counts` has the ids of the measures that decide it by being 0 or not.
     const isAboutCount = ({ counts = [] }: LabNote): boolean => counts.includes(id)
     const notesAboutCount = otherRun ? readNotes(otherRun).filter(isAboutCount) : []
     notes = [...notes.filter((note) => !isAboutCount(note)), ...notesAboutCount]
@@ -155,6 +168,7 @@ function* findRowCause(test: RowTest): Experiment<RowCause> {
   const mainRun = yield* traceMainRun(test)
   if (!mainRun) return { why: new Map() }
 
+  // A row that fails gets a large budget for the search. Any other row gets only the minimum.
   const explanation = yield* explain(cases, mainRun, test.statusFor() === 'fails' ? CAUSE_EVENTS : 0)
   const decidingInput =
     findSettingOfFailedRule(test) ??
@@ -184,6 +198,7 @@ export function* explain(cases: Cases, subject: CauseSubject, allowedEvents = 0)
 
   const otherCases = cases.first(OTHER_CASES)
   const results = yield otherCases.map((where) => cases.trialOf(where))
+  // `arrange` puts a changed scenario into the same case, so that the search can try its changes there too.
   const otherRuns = otherCases.map((where, index) => ({
     ...where,
     index,
@@ -194,7 +209,8 @@ export function* explain(cases: Cases, subject: CauseSubject, allowedEvents = 0)
   const worstValue = subject.base.readings[subject.measure]?.value ?? 0
   const samples = otherRuns.filter(({ readings }) => 2 * (readings[subject.measure]?.value ?? 0) >= worstValue)
 
-  // A timeout that has not expired is no suspect. One of 15 s would shorten a pause of 25 s, but one of 30 s does not end it.
+  // The suspects are the inputs that the search varies. A timeout that has not expired is taken out, or it would get the
+  // blame: lowered from 30 s to 15 s, it shortens the wait in a pause of 25 s, but at 30 s it had no part in that wait.
   const candidates = findCauseCandidates(model, subject)
   const suspects = candidates.suspects.filter((input) => !candidates.unexpired.includes(input))
   const cause = yield* findCause(subject, tester, { scenario, samples }, { ...candidates, suspects })
@@ -205,6 +221,8 @@ export function* explain(cases: Cases, subject: CauseSubject, allowedEvents = 0)
 function findSettingOfFailedRule(test: RowTest): DecidingInput | undefined {
   for (const [index, requirement] of test.required.entries()) {
     if (requirement.id !== test.main) continue
+    // A doubt is something that overrides the readings of a run. If it is a rule that fails the requirement, its `cause` is
+    // the key of the setting.
     const key = test.tallyOf(index).worst.doubts?.find((doubt) => doubt.cause)?.cause
     if (key) return { key, value: String(settingValue(test.scenario, 0, key)?.value), text: '' }
   }
@@ -212,8 +230,9 @@ function findSettingOfFailedRule(test: RowTest): DecidingInput | undefined {
 }
 
 /**
- * Returns what the cluster lacks in a wait without an end, unless the trials blame an input. Such runs are long, so the
- * budget can end before the faults are confirmed as the cause. The trace shows the lack in either case.
+ * Returns what the cluster lacks, such as `the controllers’ majority`, as the lab reads it from the trace. That is used if
+ * the trials blame a fault for a wait that does not end (`atLeast`), or if they found no cause. Such runs are long, so the
+ * budget can end before the faults are confirmed as the cause.
  */
 function findWhatClusterLacks(model: LabModel, run: CauseSubject, { cause }: Explanation): DecidingInput | undefined {
   const { trace, scenario, measure, base } = run
@@ -230,7 +249,10 @@ function describeCause(model: LabModel, run: CauseSubject, { cause, sentence }: 
   return toPlainText(observation ? asSentence(observation.text) : sentence)
 }
 
-/** A wait and the records that fail in it have one cause. Both get the text that says more, so a row has it once. */
+/**
+ * Replaces each text by the longest one that contains it. A wait and the records that fail in it have one cause, and the
+ * row shows equal texts only once.
+ */
 function withoutRepeats(causeByMeasure: ReadonlyMap<string, string>): Map<string, string> {
   const longestFirst = [...causeByMeasure.values()].sort((a, b) => b.length - a.length)
   const merged = new Map<string, string>()
@@ -238,7 +260,10 @@ function withoutRepeats(causeByMeasure: ReadonlyMap<string, string>): Map<string
   return merged
 }
 
-/** The producer and the consumers have settings with the same name, so one of the consumers says whose it is. */
+/**
+ * Returns the name of the input, with `(consumers)` if it is theirs. The producer has settings with the same names, and
+ * only the consumers' keys have a prefix.
+ */
 function nameDecidingInput(input: DecidingInput): RichText {
   const name = describeDecidingInput(withKafkaKey(input))
   const isOfConsumers = input.key !== undefined && withoutPrefix(input.key) !== input.key
@@ -250,7 +275,9 @@ function* findNearMiss(test: RowTest): Experiment<NearMiss | undefined> {
   if (test.statusFor() !== 'holds') return undefined
   const { cases, scenario, worst } = test
   const requiredIds = test.required.map(({ id }) => id)
-  // If the requirements can be tested without consumers, a stop of reads cannot bring them closer to a limit.
+  // A shortcut is a cheaper scenario, without consumers, that has the same values of some measures. If the requirements
+  // have one, they do not depend on the consumers. A wait that needs consumers, such as a stop of reads, then cannot bring
+  // them closer to a limit, and is left out.
   const hasShortcut = (ids: readonly string[]): boolean => cases.model.shortcutFor?.(scenario, ids) !== undefined
   const waitIds = labReviewOf(scenario).waits.filter((id) => !hasShortcut(requiredIds) || hasShortcut([id]))
   const worstWaits = waitIds.map((id) => worst.get(id)).filter((run) => run !== undefined)

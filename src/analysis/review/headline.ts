@@ -5,6 +5,9 @@
 // "Today" is the system without the proposed changes. This file also writes the notes that must stand next to a headline,
 // because a row, which is one failure with its verdict, can hold although its runs do harm. "Two brokers fail in turn"
 // only tests that no records are lost. If records fail there, the row holds "only in part", and a note says so.
+//
+// A row's `outcomes` have the worst reading and the status of each measure, by its id. A variant has an unmet premise if it
+// lacks something that the simulation takes for granted. None of its rows has a verdict then.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
@@ -63,6 +66,7 @@ function describeHarmToday(system: Scenario, rows: readonly FailureResult[]): st
 /** Returns the most serious harm that misses a requirement, such as `records are lost`. The lab lists that one first. */
 function findWorstHarm(system: Scenario, rows: readonly FailureResult[]): string | undefined {
   for (const [id, { harm, place }] of Object.entries(labOf(system).measures)) {
+    // `harm` is a clause such as `records fail`. A measure has a `place` if the table of results always shows it.
     const isHarmInTable = harm && place
     if (isHarmInTable && rows.some(({ outcomes }) => outcomes[id]?.status === 'fails')) return harm
   }
@@ -73,6 +77,8 @@ function findWorstHarm(system: Scenario, rows: readonly FailureResult[]): string
 function describeLongestWait(system: Scenario, rows: readonly FailureResult[]): string | undefined {
   const allWaits = collectWaits(system, rows)
   const failingWaits = allWaits.filter(({ status }) => status === 'fails')
+  // `age` is how old a record is when it is read. It is not one of the waits. If it misses its requirement, it matters more
+  // than a wait that passes.
   if (failingWaits.length === 0) {
     const failingAgesMs = rows.map(({ outcomes: { age } }) => (age?.status === 'fails' ? age.reading.value : 0))
     const oldestMs = Math.max(...failingAgesMs)
@@ -87,6 +93,7 @@ function describeLongestWait(system: Scenario, rows: readonly FailureResult[]): 
     .at(0)
   if (!longest) return undefined
   const { id, reading } = longest
+  // The name of a wait is a clause, such as `Reads stop`. `atLeast` means that the run ended during the wait.
   const clause = lowerFirst(labOf(system).measures[id].column)
   return `${clause} for ${reading.atLeast ? 'over' : 'up to'} ${formatResultDuration(reading.value)}`
 }
@@ -95,6 +102,7 @@ function describeLongestWait(system: Scenario, rows: readonly FailureResult[]): 
 function collectWaits(system: Scenario, rows: readonly FailureResult[]): (MeasureOutcome & { id: string })[] {
   const waits: (MeasureOutcome & { id: string })[] = []
   for (const { outcomes, failure } of rows) {
+    // `measures` limits a row to a few measures, such as lost records. Writes are expected to stop in such a row.
     if (failure.measures) continue
     for (const id of labReviewOf(system).waits) {
       const outcome = outcomes[id]
@@ -153,6 +161,7 @@ function describeRowsInPart(variant: VariantReview): string[] {
 function describeHarm(todayRow: FailureResult, changedRow: FailureResult | undefined): string {
   const today = findUncounted(todayRow)
   const changed = findUncounted(changedRow)
+  // Until the row with the changes is final, its harm can still appear, so the clause does not say "today" yet.
   const isKnownToDiffer = changedRow?.isFinal && today?.harm !== changed?.harm
   if (today && !isKnownToDiffer) return changed ? `${today.harm}, also with the changes` : today.harm
 
@@ -162,6 +171,7 @@ function describeHarm(todayRow: FailureResult, changedRow: FailureResult | undef
   return clauses.join(', and ')
 }
 
+/** Returns the harm that a row does not count, if the row otherwise holds. */
 function findUncounted(row: FailureResult | undefined): Uncounted | undefined {
   return row && holdsInPart(row) ? row.uncounted : undefined
 }

@@ -2,9 +2,14 @@
 // For example, a shorter lag time ends a stall after 14.9 s, and records fail after 15 s. Each run passes, but a slightly
 // longer stall would not.
 //
-// A need is one requirement in one row (one failure) of the review. A deadline is a setting that lets records wait for
-// longer, such as `delivery.timeout.ms`. A probe checks a need quickly, by repeating only the worst known cases of its
-// row. In each function, `tests` has the tests with the changes by row, and can lack some.
+// A need (`RowRequirement`) is one requirement in one row, which is one failure of the review. `need.row` is the index of
+// the row, and `need.index` that of the requirement. A deadline is a setting that lets records wait for longer, such as
+// `delivery.timeout.ms`. A probe checks a need quickly, by repeating only the worst known cases (timings) of its row.
+//
+// A `Candidate` is a remedy that the lab proposes, such as a longer delivery timeout, with all values to try in `changes`.
+// A `Chosen` is a candidate at one of those values. The first entry of a change's `settings` is the one that it is about,
+// with its old value in `from` and its new one in `to`. `MARGIN` is 1.25: a deadline should be that many times the wait,
+// which leaves a fifth of it to spare. In each function, `tests` has the tests with the changes by row, and can lack some.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
@@ -30,7 +35,7 @@ type TestsByRow = readonly (RowTest | undefined)[]
 
 const NOTE_ON_MARGIN = 'With the other changes alone, this deadline has less than a fifth of its length to spare.'
 
-/** Returns whether a wait stays within its required limit, but not within the share of it that the search aims for. */
+/** Returns whether a wait stays within its required limit, but not within the 90% of it that the search aims for. */
 export function isBarelyMet({ index, requirement }: RowRequirement, test: RowTest | undefined): boolean {
   const limitsWait = requirement.measure.unit === 'ms' && requirement.operator.startsWith('<')
   if (!limitsWait || test?.statusAt(index) !== 'holds') return false
@@ -49,7 +54,8 @@ export function* probeDeadlines(search: ValueSearch, tests: TestsByRow): Experim
   const { probes, chosen, system } = search
   const deadlines = chosen.filter(({ candidate }) => isDeadline(candidate))
 
-  const suspects: { need: RowRequirement; where: Case }[] = []
+  // Find the needs whose longest outage is near a deadline, in a case that the probes do not have yet.
+  const closeCalls: { need: RowRequirement; where: Case }[] = []
   for (const need of probes.needs) {
     const test = tests[need.row]
     const outage = findLongestOutage(system, test)
@@ -57,19 +63,23 @@ export function* probeDeadlines(search: ValueSearch, tests: TestsByRow): Experim
     const isKnownCase = probes.cases[need.row].some((known) => isSameCase(known, outage.where))
     if (isKnownCase) continue
     const isNearDeadline = deadlines.some((deadline) => mayBeTooShort(deadline, need, outage.reading.value))
-    if (isNearDeadline) suspects.push({ need, where: outage.where })
+    if (isNearDeadline) closeCalls.push({ need, where: outage.where })
   }
-  for (const { need, where } of suspects) probes.add(need.row, where)
+  for (const { need, where } of closeCalls) probes.add(need.row, where)
 
+  // Probe those needs with each deadline a fifth shorter. If Kafka rejects such values, there is nothing to test.
   const tighterChanges = chosen.map((change) => (deadlines.includes(change) ? withoutMargin(change) : change))
   const tighterSystem = search.systemWith(tighterChanges)
   if (configRejectionsOf(tighterSystem).length > 0) return []
-  const suspectNeeds = suspects.map(({ need }) => need)
-  const results = yield* probes.probe(tighterSystem, suspectNeeds)
-  return suspectNeeds.filter((_, index) => !results[index].isMet)
+  const closeNeeds = closeCalls.map(({ need }) => need)
+  const results = yield* probes.probe(tighterSystem, closeNeeds)
+  return closeNeeds.filter((_, index) => !results[index].isMet)
 }
 
-/** A record also waits for the backlog before it, so an outage of half the deadline can be too long. */
+/**
+ * Returns whether a deadline is worth a probe. A record also waits for the backlog before it, so an outage of half the
+ * deadline can already be too long.
+ */
 function mayBeTooShort(deadline: Chosen, need: RowRequirement, outageMs: number): boolean {
   if (!canFix(deadline.candidate, need)) return false
   const deadlineMs = Number(deadline.change.settings[0].to)
@@ -86,8 +96,10 @@ export function deadlineForMargin(
   tests: TestsByRow,
 ): Chosen | undefined {
   const candidates = candidatesIn(probes.model, system)
+  // A last resort is a remedy that is tried only if nothing else helps, so it is not spent on a margin.
   const deadline = candidates.find((candidate) => isDeadline(candidate) && !candidate.remedy.isLastResort)
   if (!deadline) return undefined
+  // `stepOf` returns the setting that a candidate changes, and `stepsOf` all settings that some changes have.
   const setting = stepOf(deadline)
   const isAlreadyChanged = stepsOf(chosen).some(({ id }) => id === setting.id)
   if (isAlreadyChanged) return undefined
@@ -105,7 +117,7 @@ export function deadlineForMargin(
   const todaysDeadlineMs = Number(setting.from)
   if (safeDeadlineMs <= todaysDeadlineMs) return undefined
 
-  // The smallest change comes first.
+  // The changes are in ascending order, so this finds the smallest value that is long enough.
   const change = deadline.changes.find(({ settings }) => Number(settings[0].to) >= safeDeadlineMs)
   if (!change) return undefined
   const remedy = { ...deadline.remedy, noteFor: () => NOTE_ON_MARGIN }
@@ -118,11 +130,12 @@ function findLongestOutage(system: Scenario, test: RowTest | undefined): WorstRu
   return test?.worst.get(outageId)
 }
 
-/** A larger buffer also lets records wait for longer, but it is not a time. */
+/** Returns whether a candidate raises a deadline. The lab marks a larger buffer in the same way, but that is not a time. */
 function isDeadline(candidate: Candidate): boolean {
   return candidate.remedy.isDeadline === true && stepOf(candidate).input.bounds?.unit === 'ms'
 }
 
+/** Returns whether the lab lists the need's measure among those whose problem the remedy can remove. */
 function canFix({ remedy }: Candidate, { requirement }: RowRequirement): boolean {
   return remedy.avoids?.includes(requirement.id) ?? false
 }

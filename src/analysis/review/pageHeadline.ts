@@ -6,6 +6,9 @@
 //
 // A row is one failure with its verdict. `variant.rows` are today's, and the rows with the proposed changes have the
 // same order. A row holds "only in part" if its runs miss a requirement that it does not count.
+//
+// A measure has its words in `column` (`Writes stop`) and in `harm` (`records fail`). `isClause` says that a time can
+// follow its column, and `isLoss` that it counts records that fail or are lost.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
@@ -31,6 +34,8 @@ const fails = (row: FailureResult): boolean => verdictOf(row) === 'fails'
 export function shortHeadlineOf({ variants }: Review): RichText {
   const sentences = variants.map((variant): RichText => {
     const name = variants.length > 1 ? variant.name : undefined
+    // Rows also fail if Kafka rejects the settings, but no run shows that. With an unmet premise, the system lacks
+    // something that the simulation takes for granted. `describeVariant` has the words for both.
     const hasFailingRuns =
       variant.rejection === undefined && variant.rows.some(fails) && !unmetPremiseOf(variant.system)
     if (hasFailingRuns) return describeFailingVariant(variant, name)
@@ -49,6 +54,7 @@ function describeFailingVariant(variant: VariantReview, variantName: string | un
   const harms = `${describeHarms(system, failsWithoutFault ? failingWithoutFault : rows)} `
   const start = variantName ? `${variantName}: ${harms}` : capitalize(harms)
   const extent = failsWithoutFault ? [strong('even without a failure')] : describeExtent(variant)
+  // While rows are being tested, the extent ends with "so far". The sentence about the fix must not repeat those words.
   const hasSaidSoFar = !failsWithoutFault && isTesting.today
   return [start, ...extent, ...describeFix(variant, hasSaidSoFar)].filter((piece) => piece !== '')
 }
@@ -126,7 +132,8 @@ function describeFix(variant: VariantReview, hasSaidSoFar: boolean): RichText {
   if (isTesting.changes && !hasSaidSoFar) pieces.push(' so far')
 
   if (newlyFailing.length > 0) {
-    // A row with a warning has such a run today too, so the changes do not break it.
+    // A row has a `warning` if the test of the changes found a timing in which today's settings fail too. The changes do
+    // not cause that problem, so the sentence must not blame them.
     const occursTodayToo = changedRows.some((row, index) => fails(row) && todayRows[index].warning)
     const where = describeOtherRows(newlyFailing)
     if (occursTodayToo) pieces.push(`. A further test finds a problem ${where}`)
@@ -181,7 +188,7 @@ type Stop = { readonly id: string; readonly failure: Failure; readonly when: str
 /** Returns the longest stop that no requirement limits, today or with the changes, unless nobody would notice it. */
 export function unlimitedStopOf(review: Review, variant: VariantReview): UnlimitedStop | undefined {
   const stops = collectUnlimitedStops(review, variant).filter(({ reading }) => reading.value >= NOTICED_MS)
-  // A stop that outlasts its run counts as longer than any that ends.
+  // A stop that outlasts its run (`atLeast`) counts as longer than any that ends.
   const openStops = stops.filter(({ reading }) => reading.atLeast)
   const candidates = openStops.length > 0 ? openStops : stops
   const [longest] = candidates.sort((a, b) => b.reading.value - a.reading.value)
@@ -193,6 +200,10 @@ export function unlimitedStopOf(review: Review, variant: VariantReview): Unlimit
   return { id, subject, text: `${column} ${describeLength(reading)}${when} ${describeAsCondition(failure)}.` }
 }
 
+/**
+ * Returns the worst waits that no requirement limits. A wait that the changes alter has two entries: today's and the new
+ * one.
+ */
 function collectUnlimitedStops(review: Review, variant: VariantReview): Stop[] {
   const stops: Stop[] = []
   function add(id: string, failure: Failure, when: string, row: FailureResult | undefined): void {
@@ -201,11 +212,13 @@ function collectUnlimitedStops(review: Review, variant: VariantReview): Stop[] {
   }
   for (const [index, today] of variant.rows.entries()) {
     const { failure } = today
-    // No limit applies to a row that only tests for a loss.
+    // `measures` limits a row to a few measures, such as lost records. Writes are expected to stop in such a row.
     if (failure.measures) continue
     const proposed = changedRowsOf(variant)?.[index]
     for (const id of labReviewOf(review.system).waits) {
       if (findSmallestLimit(requiredIn(review, failure), id) !== Infinity) continue
+      // `hasArrow` is true if the changes clearly alter the value. If Kafka rejects today's settings, only the changes have
+      // one.
       const differsWithChanges = variant.rejection !== undefined || hasArrow(review, id, today, proposed)
       add(id, failure, differsWithChanges ? ' today' : '', today)
       if (differsWithChanges) add(id, failure, ' with the changes', proposed)

@@ -3,6 +3,9 @@
 //
 // For example, a user proposes `delivery.timeout.ms=60000`. If records fail today while a follower stalls, and no longer
 // do with that value, the advice says "Meets the requirements if a follower stalls".
+//
+// `statusFor()` returns the verdict of a row's test: `holds`, `fails` or `not tested`. The generators yield the trials that
+// they need, and `together` runs several of them side by side.
 
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
@@ -26,6 +29,7 @@ export type FoundChanges = Omit<Changes, 'rows' | 'recommended'>
 /** A sentence names this many rows. More are only counted. */
 const MAX_NAMED_ROWS = 3
 
+/** The test of one set of changes. `changes` can be called at any time, and returns what is known so far. */
 export class ProposalTest {
   /** The tests with the changes, by row. Without a change, they are today's. */
   readonly tests: readonly RowTest[]
@@ -47,6 +51,8 @@ export class ProposalTest {
     const isAsToday = isAccepted && newValues.length === 0
     this.hasChanges = isAccepted && newValues.length > 0
     this.tests = isAsToday ? today.tests : rowTestsOf(question, system, failures)
+    // `today.accepted` has today's tests, and is empty if Kafka rejects today's settings. A row is then compared with
+    // itself. `today.unchanged` has each of today's tests compared with itself.
     this.rows = this.hasChanges
       ? this.tests.map((test, row) => new RowComparison(today.accepted.at(row) ?? test, test))
       : today.unchanged
@@ -68,7 +74,10 @@ export class ProposalTest {
     yield* together(experiments, ROWS_AT_ONCE)
   }
 
-  /** Returns what is known so far. All values are in one advice, because nothing has tested them one by one. */
+  /**
+   * Returns what is known so far. All values are in one advice, because nothing has tested them one by one. `isOwn` says
+   * that the changes are the user's, and `isDraft` that the search can still replace them.
+   */
   changes(origin: Pick<Changes, 'isOwn' | 'isDraft'>): FoundChanges {
     const { proposal, system, rejection } = this.proposed
     const advice = this.hasChanges ? [this.buildAdvice()] : []
@@ -89,10 +98,12 @@ export class ProposalTest {
     })
     const finishedRows = this.rows.map(({ result }) => result).filter((result) => result !== undefined)
     const isFinished = finishedRows.length === this.rows.length
+    // Some rows are listed only if they fail. Those that are not listed have no part in the advice.
     const listedRows = finishedRows.filter(isListed)
 
     const result = this.describeGain(listedRows, isFinished)
     const isVerified = isFinished && listedRows.every(({ after }) => after.statusFor() === 'holds')
+    // An advice must name one measure and one requirement. This one is about all of them, so it takes the first.
     const [firstRequirement] = this.tests[0].required
     return {
       ...change,
@@ -116,7 +127,7 @@ export class ProposalTest {
   /** Returns warnings about the rows whose verdict is worse than today's. */
   private describeDrawbacks(rows: readonly ComparedRow[]): string | undefined {
     const newlyFailing = rows.filter((row) => row.after.statusFor() === 'fails' && this.statusToday(row) !== 'fails')
-    // A row with a warning has a run that fails today too.
+    // A row has a `warning` if today's settings fail in one of the new timings too. The changes do not break such a row.
     const broken = newlyFailing.filter((row) => !row.warning)
     const untested = rows.filter((row) => row.after.statusFor() === 'not tested' && this.statusToday(row) === 'holds')
 

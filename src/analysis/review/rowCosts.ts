@@ -39,6 +39,7 @@ export function costsInRows(rows: readonly ComparedRow[], measureId: string): Ro
   return [...rowsByFigures].map(([figures, group]) => {
     const conditions = formatList(group.map((row) => describeAsCondition(row.test.failure)))
     const { test, worst } = group[0]
+    // The scenario lets the user open the worst run. `where` is its case: a seed and a start of the faults.
     const cost = { text: `${figures} ${conditions}.`, measures: [measureId], scenario: test.cases.shown(worst.where) }
     return { id: measureId, test, worst, cost }
   })
@@ -46,7 +47,8 @@ export function costsInRows(rows: readonly ComparedRow[], measureId: string): Ro
 
 /** Returns the row if the measure is clearly worse with the changes, or if it newly misses a requirement. */
 function findWorsening({ before, after }: ComparedRow, measureId: string): WorseRow | undefined {
-  // Writes must stop in a row that only tests for a loss, so its waits are no cost.
+  // `failure.measures` limits a row to a few measures, such as lost records. Writes must stop in such a row, so its waits
+  // are no cost.
   const onlyMeasures = before.failure.measures
   if (onlyMeasures && !onlyMeasures.includes(measureId)) return undefined
   const was = before.worst.get(measureId)?.reading

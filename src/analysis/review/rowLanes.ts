@@ -9,6 +9,11 @@
 //
 // A run can start its faults later than the row declares them. Its lanes are moved back by that `delay`, so that they
 // line up with the lane of the faults. Times are in ms.
+//
+// Each band has a scenario with one variant, which is the index 0 in `readings[0]` and `variants[0]`. A lane draws its
+// marks in tracks, and `tracks[0].from` and `.to` have the start and the end of each mark. The lane of a measure has a
+// `result`, and that of a timer has a `timer`. A grip is the handle at the end of a timeout, by which the user drags its
+// value.
 
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import { laneEarlier } from '../../base/core/lanes/shiftLane.ts'
@@ -67,7 +72,8 @@ const MAX_STRETCH_UNCHANGED = 1.5
 
 /**
  * Returns the lanes, with one group for each band. Outside a drag, they follow from the bands and the proposal alone, so
- * the recipient of a link sees the same. A proposed value keeps its lane even if it is today's, so its grip keeps the focus.
+ * the recipient of a link sees the same. A timer that the proposal sets keeps its lane even if the value is today's, so
+ * that its grip keeps the focus.
  */
 export function rowLanesOf(
   failure: Failure,
@@ -97,8 +103,10 @@ function chooseMeasures(bands: readonly RanBand[], measureId: string): string[] 
   const { scenario } = bands[0]
   const { measures } = labOf(scenario)
   const largestValueOf = (id: string): number => Math.max(...bands.map(({ run }) => run.readings[0][id]?.value ?? 0))
+  // `isLoss` marks a count of failed or lost records. A measure has a `place` if the table of results always shows it.
   const isLossInTable = (id: string): boolean => Boolean(measures[id].isLoss && measures[id].place)
 
+  // The last lane is the one that the timers explain. For a count, that is the wait behind it, if there is one.
   const lastId = findWaitBesideCount(scenario, measureId, largestValueOf) ?? measureId
   const countIds = Object.keys(measures).filter((id) => isLossInTable(id) || id === measureId)
   return [...countIds.filter((id) => id !== lastId && largestValueOf(id) > 0), lastId]
@@ -122,6 +130,7 @@ function buildBandLanes(
 
 /** Returns the lane of a measure and those of the timers, as the lab's own picture would draw them. */
 function buildMeasureLanes({ run, delay }: RanBand, measure: string, timers: readonly string[]): Lane[] {
+  // A question tells `pictureOf` which measure and which timers to draw.
   const question = { measure, timers }
   const runWithQuestion = { ...run, question, scenario: { ...run.scenario, measure } }
   const [{ lanes }] = pictureOf(runWithQuestion, [run.variants[0].group], { variants: [0], question })
@@ -130,8 +139,11 @@ function buildMeasureLanes({ run, delay }: RanBand, measure: string, timers: rea
 }
 
 /**
- * Rewords the captions of a lane without marks. It says `no records failed`, which must not read as the verdict of the
- * row. For a wait of a few milliseconds it says `writes do not stop`, but the list of rows has a figure.
+ * Rewords the captions of a lane without marks. They are alternatives, from the longest to the shortest.
+ *
+ * The usual caption `no records failed` would read as the verdict of the whole row, so it gets `in this run`. For a wait of
+ * a few milliseconds, the caption is `writes do not stop`. The list of rows has a figure for that wait, so the caption gets
+ * it too.
  */
 function withRowCaptions(lane: Lane, run: Run, measureId: string): Lane {
   const reading = run.readings[0][measureId]
@@ -159,6 +171,7 @@ function findAxisEnd(declared: Scenario, lanes: readonly Lane[], proposal: Propo
 
   let lastMarkAt = contentEndAt
   for (const { timer, result } of lanes) {
+    // A lane's limit is the deadline of its timer's first period, or else the mark of the user's requirement.
     const limitAt = timer?.periods.at(0)?.deadline ?? result?.limit?.at ?? 0
     const isProposed = proposal.some(({ id }) => id === timer?.input)
     const maxStretch = result || isProposed ? MAX_STRETCH : MAX_STRETCH_UNCHANGED

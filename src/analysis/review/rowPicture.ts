@@ -56,7 +56,10 @@ export function drawnRowsOf(variant: VariantReview, today: FailureResult): Drawn
   return rows
 }
 
-/** Returns whether today's settings and the proposal have each run the worst cases of both. */
+/**
+ * Returns whether today's settings and the proposal have each run the worst cases of both. Only then has a row
+ * `sharedRuns`.
+ */
 export function isCompared(rows: readonly DrawnRow[]): boolean {
   return rows.length > 0 && rows.every(({ row }) => row.sharedRuns)
 }
@@ -72,6 +75,8 @@ export function drawnCaseOf(review: Review, rows: readonly DrawnRow[], measureId
 
   const todaysWorst = findWorstCase(today.row, measureId)
   const proposalsWorst = findWorstCase(proposed.row, measureId)
+  // Today's band should show what is wrong today. Compare what today's settings miss in their own worst case with what they
+  // miss in the proposal's worst case.
   const todaysProblems = findMissedRequirements(review, today.row, todaysWorst)
   const visibleProblems = findMissedRequirements(review, today.row, proposalsWorst)
   const hidesProblem = todaysProblems.some((requirement) => !visibleProblems.includes(requirement))
@@ -88,6 +93,7 @@ function findWorstCase({ outcomes, declared }: FailureResult, measureId: string)
   return outcomes[waitId ?? measureId]?.where ?? caseAsDeclared(declared)
 }
 
+/** Returns the case that changes nothing: the scenario's own cluster, fault times and seed. */
 function caseAsDeclared({ seed }: Scenario): Case {
   return { arrangement: 0, delay: 0, seed }
 }
@@ -117,11 +123,16 @@ export function findWaitBesideCount(
 /** Returns the band for one case. `declared` is the scenario of the band's row, from which all its cases are made. */
 export function bandOf(name: PlannedBand['name'], declared: Scenario, where: Case): PlannedBand {
   const cases = new Cases(partOf(declared.lab, 'model'), declared)
+  // `movable` has the faults that a case can start later. Without any, the delay has no effect, and nothing is drawn
+  // earlier.
   const canMoveFaults = cases.movable.length > 0
   return { name, scenario: cases.shown(where), delay: canMoveFaults ? where.delay : 0 }
 }
 
-/** Returns the trial that runs a band's scenario and keeps its trace. */
+/**
+ * Returns the trial that runs a band's scenario and keeps its trace. That scenario already has its case, so no other is
+ * applied.
+ */
 export const bandTrialOf = memoize((scenario: Scenario): Trial => {
   const cases = new Cases(partOf(scenario.lab, 'model'), scenario)
   return { ...cases.trialOf(caseAsDeclared(scenario)), withTrace: true }

@@ -4,7 +4,11 @@
 // requirement: how many runs missed it, and which run was the worst. The result has the verdict, the worst value of each
 // measure with a scenario that shows it, and sentences such as "The producer fails to send 18,000 records in the worst run."
 //
-// A doubt is a reason why a run cannot decide a requirement by its readings, such as a setting that is not simulated.
+// A doubt is a reason why a run cannot decide a requirement by its readings, such as a setting that is not simulated. A
+// doubt with the effect `fails` is a rule about the settings: `acks=1` can lose records, even if no run does.
+//
+// A comparison with proposed changes works on copies of the tests. A copy can lack notes and a cause, and then uses those
+// of its `original`. `withLocksOf` copies the list of settings that the user does not want changed into a scenario.
 
 import { memoize } from '../../base/core/memoize.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -20,7 +24,10 @@ import { NO_REQUIREMENT, type RowCause, type RowTest, type WorstRun } from './ro
 import type { FailureResult, MeasureOutcome } from './types.ts'
 import { describeMiss } from './words.ts'
 
-/** `system` is the user's whole system. `notesOfAllRows` has the notes in the wording that all rows share. */
+/**
+ * Returns the result of a row so far. `system` is the user's whole system. `notesOfAllRows` has the notes in the wording
+ * that all rows share.
+ */
 export function buildRowResult(test: RowTest, system: Scenario, notesOfAllRows: readonly LabNote[]): FailureResult {
   const cause = test.cause ?? test.original?.cause
   const notes = notesOfTest(test)
@@ -28,6 +35,8 @@ export function buildRowResult(test: RowTest, system: Scenario, notesOfAllRows: 
   // Without a run, there are no tallies.
   const tallies = test.tallies.map((_, index) => test.tallyOf(index))
   const doubts = tallies.flatMap(({ worst }) => worst.doubts ?? [])
+  // A doubt has a `key` if it is about a setting of the user's that the runs lack. The user can settle it with an
+  // assumption.
   const openKeys = doubts.map(({ key }) => key).filter((key) => key !== undefined)
   return {
     failure: test.failure,
@@ -75,6 +84,7 @@ function withRowQuestion(
 ): Scenario {
   let result = { ...scenario }
   if (measure) result = { ...result, measure }
+  // A row that no requirement is about runs with a placeholder, which the user must not see.
   if (test.obstacle !== NO_REQUIREMENT) result = { ...result, requirements: test.required.map(formatRequirement) }
   if (note) result = { ...result, note }
   return result
@@ -107,13 +117,14 @@ function describeProblems(test: RowTest, tallies: readonly Tally[], cause: RowCa
   }
   const allCauses = cause?.why.values() ?? []
   const problems = [...new Set([...failures, ...allCauses]), ...explainUntested(test, tallies)]
-  // An obstacle keeps a row from holding. It no longer matters once the row fails.
+  // An obstacle is a sentence that says why no run can show that the row holds. It no longer matters once the row fails.
   if (test.obstacle && failures.length === 0) problems.push(test.obstacle)
   return problems
 }
 
 /** Returns why requirements were not tested, in the words that a sweep has for that. */
 function explainUntested(test: RowTest, tallies: readonly Tally[]): string[] {
+  // A row is like a sweep that varies nothing, so it has no axes. An idle fault is one that had no effect in the runs.
   const question = { model: test.cases.model, scenario: test.scenario, axes: [], requirements: test.required }
   const idleFaults = (test.idleFaults ?? []).map((fault) => describeIdleFault(test.scenario, fault))
   return allReasonsUntested(question, { tallies, idleFaults })
@@ -131,7 +142,10 @@ function describeAmounts(test: RowTest, tallies: readonly Tally[]): string[] {
   return amounts
 }
 
-/** Returns the texts of a row's notes, apart from those about the method, and those that a doubt already states. */
+/**
+ * Returns the texts of a row's notes. It leaves out those about how the test was done (`isMethod`), which the review lists
+ * once for all rows, and those that a doubt already states.
+ */
 function describeCaveats(
   notes: readonly LabNote[],
   doubts: readonly Doubt[],

@@ -25,7 +25,10 @@ export type RowNote = {
   readonly text: string
 }
 
-/** Returns the row's verdict, and the figures of the band's run, those that fail first. A measure with a lane gets none. */
+/**
+ * Returns the head of a band: the row's verdict, and the figures of the band's run, those that fail first. A measure that
+ * has a lane gets no figure, because the lane shows it.
+ */
 export function bandHeadOf(
   review: Review,
   row: FailureResult,
@@ -51,6 +54,7 @@ export function bandHeadOf(
 
 /** Returns a value of the band's run, such as `Reads stop: 48 s`. Returns undefined if it is not worth a mention. */
 function buildFigure(review: Review, row: FailureResult, { run }: RanBand, measureId: string): HeadFigure | undefined {
+  // A band's run has only one variant.
   const reading = run.readings[0][measureId]
   if (!reading) return undefined
   const { column, unit } = labOf(review.system).measures[measureId]
@@ -58,6 +62,7 @@ function buildFigure(review: Review, row: FailureResult, { run }: RanBand, measu
   const isFailure = requirements.some((requirement) => !holds(requirement, reading))
   const isNotable = unit === 'count' ? reading.value > 0 : isBad(reading)
   if (!isFailure && !isNotable) return undefined
+  // Some rows test only a few measures. What they miss in the others does not count for their verdict.
   const remark = row.uncounted?.measures.includes(measureId) ? ' (not counted)' : ''
   return {
     id: measureId,
@@ -70,6 +75,7 @@ function buildFigure(review: Review, row: FailureResult, { run }: RanBand, measu
 function describeVerdict(row: FailureResult): string {
   const { failsByRule, failedRuns, runs } = row
   if (verdictOf(row) !== 'fails') return verdictOf(row)
+  // A rule about the settings fails the row, although no run misses a requirement.
   if (failsByRule) return 'fails by a rule'
   return failedRuns < runs ? `fails in ${formatNumber(failedRuns)} of ${formatCount(runs, 'run')}` : 'fails'
 }
@@ -81,6 +87,7 @@ function describeAbsentHarms({ system, columns }: Review, row: FailureResult): s
   for (const id of columns) {
     const outcome = row.outcomes[id]
     if (outcome?.status !== 'holds' || outcome.reading.value !== 0) continue
+    // `absence` is the clause for a value of 0, such as `no records fail`.
     const { absence } = labOf(system).measures[id]
     if (absence) clauses.push(absence)
   }
@@ -107,7 +114,8 @@ export function rowNotesOf(variant: VariantReview, failure: Failure): RowNote[] 
   const commonCaveats = commonCaveatsOf(variant)
 
   const notes: RowNote[] = []
-  // The length of a failure can follow from a setting, and the lane of the faults is today's.
+  // The length of a failure can follow from a setting, so the proposal can change it. `detail` describes the failure in a
+  // few words. The picture has only one lane of faults, which is today's, so a difference needs a note.
   if (proposed && proposed.failure.detail !== today.failure.detail) {
     const text = `The failure differs from the one that is drawn (${proposed.failure.detail}).`
     notes.push({ kind: 'problem', band: 'Proposed', text })

@@ -3,6 +3,10 @@
 // The picture has up to two bands: a run with today's settings, and the same run with the proposed ones. Both get the same
 // timers, so that a reader can compare them. A timer is drawn if it decides the result, if it limits a wait, or if the
 // proposal changes it. For example, the request timeout ends a wait of 30 s, and the delivery timeout limits that wait.
+//
+// A timer's `limits` are the measures whose waits fail when it expires, and its `input` is the setting that decides its
+// length. A wait consists of parts, such as a request timeout and then a backoff. Each band has only one variant, which is
+// the 0 in the calls below.
 
 import { lengthOf, totalLengthOf } from '../../base/core/range.ts'
 import { type Timer, timerWithKey } from '../../base/core/timers.ts'
@@ -47,12 +51,14 @@ function findDecidingTimers(band: RanBand, measureId: string): string[] {
   const { group } = run.variants[0]
   const periods = group.periods ?? []
 
+  // `timersBehind` returns the timers whose expiries lead to the result.
   const expiringIds = new Set(timersBehind(run, group, 0, measureId).filter((id) => id !== undefined))
   const leadingIds = expiringIds.size > 0 ? [...expiringIds] : findTimersOfLongParts(band, measureId)
   const ids = leadingIds.slice(0, MAX_LEADING_TIMERS)
 
   const endingTimer = waitEndingOf(run, 0, periods, measureId)?.timer
   if (endingTimer) ids.push(endingTimer.id)
+  // A period has an `error` if its expiry gives the application an exception.
   for (const period of periods) {
     if (period.error && period.end === 'expired') ids.push(period.timer)
   }
@@ -72,6 +78,7 @@ function findTimersOfLongParts(band: RanBand, measureId: string): string[] {
 /** Returns whether a timer limits the measure, or another wait that is long enough to be noticed in this band. */
 function limitsWait(timer: Timer, { run }: RanBand, measureId: string): boolean {
   const { limits: limitedMeasureIds = [], absence: reasonForAbsence } = timer
+  // The variant does not have this timer, for example because its release is too old.
   if (reasonForAbsence) return false
   const isNoticed = (id: string): boolean => (run.readings[0][id]?.value ?? 0) >= NOTICED_MS
   return limitedMeasureIds.some((id) => id === measureId || isNoticed(id))
@@ -85,6 +92,7 @@ function findChangedTimers(bands: readonly RanBand[], proposal: Proposal, drawnT
     return values.size > 1
   }
   const allTimers = listTimers(bands[0])
+  // Several timers can have the same input. Only the first of them in this list gets a lane for it.
   const timersByPreference = [...drawnTimers, ...allTimers]
   return allTimers.filter((timer) => {
     if (!timer.input || !isChanged(timer.input)) return false

@@ -3,6 +3,10 @@
 //
 // A row is one failure with its verdict and its `outcomes`, which are the worst values of its runs by measure. For example,
 // "A follower stalls" has the harm `25,000 records fail`, and `32 s → 12 s` if the proposed changes shorten its wait.
+//
+// A measure has its words in `column` (`Writes stop`) and in `harm` (`records fail`). `isClause` says that a time can
+// follow its column, `isLoss` that it counts failed or lost records, and `place` that the table always shows it. A reading
+// is `atLeast` if its run ends during the wait, and `isEndless` if the wait has also outlasted all timers.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
@@ -67,9 +71,12 @@ export function harmsOf(review: Review, row: FailureResult): Harm[] {
   return harms
 }
 
+/** Returns a few words about a measure that fails in a row. */
 function describeHarm(review: Review, row: FailureResult, measureId: string, reading: Reading): string {
   const { harm, harmOfOne, isLoss, isClause, column } = labOf(review.system).measures[measureId]
+  // No run has lost a record, so only a rule about the settings fails the measure. That is a risk, and has no count.
   if (isLoss && harm && reading.value === 0) return `Risk that ${harm}`
+  // Records go on failing, so their count would only tell the length of the run.
   if (harm && isGrowing(row.outcomes, measureId)) return capitalize(`${harm} until the run ends`)
   const wordsAfterCount = reading.value === 1 ? harmOfOne : harm
   if (isLoss && wordsAfterCount) return capitalize(`${formatCounted(reading)} ${wordsAfterCount}`)
@@ -106,14 +113,17 @@ export function hasArrow(
   today: FailureResult,
   proposed: FailureResult | undefined,
 ): boolean {
-  // The values can be compared only once both rows have run the same timings.
+  // The values can be compared only once both rows have run the same timings, which `sharedRuns` lists.
   if (!today.sharedRuns || !proposed?.sharedRuns) return false
   const failsToday = buildReviewCell(review, today, measureId).tone === 'failed'
   const failsWithProposal = buildReviewCell(review, proposed, measureId).tone === 'failed'
   return failsToday !== failsWithProposal || differsIn(review, measureId, today, proposed)
 }
 
-/** Returns whether a measure differs between two rows of one failure by more than any change shifts the timing. */
+/**
+ * Returns whether a measure clearly differs between two rows of one failure. Any change shifts the random timing a little,
+ * so a small difference does not count.
+ */
 export function differsIn(
   { system }: Review,
   measureId: string,
@@ -148,6 +158,7 @@ export function comparedValuesOf(review: Review, rowByVariant: readonly (Failure
   }
 
   function isWorthShowing(id: string, row: FailureResult): boolean {
+    // A cell that is not plain fails, or only just passes.
     if (buildReviewCell(review, row, id).tone !== 'plain') return true
     const worstValue = row.outcomes[id]?.reading.value ?? 0
     if (measures[id].unit === 'ms' && worstValue >= NOTICED_MS) return true

@@ -23,7 +23,8 @@ export function uncountedIn(requirements: readonly Requirement[], row: FailureRe
   const missedMeasureIds: string[] = []
   const harms = new Set<string>()
   for (const requirement of requirements) {
-    // A requirement with a condition, such as `with fault 2`, is about another row by the user's own choice.
+    // The row skips a requirement that is not about it. If the requirement has `faults`, as in `with fault 2`, the user has
+    // limited it to another row on purpose, so it needs no remark.
     const isSkippedByRow = !requirement.faults && !isAbout(requirement, failure)
     const reading = outcomes[requirement.id]?.reading
     if (!isSkippedByRow || !reading || holds(requirement, reading)) continue
@@ -44,9 +45,11 @@ export function uncountedIn(requirements: readonly Requirement[], row: FailureRe
 function describeHarm(measure: Measure, reading: Reading): string {
   if (measure.isLoss && measure.harm) return measure.harm
   const name = measure.column.toLowerCase()
-  const link = measure.isClause ? 'for' : 'is'
+  // The column is either a clause (`writes stop` for 50 s) or a noun (the age is 50 s). `atLeast` means that the run ended
+  // first.
+  const connectingWord = measure.isClause ? 'for' : 'is'
   const amount = measure.unit === 'ms' ? formatResultDuration(reading.value) : formatAmount(measure, reading.value)
-  return reading.atLeast ? `${name} ${link} over ${amount}` : `${name} ${link} ${amount}`
+  return reading.atLeast ? `${name} ${connectingWord} over ${amount}` : `${name} ${connectingWord} ${amount}`
 }
 
 /** Returns clauses such as `no records are lost`. If the user requires nothing of a row, its own measures must be 0. */

@@ -5,7 +5,11 @@
 // configuration file has it.
 //
 // A need is one requirement in one row of the review, such as `failed = 0` if a broker crashes. A probe checks a need
-// quickly, by repeating only the worst runs that are known.
+// quickly, by repeating only the worst runs that are known. `search.chosen` has the changes that the review proposes, and
+// `search.changed` is the system with them. That system has one variant, with index 0.
+//
+// A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
+// in the same order.
 
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
@@ -42,6 +46,7 @@ export function* explainUnmetNeed(search: ValueSearch, need: RowRequirement, tes
   const requirement = formatRequirement(need.requirement)
   const [closest, design] = yield* together([describeClosest(search, need, test), findDesignChange(search, need)])
 
+  // `keep` has the settings that the user does not want changed.
   const lockedSettings = system.keep ? `, without a change of ${formatList(system.keep, 'or')},` : ''
   const sentences = [
     `The search${lockedSettings} found no safe values with which ${describeRequirement(need.requirement)}.`,
@@ -84,6 +89,7 @@ function describeNewValues(system: Scenario, newValues: readonly ValueChange[]):
  */
 function* describeClosest(search: ValueSearch, need: RowRequirement, test: RowTest): Experiment<string | undefined> {
   const { id: measureId, measure } = need.requirement
+  // The review proposes no change for a need that it cannot meet. `closestTo` returns the changes that would come closest.
   const { chosen: furtherChanges, probed } = yield* search.closestTo(need)
   const { reading } = probed
   if (!reading || reading.atLeast || measure.unit !== 'ms') return undefined
@@ -108,6 +114,7 @@ function describeWaitParts(model: LabModel, { trace, scenario }: CauseSubject, m
 /** Returns the first change of the design that meets a need, or else the first that ends a wait without an end. */
 function* findDesignChange(search: ValueSearch, need: RowRequirement): Experiment<DesignChange | undefined> {
   const { probes, changed: changedSystem } = search
+  // `scenarioOf` adds the row's faults to a system. The lab needs them to propose its remedies.
   const { scenarioOf } = probes.rows[need.row]
   const [before] = yield* probes.probe(changedSystem, [need])
   const designs = candidatesIn(probes.model, scenarioOf(changedSystem))
@@ -117,7 +124,8 @@ function* findDesignChange(search: ValueSearch, need: RowRequirement): Experimen
   let firstThatEndsWait: TriedChange | undefined
   for (const design of designs) {
     const [after] = yield* probes.probe(design.apply(changedSystem, 0), [need])
-    // A design that only shifts the timing can pass by a few ms.
+    // Any change shifts the random timing, so a design that does not help can pass by a few ms. It counts only if its value
+    // clearly differs, and if it also passes in further cases.
     if (after.isMet && !isAboutTheSame(need, before, after)) {
       const passesMoreCases = yield* passes(probes.model, design.scenario, [need.requirement], DESIGN_CASES)
       if (passesMoreCases) return { ...design, isMet: true }
@@ -133,6 +141,7 @@ function isAboutTheSame({ requirement }: RowRequirement, before: Probed, after: 
   return compareReadings(requirement.measure, before.reading, after.reading, thresholds.shown) === 'same'
 }
 
+/** Returns whether a wait of the probe outlasts its run (`atLeast`), and counts as a failure. */
 function hasEndlessWait({ readings }: Probed): boolean {
   return Object.values(readings).some((reading) => reading?.atLeast && reading.severity === 'failure')
 }

@@ -4,6 +4,10 @@
 // A row is one failure, such as "A broker crashes". It has two sides: its test with today's settings (`before`), and its
 // test with the proposed changes (`after`). Once both have ended, a comparison runs the worst timings of each on the other.
 // The result has the rows of both sides in the same order, and says what the review assumed and what it left out.
+//
+// `VariantWork` has the state of all that. `today.tests` has today's test of each row, `shown` is the test of the changes
+// that the page shows, `found` describes those changes, and `rows` has each row's comparison, which gets its `result` when
+// it ends. `today.rejection` is set if Kafka would not start with today's settings, which are then not run.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
@@ -35,17 +39,21 @@ type RowSides = Pick<ComparedRow, 'before' | 'after'>
 /** From best to worst. */
 const STATUSES = ['holds', 'not tested', 'fails']
 
+/** Returns the review of the variant with this index, as far as it is known. */
 export function variantReviewOf(question: ReviewQuestion, variant: number, work: VariantWork): VariantReview {
   const { today, found: foundChanges } = work
+  // The tests run without the list of settings that the user has locked, so this puts it back.
   const system = withLocksOf(question.system, today.system)
   const sides = pairRowTests(work)
   const todayTests = sides.map(({ before }) => before)
   const { todayRows, changedRows } = buildRows(question, work, sides, foundChanges?.unmet ?? [])
 
+  // Some rows are listed only if they fail.
   const listedIndexes = orderRows(todayTests).filter((index) => isListed(sides[index]))
   const inListOrder = (rows: readonly FailureResult[]): FailureResult[] => listedIndexes.map((index) => rows[index])
   const isTesting = {
     today: todayRows.some((row) => verdictOf(row) === 'testing'),
+    // A draft is a first set of changes, which the search can still replace.
     changes: !foundChanges || foundChanges.isDraft || work.rows.some(({ result }) => !result),
   }
   return {
@@ -70,11 +78,13 @@ export function variantReviewOf(question: ReviewQuestion, variant: number, work:
 export function pairRowTests({ today, shown: proposalTest, rows: comparisons }: VariantWork): RowSides[] {
   return today.tests.map((todayTest, index) => {
     const compared = comparisons.at(index)?.result
-    // Until a new comparison has ended, today's values stay as they were in the last one.
+    // Each edit of the proposal starts a new comparison. Until it has ended, today's values stay as they were in the last
+    // one, so that they do not jump back and forth.
     const latestCompared = compared ?? today.lastCompared[index]
     const isTodayRun = today.rejection === undefined
     const before = isTodayRun && latestCompared ? latestCompared.before : todayTest
 
+    // There is no proposal yet, or it changes nothing, so both sides are the same test.
     if (!proposalTest || proposalTest.tests === today.tests) return { before, after: before }
     const after = proposalTest.hasChanges && compared ? compared.after : proposalTest.tests[index]
     return { before, after }
@@ -93,6 +103,7 @@ function buildRows(
 
   function buildRow(test: RowTest, index: number): FailureResult {
     const row = buildRowResult(test, question.system, notesOfAllRows)
+    // The cases (timings) that both sides have run. They are known once the comparison has ended.
     const sharedCases = test.runs > 0 ? comparisons.at(index)?.result?.shared : undefined
     return {
       ...row,
@@ -107,6 +118,7 @@ function buildRows(
     // If Kafka would not start with today's settings, each row fails for that reason.
     if (today.rejection !== undefined) return { ...row, status: 'fails', isFinal: true, problems: [today.rejection] }
     const latestCompared = comparisons[index].result ?? today.lastCompared[index]
+    // A warning says that today's settings fail in a timing which only the test of the changes has found.
     const warning = latestCompared?.warning
     return warning ? { ...row, warning, caveats: [warning, ...row.caveats] } : row
   })
@@ -137,6 +149,7 @@ function buildSortKey(test: RowTest): number[] {
   const worstValueOf = (id: string): number => test.worst.get(id)?.reading.value ?? 0
   const normalOperationRank = test.failure.faults.length === 0 ? 1 : 0
   const statusRank = STATUSES.indexOf(test.statusFor() ?? 'holds')
+  // These are the harms that the table always shows, such as lost records and failed records.
   const harmIds = Object.keys(measures).filter((id) => measures[id].harm && measures[id].place)
   const longestWaitMs = Math.max(...labReviewOf(test.scenario).waits.map(worstValueOf))
   return [normalOperationRank, statusRank, ...harmIds.map(worstValueOf), longestWaitMs]
@@ -152,6 +165,7 @@ function compareDescending(keyA: readonly number[], keyB: readonly number[]): nu
 /** Returns what the user has accepted, and what the scenario and the lab take for granted. `note` is the user's own. */
 function describeAssumptions(system: Scenario, note: string | undefined): string[] {
   const sentences: string[] = []
+  // `assume` has the keys of the settings that the runs lack, and whose assumptions the user has accepted.
   if (system.assume) {
     const accepted = system.assume.map((key) => assumptionOf(system, key))
     sentences.push(`Accepted without a test: ${formatList(accepted)}.`)

@@ -16,18 +16,23 @@ import { statusOfRows, verdictOf } from './words.ts'
 /** The word before "requirements". The page speaks to the user, and a document about the system. */
 type Possessive = 'its' | 'your'
 
-/** Changes whose rows all have their verdicts. `count` is the number of changed values. */
+/**
+ * Changes whose rows all have their verdicts. `count` is the number of changed values. `isOwn` says that the user has
+ * proposed them.
+ */
 type TestedChanges = { readonly rows: readonly FailureResult[]; readonly count: number; readonly isOwn: boolean }
 
 /** Returns what follows the name of a variant, such as `meets its requirements in 5 of 8 failures`. */
 export function describeVariant(variant: VariantReview, whose: Possessive): RichText {
   const { system, rows, rejection } = variant
+  // Kafka rejects the settings.
   if (rejection !== undefined) return ['does not start']
   const unmetPremise = unmetPremiseOf(system)
   if (unmetPremise) return ['was ', strong('not tested'), `, because ${unmetPremise}`]
 
   const changes = findTestedChanges(variant)
   if (verdictOf(rows[0]) === 'fails') return describeFailingWithoutFault(rows, changes, whose)
+  // The review has only the row of normal operation.
   if (rows.length === 1) {
     if (statusOfRows(rows) !== 'holds') return ['was not tested']
     return [`meets ${whose} requirements without a failure. No failure was tested`]
@@ -80,6 +85,7 @@ function describeHoldingFailures(
   changes: TestedChanges | undefined,
   whose: Possessive,
 ): RichText {
+  // One of the rows is normal operation, so two rows are one failure.
   const noun = rows.length > 2 ? 'failures' : 'failure'
   const untested = countVerdicts(rows, 'not tested')
   const untestedRemark = untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : ''
@@ -88,6 +94,7 @@ function describeHoldingFailures(
     formatHoldingShare(rows),
     ` ${noun}${partRemark}${untestedRemark}`,
   ]
+  // A remark such as ` (1 row only in part)`, or an empty string.
   const partRemark = formatRowsInPart(rows)
   if (!changes) return describeToday(partRemark)
 

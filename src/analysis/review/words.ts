@@ -3,6 +3,10 @@
 // A review runs a system through many failures. A row is one failure with its results, and its `outcomes` are the worst
 // values of its runs by measure. For example, the row "A broker crashes" has the verdict `holds` for the requirement
 // `writes stop for at most 30 s`. If its longest stop is 27 s, its cell says `27 s`, with the note `margin 3 s`.
+//
+// A measure has its words in `column` (`Writes stop`) and in `absence` (`no records fail`). `isClause` says that a time can
+// follow its column. A row can also fail by a rule about the settings: `acks=1` can lose records, even if no run does. Its
+// worst run then has a doubt with the effect `fails`.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { Reading } from '../../base/core/measure.ts'
@@ -109,7 +113,7 @@ export function describeMiss(scenario: Scenario, { id, measure }: Requirement, t
   if (!reading) return `${measure.column} has no value.`
 
   const worstRun = `${capitalize(describeReading({ scenario }, id, reading, formatResultDuration))} in the worst run`
-  // `failed` also counts the runs that cannot tell.
+  // The tally's `failed` has all runs that do not hold, including those that could not test the requirement.
   const missedRuns = tally.failed - tally.untested
   if (missedRuns === tally.runs) return `${worstRun}.`
   return `${worstRun}, and ${formatNumber(missedRuns)} of ${formatNumber(tally.runs)} runs miss the requirement.`
@@ -125,7 +129,8 @@ export function buildReviewCell(review: Review, row: FailureResult, measureId: s
   const text = isCount ? formatWorstCount(outcome) : formatWorstWait(reading, limit)
 
   if (status === 'fails') {
-    // A rule can fail a requirement that each run meets, as for the records that acks=1 loses.
+    // If only a rule fails the requirement, each run has a count of 0. A failing cell with `0` would puzzle, so it says
+    // `some`.
     const requirements = review.requirements.filter(({ id }) => id === measureId)
     const isMetInRuns = requirements.every((requirement) => holds(requirement, reading))
     if (isCount && reading.value === 0 && isMetInRuns) return { text: 'some', tone: 'failed' }
@@ -135,6 +140,7 @@ export function buildReviewCell(review: Review, row: FailureResult, measureId: s
   // A warning is about a run that only the test of the changes has found. Today's verdict does not count that run.
   if (row.warning && reading.value > limit) return { text, tone: 'near', note: 'in a further run' }
   if (row.nearMiss?.measure === measureId) return { text, tone: 'near', note: 'near miss' }
+  // `MARGIN` is 1.25, so this is a wait that would miss its limit if it were a quarter longer.
   const hasSmallMargin = !isCount && status === 'holds' && MARGIN * reading.value > limit
   if (hasSmallMargin) return { text, tone: 'near', note: `margin ${formatResultDuration(limit - reading.value)}` }
   return { text, tone: 'plain' }
@@ -167,6 +173,8 @@ export function isGrowing(
   measureId: string,
 ): boolean {
   if (measureId !== 'failed') return false
+  // `failed` counts the failed records, and `outage` is the time for which writes stop. `isOpen` means that the run never
+  // settles, and `atLeast` that it ends during the wait.
   const { failed, outage } = outcomes
   if (!failed?.isOpen || !outage?.reading.atLeast) return false
   return failed.reading.value > 0
@@ -190,6 +198,7 @@ export function describeTests({ runs }: Review): string[] {
 /** Returns the short form of `describeTests`, and of the notes about what no recording covers. */
 export function describeSample({ runs, variants }: Review): string {
   const sample = `This is a sample of ${formatCount(runs, 'run')}, not a proof.`
+  // `method` has the sentences about what no recording of real Kafka covers.
   const lacksRecording = variants.some(({ method }) => method.length > 0)
   return lacksRecording ? `${sample} No recording of real Kafka covers this whole system.` : sample
 }

@@ -7,6 +7,11 @@
 //
 // A position is a value on the axis, or its index if the axis is a list of words. A span is a range of positions. A variant's
 // "own" value is the one in the user's scenario. A sweep of both sides of a timeout has other words, in sides/answer.
+//
+// In a variant's result, `safe` has the spans in which all requirements hold, and `spans` has those of each requirement.
+// `values` has what the runs of each tested value show, and `own` has the same for the user's value. `hasInput` is false if
+// the variant lacks the input, as when its release does not have the setting. A rejected value is one that Kafka does not
+// accept.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { lengthOf } from '../../base/core/range.ts'
@@ -34,6 +39,10 @@ const MAX_RANGES = 3
 /** The headline and the summary tell at most this many groups of variants apart. */
 const MAX_GROUPS = 2
 
+/**
+ * Returns the headline. It recommends a range if there is a single clear one, and otherwise says where the requirements
+ * hold.
+ */
 export function sweepHeadlineOf(sweep: Sweep): Headline {
   const { question, variants } = sweep
   const [axis] = question.axes
@@ -70,6 +79,7 @@ function findRangeToKeep(axis: SweepAxis, groups: readonly (readonly VariantSwee
   return safe.length === 1 && lengthOf(safe[0]) < lengthOf(axis) ? safe[0] : undefined
 }
 
+/** Returns the ranges as colored text. Their ends are rounded inward, so that each value in them is safe. */
 function highlightRanges(axis: SweepAxis, spans: readonly Span[]): HeadlinePiece {
   if (spans.length > MAX_RANGES) return { text: `in ${spans.length} separate ranges`, tone: 'good' }
   const roundSpans = spans.map((span) => roundedInward(axis, span))
@@ -78,6 +88,7 @@ function highlightRanges(axis: SweepAxis, spans: readonly Span[]): HeadlinePiece
 
 /** Returns `the requirement elections = 0 holds`, or `both requirements hold`. */
 function describeHolding(question: Question): string {
+  // A requirement that `isOnlyShown` is measured for the chart, and bounds no safe range.
   const requirements = question.requirements.filter(({ isOnlyShown }) => !isOnlyShown)
   if (requirements.length === 1) return `the requirement ${formatRequirement(requirements[0])} holds`
   return requirements.length === 2 ? 'both requirements hold' : `all ${requirements.length} requirements hold`
@@ -95,6 +106,7 @@ export function summaryOfSweep(sweep: Sweep): string {
   const variantsWithInput = variants.filter(({ hasInput }) => hasInput)
 
   const sentences: string[] = []
+  // `ineffectiveOf` says if the input has no effect, which only a complete sweep can tell.
   if (isComplete) sentences.push(...ineffectiveOf(sweep))
   sentences.push(...describeOwnValues(sweep, variantsWithInput))
   if (suggested !== undefined && variantsWithInput.some(({ ownPosition }) => ownPosition !== suggested))

@@ -3,6 +3,10 @@
 // A user types an axis as `linger.ms=0..100`, `acks=1,all` or `kafka=3.7..4.4`. The search treats all of them alike, as
 // positions, which are whole numbers. For `linger.ms`, a position is the value itself, from 0 to 100. For `acks`, it is an
 // index into the list of values, so 0 is `1` and 1 is `all`. A variant's "own" value is the one in the user's scenario.
+//
+// An input has `bounds` if it is a number, and `choices` otherwise. Where a function passes 0 as the variant, it is the
+// first variant. A parser returns either `{ value }` or `{ problem }`, whose `path` names the field that the problem is
+// shown at.
 
 import { formatList } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
@@ -40,7 +44,7 @@ const RANGE_WITH_HYPHEN = /^\d[^-]*-\s*\d/
 /** Matches `3 s` or `1.5min`, and captures the number and the unit. */
 const NUMBER_WITH_UNIT = /^([\d.]+)\s*([a-z]+)$/i
 
-/** If a number has no own value, its usual range ends here at the latest. The keys are units. */
+/** If the user's values do not show the scale of an input, its usual range ends here at the latest. The keys are units. */
 const USUAL_END = { ms: 10_000, bytes: 1_000_000, '/s': 1000, '': 10 }
 const MIN_ISR_KEY = 'min.insync.replicas'
 
@@ -113,7 +117,10 @@ function withSharedUnit(firstText: string, lastText: string): string {
   return Number(firstText) <= Number(lastNumber) ? firstText + unit : firstText
 }
 
-/** A setting may go beyond what Kafka accepts, so that the sweep shows where that is. No run is longer than a day. */
+/**
+ * Returns the bounds for the ends of a range. A setting may go beyond what Kafka accepts, so that the sweep shows where
+ * that is. A time is limited to the longest run, which is one day.
+ */
 function boundsForSweep(input: Input, bounds: Bounds): Bounds {
   const isSetting = settingKeys.includes(settingIdOf(input.id))
   const widened = isSetting ? { ...bounds, min: 0, max: Number.MAX_SAFE_INTEGER } : bounds
@@ -147,6 +154,7 @@ function parseList(input: Input, scenario: Scenario, values: string, path: strin
   }
   if (list.length === 0) return refuse(`${input.id} has no values.`)
   if (list.length === 1) return refuse(`${input.id} has only 1 value.`)
+  // The list is whole if its values are adjacent choices in their usual order, such as `3.7,3.8,3.9`.
   const isWhole = choices.join().includes(list.join())
   return { value: { ...buildListAxis(input, list), isWhole } }
 }
@@ -176,6 +184,7 @@ export function usualAxisOf(input: Input, scenario: Scenario): SweepAxis {
   // A value of 0, 1 or the maximum says nothing about the scale of the input.
   const scaleValues = ownValues.filter((value) => value > 1 && value < Math.min(max, INT_MAX))
 
+  // Start with the input's typical range. If the user's values show a scale, use a range around them instead.
   let low = Math.min(typicalRange?.[0] ?? 0, ...ownValues)
   let high = Math.min(typicalRange?.[1] ?? max, USUAL_END[bounds.unit])
   if (scaleValues.length > 0) {

@@ -1,9 +1,18 @@
 // Collects the warnings that belong next to the result of a sweep, because a safe range alone does not show them. For
 // example, the runs can pass with a value that a broker would reject, or only because jitter is off.
 //
-// A line is the sweep of one variant along the first axis. A point is one value on it, and `line.own` is the point with the
-// user's own values. A point has checks, each with the runs of one set of faults. `verify` is a sweep without an axis.
-// A sweep of "both sides" of a timeout tests a failure that the timeout must end, and a harmless delay that it must outlast.
+// These terms are used below:
+//
+//   line         the sweep of one variant along the first axis. The command `verify` is a sweep without an axis.
+//   point        one value on a line. `line.own` is the point with the user's own values.
+//   check        the runs of a point with one set of faults, one run for each case (timing). `check.own` has the readings of
+//                the first case. `point.checks` has the checks of each requirement, and `checksOf` lists each check once.
+//   both sides   a question that tests a timeout against a failure that it must end, and a harmless delay that it must
+//                outlast. It is in `question.sides`, or in `ownSides` for `verify`. The requirement of each side has
+//                a `situation`, which builds its scenario. The failure's requirement has the index `FAILURE`.
+//
+// A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
+// in the same order.
 
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
@@ -43,6 +52,7 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
 
   const caveats = [
     ...scenarioCaveatsOf(question.scenario),
+    // These notes say if a release is simulated as another one.
     ...substitutionNotesOf(describedChecks.map((check) => check.scenario.variants[0].kafka)),
     ...describeIgnoredRace(question, line.own),
     ...verifiedChecks.flatMap((check) => describeUnrequiredFailures(question, check)),
@@ -63,7 +73,8 @@ function findAcceptedEnds(line: SweepLine, ranges: readonly Span[]): PlacedPoint
 
 /** Returns the point whose runs the caveats describe: the start of the first safe range, or else the user's own values. */
 function choosePointToDescribe(question: Question, ownPoint: SweepPoint, safeEnds: readonly PlacedPoint[]): SweepPoint {
-  // A lab's notes would speak of the start of a timeout's range as if the user had set that value.
+  // For both sides of a timeout, the user's own point is preferred. The lab's notes name the values of the run, so they
+  // would speak of the start of the range as if the user had set that value.
   const prefersOwnPoint = question.sides !== undefined && ownPoint.rejection === undefined
   if (prefersOwnPoint || safeEnds.length === 0) return ownPoint
   const [, firstSafePoint] = safeEnds[0]
@@ -83,10 +94,14 @@ function* findLabNotes(question: Question, point: SweepPoint): Experiment<string
   return texts
 }
 
-/** Leaves out the lab's own delay. It can have a higher load than the user's system, so notes about its runs would mislead. */
+/**
+ * Returns the checks of a point, without that of a delay which the lab supplies. Such a delay can have a higher load than
+ * the user's system, so notes about its runs would mislead.
+ */
 function selectChecksWithOwnLoad(question: Question, point: SweepPoint): CaseCheck[] {
   const sides = question.sides ?? question.ownSides
   function isAboutLabsDelay({ id, situation }: Requirement): boolean {
+    // `faultsAre` is `delay` if the user's own faults serve as the delay. The lab then supplies none.
     if (!sides || !situation || sides.faultsAre === 'delay') return false
     return id === sides.tradeOff.delay.measure
   }
@@ -94,7 +109,10 @@ function selectChecksWithOwnLoad(question: Question, point: SweepPoint): CaseChe
   return checksOf([{ checks }])
 }
 
-/** Leaves out the two sides of a timeout. Those situations are meant to do harm, so they need no warning. */
+/**
+ * Returns the checks of the user's own requirements. The two sides of a timeout are meant to do harm, so they need no
+ * warning.
+ */
 function selectPlainChecks({ requirements }: Question, point: SweepPoint): CaseCheck[] {
   const checks = point.checks.filter((_, index) => !requirements[index].situation)
   return checksOf([{ checks }])
@@ -104,6 +122,7 @@ function selectPlainChecks({ requirements }: Question, point: SweepPoint): CaseC
 function* findNearMisses(checks: readonly CaseCheck[]): Experiment<NearMiss[]> {
   const nearMisses: NearMiss[] = []
   for (const { cases, tallies, own: readings, idleFaults = [] } of checks) {
+    // There is a tally for each requirement. `idleFaults` are the faults that had no effect in any run.
     const holds = tallies.every(({ failed }) => failed === 0)
     if (!readings || idleFaults.length > 0 || !holds) continue
     nearMisses.push(...(yield* nearMissesOf(cases, tallies[0].worst, [readings])))
@@ -111,7 +130,10 @@ function* findNearMisses(checks: readonly CaseCheck[]): Experiment<NearMiss[]> {
   return nearMisses
 }
 
-/** For `verify`, describes a rare race that the requirement ignores. A sweep of both sides has it among its findings. */
+/**
+ * For `verify`, describes a run that misses the limit only through a rare timing, and so does not count for the verdict. A
+ * sweep of both sides reports such a run in its own answer.
+ */
 function describeIgnoredRace({ ownSides }: Question, { checks }: SweepPoint): string[] {
   if (!ownSides) return []
   const reading = checks[FAILURE]?.[0].rareRaceOf(FAILURE)?.reading
@@ -152,7 +174,8 @@ function listSettingWarnings({ model, axes, sides }: Question, point: SweepPoint
   const sweptKey = axes.at(0)?.input.keyIn?.(scenario, 0)
   const marks = model.settingMarks?.(scenario, 0) ?? []
   const relevantMarks = marks.filter(({ key, isUnused, needsBound }) => {
-    // The answer about both sides has its own line for the broker's bound.
+    // `needsBound` marks a value that is valid only if the broker's minimum or maximum changes too. The answer about both
+    // sides already has a line for that.
     if (needsBound && sides) return false
     // A setting without an effect matters only if it is the one that varies.
     return !isUnused || key === sweptKey
@@ -171,6 +194,7 @@ function describeFirstCaution({ model, axes: [axis] }: Question, safeEnds: reado
   return []
 }
 
+/** Returns whether the runs of a check have no jitter: the scenario has it off, and the cases do not turn it on. */
 function lacksJitter({ scenario, cases }: CaseCheck): boolean {
   return !cases.addsJitter && inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off'
 }

@@ -9,9 +9,18 @@
 //
 // Each requirement has its own boundaries, so a narrow range between two failing values is found too.
 //
-// A position is a value on the axis, and a point is the variant with that value. A point has checks, which hold its runs.
-// Work is counted in simulated events. A sweep of "both sides" asks that a timeout ends a failure in time, but outlasts a
-// harmless delay. It only looks for round values.
+// These terms are used below:
+//
+//   position     a value on the axis, or its index if the axis is a list of words.
+//   point        the variant with one such value. It has a `rejection` and no runs if Kafka does not accept the value.
+//   case         one timing: a seed, a start of the faults, and perhaps another leader. A job is one case to run.
+//   check        the runs of a point with one set of faults. `point.checks` has the checks of each requirement, by its index.
+//                A check first gets a sample of cases, and `check.full` is set once it has had the full test.
+//   witnesses    a few cases in which a requirement has failed at a point. They are likely to fail at its neighbors too.
+//   both sides   a sweep which asks that a timeout ends a failure in time, but outlasts a harmless delay. It only looks for
+//                round values. The requirement about the failure has the index `FAILURE`.
+//
+// Work is counted in simulated events. The generators yield the trials that they need, and store the results in the checks.
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -59,6 +68,7 @@ export class SweepLine {
     readonly variant: Scenario,
     private readonly axis: SweepAxis | undefined,
   ) {
+    // `at` takes a position for each axis. Without any, the variant keeps its own values.
     this.own = points.at(variant, [])
     this.ownPosition = axis && ownPositionOf(axis, variant)
     this.requirements = [...points.question.requirements.keys()]
@@ -70,7 +80,7 @@ export class SweepLine {
     return [...this.tested].sort(([a], [b]) => a - b)
   }
 
-  /** Whether the failure of a timeout ends with none of the tested values, as when no other consumer can take over. */
+  /** Whether no tested value of the timeout ends the failure, as when no other consumer can take over from a killed one. */
   get isFailureEndless(): boolean {
     if (!this.isAboutBothSides) return false
     const checks = [...this.tested.values()].flatMap((point) => point.checks[FAILURE] ?? [])
@@ -81,10 +91,13 @@ export class SweepLine {
     return this.points.question.sides !== undefined
   }
 
-  /** The indexes of the requirements that bound a safe range. A failure that no value ends does not. */
+  /**
+   * The indexes of the requirements that bound a safe range. One that `isOnlyShown` is just measured for the chart. A
+   * failure that no value ends is left out too, or no value would be safe.
+   */
   private get boundingRequirements(): number[] {
-    const binding = this.requirements.filter((index) => !this.points.question.requirements[index].isOnlyShown)
-    return this.isFailureEndless ? binding.filter((index) => index !== FAILURE) : binding
+    const decisive = this.requirements.filter((index) => !this.points.question.requirements[index].isOnlyShown)
+    return this.isFailureEndless ? decisive.filter((index) => index !== FAILURE) : decisive
   }
 
   /** Returns the ranges in which these requirements have held at each tested position. By default, the safe ranges. */
@@ -172,14 +185,18 @@ export class SweepLine {
     return this.spansOf().some(({ from, to }) => from <= position && position <= to)
   }
 
-  /** Finds the worst value of a requirement, even if it has failed in each run. No position means the own value. */
+  /**
+   * Finds the worst value of a requirement's measure at a position, or at the own value if that is undefined. The search
+   * skips the full test where each run has failed, so this makes up for it.
+   */
   *measureFully(position: number | undefined, requirement: number): Experiment<void> {
     if (position !== undefined && !this.tested.has(position)) yield* this.addPositions([position])
     const point = position === undefined ? this.own : this.tested.get(position)
-    // The search repeats a failing case only for values that hold. It can also be the worst case of one that fails.
+    // The search repeats failing cases only at values that hold. Such a case can also be the worst one here.
     const failedElsewhere = this.entries.flatMap(([, other]) => witnessesOf(other, requirement))
     for (const check of point?.checks[requirement] ?? []) {
       yield* runJobs(check.repeat(failedElsewhere))
+      // If a wait outlasts its run (`atLeast`), no further run can be worse.
       const hasNoEnd = check.tallyOf(requirement).worst.reading?.atLeast
       if (!check.full && !hasNoEnd) yield* check.testFully([], this.planFullTest(check))
     }
@@ -210,6 +227,7 @@ export class SweepLine {
     for (let index = 1; index < tested.length; index++) {
       const [low, lowPoint] = tested[index - 1]
       const [high, highPoint] = tested[index]
+      // A boundary lies between the two if Kafka rejects only one of them, or if a range starts at `high` or ends at `low`.
       const isOnlyOneRejected = (lowPoint.rejection === undefined) !== (highPoint.rejection === undefined)
       const isEndOfSpan = spans.some(({ from, to }) => from === high || to === low)
       if (!isOnlyOneRejected && !isEndOfSpan) continue
@@ -232,7 +250,8 @@ export class SweepLine {
     const gridHasEveryValue = this.axis !== undefined && this.grid.length > this.axis.to - this.axis.from
     const candidates = this.selectUndecided(positions).filter((point) => {
       if (gridHasEveryValue || eventsLeft > 0) return true
-      // Without events to spare, only a value whose wait depends much on the timing gets the full test.
+      // Without events to spare, a value gets the full test only if its wait varies much, and would miss the limit if a
+      // rare timing made it occur twice (`mayAddUp`).
       return this.isAboutBothSides && checksOf([point]).some((check) => check.mayAddUp)
     })
     return candidates.at(Math.floor(candidates.length / 2))
@@ -267,7 +286,11 @@ export class SweepLine {
     }
   }
 
-  /** Each side of a timeout has its own check, whose full test focuses on that side. Other sweeps need no plan. */
+  /**
+   * Returns how a full test spends its runs. Only a sweep of both sides needs such a plan. Each side has its own check, and
+   * `focus` has the requirements that use this check. `hasChanceAtEnds` says that elections or jitter decide the wait after
+   * the failure, so more seeds are worth more than more start times.
+   */
   private planFullTest(check: CaseCheck): FullTestPlan {
     const { sides } = this.points.question
     if (!sides) return {}

@@ -47,8 +47,11 @@ function isLuckNextTo(range: Range, other: Range, { tested, requirements, isAbou
   function failsOnlyByChance({ rejection, checks }: SweepPoint): boolean {
     // Kafka rejects such a value every time.
     if (rejection !== undefined) return false
+    // `checks[index]` has the runs for one requirement, once for each set of faults. A tally counts how many of them
+    // failed.
     return requirements.every((index) => checks[index].every((check) => failsSeldom(check.tallyOf(index))))
   }
+  // The gap goes from the end of the lower range to the start of the higher one.
   const gapFrom = Math.min(range.to, other.to)
   const gapTo = Math.max(range.from, other.from)
   const valuesInGap = tested.filter(([position]) => gapFrom < position && position < gapTo)

@@ -3,6 +3,9 @@
 // Each value gets only a small sample of cases, which are timings: a seed, and a start of the faults. If 1370 ms fails in one
 // case, that case is the best candidate to fail with 1380 ms too, even if the sample of 1380 ms has passed. A job is one
 // case to run for one check, and a check leaves out the cases that it has already run.
+//
+// A point is one tested value, and a check has its runs with one set of faults. `point.checks` has the checks of each
+// requirement, by its index. `witnessesOf` returns a few cases in which a requirement has failed at a point.
 
 import type { Job } from '../trials/check.ts'
 import { holdsAt, type PlacedPoint, witnessesOf } from './points.ts'
@@ -33,6 +36,7 @@ export function repeatFailingCases(tested: readonly PlacedPoint[], requirements:
 export function repeatLongWaits(tested: readonly PlacedPoint[]): Job[] {
   const accepted = tested.filter(([, point]) => point.rejection === undefined)
   const waits = accepted.map(([timeoutMs, point]) => {
+    // `FAILURE` is the index of the requirement about the wait after the failure, which has only one check.
     const [check] = point.checks[FAILURE]
     const { most: longestWaitMs, worst: worstCase } = check.tallyOf(FAILURE)
     return { check, worstCase, timeoutMs, addedMs: longestWaitMs - timeoutMs }

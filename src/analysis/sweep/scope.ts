@@ -3,6 +3,9 @@
 // The assumptions describe the scenario, such as "Fault 1: n1 stops from 2 s." The tests are described by counting the runs:
 // "This is a sample, not a proof." Each value of a sweep has checks, which run it with many seeds and start times of the
 // faults. All values get a small sample of those cases, and only the important ones get the `full` test.
+//
+// A swept variant has a `scenario` with only that variant, so its index there is 0. Its `index` is that in the user's
+// scenario.
 
 import { formatMillis } from '../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
@@ -87,6 +90,7 @@ function listChangedValues(question: Question, swept: VariantSweep): string[] {
   const variantsOwnWorld = question.scenario.variants[swept.index].world ?? {}
   // The lab describes the world that all variants share, but not each optional value, such as the latency of a link.
   function needsMention({ id, whenEmpty }: Input): boolean {
+    // An input with `whenEmpty` can be left empty. The length of the run (`until`) is one, but it is no assumption.
     const isOptional = whenEmpty !== undefined && id !== 'until'
     return settingKeys.includes(id) || isOptional || id in variantsOwnWorld
   }
@@ -100,6 +104,7 @@ function formatKeyAndValue(input: Input, scenario: Scenario): string {
   const librdkafkaKey = isOfLibrdkafka ? input.keyIn?.(scenario, 0) : undefined
   const value = input.get(scenario, 0) ?? ''
   const writtenValue = input.writtenIn?.(scenario, 0, value) ?? value
+  // `writtenIn` converts a value if the client has another unit, such as kilobytes. That number is shown without our unit.
   const valueText = writtenValue === value ? formatInputValue(input, value) : writtenValue
   return `${librdkafkaKey || input.id}=${valueText}`
 }
@@ -110,6 +115,8 @@ function listUnstatedSettings(
   variant: number,
   isStated: (key: string) => boolean,
 ): string[] {
+  // `differences` has the inputs in which the variants differ. `isKey` marks a setting, and `MISSING` a variant that lacks
+  // it.
   const settings = differences.filter(({ isKey, values }) => isKey && values[variant] !== MISSING)
   // A setting that was renamed has both keys in its label.
   const unstated = settings.filter(({ label }) => !label.split(' / ').some(isStated))
@@ -161,6 +168,8 @@ function listCasesOfFullTests(checks: readonly CaseCheck[]): string[] {
   const stepsMs: number[] = []
   const periodsMs: number[] = []
   const driftingPeriodsMs: number[] = []
+  // `full.step` is the time between two starts of the faults. Timers with different periods drift against each other, and
+  // the faults then start at events, and not at even steps.
   for (const { full, cases } of checks) {
     if (!full) continue
     seedCounts.push(full.seeds)
@@ -192,10 +201,12 @@ function listCasesOfFullTests(checks: readonly CaseCheck[]): string[] {
 /** Returns sentences about what else differs between the cases, apart from their seeds and start times. */
 function describeVariationOfCases(checks: readonly CaseCheck[]): string[] {
   const sentences: string[] = []
+  // `lateDelay` is above 0 if the first fault starts during the startup of the cluster.
   if (checks.some(({ full, cases }) => full && cases.lateDelay > 0))
     sentences.push('The starts were repeated well after the startup.')
   if (checks.some(({ cases }) => cases.addsJitter))
     sentences.push('All cases but the first have jitter, as Kafka does.')
+  // `hostTiming` is an input that depends on the real hosts, such as how far apart followers fetch.
   const { hasSeeds, hostTiming } = checks[0].cases
   if (hasSeeds && hostTiming)
     sentences.push(`Some seeds have a ${hostTiming.id} of up to ${formatMillis(Math.max(...hostTiming.values))}.`)
@@ -209,6 +220,7 @@ function describeVariationOfCases(checks: readonly CaseCheck[]): string[] {
 /** Returns sentences about where the sweep or its runs ended early. */
 function describeUnfinishedWork({ variants, checks }: Sweep): string[] {
   const sentences: string[] = []
+  // A sweep of two inputs has a map, with a cell for each pair of values.
   const cells = variants.flatMap(({ map }) => map?.cells.flat() ?? [])
   const testedCells = cells.filter((cell) => cell !== undefined)
   if (testedCells.length < cells.length)

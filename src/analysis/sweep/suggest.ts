@@ -63,11 +63,13 @@ export function withSuggestions(run: Run): Scenario {
 /** Returns the id of the measure that the requirement limits. It is usually the one that the run's headline is about. */
 function chooseMeasureToLimit(run: Run, headlineMeasureId: string): string {
   const { measures } = labOf(run.scenario)
+  // A lab declares its most serious measure first.
   const [mostSeriousId] = Object.keys(measures)
   // Without a problem, the question is which values keep the lab's most serious one away.
   const isHealthy = run.readings.every(
     (readings) => !isBad(readings[headlineMeasureId]) && readings[mostSeriousId]?.value === 0,
   )
+  // The suggested requirement is an upper limit, which does not fit a measure of which more is better.
   const isMoreBetter = measures[headlineMeasureId].better === 'more'
   return isHealthy || isMoreBetter ? mostSeriousId : headlineMeasureId
 }
@@ -76,6 +78,7 @@ function chooseMeasureToLimit(run: Run, headlineMeasureId: string): string {
 function chooseSettingToVary(run: Run, variant: number, measureId: string): Input {
   const settings = likelyInputsOf(run.scenario).filter(isSetting)
   const variantScenario = variantAlone(run.scenario, variant)
+  // A statement is a sentence of the lab about the trace, and its suspects are the ids of the inputs that it blames.
   const statements = run.model.statements(run.traces[variant], variantScenario, measureId)
   for (const suspectId of statements.flatMap(({ suspects }) => suspects)) {
     const setting = settings.find((input) => input.id === suspectId && input.get(variantScenario, 0) !== undefined)
@@ -103,6 +106,7 @@ export function likelyInputsOf(scenario: Scenario): Input[] {
     return rank
   }
 
+  // An axis that ends at position 0 has only one value, so there is nothing to vary.
   const inputsWithRange = variableInputsOf(scenario).filter((input) => usualAxisOf(input, scenario).to > 0)
   return inputsWithRange.sort((a, b) => rankInput(a) - rankInput(b))
 }
@@ -112,6 +116,7 @@ export function likelyInputsOf(scenario: Scenario): Input[] {
  * quorum. Its sweep then starts with the curve of that harm, and not with the wait after a failure that it does not have.
  */
 export function showsHarmWithoutFault(scenario: Scenario, timeout: string): boolean {
+  // The lab declares a passing delay that the timeout must outlast. This is the measure that shows when it does not.
   const harmMeasureId = readSides(scenario, { timeout })?.tradeOff.delay.measure
   if (harmMeasureId === undefined || enabledFaultsOf(scenario).length > 0) return false
   return sourcePresetOf(scenario)?.picture?.measure === harmMeasureId

@@ -45,7 +45,7 @@ export function describeTestedValues(question: Question, variant: VariantSweep, 
 /** Returns the tested values just below and just above each safe range. */
 function findNeighbors(axis: SweepAxis, values: readonly TestedValue[], safeRanges: readonly Span[]): Neighbor[] {
   if (safeRanges.length === 0) return []
-  // The few words of a setting have no order, so each one is explained.
+  // Only a setting has `keyIn`. Its few words, such as `1` and `all`, have no order, so each one is explained.
   const isListOfSetting = axis.list && axis.input.keyIn
   if (isListOfSetting) return values.map((value) => ({ value, safeAt: safeRanges[0].from }))
 
@@ -93,7 +93,10 @@ function startSentenceAt(axis: SweepAxis, at: number): string {
   return axis.list ? `With ${nameOfAxis(axis)}=${value}, ` : `At ${value}, `
 }
 
-/** `failedStarts` counts only the runs with the scenario's own seed. */
+/**
+ * Returns whether a requirement fails, but never with the scenario's own seed. `failedStarts` counts only the runs with
+ * that seed.
+ */
 function failsOnlyWithOtherSeeds({ tallies }: TestedValue): boolean {
   return tallies.some(({ failed, failedStarts }) => failed > 0 && failedStarts === 0)
 }
@@ -115,6 +118,7 @@ function describeUntestedValues(question: Question, { values }: VariantSweep): R
   const to = formatPosition(axis, untested[untested.length - 1].at)
   const subject = untested.length > 1 ? `${untested.length} values from ${from} to ${to} were` : `The value ${from} was`
   const text = `${subject} not tested. ${allReasonsUntested(question, first)[0]}`
+  // If the scenario lacks something that its lab takes for granted, these links lead to the lab that simulates that.
   const links = premiseLinksOf(question.model, first.tallies[0].worst.scenario())
   return [links.length > 0 ? { text, links } : { text }]
 }
@@ -129,6 +133,7 @@ function describeRemainingFailure(question: Question, variant: VariantSweep): Re
   if (holding.length === 0) return []
   const value = holding.find(({ at }) => at === variant.ownPosition) ?? holding[Math.floor(holding.length / 2)]
 
+  // `readings` has those of the first run, once for each set of faults.
   for (const [id, reading] of value.readings.flatMap((readings) => Object.entries(readings))) {
     if (reading?.severity !== 'failure') continue
     const start = startSentenceAt(question.axes[0], value.at)

@@ -3,6 +3,10 @@
 //
 // For example, writes stop for 31 s, 33 s and 32 s in three cases, and with a shorter timeout for 11 s, 12 s and 11 s.
 // The measure `outage` has then moved, from 31 s to 11 s. If it were 32 s, 31 s and 33 s, it would not have moved.
+//
+// Each case runs as one trial on either side. A function that returns an `Experiment` is a generator. It yields the trials
+// that it needs, and gets back their results in the same order. A result has no `measured` if its run has reached a limit,
+// such as that of its number of events.
 
 import type { Measure, Reading } from '../../base/core/measure.ts'
 import type { Experiment, Measurement, TrialResult } from '../../base/runs/trial.ts'
@@ -31,6 +35,7 @@ export type Move = {
   readonly after: readonly Reading[]
 }
 
+/** The readings of one run, and the case (`where`) that it ran in. */
 type MeasuredCase = Measurement & { readonly where: Case }
 
 /** One measure in one case, without and with the change. */
@@ -43,6 +48,7 @@ type ReadingPair = Pick<Move, 'was' | 'is' | 'where' | 'countedUntil'> & {
 
 /** All cases of one scenario together may take about this many events. */
 const EVENT_BUDGET = 50_000
+/** At least this many cases are run, even if they exceed that budget. */
 const MIN_CASES = 2
 const LARGE_RUN_EVENTS = 15_000
 
@@ -59,7 +65,10 @@ export class Baseline {
     readonly isLarge: boolean,
   ) {}
 
-  /** Runs the first `count` cases, or fewer if they are large. `example` is a case with a problem that the first lacks. */
+  /**
+   * Runs the first `count` cases, or fewer if they take too many events. `example` is a case that is known to have a
+   * problem which the first case lacks. It takes the place of the second case, so that a change can show its gain there.
+   */
   static *of(model: LabModel, scenario: Scenario, count: number, example?: Case): Experiment<Baseline> {
     const cases = new Cases(model, scenario)
     // The first run tells how many others are affordable.
@@ -113,7 +122,9 @@ function pairReadings(
     const is = changedRun.readings[id]
     if (!was || !is) continue
 
-    // The totals of two runs that do not settle can differ only because of how long they ran.
+    // If neither run settles, a total can differ only because one run is longer, or because a wait is cut off at the end
+    // (`atLeast`). For example, elections that never stop are 10 in 60 s and 20 in 120 s. That counts as no difference,
+    // unless one side has none at all.
     const neitherSettles = !baselineRun.isSettled && !changedRun.isSettled
     const dependsOnLength = neitherSettles && (baselineRun.until !== changedRun.until || was.atLeast)
     const occursInBoth = was.value > 0 && is.value > 0
@@ -139,7 +150,8 @@ function findMove(id: string, measure: Measure, pairs: readonly ReadingPair[]): 
   const halfOfAverage = Math.abs(totalLoss) / pairs.length / 2
   const movedPairs = pairs.filter((pair) => Math.sign(totalLoss) * readLoss(pair) >= halfOfAverage)
 
-  // The first case is the run that the user sees. A gain is stated for it, even if other cases gain more.
+  // The first case is the run that the user sees, so it is the example if it shows the move. It also is if the change is a
+  // gain (a negative loss) and clearly reduces its problem, even if other cases gain more.
   const [firstPair] = pairs
   const firstShowsMove = movedPairs[0] === firstPair || (totalLoss < 0 && isProblemReduced(measure, firstPair))
   const example = firstShowsMove ? firstPair : findMedianPair(movedPairs)
@@ -158,12 +170,17 @@ function doTotalsDiffer(measure: Measure, pairs: readonly ReadingPair[]): boolea
   return amountsDiffer(thresholds.sameCase, totalBefore, totalAfter, measure.unit)
 }
 
+/** Returns whether the case has a problem without the change, and is clearly better with it. */
 function isProblemReduced(measure: Measure, { was, is, amountLoss }: ReadingPair): boolean {
   if (amountLoss >= 0 || !isProblem(measure, was)) return false
   return compareReadings(measure, was, is, thresholds.sameCase) === 'better'
 }
 
-/** Returns whether a wait moves only a little, or a count is no problem and occurs both without and with the change. */
+/**
+ * Returns whether a move is not worth a mention. For a wait, that is a difference within the noise of the timing. For a
+ * count, it is one that is no problem on either side, and that occurs on both. The severity `none` means that it does not
+ * occur.
+ */
 function isNegligible(measure: Measure, { was, is, amountLoss }: ReadingPair): boolean {
   if (measure.unit === 'ms') return Math.abs(amountLoss) < thresholds.sameCase.ms
   if (isProblem(measure, was) || isProblem(measure, is)) return false

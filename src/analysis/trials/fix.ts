@@ -5,6 +5,14 @@
 // group has a problem is rejected. The next value passes, but has a cost under another fault: a consumer that pauses is now
 // removed. So each candidate is compared with the unchanged scenario (the `Baseline`) under the scenario's own faults,
 // without any fault, and under the lab's usual faults. Each measure that differs in such a comparison is a `Move`.
+//
+// A move has the readings of one example case: `was` without the change, and `is` with it. A reading `fails` if its wait
+// ends in an error, and is `atLeast` if the run ends first. Its severity is `problem` if the system recovers, and `failure`
+// if work is lost or a wait does not end. `isBad` is true for both. The usual faults are a few that each lab lists for this
+// test, such as a pause.
+//
+// A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
+// in the same order.
 
 import type { Reading } from '../../base/core/measure.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
@@ -15,7 +23,10 @@ import type { Remedy, UsualFault } from '../results/remedy.ts'
 import { Baseline, type Move } from './compare.ts'
 import { faultsOf } from './faults.ts'
 
-/** What a candidate must achieve. With `mayFail`, it may also cause failures, as when it fails a write that would be lost. */
+/**
+ * What a candidate must achieve. A candidate that adds a failure is rejected, unless the goal has `mayFail`. That is for a
+ * change that adds a guarantee, and so fails a write that would otherwise be lost.
+ */
 export type FixGoal<Candidate> = Pick<Remedy, 'mayFail'> & {
   /** Returns the fault that a candidate makes worse. */
   exposedBy?(candidate: Candidate): UsualFault | undefined
@@ -62,6 +73,7 @@ export function* findFirstFix<Candidate extends { readonly scenario: Scenario }>
     if (goal.screens && !(yield* goal.screens(candidate))) continue
 
     const moves = yield* baseline.compare(changed)
+    // There are no moves if a run with the change has reached a limit, so nothing is known about it.
     if (!moves) continue
     if (!goal.mayFail && moves.some(addsFailure)) continue
 
@@ -83,13 +95,14 @@ export function* findFirstFix<Candidate extends { readonly scenario: Scenario }>
 function addsFailure({ measure, isWorse, was, is }: Move): boolean {
   if (!isWorse || is.severity !== 'failure') return false
   const isNewFailure = was.severity !== 'failure'
+  // A count that is worse means more failures. A wait that fails on both sides, and only takes longer, adds none.
   return isNewFailure || endsWorse(was, is) || measure.unit === 'count'
 }
 
 /** Returns what gets worse with the scenario's own faults, or undefined if nothing does. */
 function findCostInScenario(baseline: Baseline, changed: Scenario, moves: readonly Move[]): MeasuredCost | undefined {
   const noticedMoves = listWorseMoves(moves).filter(isNoticed)
-  // The first run is the one that the user sees.
+  // The first run is the one that the user sees. A cost that only another case (`where`) shows must say so.
   const isInFirstRun = noticedMoves.every(({ where }) => where === baseline.runs[0].where)
   const cost = createCost(isInFirstRun ? '' : 'in some runs', baseline, changed, noticedMoves)
   return cost && { ...cost, isOfScenario: true }
@@ -126,6 +139,7 @@ function* compareUnderFault(
     withWorld({ ...scenario, until: 'auto' }, { faults: otherFault ? [otherFault.fault] : [] })
   const before = replaceFaults(cases.scenario)
   const after = replaceFaults(changed)
+  // `isLarge` means that each run takes many events, so one case has to do.
   const baseline = yield* Baseline.of(cases.model, before, isLarge ? 1 : CASES_PER_OTHER_FAULT)
   const moves = (yield* baseline.compare(after)) ?? []
 
@@ -147,16 +161,21 @@ function chooseMovesToState(moves: readonly Move[], fault: UsualFault | undefine
 
 /** Returns the moves that are real drawbacks of the change. */
 function listWorseMoves(moves: readonly Move[]): Move[] {
-  // If a wait without an end now ends in an error, more records fail. But that only reports what was wrong before.
+  // If a wait without an end now ends in an error, the count of failed records (`failed`) rises. But those records were
+  // stuck before, and the application only learns of it now. That is no drawback.
   const endsEndlessWait = moves.some(({ was, is }) => was.atLeast && is.fails && !is.atLeast)
   const onlyReportsFailure = (move: Move): boolean => move.id === 'failed' && endsEndlessWait
   return moves.filter((move) => isClearlyWorse(move) && !onlyReportsFailure(move))
 }
 
-/** A change also shifts the random timing, so a value close to one that occurs without it counts only if it becomes the rule. */
+/**
+ * Returns whether a move is worse by more than luck explains, since any change also shifts the random timing. The worst run
+ * with the change must be clearly worse than all runs without it, or even the best must be above their median.
+ */
 function isClearlyWorse({ measure, isWorse, was, is, before, after }: Move): boolean {
   if (!isWorse) return false
   if (endsWorse(was, is)) return true
+  // A smaller value that is worse belongs to a measure of which more is better. The checks below do not fit such a measure.
   const hasShrunk = is.value < was.value
   if (hasShrunk) return true
 
@@ -170,6 +189,7 @@ function isClearlyWorse({ measure, isWorse, was, is, before, after }: Move): boo
   return exceedsAllEarlierRuns || becomesTheRule
 }
 
+/** Returns whether a user would notice a move: any count, any worse ending, or a wait that is long enough. */
 function isNoticed({ measure, was, is }: Move): boolean {
   return measure.unit === 'count' || endsWorse(was, is) || is.value >= NOTICED_MS
 }
@@ -194,7 +214,8 @@ function createCost(
 
 /** Returns a scenario with one variant for the user's settings and one for the change. */
 function putSideBySide(original: Scenario, changed: Scenario): Scenario {
-  // Variants cannot differ in the cluster or the workload, so such a change is shown alone.
+  // If the variant is the same object, the change is in the cluster or the workload. Two variants cannot differ in those,
+  // so the changed scenario is shown alone.
   const changesOnlyWorld = changed.variants[0] === original.variants[0]
   if (changesOnlyWorld) return changed
   const variants = [

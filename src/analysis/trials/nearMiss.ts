@@ -4,6 +4,10 @@
 // often has no length that could be raised: a killed broker stays down, and a timer ends the wait. So the test is
 // the other way round. A wait that is 25% longer is like a limit that is 20% shorter. Each limit is lowered by that
 // much. If harm then occurs that no run had before, a binary search finds the value at which it starts.
+//
+// A measure has a `harm` if it counts something bad or if its wait can fail, such as `records fail`. The scenario has one
+// variant, whose index is the 0 in `get` and `set`. A function that returns an `Experiment` is a generator. It yields the
+// trials that it needs, and gets back their results in the same order.
 
 import type { Readings } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
@@ -96,11 +100,13 @@ function* findNearMiss(worstRun: WorstRun, limit: Input): Experiment<NearMiss | 
   const userValue = Number(limit.get(worstRun.cases.scenario, 0))
   const loweredValue = Math.floor(LOWERED_SHARE * userValue)
   const hasValue = userValue > 0
+  // If the lowered limit is still more than twice the longest wait, it cannot expire, so the trial is saved.
   const isFarAboveWaits = PRODUCER_WAIT_LIMITS.includes(limit.id) && loweredValue > 2 * findLongestWaitMs(worstRun)
   if (!hasValue || isFarAboveWaits) return undefined
   const measureId = yield* findHarmWith(worstRun, limit, loweredValue)
   if (measureId === undefined) return undefined
 
+  // Harm starts somewhere between these two values. Halve the gap until it is small compared with the margin.
   let harmfulValue = loweredValue
   let safeValue = userValue
   while (safeValue - harmfulValue > Math.max(1, PRECISION * (userValue - harmfulValue))) {
@@ -121,6 +127,10 @@ function* findHarmWith(worstRun: WorstRun, limit: Input, value: number): Experim
   return absentHarms.find((id) => hasHarm(cases.scenario, measured.readings, id))
 }
 
+/**
+ * Returns the near miss with its margin and its sentence. The margin is the time that the timer has left, if that is known
+ * and fits the trials. Otherwise it is the distance from the user's value to the harmful one.
+ */
 function describeNearMiss(worstRun: WorstRun, limit: Input, userValue: number, boundary: HarmBoundary): NearMiss {
   const { scenario } = worstRun.cases
   const { measureId, harmfulValue, safeValue } = boundary
@@ -130,7 +140,9 @@ function describeNearMiss(worstRun: WorstRun, limit: Input, userValue: number, b
     limit.bounds?.unit === 'ms' ? formatResultDuration(value) : formatInputValue(limit, value)
   const testedMargin = userValue - harmfulValue
 
-  // The oldest record waits for the whole outage. Its timer shows this time left, even if the client checks it late.
+  // The oldest record waits for as long as writes stop (`outage`). So a delivery timeout of 15 s has 1 s left after an
+  // outage of 14 s. The picture of that timer shows this figure, so the sentence prefers it. For any other limit,
+  // `timeLeft` is its whole value, which exceeds the tested margin, so the second sentence is used.
   const outageMs = worstRun.readings.outage?.value ?? 0
   const timeLeft = limit.id === 'delivery.timeout.ms' ? userValue - outageMs : userValue
   if (timeLeft > 0 && timeLeft <= testedMargin) {
@@ -138,7 +150,8 @@ function describeNearMiss(worstRun: WorstRun, limit: Input, userValue: number, b
     return { key, margin: timeLeft, measure: measureId, text }
   }
 
-  // The trials show only what a lower value does. The timer itself may already expire with the user's value.
+  // The trials show only what a lower value does. They do not show that the timer has time left with the user's value,
+  // since a client can check an expired timer late. So this sentence speaks only of the lower value.
   const margin = toSignificant(testedMargin, 2)
   const isApproximate = safeValue - harmfulValue > 1
   const amount = isApproximate ? `about ${format(margin)}` : format(margin)

@@ -33,6 +33,7 @@ export function withRun(requirement: Requirement, ledger: RunLedger | undefined,
   const all = addRunTo(ledger?.all)
 
   if (isRaced(requirement, run)) {
+    // `run` is a tally of one run, so its worst run is that run.
     const { seed } = run.worst
     const seeds = racedSeeds.includes(seed) ? racedSeeds : [...racedSeeds, seed]
     return { all, raced: addRunTo(raced), usual, racedSeeds: seeds }
@@ -62,7 +63,7 @@ export function rareRaceIn(ledger: RunLedger): TestedRun | undefined {
 function isRaceRare({ all, usual, racedSeeds }: RunLedger): boolean {
   const hasRaceInEachRun = usual === undefined
   if (hasRaceInEachRun) return false
-  // Each run of the sample has its own seed.
+  // The sample has the values of the runs that were chosen before any result was known. Each of them has its own seed.
   const seedCount = all.sample.length
   return racedSeeds.length <= Math.max(FEW_SEEDS, RARE_SHARE * seedCount)
 }

@@ -20,9 +20,11 @@ const ROOM_ABOVE_VALUE = 1.2
 /** Returns whether a reading meets a requirement. A measure without a value meets none. */
 export function holds(requirement: Requirement, reading: Reading | undefined): boolean {
   if (!reading) return false
+  // `fails` means that the wait ends in an error. Unless the requirement forbids that, only its length counts.
   if (reading.fails && requirement.mustSucceed) return false
 
-  // If the run ends during a wait, its value is only a lower bound. That cannot show that it stays below a limit.
+  // If the run ends during a wait (`atLeast`), its value is only a lower bound. That cannot show that it stays below a
+  // limit.
   const asksForMinimum = requirement.operator.startsWith('>')
   if (reading.atLeast && !asksForMinimum) return false
 
@@ -52,7 +54,10 @@ export function requireAbsence(scenario: Scenario, measureId: string): Requireme
   return { ...mustBeZero, operator: '<=', limit: Infinity, mustSucceed: true }
 }
 
-/** Returns all measures that a requirement can name. */
+/**
+ * Returns all measures that a requirement can name. Those include the lab's extra measures, which a trial reads only on
+ * request.
+ */
 export function requirableMeasuresOf(scenario: Pick<Scenario, 'lab'>): Measures {
   const { measures, extraMeasures } = labOf(scenario)
   return { ...measures, ...extraMeasures }

@@ -24,6 +24,8 @@ export type Work<Result> = Generator<{ readonly simulation?: Simulation }, Resul
 
 /** Does all the work for a request, and returns the response for the page. */
 export function* runRequest(engine: LabEngine, request: WorkerRequest): Work<WorkerResponse & RunOutput> {
+  // `plan` has the compiled variants. `toAxisEnd` is the same plan, as long as the time axis. `trial` is set if the run
+  // must repeat a trial of an analysis, with its length and its readings.
   const { id, plan, trial, toAxisEnd, was: baselinePlan } = request
   const mainRun = yield* runWithLanes(engine, plan, trial)
   const drawnRun = yield* extendStateLanes(engine, mainRun, toAxisEnd)
@@ -57,6 +59,7 @@ function* runWithLanes(engine: LabEngine, plan: Plan, trial?: Trial): Work<RunOu
   for (const [variant, trace] of outcome.traces.entries()) {
     const input = inputOfTrace(plan, variant, trace)
     const { builder, ...viewHints } = engine.lanes(trace, input, 'main')
+    // The lanes are built in steps, with a pause before each.
     let isBuilt = false
     while (!isBuilt) {
       yield {}
@@ -97,12 +100,14 @@ function takeStateLanes(run: RunOutput, longerRun: RunOutput): RunOutput {
  */
 function keepSharedEvents(lane: Lane, trace: Trace, longerTrace: Trace): Lane {
   function isShared(event: EventIndex): boolean {
+    // `rows` is the number of events in a trace.
     const isInTrace = event >= 0 && event < trace.rows
     if (!isInTrace) return false
     const hasSameTime = timeOfRow(trace, event) === timeOfRow(longerTrace, event)
     return hasSameTime && kindOf(trace, event) === kindOf(longerTrace, event)
   }
 
+  // A track is a series of marks in a lane. Its array `row` has the index of each mark's event.
   const tracks = lane.tracks.map((track) => {
     const eventsOfMarks = track.row.map((event) => (isShared(event) ? event : NO_EVENT))
     return { ...track, row: eventsOfMarks }

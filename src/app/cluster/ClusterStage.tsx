@@ -47,7 +47,8 @@ export function ClusterStage({ run, variants, source, heading, onPick, isEdited,
   const [room, setRoom] = useState<StageSize>()
   const [userChoice, setUserChoice] = useState<UserChoice>()
 
-  // There is no fit, and so no picture, until the stage has been measured.
+  // `fit` has the size of the pictures and the number of columns. It is undefined, and nothing is drawn, until the stage
+  // has been measured.
   const fit = useMemo(() => {
     const states = variants.map((variant) => source.read(stateReaderIn(run, variant), variant).state)
     return room && fitStage(room, states)
@@ -126,6 +127,7 @@ function measureRoom(stage: HTMLElement, headings: readonly HTMLElement[]): Stag
   const width = (stage.clientWidth || FALLBACK_WIDTH_PX) / fontScale
   const height = heightFor(stage) / fontScale
   const head = Math.max(0, ...headings.map((heading) => heading.offsetHeight / fontScale))
+  // `.columns` is the layout of a lab's page.
   const maxScale = stage.closest('.columns') ? MAX_SCALE_IN_PAGE : MAX_SCALE_ALONE
   // A presentation enlarges all text, and a picture may undo that. A font size that the user has chosen stays.
   const minScale = usePanels.getState().isPresenting ? 1 / fontScale : 1
@@ -136,11 +138,13 @@ function measureRoom(stage: HTMLElement, headings: readonly HTMLElement[]): Stag
 function chooseRoom(oldRoom: StageSize | undefined, measured: StageSize, isEdited: boolean | undefined): StageSize {
   if (oldRoom?.width !== measured.width) return measured
 
-  // The very first measurement comes before there are any headings, so it is not one to keep.
+  // After an edit, the old room stays, so that the pictures do not jump. The exception is the very first measurement. It
+  // comes before any heading is rendered, so its `head` is 0, and a measurement with headings must replace it.
   const includesHeadings = oldRoom.head >= Math.min(measured.head, 1)
   if (isEdited && includesHeadings) return oldRoom
 
-  // A heading is higher beside another one. Its greatest height counts, or two arrangements could take turns.
+  // A heading is higher in a narrow column, because it wraps. If the room followed that, one column and two columns could
+  // take turns forever. So the greatest height so far counts.
   const newRoom = { ...measured, head: Math.max(oldRoom.head, measured.head) }
   return isEqual(oldRoom, newRoom) ? oldRoom : newRoom
 }

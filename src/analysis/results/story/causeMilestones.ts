@@ -3,6 +3,12 @@
 // Each event in a trace has a chain of causes, and this file follows several of them. For example, a client waits 262 s
 // for metadata, and the kernel gives up on two connections. The chain of the response has only the second timeout. The
 // first one is found as the end of an earlier part of the wait. A milestone's `row` is its event, and `at` its time in ms.
+//
+// A milestone's `role` says what it is: the start of a `fault` or its `repair`, the `expiry` of a timeout, an `election`, a
+// `harm` such as a lost record, the `end` of a wait, a `symptom` such as a lost request, or any other `change`.
+// `milestones.ofRow(event)` returns undefined for a routine event. The `subject` is the measure and the variant that the
+// story is about. Its `parts` divide the measured wait by what ends each, and a part's `row` is that event. A lab with a
+// schedule (`steps`) has no time: the user lists its steps.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
@@ -26,6 +32,7 @@ export function findMilestonesLeadingTo(subject: StorySubject, outcome: Mileston
   const { run, variant, measureId, trace, parts } = subject
   // Event 0 is only the start of the run.
   const isRealEvent = (event: EventIndex): boolean => event > 0 && event < trace.rows
+  // A reading links to the event that shows it, such as the first failed record.
   const readingEvent = run.readings[variant][measureId]?.row ?? NO_EVENT
   if (!isRealEvent(readingEvent) && parts.length === 0) return listFirstMilestones(subject)
 
@@ -35,10 +42,12 @@ export function findMilestonesLeadingTo(subject: StorySubject, outcome: Mileston
     .map((part) => markEndOfInterval(subject, part))
     .filter((milestone) => milestone !== undefined)
 
+  // Follow the chains of the outcome, the reading, the event that best explains the measure, and the longest parts.
   const followedEvents = new Set([outcome?.row ?? readingEvent, readingEvent, findKeyEvent(run, variant, measureId)])
   for (const part of longestParts) followedEvents.add(part.row)
   const causes = [...followedEvents].filter(isRealEvent).flatMap((event) => findCauses(subject, event))
 
+  // The ends of the other parts can be milestones too, but their causes are not followed.
   const partEndEvents = parts.map((part) => part.row)
   return [...intervalEnds, ...causes, ...toCauseMilestones(subject, partEndEvents)]
 }
@@ -61,10 +70,12 @@ function toCauseMilestones({ milestones }: StorySubject, events: Iterable<EventI
   return causes
 }
 
+/** The end of a wait is told only as the outcome, and a symptom only during playback. */
 const canBeCause = ({ role }: Milestone): boolean => role !== 'end' && role !== 'symptom'
 
 /** Returns a milestone for the end of a long backoff or another interval, which would otherwise be a routine event. */
 function markEndOfInterval({ run, variant, trace, parts }: StorySubject, part: WaitPart): Milestone | undefined {
+  // A part's rule is what ends it, such as the backoff of `retry.backoff.ms`.
   const settingKey = part.rule.setting
   const endsWithItsEvent = part.to === timeOfRow(trace, part.row)
   const isLong = lengthOf(part) >= MIN_INTERVAL_SHARE * totalLengthOf(parts)
@@ -110,9 +121,9 @@ export function findTriggers(
 const isTrigger = ({ role }: Milestone): boolean => role === 'fault' || role === 'expiry'
 
 /**
- * Returns the faults that are among `causes` or in force during the wait, each with its repair, up to `storyEndAt` ms.
- * `causes` can lack a fault, as when a client waits for a response that never comes. Then it returns every fault that
- * has an effect.
+ * Returns the faults that a story tells, each with its repair, up to `storyEndAt` ms. Those are the faults among `causes`,
+ * and those that have an effect and are not over before the wait starts. `causes` can lack any fault, as when a client
+ * waits for a response that never comes. Then every fault that has an effect is returned.
  */
 export function findRelevantFaults(
   { run, variant, trace, milestones, parts }: StorySubject,
@@ -133,6 +144,7 @@ export function findRelevantFaults(
     if (!causes.includes(start)) {
       const endsBeforeWait = repair !== undefined && repair.at <= waitStartAt
       if (isAnyFaultACause && endsBeforeWait) continue
+      // An idle fault is one that has no effect in this run.
       if (isIdleIn(run, variant, faultIndex)) continue
     }
     relevant.push(start)

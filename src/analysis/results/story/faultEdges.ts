@@ -34,7 +34,9 @@ export function faultEdgesOf(run: Run, variant: number): FaultEdge[] {
   const { faults } = worldOf(run.scenario, variant)
   const events = readFaultEvents(run, variant)
 
-  // The timeline draws equal faults of several nodes as one bar. They share its sentence, so they are grouped by that.
+  // The timeline draws equal faults of several nodes as one bar, and their starts get that bar's sentence. So events of the
+  // same instant form one edge if their faults have the same sentence. Only a start has a sentence, so this map also serves
+  // the ends.
   const sentenceByFault = new Map<number, string>()
   for (const { faultIndex, text } of events) if (text) sentenceByFault.set(faultIndex, text)
 
@@ -65,6 +67,7 @@ function assignToFaults(simultaneousEvents: readonly FaultEvent[], faults: reado
   return simultaneousEvents.map((entry) => (refersToFault(entry) ? entry : { ...mainEvent, event: entry.event }))
 }
 
+/** Returns one edge for events that have the same time and role. */
 function buildEdge(scenario: Scenario, faults: readonly Fault[], events: readonly FaultEvent[]): FaultEdge {
   const { role, at, faultIndex, text } = events[0]
   const edge = { role, at, rows: events.map(({ event }) => event), key: `${role} ${faultIndex}`, text }

@@ -3,6 +3,10 @@
 // For example, a request times out 4 times before a record fails. The story has one step for that, which says "4 times".
 // Milestones repeat each other if they have the same `key`. One with `timed` is the end of a timer's period, which is one
 // time that the timer runs.
+//
+// `selected` has the milestones that explain the result. Of those, the `needed` ones must keep a step of their own, and
+// `explained` is the one with which the story ends. Its `parts` divide the measured wait by what ends each. The `row` of a
+// part or a milestone is the index of that event, or -1 if the trace has none.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
@@ -22,11 +26,13 @@ export type FoldedStep = {
 export function foldRepeats(milestones: Milestones, selected: ResultMilestones): FoldedStep[] {
   function canFold(milestone: Milestone): boolean {
     if (selected.needed.has(milestone)) return false
-    // Nothing else is folded. Each election has another leader, and each step of a schedule is an event of its own.
+    // Only expiries, changes, faults and repairs are folded. Elections are not, because each has another leader. Nor are
+    // the steps of a lab with a schedule, because each is an event of its own.
     return milestone.timed !== undefined || milestone.role === 'change' || milestones.faults.includes(milestone)
   }
 
   const expiriesByKey = groupBy(listExpiriesOnTheWay(milestones, selected), (expiry) => expiry.key)
+  /** Returns the milestones that a step counts, given a group with the same key. */
   function listCountedRepeats(group: readonly Milestone[]): readonly Milestone[] {
     const [first] = group
     if (first.timed && canFold(first)) return withSkippedExpiries(group, expiriesByKey.get(first.key) ?? [])
@@ -43,6 +49,7 @@ export function foldRepeats(milestones: Milestones, selected: ResultMilestones):
     return totalLengthOf(endedParts) / waitMs
   }
 
+  // A milestone that cannot be folded is its own key, so it forms a group of one.
   const groups = groupBy(selected.all, (milestone) => (canFold(milestone) ? milestone.key : milestone))
   return [...groups.values()].map((group) => ({ alike: listCountedRepeats(group), share: measureShareOfWait(group) }))
 }
@@ -56,8 +63,9 @@ function listExpiriesOnTheWay(milestones: Milestones, { needed, explained, parts
 }
 
 /**
- * Returns the selected expiries of a timer, together with those that a chain of causes skips. Like the timer's lane, it
- * leaves out periods that overlap, because the delivery timeout of another batch is no repeat.
+ * Returns the selected expiries of a timer, together with its other ones, in order. A chain of causes can skip some, but "4
+ * times" should count them all. Like the timer's lane, this leaves out a period that starts before the previous one has
+ * ended, because the delivery timeout of another batch is no repeat.
  */
 function withSkippedExpiries(selectedExpiries: readonly Milestone[], otherExpiries: readonly Milestone[]): Milestone[] {
   const selected = new Set(selectedExpiries)

@@ -4,7 +4,12 @@
 // all, it says how the variant avoids the problem of another one, and which timer comes closest to expiring: "The
 // response arrives after 25 s, within the request timeout of 30 s". That is a near miss, with the role `miss`.
 //
-// A milestone's `row` is its event, and `at` is its time in ms. A period is one time that a timer runs.
+// A milestone's `row` is its event, and `at` is its time in ms. Its `role` is `end` if it ends a wait, such as the
+// acknowledgment of a record, and `harm` for an event such as a loss. `isFailure` says that the application gets an
+// exception.
+//
+// A period is one time that a timer runs. It starts at `armedAt`, and would expire at `deadline`. Its `end` says whether it
+// has expired, was reset or stopped in time, or is still running when the run ends.
 
 import { kindOf } from '../../../base/core/trace/trace.ts'
 import { isBad, measuresBySeverity } from '../measures.ts'
@@ -69,12 +74,14 @@ function findLatestProblemStart({ run, measureId }: StorySubject): number {
 /** Returns the end of the period in the picture that comes closest to its deadline without expiring, if it is worth telling. */
 function findNearMiss({ run, variant, measureId, milestones }: StorySubject): Milestone | undefined {
   const groups = run.variants.map(({ group }) => group)
+  // The question names the measure and the timers that the picture draws. Only those timers are considered.
   const question = { ...questionOf(run, groups), measure: measureId }
   const nearest = nearestToExpiryOf(run, variant, groups[variant].periods ?? [], question)
   if (!nearest || nearest.period.end === 'running') return undefined
 
   const { end, armedAt, endedAt, deadline, endRow: endEvent } = nearest.period
-  // A timer that races with a request, such as the fetch timeout, is told even if it is reset early.
+  // An early reset is routine, and not worth a step. The exception is a timer that a response resets (`racesWith`), such as
+  // the fetch timeout.
   const isRoutineReset = end === 'reset' && endedAt - armedAt < ROUTINE_SHARE * (deadline - armedAt)
   if (isRoutineReset && !nearest.timer.racesWith) return undefined
   // What happens before the first fault says nothing about that fault.

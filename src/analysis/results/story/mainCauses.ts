@@ -4,6 +4,10 @@
 // consequence of the event. The whole chain of a duplicate record has 8 links. Its main causes are "Broker 1 pauses", "A
 // request to broker 1 times out" and "Broker 1 writes batch 1 for the 2nd time". Often the event is the timeout itself.
 // Its effect is then the result that it explains, such as "The client waits 262 s for metadata".
+//
+// A link's `row` is the index of its event, so a cause has a lower `row` than its effect. Its `owner` says what decided the
+// event: a `setting`, the `kernel`, or the simulated `world`, among others. A reading's `row` is the event that shows the
+// result. A lab with a schedule (`steps`) has no time and no list of faults. Its user lists steps, such as a crash.
 
 import type { Reading } from '../../../base/core/measure.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -55,6 +59,7 @@ const SENTENCE_BREAK = /(?<=\.) (?=[A-Z])/
 export function mainCausesOf(run: Run, { variant, row: event }: EventRef, measureId?: string): MainCause[] {
   const result = findResult(run, variant, measureId)
   const selection = { run, variant, trace: run.traces[variant], event, result }
+  // `chain[0]` is the event itself. So `causes` includes the event, and anything after it is the consequence.
   const chain = readChain(selection, event).filter(isDirectCause)
   const causes = chain.filter((link) => link.row <= event)
   const consequence = chain.find((link) => link.row > event)
@@ -75,7 +80,8 @@ export function mainCausesOf(run: Run, { variant, row: event }: EventRef, measur
   // The start of the run explains nothing.
   for (const link of causes) if (!hasKind(selection.trace, link.row, RUN)) addLine('cause', link)
 
-  // The result comes last, unless the event only ends it: "Writes stop for 6 s. Partition 0 can acknowledge writes."
+  // The lines are sorted by their events, but the result has none. It comes last, unless the event only ends the wait. Then
+  // it goes just before the event: "Writes stop for 6 s. Partition 0 can acknowledge writes."
   const justBeforeEvent = event - 0.5
   const resultPlace = !timeout && isEndOfWait(selection, chain[0]) ? justBeforeEvent : Number.MAX_SAFE_INTEGER
   return lines.sort((a, b) => (a.row ?? resultPlace) - (b.row ?? resultPlace))
@@ -90,14 +96,17 @@ function findResult(run: Run, variant: number, measureId: string | undefined): S
 const readChain = ({ run, variant, trace }: Selection, event: EventIndex): readonly CauseLink[] =>
   run.model.events.causes(trace, event, run.scenario, variant)
 
-/** Other links are the event that armed a timer, or the poll that noticed its expiry. */
+/**
+ * Returns whether a link is a real cause. The others are the event that armed a timer, or the poll that noticed its expiry.
+ */
 const isDirectCause = ({ link }: CauseLink): boolean => link === 'happened'
 
 /** Returns the fault at the origin of a chain. */
 function findFault({ run, trace }: Selection, chain: readonly CauseLink[]): CauseLink | undefined {
   const hasSchedule = labOf(run.scenario).steps !== undefined
   if (!hasSchedule) return chain.findLast((link) => hasKind(trace, link.row, FAULT))
-  // A lab with a schedule has no faults. There it is the last thing that happened to a broker, if possible in an earlier step.
+  // A lab with a schedule has no faults. There, the latest step that happens to a broker serves as one, such as a crash. A
+  // step before that of the event is preferred.
   const faultSteps = chain.filter(
     (link) => link.owner === 'world' && !ORDINARY_STEPS.includes(ruleOf(trace, link.row).id),
   )
@@ -151,6 +160,7 @@ function writeLine(selection: Selection, role: MainCause['role'], link: CauseLin
   return { role, text, row, tone: hasTimerColor ? owner : 'plain' }
 }
 
+/** Returns whether an event is the harm that the result is about: a counted event, or the error that ends a wait. */
 function isHarmOfResult({ run, result }: Selection, event: EventIndex): boolean {
   if (!result || event !== result.reading.row || !isBad(result.reading)) return false
   // The event of a wait that succeeds is its end, which is no harm.

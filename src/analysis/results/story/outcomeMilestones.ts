@@ -2,6 +2,11 @@
 //
 // The outcome of a count is its first event, such as the first of 12 rebalances. The outcome of a wait is the event that
 // ends it, such as the acknowledgment of a record after 31 s. A milestone's `row` is its event, and `at` is its time in ms.
+//
+// A milestone's `role` says what it is: the start of a `fault` or its `repair`, the `expiry` of a timeout, an `election`, a
+// `harm` such as a lost record, the `end` of a wait, a `symptom` such as a lost request, or any other `change`.
+// `milestones.ofRow(event)` returns undefined for a routine event. The `subject` is the measure and the variant that the
+// story is about, and its `parts` divide the measured wait.
 
 import { type EventIndex, firstRowFrom, NO_EVENT, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -29,7 +34,10 @@ function findLinkedEvent({ run, variant, measureId, trace }: StorySubject): Even
   return event > 0 && event < trace.rows ? event : undefined
 }
 
-/** Returns the linked event. If only the key event, which explains the measure, is the harm itself, it returns that. */
+/**
+ * Returns the event that a story tells for a count. That is usually the one that the reading links to. If that is no harm,
+ * but the key event is, which best explains the measure, it is the key event.
+ */
 function findEventOfCount(subject: StorySubject): EventIndex | undefined {
   const { run, variant, measureId, milestones } = subject
   const linkedEvent = findLinkedEvent(subject)
@@ -52,7 +60,10 @@ function findEndOfWait(subject: StorySubject): EventIndex | undefined {
   return searchEndOfPart(subject, lastPart)
 }
 
-/** Returns whether an event is late enough to end a wait, and is routine, an end, a symptom or a failure. */
+/**
+ * Returns whether the reading's event can be told as the end of the wait. It must not come before that end. Nor may it be a
+ * step on the way, such as a fault or an election, unless it gives the application an error.
+ */
 function canEndWait({ trace, milestones }: StorySubject, event: EventIndex, waitEndAt: number): boolean {
   if (timeOfRow(trace, event) < waitEndAt) return false
   const milestone = milestones.ofRow(event)
@@ -90,7 +101,8 @@ export function findEndingExpiry({ run, variant, measureId, milestones }: StoryS
   const { timer, period } = waitEndingOf(run, variant, periods, measureId) ?? {}
   if (!timer || period?.end !== 'expired') return undefined
 
-  // A retransmission is no timeout, so the run has no milestone for it.
+  // An interval of the kernel is the time until it sends a packet again. That is no timeout, so `milestones.expiries` lacks
+  // it, and its milestone is made here.
   const isRetransmission = timer.owner === 'kernel' && timer.isInterval
   if (isRetransmission) {
     const text = `The kernel sends its packet to ${period.peer} again.`

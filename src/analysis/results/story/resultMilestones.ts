@@ -5,7 +5,10 @@
 // that ends each part of the measured wait is selected too. If the measure shows no problem, the list says what happens
 // instead: a failure that another measure reports, or else the timer that comes closest to expiring.
 //
-// A milestone's `row` is its event, and `at` is its time in ms. One with `timed` is the end of a timer's period.
+// A milestone's `row` is the index of its event, or -1 if the trace has none, and `at` is its time in ms. One with `timed`
+// is the end of a timer's period. `isFailure` says that the application gets an exception. The role `miss` marks a timer
+// that comes close to expiring, and `change` any ordinary step on the way. A disruption is a counted event such as a
+// rebalance.
 
 import { labOf } from '../../../base/scenario/labs.ts'
 import { addedLossOf } from '../headline/losses.ts'
@@ -55,6 +58,7 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measureId: st
   return withFirstCheckAction(subject, selected)
 }
 
+/** Returns the milestones of the ending, together with its causes and the faults that matter. */
 function selectFromRun(subject: StorySubject): ResultMilestones {
   const ending = findEnding(subject)
   const { outcome, explained } = ending
@@ -66,6 +70,7 @@ function selectFromRun(subject: StorySubject): ResultMilestones {
   return { all: all.sort(inOrder), outcome, explained, needed: new Set(needed), parts: subject.parts }
 }
 
+/** Returns how the story ends. If the measure is a problem, that is its outcome. Otherwise, it is what happens instead. */
 function findEnding(subject: StorySubject): Ending {
   const { run, variant, measureId } = subject
   const outcome = findOutcome(subject)
@@ -92,6 +97,7 @@ function listNeeded(subject: StorySubject, { outcome, otherEndings, laterDisrupt
   const endingExpiry = findEndingExpiry(subject)
   if (endingExpiry) needed.push(endingExpiry)
   needed.push(...listCompanions(subject, needed))
+  // An error during the wait is told only if the story does not already end with one.
   const error = endsWithFailure ? undefined : findErrorDuringWait(subject)
   if (error) needed.push(error)
   const lastDisruption = laterDisruptions.at(-1)
@@ -102,12 +108,14 @@ function listNeeded(subject: StorySubject, { outcome, otherEndings, laterDisrupt
 /** Returns the milestones that lead to the ending. */
 function listCauses(subject: StorySubject, ending: Ending): Milestone[] {
   const { outcome, explained, otherHarm, otherEndings, laterDisruptions } = ending
+  // A cause must come before the outcome. A timeout must also come before `explained`, which can be an earlier failure.
   const causesOfOutcome = findMilestonesLeadingTo(subject, outcome)
     .filter((cause) => isBefore(cause, outcome))
     .filter((cause) => !cause.timed || isBefore(cause, explained))
   const causesOfNearMiss = otherEndings
     .flatMap((milestone) => findExpiriesDuringNearMiss(subject, milestone))
     .filter((expiry) => isBefore(expiry, explained))
+  // These are the faults and timeouts behind the later disruptions.
   const triggers = findTriggers(subject, outcome, laterDisruptions)
   const timeoutsBeforeHarm = otherHarm ? findCauses(subject, otherHarm.row).filter((cause) => cause.timed) : []
   return [...causesOfOutcome, ...causesOfNearMiss, ...triggers, ...timeoutsBeforeHarm]
@@ -137,6 +145,7 @@ function followOutline(subject: StorySubject, outline: readonly OutlineStep[]): 
   const steps = outline.map((step) => toMilestone(subject, step))
   const { value = 0, atLeast } = run.readings[variant][measureId] ?? {}
   const isOpenWait = atLeast && labOf(run.scenario).measures[measureId].unit !== 'count'
+  // The lab's last step is the outcome, unless nothing has happened, or the run ends during the wait (`atLeast`).
   const outcome = value > 0 && !isOpenWait ? steps.at(-1) : undefined
 
   const faults = findRelevantFaults(subject, [], outcome?.at ?? Infinity)
@@ -147,6 +156,10 @@ function followOutline(subject: StorySubject, outline: readonly OutlineStep[]): 
   return { all, outcome, explained, needed, parts }
 }
 
+/**
+ * Returns the milestone for a step of the lab's outline. That is the event's usual one, unless the lab gives it its own
+ * text.
+ */
 function toMilestone({ trace, milestones }: StorySubject, { row: event, text }: OutlineStep): Milestone {
   const usualMilestone = milestones.ofRow(event)
   if (usualMilestone && text === undefined) return usualMilestone

@@ -3,6 +3,10 @@
 // For a frozen leader, that is the freeze at 5 s, the end of its session and the election at 14 s, the producer's request
 // timeout at 36 s, and the acknowledgment. A timeout that repeats is one step with a count, except for the expiry that
 // ends the wait. If there are still too many steps, those that end the longest parts of the wait stay.
+//
+// A story is built in three stages. `resultMilestonesOf` selects the milestones, and marks the `needed` ones, which must
+// stay. `foldRepeats` turns them into steps. A step has its milestone and the repeats in `alike`, and the `share` of the
+// wait that they end, from 0 to 1. This file then keeps the best steps, and `tell` gives each its sentence.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { joinWords } from '../../../base/core/wording.ts'
@@ -39,7 +43,10 @@ export type Story = {
 /** A change that ends less of the wait than this does not explain its length. */
 const SMALL_SHARE = 0.1
 
-/** A fault outranks the other steps, unless those end more than half of the wait. The user may have just added it. */
+/**
+ * The base rank of a step, by the role of its milestone. A fault ranks high, because the user may have just added it. An
+ * expiry beats it only by ending more than half of the wait: 2 + 10 × 0.5 = 7.
+ */
 const RANK_BY_ROLE: { readonly [role in Milestone['role']]?: number } = {
   fault: 7,
   expiry: 2,
@@ -56,6 +63,7 @@ export function storyIn(run: ShownRun, compared: Compared, variant: number): Sto
   return storyOf(run, variant, findMeasureOnce(compared))
 }
 
+/** Returns `storyMeasureOf` for one run, with a cache by the compared variants. */
 const getMeasureFinder = memoize((run: Run) => memoize((compared: Compared) => storyMeasureOf(run, compared)))
 
 /** Returns the id of the measure that the headline about these variants starts with. */
@@ -83,6 +91,7 @@ function buildStory(run: ShownRun, variant: number, measureId: string): Story {
   const measure = labOf(run.scenario).measures[measureId]
   const reading = run.readings[variant][measureId]
   const isWait = measure.unit !== 'count' && parts.length > 0
+  // The outcome is harm if it is the error that ends a wait, or a counted problem. The end of a long wait is good news.
   const isOutcomeHarm = reading?.fails || (!isWait && isProblem(measure, reading))
 
   const foldedSteps = foldRepeats(milestonesIn(run, variant), selected)

@@ -33,6 +33,7 @@ function listCauses(run: Run, variant: number): ProblemCause[] {
   const { measures } = labOf(run.scenario)
   // An occasional problem is one that only some seeds or fault times have, so this run may lack it.
   const { explanations, sometimes: occasionalProblem } = run.analysis.answers[variant]
+  // The explanations are by the id of their measure, and that of the main result comes first.
   const [mainId] = Object.keys(explanations)
 
   const causes: ProblemCause[] = []
@@ -67,7 +68,7 @@ export function withKafkaKey(decider: DecidingInput): DecidingInput {
 /** Returns an input in words: `request.timeout.ms 30 s`, or `acks=1`. */
 export function describeDecidingInput(decider: DecidingInput): RichText {
   const { key, text, isKernel } = decider
-  // A setting has a text only if its value is a time.
+  // A setting has a `text` only if its value is a time, such as `30 s`. `nameOf` writes all other inputs.
   const isTimeSetting = key && text && !isKernel
   return isTimeSetting ? [code(key), ` ${text}`] : nameOf(decider)
 }

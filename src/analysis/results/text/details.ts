@@ -23,6 +23,7 @@ const DIFFERENCE_IN_KIND = 2
 export function detailsOf(run: Run, variant: number): RichText[] {
   const trace = run.traces[variant]
   const paragraphs: RichText[] = []
+  // `until` means that the run has reached its planned end. Any other reason is a limit or an exception.
   const stopsEarly = trace.ended !== 'until'
   if (stopsEarly) paragraphs.push([`The run stops early, so this covers only the time until ${formatStop(trace)}.`])
 
@@ -48,6 +49,7 @@ function describeWaits(run: Run, variant: number): RichText[] {
   const sentences: RichText[] = []
   for (const measureId of columnIdsOf(run)) {
     const reading = run.readings[variant][measureId]
+    // The severity `none` means that the wait does not occur.
     if (!reading || reading.severity === 'none') continue
     const summary = waitSummaryOf(run, variant, measureId)
     if (!summary || summary.parts.length === 0) continue
@@ -106,6 +108,7 @@ export function describeDifference(run: Run, firstVariant: number, secondVariant
     return `about equal (${measures[otherId].column}: ${change})`
   }
 
+  // Only a count has a noun, such as `election`.
   const { noun, atLeast } = larger
   const difference = larger.value - smaller.value
   const exactAmount = noun ? formatCount(difference, noun) : formatMeasured(measures[measureId], difference)
@@ -116,6 +119,8 @@ export function describeDifference(run: Run, firstVariant: number, secondVariant
 
 /** Returns whether the difference between two readings of a measure means something. */
 function canSubtract(larger: Reading, smaller: Reading): boolean {
+  // If the smaller value is a lower bound, it could really be the larger one. If only the larger is, the difference is one
+  // too.
   if (smaller.atLeast) return false
   if (larger.atLeast) return true
   // The time until a failure and the time until a success are different things.

@@ -21,7 +21,9 @@ const HANGING_INDENT = 4
 /** The text of a piece of advice starts after its number. */
 const ADVICE_INDENT = ' '.repeat('    1. '.length)
 
-/** Returns the lines of all variants. The line `Measures:` has the figures of `measuredRun`. */
+/**
+ * Returns the lines of all variants. Only the line `Measures:` has the figures of `measuredRun`, which can be another run.
+ */
 export function resultLines(run: Run, screen: TerminalScreen, measuredRun: Run = run): string[] {
   return tableOf(run).rows.flatMap((tableRow, variant) => writeVariant(run, measuredRun, variant, tableRow, screen))
 }
@@ -43,6 +45,7 @@ function writeVariant(
   addParagraph(describeOtherOutcomes(run, variant, tableRow.cells).join(' '))
   lines.push(`  Measures: ${listMeasuredValues(measuredRun, variant).join('; ')}`)
 
+  // The explanations are by the id of their measure, and that of the main result comes first.
   const { explanations = {}, notes = [] } = run.analysis?.answers[variant] ?? {}
   const mainExplanation = Object.values(explanations).at(0)
   const reasons = mainExplanation ? listReasons(run, variant, mainExplanation) : []
@@ -70,7 +73,8 @@ function describeOtherOutcomes(run: Run, variant: number, cells: readonly Cell[]
     }
     const reading = readings[id]
     if (!reading || !isProblem(measures[id], reading)) continue
-    // The details already have a wait that succeeds, with its parts.
+    // The details already have a wait that succeeds, with its parts. One that ends in an error (`fails`) or that outlasts
+    // the run (`atLeast`) still needs its sentence.
     const isInDetails = !reading.fails && !reading.atLeast && measuredPartsOf(run, variant, id).length > 0
     if (!isInDetails) sentences.push(`${measures[id].column}: ${value}.`)
   }
@@ -109,6 +113,7 @@ function listReasons(run: Run, variant: number, mainExplanation: Explanation): s
 
 /** Returns the line `Cause`. A setting has the id that `--set` takes. Any other cause is named in words. */
 function writeCause({ cause, decidingInputs }: Explanation): string {
+  // The first deciding input is the cause. It has a key if it is a setting of Kafka or of the kernel.
   const [{ key, text }] = decidingInputs
   if (key === undefined) return `  Cause: ${text}`
   return `  Cause (${cause.kind}): ${cause.inputs.join(', ')}`

@@ -10,6 +10,10 @@
 //
 // Work, such as filling a batch, covers earlier parts in the same way. A timer that starts in the middle of an earlier
 // part leaves that part as it is.
+//
+// A part lasts `from` one instant `to` another, in ms. Its `timer` is the timeout that limits it, which runs from `armedAt`
+// to its own `to`. `workFrom` is the start of the work that it waits for. Its `rule` is what ends it, and names the setting
+// that gets the blame. A part with `NO_RULE` blames none.
 
 import { lengthOf } from '../../../base/core/range.ts'
 import { NO_RULE, rules } from '../../../base/core/trace/rules.ts'
@@ -33,7 +37,8 @@ export function withoutCoveredParts(wait: Wait): WaitPart[] {
       kept.pop()
     }
 
-    // The part before those can be covered from its middle on.
+    // The timer or work can also start within the part before those. That part is cut at this instant only if little of it
+    // remains. Otherwise, it stays whole.
     const previous = kept.at(-1)
     if (previous && previous.to > coverFrom) {
       if (timer) clearRuleOfLeadIn(kept, part)
@@ -54,16 +59,22 @@ function findCoveringTimer(part: WaitPart, wait: Wait): WaitTimer | undefined {
   const { timer } = part
   if (!timer) return undefined
   if (timer.to <= part.to) return timer
+  // The timer outlasts its part, so it has not decided anything, unless the whole wait ends here.
   if (part !== wait.parts.at(-1)) return undefined
+  // The wait fails at a limit while the timer still runs.
   if (wait.deadline !== undefined) return timer
-  // A request that still waits at the end has not waited for the parts that were over in the first half of its time.
+  // The wait ends while the timer still runs, as for a request without a response. The timer covers the earlier parts if
+  // they were over in the first half of its time so far.
   const timerMsBeforePart = part.from - timer.armedAt
   return lengthOf(part) > timerMsBeforePart ? timer : undefined
 }
 
 /**
- * Changes `kept`, whose last part is outlasted by `coveringPart`. A short lead-in that only starts the timer of the
- * outlasted part does not move the end of the wait. It loses its rule, so that no setting is blamed for it.
+ * Removes the blame from a lead-in, and changes `kept` in place. The lead-in is the part before the last one, if its end
+ * starts the last one's timer.
+ *
+ * For example, a backoff of 1 s ends, and starts a timeout that expires at 11 s. `coveringPart` goes on until 30 s. A
+ * shorter backoff would not end the wait sooner, so the backoff loses its rule.
  */
 function clearRuleOfLeadIn(kept: WaitPart[], coveringPart: WaitPart): void {
   const outlasted = kept[kept.length - 1]

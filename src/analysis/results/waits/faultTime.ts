@@ -8,6 +8,9 @@
 // A trace shows in two ways that a wait has needed the end of a fault: a part ends with it, or the node that responds at
 // last is the one that had it. If no timer expires during the fault, the parts stay as they are. A request that is lost
 // in a fault of 8 s waits for its whole timeout of 30 s. All times are in ms.
+//
+// A part's `end` says what ends it. `isTimed` is true if that is a timer of Kafka or of the kernel. The rule
+// `INJECTED_FAULT` marks a part that only waits for the end of a fault.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf, type Range, totalLengthOf } from '../../../base/core/range.ts'
@@ -41,14 +44,19 @@ function blameFault(parts: EndedPart[], fault: Range, isOnRespondingNode: boolea
   const indexAtFaultEnd = parts.findIndex((part) => part.from < fault.to && fault.to <= part.to)
   if (indexAtFaultEnd < 0) return parts
   const partAtFaultEnd = parts[indexAtFaultEnd]
+  // This is the time of the fault that lies within the wait.
   const faultTime = { from: Math.max(fault.from, findStartOfWait(parts, indexAtFaultEnd)), to: fault.to }
 
-  // A fault that is twice as long would still end within the same timeout.
+  // The fault is not to blame if a timeout goes on for long after it. Even a fault that is twice as long would end within
+  // that timeout, and the wait would be the same.
   const timeoutOutlastsFault = isTimed(partAtFaultEnd) && partAtFaultEnd.to - fault.to > lengthOf(faultTime)
   if (timeoutOutlastsFault) return parts
   if (resumesSoon(partAtFaultEnd, parts[indexAtFaultEnd + 1], faultTime)) return parts
+  // One of the two signs that the header names must show that the wait has needed the end of the fault.
   if (!isOnRespondingNode && !needsFaultEnd(partAtFaultEnd, faultTime)) return parts
 
+  // If hardly any time goes to timers that expire during the fault, no timeout gets a wrong blame, so there is nothing to
+  // replace.
   const filledByTimersMs = totalLengthOf(parts.filter((part) => expiresDuring(part, faultTime)))
   if (filledByTimersMs <= NEGLIGIBLE_SHARE * lengthOf(faultTime)) return parts
   return insertFaultPart(parts, faultTime, partAtFaultEnd.row)

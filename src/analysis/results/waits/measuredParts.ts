@@ -21,7 +21,10 @@ type NamedPart = {
   readonly input?: string
 }
 
-/** Returns the wait whose length is the value of a measure. A measure that counts failures has none. */
+/**
+ * Returns the wait whose length is the value of a measure. A count of failures has none: its wait (`isOfCount`) is only
+ * that of its first failure.
+ */
 export function measuredWaitOf(run: Run, variant: number, measureId: string): Wait | undefined {
   return waitsIn(run, variant).find((wait) => wait.measure === measureId && !wait.isOfCount)
 }
@@ -59,6 +62,7 @@ export function namedPartsOf(run: Run, variant: number, measureId: string): Name
   const sumsByTime = sumPartsByEnd(parts).sort((a, b) => a.from - b.from)
   for (const sum of sumsByTime) {
     const namedPart = { ms: sum.total, label: nameOfShare(sum, waitContextOf(run, variant)) }
+    // If the wait fails at a limit, its length does not depend on the timers of its parts, so none of them names an input.
     const input = endsAtLimit(wait) ? undefined : findEndingInput(run, variant, sum)
     namedParts.push(input ? { ...namedPart, input: input.id } : namedPart)
   }
@@ -69,5 +73,6 @@ export function namedPartsOf(run: Run, variant: number, measureId: string): Name
 function findEndingInput({ scenario }: Run, variant: number, part: EndedPart): Input | undefined {
   const key = part.rule.setting
   if (!isTimed(part) || !key) return undefined
+  // The rule has the key that this variant's client uses (`keyIn`), which can differ from the id of the input.
   return inputsOf(scenario).find((input) => input.id === key || input.keyIn?.(scenario, variant) === key)
 }

@@ -4,6 +4,11 @@
 // A lab divides a wait into parts, such as 30 s for a response and 1 s of backoff. If the request timeout ends those
 // 30 s, a shorter timeout would end them sooner. If the response comes because a fault is over, no setting would.
 // Each part has a `rule`, which is the rule of Kafka or of the kernel that ends it, or that would end it. Times are in ms.
+//
+// Two kinds of timer occur. `part.timer` is the running timeout that limits a part, with its start (`armedAt`) and its
+// `deadline`. `timers` has the lab's declarations, and `timerOfRule` finds the one that expires with a rule. `endsAtLimit`
+// is true if the whole wait fails at a limit, such as the delivery timeout, or if the application aborts it. The rule
+// `INJECTED_FAULT` marks a part that only waits for the end of a fault.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { type Timer, timerOfRule } from '../../../base/core/timers.ts'
@@ -51,13 +56,16 @@ export function findPartEnds(wait: Wait, context: WaitContext): EndedPart[] {
     .flatMap(splitOffLateCheck)
     .map((part, _, allParts) => withKeyOfMaximum(part, allParts, timers))
   const faultEnds = findFaultEnds(wait, context)
+  // The end of the fault, if the client only retries until then. The backoffs before it are blamed on that fault.
   const retriedUntil = faultEnds.find((faultEndAt) => isRetriedUntil(parts, faultEndAt))
 
   /** Returns the part with its end. The first reason that applies wins. The end of a fault can split it in two. */
   function addEnd(part: WaitPart, isLast: boolean): EndedPart[] {
     if (part.error) return [{ ...part, end: 'error' }]
     if (part.isBacklog) return [{ ...part, end: 'backlog' }]
+    // A late part is the time between a deadline and the check that notices it. The timer has ended the part before it.
     if (part.isLate) return [{ ...part, end: 'other' }]
+    // The limit cuts off the last part, so that part's own timer does not end it.
     if (isLast && endsAtLimit(wait)) return [{ ...part, end: 'other' }]
 
     const timer = timerOfRule(timers, part.rule)
@@ -65,6 +73,8 @@ export function findPartEnds(wait: Wait, context: WaitContext): EndedPart[] {
     if (isStillOpen) return [{ ...part, end: 'other', timerId: timer?.id }]
     const isBackoffDuringFault = isBackoff(part) && retriedUntil !== undefined && part.to <= retriedUntil
     if (isBackoffDuringFault) return [{ ...part, rule: rules[INJECTED_FAULT], end: 'fault' }]
+    // A round trip is only the travel time of messages. A part that is cut short ends before its timer does, as when the
+    // partition gets another leader.
     if (part.isRoundTrip || part.isCutShort) return [{ ...part, end: 'other' }]
     if (!timer) return addEndWithoutTimer(part, faultEnds)
 
@@ -82,11 +92,16 @@ function findFaultEnds(wait: Wait, { faults }: WaitContext): number[] {
   return enabledFaults.map((fault) => fault.until).filter((endAt) => endAt !== undefined)
 }
 
-/** Returns a part that no timer ends. If a fault is over just before it is, it is the fault's time and the recovery. */
+/**
+ * Returns a part that no timer ends. If a fault ends just before the part does, the part is split into the time of the
+ * fault and a short recovery.
+ */
 function addEndWithoutTimer(part: WaitPart, faultEnds: readonly number[]): EndedPart[] {
   const maxRecoveryMs = RECOVERY_SHARE * lengthOf(part)
   const faultEndAt = faultEnds.find((endAt) => endAt <= part.to && part.to - endAt <= maxRecoveryMs)
   if (faultEndAt === undefined) return [{ ...part, end: 'other' }]
+  // A part is not split if the lab already blames the fault for all of it, or if it waits for one piece of work, such as a
+  // batch.
   const staysWhole = part.rule === rules[INJECTED_FAULT] || part.workFrom !== undefined
   if (staysWhole) return [{ ...part, end: 'fault' }]
 
@@ -127,7 +142,10 @@ function withKeyOfMaximum(part: WaitPart, allParts: readonly WaitPart[], timers:
   const timer = timerOfRule(timers, part.rule)
   if (!timer?.maximum) return part
   const { maximum, jitter = 0 } = timer
+  // Each backoff is judged by its own length. A timeout is judged by its first period in the wait: if that is below the
+  // maximum, the initial value still matters.
   const decidingPart = isBackoff(part) ? part : findFirstWithSameSetting(part, allParts)
+  // `backoff` is the whole length of a backoff, of which the part can be only a piece.
   const periodMs = decidingPart.backoff ?? lengthOf(decidingPart)
   // Kafka's formula can miss the maximum by 1 ms.
   const isAtMaximum = periodMs >= (1 - jitter) * maximum.length - 1
@@ -146,9 +164,11 @@ function findFirstWithSameSetting(part: WaitPart, allParts: readonly WaitPart[])
 export function withoutFillingBackoffs(wait: Wait, parts: EndedPart[]): EndedPart[] {
   const isPause = (part: EndedPart): boolean => isBackoff(part) && (part.end === 'setting' || part.end === 'other')
   const pauses = parts.filter(isPause)
+  // A wait that fails after a number of attempts does depend on the backoff, because each one adds to it.
   if (wait.exhaustsRetries || pauses.length < MANY_BACKOFFS) return parts
 
-  // A long backoff keeps its name, unless something else decides when the wait ends.
+  // A long backoff keeps its name, because it delays the end of the wait. That is not so if a limit ends the wait, or if
+  // something else cuts the last backoff short.
   const isEndedFromOutside = endsAtLimit(wait) || pauses.at(-1)?.isCutShort
   const longBackoffMs = isEndedFromOutside ? Infinity : LONG_BACKOFF_SHARE * totalLengthOf(parts)
   return parts.map((part) => {
@@ -163,6 +183,7 @@ export function sumPartsByEnd(parts: readonly EndedPart[]): Share<EndedPart>[] {
   return sharesOf(parts, buildKeyOfEnd)
 }
 
+/** Returns a text that is the same for all parts that end for the same reason. */
 function buildKeyOfEnd(part: EndedPart): string {
   if (isTimed(part)) return `${part.end} ${part.timerId}`
   if (part.end === 'fault' && part.workFrom === undefined) return 'fault'

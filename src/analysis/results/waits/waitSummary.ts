@@ -2,6 +2,9 @@
 //
 // A wait can have thousands of parts. Those that end for the same reason, such as all request timeouts, are added up
 // to a share. The summary names the largest shares, and the limit at which the wait fails, if it does.
+//
+// A share has the `total` and the `count` of its parts, and otherwise the fields of the longest one. `end` says what ends
+// it, and `isTimed` is true if that is a timer. `label` says what it waits for, such as `a response`.
 
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -48,6 +51,8 @@ export function waitSummaryOf(run: Run, variant: number, measureId: string): Wai
   const wait = waitsIn(run, variant).find(({ measure }) => measure === measureId)
   if (!wait || wait.parts.length === 0) return undefined
   const reading = run.readings[variant][measureId]
+  // The severity `none` means that nothing has to wait. A count of failures (`isOfCount`) can have that severity, and still
+  // has the wait of its first failure.
   if (reading?.severity === 'none' && !wait.isOfCount) return undefined
   return summarizeWait(wait, waitContextOf(run, variant), reading?.isEndless)
 }
@@ -69,6 +74,7 @@ export function summarizeWait(wait: Wait, context: WaitContext, isEndless = fals
 
   const limit = findLimit(wait, context)
   if (limit) return { parts: summaryParts, limit: describeLimit(limit.key, Number(limit.value), waitedMs) }
+  // A lab gives this rule to a part that no timer would end.
   const hasNoTimeout = isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
   return { parts: summaryParts, limit: hasNoTimeout ? 'no timeout ends it' : undefined }
 }
@@ -83,7 +89,10 @@ function findLimit(wait: Wait, { scenario, variant }: WaitContext): { key: strin
   return value === undefined ? undefined : { key: 'the timeout of the call', value }
 }
 
-/** A limit need not count from the start of the wait. Its length would then be confusing, so the clause has its name. */
+/**
+ * Returns the clause about the limit. A limit need not count from the start of the wait, and "the limit is 60 s" would
+ * puzzle after a wait of 40 s. So if the two differ, the clause names the setting instead.
+ */
 function describeLimit(key: string, limitMs: number, waitedMs: number): string {
   if (amountsDiffer(thresholds.shown, limitMs, waitedMs)) return `${withoutPrefix(key)} ends it`
   return `the limit is ${formatResultDuration(limitMs)}`
@@ -129,6 +138,7 @@ export function nameOfShare(share: Share<EndedPart>, context: WaitContext): stri
 
 /** Returns the words for a share that a timer ends, such as `request timeout` or `in 3 request timeouts`. */
 function nameTimedShare(share: Share<EndedPart>, timer: Timer, context: WaitContext): string {
+  // An interval spaces out attempts or messages, like a backoff. It can send a message each time, such as a `heartbeat`.
   const { owner, isInterval, sends: message } = timer
   if (owner === 'kernel' && isInterval) return 'until the kernel tries again'
   if (message) return share.count > 1 ? `for ${message}s` : `until the next ${message}`
@@ -141,6 +151,7 @@ function nameTimedShare(share: Share<EndedPart>, timer: Timer, context: WaitCont
 
 /** Returns whether a share lasts about as long as the setting of its timer says. */
 function isWholePeriod(share: Share<EndedPart>, { jitter = 0 }: Timer, { scenario, variant }: WaitContext): boolean {
+  // The timer has started before this part, which is only the rest of its period.
   if (share.isRest) return false
   const setting = settingValue(scenario, variant, share.rule.setting ?? '')
   const timeoutMs = Number(setting?.value ?? 0)

@@ -2,6 +2,9 @@
 // failure with its results. Many rows have the same reason, so each sentence stands once, with the titles of its rows:
 //
 //   { topic: 'fails', rows: 'A broker crashes; A broker freezes', text: 'Only 2 of 62 runs fail.' }
+//
+// "Today" is the system without the proposed changes. A row's `problems` are its sentences about what fails and why. Its
+// `amounts` are those of them that only put a value into words.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
@@ -19,6 +22,7 @@ type RowSentence = { readonly topic: Topic; readonly title: string; readonly tex
 /** If at most this share of its runs fail, the worst values of a row say little about a usual run. */
 const RARE_SHARE = 0.25
 
+/** Returns the reasons for all rows of a variant, without repeating a sentence. */
 export function reasonsOf(variant: VariantReview): Reason[] {
   // If Kafka rejects today's settings, today's rows have no reasons of their own.
   const todayRows = variant.rejection === undefined ? variant.rows : []
@@ -49,6 +53,7 @@ function collectSentences(variant: VariantReview, todayRows: readonly FailureRes
   }
   for (const row of finalRows) {
     if (row.status === 'fails') add('fails', row.failure.title, describeProblems(row))
+    // `unmet` has the requirements that the changes leave failing, each with the id of its row in `failure`.
     for (const unmet of variant.changes?.unmet ?? []) {
       if (unmet.failure === row.failure.id) add('fails', row.failure.title, unmet.sentences)
     }
@@ -78,7 +83,8 @@ function isExplainedByTable(row: FailureResult): boolean {
   if (failsRarely(row) || decidedBy === undefined) return false
   const statuses = Object.values(outcomes).map((outcome) => outcome?.status)
   if (statuses.includes('not tested')) return false
-  // A rule can fail a row whose runs pass, as for a transaction that times out. Such a failure has no amount.
+  // Each failing measure should have a sentence in `amounts`. One that fails only by a rule about the settings, as for a
+  // transaction that times out, has none. The table cannot show that failure, so the row needs its reason.
   const failingMeasures = statuses.filter((status) => status === 'fails').length
   return failingMeasures <= amounts.length
 }

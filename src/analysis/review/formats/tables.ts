@@ -20,6 +20,7 @@ import { buildReviewCell, comparisonOf, verdictOf } from '../words.ts'
 export function resultsTable(review: Review, variant: VariantReview, noteNumbers: readonly number[][]): DocumentTable {
   const { measures } = labOf(review.system)
   const changedRows = changedRowsOf(variant)
+  // A cell with a wait has a bar. This is the wait that fills it.
   const barScaleMs = findWaitScaleMs(review)
   const measureHeadings = review.columns.map((id) => capitalize(measures[id].column))
   const header = ['Failure', 'Result', ...measureHeadings, changedRows ? 'Decided today by' : 'Decided by']
@@ -64,7 +65,8 @@ function buildVerdictCell(row: FailureResult): DocumentCell {
   const verdict = verdictOf(row)
   if (row.status === 'fails') return { text: [verdict], tone: 'failed' }
   if (row.status !== 'holds') return { text: [verdict], tone: 'near' }
-  // The runs miss a requirement that this row does not count.
+  // The row holds, but its runs miss a requirement that it does not count. For example, records fail in a row that only
+  // tests that none are lost.
   if (row.uncounted) return { text: [verdict, ' in part'], tone: 'near' }
   return { text: [verdict], tone: 'plain' }
 }
@@ -79,7 +81,9 @@ function compareValues(
 ): DocumentCell {
   const todayCell = buildValueCell(review, today, measureId, barScaleMs)
   const changedCell = buildValueCell(review, changed, measureId, barScaleMs)
+  // `hasArrow` is true if the changes clearly alter the value. Today has no runs if Kafka rejects its settings.
   const showsBoth = hasArrow(review, measureId, today, changed) || today.runs === 0
+  // `earlier` is the bar of today's wait, which is drawn with the new one.
   if (showsBoth) return { ...changedCell, before: todayCell, earlier: todayCell.bar }
   // The two values are about equal. If they read differently, today's stands for both, as in the page.
   return isEqual(todayCell.text, changedCell.text) ? changedCell : todayCell

@@ -4,6 +4,10 @@
 // For example, a producer that has lost all its brokers drops its metadata, so send() blocks until max.block.ms expires.
 // With max.block.ms at 60 s, no delivery timeout gets the records through an outage of 90 s. To prove that, the failing
 // run is repeated with a longer max.block.ms. If the harm is then gone, max.block.ms was the cause.
+//
+// `sides` describes the delay and the real failure, and `sides.limit` is the longest wait that the user accepts after that
+// failure. The 0 in the calls below is the index of the only variant. `findEarlierLimit` is a generator, which yields the
+// trials that it needs.
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -46,6 +50,7 @@ export function findTooShortTimeout(
 ): Input | undefined {
   const otherTimerId = sides.tradeOff.delay.alsoLimitedBy
   const timers = model.timers?.(system, 0) ?? []
+  // A timer has an `absence` if this variant lacks it. Its `input` is the setting that decides its length.
   const otherTimer = timers.find((timer) => timer.id === otherTimerId && !timer.absence)
   if (!otherTimer?.input) return undefined
 
@@ -63,6 +68,7 @@ function chooseLongerValue(delayMs: number, limitMs = Infinity): number {
   const withMarginMs = MARGIN * delayMs
   const roundMs = ROUND_TIMES.find((timeMs) => timeMs >= withMarginMs) ?? ceilToStep(withMarginMs)
   const halfwayToLimitMs = (delayMs + limitMs) / 2
+  // If the limit is not above the delay, no value can meet both, so the limit is ignored.
   const isTooCloseToLimit = delayMs < halfwayToLimitMs && halfwayToLimitMs < roundMs
   return isTooCloseToLimit ? floorToStep(halfwayToLimitMs) : roundMs
 }

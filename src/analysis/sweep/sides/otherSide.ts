@@ -3,6 +3,9 @@
 // A timeout has two sides: it must end a real failure soon, and it must outlast a passing delay. A scenario shows at most
 // one of them. For example, it shows that a shorter request timeout ends the wait for a frozen leader sooner. This file
 // runs the other side, and finds the drawback: a broker's pause of 7 s now times out a request.
+//
+// `sides.faultsAre` says which side the scenario's own faults show: `failure`, `delay`, or `unused` for neither. The
+// generators yield the trials that they need, and return a sentence.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -76,6 +79,8 @@ function findEdit(
   const hasBothValues = from > 0 && to > 0
   if (!hasBothValues || from === to) return undefined
 
+  // The earlier system is the present one with the old value, so that other edits do not affect the comparison. If Kafka
+  // rejects that mix, another setting was edited along with the timeout, so the whole earlier variant is used.
   const after = withOnlyVariant(scenario, variant)
   const withEarlierValue = input.set(after, [0], from)
   const conflictsWithOtherEdit = configRejectionsOf(withEarlierValue).length > 0
@@ -83,8 +88,10 @@ function findEdit(
   return { sides, variant, before, after, from, to }
 }
 
+/** Returns whether the side to test is the delay. Otherwise it is the failure. */
 function isDelayTheOtherSide({ sides, from, to }: TimeoutEdit): boolean {
-  // If the scenario shows neither side, the user hears of the one that can get worse.
+  // If the scenario shows neither side, the user hears of the one that can get worse. For a shorter timeout, that is the
+  // delay.
   if (sides.faultsAre === 'unused') return to < from
   return sides.faultsAre === 'failure'
 }
@@ -93,7 +100,8 @@ function isDelayTheOtherSide({ sides, from, to }: TimeoutEdit): boolean {
 function* describeEffectOnDelay(model: LabModel, edit: TimeoutEdit): Experiment<string | undefined> {
   const { sides, before, after, from, to } = edit
   const isShortened = to < from
-  // One failing run proves a drawback. A benefit needs the full test.
+  // The bound has the longest delay that the new value outlasts, and a longer one that does harm. One failing run proves a
+  // drawback. A benefit claims that no run fails, so it needs the full test (`shouldVerify`).
   const bound = yield* findDelayBound(model, after, sides, to, { shouldVerify: !isShortened })
   if (!bound) return undefined
   const delayMs = isShortened ? bound.harmful : bound.outlasted
@@ -109,6 +117,8 @@ function* describeEffectOnDelay(model: LabModel, edit: TimeoutEdit): Experiment<
 function* describeEffectOnFailure(model: LabModel, edit: TimeoutEdit): Experiment<string | undefined> {
   const { sides, before, after } = edit
   const requirement = requirementsOfSides(after, sides)[FAILURE]
+  // A check runs a scenario in many timings, but only its `first` run is needed here, whose readings are in `own`.
+  // `isVerdict: false` says that only the readings count, so nothing tests whether the faults have an effect.
   const createCheck = (system: Scenario): CaseCheck =>
     new CaseCheck(new Cases(model, inFailure(system, sides)), [requirement], { isVerdict: false })
   const checkBefore = createCheck(before)

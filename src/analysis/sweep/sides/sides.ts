@@ -5,7 +5,15 @@
 // a consumer is killed and does not return. That is the failure, so the delay is the declared pause, in the same group
 // with the same settings. Faults that the timeout has nothing to do with are unused, and both sides are the declared ones.
 //
-// A `system` is a scenario with only one variant.
+// A `system` is a scenario with only one variant. The result, `Sides`, has these fields among others:
+//
+//   faultsAre   the side that the scenario's own faults stand for: `failure`, `delay`, or `unused` for neither.
+//   limit       the longest wait in ms that the user accepts after the failure, if the user has set one.
+//   delay       the length of the delay in ms, if the user has set one.
+//   length      the length of the delay that is tested: the user's, or else that of the own faults or of the declaration.
+//
+// The requirement of each side has a `situation`, which turns a system into the scenario that the side is tested in. One
+// that `isOnlyShown` is measured for the chart, and bounds no safe range.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { settingIdOf } from '../../../base/kafka/settings/librdkafkaKeys.ts'
@@ -77,6 +85,7 @@ function requireShortFailure(scenario: Scenario, sides: Sides, label: string): R
     isOnlyShown: limitMs === Infinity,
     ignoresRareRace: failure.hasRareRace === true,
   }
+  // For some timeouts, an error is the proper end of the wait. For all others, the wait must end with a recovery.
   return failure.endsInError ? requirement : { ...requirement, mustSucceed: true }
 }
 
@@ -89,6 +98,7 @@ function requireHarmlessDelay(scenario: Scenario, sides: Sides): Requirement {
   const harmless = requireAbsence(scenario, sides.tradeOff.delay.measure)
   const delayMs = sides.length
   const settingId = sides.timer.input
+  // The rule applies only to a delay that has a length, and that is of the kind which the lab declares.
   if (!delayMs || !settingId || !hasUsualDelay(sides)) return harmless
 
   const reason = `The timeout must be longer than the delay of ${readableDuration(delayMs)}. Otherwise, it depends on the load and on luck whether the timeout expires.`
@@ -115,6 +125,7 @@ export const twoSidedTimersOf = memoize((scenario: Scenario): TwoSidedTimer[] =>
   const found: TwoSidedTimer[] = []
   for (const variant of scenario.variants.keys()) {
     const timers = partOf(scenario.lab, 'model').timers?.(scenario, variant) ?? []
+    // A user can set a timer if it has an input, and if the variant does not lack it (`absence`).
     const settableTimers = timers.filter((timer) => timer.input && !timer.absence)
     for (const tradeOff of listTradeOffs(withOnlyVariant(scenario, variant))) {
       const timer = settableTimers.find(({ id }) => id === tradeOff.timer)
@@ -151,7 +162,9 @@ function listTradeOffs(system: Scenario): readonly TradeOff[] {
 function classifyFaults(scenario: Scenario, { failure, delay }: TradeOff): Sides['faultsAre'] {
   const faults = listEnabledFaults(scenario)
   const presetFailures = listPresetFailures(scenario)
-  // A fault that ends is still the failure if it is one in the preset from which the user has started.
+  // The declaration lists the `kinds` of fault that can stand for each side. A fault of such a kind is the failure if it
+  // has no end (`until`). One that ends is the failure only if the preset from which the user has started has a failure of
+  // that kind.
   const isFailure = ({ kind, until }: Fault): boolean => {
     if (!failure.kinds.includes(kind)) return false
     return until === undefined || presetFailures.some((fault) => fault.kind === kind)

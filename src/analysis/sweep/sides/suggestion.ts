@@ -3,6 +3,9 @@
 // It should be round, and away from the ends. For 11 s to 27 s, that is 20 s. For "11 s or more", it is 15 s, because a
 // longer timeout would only delay the detection of a failure. Most values of a range have had only a few runs, or none, so
 // the chosen value then gets the full test. A `SweepLine` is the search along the axis for one variant.
+//
+// A line's `ownPosition` is the value that the user has set. `ROUND_TIMES` are the usual round times, such as 10 s, 15 s,
+// 20 s and 30 s, and `MARGIN` is 1.25.
 
 import { lengthOf } from '../../../base/core/range.ts'
 import type { Experiment } from '../../../base/runs/trial.ts'
@@ -55,6 +58,10 @@ export function mainRangeOf({ safe, ownPosition: userValueMs }: SafeRanges): Spa
   return widestFirst.at(0)
 }
 
+/**
+ * Returns the value to test in a range: the user's own if it is good, the middle if the range has a real upper end, and
+ * otherwise a value a little above its start.
+ */
 function chooseValue(question: Question, lines: readonly SweepLine[], range: Span): number {
   const userValueMs = findUserValueWorthKeeping(lines, range)
   if (userValueMs !== undefined) return userValueMs

@@ -103,6 +103,7 @@ function listChangedSettings(system: Scenario, { timer }: Sides, keysAlreadyName
   const timeoutKey = inputOf(system, timer.input ?? '')?.keyIn?.(system, 0)
   const linesByKey = new Map<string, string>()
   for (const input of changedInputsOf(system)) {
+    // `keyIn` is the key of an input in Kafka or Linux. An input without one, such as the latency, is no setting.
     const key = input.keyIn?.(system, 0)
     const value = input.get(system, 0)
     if (key === undefined || value === undefined) continue
@@ -110,9 +111,12 @@ function listChangedSettings(system: Scenario, { timer }: Sides, keysAlreadyName
 
     // A user can also set a key to the value that it has anyway.
     const withoutSetting = resetSetting(system, key)
+    // A user can also set a key to the value that it has anyway. Removing the key then changes the scenario, but not the
+    // value.
     const isSetToDefault = !isEqual(withoutSetting, system) && input.get(withoutSetting, 0) === value
     if (isSetToDefault) continue
 
+    // `writtenIn` converts a value if the client has another unit, such as kilobytes.
     const valueInFile = input.writtenIn?.(system, 0, value) ?? value
     linesByKey.set(key, `${realKeyOf(key)}=${valueInFile}`)
   }

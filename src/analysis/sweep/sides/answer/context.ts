@@ -32,6 +32,7 @@ export type AnswerContext = {
 
 /** Returns whether only the delay bounds the safe range, so that it has no upper end. */
 export function hasOnlyLowerBound({ sides, variant, question }: AnswerContext): boolean {
+  // A requirement of the user's own could set an upper end too.
   const hasUserRequirements = question.scenario.requirements !== undefined
   if (hasUserRequirements) return false
 
@@ -60,7 +61,10 @@ export function keyOfInput({ scenario }: VariantSweep, input: Input): string {
   return realKeyOf(keyInScenario)
 }
 
-/** Formats a wait that a sentence promises not to exceed. It is rounded up, but never beyond a limit that it meets. */
+/**
+ * Formats a wait that a sentence promises not to exceed. It is rounded up by a few percent, and by less than a second. If
+ * it meets the limit, it is not rounded beyond that limit.
+ */
 export function formatLongestWait(waitMs: number, limitMs = Infinity): string {
   const roundedMs = Math.min(ceilToStep(waitMs), ceilToSeconds(waitMs))
   const meetsLimit = waitMs <= limitMs

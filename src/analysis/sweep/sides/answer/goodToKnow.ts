@@ -4,6 +4,12 @@
 // The range comes from a sweep, which tests many values against the timeout's two sides. A value must outlast a passing
 // delay, such as a pause of 10 s, and must end a real failure within the user's limit. Each function below writes one
 // remark, or returns undefined if it does not apply. Sentences about one timeout are the lab's (`tradeOff.words`).
+//
+// `sides.length` is the length of the delay in ms, and `sides.limit` is the longest wait that the user accepts after the
+// failure. `FAILURE`, `DELAY` and `SIDE_EFFECT` are the indexes of the requirements. `variant.safe` has the ranges in which
+// all hold, and `variant.spans` has the ranges of each one. `variant.sidesFindings` has further facts that the sweep has
+// found, in which `at` is a value of the timeout in ms. `variant.raised` is set if the sweep had to raise another timeout,
+// because no value was safe without that.
 
 import { formatPreciseDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
@@ -46,10 +52,12 @@ export function writeGoodToKnow(context: AnswerContext): Remark[] {
  */
 export function sideEffectEndOf({ sides, question, variant, axis }: AnswerContext): number | undefined {
   const isWithoutDelay = sides.length === 0
-  // A requirement without a situation is one of the user's own.
+  // The requirements of the sides each have a `situation`. One without it at this index is the user's own, and no side
+  // effect.
   const hasRequirement = question.requirements[SIDE_EFFECT]?.situation !== undefined
   if (!isWithoutDelay || !hasRequirement) return undefined
   const rangesWithoutSideEffect = variant.spans[SIDE_EFFECT]
+  // If the last range without the side effect starts with the axis, no tested value has it.
   const endMs = rangesWithoutSideEffect.at(-1)?.from
   return endMs === axis.from ? undefined : endMs
 }
@@ -112,6 +120,7 @@ function describeOtherRanges(context: AnswerContext): string | undefined {
   return `These values are safe too: ${formatList(formattedRanges)}.`
 }
 
+/** Says that the safe range ends only because the axis does. A range that already reads "or more" needs no such remark. */
 function describeUntestedValues(context: AnswerContext): string | undefined {
   const { variant, axis } = context
   const reachesEndOfAxis = variant.safe.at(-1)?.to === axis.to
