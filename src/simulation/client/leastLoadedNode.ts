@@ -35,6 +35,7 @@ export function leastLoadedNode(
   now: Instant,
 ): NodeSelection {
   const { nodeChoice } = client.behavior
+  // These are the two ways of the releases up to 2.2.
   const comparesOnlyLoad = nodeChoice === 'fewest in flight' || nodeChoice === 'idle, or fewest in flight'
   if (comparesOnlyLoad) return chooseByLoad(client, nodes, offset, now)
   return chooseByState(client, nodes, offset, now)
@@ -54,6 +55,7 @@ function chooseByState(
   now: Instant,
 ): NodeSelection {
   const { nodeChoice } = client.behavior
+  // Of connectable nodes with equal rank, the last one wins up to 2.6 and in the draft of KIP-601, and else the first.
   const lastWinsTies = nodeChoice === 'last visited' || nodeChoice === 'fewest failures'
   let readyNode: number | undefined
   let fewestInFlight = Infinity
@@ -88,6 +90,7 @@ function chooseByState(
   return { node: readyNode ?? preparingNode ?? connectableNode, connectionReady }
 }
 
+/** Returns the rank of a node that the client could connect to. The lowest rank wins. */
 function rankConnectableNode(nodeChoice: ClientBehavior['nodeChoice'], connection: Connection): number {
   // Up to 2.6, all nodes are equal.
   if (nodeChoice === 'last visited') return 0
@@ -127,7 +130,10 @@ function chooseByLoad(
   return { node: bestNode, connectionReady }
 }
 
-/** Returns whether an idle node ends the scan. From 0.11 to 2.2, no node counts as ready while a metadata update is due. */
+/**
+ * Returns whether a node without requests in flight ends the scan. Before 0.11, its state only has to be READY. From
+ * 0.11 to 2.2, it must be able to take a request, and no node counts while a metadata update is due.
+ */
 function countsAsReady(client: NodeSelectionContext, connection: Connection, now: Instant): boolean {
   if (client.behavior.nodeChoice === 'idle, or fewest in flight') return connection.state === 'READY'
   return client.sendable(connection.node) && !client.updater.isUpdateDue(now)

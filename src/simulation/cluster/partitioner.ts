@@ -36,6 +36,7 @@ export class Partitioner {
   /** Returns the queue for a call that stands for `recordCount` records. With keys, it would be `usualQueue`. */
   choose(usualQueue: number, recordCount: number): number {
     const { switchesAfter } = this.config
+    // `switchesAfter` is a number of records since 3.3, and `batch` before that.
     const recordsPerDraw = switchesAfter === 'batch' ? 1 : switchesAfter
     if (recordCount > recordsPerDraw) return this.chooseForLargeCall(usualQueue)
 
@@ -47,7 +48,11 @@ export class Partitioner {
     return this.currentQueue
   }
 
-  /** Returns a large call's queue. It stands for many draws, which even out, so it moves only if its queue is avoided. */
+  /**
+   * Returns the queue for a call with more records than one draw covers. Its many draws would even out, so it keeps its
+   * usual queue, unless that has a lower weight than the best. For example, with a weight of 1 against 5, it stays with
+   * a probability of 1 in 5, and is drawn again otherwise.
+   */
   private chooseForLargeCall(usualQueue: number): number {
     const weights = this.weighQueues()
     const stays = this.drawFraction() * Math.max(...weights) < weights[usualQueue]
@@ -57,9 +62,11 @@ export class Partitioner {
   private isDueToSwitch(): boolean {
     const { switchesAfter } = this.config
     const { currentQueue, recordsInCurrentQueue } = this
+    // `hasRoom` means that the queue has an open batch that can take another record.
     const { hasRoom } = this.producer.loadOf(currentQueue)
     if (switchesAfter === 'batch') return !hasRoom || recordsInCurrentQueue >= this.input.producer.recordsPerBatch
-    // Since 3.3, a batch that has room is filled first, up to twice the usual amount.
+    // Since 3.3, a batch that has room is filled first, up to twice the usual amount. That is simulated only if the
+    // queue is a single real partition.
     const fillsBatchFirst = hasRoom && this.widths[currentQueue] === 1
     const recordLimit = fillsBatchFirst ? 2 * switchesAfter : switchesAfter
     return recordsInCurrentQueue >= recordLimit
@@ -81,6 +88,8 @@ export class Partitioner {
 
     if (switchesAfter !== 'batch') {
       const lengths = loads.map((load) => {
+        // `blockedFor` is how long the leader has been unable to take a ready batch, and `batches` is how many are
+        // waiting.
         const isAvailable = load?.hasLeader && load.blockedFor <= availabilityTimeout
         return isAvailable ? load.batches : UNAVAILABLE
       })
@@ -113,7 +122,10 @@ export class Partitioner {
   }
 }
 
-/** Returns the width of each queue. A simulated partition divides its real ones among the queues that it uses. */
+/**
+ * Returns the width of each queue. A simulated partition divides its real ones among the queues that it uses. For
+ * example, one that stands for 10 real partitions and uses 2 queues gives each a width of 5. An unused queue has 0.
+ */
 export function queueWidthsOf({ scale, assignments }: FailoverInput): number[] {
   const partitionCount = assignments.length
   // The list has the first queue of each partition, then the second queue of each, and so on.

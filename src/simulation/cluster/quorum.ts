@@ -6,7 +6,8 @@
 // example, the leader of three voters is killed. The quorum is `electing` until the others' fetch timers have expired
 // and they have voted, and is then `active` again. If a second voter fails too, it has `no majority` until one returns.
 //
-// A voter is identified by its index. The first ones can run inside the brokers with the same index. Times are in ms.
+// A voter is identified by its index. `setup` says that there are `count` voters, that the first `combined` of them run
+// inside the brokers with the same index, and which one is `active` at the start. Times are in ms.
 
 import { scaleToInt, uniform } from '../../base/core/random.ts'
 import type { Stopwatch } from '../../base/core/trace/periodLog.ts'
@@ -64,6 +65,8 @@ export class ControllerQuorum {
     const conditions = this.listConditions()
     const leaderCondition = this.leader === NO_LEADER ? undefined : conditions[this.leader]
     const hasLeaderFailed = leaderCondition !== undefined && leaderCondition !== 'working'
+    // This is the voter to blame if the quorum stops working: the leader, or else a follower that has cost the
+    // majority.
     const failedVoter = hasLeaderFailed ? this.leader : conditions.findLastIndex((condition) => condition !== 'working')
 
     if (leaderCondition === 'down' || leaderCondition === 'resigned') this.leader = NO_LEADER
@@ -74,6 +77,9 @@ export class ControllerQuorum {
     if (newState !== this.state) this.changeState(newState, leaderCondition, failedVoter)
   }
 
+  /**
+   * Enters a new state, and tells the controller. Unless the quorum is active, it schedules the end of the election.
+   */
   private changeState(newState: QuorumState, leaderCondition: VoterCondition | undefined, failedVoter: number): void {
     const wasActive = this.state === 'active'
     if (wasActive) this.startFetchTimers(leaderCondition)
@@ -99,6 +105,8 @@ export class ControllerQuorum {
       this.fetchTimeoutAt = now
       return
     }
+    // The followers' fetch timers are already running when the leader fails. `election.least` is the time that they
+    // have left, so the stopwatch starts with the difference as elapsed.
     const { least: remainingMs, fetchTimeout } = input.election
     this.fetchTimeoutAt = now + remainingMs
     if (this.setup.count > 1) this.fetchStopwatch?.start(fetchTimeout, fetchTimeout - remainingMs)
@@ -116,6 +124,8 @@ export class ControllerQuorum {
     // A working leader has lost its majority, and resigns when it notices that.
     if (leaderCondition === 'working') return election.checkQuorum
 
+    // The election cannot end before the fetch timers have expired. If the majority has only just returned, it also
+    // takes at least the time for another attempt (`retry`). The votes add a random time of up to `spread`.
     const retryMs = wasActive ? 0 : election.retry
     const leastMs = Math.max(this.fetchTimeoutAt - now, retryMs)
     return leastMs + scaleToInt(fraction, election.spread + 1)
@@ -150,6 +160,8 @@ export class ControllerQuorum {
     const runsInBroker = voter < this.setup.combined
     if (runsInBroker) {
       const broker = this.brokers[voter]
+      // `isWorking` means that it exchanges messages with the other brokers, `isReady` that its process is up, and
+      // `wasClean` that it last ended with a controlled shutdown.
       if (broker.isWorking) return 'working'
       if (broker.isReady) return 'silent'
       return broker.wasClean ? 'resigned' : 'down'

@@ -41,6 +41,7 @@ export function endWhenSteady(failover: RunningFailover, onEnd: (skippedEvents: 
 
   let previousFingerprint: string | undefined
   let previousEventCount = 0
+  // `engine.on` registers the handler, and returns the id by which it is scheduled.
   const check = engine.on(() => {
     scheduleCheckAfter(engine.now)
     const fingerprint = takeFingerprintIfQuiet(failover)
@@ -64,6 +65,7 @@ export function endWhenSteady(failover: RunningFailover, onEnd: (skippedEvents: 
 function takeFingerprintIfQuiet({ context, cluster, client, producer }: RunningFailover): string | undefined {
   const failedRecords = producer.failuresIfIdle()
   if (failedRecords === undefined) return undefined
+  // The client has no timeout or metadata update due before the run ends, and all replicas have caught up.
   const isQuiet = client.quietUntil() > context.engine.until && cluster.isSteady
   if (!isQuiet) return undefined
   return [failedRecords, context.lastChange, client.lastMetadataRow()].join()
@@ -76,6 +78,8 @@ function canBeSteady(input: FailoverInput): boolean {
 
 /** Returns whether each record is simulated and acknowledged, and the partitions get theirs in a fixed rhythm. */
 function hasRegularSends({ producer, steps, workload }: FailoverInput): boolean {
+  // Only a reduced run, in which one call stands for many records, has `steps`. Records with `keys` go to the
+  // partitions in turn, and others to random ones.
   const isEachRecordSimulated = !steps
   const hasFixedRhythm = workload.keys && Number.isInteger(workload.recordEvery)
   return producer.config.acknowledged && isEachRecordSimulated && hasFixedRhythm
@@ -85,6 +89,8 @@ function hasRegularSends({ producer, steps, workload }: FailoverInput): boolean 
 function hasOnlySimpleFaults({ faults: clusterFaults, world }: FailoverInput): boolean {
   // An isolated leader acknowledges records that the cluster does not keep.
   if (clusterFaults.some(({ kind, until }) => kind === 'isolate' && until === Infinity)) return false
+  // `world.faults` has all faults, including those that only the client sees, such as a cut of its own link. If the
+  // counts are equal, there is none of those.
   const brokerFaults = world.faults.filter(({ host }) => host !== undefined)
   return clusterFaults.length === brokerFaults.length
 }
@@ -92,6 +98,7 @@ function hasOnlySimpleFaults({ faults: clusterFaults, world }: FailoverInput): b
 /** Returns whether, in a healthy cluster, a record completes before the next one starts, and no timeout is near. */
 function hasTimeToSpare(input: FailoverInput): boolean {
   const { config, workload, producer, world } = input
+  // This is the longest time to an acknowledgment in a healthy cluster.
   const usualWaitMs = usualWaitOf(input)
   const msBetweenRecords = workload.recordEvery / workload.partitions
   const shortestLimitMs = Math.min(msBetweenRecords, world.config.requestTimeout, producer.config.deliveryTimeout)

@@ -3,6 +3,10 @@
 //
 // For example, a partition's leader is killed. The state is `leader failed` until the controller notices. It is then
 // `election` until the chosen broker has learned of its role, and after that it is `writable` again.
+//
+// A replica's `process` is its broker. That `isWorking` if it exchanges messages with the other brokers, and
+// `isListening` if it accepts connections. A follower `isBackingOff` while it waits after a failed fetch. A leader
+// `isStuck` if its ISR has shrunk, but its high watermark has not followed.
 
 import type { PartitionState } from './election.ts'
 import type { Replica } from './replica.ts'
@@ -24,6 +28,8 @@ export function findWriteState(decided: PartitionState, replicas: readonly Repli
   if (isUndisturbed(decided, replicas)) return { state: 'writable', leader: decided.leader, broker: NO_LEADER }
 
   const writes = explainDisturbance(decided, replicas, waitsForIsr)
+  // Only the controller can replace a failed leader or follower. If there is none, that is the real reason for the
+  // wait.
   const needsController = writes.state === 'leader failed' || writes.state === 'follower failed'
   const { controller } = replicas[0].process
   if (needsController && !controller.isAvailable) return { ...writes, state: 'no controller' }
@@ -57,10 +63,12 @@ function findServingLeader(elected: Replica | undefined, replicas: readonly Repl
   return replicas.find((replica) => replica.process.state === 'stopping' && servesAsLeader(replica))
 }
 
+/** Returns why no replica takes writes: none is elected, or the elected one is about to take over, or it has failed. */
 function explainMissingLeader(elected: Replica | undefined): Writes {
   if (!elected) return { state: 'no leader', leader: NO_LEADER, broker: NO_LEADER }
   const { process } = elected
-  // A new process opens its port when it learns that the controller has admitted it.
+  // A new process opens its port when it learns that the controller has admitted it. Both fields are indexes of events,
+  // so this asks whether it has been admitted since the process last changed its state.
   const willOpenPort = process.admittedRow > process.row
   const isAboutToLead = process.reachesCluster && (process.isListening || willOpenPort)
   return { state: isAboutToLead ? 'election' : 'leader failed', leader: NO_LEADER, broker: process.id }
@@ -80,6 +88,7 @@ function explainWaitForIsr(leader: Replica, decided: PartitionState, replicas: r
     const isStillInIsr = decided.isr.includes(failed.process.id)
     return createWrites(isStillInIsr ? 'follower failed' : 'election', leader, failed)
   }
+  // A follower that has not learned of the new leader epoch yet cannot fetch, so the election is not complete.
   const inOtherEpoch = findFollower((follower) => follower.state?.leaderEpoch !== leader.state?.leaderEpoch)
   if (inOtherEpoch) return createWrites('election', leader, inOtherEpoch)
   const backingOff = findFollower((follower) => follower.isBackingOff)

@@ -9,6 +9,11 @@
 // `adjustable` creates the remedies for a numeric setting, one for a `lower` value and one for a `higher` value. Round
 // values between the two bounds of `usual` become the options, and those within `safe` the range. If `usual` is false,
 // there are no options. `needs` returns the settings that must change together with a value.
+//
+// The measures are the `removals` of consumers from the group, the time in which partitions are `unread`, and the
+// records that are `processedTwice`. `only(x)` is a range with one value. `atMost` sets a key to a value, unless it is
+// lower already. `lasting(label, kind, ms, measure)` builds a fault of that kind and length, and names the measure that
+// shows its effect.
 
 import {
   adjustable,
@@ -75,7 +80,7 @@ export function consumerRemedies(
   return [
     fewerRecords,
     ...adjustPollInterval(group),
-    // Since 0.10.1, a thread sends heartbeats during a batch.
+    // Since 0.10.1, a thread sends heartbeats during a batch. `isDesign` marks a change that is not configuration.
     { options: problems.isSlow ? [{ kafka: '0.10.1' }] : [], avoids: removals, isDesign: true },
     ...adjustable(current, keys.heartbeatInterval, {
       safe: [1000, 3000],
@@ -84,13 +89,16 @@ export function consumerRemedies(
     addInstanceId(group),
     removeInstanceId(group),
     ...adjustSessionTimeout(group),
+    // Even batches that fit make a rebalance slow if they are long, so the smallest safe batch size is tried too.
     { options: batches.fullBatch >= LONG_BATCH_MS ? fewestRecords : [], range: [], reduces: unread },
+    // A cooperative rebalance does not stop the partitions that stay with their consumer.
     { options: usesEagerRebalance ? [{ [keys.assignor]: 'CooperativeStickyAssignor' }] : [], reduces: ['stopped'] },
     ...adjustable(current, keys.autoCommitInterval, {
       safe: [500, 5000],
       lower: { usual: problems.losesConsumer && only(1000), reduces: [processedTwice] },
     }),
     { options: neverCommits ? [{ [keys.autoCommitInterval]: 5000 }] : [], reduces: [processedTwice] },
+    // librdkafka can commit a record that is still being processed, which a crash then skips.
     { options: config.commitsUnfinished ? [{ [OFFSET_STORE_KEY]: 'false' }] : [], avoids: ['skipped'] },
   ]
 }
@@ -124,6 +132,7 @@ function findProblems(world: GroupWorld, batches: BatchCheck, isDisturbed: boole
   const permanentFaults = faults.filter(({ until }) => !Number.isFinite(until))
   const silencesConsumer = ({ kind }: GroupFault): boolean => kind === 'pause' || kind === 'cut link'
 
+  // `checkBatches` has compared the time for a batch with the timeouts. `enough` means that it fits with a margin.
   const isSlow = batches.verdict !== 'enough'
   const restarts = temporaryFaults.some(({ kind }) => endsProcess(kind))
   const missesHeartbeats = isDisturbed || temporaryFaults.some(silencesConsumer)
@@ -134,6 +143,7 @@ function findProblems(world: GroupWorld, batches: BatchCheck, isDisturbed: boole
   return {
     isSlow,
     restarts,
+    // Only librdkafka ends its own session when its heartbeats get no response.
     leavesOldMember: behavior.endsOwnSession === true && missesHeartbeats,
     losesConsumer: restarts || neverReturns || outlastsSession,
     mayNeedLongerSession:
@@ -141,6 +151,7 @@ function findProblems(world: GroupWorld, batches: BatchCheck, isDisturbed: boole
   }
 }
 
+/** Returns the remedy with a lower max.poll.records, so that a batch fits into the timeouts. */
 function adjustMaxPollRecords({ world, current, names, problems }: Group): Remedy {
   const { removals, unread } = names
   const fittingRecords = Math.max(1, recordsThatFit(world))
@@ -156,6 +167,10 @@ function adjustMaxPollRecords({ world, current, names, problems }: Group): Remed
   return fewerRecords
 }
 
+/**
+ * Returns two remedies for max.poll.interval.ms. A shorter interval removes a stuck consumer sooner, and a longer one
+ * gives slow batches the time that they need.
+ */
 function adjustPollInterval({ world, current, names, batches, problems }: Group): Remedy[] {
   const { faults, config, timePerRecord } = world
   const { needed: neededMs, fullBatch: fullBatchMs } = batches
@@ -164,7 +179,8 @@ function adjustPollInterval({ world, current, names, batches, problems }: Group)
   const mostSafeMs = problems.isSlow ? Math.max(2 * neededMs, currentMs) : currentMs
 
   const isStuck = faults.some((fault) => fault.kind === 'slow batch' && lengthOf(fault) > config.maxPollInterval)
-  // A rebalance of the consumer protocol can take 4 batches, so only a search shortens its interval.
+  // The shorter interval must have room for 2 batches. A rebalance of the consumer protocol can take 4, so there it is
+  // not among the usual options, and only a search tries it.
   const canBeShorter = config.protocol !== 'consumer' && 2 * fullBatchMs < SHORTER_POLL_INTERVAL_MS
 
   return adjustable(current, keys.maxPollInterval, {
@@ -190,6 +206,7 @@ function addInstanceId({ names, problems }: Group): Remedy {
     options: problems.restarts || problems.leavesOldMember ? [{ [keys.instanceId]: 'per-consumer' }] : [],
     range: [{ [keys.instanceId]: 'per-consumer' }],
     avoids: ['rebalances'],
+    // Rebalances after a restart are normal and not a problem, but this remedy is still offered for them.
     avoidsOrdinary: true,
     reduces: names.unread,
     exposes: () => lasting('if a consumer closes for', 'close', 120_000, 'unread'),
@@ -210,10 +227,15 @@ function removeInstanceId({ world, names }: Group): Remedy {
   }
 }
 
+/**
+ * Returns two remedies for the session timeout. A shorter one lets the others take over from a lost consumer sooner,
+ * and a longer one keeps a consumer whose heartbeats are only late.
+ */
 function adjustSessionTimeout({ world, current, names, batches, problems }: Group): Remedy[] {
   const currentMs = current(keys.sessionTimeout)
   const waitsForSession = problems.losesConsumer || problems.leavesOldMember
-  // The brokers of the consumer protocol allow no heartbeat below their default.
+  // A shorter session may need a shorter heartbeat interval. That starts from the protocol's default, which for the
+  // consumer protocol is also the least that brokers allow.
   const usualHeartbeatMs = world.config.protocol === 'consumer' ? 5000 : 3000
   const leastForHeartbeatsMs = HEARTBEATS_PER_SESSION * current(keys.heartbeatInterval)
 

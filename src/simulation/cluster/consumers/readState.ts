@@ -5,7 +5,19 @@
 // leader, it is `response`, because the consumer still waits for its fetch from the old one. When that request has
 // timed out, it is `metadata`, and finally `reading` again.
 //
-// Consumers and brokers are identified by their index. `client.self` is the state of a consumer's process.
+// If the cluster cannot acknowledge writes to a partition, consumers get no new records either, so the partition takes
+// its state from writeState.ts. The other states are about the group:
+// - `session`: the group waits for the session of a failed member to expire.
+// - `response` and `setup`: the consumer waits for a response from a silent broker, or for a connection to it.
+// - `metadata`: the consumer does not know the leader.
+// - `processing` and `committing`: the application is in a long batch, or is stuck in commitSync().
+// - `rebalance`, `no coordinator` and `no consumer`: the group is rebalancing, lacks a coordinator, or has no consumer
+//   that works.
+//
+// A review computes all states again. Consumers and brokers are identified by their index, and `nodeId` turns a
+// broker's index into its id in metadata. `client.self` is the state of a consumer's process. A broker is `silent` if
+// it is frozen or drops all packets, and isolated if only clients can reach it. A field that ends in `Row` is the index
+// of an event.
 
 import { NO_RULE } from '../../../base/core/trace/rules.ts'
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
@@ -26,7 +38,7 @@ import type { OffsetsPartition } from './offsetsPartition.ts'
 type AwaitedTimer = { readonly armedAt: number; readonly deadline: number; readonly rule: number }
 
 /** The state of one partition, with the consumer and the broker that it is about. A READS event has these fields. */
-type Reads = AwaitedTimer & { readonly state: ReadState; readonly consumer: number; readonly broker: number }
+type ReadStatus = AwaitedTimer & { readonly state: ReadState; readonly consumer: number; readonly broker: number }
 
 type MemberSession = ReturnType<Coordinator['sessions']>[number]
 
@@ -38,7 +50,7 @@ const RUN_EVENT: EventIndex = 0
 
 export class ReadStates {
   /** The last recorded state of each partition. */
-  private readonly recorded: Reads[] = []
+  private readonly recorded: ReadStatus[] = []
   /** The number of partitions that are not read. It follows from `recorded`, but each turn of a consumer needs it. */
   private unreadCount = 0
   /** The cluster's last change, as of the time when `writes` was computed. */
@@ -92,12 +104,14 @@ export class ReadStates {
     }
   }
 
-  private recordChange(partition: number, before: Reads | undefined, after: Reads): void {
+  private recordChange(partition: number, before: ReadStatus | undefined, after: ReadStatus): void {
     const { cluster, world } = this.group
     const { state, consumer, broker, armedAt, deadline } = after
     this.recorded[partition] = after
     if (before && before.state !== 'reading') this.unreadCount -= 1
     if (state !== 'reading') this.unreadCount += 1
+    // A large run sends many records in one call. When reading stops, the next record is sent by itself, so that the
+    // wait is measured from now on.
     if (before?.state === 'reading' && state !== 'processing') cluster.sends.sendNextRecord(partition)
 
     // The state implies the timer, unless the client has a limit for each kind of request, as librdkafka does.
@@ -106,8 +120,10 @@ export class ReadStates {
     this.group.write(COORDINATOR_SUBJECT, READS, rule, this.findCause(after), fields)
   }
 
-  /** Returns the fault of the state's broker, or else the latest trouble of its consumer. */
-  private findCause({ state, consumer, broker }: Reads): EventIndex {
+  /**
+   * Returns the cause of a READS event: the fault of the state's broker, or else the latest trouble of its consumer.
+   */
+  private findCause({ state, consumer, broker }: ReadStatus): EventIndex {
     if (state === 'reading') return RUN_EVENT
     if (broker !== NO_BROKER) return this.group.cluster.processes[broker].faultRow
     return this.group.troubleRows[consumer] ?? RUN_EVENT
@@ -125,7 +141,7 @@ export class ReadStates {
     return readers
   }
 
-  private explainPartition(partition: number, reader: ConsumerClient | undefined): Reads {
+  private explainPartition(partition: number, reader: ConsumerClient | undefined): ReadStatus {
     if (!reader) return this.explainMissingReader(partition)
     this.lastReaders[partition] = reader.self.host.index
     return this.explainStalledCommit(reader) ?? this.explainReader(reader, partition)
@@ -134,80 +150,85 @@ export class ReadStates {
   // A partition that has a reader.
 
   /** Returns the state of a consumer that is stuck in commitSync(), or undefined if it is not. */
-  private explainStalledCommit(client: ConsumerClient): Reads | undefined {
+  private explainStalledCommit(client: ConsumerClient): ReadStatus | undefined {
     const { self, coordinator } = client
     if (!isInCommitSync(self)) return undefined
     const { state, broker, leader } = this.writes[this.offsets.partition]
+    // A commit is a write to the partition of the group's offsets, and must go to the broker that leads that partition.
     const canCommit = state === 'writable' && coordinator.broker === leader && this.offsets.isWorking
     if (canCommit) return undefined
-    return this.explainSilentCoordinator(client, 'committing') ?? createReads('committing', self.host.index, broker)
+    return this.explainSilentCoordinator(client, 'committing') ?? createStatus('committing', self.host.index, broker)
   }
 
-  private explainReader(client: ConsumerClient, partition: number): Reads {
+  private explainReader(client: ConsumerClient, partition: number): ReadStatus {
     const { self, network } = client
     const consumer = self.host.index
     const { state, broker, leader } = this.writes[partition]
-    if (state !== 'writable') return createReads(state, consumer, broker)
+    if (state !== 'writable') return createStatus(state, consumer, broker)
 
     const knownLeaderId = network.topic.leader(partition)
     if (knownLeaderId !== nodeId(leader)) return this.explainOutdatedLeader(client, knownLeaderId)
+    // A batch that is shorter than `NOTABLE_MS` (1 s) counts as normal reading.
     const isInLongBatch = self.batchEndsAt - self.polledAt >= NOTABLE_MS
-    return createReads(isInLongBatch ? 'processing' : 'reading', consumer)
+    return createStatus(isInLongBatch ? 'processing' : 'reading', consumer)
   }
 
   /** Returns the state of a consumer that does not know the partition's new leader yet. */
-  private explainOutdatedLeader({ self, network }: ConsumerClient, knownLeaderId: number | undefined): Reads {
+  private explainOutdatedLeader({ self, network }: ConsumerClient, knownLeaderId: number | undefined): ReadStatus {
     const { cluster } = this.group
     const consumer = self.host.index
     const isolatedLeader = cluster.processes.find(({ id, isIsolated }) => isIsolated && knownLeaderId === nodeId(id))
     if (!isolatedLeader) return this.explainWaitForSilentBroker(network, consumer)
 
-    // An isolated broker still answers its clients, unless a fetch includes a partition that it has locked.
+    // An isolated broker still answers its clients, so the consumer only lacks new metadata. But while that broker
+    // waits for ZooKeeper, it can hold the lock of one partition. A fetch that includes this partition hangs.
     const lockedPartition = cluster.lockedReplicaOf(isolatedLeader)?.partition
     const fetchesLockedPartition =
       lockedPartition !== undefined &&
       self.owned.includes(lockedPartition) &&
       network.topic.leader(lockedPartition) === knownLeaderId
     const wait = fetchesLockedPartition ? network.waitFor(nodeId(isolatedLeader.id)) : undefined
-    if (wait) return createReads(wait.state, consumer, isolatedLeader.id, wait)
-    return createReads('metadata', consumer, isolatedLeader.id)
+    if (wait) return createStatus(wait.state, consumer, isolatedLeader.id, wait)
+    return createStatus('metadata', consumer, isolatedLeader.id)
   }
 
   /** Returns the consumer's wait for a response from a silent broker, or for a connection to it, or else for metadata. */
-  private explainWaitForSilentBroker(network: ConsumerClient['network'], consumer: number): Reads {
+  private explainWaitForSilentBroker(network: ConsumerClient['network'], consumer: number): ReadStatus {
     for (const { id, faults } of this.group.cluster.processes) {
       const wait = faults.silent > 0 ? network.waitFor(nodeId(id)) : undefined
-      if (wait) return createReads(wait.state, consumer, id, wait)
+      if (wait) return createStatus(wait.state, consumer, id, wait)
     }
-    return createReads('metadata', consumer)
+    return createStatus('metadata', consumer)
   }
 
   /** Returns `state` with the consumer's timer, if it waits for a coordinator that is silent. Otherwise undefined. */
   private explainSilentCoordinator(
     { self, coordinator, network }: ConsumerClient,
     state: ReadState,
-  ): Reads | undefined {
+  ): ReadStatus | undefined {
     const { awaitedNode } = coordinator
     if (awaitedNode === undefined) return undefined
     const broker = network.network.hosts.hostOf(awaitedNode)
     if (this.group.cluster.processes[broker].faults.silent === 0) return undefined
     const wait = network.waitFor(awaitedNode)
-    return createReads(state, self.host.index, broker, wait?.state === 'response' ? wait : NO_TIMER)
+    return createStatus(state, self.host.index, broker, wait?.state === 'response' ? wait : NO_TIMER)
   }
 
   // A partition that has no reader.
 
-  private explainMissingReader(partition: number): Reads {
+  /** Returns why nobody reads a partition: its consumer is in a long batch, or the group has to assign it first. */
+  private explainMissingReader(partition: number): ReadStatus {
     const { offsets } = this
-    if (this.group.world.lacksOffsetsTopic) return createReads('no coordinator')
+    if (this.group.world.lacksOffsetsTopic) return createStatus('no coordinator')
 
     const lastReader = this.lastReaders[partition]
     const lastProcess = this.clients.get(lastReader ?? NO_CONSUMER)?.self
+    // A consumer in a long batch does not count as reading, although it still owns the partition.
     const isInLongBatch = lastProcess?.activity === 'processing' && lastProcess.state === 'STABLE'
-    if (isInLongBatch) return createReads('processing', lastReader)
+    if (isInLongBatch) return createStatus('processing', lastReader)
 
     this.failedSessions ??= offsets.coordinator.sessions().filter(({ id }) => !this.isWorkingMember(id))
-    if (!offsets.isWorking) return createReads('no coordinator', lastReader, offsets.leader.process.id)
+    if (!offsets.isWorking) return createStatus('no coordinator', lastReader, offsets.leader.process.id)
 
     // A rebalance waits for any failed member, even if that one did not read this partition.
     const sessionOfReader = this.failedSessions.find(({ consumer }) => consumer === lastReader)
@@ -215,10 +236,12 @@ export class ReadStates {
   }
 
   /** Returns what the group waits for while its coordinator works. */
-  private explainRebalance(failedSession: MemberSession | undefined): Reads {
+  private explainRebalance(failedSession: MemberSession | undefined): ReadStatus {
     const { behavior, config } = this.group.world
     const coordinatorBroker = this.offsets.leader.process.id
     const workingClients = [...this.clients.values()].filter(isWorkingClient)
+    // Only librdkafka has a `serveInterval`. Its consumers can all still be looking for the broker that now
+    // coordinates.
     const isLibrdkafka = behavior.serveInterval !== undefined
     const allSeekCoordinator =
       isLibrdkafka &&
@@ -226,23 +249,23 @@ export class ReadStates {
       workingClients.every((client) => client.coordinator.broker !== coordinatorBroker)
 
     if (failedSession) {
-      // A consumer that has ended its own session leaves an old member behind. That holds up no consumer as long as
-      // none has found the coordinator.
+      // When librdkafka ends its own session, it forgets its member id, and the coordinator keeps that old member until
+      // it expires. While no consumer has found the coordinator, that search is the real wait, and not the old member.
       const isOldMember = workingClients.some(({ self }) => self.abandonedMember === failedSession.id)
       const holdsUpGroup = !isOldMember || !allSeekCoordinator
       if (holdsUpGroup) {
         const armedAt = failedSession.sessionStartedAt
         const timer = { armedAt, deadline: armedAt + config.sessionTimeout, rule: isOldMember ? OLD_MEMBER : NO_RULE }
-        return createReads('session', failedSession.consumer, NO_BROKER, timer)
+        return createStatus('session', failedSession.consumer, NO_BROKER, timer)
       }
     }
 
     const waitForOldCoordinator = workingClients
       .map((client) => this.explainSilentCoordinator(client, 'no coordinator'))
-      .find((reads) => reads !== undefined)
+      .find((status) => status !== undefined)
     if (waitForOldCoordinator) return waitForOldCoordinator
-    if (allSeekCoordinator) return createReads('no coordinator', workingClients[0].self.host.index)
-    return createReads(workingClients.length > 0 ? 'rebalance' : 'no consumer')
+    if (allSeekCoordinator) return createStatus('no coordinator', workingClients[0].self.host.index)
+    return createStatus(workingClients.length > 0 ? 'rebalance' : 'no consumer')
   }
 
   private isWorkingMember(memberId: number): boolean {
@@ -253,12 +276,12 @@ export class ReadStates {
   }
 }
 
-function createReads(state: ReadState, consumer = NO_CONSUMER, broker = NO_BROKER, timer = NO_TIMER): Reads {
+function createStatus(state: ReadState, consumer = NO_CONSUMER, broker = NO_BROKER, timer = NO_TIMER): ReadStatus {
   return { state, consumer, broker, armedAt: timer.armedAt, deadline: timer.deadline, rule: timer.rule }
 }
 
 /** Returns whether a new event is needed. Another deadline or rule alone needs none, except for an old member's rule. */
-function hasChanged(before: Reads, after: Reads): boolean {
+function hasChanged(before: ReadStatus, after: ReadStatus): boolean {
   if (before.state !== after.state || before.armedAt !== after.armedAt) return true
   if (before.consumer !== after.consumer || before.broker !== after.broker) return true
   const wasOldMember = before.rule === OLD_MEMBER

@@ -2,8 +2,11 @@
 // each keep it away from poll() for 5 s. Without auto-commit, it then calls commitSync().
 //
 // A run has very many batches, so the trace records only some. A long batch, which a fault has slowed down or which
-// outlasts the poll timer, gets an event at its start and at its end. Any other batch of at least NOTABLE_MS gets an
-// event that is only drawn. `self` is the state of the consumer's process, and times are in ms.
+// outlasts the poll timer, gets an event at its start and at its end. Any other batch of at least NOTABLE_MS (1 s) gets
+// an event that is only drawn.
+//
+// `self` is the state of the consumer's process. `host` is what survives a restart, and `host.slowBatch` is a fault
+// that waits to slow down the next batch. A field that ends in `Row` is the index of an event. Times are in ms.
 
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
 import { NO_EVENT } from '../../../base/core/trace/trace.ts'
@@ -18,7 +21,7 @@ import { markProcessed } from './records.ts'
 /** Returns the most records that the next batch can have. */
 export function findRecordLimit({ context, host, commitsSync, cluster }: Process): number {
   const { world } = context
-  // With librdkafka, it is a single record that a `slow batch` fault makes slow.
+  // Only librdkafka fetches in the background. Its poll returns one record, so the fault makes just that record slow.
   if (host.slowBatch && world.behavior.fetchesInBackground) return 1
   // Batches that take no time and wait for no commit all fall into this instant, so they are taken as one.
   const takesTime = world.timePerRecord > 0 || commitsSync || host.slowBatch !== undefined
@@ -28,6 +31,7 @@ export function findRecordLimit({ context, host, commitsSync, cluster }: Process
   return world.config.maxPollRecords * realPolls
 }
 
+/** Starts to process the records of a poll, and sets `batchEndsAt`. A batch that takes no time is finished at once. */
 export function startBatch(self: Process, recordCount: number): void {
   const { context, host } = self
   const slowBatchFault = host.slowBatch
@@ -40,6 +44,7 @@ export function startBatch(self: Process, recordCount: number): void {
   if (slowBatchFault || durationMs > context.world.config.maxPollInterval) {
     recordLongBatch(self, durationMs, slowBatchFault)
   } else if (durationMs >= NOTABLE_MS) {
+    // A `pollTimerLead` means that the last poll did not restart the poll timer, and the rule tells the user so.
     const rule = self.pollTimerLead > 0 ? SKIPPED_POLL_EVENT : PROCESSING
     context.routine(FIRST_CONSUMER_SUBJECT + host.index, BATCH, rule, recordCount, durationMs)
   }
@@ -53,6 +58,7 @@ function recordLongBatch(self: Process, durationMs: number, fault: ConsumerHost[
   const cause = fault?.row ?? Math.max(self.assignedRow, self.batchDoneRow, host.healedRow)
   const rule = fault ? INJECTED_FAULT : BATCH_SIZE
   self.longBatchRow = write(self, LONG_BATCH, rule, cause, [self.batchSize, durationMs])
+  // If the consumer is removed from the group later, this event is named as the cause.
   context.troubleRows[host.index] = self.longBatchRow
   reportActivity(self, PROCESSING, self.longBatchRow)
 }
@@ -65,7 +71,8 @@ function takeProcessingTime(self: Process, recordCount: number): number {
   const { now, world } = self.context
   let exactMs = recordCount * world.timePerRecord
   if (self.commitsSync && world.reduction) {
-    // This batch stands for several real ones. Only the commitSync() after the last of them is simulated.
+    // A large group is simulated in a reduced form, in which this batch stands for several real ones. Only the
+    // commitSync() after the last of them is simulated, so the time of the others is added here.
     const omittedCommits = Math.ceil(recordCount / world.config.maxPollRecords) - 1
     exactMs += omittedCommits * world.reduction.commitTime
   }
@@ -77,13 +84,15 @@ function takeProcessingTime(self: Process, recordCount: number): number {
   return roundedMs
 }
 
+/** Ends the current batch: its records count as processed, and the application commits them if it uses commitSync(). */
 export function finishBatch(self: Process): void {
   markProcessed(self)
   noteProgress(self)
   if (self.longBatchRow !== NO_EVENT) {
     self.batchDoneRow = write(self, BATCH_DONE, PROCESSING, self.longBatchRow, [self.batchSize])
     self.longBatchRow = NO_EVENT
-    // Without a heartbeat thread, the consumer has sent no heartbeat during the batch.
+    // Without a heartbeat thread, the consumer has sent no heartbeat during the batch, so its session may have expired.
+    // `prefetched` says that the response to its last fetch is already waiting.
     if (!self.context.world.behavior.heartbeatThread) checkSession(self, self.batchDoneRow, { prefetched: true })
     reportActivity(self, PROCESSING, self.batchDoneRow)
   }
@@ -91,7 +100,10 @@ export function finishBatch(self: Process): void {
   if (self.commitsSync) commitSync(self)
 }
 
-/** Tells the log of progress about the batch. Only a run that is shown has that log. */
+/**
+ * Tells the log of progress about the batch, from which the lag of each partition is drawn. Only a run that is shown
+ * has that log.
+ */
 function noteProgress({ context, batchPartitions, reading, readTo, batchEndsAt, polledAt }: Process): void {
   if (!context.progress) return
   const isReader = reading.length > 0

@@ -11,6 +11,10 @@
 //
 // `self` is the state of the consumer's process. A task has the event (`row`) that asks for a step, and the time from
 // which it is due (`at`). Each step records its own event, and passes that on as the task of the next step.
+//
+// `self.owned` has the partitions that the member has now. `self.assignment` is a new assignment that it has received
+// but not started on, and `self.reconciliation` the one in progress, with the `step` that is next. A rule, such as
+// JOIN_BACKOFF, is stored with an event and says why it happens at that time.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
@@ -39,6 +43,7 @@ export function joinWithHeartbeat(self: Process, rule: number, task: ConsumerTas
   self.state = 'PREPARING_REBALANCE'
 }
 
+/** Handles the response to a heartbeat. If the member is not STABLE yet, that heartbeat was its request to join. */
 export function handleGroupHeartbeatResponse(self: Process, response: GroupResponse): void {
   const { error } = response
   if (self.state === 'STABLE') handleHeartbeatResponse(self, response)
@@ -61,7 +66,10 @@ function handleResponseToJoin(self: Process, response: GroupResponse): void {
   retryJoin(self, JOIN_BACKOFF, responseEvent, backoffMs)
 }
 
-/** Lets a fenced member join again at once if it has no listener, since it then has no callback to wait for. */
+/**
+ * Lets a member that the coordinator has removed join again at once. If it has a listener, it must wait for a poll
+ * instead, which tells the application that its partitions are lost.
+ */
 function rejoinIfNoCallbackIsDue(self: Process): void {
   const { join: pendingJoin, lost: hasLostPartitions } = self
   if (!hasLostPartitions || !pendingJoin || self.context.world.hasListener) return
@@ -77,8 +85,11 @@ function acceptAssignment(self: Process, response: GroupResponse): void {
   const knownPartitions = self.assignment?.partitions ?? self.reconciliation?.partitions ?? self.owned
   if (request.isFull && isEqual(partitions, knownPartitions)) return
 
+  // A periodic heartbeat has no event. News that it brings has waited for the interval, and other news only for the
+  // network.
   const wasPeriodicHeartbeat = request.row === NO_EVENT
   const { row, at } = writeResponse(self, response, wasPeriodicHeartbeat ? HEARTBEAT_INTERVAL : LATENCY)
+  // `delayOf` is 0, except when a recording of a real consumer is replayed.
   self.assignment = { row, at: at + delayOf(self, 'handover'), partitions }
 }
 
@@ -121,10 +132,12 @@ export function backgroundStartAt(self: Process): number {
 function startReconciliation(self: Process, assignment: NonNullable<Process['assignment']>): void {
   const { partitions } = assignment
   const former = self.owned
+  // `commitFirst` sends the auto-commit. It returns undefined if there is nothing to commit, or auto-commit is off.
   const commitTask = commitFirst(self, assignment)
   self.assignment = undefined
   self.revoking = without(former, partitions)
-  // From now on, its offsets can differ between its partitions.
+  // `readTo` is the one offset that the consumer has in all of its partitions. From now on they can differ, so it is
+  // unset.
   self.readTo = -1
 
   const task = commitTask ?? assignment

@@ -6,9 +6,17 @@
 // 3 s, and its session expires after 45 s without one. Since 0.10.1, a background thread sends them, even during a long
 // batch. That thread also watches the poll timer, and leaves the group after 300 s without a poll.
 //
-// `self` is the state of the consumer's process. `isClassic` means that it does not use the consumer protocol of KIP-848.
-// Only librdkafka has a `serveInterval`, at which its main thread runs. Stopwatches record timers for the timeline, and
-// decide nothing. Times are in ms.
+// `self` is the state of the consumer's process. `isClassic` means that it does not use the consumer protocol of
+// KIP-848. It `isBusy` while the application is outside poll(), and `isBlocked` while its requests are held, because
+// its link is cut or the coordinator moves. `self.cluster` is its connection to simulated brokers, which only some labs
+// have. Only librdkafka has a `serveInterval`, at which its main thread runs.
+//
+// `confirmedAt` is the last sign that the coordinator knows this member. If that is a session timeout ago, the consumer
+// has an `unconfirmedExpiry`: it does not know whether it is still a member, until the heartbeat called `probe` is
+// answered.
+//
+// `drawUpTo(self, name, most)` returns a seeded integer from 0 to `most`. Stopwatches record timers for the timeline,
+// and decide nothing. A `row` is the index of an event. Times are in ms.
 
 import { LATENCY } from '../../../base/core/trace/rules.ts'
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
@@ -32,7 +40,8 @@ export function becomeStable(self: Process): void {
   self.confirmedAt = self.context.now
   self.unconfirmedExpiry = undefined
   if (isClassic(self)) {
-    // The classic heartbeat thread sleeps for retry.backoff.ms between its checks.
+    // The classic heartbeat thread sleeps for retry.backoff.ms between its checks. So it notices an expired poll timer
+    // up to that much later.
     const checkIntervalMs = behavior.serveInterval ?? config.retryBackoff
     self.pollCheckDelay = drawUpTo(self, 'poll check', checkIntervalMs)
   }
@@ -61,13 +70,15 @@ export function nextHeartbeatAt(self: Process): number {
   const waitsForResponse = self.heartbeatsInFlight > 0 && (sendsOneAtATime(self) || isLibrdkafka)
   if (waitsForResponse) return Infinity
 
-  // A poll wakes the heartbeat thread in time, except in some old releases. Outside of poll(), the thread is late.
+  // The heartbeat thread sleeps between its checks, so it is `heartbeatDelay` late unless a poll wakes it. That does
+  // not happen while the application is busy, and never in the old releases with `lateHeartbeats`.
   const isLate = lateHeartbeats || (isBusy(self) && !isLibrdkafka)
   const dueAt = isLate ? self.heartbeatAt + self.heartbeatDelay : self.heartbeatAt
   // It cannot send while it looks up the coordinator.
   return Math.max(dueAt, self.lookupEndsAt)
 }
 
+/** Sends a heartbeat if one is due, and starts the next interval. */
 export function heartbeatIfDue(self: Process): void {
   if (self.context.now < nextHeartbeatAt(self)) return
   restartHeartbeatInterval(self)
@@ -78,6 +89,7 @@ export function heartbeatIfDue(self: Process): void {
   // If its session has expired by its own clock, the first heartbeat since then shows whether it is still a member.
   if (self.unconfirmedExpiry) self.unconfirmedExpiry.probe ??= request
   self.heartbeatsInFlight++
+  // After a failed heartbeat, the next one is full, which makes the coordinator repeat the assignment.
   self.context.send(self.failedHeartbeats > 0 ? { isFull: true, ...request } : request)
 }
 
@@ -87,12 +99,14 @@ export function heartbeatIfDue(self: Process): void {
  * as sent. The loss of a commit is left out.
  */
 export function collideWithCommit(self: Process): void {
+  // `missedRebalance` is the switch for that behavior of 0.9.
   if (!self.context.world.behavior.missedRebalance || self.unconfirmedExpiry) return
   if (self.context.now < nextHeartbeatAt(self)) return
   const isHeartbeatLost = drawUpTo(self, 'lost heartbeat', 1) === 1
   if (isHeartbeatLost) restartHeartbeatInterval(self)
 }
 
+/** Handles the response to a heartbeat. It can end the membership, ask for a retry, or announce a rebalance. */
 export function handleHeartbeatResponse(self: Process, response: GroupResponse): void {
   const { error, request } = response
   self.heartbeatsInFlight--
@@ -123,6 +137,7 @@ export function handleHeartbeatResponse(self: Process, response: GroupResponse):
 function confirmMembership(self: Process, heartbeat: GroupRequest): void {
   self.failedHeartbeats = 0
   self.confirmedAt = self.context.now
+  // Only the response to the probe ends the doubt. A response to an earlier heartbeat can be from before the expiry.
   const expiry = self.unconfirmedExpiry
   if (expiry?.probe !== heartbeat) return
   self.unconfirmedExpiry = undefined
@@ -149,6 +164,8 @@ export function pollDeadline(self: Process): number {
  * It wakes for a heartbeat or after its longest sleep, but not for the poll timer (ConsumerNetworkThread.runOnce).
  */
 function findNetworkThreadWakeup({ context, polledAt, responseAt, heartbeatAt }: Process, from: number): number {
+  // The thread last ran for a poll, a response or a heartbeat. From then on it wakes after each longest sleep, unless
+  // the next heartbeat comes first.
   const lastHeartbeatAt = heartbeatAt - context.world.config.heartbeatInterval
   const lastRunAt = Math.max(polledAt, responseAt, lastHeartbeatAt)
   const sleepCount = Math.ceil(Math.max(0, from - lastRunAt) / MAX_NETWORK_WAIT_MS)
@@ -203,7 +220,8 @@ export function checkSession(
   if (world.behavior.endsOwnSession || self.cluster) return
   if (self.state !== 'STABLE' || now - self.confirmedAt < world.config.sessionTimeout) return
 
-  // A fetch takes one round trip, like a heartbeat. A new connection to the coordinator takes several.
+  // Some releases open a new connection to the coordinator now, which takes several round trips. A fetch takes only
+  // one, so it returns the waiting records at `backlogAt`, before the consumer knows whether it is still a member.
   const reconnects = isClassic(self) && world.behavior.reconnectsToCoordinator
   const backlogAt = reconnects ? now + Math.max(1, roundTripOf(self)) : Infinity
   self.unconfirmedExpiry = { row: resumeEvent, prefetched: prefetched || reconnects, backlogAt }
@@ -215,7 +233,11 @@ export function checkSession(
   }
 }
 
-/** Returns from when poll() returns nothing because the coordinator moves, or Infinity (ConsumerCoordinator.poll, KAFKA-8421). */
+/**
+ * Returns from when poll() returns nothing because the coordinator moves, or Infinity. That is one session timeout
+ * after the last response, in releases whose poll() blocks without a coordinator (ConsumerCoordinator.poll,
+ * KAFKA-8421).
+ */
 export function coordinatorDeadline(self: Process): number {
   const { behavior, config } = self.context.world
   const pollNeedsCoordinator = !behavior.nonBlockingPoll && isClassic(self) && self.state === 'STABLE'

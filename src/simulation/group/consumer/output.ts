@@ -26,7 +26,11 @@ export function write(
   return self.context.write(FIRST_CONSUMER_SUBJECT + self.host.index, kind, rule, cause, fields)
 }
 
-/** Records a step of a task, and names the batch or pause that held it up. Returns the task for the next step. */
+/**
+ * Records a step of a task, and returns the task for the next step. If the step is later than it was due, the event
+ * says why: its cause is the end of a pause or cut link if that came after the task, and its rule is PROCESSING if a
+ * batch was in the way.
+ */
 export function writeStep(
   self: Process,
   kind: number,
@@ -46,13 +50,15 @@ export function writeStep(
 /** Records that the consumer handles a response. Returns the task for what follows from it. */
 export function writeResponse(self: Process, response: GroupResponse, rule: number): ConsumerTask {
   const { request, error } = response
-  // The latest of these is the cause. News from before the end of a pause or cut link had to wait for that end.
+  // The cause is the latest of three events: what the coordinator reports, the request, and the end of a pause or cut
+  // link, for which older news had to wait.
   const cause = Math.max(response.cause, request.row, self.host.healedRow)
-  // Without a heartbeat thread, the consumer hears nothing during a batch.
+  // The news has waited for a batch if the response lay in the inbox during one (`inboxWaited`). Without a heartbeat
+  // thread, it also has if it is older than the end of the last long batch, because the consumer could not ask.
   const wasMissedInBatch = !self.context.world.behavior.heartbeatThread && cause < self.batchDoneRow
   const waitedForBatch = self.inboxWaited || wasMissedInBatch
   const event = write(self, RESPONSE, waitedForBatch ? PROCESSING : rule, cause, [word(request.api), word(error)])
-  // The timeline keeps the heartbeat interval that brought this news.
+  // The timeline merges routine heartbeat intervals, but keeps the one that has brought this news.
   if (rule === HEARTBEAT_INTERVAL) self.stopwatches?.heartbeat.keepLast(event)
   return { row: event, at: self.context.now }
 }
@@ -76,6 +82,7 @@ export function reportActivity(self: Process, rule: number, cause: EventIndex): 
 function findActivity(self: Process): ConsumerActivity {
   if (!self.running) return 'down'
   if (self.host.paused) return 'paused'
+  // `stalledBy` is the fault that makes commitSync() take long.
   if (self.stalledBy) return 'committing'
   if (self.longBatchRow !== NO_EVENT) return 'processing'
   // Otherwise it is joining, waiting or polling.
@@ -102,6 +109,7 @@ export function requestOf(
 ): GroupRequest {
   const { host, member, generation } = self
   const owned = api === 'ConsumerGroupHeartbeat' ? listHeldPartitions(self) : self.owned
+  // `incarnation` changes with each restart or lost membership, so that responses to older requests can be ignored.
   return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row: event, offsets }
 }
 
@@ -110,6 +118,8 @@ export function requestOf(
  * has not acknowledged as revoked, and the ones that it can still take over.
  */
 function listHeldPartitions({ owned, assignment, reconciliation }: Process): readonly number[] {
+  // A reconciliation is the move from the `former` assignment to a new one. `assignment` is one that has not been
+  // started.
   const held = reconciliation ? union(reconciliation.former, reconciliation.partitions) : owned
   return assignment ? union(held, assignment.partitions) : held
 }

@@ -8,6 +8,10 @@
 //
 // `self` is the state of the process. `isClassic` means that it does not use the consumer protocol of KIP-848. Only
 // librdkafka has a `serveInterval`, at which its main thread runs. Times are in ms, and Infinity means never.
+//
+// `self.join`, `self.sync`, `self.assignment`, `self.reconciliation` and `self.close` are pending work, each due from
+// its `at` on. In the consumer protocol, a reconciliation is the move to a new assignment. `self.batchSize` is 0
+// between batches. Stopwatches record timers for the timeline, and decide nothing.
 
 import type { GroupResponse } from '../messages.ts'
 import { CLOSED } from '../trace/events.ts'
@@ -50,12 +54,12 @@ import { hasRecords, nextRecordAt, takeRecords } from './records.ts'
 /** Does all that is due in a running process that is not paused. Returns when it next has work. */
 export function runProcess(self: Process): number {
   const { now, world } = self.context
-  // commitSync() wakes the network thread, which sends the commit before it checks the poll timer. So only a commit
-  // from before this turn counts here.
+  // In the consumer protocol, commitSync() wakes the network thread, which sends the commit first and checks the poll
+  // timer later. So a commit that the batch below starts must not cause that check yet, and this is read before it.
   const wokeNetworkThread = !isClassic(self) && isInCommitSync(self)
   if (self.batchSize > 0 && now >= self.batchEndsAt) finishBatch(self)
 
-  // What happens whether or not the application polls.
+  // What happens whether or not the application polls. `checkOwnSession` is for librdkafka, which ends its own session.
   checkOwnSession(self)
   readInbox(self)
   reconcileInBackground(self)
@@ -83,13 +87,17 @@ export function runProcess(self: Process): number {
   if (now >= backgroundCommitAt(self)) autoCommitIfDue(self)
   if (world.behavior.heartbeatThread) heartbeatIfDue(self)
 
+  // `fastForward` does many routine polls in one step. It returns true if nothing is due before the next response
+  // arrives, which will run the process again.
   const hasSkippedAhead = fastForward(self)
   return hasSkippedAhead ? Infinity : findNextWorkAt(self)
 }
 
+/** Returns when the process has to run again, unless a response arrives earlier. */
 function findNextWorkAt(self: Process): number {
   const backgroundAt = findNextBackgroundWorkAt(self)
   if (isBusy(self)) {
+    // The application is free again when its batch ends, or at the latest when commitSync() times out.
     const freeAt = self.batchSize > 0 ? self.batchEndsAt : self.commitDeadline
     // Without a second thread, everything waits for the application.
     if (!self.context.world.behavior.heartbeatThread) return freeAt
@@ -121,6 +129,7 @@ function readInbox(self: Process): void {
     for (let response = self.inbox.shift(); response; response = self.inbox.shift()) handleResponse(self, response)
     syncIfDue(self)
   }
+  // Responses that are left over will be recorded as delayed by the batch.
   self.inboxWaited = self.inbox.first !== undefined
 }
 
@@ -152,8 +161,10 @@ function handleResponse(self: Process, response: GroupResponse): void {
  */
 function poll(self: Process): void {
   const { now, world } = self.context
+  // In those releases, the end of this function sets `hasPollEvent`. With a backlog, every second poll then skips.
   const skipsPollEvent = self.hasPollEvent && self.state === 'STABLE' && hasRecords(self)
   const sendsPollEvent = !skipsPollEvent
+  // A poll that skips its event leaves the timer running, and `pollTimerLead` is how long it has run already.
   self.pollTimerLead = skipsPollEvent ? now - self.polledAt : 0
   self.polledAt = now
   if (sendsPollEvent) self.stopwatches?.poll.reset()
@@ -164,6 +175,7 @@ function poll(self: Process): void {
 
   if (sendsPollEvent) {
     const hasCommitted = autoCommitIfDue(self)
+    // In Kafka 0.9, a commit can displace a heartbeat that is due at the same time.
     if (hasCommitted) collideWithCommit(self)
   }
   heartbeatIfDue(self)
@@ -171,6 +183,7 @@ function poll(self: Process): void {
   const recordCount = takeRecords(self, findRecordLimit(self))
   self.cluster?.sendFetches()
   if (recordCount > 0) startBatch(self, recordCount)
+  // Without records, the application stays inside poll(), so the poll timer does not run down.
   if (!isBusy(self)) self.stopwatches?.poll.reset()
 
   const canSkipPollEvents = world.behavior.skipsPollEvent && !isClassic(self)
@@ -199,14 +212,16 @@ function backgroundJoinAt(self: Process): number {
   const { behavior, config } = self.context.world
   if (!self.join || !behavior.serveInterval || config.protocol !== 'cooperative') return Infinity
   if (self.batchSize === 0) return Infinity
+  // It needs the application's thread to report lost partitions, to apply an assignment, or to close.
   const needsApplication = self.lost || self.assignment !== undefined || self.close !== undefined
   return needsApplication ? Infinity : self.join.at
 }
 
 /** Ends the process. It leaves the group, unless the application has asked it to remain. */
 function close(self: Process, closeTask: Closing): void {
-  // A static member closes as usual (ConsumerMembershipManager.isLeavingGroup).
+  // The request to remain makes no difference to a static member (ConsumerMembershipManager.isLeavingGroup).
   const remainsInGroup = closeTask.remains && !self.isStatic
+  // The releases that have onPartitionsLost also call onPartitionsRevoked in close().
   const revokesOnClose = self.context.world.behavior.lostCallback
   const nextTask = revokesOnClose ? releaseAll(self, CLOSING, closeTask) : closeTask
   if (!remainsInGroup) leave(self, CLOSING, nextTask)

@@ -1,6 +1,8 @@
 // Ends a consumer group's run early when it has become steady: the group would only repeat its polls, heartbeats and
 // commits. For example, one of three consumers crashes for good at 10 s, and the others have taken over and caught up
 // by 60 s. Simulating the rest of the run would cost time, and would change no result. Times are in ms.
+//
+// Records arrive in a fixed rhythm. With each arrival, every partition gets `recordsAtOnce` of them, by default one.
 
 import { NOTABLE_MS } from '../consumer/process.ts'
 import { arrivalIntervalOf } from '../consumer/records.ts'
@@ -22,6 +24,7 @@ export function endWhenSteady(group: RunningGroup, endRun: () => void): void {
 
   const checkTimer = clock.timer(() => {
     checkTimer.set(clock.now + world.config.heartbeatInterval)
+    // The run can skip quiet stretches. `scenarioTime` includes those, as the times of faults do, and `now` does not.
     if (clock.scenarioTime > faultsEndAt && isSteady(group, settlingMs)) endRun()
   })
   checkTimer.set(settlingMs)
@@ -33,9 +36,10 @@ function isSteady(group: RunningGroup, settlingMs: number): boolean {
   if (!coordinator.isSteady()) return false
 
   const recordsPerArrival = world.partitions * (world.recordsAtOnce ?? 1)
+  // The group has caught up if no more than the latest arrival is unprocessed.
   if (group.lag() > recordsPerArrival) return false
 
-  // Each heartbeat restarts the session of its member.
+  // `changedAt` is the time of the last event that was not routine. Each heartbeat restarts the session of its member.
   const settledAt = group.changedAt + settlingMs
   const hasHeardAllMembers = coordinator.sessions().every((session) => session.sessionStartedAt > settledAt)
   if (!hasHeardAllMembers) return false
@@ -47,6 +51,7 @@ function isSteady(group: RunningGroup, settlingMs: number): boolean {
 /** Returns whether the consumers that are left after the faults keep up with the records, with no timeout near. */
 function canBeSteady(world: GroupWorld): boolean {
   const { config, faults, consumers, latency, behavior } = world
+  // Without that thread, heartbeats depend on the polls, which the estimate below does not cover.
   if (!behavior.heartbeatThread) return false
 
   // A consumer that has ended for good does nothing more. Any other fault without an end leaves doubt.

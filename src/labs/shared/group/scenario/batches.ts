@@ -7,6 +7,9 @@
 //
 // The protocols `eager` and `cooperative` are the classic ones, with JoinGroup and SyncGroup. `consumer` is that of
 // KIP-848. `behavior` has the switches of the consumer's release.
+//
+// `commitsSync` means that the application calls commitSync() after each batch, instead of using auto-commit. A `slow
+// batch` fault makes one batch last as long as the fault does.
 
 import { ceilToSeconds } from '../../../../base/core/time.ts'
 import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'
@@ -15,8 +18,9 @@ import type { GroupWorld } from '../../../../simulation/group/input/world.ts'
 
 export type BatchCheck = {
   /**
-   * `tight`: a rebalance fits without the margin. `rebalance`: the batches fit only until a rebalance starts.
-   * `unbounded`: nothing limits the records of a poll.
+   * From good to bad: `enough` fits with the margin. `tight` fits a rebalance, but without the margin. `rebalance` fits
+   * only until a rebalance starts. `too long` does not even fit between two polls. `unbounded` means that no answer is
+   * possible, because nothing limits the records of a poll.
    */
   readonly verdict: 'enough' | 'tight' | 'rebalance' | 'too long' | 'unbounded'
   /** The setting that limits the time between polls. */
@@ -50,9 +54,10 @@ export function checkBatches(world: GroupWorld): BatchCheck {
   const batches = countPollsPerRebalance(world)
   const heartbeat = findRebalanceNoticeMs(world)
 
-  // A fault slows down only one batch.
+  // A fault slows down only one batch of the rebalance, so the others have the usual length.
   const rebalanceMs = longest + (batches - 1) * fullBatch + heartbeat
   const needed = rebalanceMs + longest
+  // Only librdkafka has a `serveInterval`. Its own thread handles the group, so a batch does not endanger its session.
   const isLibrdkafka = Boolean(behavior.serveInterval)
   const neededSession = readsWhileJoining(world) && !isLibrdkafka ? longest + heartbeat : 0
 
@@ -67,6 +72,7 @@ function chooseVerdict(
   rebalanceMs: number,
 ): BatchCheck['verdict'] {
   const { maxPollInterval, sessionTimeout } = world.config
+  // If only every second poll restarts the timer, it has to cover two batches.
   const longestPollTimerMs = skipsPolls(world) ? longest + fullBatch : longest
   if (longestPollTimerMs > maxPollInterval) return 'too long'
   if (rebalanceMs > maxPollInterval || neededSession > sessionTimeout) return 'rebalance'
@@ -85,7 +91,10 @@ export function skipsPolls({ config, behavior }: GroupWorld): boolean {
   return config.protocol === 'consumer' && behavior.skipsPollEvent
 }
 
-/** Returns whether a consumer gets records while its JoinGroup is pending. It sends no heartbeats then. */
+/**
+ * Returns whether a consumer gets records while its JoinGroup is pending. It sends no heartbeats then.
+ * `nonBlockingPoll` means that poll() returns records during a cooperative rebalance.
+ */
 export function readsWhileJoining({ config, behavior }: GroupWorld): boolean {
   return config.protocol === 'cooperative' && behavior.nonBlockingPoll
 }
@@ -111,16 +120,20 @@ function findRebalanceNoticeMs({ config, behavior, latency }: GroupWorld): numbe
 function countPollsPerRebalance({ config, behavior, hasListener, consumers }: GroupWorld): number {
   const autoCommits = !consumers[0].commitsSync
   if (config.protocol !== 'consumer') {
-    // If poll() returns records while it waits for the commit before a join, the JoinGroup needs a second poll.
+    // With `asyncJoinCommit`, poll() does not wait for the auto-commit before a join. If it returns records meanwhile,
+    // the application processes another batch, and the JoinGroup needs a second poll.
     const readsDuringCommit =
       config.protocol === 'cooperative' ? behavior.nonBlockingPoll : behavior.eagerReadsDuringCommit
     return autoCommits && behavior.asyncJoinCommit && readsDuringCommit ? 2 : 1
   }
 
+  // In the consumer protocol, each step that only poll() can do costs one. The first starts the revocation, if it needs
+  // an auto-commit or the release always does that in a poll. If every second poll is skipped, that can take two.
   let polls = 0
   const startsInPoll = autoCommits || behavior.revokesInPoll
   if (startsInPoll) polls += behavior.skipsPollEvent ? 2 : 1
-  // A rebalance listener is called in one poll for the revocation, and in another for the assignment.
+  // A rebalance listener is called in one poll for the revocation, and in another for the assignment. Some releases
+  // apply the assignment in a poll even without a listener.
   if (hasListener) polls += 2
   else if (behavior.assignsInPoll) polls += 1
   return Math.max(1, polls)
@@ -138,7 +151,7 @@ export function fixesFor(world: GroupWorld): readonly BatchFix[] {
   if (verdict === 'enough') return []
 
   const fixes: BatchFix[] = []
-  // A fault's batch takes its time regardless of its size.
+  // Fewer records do not help if a fault's batch is too long, because that takes its time regardless of its size.
   const canShrink = Number.isFinite(maxPollRecords) && slowBatch <= findLongestFittingBatchMs(world)
   if (canShrink) fixes.push([{ key: settingKeys.maxPollRecords, value: recordsThatFit(world) }])
 
@@ -206,6 +219,7 @@ export function batchesAfterCrash(world: GroupWorld): number {
 export function batchesRepeated(world: GroupWorld): number {
   const { config, behavior, consumers } = world
   if (consumers[0].commitsSync) return 1
+  // In these releases, each consumer reads one more batch after its commit, and the next owner processes that again.
   if (config.protocol === 'eager' && behavior.eagerReadsDuringCommit) return consumers.length
   // A poll that leaves the poll timer running does not commit either.
   return skipsPolls(world) ? 2 : 1

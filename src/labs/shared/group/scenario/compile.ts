@@ -3,6 +3,10 @@
 //
 // For example, the session timeout is the consumer's session.timeout.ms in the classic protocol, but a setting of the
 // broker with group.protocol=consumer (KIP-848). The simulation gets one `sessionTimeout`. Times are in ms.
+//
+// There are three protocols: `eager` and `cooperative` are the classic ones, and `consumer` is that of KIP-848.
+// `setting(key)` returns the value in force, or undefined if the release lacks the key. Only librdkafka has the
+// switches `fetchesInBackground` and `commitsInBackground`.
 
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { type EffectiveSettings, effectiveSettings } from '../../../../base/kafka/settings/effective.ts'
@@ -34,13 +38,16 @@ export function compileMembers(
   const behavior = compileBehavior(variant, protocol)
   const config = compileConfig(setting, protocol, behavior)
 
+  // `per-consumer` stands for a different group.instance.id in each consumer. Without auto-commit, the application is
+  // assumed to call commitSync() after each batch.
   const isStatic = readLowercase(setting, keys.instanceId) === 'per-consumer'
   const commitsSync = readLowercase(setting, keys.autoCommit) === 'false'
   const consumers = Array.from({ length: consumerCount }, (_, instance) =>
     isStatic ? { instance, commitsSync } : { commitsSync },
   )
 
-  // The broker's default limits apply only with the switch, so that any session timeout can be tried.
+  // The broker rejects a session timeout outside its limits. Its default limits count only with the switch
+  // `sessionLimits`, so that the user can try any value. Without the switch, only limits that the variant sets count.
   const appliedLimit: EffectiveSettings = behavior.sessionLimits ? setting : (key) => variant.config.group?.[key]
   const isClassic = protocol !== 'consumer'
   const rejectsSession = isClassic && exceededSessionLimit(appliedLimit, config.sessionTimeout) !== undefined
@@ -119,7 +126,10 @@ function readLowercase(setting: EffectiveSettings, key: string): string {
 const MAX_JOINED_POLLS_MS = 100
 const MAX_JOINED_RECORDS = 500
 
-/** Returns how many quick polls a run takes as one. That is for librdkafka, whose poll returns only one record. */
+/**
+ * Returns how many consecutive polls the simulation may treat as one, to save time. That is for librdkafka, whose poll
+ * returns only one record. For example, with 2 ms for each record, 50 polls are joined.
+ */
 export function countJoinedPolls({ fetchesInBackground }: GroupWorld['behavior'], msPerRecord: number): number {
   if (!fetchesInBackground) return 1
   const fittingPolls = Math.max(1, Math.floor(MAX_JOINED_POLLS_MS / msPerRecord))

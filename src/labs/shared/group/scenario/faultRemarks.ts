@@ -25,6 +25,7 @@ export function remarkOnConsumerFault(
   if (consumerCount === 0) return noEffect('the scenario has no consumers', 'Set their number in the workload.')
   if (node >= consumerCount) return noTarget(name, formatCount(consumerCount, 'consumer'))
   const affectsWholeGroup = kind === 'move coordinator' || kind === 'rolling restart'
+  // `lateFaultRemark` returns a remark only if the fault starts at or after the end of the run.
   if (affectsWholeGroup) return lateFaultRemark(at, runEndAt)
 
   const otherFaults = allFaults.filter((other) => other !== fault && other.on && other.node === node)
