@@ -18,15 +18,20 @@ const MAX_USUAL_KINDS = 6
 export function filterUsualKinds(lab: Lab, kinds: readonly string[], currentKind?: string): string[] {
   return kinds.filter((kind, position) => {
     if (position === 0 || kind === currentKind) return true
+    // A lab marks a kind as usual by giving it the texts of its menu command, in the field `usual`.
     const isUsual = lab.faults[kind].usual !== undefined
     return isUsual && position < MAX_USUAL_KINDS
   })
 }
 
-/** Returns the first host of the site that is healthy at the time `at`, or else the site's first subject. */
+/**
+ * Returns the subject that the menu starts with: the first host of the site that has no fault at the time `at`, or else the
+ * site's first subject. A host is a broker or a node of a quorum.
+ */
 export function preselectSubject(scenario: Scenario, site: FaultSite, at: number): SubjectWithKinds | undefined {
   const subjects = listFaultSubjects(scenario).filter(({ id }) => site.subjects.includes(id))
   const healthyHost = subjects.find((subject) => {
+    // `fields` has the values by which a fault names this subject. For a host, that is its index, as in `{ node: 1 }`.
     const isHost = 'node' in subject.fields
     return isHost && findActiveFaults(scenario, site, subject, at).length === 0
   })
@@ -39,7 +44,8 @@ export function kindsToAdd(scenario: Scenario, site: FaultSite, subject: Subject
   const presentKinds = new Set<string>()
   for (const index of findActiveFaults(scenario, site, subject, at)) {
     const fault = scenario.world.faults[index]
-    // A fault can be added again if only some variants have it, or if the site is a node and it affects only one link.
+    // A kind is still offered if some variant lacks the fault. On a node, it is also offered if the fault affects only the
+    // link to one other node (`peer`), because the user may want to cut or slow the other links too.
     const isInAllVariants = scenario.variants.every((variant) => isFaultEnabledIn(variant, index, fault))
     const coversSite = isLink || fault.peer === undefined
     if (isInAllVariants && coversSite) presentKinds.add(fault.kind)

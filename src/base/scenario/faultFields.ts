@@ -5,6 +5,9 @@
 // fields of its own. For example, `{ at: 3000, until: 9000, kind: 'slow link', node: 1, slower: 100, on: true }` adds 100 ms
 // to the links of the second node. Most faults affect a host, which is a broker or a node of a quorum. A kind can instead
 // declare a `target`, such as the coordinator or a consumer. Its `node` is then always 0.
+//
+// A "field" here is the declaration of one such key, with its type, bounds and check. A `FieldSet` has one for each key.
+// The `target` is in the kind's `wording`, which only the kinds with a sentence of their own have.
 
 import { memoize } from '../core/memoize.ts'
 import type { Node } from './declared/nodes.ts'
@@ -41,7 +44,10 @@ export function faultPartsOf(scenario: Scenario, fault: Fault): readonly Fault[]
   return kind.parts ? kind.parts(fault, scenario.world.nodes.length) : [fault]
 }
 
-/** Returns how many nodes a fault can name. A lab with fewer nodes keeps the faults of the others. */
+/**
+ * Returns how many nodes a fault can name. That is at least the general limit, even in a lab that allows fewer nodes,
+ * because a fault of a missing node is kept. It just has no effect.
+ */
 export const nodeLimitOf = ({ nodes }: Lab): number => Math.max(nodes.max, limits.nodes)
 
 /** Returns all fields of a fault of this kind. Without a known kind, it returns those of all kinds in the lab. */
@@ -50,6 +56,7 @@ export function faultFieldsOf(lab: Lab, kind?: unknown): FieldSet {
   return byKind.get(kind) ?? ofAllKinds
 }
 
+/** Returns the fields of each kind in a lab, and one set that has the fields of all kinds together. */
 const buildFieldSets = memoize((lab: Lab): { byKind: Map<unknown, FieldSet>; ofAllKinds: FieldSet } => {
   const byKind = new Map<unknown, FieldSet>()
   const addedByAnyKind: FieldSet = {}
@@ -68,6 +75,7 @@ function buildFieldSet(lab: Lab, { isMomentary, wording, fields }: Partial<Fault
   return {
     ...timeFields,
     kind: required(choice(Object.keys(lab.faults))),
+    // A kind with a target has no host, so any value of `node` is read as 0.
     node: wording?.target ? { ...nodeField, read: () => 0 } : nodeField,
     ...(lab.host === 'broker' && { address: faultAddressField }),
     ...fields,
@@ -91,7 +99,9 @@ export function normalizeFault(lab: Lab, fault: Fault): Fault {
   const at = roundIntoBounds(fault.at, 0, limits.untilMs - 1)
   const hasTarget = lab.faults[fault.kind]?.wording?.target
   const givenValues: FieldValues = { ...fault, at, node: hasTarget ? 0 : fault.node }
-  // The check of a field can look at the others. It returns undefined if the value does not fit, and nobody reads its report.
+  // A field's `check` compares its value with the other values of the fault (`siblings`). For example, `peer` must differ
+  // from `node`. A check that fails returns undefined, which drops the value. It also reports to a `Reader`, which we
+  // discard.
   const checkContext = { reader: new Reader(), path: '', siblings: givenValues }
 
   const fields = faultFieldsOf(lab, fault.kind)
@@ -131,6 +141,7 @@ export function targetNameOf(inLab: InLab, fault: Fault): string | undefined {
   // `numberedBy` is the field of the fault that says which of several targets it affects.
   if (!wording?.numberedBy) return wording?.target
   const number = fault[wording.numberedBy]
+  // Without a number, the fault affects the first target, unless the kind has a name for that, as `the active controller`.
   if (number === undefined && wording.unnumbered) return wording.unnumbered
   return `${wording.target} ${number ?? 1}`
 }

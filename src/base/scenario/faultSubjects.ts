@@ -3,6 +3,9 @@
 //
 // For example, the second broker is `{ id: 'broker 2', name: 'broker 2', fields: { node: 1 } }`. A fault affects it if the
 // fault has those `fields`. Times are in ms.
+//
+// A "site" is a node or a link in a picture. Several subjects can be at one node. A "kind" is a type of fault that the lab
+// declares, such as `pause` or `cut link`. The lab marks some kinds as `usual`, and the menu lists those first.
 
 import { faultHasDuration, faultKindOf } from './faultFields.ts'
 import type { FaultSubject } from './faultKind.ts'
@@ -51,7 +54,10 @@ function listKindsInMenuOrder(scenario: Scenario): string[] {
     .sort((a, b) => rankOf(a) - rankOf(b))
 }
 
-/** A kind can list its subjects, such as the zones, or name a single target. Any other kind affects the hosts. */
+/**
+ * Returns what a kind of fault can affect. A kind can list its subjects, such as the zones, or name a single `target`, such
+ * as the coordinator. Any other kind affects the hosts, which are the brokers or the nodes of a quorum.
+ */
 function listSubjectsOfKind(scenario: Scenario, kind: string): readonly FaultSubject[] {
   const { subjects, wording } = faultKindOf(scenario, kind)
   if (subjects) return subjects(scenario.world.workload)
@@ -88,13 +94,15 @@ export function faultsInForce(scenario: Scenario, site: FaultSite, now: number):
   return indexes
 }
 
+/** Returns whether a fault affects a node or a link of the picture. Only a cut or slow link counts for a link. */
 function affectsSite(scenario: Scenario, fault: Fault, { subjects, link }: FaultSite): boolean {
   const subjectId = subjectIdOf(scenario, fault)
   const isOfThisEnd = subjectId !== undefined && subjects.includes(subjectId)
   if (!link) return isOfThisEnd
   if (!isLinkFault(fault)) return false
 
-  // The fault can belong to either end of the link. Without a `peer`, it affects all links of its node.
+  // `subjects` is one end of the link, and `link.peer` is the other. A fault is on the link from its `node` to its `peer`,
+  // and can name the two ends in either order. Without a `peer`, it affects all links of its node.
   const isOfOtherEnd = fault.node === link.peer
   if (fault.peer === undefined) return isOfThisEnd || isOfOtherEnd
   const pointsToOtherEnd = fault.peer === link.peer

@@ -7,6 +7,8 @@
 //
 // The words come from the lab's declaration of each kind, which has a `label` such as `freezes`. Most faults affect a host,
 // which is a broker or a node of a quorum. A kind with a `target` affects something else, such as the coordinator.
+// Such a kind, and any other that does not fit "host, label, times", has a `wording` with a phrase of its own, such as
+// `crashes at 6 s and restarts at 9 s`. A fault starts at `at` and ends at `until`, both in ms.
 // In all functions, `lab` is the name of the lab.
 
 import { groupBy } from '../core/groupBy.ts'
@@ -33,6 +35,7 @@ export function describeFault(fault: Fault, nodes: readonly Node[], lab: string)
 /** Returns a label for screen readers. It always says when the fault starts, because the arrow keys change that. */
 export function accessibleFaultLabel(fault: Fault, nodes: readonly Node[], lab: string): string {
   const description = describeFault(fault, nodes, lab)
+  // A kind's own phrase states the start. The usual text leaves it out if the fault lasts the whole run.
   const lacksTime = !faultWordingOf({ lab }, fault.kind) && formatFaultInterval(fault, lab) === ''
   return lacksTime ? `${description} from 0 s` : description
 }
@@ -43,6 +46,7 @@ function formatFaultInterval({ at, until, kind }: Fault, lab: string): string {
   if (!faultHasDuration({ lab }, kind)) return ` at ${start}`
   if (until !== undefined) return ` from ${start} to ${formatFaultTime(until)}`
   if (at === 0) return ''
+  // A lost message is not lost at the start of the fault, but whenever the next such message is sent.
   return kind === 'lose message' ? ` after ${start}` : ` from ${start}`
 }
 
@@ -54,7 +58,8 @@ export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): st
   const { label, wording } = faultKindOf({ lab }, fault.kind)
   const details = faultDetails(fault, lab)
   if (!wording?.target) return `${hostName(fault.node, nodes, lab)} ${label}${details}`
-  // The label of such a kind names its target. One of several gets its number, so `consumer` becomes `consumer 2`.
+  // The label of a kind with a target includes the name of that target. If there are several targets (`numberedBy`),
+  // the name gets the number of this one, so `consumer` becomes `consumer 2`.
   if (wording.numberedBy) return label.replace(wording.target, nameFaultSubject(fault, nodes, lab)) + details
   return `the ${label}${details}`
 }
@@ -65,6 +70,8 @@ export const isNamedAfterHost = ({ kind }: Fault, lab: string): boolean =>
 
 /** Returns a text such as `the 2nd Fetch response from n1 to n2 is lost`. */
 function describeLostMessage(fault: Fault, nodes: readonly Node[], lab: string): string {
+  // The fault loses the `nth` message of its type between `node` and `peer`. `address` picks one address of a broker.
+  // `toldAfter` is the time until the sender gets an error.
   const { node, peer, nth = 1, address, toldAfter } = fault
   // A broker talks to the one client. The nodes of a quorum talk to each other, so the text names both ends.
   const isBroker = labOf({ lab }).host === 'broker'
@@ -84,6 +91,7 @@ function describeLostMessage(fault: Fault, nodes: readonly Node[], lab: string):
 /** Returns the fields of a fault in words, to follow its label: ` (no ARP response)`, ` to n3 (+100 ms)`. It can be empty. */
 export function faultDetails(fault: Fault, lab: string): string {
   const detailsOfKind = faultKindOf({ lab }, fault.kind).details?.(fault)
+  // A lab calls its hosts `node` if they form a quorum, and `broker` otherwise.
   const isQuorum = labOf({ lab }).host === 'node'
   if (isQuorum) return detailsOfKind ? ` ${detailsOfKind}` : ''
 
@@ -107,7 +115,8 @@ export function nameEqualFaults(faults: readonly Fault[], nodes: readonly Node[]
   const { label, plural } = faultKindOf({ lab }, first.kind)
   const names = nameHosts(hosts, nodes, lab)
   const details = faultDetails(first, lab)
-  // A second list in one sentence is easier to read after `each of`.
+  // `plural` is the label for several hosts, such as `are offline`. If the kind has none, or if the details have a list of
+  // their own, the text starts with `each of` and keeps the singular.
   const hasList = / and |,/.test(details)
   return plural && !hasList ? `${names} ${plural}${details}` : `each of ${names} ${label}${details}`
 }

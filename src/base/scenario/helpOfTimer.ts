@@ -11,6 +11,7 @@ import { componentOf, partOf } from './labs.ts'
 import type { Scenario } from './scenario.ts'
 import { variantOf } from './variantWorld.ts'
 
+// A lab loads some of its code only when it is needed. Each such piece is a "part", and this declares the one for the help.
 declare module './labs.ts' {
   interface LabParts {
     /** The texts of all timers of a variant. Undefined in a lab without time. */
@@ -36,6 +37,7 @@ export function writeHelpOfTimer(scenario: Scenario, variant: number, timer: Tim
 function describeDefault(scenario: Scenario, variantIndex: number, timer: Timer): string | undefined {
   const variant = variantOf(scenario, variantIndex)
   const component = componentOf(scenario.world.workload)
+  // `input` is the key of the setting that controls the timer, such as session.timeout.ms.
   const key = timer.input
   if (!key) return undefined
   const defaultMs = Number(settingOf(variant, key, component)?.default)
@@ -47,6 +49,7 @@ function describeDefault(scenario: Scenario, variantIndex: number, timer: Timer)
   const changedIn = variant.clients ? undefined : findReleaseThatChangedDefault(variant.kafka, key, component)
   if (changedIn) text += ` since ${changedIn}`
 
+  // A timer that grows with each attempt has a second setting for its maximum, such as reconnect.backoff.max.ms.
   if (!timer.maximum) return text
   const maximumMs = Number(settingOf(variant, timer.maximum.key, component)?.default)
   if (maximumMs > defaultMs) text += `, doubling up to ${formatPreciseDuration(maximumMs)}`
@@ -58,6 +61,7 @@ function describeDefault(scenario: Scenario, variantIndex: number, timer: Timer)
  * if the setting never had another default.
  */
 function findReleaseThatChangedDefault(kafka: string, key: string, component: Component): string | undefined {
+  // `kafka` can be a minor release or a draft. Its `settingsRelease` is the exact version whose defaults it has.
   const exactVersion = releaseById(kafka)?.settingsRelease ?? kafka
   const releasesSoFar = clientReleases.filter((release) => !release.draft && !isAfterVersion(release, exactVersion))
   const currentDefault = settingOf(kafka, key, component)?.default

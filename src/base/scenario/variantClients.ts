@@ -23,7 +23,7 @@ export function clientRolesOf(scenario: Pick<Scenario, 'lab' | 'world'>): readon
   return labOf(scenario).clientRoles?.(scenario.world.workload) ?? []
 }
 
-/** Returns whether a switch changes the Java producer, while the variant runs librdkafka. */
+/** Returns whether the switch `name` has no effect, because it changes the Java producer and the variant runs librdkafka. */
 export function isSwitchOfOtherClient(inLab: Pick<Scenario, 'lab'>, variant: ClientChoice, name: string): boolean {
   if (!usesLibrdkafka(variant, 'producer')) return false
   return labOf(inLab).javaSwitches?.includes(name) ?? false
@@ -82,6 +82,7 @@ function nameByClients(variant: ClientChoice, allVariants: readonly ClientChoice
   if (!hasLibrdkafka) return clientNameOf(variant, 'producer')
 
   const name = nameLibrdkafkaRoles(variant, allVariants)
+  // The name gets the release only if it would otherwise equal that of a variant with the same clients and another release.
   const needsRelease = allVariants.some((other) => other.kafka !== variant.kafka && haveSameClients(other, variant))
   if (!needsRelease) return name
 
@@ -94,6 +95,7 @@ function nameByClients(variant: ClientChoice, allVariants: readonly ClientChoice
 function nameLibrdkafkaRoles(variant: ClientChoice, allVariants: readonly ClientChoice[]): string {
   if (!usesLibrdkafka(variant, 'producer')) return 'librdkafka consumers'
   if (usesLibrdkafka(variant, 'consumers')) return 'librdkafka'
+  // Only the producer is librdkafka. The name says so only if that sets it apart from another variant.
   const othersHaveLibrdkafkaConsumers = allVariants.some((other) => usesLibrdkafka(other, 'consumers'))
   return othersHaveLibrdkafkaConsumers ? 'librdkafka producer' : 'librdkafka'
 }

@@ -62,7 +62,10 @@ export function overridableFieldsOf(lab: Pick<Lab, 'world'>): readonly (keyof Ov
   return ['latency', 'seed', 'faults', 'kernel', 'jitter', 'dnsCacheTtl']
 }
 
-/** Returns whether some variant overrides the jitter. All tested cases then keep the jitter of their variant. */
+/**
+ * Returns whether some variant turns the jitter of Kafka's backoffs on or off for itself. The jitter is then what the user
+ * compares, so an analysis must leave it as each variant has it.
+ */
 export function comparesJitter({ variants }: Scenario): boolean {
   return variants.some(({ world }) => world?.jitter !== undefined)
 }
@@ -84,6 +87,7 @@ export function variantAlone(scenario: Scenario, variant: number): Scenario {
     lab,
     title,
     seed: seedOf(scenario, variant),
+    // `auto` runs until the outcome is known. A lab with `steps` has no time, so it keeps its number of steps.
     until: labOf(scenario).steps ? until : 'auto',
     world,
     variants: [onlyVariant],
@@ -96,7 +100,10 @@ export function withOnlyVariant(scenario: Scenario, variant: number): Scenario {
   return { ...variantAlone(scenario, variant), until: scenario.until }
 }
 
-/** The fields of a scenario that say what a run does not know, and what a proposed fix may not change. */
+/**
+ * The fields of a scenario that qualify its results. They list the user's settings that are not simulated, what is assumed,
+ * what a proposed fix may not change (`keep`), and which clients the real system has (`targets`).
+ */
 const QUALIFYING_FIELDS = ['unsimulated', 'unsimulatedValues', 'assume', 'keep', 'targets'] as const
 
 /** Returns those of the qualifying fields that a scenario has. Each scenario that is made from this one needs them. */

@@ -4,6 +4,9 @@
 // A name is stored as plain text, so this list is the only way to know what it says. If the user changes the latency to
 // 400 ms, variantNames.ts finds `250 ms latency` in the list from before the edit, and replaces it by the part with the same
 // topic and form in the new list. Headlines use the list too, to put a name into a sentence.
+//
+// A "part" is one such phrase. Its "topic" is what it is about, and its "form" is the way in which it says that. For example,
+// `250 ms latency` and `latency 250 ms` have the same topic and different forms. `index` is always that of the variant.
 
 import { formatMillis, formatSecondsOrMillis } from '../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../core/text/grammar.ts'
@@ -88,6 +91,7 @@ type DurationWording = keyof typeof durationWordings
 
 const WORDINGS_WITHOUT_ARTICLE: readonly DurationWording[] = ['maxBackoff', 'heartbeats', 'latency', 'latencyFirst']
 
+/** Returns one phrase about a duration. Its form is the name of the wording, unless the caller gives a more exact one. */
 function durationPart(topic: string, wording: DurationWording, amount: string, form: string = wording): TrueNamePart {
   const needsArticle = !WORDINGS_WITHOUT_ARTICLE.includes(wording)
   return { topic, form, text: durationWordings[wording](amount), needsArticle }
@@ -102,6 +106,7 @@ function durationParts(topic: string, wording: DurationWording, ms: Value | unde
   ]
 }
 
+/** The settings that a name can state as a duration. `DRAFT_KEY` is the setup timeout in the draft of KIP-601. */
 const durationSettings: readonly (readonly [key: string, wording: DurationWording])[] = [
   ['controller.quorum.fetch.timeout.ms', 'fetchTimeout'],
   ['controller.quorum.fetch.timeout.ms', 'timeout'],
@@ -119,27 +124,32 @@ const durationSettings: readonly (readonly [key: string, wording: DurationWordin
   ['consumer.request.timeout.ms', 'consumerTimeout'],
 ]
 
+/** Returns the phrases about a variant's Kafka settings, whether it sets them or has their defaults. */
 function settingParts(scenario: Scenario, index: number): TrueNamePart[] {
   const variant = scenario.variants[index]
+  // The component is the group of settings that the workload uses, such as `producer`, `group` or `cluster`.
   const component = componentOf(scenario.world.workload)
-  const given = propertiesOf(variant.config, component)
+  const explicitSettings = propertiesOf(variant.config, component)
   const read: ReadSetting = (key) => effectiveSettings(variant, component)(key)?.toString()
 
   // `10 s timeout` can mean several settings. One that the variant sets explicitly is the likelier meaning.
-  const explicitDurations = durationSettings.filter(([key]) => key in given)
-  const defaultDurations = durationSettings.filter(([key]) => !(key in given))
+  const explicitDurations = durationSettings.filter(([key]) => key in explicitSettings)
+  const defaultDurations = durationSettings.filter(([key]) => !(key in explicitSettings))
   const parts = [...explicitDurations, ...defaultDurations].flatMap(([key, wording]) =>
     durationParts(key, wording, read(key)),
   )
   parts.push(...clientParts(variant, read), ...assignmentParts(variant, component, read), ...behaviorParts(read))
 
-  // Kafka can keep the backoff constant although the release has a maximum for it.
-  const { constant } = validateProperties(variant, given, component)
+  // Kafka can keep the backoff constant although the release has a maximum for it. `constant.reconnect` is then
+  // the length of that backoff.
+  const { constant } = validateProperties(variant, explicitSettings, component)
   const backoffGrows = constant.reconnect === undefined && read('reconnect.backoff.max.ms')
   parts.push({ topic: 'growth', text: backoffGrows ? 'growing backoff' : 'constant backoff', needsArticle: true })
 
-  if (String(given['block.on.buffer.full']) === 'false') parts.push({ topic: 'blocking', text: NON_BLOCKING })
+  if (String(explicitSettings['block.on.buffer.full']) === 'false')
+    parts.push({ topic: 'blocking', text: NON_BLOCKING })
 
+  // A setup timeout that is longer than the run cannot expire, so a name may say that there is none.
   const setupMs = Number(read('socket.connection.setup.timeout.ms'))
   const maxSetupMs = Number(read('socket.connection.setup.timeout.max.ms'))
   const setupOutlastsRun = Math.min(setupMs, maxSetupMs) > endOf(scenario)
@@ -150,8 +160,10 @@ function settingParts(scenario: Scenario, index: number): TrueNamePart[] {
   return parts
 }
 
+/** Returns the phrases about the producer's library and its acks, such as `librdkafka` and `acks=all`. */
 function clientParts(variant: Variant, read: ReadSetting): TrueNamePart[] {
   const isLibrdkafka = usesLibrdkafka(variant, 'producer')
+  // Kafka 0.8.1 calls the setting request.required.acks.
   const acks = read('acks') ?? read(formerNames.acks)
   return toParts({
     client: isLibrdkafka ? 'librdkafka' : 'Java',
@@ -163,6 +175,8 @@ function clientParts(variant: Variant, read: ReadSetting): TrueNamePart[] {
 /** Returns each setting as in a properties file, such as `linger.ms=5`, under the name that the variant's client has for it. */
 function assignmentParts(variant: Variant, component: Component, read: ReadSetting): TrueNamePart[] {
   const parts: TrueNamePart[] = []
+  // The id of a setting is the same for all clients, while its key can differ. With the id as the topic,
+  // `request.timeout.ms=5000` becomes `socket.timeout.ms=5000` when the user changes to librdkafka.
   for (const id of settingKeys) {
     const key = settingOf(variant, id, component)?.key
     if (!key) continue
@@ -180,6 +194,7 @@ function behaviorParts(read: ReadSetting): TrueNamePart[] {
   const maxLag = read('replica.lag.max.messages')
   const isIdempotent = read('enable.idempotence') === 'true'
   return toParts({
+    // Each of these two topics falls back to the number. So `no retries` becomes `retries=3`, and is not dropped.
     noRetries: retries === '0' ? 'no retries' : retriesAssignment,
     anyRetries: Number(retries) === INT_MAX ? UNLIMITED_RETRIES : retriesAssignment,
     minIsr: minIsr && `min ISR ${minIsr}`,
@@ -199,6 +214,7 @@ const classicDurations: readonly (readonly [key: string, wording: DurationWordin
   ['group.initial.rebalance.delay.ms', 'initialDelay', 'groupWait'],
 ]
 
+/** Returns the phrases about a consumer group, such as `eager rebalancing` and `static members`. */
 function groupParts(read: ReadSetting): TrueNamePart[] {
   const isClassic = read('group.protocol') !== 'consumer'
   const style = read('partition.assignment.strategy') === 'CooperativeStickyAssignor' ? 'cooperative' : 'eager'
@@ -211,7 +227,8 @@ function groupParts(read: ReadSetting): TrueNamePart[] {
   })
   for (const [key, wording, topic] of classicDurations) {
     const ms = read(key)
-    // The consumer protocol ignores these durations, so its name replaces them.
+    // The consumer protocol ignores these durations. It takes their topic and form, so that a variant named
+    // `45 s session timeout` becomes `consumer protocol` when the user changes the protocol.
     if (!isClassic) parts.push({ topic, form: wording, text: CONSUMER_PROTOCOL })
     else if (ms) parts.push(durationPart(topic, wording, formatSecondsOrMillis(Number(ms))))
   }
@@ -225,6 +242,7 @@ function clusterConsumerParts(read: ReadSetting): TrueNamePart[] {
   ]
 }
 
+/** Returns the phrases about the network, the first pause, the seed and the kernel, such as `250 ms latency`. */
 function worldParts(scenario: Scenario, index: number): TrueNamePart[] {
   const { latency, jitter, kernel, faults } = worldOf(scenario, index)
   const pause = faults.find(({ on, kind }) => on && kind === 'pause')
@@ -241,6 +259,7 @@ function worldParts(scenario: Scenario, index: number): TrueNamePart[] {
       otherSeed: seed !== scenario.seed && 'another seed',
     }),
   ]
+  // Only a Linux kernel has a release and sysctls.
   if ('release' in kernel) parts.push(...kernelParts(kernel))
   return parts
 }
@@ -275,6 +294,7 @@ function comparativeParts({ variants, world }: Scenario, index: number): TrueNam
     const defaultValue = Number(settingOf(variants[index], key, component)?.default)
     const values = variants.map(({ config }) => Number(config[component]?.[key] ?? defaultValue))
     const value = values[index]
+    // The default takes the place of the variant's own value, so one list has all that it is compared with.
     const otherValues = values.with(index, defaultValue)
     const isTrue = otherValues.every((other) => (direction === 'larger' ? value > other : value < other))
     if (isTrue) parts.push({ topic: key, form: 'comparison', text })

@@ -24,6 +24,7 @@ export function renameOutdatedVariants(before: Scenario, after: Scenario): Scena
   const variants = after.variants.map((variant, index) => {
     const isRenamedByEdit = before.variants[index].name !== variant.name
     if (isRenamedByEdit) return variant
+    // A name such as `Kafka 3.9` may be what is left of a longer name, all of whose parts an earlier edit has dropped.
     const isOnlyRelease = variant.name === releaseName(variant.kafka)
     const name = isOnlyRelease ? restorePresetName(before, after, index) : updateName(before, after, index)
     return name === variant.name ? variant : { ...variant, name }
@@ -43,6 +44,7 @@ function restorePresetName(before: Scenario, after: Scenario, index: number): st
   const presetName = original.variants[index].name
   if (presetName === currentName) return currentName
 
+  // The preset's name is true in a scenario if an edit from the preset to that scenario would leave it unchanged.
   const isTrueIn = (scenario: Scenario): boolean => {
     const variants = scenario.variants.with(index, { ...scenario.variants[index], name: presetName })
     return updateName(original, { ...scenario, variants }, index) === presetName
@@ -58,6 +60,8 @@ function updateName(before: Scenario, after: Scenario, index: number): string {
 
   /** Returns the new text of a part, which is empty if the part is dropped. */
   const updatePart = (text: string, isFirst: boolean): string => {
+    // The old phrase tells us what the text is about (its `topic`) and how it is worded (its `form`).
+    // The new phrase with the same two says the same about the new value.
     const oldPart = oldParts.find((part) => part.text === text)
     if (oldPart) {
       const newPart = newParts.find(({ topic, form }) => topic === oldPart.topic && form === oldPart.form)
@@ -68,6 +72,7 @@ function updateName(before: Scenario, after: Scenario, index: number): string {
     return isOutdatedPresetText(text, before, after, index) ? '' : text
   }
 
+  // The parts are at the even indexes, and the separators at the odd ones.
   const pieces = name.split(SEPARATOR)
   for (let i = 0; i < pieces.length; i += 2) pieces[i] = updatePart(pieces[i], i === 0)
   if (pieces.join('') === name) return name
@@ -116,6 +121,7 @@ function readDescribedFacts(
   scenario: Scenario,
   index: number,
 ): unknown[] {
+  // A variant has `world.faults` only if it turns some of the scenario's faults on or off for itself.
   const differInFaults = presetVariants.some(({ world }) => world?.faults)
   if (differInFaults) {
     // A name such as `3 voters cut off` also counts the faults that all variants share.
@@ -124,6 +130,8 @@ function readDescribedFacts(
   }
 
   const { kafka, clients, knobs, config } = scenario.variants[index]
+  // If the text is all that a preset calls a variant, and the releases differ, it describes the behavior of that release.
+  // It then stays true when the user edits a setting, so the settings are left out.
   const isWholeName = presetVariants.some(({ name }) => name === part)
   const differInRelease = presetVariants.some((variant) => variant.kafka !== presetVariants[0].kafka)
   const differInSwitches = presetVariants.some((variant) => variant.knobs)
@@ -138,6 +146,7 @@ function listFaultsWithoutTimes(scenario: Scenario, index: number, includesShare
   const { faults, nodes } = worldOf(scenario, index)
   const isShared = (faultIndex: number): boolean =>
     scenario.variants.every((_, variant) => worldOf(scenario, variant).faults[faultIndex].on)
+  // A fault has an effect if it is enabled, and its node and the other end of its link (`peer`) both exist.
   return faults
     .filter((_, faultIndex) => includesShared || !isShared(faultIndex))
     .filter(({ on, node, peer = 0 }) => on && node < nodes.length && peer < nodes.length)

@@ -3,6 +3,12 @@
 // A `FieldSet` has one declaration for each key of the object. For example, that of a fault starts with `at`, which is a
 // duration with the default 0, and `until`, which is optional. field.ts handles one field. The functions here apply it to
 // all fields of a set: they read the object from JSON, put it into the parameters of a link, and take it from them again.
+//
+// A declaration can have three kinds of default:
+//
+//   default   The value is filled in if it is absent or invalid, so the scenario always has one.
+//   usual     The value applies if the field is absent. It is stored only if somebody has set it.
+//   omit      The value applies if the field is absent, and is never stored.
 
 import { memoize } from '../../core/memoize.ts'
 import { definedFields, type PutParam, type TakeParam } from '../link/text.ts'
@@ -19,7 +25,10 @@ import {
   type ValuesOf,
 } from './field.ts'
 
-/** Reads an object from JSON, and reports all problems at `place`. An invalid field gets its default, or is left out. */
+/**
+ * Returns the object that the JSON values in `given` describe. An invalid field gets its default, or is left out. `place` has
+ * the path of the object in the scenario, and the reader that collects the problems.
+ */
 export function readFields<Declared extends FieldSet>(
   fields: Declared,
   given: Fields,
@@ -72,7 +81,10 @@ export const listedFields = memoize((fields: FieldSet): readonly NamedField[] =>
   return listed
 })
 
-/** Writes each field into a parameter of a link. */
+/**
+ * Calls `put` with the link parameter of each field. Its key is `prefix` and the field's name, or its `linkKey` if it
+ * has one.
+ */
 export function putFields(fields: FieldSet, values: object, prefix: string, put: PutParam): void {
   for (const [name, field] of listedFields(fields)) {
     const value = (values as FieldValues)[name]
@@ -80,7 +92,10 @@ export function putFields(fields: FieldSet, values: object, prefix: string, put:
   }
 }
 
-/** Returns the values that the parameters of a link have. They are not validated yet. */
+/**
+ * Returns the values that the parameters of a link have. `take` gives the text of one parameter. Nothing is validated
+ * yet.
+ */
 export function takeFields(fields: FieldSet, prefix: string, take: TakeParam): FieldValues {
   const values = mapFields(fields, (field, name) => takeField(field, paramKeyOf(prefix, name, field), take))
   return definedFields(values)

@@ -7,7 +7,11 @@
 // topic's value is `applied`, and the broker's is `overridden`.
 //
 // The `roles` of a given setting say whose configuration has it, such as `producer` or `broker`. A server is a broker or a
-// controller.
+// controller. The `component` of the target is the group of settings that the lab simulates, such as `producer` or `cluster`.
+//
+// The run uses a setting whose fate is `applied` (as written) or `equivalent` (as the nearest setting of another client).
+// An invalid value usually keeps the file from opening. But some settings are "optional": the caller can read the file again
+// without them, and they then get the fate `unusable`.
 
 import { CLUSTER_MIN_ISR_KEY, OWN_SESSION_KEY, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { declaredSetting } from '../../kafka/settings/form.ts'
@@ -35,7 +39,7 @@ export type Account<Given> = Pick<LibrdkafkaAccount, 'isOptional' | 'warning'> &
 type Target = ClientTarget & {
   readonly kafka: string
   readonly hasConsumers: boolean
-  /** Whether the run takes an optional setting (optionalSettings.ts). By default, it takes all. */
+  /** Returns whether the run takes an optional setting, or leaves it out (optionalSettings.ts). By default, it takes all. */
   takes?(key: string): boolean
 }
 
@@ -47,12 +51,13 @@ const USUAL_REQUEST_TIMEOUT_MS = 30_000
 
 /** Returns the accounts of the settings, in their order. A setting that has two effects in the run gets two accounts. */
 export function accountFor<Given extends GivenSetting>(settings: readonly Given[], target: Target): Account<Given>[] {
-  const singleAccounts = settings.map((given): Account<Given> => {
+  const separateAccounts = settings.map((given): Account<Given> => {
+    // The first function returns undefined unless it has an answer for a librdkafka client.
     const account = accountForLibrdkafkaSetting(given, target) ?? findJavaAccount(given, target.component, target.kafka)
     return { given, ...account }
   })
-  const usedAccounts = singleAccounts.filter(isUsed)
-  const accounts = singleAccounts.flatMap((account): Account<Given>[] => {
+  const usedAccounts = separateAccounts.filter(isUsed)
+  const accounts = separateAccounts.flatMap((account): Account<Given>[] => {
     const { given, key, value } = account
     const isDropped = isUsed(account) && isOptional(account, usedAccounts, target) && !isTaken(key, target)
     return isDropped ? [{ given, key, value, fate: 'unusable' }] : addSecondEffect(account, target)
@@ -76,19 +81,26 @@ function isOptional(
   usedAccounts: readonly Account<GivenSetting>[],
   target: Target,
 ): boolean {
+  // It is a setting of librdkafka that is marked as optional, or it was translated from the name that another client has.
   if (account.isOptional || account.fate === 'equivalent') return true
+  // The table of settings says that an earlier version ignored it for this component.
   if (declaredSetting(account.key).optionalIn === target.component) return true
+  // It is from a configuration that serves several roles, such as that of a combined broker and controller.
   if (account.given.roles.length > 1) return true
+  // A server and another section both have the setting, as with min.insync.replicas of a broker and of the topic.
   const withSameKey = usedAccounts.filter(({ key }) => key === account.key)
   return withSameKey.length > 1 && withSameKey.some(({ given }) => isOfServer(given))
 }
 
 /** Returns the account, followed by a second one if the setting also has another effect. */
 function addSecondEffect<Given extends GivenSetting>(account: Account<Given>, target: Target): Account<Given>[] {
+  // A broker's broker.session.timeout.ms stays `misplaced` for the session. It is also applied under a key of its own,
+  // `broker.broker.session.timeout.ms`, for the broker's heartbeats.
   if (isOwnSession(account, target.component) && isTaken(OWN_SESSION_KEY, target)) {
     return [account, { ...account, fate: 'applied', key: OWN_SESSION_KEY }]
   }
-  // The minimum of a server is also that of the topic in which consumers commit their offsets.
+  // A server's min.insync.replicas also applies to the topic in which consumers commit their offsets. The scenario has that
+  // value under `broker.min.insync.replicas`.
   const isMinIsrOfServer = account.key === MIN_ISR && isUsed(account) && isOfServer(account.given)
   if (isMinIsrOfServer && target.hasConsumers) return [account, { ...account, key: CLUSTER_MIN_ISR_KEY }]
   return [account]
@@ -117,7 +129,13 @@ function markOverridden<Given extends GivenSetting>(accounts: Account<Given>[], 
   })
 }
 
-/** A topic overrides its servers. Among the servers, the one that applies the setting wins, as the controller does for an election. */
+/**
+ * Returns the rank of an account among those with the same key. The highest wins:
+ *
+ *   2   It is not from a server. For example, a topic overrides the default of its brokers.
+ *   1   It is from the server that acts on the setting. That is the controller, except for min.insync.replicas without ELR.
+ *   0   It is from another server.
+ */
 function precedenceOf({ given, key }: Account<GivenSetting>, { kafka }: Target): number {
   if (!isOfServer(given)) return 2
   const isAppliedByBroker = withoutPrefix(key) === MIN_ISR && !controllerSetsMinIsr(kafka)
@@ -126,8 +144,8 @@ function precedenceOf({ given, key }: Account<GivenSetting>, { kafka }: Target):
 }
 
 /**
- * Returns whether the controller of a new cluster stores its own minimum for all brokers, as it does with ELR
- * (ConfigurationControlManager.maybeGenerateElrSafetyRecords).
+ * Returns whether the controller of a new cluster stores its own minimum for all brokers, as it does with eligible
+ * leader replicas (ELR, ConfigurationControlManager.maybeGenerateElrSafetyRecords).
  */
 export const controllerSetsMinIsr = (kafka: string): boolean =>
   settingOf(kafka, 'eligible.leader.replicas.version', 'cluster')?.default === '1'
@@ -153,6 +171,7 @@ function fitRequestIntoDelivery<Given extends GivenSetting>(accounts: Account<Gi
   const mustShorten = maxRequestMs > 0 && maxRequestMs < requestMs
   if (!mustShorten) return accounts
 
+  // The shorter request timeout follows from the delivery timeout, so its account names that as the given setting.
   const otherAccounts = accounts.filter((account) => account !== request)
   return [...otherAccounts, { ...delivery, fate: 'equivalent', key: REQUEST_TIMEOUT, value: maxRequestMs }]
 }

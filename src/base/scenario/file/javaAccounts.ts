@@ -50,26 +50,32 @@ export type Fate =
 /** A setting under the key and in the unit of a scenario. */
 type Setting = { readonly key: string; readonly value: unknown }
 
+/** Returns the key and value of a setting in the scenario, and its fate. `kafka` is the release of the variant. */
 export function findJavaAccount(
   given: GivenSetting,
   component: Component,
   kafka: string,
 ): Setting & { readonly fate: Fate } {
   const { key, value, isTranslated } = translate(given, component)
+  // librdkafka's request.timeout.ms and metadata.max.age.ms mean something else than Java's, so they must not set those.
   if (given.isLibrdkafka && keysWithOtherMeaning.includes(given.key)) return { fate: 'no effect', key, value }
 
   const isSimulated = settingKeys.includes(key) && !isIgnoredIn(component, key)
   if (isSimulated && isInRightFile(given, key, component)) {
     return { fate: isTranslated ? 'equivalent' : 'applied', key, value }
   }
+  // From here on, the run does not take the setting. That does no harm if it has the value that the run assumes anyway,
+  // so this comes first: a default in the wrong file is not reported as misplaced.
   if (isAsAssumed(given, key, kafka)) return { fate: 'no effect', key, value }
   if (isSimulated) return { fate: 'misplaced', key, value }
 
-  // A bound is a limit that the run does not enforce, but is later compared with (openRules.ts).
+  // A bound is a limit that the simulation does not enforce, such as a retention time. The scenario keeps its number, so that
+  // we can tell afterwards whether the run has reached it (openRules.ts).
   if (isBound(key)) {
     const limit = readSettingNumber({ key, value })
     return { fate: isNeverReached(key, limit) ? 'no effect' : 'open', key, value: limit }
   }
+  // A list of fewer than 3 controllers or ZooKeeper servers matters too, because one failure may stop such a quorum.
   const canMatter = couldChangeOutcome(key) || suggestsSmallQuorum(key, value)
   return { fate: canMatter ? 'open' : 'no effect', key, value }
 }
@@ -83,7 +89,8 @@ function translate(given: GivenSetting, component: Component): Setting & { reado
   const name = javaName ?? given.key
   const value = given.isLibrdkafka || isTranslated ? convertToJavaValue(name, given.value) : given.value
 
-  // In a cluster, a setting that the producer has too gets the prefix `consumer.`.
+  // The component `cluster` has a producer and consumers. `prefixedIds` lists the settings that both have. A consumer's
+  // value gets a prefix, as in `consumer.request.timeout.ms`.
   const needsPrefix = component === 'cluster' && given.roles.includes('consumer') && prefixedIds.includes(name)
   return { key: needsPrefix ? consumerKey(name) : name, value, isTranslated }
 }
@@ -102,6 +109,8 @@ function convertToJavaValue(javaName: string, value: unknown): unknown {
  * ignored everywhere else.
  */
 function isIgnoredIn(component: Component, key: string): boolean {
+  // These are the components whose settings count as simulated here: for `group` only itself, for `cluster` all but
+  // `group`, and for any other component all but `group` and `cluster`.
   const relatedComponents = components.filter((other) => {
     if (component === 'group' || other === 'group') return other === component
     return other !== 'cluster' || component === 'cluster'
@@ -109,8 +118,9 @@ function isIgnoredIn(component: Component, key: string): boolean {
   return !relatedComponents.some((other) => settingInAnyRelease(key, other))
 }
 
-/** Returns whether a setting is in the configuration of a process that uses it. If either is not known, it is. */
+/** Returns whether a setting is in the configuration of a process that uses it. It is true if we cannot tell. */
 function isInRightFile({ roles }: GivenSetting, key: string, component: Component): boolean {
+  // The owners are the roles in whose configuration the setting has an effect, such as `controller`.
   const owners = ownersOf(component, key)
   if (roles.length === 0 || owners.length === 0) return true
   return roles.some((role) => owners.includes(role))
@@ -124,6 +134,7 @@ function isAsAssumed({ value, roles }: GivenSetting, key: string, kafka: string)
 
   // A broker that compresses changes nothing in the producer.
   if (key === 'compression.type' && !configClasses.includes('producer')) return true
+  // The simulation assumes that the brokers speak the protocol version of their own release.
   if (key === PROTOCOL_VERSION_KEY) {
     // For example, `3.9-IV0` has the version 3.9.
     const version = /^\d+\.\d+/.exec(String(value))?.[0]
@@ -137,7 +148,9 @@ function isAsAssumed({ value, roles }: GivenSetting, key: string, kafka: string)
 /** Returns whether a limit is so high, or turned off, that it has no effect in any system. */
 function isNeverReached(key: string, limit: number): boolean {
   const limitsAge = effectOfSetting(key)?.on === 'age'
+  // A negative retention means "forever". And we assume that each failure is repaired within `LONG_AGE_MS`, an hour.
   if (limitsAge) return limit < 0 || ageLimitOf(key, limit) >= LONG_AGE_MS
+  // Any other limit is harmless if it is at least its usual value. If there usually is none, 0 or less turns it off.
   const usualLimit = upperLimitOf(key)?.usual
   if (usualLimit === undefined) return false
   return usualLimit === Infinity ? limit <= 0 : limit >= usualLimit

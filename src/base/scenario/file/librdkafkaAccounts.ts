@@ -92,19 +92,26 @@ export function accountForLibrdkafkaSetting(given: GivenSetting, target: ClientT
   const { name, writtenKey, storedKey, isJavaKey, isInherited } = setting
   const { value } = given
 
+  // A name that Java has is read as Java's setting if the client is inherited, or if the file is known to be for Java.
   const hasJavaMeaning = isJavaKey && (isInherited || given.isLibrdkafka === false)
   if (!hasJavaMeaning && name === 'metadata.max.age.ms')
     return { fate: 'no effect', key: writtenKey, value, warning: CACHE_LIFETIME_WARNING }
 
-  // This lookup also takes a Java key, and then finds librdkafka's nearest setting.
+  // `simulatedKey` is the setting of librdkafka that the simulation has for this name, if there is one. For a Java key,
+  // the lookup finds the nearest setting: `buffer.memory` gives `queue.buffering.max.kbytes`.
   const simulatedKey = librdkafkaSettingIn(hasJavaMeaning ? writtenKey : storedKey, target.component)?.key
-  // Of librdkafka's settings that only share their name with one of Java, only the producer's ack timeout is simulated.
+  // Both clients have request.timeout.ms and metadata.max.age.ms, with different meanings (`keysWithOtherMeaning`). In
+  // librdkafka's meaning, we simulate only the producer's request.timeout.ms, which is stored as `ACK_TIMEOUT_KEY`.
+  // Any other match is the counterpart of Java's setting, and must not be used.
   const isOnlySameName = !hasJavaMeaning && keysWithOtherMeaning.includes(name) && simulatedKey !== ACK_TIMEOUT_KEY
   if (!simulatedKey || isOnlySameName) {
+    // We simulate no such setting in librdkafka. If Java lacks it too, the caller judges it like any unsimulated setting.
+    // An inherited client still passes a Java setting on, because `parse` keeps it in case the user changes to Java.
     if (!isJavaKey) return undefined
     return { fate: isInherited ? 'applied' : 'no effect', key: writtenKey, value, warning: JAVA_ONLY_WARNING }
   }
 
+  // The keys are equal if the user wrote one of librdkafka's own names, and differ if the lookup has translated a Java name.
   if (simulatedKey === storedKey) return accountForLibrdkafkaName(setting, value)
   return accountForJavaName(setting, simulatedKey, value, target)
 }
@@ -122,6 +129,7 @@ function identifyClientSetting({ key, roles }: GivenSetting, target: ClientTarge
   const storedKey = isGivenToConsumer ? consumerKey(storedKeyOf(name)) : storedKeyOf(name)
   const isJavaKey = settingInAnyRelease(writtenKey, component) !== undefined
 
+  // `role` is the client that has this setting: `producer` or `consumers`. Settings are listed under one id for all clients.
   const role = roleOfSetting(settingIdOf(isJavaKey ? writtenKey : storedKey), component)
   if (!role || !usesLibrdkafka(target, role)) return undefined
   const isGivenToOtherRole = role === 'producer' ? isGivenToConsumer : roles.includes('producer')
@@ -132,10 +140,12 @@ function identifyClientSetting({ key, roles }: GivenSetting, target: ClientTarge
 /** Returns the account of a name that librdkafka itself has for the setting, such as `queue.buffering.max.ms`. */
 function accountForLibrdkafkaName(setting: ClientSetting, value: unknown): LibrdkafkaAccount {
   const { writtenKey, storedKey, isJavaKey, isInherited } = setting
+  // An inherited client keeps a key that Java has too, even if librdkafka stores it under another. `parse` renames it.
   const isConvertedByParse = isInherited && isJavaKey && storedKey !== writtenKey
   if (isConvertedByParse) return { fate: 'applied', key: writtenKey, value }
 
-  // librdkafka accepts acks=2, but a broker rejects it.
+  // The file must still open without this setting if the run cannot take its value. That holds for an inherited client's
+  // key that Java lacks, and for acks=2, which librdkafka accepts but a broker rejects.
   const isRejectedByBroker = storedKey === 'acks' && Number(value) > 1
   const isOptional = (isInherited && !isJavaKey) || isRejectedByBroker
   return { fate: 'applied', key: storedKey, value, isOptional }
@@ -148,6 +158,7 @@ function accountForJavaName(
   value: unknown,
   target: ClientTarget,
 ): LibrdkafkaAccount {
+  // An inherited client keeps the Java key for `parse` to convert. Only a file that a person typed gets a warning about it.
   if (isInherited && target.isStored) return { fate: 'applied', key: writtenKey, value }
   const warning = warnAboutJavaMeaning(librdkafkaKey)
   if (isInherited) return { fate: 'applied', key: writtenKey, value, warning }
@@ -159,6 +170,7 @@ function accountForJavaName(
 
 function warnAboutJavaMeaning(librdkafkaKey: string): Warning {
   const what = `This is read as the setting of the Java client, so it sets ${withoutPrefix(librdkafkaKey)} of librdkafka.`
+  // Java's request.timeout.ms becomes socket.timeout.ms. librdkafka has the first name too, so the user may have meant that.
   if (librdkafkaKey !== 'socket.timeout.ms') return { what, hint: 'Use that name.' }
   const hint = `For librdkafka’s own request.timeout.ms, write ${ACK_TIMEOUT_KEY}, or give the variant its "clients".`
   return { what, hint }

@@ -3,6 +3,8 @@
 // "duration" gets `This field is not known and is ignored. Did you mean "length"?`
 //
 // A "setting" is a key in the `config` of a variant, such as linger.ms. A "field" is any other key of the file.
+// `settingKeys` lists the settings that any lab simulates, and `javaSettingKeys` leaves out those that only librdkafka has.
+// `javaEquivalents` maps names of librdkafka to those of the Java client.
 
 import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'
@@ -69,6 +71,7 @@ export function warnAboutUnknownKeys(objects: readonly KeysRead[]): readonly Pro
   return [...warnings, { path: '', what, hint: 'Remove all unknown fields.' }]
 }
 
+/** Returns the first sentence of the warning, which says whether the key is a real setting, or is not known at all. */
 function describeIgnoredKey(key: string, object: KeysRead): string {
   if (isExistingSetting(key, object) || isLibrdkafkaSetting(key, object)) {
     if (javaSettingKeys.includes(key)) return 'This setting is not simulated in this lab and is ignored.'
@@ -90,15 +93,18 @@ const CONFIG_PATH = /\.config(\.|$)/
 function isExistingSetting(key: string, { path }: KeysRead): boolean {
   if (!CONFIG_PATH.test(path)) return false
   if (settingKeys.includes(key) || javaEquivalents.has(key)) return true
+  // `effectOfSetting` looks the key up in our table of unsimulated settings. `writes` marks those that can affect writes.
   return effectOfSetting(key)?.on === 'writes' || isRealSetting(key)
 }
 
+/** Returns whether a key is given to a librdkafka client, and that library has such a setting. */
 function isLibrdkafkaSetting(key: string, { isOfLibrdkafka = false }: KeysRead): boolean {
   return isOfLibrdkafka && definitionOf(key) !== undefined
 }
 
 /** Returns the most specific hint for an unknown key of `object`. */
 function chooseHint(key: string, object: KeysRead, allObjects: readonly KeysRead[]): string {
+  // This comes first, because a real setting can be spelled almost like a simulated one, and is not a typo for it.
   const settingHint = explainExistingSetting(key, object)
   if (settingHint !== undefined) return settingHint
 
@@ -150,6 +156,7 @@ function findSimilarKey(key: string, knownKeys: readonly string[]): string | und
 function suggestOtherPlace(key: string, path: string, allObjects: readonly KeysRead[]): string | undefined {
   if (matchWord(key, settingKeys) && !path.includes('.config.')) return 'Move it into the "config" of a variant.'
 
+  // `matchWord` ignores case and separators. A file may say `client`, but the list of known keys has only `clients`.
   const field = matchWord(key, ['client']) ? 'clients' : key
   const candidates = allObjects.filter((object) => matchWord(field, object.known))
   if (candidates.length === 0) return undefined
@@ -183,6 +190,10 @@ export function warnAboutSettingAccount({ fate, key, given }: Account<GivenSetti
   return warnAboutWrongProcess(key, given.roles[0], component)
 }
 
+/**
+ * `key` is the setting in the scenario, and `writtenKey` its name in the file. An "open" setting is one that the run
+ * leaves out.
+ */
 function warnAboutUnusableValue(key: string, writtenKey: string, component: Component): Warning {
   const name = withoutPrefix(key)
   const hasLibrdkafkaName = writtenKey !== name && javaEquivalents.has(writtenKey)
@@ -200,6 +211,7 @@ function warnAboutWrongProcess(key: string, role: string, component: Component):
   if (role === 'consumer' && settingInAnyRelease(key, 'consumer'))
     return { what: 'This lab simulates this setting only for the producer.', hint: 'Remove it.' }
   const [owner] = ownersOf(component, key)
+  // The setting is broker.session.timeout.ms. A broker does not ignore it completely, so it gets its own text.
   if (role === 'broker' && key === withoutPrefix(OWN_SESSION_KEY))
     return {
       what: 'Only the controller’s value sets the session. Up to Kafka 3.9.1, and in 4.0.0, a broker’s value limits the waits of its heartbeats.',

@@ -5,6 +5,9 @@
 // input `acks` sets request.required.acks in Kafka 0.8.1. The input `buffer.memory` counts bytes, but for librdkafka it
 // stores 1048576 as queue.buffering.max.kbytes=1024. So each method first finds the setting of its variant. That is a
 // `SettingRow`, which has the key, the default and the range in one release.
+//
+// `key` and `inputKey` are the name of the input, and `setting.key` is the name under which one variant stores the value.
+// A `component` is the group of settings that the workload uses, such as `producer` or `cluster`.
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'
@@ -32,7 +35,10 @@ import { optionsFor, unlessDefault } from './settingValues.ts'
 type Options = {
   /** The key to use in a release that lacks the setting, because it does the same job there. */
   readonly counterpart?: string | undefined
-  /** For a command line: a default value is stored too, and the other settings, which may still change, are not checked. */
+  /**
+   * True on the command line. A value is then stored even if it is the default. It is also not checked against the other
+   * settings, because a later option may still change those.
+   */
   readonly isLiteral?: boolean
 }
 
@@ -50,11 +56,14 @@ export function settingInput(
 ): Input {
   const component = componentOf(scenario.world.workload)
   const declared = declaredSetting(key)
-  // Some labs offer the setting only because a variant runs librdkafka. The other variants then do not have the input.
+  // `librdkafkaLabs` lists the labs that simulate the setting only for librdkafka. Their Java variants do not have the input.
   const hasLibrdkafka = scenario.variants.some((variant) => usesLibrdkafka(variant, 'producer'))
   const isOnlyForLibrdkafka = hasLibrdkafka && declared.librdkafkaLabs?.includes(scenario.lab)
 
-  /** Returns the setting behind this input in a variant. Under the consumer protocol, that can be a setting of the broker. */
+  /**
+   * Returns the setting behind this input in a variant, or undefined if it has none. With group.protocol=consumer, that can
+   * be a setting of the broker: session.timeout.ms becomes group.consumer.session.timeout.ms.
+   */
   function findSetting({ variants }: Scenario, variantIndex: number): SettingRow | undefined {
     const variant = variants[variantIndex]
     if (isOnlyForLibrdkafka && !usesLibrdkafka(variant, 'producer')) return undefined
@@ -86,6 +95,7 @@ export function settingInput(
     ...(declared.slider && { range: fitSliderToLibrdkafka(declared.slider, key, settings) }),
     ...(settings.some(hasWords) ? { choices: listChoices } : { bounds: findSharedBounds(key, settings) }),
 
+    // Returns the label for these variants, if their client has its own name for the setting.
     labelIn(current, variants) {
       const theirSettings = variants.map((variant) => findSetting(current, variant)).filter(isDefined)
       const theirLabel = chooseLabel(key, theirSettings)
@@ -94,6 +104,7 @@ export function settingInput(
 
     keyIn: (current, variant) => findSetting(current, variant)?.key,
 
+    // Returns a value in the unit that a file has under the key of `keyIn`.
     writtenIn(current, variant, value) {
       return storesBytesAsKilobytes(key, findSetting(current, variant)) ? toLibrdkafkaValue(key, value) : value
     },
@@ -152,7 +163,8 @@ function chooseLabel(inputKey: string, settings: readonly SettingRow[]): string 
 /** Returns the word after the label: the unit of a size, or the process that has the setting, such as `broker`. */
 function chooseNote(inputKey: string, label: string, component: Component): string | undefined {
   if (declaredSetting(inputKey).unit === 'bytes') return inputKey === QUEUE_KBYTES_KEY ? 'kilobytes' : 'bytes'
-  // Only with more than a client and its broker does it matter where a setting belongs.
+  // A cluster mixes the settings of clients, topics, brokers and the controller. Only there does the user need to know
+  // whose setting this is, and only if the label does not say so already.
   if (component !== 'cluster') return undefined
   const isLabelSpecific = label.startsWith('Consumer ') || label.includes('(')
   return isLabelSpecific ? undefined : ownersOf(component, inputKey)[0]

@@ -39,6 +39,7 @@ export function readLinkedBaseline({ view, ...scenario }: Scenario): Scenario | 
   const namedPreset = labOf(scenario).presets.find((preset) => formatPresetName(preset) === view.was)
   const baseline = namedPreset?.scenario ?? applyDifferences(scenario, view.was)
   if (!baseline || !isComparable(baseline, scenario)) return undefined
+  // A variant cannot run if Kafka rejects its settings.
   const canRun = configRejectionsOf(baseline).length === 0
   return canRun ? baseline : undefined
 }
@@ -82,10 +83,12 @@ const escapeValue = (value: string): string => value.replace(/[%\s]/g, encodeURI
  * a link, so the earlier names must not travel in it.
  */
 function withCurrentNames(baseline: Scenario, scenario: Scenario): Scenario {
+  // The baseline can have more hosts than the scenario has now. `setNodeCount` gives the missing ones default names.
   const nodeCount = Math.max(baseline.world.nodes.length, scenario.world.nodes.length)
   const currentNodes = setNodeCount(scenario, nodeCount).world.nodes
   const nodes = baseline.world.nodes.map((node, index) => ({ ...node, name: currentNodes[index].name }))
   const variants = baseline.variants.map((variant, index) => ({ ...variant, name: scenario.variants[index].name }))
+  // A current name can be false for the baseline. So `400 ms latency` changes back to `250 ms latency`, as after an edit.
   return renameOutdatedVariants(scenario, { ...baseline, world: { ...baseline.world, nodes }, variants })
 }
 
@@ -95,7 +98,8 @@ function applyDifferences(scenario: Scenario, text: string): Scenario | undefine
   if (changesLabOrWorkload(differences, scenario)) return undefined
 
   const { input, unknownKeys } = inputFromParams(mergeParams(toValueParams(scenario), differences))
-  // A variant keeps its choice of Java only next to the `targets` that it overrides.
+  // `targets` can make librdkafka the client of all variants. The parser keeps a variant's choice of Java only if it
+  // overrides that, so it needs `targets`, although they are not among the values.
   const parsed = parse({ ...(input as object), targets: scenario.targets })
   if (!('scenario' in parsed) || unknownKeys.length > 0) return undefined
   return withValuesOf(scenario, parsed.scenario)
@@ -110,7 +114,10 @@ function parseDifferences(text: string): LinkParams {
   return differences
 }
 
-/** Such differences must not be parsed, because they can name another lab, which the page has not loaded. */
+/**
+ * Returns whether the differences change the lab or the kind of workload. They must then not be parsed, because they can
+ * lead to another lab, which the page has not loaded.
+ */
 function changesLabOrWorkload(differences: LinkParams, scenario: Scenario): boolean {
   if (differences.has('lab')) return true
   // The parameter starts with the kind of workload, as in `leader,2`.
@@ -130,6 +137,7 @@ function withLibrdkafkaKeys(differences: LinkParams, scenario: Scenario): LinkPa
 /** Splits `v2.linger.ms` into `v2.`, `2` and `linger.ms`. */
 const VARIANT_PARAM = /^(v(\d+)\.)(.*)$/
 
+/** Returns one difference with the key and unit of its variant's client. It is unchanged unless it is a Java setting. */
 function convertJavaParam(
   param: string,
   text: string,
@@ -141,6 +149,8 @@ function convertJavaParam(
   const [, prefix, variantNumber, javaKey] = match
   const variant = scenario.variants[Number(variantNumber) - 1]
   const component = componentOf(scenario.world.workload)
+  // A variant without `clients` runs Java. Given a release, `settingOf` looks up Java's setting. Given a variant, as below,
+  // it looks up the matching setting of that variant's client.
   if (!variant?.clients || !settingOf(variant.kafka, javaKey, component)) return [param, text]
 
   // If the baseline had another client or release, the differences already have the keys of that one.
@@ -150,6 +160,7 @@ function convertJavaParam(
   const clientKey = settingOf(variant, javaKey, component)?.key
   // A scenario "parks" a setting that its client lacks: the value is kept, but has no effect.
   if (clientKey === undefined) return [`${prefix}parked.${javaKey}`, text]
+  // An empty text means that the baseline did not set it, so there is no value to convert.
   if (clientKey === javaKey || text === '') return [prefix + clientKey, text]
   return [prefix + clientKey, String(toLibrdkafkaValue(javaKey, Number(text)))]
 }

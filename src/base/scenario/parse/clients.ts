@@ -41,7 +41,8 @@ export function readClients(
 ): Clients {
   const clientsByRole: { [role in ClientRole]?: Client } = {}
 
-  // In a file, one word stands for all roles. Only the reader of files ignores case.
+  // A file may have `"clients": "librdkafka"` for all roles. `ignoresCase` tells us that the input is a file, because
+  // only the forgiving reader of files has that flag.
   if (typeof input === 'string' && reader.ignoresCase) {
     const client = readClient(input, path, allowedRoles[0] ?? 'producer', allowedRoles, reader)
     if (!client) return {}
@@ -58,6 +59,10 @@ export function readClients(
   return clientsByRole
 }
 
+/**
+ * Returns the client that `input` names, or undefined if it is not known. It also reports librdkafka in a role that
+ * cannot run it.
+ */
 function readClient(
   input: unknown,
   path: string,
@@ -94,7 +99,10 @@ export function targetsToMigrate(targets: Targets | undefined): Targets | undefi
   return isMigrationOn ? targets : undefined
 }
 
-/** Calls a synchronous reader of links or files, in which `targets` then chooses no client. Never run such a scenario. */
+/**
+ * Calls `read`, which parses a link or a file synchronously, with the migration turned off. `targets` then does not make any
+ * client librdkafka, and the settings keep their Java keys. The result would run the wrong client, so never run it.
+ */
 export function withoutMigration<Read>(read: () => Read): Read {
   isMigrationOn = false
   try {
@@ -143,8 +151,8 @@ export function withoutMovedTargets(scenario: Scenario): Scenario {
 }
 
 /**
- * Returns the scenario as a result has it. Scripts read the moved values from `targets`, so it repeats those on which all
- * librdkafka producers agree. Parsing it gives the same scenario again.
+ * Returns the scenario in the form that is printed with a result. Users' scripts still read the 3 moved values from
+ * `targets`, so this copies back each one on which all librdkafka producers agree. Parsing it gives the same scenario again.
  */
 export function withMovedTargets(scenario: Scenario): Scenario {
   const { targets, variants, world } = scenario

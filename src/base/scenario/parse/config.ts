@@ -7,6 +7,10 @@
 // A client is "inherited" if the variant does not name it, and only the scenario's field `targets` makes it librdkafka.
 // Older scenarios are like that, and have Java's keys. So those keys are accepted here, and `withSettingsOfTargets`
 // converts them afterwards: request.timeout.ms=5000 becomes socket.timeout.ms=5000.
+//
+// `settingOf` returns the definition of a setting (a `SettingRow`), with its key, range and default. Given a release, it
+// returns that of the Java client or the server. Given a variant, it returns that of the client which the variant runs.
+// A `component` is the section of `config` that the lab uses, such as `producer`. A `Reader` collects the problems.
 
 import type { Problem } from '../../core/problem.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'
@@ -40,6 +44,7 @@ export function readConfig(input: unknown, path: string, variant: ReadVariant, r
     const pair = checkSetting(setting, variant, reader)
     if (pair) validPairs.push(pair)
   }
+  // `keepsRejectedValues` is set for a draft, which keeps what the user has typed even if Kafka would reject it.
   if (reader.keepsRejectedValues) return toConfig(validPairs, component)
 
   const values = Object.fromEntries(validPairs)
@@ -63,7 +68,7 @@ export function readParked(input: unknown, path: string, variant: ReadVariant, r
       continue
     }
     const { key, value } = setting
-    // Adding 0 turns -0 into 0.
+    // Adding 0 turns -0 into 0. A text is kept only if it passes the checks of `reader.text` unchanged.
     if (typeof value === 'number') pairs.push([key, value + 0])
     else if (typeof value === 'boolean') pairs.push([key, value])
     else if (reader.text(value, setting.path, MAX_UNCHECKED_LENGTH, '') === value) pairs.push([key, value])
@@ -106,7 +111,8 @@ function checkSetting({ key, value, path }: InputSetting, variant: ReadVariant, 
     return undefined
   }
 
-  // A number or boolean in a file may be a string in Kafka, as in acks=1. A huge number is kept as text too.
+  // A setting with a list of allowed `words` is stored as text, even if the file has a number or a boolean, as in acks=1.
+  // So is a number that a double cannot hold exactly, such as Long.MAX_VALUE.
   const isStoredAsText = definition.words !== undefined || isLongText(value)
   if (!isStoredAsText && typeof value !== 'number') {
     const hint = typeof value === 'string' ? 'Write it without quotes.' : rangeHint(definition)
@@ -152,12 +158,14 @@ function findDefinition(variant: ReadVariant, key: string, value: Value): Settin
 
   const javaDefinition = settingOf(kafka, key, component)
   if (!definition) return javaDefinition
+  // librdkafka has this setting under another key, so `key` is Java's name, and the value is in Java's unit and range.
   if (definition.key !== key) return javaDefinition ?? settingInAnyRelease(key, component)
   const isValidOnlyInJava =
     javaDefinition && settingProblem(definition, value, '') && !settingProblem(javaDefinition, value, '')
   return isValidOnlyInJava ? javaDefinition : definition
 }
 
+/** Returns whether a setting belongs to a producer or consumer that is librdkafka only because of `targets`. */
 function isForInheritedClient({ clients, own, component }: ReadVariant, key: string): boolean {
   const role = roleOfSetting(settingIdOf(key), component)
   return role !== undefined && usesLibrdkafka({ clients }, role) && !own?.[role]
@@ -166,6 +174,7 @@ function isForInheritedClient({ clients, own, component }: ReadVariant, key: str
 /** Returns the problem with the value of `key`, if the client rejects it because of the other `values`. */
 function findConflict(variant: ReadVariant, values: Values, key: string, path: string): Problem | undefined {
   const { kafka, component, own } = variant
+  // A variant without `clients` runs only Java clients.
   if (!variant.clients) return conflictProblem(kafka, component, values, key, path)
 
   // An inherited client has a conflict only if the Java client has it too. `withSettingsOfTargets` resolves the others.
@@ -174,6 +183,7 @@ function findConflict(variant: ReadVariant, values: Values, key: string, path: s
     const javaConflict = conflictProblem(kafka, component, Object.fromEntries(javaPairs), key, path)
     if (!javaConflict) return undefined
   }
+  // The values are written for the clients that the variant names itself. Give them the keys of the clients that it runs.
   const translated = translatedValues(values, { kafka, clients: own }, variant, component)
   return conflictProblem(variant, component, translated, key, path)
 }
@@ -217,6 +227,8 @@ export function withSettingsOfTargets(
   const { kafka, component, own } = variant
   if (!targets || !variant.clients) return settings
 
+  // The values go through three steps: they get librdkafka's keys, the values in `targets` are added, and they are fitted
+  // to librdkafka's ranges. The parked ones take part, because librdkafka may have a setting that the Java release lacks.
   const written = { ...settings.parked?.[component], ...settings.config[component] }
   const translated = translatedValues(written, { kafka, clients: own }, variant, component)
   const hasProducerTargets = usesLibrdkafka(variant, 'producer') && targets.producer

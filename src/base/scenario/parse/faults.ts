@@ -3,6 +3,9 @@
 //
 // A fault that is not valid is reported and dropped, so the later faults move up in the list. A variant turns faults on
 // or off by their indexes, so those "overrides" are renumbered to match: if fault 0 is dropped, [1, false] becomes [0, false].
+//
+// A `Place` is a path in the input, such as `world.faults.0`, together with the reader that collects the problems.
+// `refuse` reports a problem at a place. It does not throw, so reading goes on and finds the other problems too.
 
 import { faultOverrideField } from '../declared/world.ts'
 import { faultFieldsOf, faultKindsWith, storedFault } from '../faultFields.ts'
@@ -31,6 +34,7 @@ export function readFaults(
   const newIndexes: (number | undefined)[] = []
   const items = reader.list(input, path, 0, limits.faults, 'faults')
   for (const [index, item] of items.entries()) {
+    // This is undefined if any problem was reported while the fault was read.
     const fault = readIfValid(reader, () => readFault(item, { reader, path: childPath(path, index) }, lab, workload))
     newIndexes.push(fault ? faults.length : undefined)
     if (fault) faults.push(fault)
@@ -58,6 +62,7 @@ function readFault(input: unknown, place: Place, lab: Lab, workload: Workload): 
 
   const { length, ...values } = readFields(fieldsToRead, given, place)
   const until = length ? Number(values.at) + Number(length) : values.until
+  // The input may have both, as long as they agree.
   if (values.until && values.until !== until)
     refuse(
       placeIn(place, 'length'),
@@ -70,7 +75,10 @@ function readFault(input: unknown, place: Place, lab: Lab, workload: Workload): 
   return storedFault(storedFields, { kind, ...values, ...zone, until, ...targetNumber })
 }
 
-/** The fields of the other labs are included, so that a file gets an error for one, and not only a warning. */
+/**
+ * Returns the names of all fields that a fault can have in any loaded lab. In a file, an unknown field gets only a warning.
+ * A field of another lab counts as known, so that `readFault` can reject it with an error.
+ */
 function listFieldNamesOfAllLabs(lab: Lab): string[] {
   const names = [lab, ...loadedLabs()].flatMap((anyLab) => Object.keys(faultFieldsOf(anyLab)))
   return [...new Set(names), 'length']
@@ -110,10 +118,12 @@ function readNodeAsTargetNumber(given: Fields, { reader, path }: Place, kind: st
 }
 
 /**
- * Returns the zone of the given node, such as `{ zone: 'B' }`, for the fault of a zone that names none. A complete scenario
- * has a node in each fault, so only in a file that a person wrote can the node stand for a zone.
+ * For the fault of a whole zone, a file may name a node in place of the zone. This returns the zone of that node, such as
+ * `{ zone: 'B' }`, which the kind's `fromNode` looks up. It does not apply to other input, such as a link, because there each
+ * fault has a `node` even if it means nothing.
  */
 function readNodeAsZone(given: Fields, reader: Reader, kind: FaultKindRecord, workload: Workload): Partial<Fault> {
+  // Only the forgiving reader of files ignores case.
   const isWrittenByPerson = reader.ignoresCase
   if (!isWrittenByPerson || given.has('zone') || !kind.fromNode) return {}
   const node = Number(given.get('node')) || 0

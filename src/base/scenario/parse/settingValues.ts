@@ -5,7 +5,10 @@
 // 3. Kafka accepts it next to the other settings. For example, delivery.timeout.ms must cover request.timeout.ms.
 //
 // A `SettingRow` is the definition of a setting in one release or client. In a problem, the field `kafka` says whether
-// real Kafka `refuses` the value too, or `accepts` it.
+// real Kafka `refuses` the value too, or `accepts` it. `statesRejection` says that the text already tells the user so.
+//
+// A definition with `words` takes one of those values, as acks does. With `orInteger`, it also takes any whole number. Its
+// `client` is set only for librdkafka. Its `component` is the group of settings that it is in, such as `producer` or `topic`.
 
 import type { Problem } from '../../core/problem.ts'
 import { formatList } from '../../core/text/grammar.ts'
@@ -30,7 +33,10 @@ import { propertiesOf } from '../../kafka/settings/validation.ts'
 import type { Variant } from '../scenario.ts'
 import type { Parsed } from './bounds.ts'
 
-/** Parses the text of a setting's field, and applies all three checks. It accepts the unusual values that Kafka accepts. */
+/**
+ * Parses the text of a setting's field, and applies all three checks. It accepts the unusual values that Kafka accepts.
+ * `id` names the setting for any client. The variant's client can have another `key` for it.
+ */
 export function parseSetting(
   variant: Pick<Variant, 'kafka' | 'clients' | 'config'>,
   id: string,
@@ -185,8 +191,10 @@ const brokerMinimums: { readonly [key: string]: SimulatorMinimum } = {
   'broker.heartbeat.interval.ms': { value: 1, because: 'A broker would send heartbeats without a pause' },
 }
 
+/** Returns the simulator's own minimum for a setting, or undefined if it can run each value that Kafka accepts. */
 function findSimulatorMinimum({ key, component, min, client }: SettingRow): SimulatorMinimum | undefined {
   if (client === 'librdkafka') return undefined
+  // The minimums of a group apply even if Kafka has one of its own, so they come before the check of `min`.
   if (component === 'group') return groupMinimums[key]
   if (component === 'cluster' && key in groupMinimums) return groupMinimums[key]
   // For the other settings, Kafka's own minimum is enough.
@@ -252,6 +260,7 @@ const smallerKeysByRule: { readonly [refusal: string]: readonly string[] | undef
   X5: ['request.timeout.ms'],
 }
 
+/** Returns the hint for a value that conflicts with another setting. `refusal` is the id of the rule that it breaks. */
 function suggestFixForConflict({ refusal, key }: ExplainedField): string {
   const isLibrdkafkaConflict = refusal === 'native conflict'
   if (isLibrdkafkaConflict) return 'Change one of the 2 settings.'
@@ -267,6 +276,7 @@ function suggestFixForConflict({ refusal, key }: ExplainedField): string {
   const smallerKeys = smallerKeysByRule[refusal ?? '']
   if (smallerKeys) return `Choose a larger value, or lower ${smallerKeys.join(' or ')}.`
 
+  // Idempotence needs acks=all, retries above 0, and at most 5 requests in flight. Only the last is fixed by a smaller value.
   const breaksIdempotence = refusal === 'X6'
   if (breaksIdempotence && key !== 'max.in.flight.requests.per.connection')
     return 'Choose another value, or set enable.idempotence=false.'

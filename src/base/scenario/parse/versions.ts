@@ -10,7 +10,10 @@ import type { Parsed } from './bounds.ts'
 import { describeUnknown } from './reader.ts'
 
 export type OfferedReleases = {
-  /** Oldest first. An entry also covers its patch releases (`listedRelease`). */
+  /**
+   * The releases that the lab can run, oldest first. An entry also covers later patches: `listedRelease` finds 3.5 for
+   * 3.5.1.
+   */
   readonly releases: readonly Release[]
   /** Releases that are listed but not supported, with the reason. A label is `2.0` or `2.8 to 3.2`. */
   readonly notOffered?: readonly { readonly label: string; readonly reason: string }[]
@@ -58,6 +61,7 @@ function explainRefusedVersion(version: string, path: string, { releases, notOff
   if (wasReleased) return { path, what: `Kafka ${version} is too old for this lab.`, hint }
 
   const what = `Kafka ${version} is not known.`
+  // The version never existed. If its minor release did, as for 3.5.99, the hint lists the patches of that.
   const offeredPatches = patchesOf(minor).filter((patch) => listedRelease(releases, patch))
   if (offeredPatches.length === 0) return { path, what, hint }
   return { path, what, hint: `Use ${formatList(offeredPatches, 'or')}.` }

@@ -3,6 +3,8 @@
 //
 // Each lab declares its own nodes and workload. Its `world` says which of the other fields it uses: `all` if it simulates
 // a client, `nodes` if it needs only the latency and the faults, or `none`. The input may leave out the unused ones.
+//
+// A `Place` is a path in the input, such as `world.nodes`, together with the reader that collects the problems.
 
 import { networkFields, optionalClientFields, overrideFields } from '../declared/world.ts'
 import { type FieldValues, type Place, placeIn, readField } from '../fields/field.ts'
@@ -35,12 +37,14 @@ export function readWorld(input: unknown, path: string, lab: Lab, reader: Reader
   const place = { reader, path, nodes }
   const network = readFields(networkFields, fields, place)
   const validWorkload = readField(lab.workload, fields.get('workload'), placeIn(place, 'workload'))
+  // The faults need some workload to be read against, so an invalid one is replaced by that of the lab's blank scenario.
   const workload = validWorkload ?? lab.blank.world.workload
   const { faults, newIndexes } = readFaults(fields.get('faults'), childPath(path, 'faults'), { lab, workload }, reader)
   const clientOptions = hasClient ? readFields(optionalClientFields, given, place) : {}
   return { world: { nodes, ...network, faults, workload, ...clientOptions }, places: newIndexes }
 }
 
+/** Returns the given fields, with a default for each missing one that the lab does not use, such as the kernel. */
 function withDefaultsForUnusedFields(given: Fields, lab: Lab): Fields {
   if (lab.world === 'all') return given
   const defaults: FieldValues =

@@ -3,7 +3,7 @@
 // example, a number may go from the lowest minimum of all releases to the highest maximum.
 //
 // A component is whose settings they are, such as `producer` or `controller`. A `SettingRow` is the definition of a
-// setting in one release or client.
+// setting in one release or client. It has either a range of numbers or a list of allowed `words`.
 
 import { settingKeys } from '../../kafka/settings/form.ts'
 import { librdkafkaKeyOf } from '../../kafka/settings/librdkafkaKeys.ts'
@@ -31,7 +31,7 @@ const storedKeys = [...new Set([...settingKeys, ...settingKeys.map(librdkafkaKey
 export function settingsSchema(component: Component): Schema {
   const properties: { [key: string]: Schema } = {}
   for (const key of storedKeys) {
-    const rows = listRowsOfAllReleases(key, component)
+    const rows = listSettingRows(key, component)
     if (rows.length === 0) continue
     properties[key] = { description: settingText(key, component).help, ...buildValueSchema(rows) }
   }
@@ -46,31 +46,35 @@ export function configSchema(lab: Lab): Schema {
   const components = [...new Set(Object.values(lab.workloads))]
   const properties: { [name: string]: Schema } = {}
 
+  // `definition` returns a `$ref` to a shared part of the schema. Each section refers to the settings of its component.
   for (const component of components) {
     for (const section of sectionsOf(component)) properties[section] = definition(component)
   }
 
+  // A few broker settings are simulated as faults. A file can give them in the section `broker`.
   const faultSettings = brokerSettingsOf(lab).map(({ key, field }) => [key, schemaOf(field)])
   if (faultSettings.length > 0) {
     const brokerSchema = objectSchema(Object.fromEntries(faultSettings))
     properties.broker = described('The broker settings that are read as faults.', brokerSchema)
   }
 
+  // A setting outside of any section refers to its schema in the first component that has it.
   for (const key of storedKeys) {
-    const owner = components.find((component) => listRowsOfAllReleases(key, component).length > 0)
+    const owner = components.find((component) => listSettingRows(key, component).length > 0)
     if (owner) properties[key] = definition(`${owner}/properties/${key}`)
   }
   return described('The settings that differ from the defaults of the release.', objectSchema(properties))
 }
 
 /** Returns the definitions of a setting in each release that has it, and in librdkafka. */
-function listRowsOfAllReleases(key: string, component: Component): SettingRow[] {
+function listSettingRows(key: string, component: Component): SettingRow[] {
   const rows = releasesWith(component)
     .map((release) => settingOf(release.id, key, component))
     .filter((row) => row !== undefined)
 
   // The schema has librdkafka's settings only for the components with a producer.
   if (component !== 'producer' && component !== 'cluster') return rows
+  // The lookup also translates a Java key to librdkafka's nearest setting. That has another name, and does not count here.
   const librdkafkaRow = librdkafkaSettingIn(key, component)
   if (librdkafkaRow?.key === key) rows.push(librdkafkaRow)
   return rows
@@ -84,7 +88,8 @@ function buildValueSchema(rows: readonly SettingRow[]): Schema {
   if (rows[0].key in simulatedChoices) return { type: 'string', examples: spellings }
   if (spellings.length === 0) return buildNumberSchema(rows)
 
-  // Some releases accept a number of replicas, such as acks=2.
+  // Some releases accept a number of replicas, such as acks=2, if the simulator can run that too. `typedNumber` is the
+  // schema of a number that may also be written as a string.
   const takesReplicaCount = rows.some((row) => row.orInteger && !settingProblem(row, 2, ''))
   return takesReplicaCount ? { anyOf: [{ enum: spellings }, typedNumber] } : { enum: spellings }
 }
