@@ -3,7 +3,9 @@
 // "n2: Follower; Fetch timeout: 1.2 s left". It also writes the time left that the picture shows beside a timer.
 //
 // `Words` is a text, or a list of ways to say it with the longest first. A "strong" timer is the one that its card
-// emphasizes. All times are in ms.
+// emphasizes, and the others are "calm". A card has sections, and each section has rows: a text, a number of records, a
+// timer, a log, or "chips", which are small boxes such as "p0 leader". All times are in ms, and `at` is the instant that
+// is shown.
 
 import { textOfMessage } from '../../analysis/results/sequence.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
@@ -36,6 +38,7 @@ export function titleOf({ node }: ShownNode): string {
 }
 
 function describeSection({ heading, machineId, rows }: CardSection, shownNode: ShownNode, at: number): string {
+  // A section with a `machineId` draws a state machine. In words, only its present state is given.
   const machineState = machineId === undefined ? undefined : shownNode.machine?.state
   const rowTexts = rows.map((row) => describeRow(row, at))
   const content = joinNonEmpty([machineState, ...rowTexts], ', ')
@@ -46,6 +49,7 @@ function describeSection({ heading, machineId, rows }: CardSection, shownNode: S
 function describeRow(row: CardRow, at: number): string {
   switch (row.kind) {
     case 'text': {
+      // If the node's belief is out of date, `outdated` has the words that say so, such as `old leader`.
       const outdatedMark = row.outdated ? `(${longest(row.outdated)})` : ''
       return joinNonEmpty([row.text, outdatedMark], ' ')
     }
@@ -64,6 +68,7 @@ function describeRow(row: CardRow, at: number): string {
 
 function describeTimerRow(row: TimerRow, at: number): string {
   if (row.running) {
+    // `true` asks for the precision of a strong timer, whether or not the card emphasizes this one.
     const time = unnoticedExpiry(row, at) ?? timeLeft(row.running, at, true)
     return joinNonEmpty([row.label ?? row.running.name, time], ': ')
   }
@@ -90,6 +95,7 @@ function joinNonEmpty(parts: readonly (Words | undefined)[], separator: string):
 /** Returns the time until a timer's deadline, such as `12 s left`, with `12 s` as its short form. */
 export function timeLeft({ armedAt, deadline, isInterval }: RunningTimer, at: number, isStrong: boolean): Words {
   const leftMs = deadline - at
+  // An interval, such as a backoff, is meant to run out, so it does not "expire".
   if (leftMs <= 0) return isInterval ? 'due' : 'expired'
   if (leftMs === Infinity) return 'no limit'
   const areTenthsTooCoarse = leftMs < 100 || deadline - armedAt < 1000
@@ -106,7 +112,10 @@ export function formatTimeLeft(ms: number, isStrong = true, showsMs = false): st
   return `${(tenths / 10).toFixed(1)} s`
 }
 
-/** Returns what a timeout says after its deadline, until its process checks it. At any other time, returns undefined. */
+/**
+ * Returns what a timeout says after its deadline, until its process checks it. At any other time, returns undefined. A row
+ * with `hasEnded` keeps a timer whose expiry the process has just noticed.
+ */
 export function unnoticedExpiry({ running, hasEnded }: TimerRow, at: number): Words | undefined {
   if (!running || running.isInterval || hasEnded) return undefined
   return running.deadline < at ? ['expired, not noticed yet', 'not noticed yet'] : undefined
@@ -129,6 +138,7 @@ export function messageFields(trace: Trace, message: ClusterMessage): string[] {
   for (const [name, type] of declarationOf(trace, event).fields) {
     const value = fieldOf(trace, event, name)
     if (UNLISTED_FIELDS.includes(name) || !Number.isFinite(value)) continue
+    // A trace stores each field as a number. For the type `word`, that number stands for a text. Other types are not listed.
     if (type === 'count') texts.push(`${name} ${value}`)
     if (type === 'word') texts.push(`${name} ${wordAt(trace, event, name)}`)
   }

@@ -22,7 +22,8 @@ const MAX_ROUTINE_MS = 5500
 
 /** Returns the timer that a card emphasizes at an instant. The list is empty if all its timers are calm. */
 export function chooseEmphasizedTimer(card: Card, at: number, trouble: Trouble): RunningTimer[] {
-  // A card can draw a state machine, with timers on its arrows. Those are its subject, so another timer must be late to win.
+  // A card can draw a state machine. A timer that `leadsTo` a state is then drawn on the arrow to that state. Such timers are
+  // what the card is about, so while one runs, any other timer is emphasized only once half of it is used.
   const arrowTimers = listTimerRows(card)
     .filter((row) => row.leadsTo && row.running)
     .map((row) => row.running)
@@ -43,7 +44,8 @@ export function findChosenTimers(card: Card, ids: readonly string[]): RunningTim
 
 /** Returns whether there is a reason to watch a timer. */
 function matters(timer: RunningTimer, card: Card, at: number, { awaited, isUnreachable }: Trouble): boolean {
-  // Other nodes race with the awaited one if they run the same timer for the same peer, as two candidates do.
+  // A timer's `peer` is the node that it waits for. Its own node is not compared, so the same timer counts on other nodes
+  // too. For example, two candidates both run the election timeout, and either can end the wait.
   const isAwaited = awaited.some(({ id, peer }) => id === timer.id && peer === timer.peer)
   if (isAwaited) return true
   // An interval, such as a backoff, is meant to run out.
@@ -52,6 +54,7 @@ function matters(timer: RunningTimer, card: Card, at: number, { awaited, isUnrea
   if (isPastRoutineShare(timer, at)) return true
   const isUserWaiting = awaited.length > 0
   if (isUserWaiting && at - timer.armedAt > MAX_ROUTINE_MS) return true
+  // The timer is not late yet. But if its own node has a fault, or cannot reach its peer, it is likely to expire.
   if (card.fault !== undefined) return true
   return timer.peer !== undefined && isUnreachable(timer.peer)
 }

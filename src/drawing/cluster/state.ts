@@ -3,7 +3,9 @@
 // 1040 ms has a progress of 0.25 at 1010 ms. The picture and its description for screen readers both use the result.
 //
 // A `Card` is what the box of a node says at an instant. A "routine" message is one that a healthy system sends all the
-// time, such as a heartbeat. Times are in ms.
+// time, such as a heartbeat. A message's `endsAt` is when it arrives, or would have arrived if it is lost. A link is
+// "dashed" if it has a fault or carries no requests yet. A "lesson" is a guided example, which can choose what to show.
+// Times are in ms.
 
 import type { Machine } from '../../analysis/results/machine.ts'
 import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
@@ -41,6 +43,7 @@ export type ShownMessage = {
   readonly progress: number
   /** A message is shown as lost only once it has failed to arrive. */
   readonly isLost: boolean
+  /** It is drawn with a label if there is room. Otherwise it is a dot. */
   readonly isNamed: boolean
 }
 
@@ -71,6 +74,8 @@ type Traffic = {
 /** Returns a function that gives the state of a cluster at any instant. A fraction of a ms only moves the messages. */
 export function createClusterStateReader(cluster: ClusterHistory): (at: number, choice: ClusterChoice) => ClusterState {
   const traffic = indexTraffic(cluster)
+  // A node's `place` is where its card stands. Servers are in the `middle`, a controller is on `top`, and clients are at
+  // the sides.
   const innerNodes = cluster.nodes.filter(({ place }) => place === 'middle' || place === 'top')
   const innerNames = innerNodes.map((node) => node.name)
   const hasInnerLinks = cluster.links.some(({ ends }) => ends.every((end) => innerNames.includes(end)))
@@ -79,6 +84,7 @@ export function createClusterStateReader(cluster: ClusterHistory): (at: number, 
     const at = Math.floor(exactAt)
     const links: ShownLink[] = []
     for (const link of cluster.links) {
+      // A link has no state while there is no connection. It is then not drawn.
       const state = link.stateAt(at)
       if (state) links.push({ ...state, link, messages: chooseMessages(traffic, link, state, exactAt, choice) })
     }
@@ -111,7 +117,9 @@ function chooseMessages(
   const allMessages = messagesByLink.get(linkKey(link.ends)) ?? []
   const chosen: ShownMessage[] = []
   for (const { message, progress, isLost } of findMessagesOnLink(allMessages, linkState, at)) {
-    // A lab counts no lost message as routine. On its way, it must still look like the others of its API.
+    // `message.isLost` says that the message gets lost at some time, and `isLost` that this has happened by now. A lab never
+    // marks a lost message as routine. But until it is lost, a heartbeat must look like the others, or it would give that
+    // away.
     const willBeLost = message.isLost && !isLost
     const looksRoutine = message.isRoutine || (willBeLost && routineApis.has(message.api))
     if (looksRoutine && choice.hideRoutine) continue
@@ -150,7 +158,9 @@ function readNodes(
   links: readonly ShownLink[],
   chosenTimerIds: readonly string[] | undefined,
 ): ShownNode[] {
-  // A timeout that expires at this very instant stays on its card. In a lesson, it could take the row of a chosen timer.
+  // A card shows the state after all events of an instant, when a timeout that has just expired is already gone. The user
+  // should see that timeout, so `withExpiry` copies it from the card of 1 ms earlier. A lesson does without that, because
+  // the expired timeout could take the row of a timer that the lesson is about.
   const showsExpiries = !chosenTimerIds && at !== 0
   const expiredPeriods = showsExpiries ? indexExpiriesByTime(cluster).get(at) : undefined
   const cards = cluster.nodes.map((node) => {
@@ -158,23 +168,27 @@ function readNodes(
     return { node, card: expiredPeriods ? withExpiry(card, node.cardAt(at - 1), expiredPeriods) : card }
   })
 
+  // An activity is what the system does for its users, such as writes. If one has to wait, a timer can end that wait.
   const awaited = cluster.activities
     .map((activity) => activity.stateAt(at).wait?.timer)
     .filter((timer) => timer !== undefined)
+  // A node `isReachable` if it responds despite its fault.
   const failedNames = cards.filter(({ card }) => card.fault && !card.isReachable).map(({ node }) => node.name)
   const tonesByLink = new Map(links.map(({ link, tone }) => [linkKey(link.ends), tone]))
 
   function isUnreachableFrom(node: ClusterNode, peer: string): boolean {
     const linkTone = tonesByLink.get(linkKey([node.name, peer]))
     if (linkTone === 'failed') return true
-    // A node with a fault can still send its heartbeats, as in a slow batch.
+    // A healthy link takes precedence over a fault of the peer. For example, a consumer in a slow batch still sends
+    // heartbeats.
     if (linkTone === 'healthy') return false
     return failedNames.includes(peer)
   }
 
   function chooseStrongTimers(node: ClusterNode, card: Card): RunningTimer[] {
     if (chosenTimerIds) return findChosenTimers(card, chosenTimerIds)
-    // Equal nodes, such as voters, have the place `around`. While a timeout of one expires, the others stay calm.
+    // Nodes of equal rank, such as voters, have the place `around`. At the instant at which a timeout of one of them expires,
+    // the others emphasize nothing, so that the expiry stands out.
     const isBystander = node.place === 'around' && expiredPeriods?.every((period) => period.node !== node.name)
     if (isBystander) return []
     return chooseEmphasizedTimer(card, at, { awaited, isUnreachable: (peer) => isUnreachableFrom(node, peer) })

@@ -5,8 +5,12 @@
 // end so far. For the periods 0–50, 10–20, 30–60 and 70–80, it has the starts 0, 10, 30, 70 and the latest ends
 // 50, 50, 60, 80. At 55, the first two have certainly ended and the last has not started, so only the third is checked.
 //
-// An "entry" is a recorded period. It can also stand for a stretch of `routine` periods before it, such as those of a
-// session that each heartbeat restarts. Those are unfolded only where they are needed.
+// Not each period is recorded by itself. If a heartbeat restarts a session 100 times before it expires, only the last period
+// is, and its field `routine` sums up the earlier ones. We call such a recorded period an "entry". `routineWithin` turns
+// the summary back into periods, but only for the instant that is asked for.
+//
+// A period's `node` runs the timer, and its `peer` is the node that it waits for. A "series" has all entries of one timer
+// with the same node and peer.
 
 import { upperBound } from '../../base/core/binarySearch.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
@@ -55,7 +59,10 @@ export function firstToExpire(timers: readonly (RunningTimer | undefined)[]): Ru
   return first
 }
 
-/** The series are sorted by the names of their nodes, because the order of the entries depends on later events. */
+/**
+ * Returns the series of a timer, sorted by the names of their nodes. The order in which the entries are recorded depends on
+ * later events, and those must not change what a card shows now.
+ */
 function splitIntoSeries(timer: TimerInRun): Series[] {
   const entriesByNodes = groupBy(timer.periods, ({ node, peer }) => `${node} ${peer}`)
   const sortedGroups = [...entriesByNodes].sort(([nodesA], [nodesB]) => (nodesA < nodesB ? -1 : 1))
@@ -79,11 +86,14 @@ function matchesFilter({ node, peer = '' }: Series, { nodes, peers }: TimerFilte
   return !peers || peers.includes(peer)
 }
 
+/** Returns the periods of one series that run at an instant. */
 function findRunningTimers({ timer, entries, starts, latestEnds }: Series, at: number): RunningTimer[] {
+  // `upperBound` counts the values up to and including `at`.
   const endedCount = upperBound(latestEnds, at)
   const startedCount = upperBound(starts, at)
   const running: RunningTimer[] = []
   for (const entry of entries.slice(endedCount, startedCount)) {
+    // `Infinity` lifts the usual limit on the number of periods that are returned.
     const routinePeriods = routineWithin(entry, timer, { from: at, to: at }, Infinity)
     for (const period of [...routinePeriods, entry]) {
       const isRunning = period.armedAt <= at && at < endOf(period)

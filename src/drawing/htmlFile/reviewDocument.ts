@@ -1,5 +1,6 @@
-// A review can be saved as one HTML file. That file must be readable before the page's script starts, without scripts,
-// and in print. So this file writes the review as plain HTML.
+// A review tests the user's system against a list of failures, and has one table row for each. It can be saved as one HTML
+// file, which also contains the whole interactive page. That file must be readable before the page's script starts, without
+// scripts, and in print. So this module writes the review as plain HTML.
 //
 // The content comes as a list of blocks (headings, paragraphs, tables and so on), which the other formats of a review
 // share. For example, `{ kind: 'heading', level: 2, text: ['Results'] }` becomes `<h2>Results</h2>`. A link to a run
@@ -30,8 +31,12 @@ import { STYLE } from './reviewStyle.ts'
 /** The small bar that shows the length of a wait in a table's cell, in pixels. A wait of a few milliseconds is still a line. */
 const BAR = { width: 80, height: 10, minWidth: 2 }
 
-/** Returns the `<main>` element. `options.urlOf` is only for the link to the team's page. `images` are from `rowImagesOf`. */
+/**
+ * Returns the `<main>` element. `images` are the pictures of the failing rows. `options.urlOf` returns the address of a
+ * scenario on a hosted copy of the page ("the team's page"), if there is one. Only the blocks of the kind `link` use it.
+ */
 export function writeReviewDocument(review: Review, options: DocumentOptions, images: readonly RowImage[]): string {
+  // `sharedSystemOf` returns the scenario that opens this review in the page.
   const reviewLink = toFragmentLink(sharedSystemOf(review))
   const navigation = reviewLink ? `<nav>Timeout Lab ${element('a', { href: reviewLink }, 'Open the review')}</nav>` : ''
   const parts = [`<style>${STYLE}</style>`, navigation]
@@ -46,7 +51,8 @@ export function writeReviewDocument(review: Review, options: DocumentOptions, im
   )
   // The labels of a picture are placed for this font.
   parts.push(images.length > 0 ? fontElement : '')
-  // With this id, the page starts only when a link is followed. Without a link to click, it must start by itself.
+  // If the page's script finds this id, it leaves the document on the screen until the user follows a link. A document
+  // without the link "Open the review" gets no id, so that the page starts by itself.
   const id = reviewLink ? DOCUMENT_ID : undefined
   return element('main', { id }, parts.join('\n'))
 }
@@ -90,7 +96,10 @@ function writeBlock(block: Block, { urlOf }: DocumentOptions): string {
   }
 }
 
-/** Writes the link to the team's page. Without its `url`, there is only a remark if the file has no link of its own either. */
+/**
+ * Writes the link that opens a scenario on the team's page. Without a `url`, it writes nothing, because the file has a link
+ * of its own. If the scenario is too long even for that one, it writes a remark that there is no link.
+ */
 function writeLinkToPage(text: string, scenario: Scenario, url: string | undefined): string {
   if (!url) return toFragmentLink(scenario) ? '' : tag('p', NO_LINK)
   const [pageAddress] = url.split('#')
@@ -110,6 +119,7 @@ function writeTable({ header, rows }: DocumentTable): string {
 
 function writeCell(cell: DocumentCell, column: number, columnLabel: string): string {
   let value = writeValue(cell)
+  // If the user's changes alter a value, the cell shows the old one too: `30 s → 9 s`.
   if (cell.before) value = `${writeValue(cell.before)}&nbsp;→ ${value}`
   const href = cell.scenario && toFragmentLink(cell.scenario)
   if (href) value = tag('a', value, { href })
@@ -135,13 +145,14 @@ function writeValue({ text, tone }: DocumentCell): string {
 /** Draws the bar of a wait, with the `earlier` wait before the changes as an outline. The figure is in the cell's text. */
 function drawWaitBar({ bar, earlier, tone }: DocumentCell): string {
   if (!bar) return ''
+  // `share` is the length of a bar, from 0 to 1.
   if (bar.share === 0 && !earlier) return ''
   const { width, height } = BAR
 
   let shapes = ''
   if (bar.share > 0) shapes += drawBarRect(bar, tone === 'failed' ? 'failed' : undefined)
   if (earlier) shapes += drawBarRect(earlier, 'earlier')
-  // A slanted gap near its end shows that a bar is cut.
+  // A bar is cut if its wait is longer than the scale, or does not end. A slanted gap near its end shows that.
   if (bar.isCut || earlier?.isCut) shapes += element('path', { d: `M${width - 14} ${height}l5 ${-height - 1}` })
   return tag('svg', shapes, { class: 'bar', viewBox: `-0.5 -0.5 ${width} ${height}`, 'aria-hidden': 'true' })
 }
@@ -156,13 +167,15 @@ function writePictures({ variant, said }: Pictures, review: Review, images: read
   const imagesOfVariant = images.filter((image) => image.variant === variant)
   return imagesOfVariant.map((image) => {
     const notes = rowNotesOf(review.variants[variant], image.failure)
-    // Only problems stand below a picture, unless the document has already said them. The caveats are the notes of the table.
+    // Of a row's notes, the table has the caveats, and the problems go below the picture. `said` has the sentences that
+    // stand elsewhere in the document, so that no problem is repeated.
     const problems = notes.filter((note) => note.kind === 'problem')
     const newProblems = problems.filter((problem) => !said.some((sentence) => sentence.includes(problem.text)))
     return writeFigure(image, newProblems)
   })
 }
 
+/** `runs` is a sentence about which run is drawn, such as `This is the worst of 62 runs.` */
 function writeFigure({ failure, runs, svg }: RowImage, problems: readonly RowNote[]): string {
   const caption = tag('figcaption', `${tag('strong', escapeXml(failure.title))}. ${escapeXml(runs)}`)
   const picture = tag('div', svg, { tabindex: 0 })

@@ -1,6 +1,8 @@
 // SVG cannot wrap text. So for an exported image, this file breaks a styled text into lines, and writes each line as a
 // `<text>` element. The text is a list of "spans", each with its own style. For example, the headline "Writes stop for
 // 30 s" has a plain span, and one for "30 s" on a colored box. Sizes are in pixels.
+//
+// A "ground" is such a box behind a span. A span that is broken over two lines becomes two "pieces".
 
 import { widthInImage } from '../svg/interWidths.ts'
 import { type TextStyle, textAttributes, wrap } from '../svg/text.ts'
@@ -47,6 +49,7 @@ function measure(text: string, span: TextSpan): number {
   return span.isCode ? text.length * span.size * CODE.scale * CODE.letterWidth : widthInImage(text, span)
 }
 
+/** Returns the pieces of each line. It fills a line word by word, and `x` is the width that is used so far. */
 function breakIntoLines(spans: readonly TextSpan[], maxWidth: number): Piece[][] {
   let line: Piece[] = []
   const lines = [line]
@@ -58,6 +61,7 @@ function breakIntoLines(spans: readonly TextSpan[], maxWidth: number): Piece[][]
     x += indent + padding
 
     for (const word of splitIntoWords(span, maxWidth)) {
+      // If `x` has only the padding of this span, the line is still empty, and a new one would have no more room.
       const canBreak = x > padding && !PUNCTUATION.test(word)
       if (canBreak && x + measure(word, span) > maxWidth) {
         line = []
@@ -108,7 +112,8 @@ function writeGround({ span, x, text }: Piece, column: TextColumn): string {
 
 function writePiece(line: readonly Piece[], index: number, column: TextColumn): string {
   const { span, x, text } = line[index]
-  // Only a piece beside a box or after an indent has its own position. The others follow each other in any font.
+  // Our widths are estimates, so most pieces get no `x`, and the viewer puts each right after the previous one. Only a
+  // piece on a box, after a box or with an indent needs its own position.
   const hasOwnPosition = index > 0 && (span.ground || span.indent || line[index - 1].span.ground)
   const attributes = {
     x: hasOwnPosition ? column.x + x : undefined,

@@ -11,6 +11,10 @@
 // Raft has more than 20 transitions, which cannot all be drawn. So a state has at most one arc out of it, and an arc that
 // would cross a more important one is left out. The last transition is the most important. Then come those that occur
 // in the run, and then the others in the order of the diagram.
+//
+// `machine.diagram` has the label of each possible transition, as `diagram[source][target]`. `machine.steps` has the
+// transitions that happen in the run, each `from` one state into `state`. A step's `row` is the index of its event in the
+// trace.
 
 import type { Machine, MachineStep } from '../../analysis/results/machine.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
@@ -101,10 +105,12 @@ function createArrow(
   const isLast = lastStep.from === source && lastStep.state === target
   const arrow = { from, to: states.indexOf(target), label, isLast }
   if (isLast) return { ...arrow, rank: RANK.last }
+  // A transition of a state to itself is drawn only while it is the last one, which is why that case comes first.
   if (source === target) return undefined
   if (occurrences.length > 0) return { ...arrow, rank: RANK.occursInRun }
 
-  // An arc with the label of the arrow to the next state is only a rare form of that arrow.
+  // The transition never happens in this run. If its trigger usually leads to the next state, the spine already has an arrow
+  // with the same label, and this one is only a rare exception.
   const nextState = states[from + 1]
   const repeatsSpine = target !== nextState && label === labelsByTarget[nextState]
   return repeatsSpine ? undefined : { ...arrow, rank: RANK.onlyInDiagram }
@@ -121,6 +127,7 @@ function arrangeWithoutCrossing(arrows: readonly TransitionArrow[], stateCount: 
   const arcsByTarget = groupBy(arcs, (arc) => arc.to)
   const rails = [...arcsByTarget.values()].map(buildRail)
 
+  // Two rails cross if each would have to be outside the other.
   const hasCrossing = rails.some((a) => rails.some((b) => mustBeOutside(a, b) && mustBeOutside(b, a)))
   if (hasCrossing) return undefined
   return rails.flatMap((rail) => rail.arcs.map((arc) => ({ ...arc, rail: findLevel(rail, rails) })))
@@ -132,8 +139,9 @@ function findExitOffset(state: number, arrows: readonly TransitionArrow[], state
   const incoming = arrows.find((arrow) => arrow.to === state)
   if (!outgoing || !incoming) return 0
 
-  // From top to bottom, the lines of a state lead up to near states, up to far ones, down to far ones, and down to near
-  // ones. That is the order of the number of steps upward to the other state, if the top wraps around to the bottom.
+  // To avoid crossings, the lines of a state must have this order from top to bottom: up to near states, up to far ones, down
+  // to far ones, and down to near ones. For state 2 of the states 0 to 4, the other ends are thus 1, 0, 4, 3. That is the
+  // order in which we meet them if we walk upward, and wrap around from the top to the bottom.
   const countStepsUpTo = (other: number): number => (state - other + stateCount) % stateCount
   const isExitAbove = countStepsUpTo(outgoing.to) <= countStepsUpTo(incoming.from)
   return isExitAbove ? -PORT_OFFSET : PORT_OFFSET

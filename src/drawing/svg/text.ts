@@ -65,6 +65,7 @@ export function wrap(text: string, font: Font, width: number, measure = textWidt
   for (const word of text.split(BETWEEN_WORDS)) {
     for (const [index, part] of splitLongWord(word, fits).entries()) {
       const lastLine = lines.at(-1)
+      // Only the first part of a word has a space before it.
       const separator = index === 0 ? ' ' : ''
       if (lastLine !== undefined && fits(lastLine + separator + part)) lines[lines.length - 1] += separator + part
       else lines.push(part)

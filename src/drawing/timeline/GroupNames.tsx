@@ -4,6 +4,12 @@
 //
 // A screen reader cannot see the canvas, so each name also has a hidden text that says what its lane draws.
 // Positions are in pixels. The layout measures them from the top of the timeline, and the styles from the top of the group.
+//
+// These fields of a lane matter here:
+//   kind      is set for a result, a timer, its events or a state, and absent in the lane of a node
+//   about     its subtitle. With `hasKey`, that is the key of a setting.
+//   isBrief   it is a low lane that stands for a whole variant
+//   outline   its place in a nested list of timers. `within` is the timer that bounds this one.
 
 import { memo, type ReactNode } from 'react'
 import { labelText } from '../../base/core/lanes/label.ts'
@@ -40,6 +46,7 @@ export const GroupNames = memo(function Names(props: GroupNamesProps) {
   const { index, group, box, layout, half, hasHeader, tool, selectedTimer, onOpen } = props
   const { lanes } = group.group
   const [upperMarker, lowerMarker] = OVERLAY_MARKERS
+  // In an overlay, a symbol before each name tells the two groups apart.
   const marker = half && <b className="timeline-marker">{half === 'lower' ? lowerMarker : upperMarker}</b>
 
   function renderLaneName(lane: Lane, laneIndex: number): ReactNode {
@@ -83,6 +90,7 @@ export const GroupNames = memo(function Names(props: GroupNamesProps) {
           {group.header ?? <h3>{group.name}</h3>}
         </div>
       )}
+      {/* If the results of all variants come first, the name of the variant is repeated above its timers. */}
       {box.caption && (
         <p className="timeline-caption" aria-hidden="true" style={{ ...box.caption, top: box.caption.top - box.top }}>
           {group.name}
@@ -100,8 +108,8 @@ function chooseNameClasses(lane: Lane, { isNameAbove }: LaneBox): string {
   const classes = ['timeline-name']
   if (isNameAbove) classes.push('above')
   else if (lane.isBrief) classes.push('brief')
-  // The subtitle of such a lane is the key of a setting.
   if (lane.hasKey) classes.push('keyed')
+  // On a phone, a long key needs a second line below the name.
   if (lane.hasKey && isNameAbove && hasKeyBelow(lane)) classes.push('stacked')
   if (lane.outline?.within) classes.push('indented')
   return classes.join(' ')
@@ -123,8 +131,12 @@ function describeForScreenReader(lane: Lane): string {
 /** A screen reader gets this many labels of a lane of state. */
 const MAX_SPOKEN_LABELS = 8
 
+/**
+ * Returns what a lane draws, in words. A `note` is a line of text below its marks, `captions` are the wordings of its main
+ * label, and a `placeholder` says why it is empty. A lane of state has only the `labels` of its bars.
+ */
 function describeDrawing({ note, kind, captions, placeholder, labels, timer, result }: Lane): string | undefined {
-  // The lane of a node has no kind.
+  // A note says enough by itself. The lane of a node, which has no kind, is described by nothing else.
   if (note || !kind) return note
   if (!captions) return placeholder ?? labels.slice(0, MAX_SPOKEN_LABELS).map(labelText).join(', ')
 

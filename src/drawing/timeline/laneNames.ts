@@ -10,6 +10,9 @@
 //   kind      is set for a result, a timer or a state, and absent in the lane of a node
 //   isBrief   it is a low lane that stands for a whole variant, and has that variant's name
 //   inside    is set if it can be expanded into more lanes, for which it has buttons
+//   outline   has `within` if another timer bounds this one. Its name is then indented.
+//
+// `isNarrow` is true on a phone.
 
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 
@@ -56,15 +59,18 @@ export function nameColumnWidth(groups: readonly LaneGroup[]): number {
 export function nameHeightAbove(lane: Lane, isNarrow: boolean): number {
   if (lane.hasKey && isNarrow) return hasKeyBelow(lane) ? 2 * NAME_LINE_HEIGHT : NAME_LINE_HEIGHT
   if (!isNameAbove(lane, isNarrow)) return 0
+  // The name of a result, a timer or a state has one line. That of a node can wrap.
   if (lane.kind) return NAME_LINE_HEIGHT
 
   const textWidth = estimateWidth(`${lane.name}  ${lane.about}`, NAME_FONT_SIZE)
   const lineWidth = isNarrow ? NARROW_LINE_WIDTH : WIDE_LINE_WIDTH
   const textHeight = Math.ceil(textWidth / lineWidth) * NAME_LINE_HEIGHT
   if (!lane.inside) return textHeight
+  // The buttons get a line of their own on a phone. Elsewhere, they share the line of the name.
   return isNarrow ? textHeight + BUTTON_HEIGHT : BUTTON_HEIGHT
 }
 
+/** Returns whether a lane's name gets a line above it, instead of standing in the column. */
 function isNameAbove(lane: Lane, isNarrow: boolean): boolean {
   // A brief result has the name of its variant, which can have any length.
   if (lane.kind && lane.isBrief) return estimateColumnWidth(lane) > PICTURE_COLUMN_WIDTH

@@ -8,6 +8,10 @@
 //    ╲  ✕  ✕  label          the row of words, for messages and labels, 15 px
 //
 // The lane of a result, a timer or a state has rows whose sizes depend on its `kind`. See `layOutPictureRows`.
+//
+// A track's `mark` says how it is drawn. A `span` is a bar for a state or a wait, and a `dot` is one instant. A `message`
+// stays in its lane, while an `arrow` goes to another lane. `curve` and `density` are charts. A "race" is the request that
+// a timer waits for, drawn below the timer's bar so that the reader sees which ends first.
 
 import type { Lane, Mark, Track } from '../../base/core/lanes/lane.ts'
 
@@ -90,6 +94,7 @@ export function layOutLaneRows(lane: Lane, top: number, { scale, isLast, spacing
   const smallHeight = isFaultLane ? FAULT_HEIGHT : spacing.smallSpan
   const hasDensity = hasMark(lane, 'density')
 
+  // A chart needs a tall first row. A fault needs only a small one, and so does a wait `within` a state.
   let stateHeight = spacing.span
   if (hasDensity || hasMark(lane, 'curve')) stateHeight = spacing.density
   else if (isFaultLane || spanTracks[0]?.within) stateHeight = smallHeight
@@ -116,6 +121,7 @@ const hasMark = (lane: Lane, mark: Mark): boolean => lane.tracks.some((track) =>
 
 function needsRowOfWords(lane: Lane, isLast: boolean): boolean {
   if (lane.note || lane.hasLabelRow) return true
+  // A brief lane stands for a closed variant, and must stay low.
   if (lane.isBrief) return false
   if (hasMark(lane, 'message')) return true
   const hasBars = hasMark(lane, 'span') || hasMark(lane, 'density')
@@ -140,6 +146,7 @@ export function layOutPictureRows(lane: Lane, top: number, { scale, spacing }: R
   }
 
   const { timer } = lane
+  // A timer with `racesWith` always keeps room for its request. Any other timer has a `race` only in some runs.
   if (timer?.racesWith && spacing.padding >= MIN_PADDING_FOR_RACE) return addRaceBelow(rows, scale, spacing)
   if (timer?.race || timer?.racesWith) return addRaceInside(rows, scale)
   return rows
@@ -155,8 +162,10 @@ function choosePictureSizes({ kind, timer }: Lane, rowCount: number, spacing: Sp
     case 'result':
       return { above: halfPadding + 3, height: span + padding, below: halfPadding + 3 }
     case 'timer': {
-      // Only the tall spacings have a timer of more than 20 px.
+      // The bar is as high as a small span, but at most 20 px. Only the tall spacings, with a span above 32 px, raise that
+      // limit.
       const height = Math.min(smallSpan, Math.max(20, span - 12))
+      // A timer that `checks` something needs a line below it for what the node did.
       if (timer?.checks) return { above: halfPadding + 2, height, below: padding + VERDICT_HEIGHT }
       // The space below has the resets and losses, and the second line of the name.
       return { above: halfPadding + 4, height, below: halfPadding + 9 }

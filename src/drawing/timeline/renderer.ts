@@ -10,6 +10,8 @@
 // moving the playhead does not paint it at all.
 //
 // A layer is an optional part with its own elements, such as the handles by which the user drags a timer or a fault.
+// A "group" is the lanes of one variant. `until` is the end of the axis, and `cursor` is the time of the playhead, both in
+// ms.
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { type Axis, type AxisLayout, axisLayoutOf, axisOf } from './axis/axis.ts'
@@ -147,6 +149,7 @@ export class TimelineRenderer {
   /** Draws one frame. */
   private draw(now: number): void {
     this.frameId = 0
+    // `spoken` describes the playhead for screen readers. `paleAfter` is how far playback has come.
     const { layout, until, spoken } = this.content
     const { cursor, selected, isCursorUnused = false, paleAfter = Infinity } = this.viewState.get()
 
@@ -166,6 +169,7 @@ export class TimelineRenderer {
     // Place everything else.
     this.paleFuture.show(paleAfter, { axis, layout, labels: this.labels, marks: this.surface })
     placePlayhead(this.parts, cursor, axis, { until, spoken, left: layout.left })
+    // The playhead's line is hidden until the user has played, moved the playhead or selected an event.
     this.parts.line.classList.toggle('unused', isCursorUnused)
     this.highlighter.show(drawnContent, axis, selected)
     for (const layer of this.layers) layer.place(axis, layout, paleAfter)
@@ -213,6 +217,7 @@ export class TimelineRenderer {
     // No label may go where a layer has an element, either on the axis or in a lane.
     const coveredAxisRanges = layers.flatMap((layer) => layer.covers?.(axis, layout) ?? [])
     const obstacles = layers.flatMap((layer) => layer.obstacles?.(axis, layout) ?? [])
+    // If a layer draws the faults as elements that can be dragged, the canvas leaves them out.
     const omitsFaults = layers.some((layer) => layer.drawsFaults)
 
     // These arrays are new in each frame, so they are compared as text.
@@ -222,10 +227,12 @@ export class TimelineRenderer {
     this.paintInputs = inputs
 
     const measureText = (text: string, font = surface.theme?.quietFont ?? ''): number => surface.widthOf(text, font)
+    // In a lab without time, the axis counts steps.
     const countsSteps = groups.some(({ step }) => step !== undefined)
     const axisLabels = axisLabelsOf(axis, measureText, coveredAxisRanges, countsSteps)
     const { runEnd } = this.content
     const scene = { groups, layout, marking: axisLabels, obstacles, omitsFaults, omitsLabels, runEnd, top, bottom }
+    // The plot starts at `left`. Marks may reach a little into the column of names, but not past `clip`.
     const area = { top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }
     surface.draw(area, (context) => {
       this.labels = drawScene({ ...context, axis }, scene, measureText)
@@ -269,6 +276,7 @@ export class TimelineRenderer {
       resizeObserver.disconnect()
     })
 
+    // The browser can discard the canvas to save memory. It is empty when it comes back.
     marks.addEventListener('contextrestored', reloadTheme, { signal })
     window.addEventListener('resize', this.schedule, { signal })
     window.addEventListener('beforeprint', () => this.setPrinting(true), { signal })

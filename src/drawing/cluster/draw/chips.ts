@@ -1,5 +1,7 @@
 // Draws the replicas or partitions on a node's card. Each is a "chip": a small rounded box with a bold name and a text,
 // such as "p0 leader" or "12 in sync". Its "tone" is the kind of state that decides its colors. Sizes are in pixels.
+//
+// A `RowFrame` has the box to draw in, the font, the colors, and a `key` that identifies the shapes from frame to frame.
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Palette } from '../../svg/palette.ts'
@@ -30,6 +32,7 @@ export function drawChips({ chips }: ChipsRow, frame: RowFrame): ClusterShape[] 
   })
 }
 
+/** Returns the box of the chip at `index`. `ROW_WIDTH` has the widths below which a row takes a narrower form. */
 function placeChip(rowBox: Rect, index: number, chipCount: number): Rect {
   const isStacked = rowBox.width < ROW_WIDTH.chips
   if (isStacked) {
@@ -41,7 +44,10 @@ function placeChip(rowBox: Rect, index: number, chipCount: number): Rect {
   return { ...rowBox, x: rowBox.x + index * slotWidth, width: slotWidth - gap }
 }
 
-/** A chip whose node has an outdated belief is plain, and only its dashed outline has the color of its tone. */
+/**
+ * Draws one chip. If it shows a belief that is out of date, as with a former leader that still thinks it leads, the chip
+ * is plain, and only its dashed outline has the color of its tone.
+ */
 function drawChip(chip: Chip, frame: RowFrame): ClusterShape[] {
   const { key, box, palette } = frame
   const { ink, look } = chooseChipColors(chip.isOutdated ? 'plain' : chip.tone, palette)
@@ -64,6 +70,7 @@ function drawNameAndText({ name, text }: Chip, color: string, { key, box, font }
   const isTextAfterName = !isTextBelow && name !== ''
   const textIndent = isTextAfterName ? widthOf(name, nameStyle) + GAP.afterName : 0
   const textStart = { x: nameStart.x + textIndent, y: isTextBelow ? nameStart.y + LINE_HEIGHT : nameStart.y }
+  // `fitted` returns the longest wording that fits lines of the given widths. Here, each text has one line.
   return [
     ...textLines(`${key} name`, fitted(name, nameStyle, [innerWidth]), nameStart, nameStyle),
     ...textLines(`${key} text`, fitted(text, textStyle, [innerWidth - textIndent]), textStart, textStyle),
@@ -82,5 +89,6 @@ export function chooseChipColors(tone: Tone, palette: Palette): BoxColors {
   const { fill, ink, stroke } = colorsOf(tone, palette)
   if (PALE_TONES.includes(tone))
     return { ink: palette.ink, look: { fill, stroke: 'none', 'fill-opacity': PALE_OPACITY } }
+  // A plain chip borrows the gray of a backoff for its outline.
   return { ink, look: { fill, stroke: tone === 'plain' ? palette.backoff : stroke, 'fill-opacity': 1 } }
 }

@@ -3,6 +3,9 @@
 // A link follows a `Course`: the points of a line from one card to another. A message on it is a small label, such as
 // "Produce ›", or a dot if it is routine. It must not cover a card or another message. So it first moves a little along
 // its link, then tries a shorter label, and then becomes a dot. If not even a dot has room, it is left out.
+//
+// A `ShownLink` or `ShownMessage` is a link or a message with its state at the present instant (state.ts). A message
+// `isNamed` if it should get a label. A link's `tone` is the kind of its state, which decides its color.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
 import { sum } from '../../../base/core/sum.ts'
@@ -39,6 +42,7 @@ export function drawLinks(links: readonly PlacedLink[], palette: Palette): Clust
   return links.flatMap((link) => drawLink(link, plainOpacity, palette))
 }
 
+/** Returns the visible line of a link, and a wider invisible one that takes the clicks. */
 function drawLink({ shown: link, course }: PlacedLink, plainOpacity: number, palette: Palette): ClusterShape[] {
   const key = `link ${link.link.ends}`
   const points = course.map(({ x, y }) => `${rounded(x)} ${rounded(y)}`)
@@ -58,15 +62,16 @@ const linkColor = (link: ShownLink, palette: Palette): string => colorsOf(link.t
 
 /** Draws the messages of all links. Those with a name get their places first. */
 export function drawMessages(links: readonly PlacedLink[], cards: readonly Rect[], frame: Frame): ClusterShape[] {
-  const travelers = links.flatMap(({ shown: link, course }) =>
+  const messagesOnLinks = links.flatMap(({ shown: link, course }) =>
     link.messages.map((shownMessage) => ({ shownMessage, link, course })),
   )
-  const named = travelers.filter(({ shownMessage }) => shownMessage.isNamed)
-  const unnamed = travelers.filter(({ shownMessage }) => !shownMessage.isNamed)
+  const named = messagesOnLinks.filter(({ shownMessage }) => shownMessage.isNamed)
+  const unnamed = messagesOnLinks.filter(({ shownMessage }) => !shownMessage.isNamed)
 
   const takenBoxes = [...cards]
   const shapes: ClusterShape[] = []
   for (const { shownMessage, link, course } of [...named, ...unnamed]) {
+    // A course runs from the first end of its link to the second.
     const isForward = shownMessage.message.from === link.link.ends[0]
     const courseFromSender = isForward ? course : course.toReversed()
     const isOnlyCross = shownMessage.isLost && links.length > MANY_LINKS
@@ -83,13 +88,18 @@ export function drawMessages(links: readonly PlacedLink[], cards: readonly Rect[
 function listLabels({ message, isLost }: ShownMessage, course: Course): string[] {
   const names = formsOf(nameMessage(message))
   if (isLost) return names.map((name) => `${name} ×`)
+  // The last resort is the shortest name without its sign.
   const shortestName = names[names.length - 1]
   return [...names.map((name) => addDirectionSign(name, course)), shortestName]
 }
 
-/** Returns the ways to name a message. A response never has only the name of its request. */
+/**
+ * Returns one name for a message, or several with the longest first. The lab's own `label` takes precedence. A response is
+ * `Fetch response` or `response`, and never only `Fetch`, which would look like the request.
+ */
 function nameMessage({ label, api, kind }: ShownMessage['message']): Words {
   if (label !== undefined) return label
+  // ConsumerGroupHeartbeat becomes Heartbeat. A message without an API is named after its kind.
   const shortApi = api.replace('ConsumerGroup', '')
   if (shortApi === '') return kind
   return kind === 'response' ? [`${shortApi} response`, 'response'] : shortApi
@@ -131,6 +141,7 @@ function findFreePlace(
   frame: Rect,
   takenBoxes: readonly Rect[],
 ): MessagePlace | undefined {
+  // The empty label stands for the dot.
   for (const label of [...labels, '']) {
     const width = label ? widthOf(label, FONT) + 2 * LABEL.padding : DOT_SIZE
     const height = label ? LABEL.height : DOT_SIZE
@@ -147,6 +158,7 @@ function boxAround({ x, y }: Point, width: number, height: number): Rect {
   return { x: x - width / 2, y: y - height / 2, width, height }
 }
 
+/** Draws a message at its place: as a label in a box, or else as a cross if it is lost, or else as a dot. */
 function drawMessage(
   shownMessage: ShownMessage,
   link: ShownLink,

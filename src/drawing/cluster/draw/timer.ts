@@ -6,6 +6,10 @@
 //                                  ████████░░░░░░░░░░░░░░░░░░░   ███░░░░░  6 s
 //
 // A "strong" timer is the one that its card emphasizes. The others are "calm": thinner and paler.
+//
+// A "row" is the place on a card for one timer, and can be empty. A text is given as `Words`, which can be several
+// wordings with the longest first. `fitting` takes the width of each available line, and returns the lines of the longest
+// wording that fits, or undefined. `fitted` does the same, but cuts the shortest wording off if none fits.
 
 import type { Palette } from '../../svg/palette.ts'
 import { type Rect, rect } from '../../svg/shapes.ts'
@@ -41,6 +45,8 @@ export function drawTimer(row: TimerRow, at: number, isStrong: boolean, frame: R
 
   const isTimeAboveBar = hasRoomForTimeAboveBar(box, label, style)
   const labelBox = placeLabel(box)
+  // `withMark` fits the label into its box, and keeps room at the end of its last line for a second text. That is the time,
+  // or nothing if the time stands beside the bar. The two styles are the fonts of these two texts.
   const { lines, mark: timeAboveBar } = withMark(labelBox, label, style, isTimeAboveBar ? timeWords : '', style)
   const barBox = placeBar(box, isTimeAboveBar)
   const labelY = isOneLine(box) ? barBox.y : barBox.y - lines.length * LINE_HEIGHT
@@ -54,6 +60,7 @@ export function drawTimer(row: TimerRow, at: number, isStrong: boolean, frame: R
     const timeLines = unnoticedLines ?? [timeAboveBar]
     shapes.push(...textLines(`${key} time`, timeLines, { x: rightOf(box), y: box.y }, { ...timeStyle, anchor: 'end' }))
   } else {
+    // The time stands to the right of the bar.
     const timeLines = fitted(timeWords, style, [TIME_WIDTH - GAP_BEFORE_TIME])
     shapes.push(
       ...textLines(`${key} time`, timeLines, { x: rightOf(barBox) + GAP_BEFORE_TIME, y: barBox.y }, timeStyle),
@@ -72,6 +79,7 @@ function hasRoomForTimeAboveBar(rowBox: Rect, label: Words, font: Font): boolean
   return fitting(label, font, [rowBox.width - SHORT_TIME_WIDTH]) !== undefined
 }
 
+/** Returns the room for the label: the left part of a row of one line, or else all lines above the bar. */
 function placeLabel(rowBox: Rect): Rect {
   if (isOneLine(rowBox)) return { ...rowBox, width: LABEL_SHARE * rowBox.width }
   return { ...rowBox, height: rowBox.height - LINE_HEIGHT }
@@ -113,7 +121,7 @@ export function drawBar(
   return shapes
 }
 
-/** Returns the color of a timer: amber for the kernel's, gray for an interval, and else blue. */
+/** Returns the color of a timer: amber if the kernel runs it, gray for an interval, and else blue. */
 export function timerColorOf({ owner, isInterval }: RunningTimer, palette: Palette): string {
   if (owner === 'kernel') return palette.kernel
   return isInterval ? palette.changing : palette.config

@@ -5,7 +5,11 @@
 //
 // A variant has "activities", which are what it does for its users, such as writes and reads. At each instant, an
 // activity works, waits or fails, and `says` so in a sentence. If it waits, the length of the wait completes that
-// sentence. Times are in ms.
+// sentence. For example, it says "The quorum has had no working leader for", and "1.5 s" follows.
+//
+// A wait has begun at `since`. Its `reason` is a sentence about who waits for whom, and its `timer` is the one that would end
+// it if nothing else happened. A headline is a list of texts and highlighted "figures", such as that 1.5 s. `at` is the
+// present instant of the playback, and times are in ms.
 
 import type { Headline } from '../../../analysis/results/result.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -30,7 +34,10 @@ type WaitFigure = Exclude<Headline['sentence'][number], string>
 /** A shorter wait is written with tenths of a second. From here on, it would be rounded to 10.0 s. */
 const WHOLE_SECONDS_FROM_MS = 9950
 
-/** Returns the headline for the one or two variants that are compared. An `invitation` is the headline while all is well. */
+/**
+ * Returns the headline for the one or two variants that are compared. While all is well, an `invitation` to the user
+ * replaces it.
+ */
 export function writeLiveHeadline(variants: readonly LiveVariant[], at: number, invitation?: string): LiveHeadline {
   const waits = variants.map((variant) => findWait(variant, at)).filter((wait) => wait !== undefined)
   if (waits.length === 0) return writeHeadlineWithoutWait(variants, at, invitation)
@@ -45,6 +52,7 @@ function findWait(variant: LiveVariant, at: number): VariantWait | undefined {
   return undefined
 }
 
+/** Returns the headline while no variant waits. It says what works or fails, and names the variants only if they differ. */
 function writeHeadlineWithoutWait(
   variants: readonly LiveVariant[],
   at: number,
@@ -75,7 +83,8 @@ function isFailing({ activities }: LiveVariant, at: number): boolean {
 /** Returns the headline while at least one variant waits. */
 function describeWaits(waits: readonly VariantWait[], variantCount: number, at: number): Headline['sentence'] {
   const [first, second = first] = waits
-  // If partitions have stopped at different times, the figure is that of the longest wait.
+  // A wait `isLongest` if partitions have stopped at different times, and it is that of the first. The headline then says
+  // "up to".
   const isUpperBound = waits.some((wait) => wait.isLongest)
   const opening = isUpperBound ? `${first.says} up to ` : `${first.says} `
   const firstFigure = toWaitFigure(first, at)
@@ -84,7 +93,9 @@ function describeWaits(waits: readonly VariantWait[], variantCount: number, at: 
   const allWaitForSameThing = waits.length === variantCount && first.says === second.says
   if (!allWaitForSameThing) return [opening, firstFigure, ` so far with ${first.variant.name}`]
 
-  // Equal figures are no criterion, because those of two waits that began 300 ms apart would differ once in each second.
+  // One figure serves both variants if their waits began together. We compare the starts, and not the rounded figures.
+  // Those of two waits that began 300 ms apart are equal for only a part of each second, so the headline would keep
+  // changing its form.
   if (first.since === second.since) {
     const tone = firstFigure.tone === secondFigure.tone ? firstFigure.tone : 'plain'
     return [opening, { ...firstFigure, tone }, ' so far']
@@ -92,7 +103,10 @@ function describeWaits(waits: readonly VariantWait[], variantCount: number, at: 
   return [opening, firstFigure, ` with ${first.variant.name}, and `, secondFigure, ` with ${second.variant.name}`]
 }
 
-/** The figure keeps its unit and its decimal while it counts up, so that the text around it stays still. */
+/**
+ * Returns the length of a wait so far. It is always in seconds, so that the text around it stays still while it counts
+ * up.
+ */
 function toWaitFigure({ since, timer }: VariantWait, at: number): WaitFigure {
   const waitedMs = Math.max(at - since, 0)
   const decimals = waitedMs < WHOLE_SECONDS_FROM_MS ? 1 : 0
@@ -106,7 +120,8 @@ function explainWaits(waits: readonly VariantWait[], variants: readonly LiveVari
   if (!otherVariant) return firstWait.reason
   if (waits.length === 1) return `${firstWait.reason} ${describeVariantWithoutWait(otherVariant, at)}`
 
-  // Both variants wait, so `waits` is in the order of `variants`.
+  // Both variants wait, so `waits` is in the order of `variants`. The text has the first of these that there is:
+  // a timeout that has expired, the times until the next timeouts, or the reasons for the waits.
   const expiryTexts = variants.map((variant) => describeExpiries(variant, at))
   if (expiryTexts.some((text) => text !== undefined))
     return waits.map((wait, index) => `${wait.variant.name}: ${expiryTexts[index] ?? wait.reason}`).join(' ')
@@ -124,6 +139,7 @@ function describeVariantWithoutWait(variant: LiveVariant, at: number): string {
   return `With ${variant.name}, nothing waits.`
 }
 
+/** Says that a variant's timeout keeps expiring, or that one has just expired. Returns undefined if neither is true. */
 function describeExpiries(variant: LiveVariant, at: number): string | undefined {
   if (keepsExpiring(variant, at)) return 'The same timeout keeps expiring.'
   const expiry = findRecentExpiry(variant, at)
@@ -168,6 +184,7 @@ function describeLastWaits(variants: readonly LiveVariant[], at: number): string
 
 /** Returns the length of the last wait that has ended by `at`, or undefined if there was none. */
 function formatLastWait(activities: readonly Activity[], at: number): string | undefined {
+  // A recovery is the end of a wait, and `waited` is the length of that wait.
   const lastRecovery = recoveriesUpTo(activities, at).at(-1)
   return lastRecovery && formatResultDuration(lastRecovery.waited)
 }

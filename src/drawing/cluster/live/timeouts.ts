@@ -1,11 +1,17 @@
 // While the user watches a system run, the page announces the next timeout, and the button Skip jumps to it. This file
 // chooses that timeout. Times are in ms.
 //
-// The page pretends to know no future, so it announces the deadlines of the timers that the variants wait for. Skip goes
-// to the first of those. But a client that cannot reach its broker times out again and again. After 2 expiries, the page
-// says so and announces nothing. Skip then goes to the next timer that expires for the first time since a fault or a
-// repair. With Kafka 4.4, it stops at the request, setup and delivery timeouts. The next stop is the kernel of
-// Kafka 0.8.2, 13 minutes later.
+// The whole run is already computed, but the page must not give its future away. So it announces only the deadlines of the
+// timers that the variants are waiting for. Skip goes to the first of those.
+//
+// But a client that cannot reach its broker times out again and again. After 2 expiries, the page says so and announces
+// nothing. Skip then goes to the next timer that expires for the first time since a fault or a repair. For example, with
+// Kafka 4.4 it stops at the request, setup and delivery timeouts. The next stop is 13 minutes later, when the kernel gives up
+// in the variant with Kafka 0.8.2.
+//
+// A timer's "deadline" is when its time is up. Its "expiry" is when its process notices that, which can be later. An
+// "interval" is a timer that is meant to run out, such as a backoff. It is not a timeout, and its end does not count as an
+// expiry.
 
 import type { Expiry, Milestones } from '../../../analysis/results/story/milestones.ts'
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
@@ -45,6 +51,7 @@ export function nextStop(variants: readonly RunningVariant[], after: number): St
   const firstAnnounced = findFirstStop(announcedStops, after)
   if (firstAnnounced) return firstAnnounced
 
+  // Nothing is announced. `newExpiries` has the first expiry of each timer after each fault or repair.
   const expiryStops = variants.flatMap(({ milestones }, index) =>
     milestones.newExpiries().map(({ at, row }) => ({ index, at, row })),
   )
@@ -59,6 +66,7 @@ function findFirstStop(stops: readonly Stop[], after: number): Stop | undefined 
   return laterStops.sort((a, b) => a.at - b.at).at(0)
 }
 
+/** Returns the timer that a variant waits for, if it is the kernel's interval until it sends a packet again. */
 function findAwaitedRetransmission(variant: RunningVariant, at: number): RunningTimer | undefined {
   const timer = findWait(variant, at)?.timer
   return timer?.owner === 'kernel' && timer.isInterval ? timer : undefined
@@ -77,9 +85,14 @@ function listStopsOfTimers(
   return stops
 }
 
-/** Returns the expiry of a timer if its process notices it soon. Otherwise it returns the deadline, or an instant just after it. */
+/**
+ * Returns where Skip stops for a timer. That is its expiry, if the process notices that soon after the deadline. Otherwise it
+ * is the deadline. If that is not later than `after`, the stop is a second after the deadline, so that Skip can still move
+ * on.
+ */
 function findEndOfTimer(timer: RunningTimer, { expiries }: Milestones, after: number): Omit<Stop, 'index'> {
   const { id, node, deadline } = timer
+  // `timed` has the timer and the period that have expired.
   const expiry = expiries.find(({ timed }) => {
     const { period } = timed
     return period.timer === id && period.node === node && period.deadline === deadline
@@ -98,6 +111,7 @@ export function listAnnouncedTimeouts(variants: readonly RunningVariant[], at: n
   const timers = waits.map((wait) => wait?.timer)
   // A variant in a short backoff is about to start a timeout, which can come before that of the other.
   if (timers.some((timer) => timer?.isInterval)) return []
+  // Right after an expiry, the page reports that expiry instead.
   if (variants.some((variant) => findRecentExpiry(variant, at))) return []
   // Nobody knows when a timer that is overdue will be checked.
   if (timers.some((timer) => timer && timer.deadline + MAX_NOTICE_DELAY_MS <= at)) return []
@@ -142,6 +156,7 @@ export function lengthForTimeouts({ faults, expiries }: Milestones, timers: read
     const hasExpiredSince = expiries.some((expiry) => expiry.at >= lastChangeAt && expiry.timed.timer.id === timer.id)
     if (hasExpiredSince) continue
     for (const { end, armedAt, deadline } of timer.periods) {
+      // The end `running` means that the period still runs when the run ends.
       const willExpire = end === 'running' && Number.isFinite(deadline)
       if (willExpire) neededMs = Math.max(neededMs, lengthBeyond(lastChangeAt + deadline - armedAt))
     }

@@ -6,7 +6,13 @@
 // reader must see that. Its arrow then slopes, and has one entry for its sending and one for its arrival. It does so only
 // if nothing else needs its room in between.
 //
-// A "gap" is the room between two lifelines. Gap n is left of lifeline n, and gap n + 1 is right of it.
+// The vertical line of a node is its "lifeline". A "gap" is the room between two lifelines. Gap n is left of lifeline n, and
+// gap n + 1 is right of it.
+//
+// The `Excerpt` has the arrows, bars and notes to draw, and the `DiagramFrame` has their horizontal positions. The fields
+// `row`, `startRow` and `endRow` are not rows of the picture. Each is the index of an event in the trace, or -1 if there
+// is none. A message's `endsAt` is when it arrives. A bar lasts from `from` to `to`, and its `ending` has the words at its
+// end.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
 import type { Excerpt } from '../excerpt.ts'
@@ -37,6 +43,7 @@ const MIN_TEXT_WIDTH = 60
 export function listDiagramEntries(excerpt: Excerpt, frame: DiagramFrame): DiagramEntry[] {
   const { arrows, notes } = excerpt
   const textEntries = listNoteAndBarEntries(excerpt, frame)
+  // If the user has asked for all messages, all arrows are level.
   const slopingArrows = excerpt.hasAllMessages ? [] : chooseSlopingArrows(arrows, textEntries, frame)
 
   const arrowEntries: DiagramEntry[] = []
@@ -75,12 +82,13 @@ function findLastInstant({ arrows, bars, notes }: Excerpt): number {
   return Math.max(...arrows.map((arrow) => arrow.message.endsAt), ...notes.map((note) => note.at), ...barInstants)
 }
 
-/** A note about the sending of a message comes just before its arrow, which has the same event. */
+/** A note about the sending of a message has the same event as its arrow. A slightly lower rank puts the note first. */
 function toNoteEntry(note: DiagramNote): DiagramEntry {
   const rank = note.row < 0 ? RANKS.first : note.row - 0.25
   return { kind: 'note', note, at: note.at, rank }
 }
 
+/** The end of a bar has the rank of its event. Without one, it comes before all events of its instant. */
 function toEndEntry(bar: LifelineBar): DiagramEntry {
   return { kind: 'end', bar, at: bar.to, rank: Math.max(bar.endRow, RANKS.first) }
 }
@@ -100,7 +108,10 @@ export function startsWith(bar: LifelineBar, { message }: Arrow): boolean {
   return [message.from, message.to].every((name) => name === bar.node || name === bar.peer)
 }
 
-/** A response comes after what its sender does at that instant, although the trace can have it first. */
+/**
+ * Returns the rank of a level arrow, which is usually the index of its event. But the trace can have a response before other
+ * things that its sender does at that instant. The arrow is then moved below the notes about those.
+ */
 function rankLevelArrow({ message }: Arrow, notes: readonly DiagramNote[]): number {
   if (!isReply(message)) return message.row
   const senderNotes = notes.filter(
@@ -120,6 +131,7 @@ function chooseSlopingArrows(
   for (const arrow of arrows) {
     if (wouldHitOtherArrow(arrow, arrows, sloping, frame)) continue
     if (!hasNotableLatency(arrow, moments)) continue
+    // The label of a sloping arrow must fit above its line, in the gap next to the receiver.
     if (!fitsAboveSlope(arrow.label, labelGapOf(arrow, frame))) continue
     const textsBesideSlope = textEntries.filter((entry) => isOnItsWay(arrow, entry.at))
     if (textsBesideSlope.every((entry) => hasRoomForText(entry, [...sloping, arrow], frame))) sloping.push(arrow)
@@ -155,6 +167,7 @@ function hasRoomForText(entry: DiagramEntry, sloping: readonly Arrow[], frame: D
     .filter((arrow) => isOnItsWay(arrow, entry.at))
     .flatMap((arrow) => listCrossedGaps(arrow, frame))
   const freeGaps = [lifeline, lifeline + 1].filter((gap) => !crossedGaps.includes(gap))
+  // `clearGaps` has the part of each gap that no bar takes.
   return freeGaps.some((gap) => frame.clearGaps[gap].right - frame.clearGaps[gap].left >= MIN_TEXT_WIDTH)
 }
 

@@ -3,6 +3,8 @@
 // A diagram usually tells a "story": only the few messages that explain a result, with short labels such as
 // "Response, too late". Lost repeats are folded, so seven SYNs become "SYN, lost" and "6 more SYNs are lost".
 // A "bar" is a running timer beside the line of its node. An arrow `isExtra` if the story does not need it.
+// An arrow's `knownAt` is the time from which all that its label says is known. For a lost message, that is its `endsAt`,
+// which is when it would have arrived.
 
 import { isReply, nameOfMessage, seriesKeyOf, textOfMessage } from '../../../analysis/results/sequence.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -17,6 +19,7 @@ export function storyArrowsOf(messages: readonly ClusterMessage[], bars: readonl
   const arrows: Arrow[] = []
   for (const [first, ...lostRepeats] of groupLostRepeats(sortedMessages, bars)) {
     arrows.push(toStoryArrow(first, sortedMessages, bars))
+    // A single repeat keeps its own arrow, because folding it would save no room.
     if (lostRepeats.length === 1) arrows.push({ ...fullArrowOf(lostRepeats[0]), isExtra: false })
     if (lostRepeats.length > 1) arrows.push(foldIntoOneArrow(lostRepeats))
   }
@@ -41,6 +44,8 @@ function groupLostRepeats(messages: readonly ClusterMessage[], bars: readonly Li
   const groups: ClusterMessage[][] = []
   const latestGroupByKey = new Map<string, ClusterMessage[]>()
   for (const message of messages) {
+    // Messages have the same key if they have the same sender, receiver, API, kind and error, and are all lost or all
+    // delivered.
     const key = seriesKeyOf(message)
     const latestGroup = latestGroupByKey.get(key)
     // A timer that starts at the sender begins a new attempt, and so a new group.
@@ -109,13 +114,17 @@ function findDrawnRequest(
 
 /** Returns whether a timeout that runs when a request is sent expires before the response is back. */
 function timesOutBeforeResponse(bar: LifelineBar, request: ClusterMessage, response: ClusterMessage): boolean {
+  // A backoff is drawn as a bar too, but its end makes no response late.
   const isExpiredTimeout = bar.end === 'expired' && bar.tone !== 'backoff'
   if (!isExpiredTimeout || bar.node !== request.from) return false
   const runsAtSendTime = bar.from <= request.sentAt && request.sentAt < bar.to
   return runsAtSendTime && bar.to <= response.endsAt
 }
 
-/** A response needs no API in its name if its request is drawn. A lab can have a better word for it, such as `granted`. */
+/**
+ * Returns the shortest name that is clear in the diagram. A response whose request is drawn is just `response`, or the lab's
+ * own word for it, such as `granted`. Any other message needs a name with its API, such as `Fetch response`.
+ */
 function chooseShortName(message: ClusterMessage, isRequestDrawn: boolean): string {
   // The lab's label is absent, one text, or several with the shortest last.
   const labels = [message.label ?? []].flat()

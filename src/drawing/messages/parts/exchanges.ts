@@ -2,7 +2,12 @@
 // event, to a timer's period or to another message. For example, for a request timeout that expires, it finds the Produce
 // request that the timer waited for, its lost retransmissions, and the response that came too late.
 //
-// Times are in ms. A message's `endsAt` is when it arrives, or would have arrived if it is lost.
+// Times are in ms. A message's `endsAt` is when it arrives, or would have arrived if it is lost. Its `row` is the index of
+// its event in the trace. The kinds `tcp` and `tcp response` are packets such as a SYN and its answer. `isReply` is true
+// of each message whose kind is neither `request` nor `tcp`.
+//
+// A period's `node` runs the timer, and its `peer` is the node that it waits for. A "hold" is the time for which a leader
+// keeps a Fetch request waiting before it responds.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
@@ -18,15 +23,18 @@ import { type Hold, type MessageHistory, participantOf } from '../history.ts'
  */
 export function findMessagesOfPeriod(history: MessageHistory, period: TimerPeriod, until: number): ClusterMessage[] {
   const { armedAt, endedAt } = period
+  // A line of the diagram can stand for several processes. Messages use the name of that line, the "participant".
   const node = participantOf(history.nodes, period.node)
   const peer = participantOf(history.nodes, period.peer)
   if (peer === undefined) return []
 
+  // A period ends with a `reset` if its timer starts again, as a session does when a heartbeat arrives.
   const resettingMessage = period.end === 'reset' ? findArrival(history, peer, node, endedAt) : undefined
   const sentDuringPeriod = sentWithin(history, { from: armedAt, to: endedAt - 1 })
   const requests = sentDuringPeriod.filter(
     (message) => message.from === node && message.to === peer && !isReply(message),
   )
+  // The node has sent no request, so it only listens, as a controller does for heartbeats.
   if (requests.length === 0) {
     const startingMessage = findArrival(history, peer, node, armedAt)
     return [startingMessage, resettingMessage].filter((message) => message !== undefined)
@@ -48,7 +56,8 @@ function findArrival(
   at: number,
 ): ClusterMessage | undefined {
   const isDelivered = ({ from, to, isLost }: ClusterMessage): boolean => from === sender && to === receiver && !isLost
-  // A node that processes a message at once has its timer at the arrival. Some labs have it at the send time.
+  // Usually the timer starts when the message arrives. Some labs record it at the time at which the message is sent, so that
+  // is tried next.
   const arrivals = history.messages.filter((message) => message.endsAt === at && isDelivered(message))
   if (arrivals.length > 0) return arrivals.find(isReply) ?? arrivals[0]
   return sentWithin(history, { from: at, to: at }).find(isDelivered)
@@ -71,7 +80,7 @@ function findResponse(history: MessageHistory, request: ClusterMessage, until: n
 /** Returns the request that a response answers: its cause, or else the last one that fits. */
 export function findAnsweredRequest(history: MessageHistory, response: ClusterMessage): ClusterMessage | undefined {
   if (!isReply(response)) return undefined
-  // The chain of causes starts with the response itself.
+  // The chain of causes starts with the response itself, so the message that caused it is second. 0 sets no limit in time.
   const cause = messagesBehind(history, response.row, 0).at(1)
   if (cause && canAnswer(response, cause)) return cause
   return history.messages.findLast((request) => canAnswer(response, request))

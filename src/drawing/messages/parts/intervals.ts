@@ -24,20 +24,28 @@ export type IntervalParts = {
  */
 export function findIntervalParts(history: MessageHistory, step: StoryStep): IntervalParts | undefined {
   const { row: event, at } = step
+  // `checks` marks a timer at whose expiry a node checks its peers. `isAsked` marks one that the scenario's question is
+  // about.
   const timer = history.timers.find(({ isAsked, checks }) => isAsked && checks)
+  // The role `change` is that of a step in which a state changes. A step without an event in the trace has the index -1.
   if (!timer || step.role !== 'change' || event < 0) return undefined
 
+  // This is the node at which the event happens. `armedRow` and `endRow` are the events that start and end a period.
   const node = participantAt(history, event)
   const periods = listPeriodsOfNode(timer, node, at)
   const isEventOfTimer = periods.some((period) => period.armedRow === event || period.endRow === event)
   if (!isEventOfTimer) return undefined
 
   const expiredPeriod = periods.find((period) => period.end === 'expired' && period.endedAt === at)
+  // The text of the step stands at the end of the bar, in the usual color of text.
   const bar = expiredPeriod && timerBar(history, timer, expiredPeriod, [{ text: step.text, color: 'ink' }])
   return { bar, messages: findMessagesOfCheck(history, timer, node, at) }
 }
 
-/** A recorded period can stand for routine ones before it. The list includes those of them that touch the instant `at`. */
+/**
+ * Returns the periods of a timer on one node. Uneventful ("routine") periods are not recorded one by one, but summed up in
+ * the period after them. `routineWithin` restores those that touch the instant `at`.
+ */
 function listPeriodsOfNode(timer: TimerInRun, node: string, at: number): TimerPeriod[] {
   const recordedPeriods = timer.periods.filter((period) => period.node === node)
   return recordedPeriods.flatMap((period) => [...routineWithin(period, timer, { from: at, to: at }), period])
@@ -51,6 +59,7 @@ function findMessagesOfCheck(history: MessageHistory, timer: TimerInRun, node: s
 
   const sentSoFar = sentWithin(history, { from: 0, to: at })
   const fetches = sentSoFar.filter((message) => isFetchReceivedBefore(message, node, at))
+  // If the node sends nothing, we show the peer that was the first to fetch.
   const peer = request ? request.to : fetches.at(0)?.from
   const lastFetch = fetches.findLast((fetchRequest) => fetchRequest.from === peer)
   return [lastFetch, request].filter((message) => message !== undefined)

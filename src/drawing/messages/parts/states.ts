@@ -3,7 +3,8 @@
 // "Candidate" stands where that arrow arrives.
 //
 // The states come from the cluster view, in which a node's "card" says what it believes. A state's "tone" is its kind,
-// which decides its color. Times are in ms.
+// which decides its color. A "passing" state is one that a node is only on its way through, and has the tone `changing`.
+// Times are in ms.
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -27,6 +28,7 @@ type DrawnParts = {
 export function readLifelineState(node: ClusterNode, at: number): LifelineState {
   const card = node.cardAt(Math.max(at, 0))
   if (card.fault) return { label: longest(card.fault), tone: 'fault' }
+  // `summary` is the card's wording for this diagram. `status` can have several wordings, of which we take the longest.
   return { label: card.summary ?? longest(card.status), tone: card.tone ?? 'plain' }
 }
 
@@ -70,6 +72,8 @@ function findStateStartedBy(
   const previousState = readLifelineState(receiver, at - 1)
   if (state.label === previousState.label) return undefined
 
+  // `rowAt` returns the event that began the state. Another cause could have changed the state in the same ms, so we check
+  // that this message is among the causes of that event.
   const stateEvent: EventIndex = receiver.rowAt(at)
   const isCausedByMessage = messagesBehind(history, stateEvent, at).includes(message)
   return isCausedByMessage ? state.label : undefined

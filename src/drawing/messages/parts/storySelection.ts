@@ -7,6 +7,9 @@
 //
 // A step's `role` is its kind, such as `fault`, `expiry`, `election`, `change` (of a state) or `end` (of the wait). A `miss`
 // is a timer that stops in time. A step can stand for several events that are `alike`, and it tells the first of them.
+//
+// The fields `row` and `startRow` are indexes of events in the trace. A "hold" is the time for which a leader keeps a Fetch
+// request waiting. It is drawn as a bar too. `MessageHistory` has all messages and timers of the variant.
 
 import { isReply } from '../../../analysis/results/sequence.ts'
 import type { TimedPeriod } from '../../../analysis/results/story/milestones.ts'
@@ -44,7 +47,8 @@ export function selectStory(history: MessageHistory, { steps, remark }: Story): 
   const timerBars = barsByStep.filter((bar) => bar !== undefined)
   const holdBars = createHoldBars(history, messages, timerBars)
 
-  // A bar tells the step of a timer or of a held request, and an arrow tells that of a lost response.
+  // A step needs a note only if nothing else shows it. The step of a timer or of a hold has its bar, and the step of a lost
+  // response has its arrow.
   const lostResponses = messages.filter((message) => message.isLost && isReply(message))
   const toldEvents = [...holdBars.map((bar) => bar.startRow), ...lostResponses.map((message) => message.row)]
   const untoldSteps = steps.filter((step, index) => !barsByStep[index] && !toldEvents.includes(step.row))
@@ -56,6 +60,10 @@ export function selectStory(history: MessageHistory, { steps, remark }: Story): 
 /** Returns the timer and its period that end with a step, or undefined if the step is not about a timer. */
 const timedPeriodOfStep = (step: StoryStep): TimedPeriod | undefined => step.alike[0].timed
 
+/**
+ * Returns each message to draw, once: those that the timers wait for, those that cause the other steps, and a few lost
+ * ones.
+ */
 function selectMessages(
   history: MessageHistory,
   steps: readonly StoryStep[],
@@ -85,19 +93,23 @@ function findMessagesLeadingTo(history: MessageHistory, steps: readonly StorySte
   const { role, row: event, at } = step
   const earlierSteps = steps.slice(0, index)
   const isRepeatedElection = role === 'election' && earlierSteps.some((earlier) => earlier.role === 'election')
+  // No message causes a fault or an expiry. And the votes of one election are enough to show how it works.
   if (isFaultOrExpiry(step) || isRepeatedElection) return []
 
+  // We follow the causes back to the last fault or expiry. For the step of a timer, whose messages are already selected, and
+  // if there is no such earlier step, we look only at the step's own instant. The latest message comes first.
   const trigger = timedPeriodOfStep(step) ? undefined : earlierSteps.findLast(isFaultOrExpiry)
   const allCauses = messagesBehind(history, event, trigger?.at ?? at)
   // ApiVersions only repeats what the handshake shows, which is that the connection works.
-  const tellingCauses = allCauses.filter((message) => message.api !== 'ApiVersions' || message.isLost)
-  let causes = tellingCauses.slice(0, role === 'election' ? ELECTION_MESSAGES : 1)
+  const informativeCauses = allCauses.filter((message) => message.api !== 'ApiVersions' || message.isLost)
+  let causes = informativeCauses.slice(0, role === 'election' ? ELECTION_MESSAGES : 1)
 
+  // The trace does not always have the response that ends the wait as a cause. So take one that arrives at that instant.
   if (role === 'end' && causes.length === 0) {
     const response = findResponseAt(history, participantAt(history, event), at)
     if (response) causes = [response]
   }
-  // On the way to the outcome, a response that succeeds is routine.
+  // A change of state before the last step is only a stage on the way. Its note says enough, unless the response has failed.
   const isOnTheWay = role === 'change' && index < steps.length - 1
   if (isOnTheWay) causes = causes.filter((message) => !isSuccessfulResponse(message))
   return causes.flatMap((message) => withItsRequest(history, message))
@@ -119,6 +131,7 @@ function findResponseAt({ messages }: MessageHistory, node: string, at: number):
 
 /** If the messages have an attempt to connect that fails, returns the later ones that succeed. */
 function findSuccessfulHandshakes(history: MessageHistory, messages: readonly ClusterMessage[]): ClusterMessage[] {
+  // A message of the kind `tcp` is a packet that sets up a connection, such as a SYN.
   const lastFailedAttempt = messages.findLast((message) => message.kind === 'tcp' && message.isLost)
   if (!lastFailedAttempt) return []
   const deliveredRequests = messages.filter((message) => message.kind === 'request' && !message.isLost)
@@ -130,6 +143,7 @@ function findUsualMessages(history: MessageHistory, steps: readonly StoryStep[])
   const from = steps.at(0)?.at ?? 0
   const to = steps.at(-1)?.at ?? Infinity
   let candidates: readonly ClusterMessage[] = sentWithin(history, { from, to })
+  // Half of the usual number is one request and its response.
   if (candidates.length === 0) candidates = sentWithin(history, { from: 0, to }).slice(-USUAL_MESSAGES / 2)
   if (candidates.length === 0) candidates = history.messages
   if (candidates.length === 0) return []
@@ -161,9 +175,12 @@ function createTimerBar(history: MessageHistory, step: StoryStep): LifelineBar |
 /** Returns the words at the end of a step's bar. The bar has the timer's limit, so they only say what happens. */
 function describeEndOfBar(step: StoryStep, { timer, period }: TimedPeriod): Phrase[] {
   const { role, effect, expiryText } = step.alike[0]
+  // The title is a text such as `Fetch timeout expires` or `Reset, with 300 ms left`. A timer that just stops has none.
   const [title] = usualEndingOf(timer, period)
   if (!title) return [{ text: step.text, color: role === 'miss' ? 'good' : 'ink' }]
   if (role === 'miss') return [title]
+  // The second line says what the expiry does. It is the step's own sentence for that, or else its `effect`, or else the
+  // period's `outcome`, such as `the record fails with TimeoutException`.
   if (expiryText) return [title, { text: expiryText, color: 'ink' }]
 
   const periodOutcome = timer.owner === 'kernel' ? undefined : period.outcome
@@ -171,7 +188,10 @@ function describeEndOfBar(step: StoryStep, { timer, period }: TimedPeriod): Phra
   return consequence ? [title, { text: `${capitalize(consequence)}.`, color: 'ink' }] : [title]
 }
 
-/** Returns the lines that count what a step stands for besides itself, such as `(4 times)`. */
+/**
+ * Returns the lines that count what a step stands for besides itself: its `repeats`, such as `(4 times)`, and the faults and
+ * expiries before it that the story has `omitted` for lack of room.
+ */
 function describeCounts({ repeats, omitted }: StoryStep): Phrase[] {
   const lines: string[] = []
   if (repeats) lines.push(`(${repeats})`)

@@ -48,6 +48,7 @@ function listEndsInLane(lane: Lane, group: number, barRow: Box, view: AxisView):
   if (timer?.input === undefined) return []
   // A nested picture draws each timer below the one that bounds it. Only its lanes show the key of a setting.
   const isNested = lane.hasKey === true
+  // The first track has one bar for each period, and `to` has the times at which those bars end.
   const barEnds = lane.tracks[0].to
 
   const ends: TimerEnd[] = []
@@ -57,13 +58,15 @@ function listEndsInLane(lane: Lane, group: number, barRow: Box, view: AxisView):
     const isDrawnToDeadline = deadline <= barEnds[index]
     if (!hasLength || !overlapsView || !isDrawnToDeadline) continue
 
-    // A nested picture cuts a period off at the end of the wait. The time that it has left then is not a near miss.
+    // A nested picture cuts a period off at the end of the wait, and it then ends as `running`. Nothing has stopped that
+    // timer, so it counts as running until its deadline, with no time left.
     const isCutOff = isNested && end === 'running'
     ends.push({
       group,
       lane: lane.id,
       statesTop: barRow.top,
       timerName: timer.name,
+      // A period can have an input of its own, as when a growing timeout has reached its maximum.
       setting: input ?? timer.input,
       y: centerY(barRow),
       start: armedAt,

@@ -49,6 +49,7 @@ function findLaneAbove(lanes: readonly LaneBox[], lane: number): number {
 export function lostFractionOf({ lanes }: GroupBox, path: ArrowPath): number {
   const labelLane = lanes[path.labelLane]
   if (!labelLane || path.startY === path.endY) return 1
+  // `rows.words` is the y of the lane's row for labels, if it has one.
   const labelY = labelLane.rows.words ?? bottomY(labelLane)
   return pathFractionAt(path, labelY)
 }

@@ -2,6 +2,10 @@
 // at its first two thirds selects the sending, and pointing at the last third selects the arrival.
 //
 // A place on an arrow is given as a fraction of its path, from 0 at the sender's lane to 1 at the receiver's.
+//
+// A track has the arrows from one lane to one other lane, so they all share the same top and bottom. It stores them in
+// columns: arrow `index` is sent at `from[index]` and arrives at `to[index]`. `row` and `arrival` have the indexes of its
+// two events.
 
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
@@ -31,12 +35,13 @@ export function pickArrow(
   const isOnStateRow = box.lanes.some(({ states }) => y >= states.top && y <= states.top + states.height)
   if (isOnStateRow) return undefined
 
-  // The other tracks have too many messages to draw an arrow for each.
+  // `apart` has the tracks whose messages are drawn as separate arrows. The others have too many for that at this zoom.
   const { apart: tracksWithArrows } = arrowTracksOf({ axis }, lanes, box)
   let nearestArrow: PickedArrow | undefined
   let nearestDistance = HIT_TOLERANCE
   for (const { lane, track, course: path, hops: staysInLane } of tracksWithArrows) {
     const pointerFraction = pathFractionAt(path, y)
+    // Skip the track if its arrows have no height, or if the pointer is above or below them.
     if (staysInLane || pointerFraction < 0 || pointerFraction > 1) continue
 
     for (const index of marksNear(track, axis, x)) {

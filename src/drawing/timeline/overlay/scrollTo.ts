@@ -3,6 +3,8 @@
 // The event's mark must become visible, with as much context above it as fits. Say that the mark is in the third lane of a
 // variant. If the window is tall enough, the variant's first lane goes to its top. Otherwise the third lane does, or, if
 // even that does not fit, the mark itself. All positions are in pixels from the top of the timeline.
+//
+// A "group" is the lanes of one variant. A "mark" is what a lane draws for an event, such as a bar or an arrow.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { markOfRow } from '../hitTest.ts'
@@ -52,12 +54,14 @@ function findScrollTarget(
   if (!groupBox) return undefined
   const firstLaneTop = groupBox.top + layout.header
 
+  // This has the indexes of the lane and the track that draw the event.
   const markRef = markOfRow(groups, group, event)
   const laneBox = markRef && groupBox.lanes[markRef.lane]
   if (!laneBox) return { mark: { top: firstLaneTop, height: 0 }, contextTops: [firstLaneTop] }
 
   const contextTops = [firstLaneTop, laneBox.top]
   const track = groups[group].lanes[markRef.lane].tracks[markRef.track]
+  // `other` is the index of the lane at which the track's arrows end.
   const arrowPath = track.mark === 'arrow' && findArrowPath(groupBox, markRef.lane, track.other ?? markRef.lane)
   if (!arrowPath) return { mark: laneBox.tracks[markRef.track] ?? laneBox, contextTops }
 

@@ -2,6 +2,8 @@
 //
 // The place of a label does not say that. "254 s, spent on 2 kernel timeouts" stands at the start of its bar, but is
 // true only at the end. "Connecting to broker 1" is true as soon as its bar begins. So each kind of lane has its own rule.
+//
+// A "mark" is a bar or a dot that a lane draws. `axis.at` converts a position in pixels to a time.
 
 import { upperBound } from '../../../base/core/binarySearch.ts'
 import type { CheckedGap, Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
@@ -14,15 +16,18 @@ export function timeOfLabel(label: DrawnLabel, axis: Axis): number {
   const { lane, laneBox } = label
   const leftEdgeAt = axis.at(label.x)
   const centerAt = axis.at(label.x + label.width / 2)
+  // The lane shows a result, or the gaps between the events that a timer checks, or states, or else a timer.
   if (lane.result) return findEndOfResult(lane)
   if (lane.gaps) return findEndOfGap(lane.gaps, centerAt)
   if (!lane.timer) return findStartOfMark(lane, centerAt) ?? leftEdgeAt
 
   const isBelowTimerBar = label.y > laneBox.states.top + laneBox.states.height
   if (!isBelowTimerBar) return findEndOfPeriod(lane.timer, centerAt, axis.view.to)
-  // Such a label says what a node did when the timer expired, such as "Sent again". It is centered below that expiry.
+  // If the timer makes a node check something, the label says what the node did, such as "Sent again". It is centered below
+  // the expiry that it belongs to.
   if (lane.timer.checks) return findNearestPeriodEnd(lane.timer, centerAt)
-  // The label is about the request that the timer waits for. It stands on a part of the request, or after its response.
+  // Any other label below the bar is about the request that the timer waits for, its `race`. The label is true when playback
+  // reaches it. If it stands after the end of the request, it is already true at that end.
   const requestEndAt = lane.timer.race?.to ?? Infinity
   return Math.min(leftEdgeAt, requestEndAt)
 }
