@@ -3,6 +3,8 @@
 //   The file 'app.log' looks like a log. Use: timeout-lab diagnose app.log
 //
 // The hints follow the command's own output, and change neither that nor its exit code.
+//
+// A command declares the kind of file that it expects in `takes`, and so does each of its options that names a file.
 
 import { createReadStream, existsSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
@@ -65,6 +67,7 @@ export async function findUnexpectedKindOfArgument(
     return findUnexpectedKind(start, undefined, expectedKind)
   }
   if (!existsSync(argument)) {
+    // An argument that is not a file can only be a preset or a link. Both are scenarios, so they fit if one is expected.
     if (expectedKind === 'scenario') return undefined
     const isPresetOrLink = presetNamed(argument) !== undefined || hasLink(argument)
     return isPresetOrLink ? 'scenario' : undefined
@@ -109,6 +112,7 @@ async function readStart(stream: Readable): Promise<string> {
       if (start.length >= START_LENGTH) break
     }
   } catch (error) {
+    // An InputError says that the stream cannot be read as text. What we have so far must do for the guess.
     if (!(error instanceof InputError)) throw error
   } finally {
     stream.destroy()

@@ -31,6 +31,10 @@ export function findUnexpectedKind(
   return kind === expectedKind ? undefined : kind
 }
 
+/**
+ * Returns the first kind that fits. The order matters, because the later tests accept more, such as any text with a
+ * setting.
+ */
 function guessKind(
   text: string,
   fileName: string | undefined,
@@ -52,7 +56,7 @@ function guessKind(
 }
 
 function isRecording(text: string): boolean {
-  // A recording can have one complete case on each line.
+  // A recording consists of cases, each of which is one recorded experiment. It can have a whole case on each line, as JSON.
   if (startsWithCase(text)) return true
   if (!startsLikeJson(text)) return false
 
@@ -81,6 +85,7 @@ function isLog(text: string): boolean {
   return readLog(text).occurrences.length > 0
 }
 
+/** Returns whether the command `doctor` finds any Kafka settings in the text. */
 function hasSettings(text: string, fileName: string | undefined): boolean {
   return readInput(text, { name: fileName }).sections.length > 0
 }

@@ -43,6 +43,7 @@ export type Opened = {
   readonly scenario: Scenario
   /** A short code for the result that its author saw, with which a new run can be compared. */
   readonly check?: string | undefined
+  /** Whether the scenario and its `check` came from a file or a link. A preset has no source. */
   readonly source?: CheckSource
   /** The text of a file that a person wrote. */
   readonly text?: string
@@ -131,7 +132,8 @@ const looksLikeFileText = (text: string): boolean => text.includes('{') || isExp
 export const readStdin = (terminal: Terminal): Promise<string> => readStream(terminal.stdin(), STDIN)
 
 function readStream(stream: AsyncIterable<Uint8Array>, sourceName: string): Promise<string> {
-  // An export may be larger than the limit, because its start has the scenario.
+  // `readText` rejects a text that is too long, unless `isEnough` accepts its start. An exported result can be long, but has
+  // its scenario at the start.
   return readText(stream, sourceName, EXPECTED_INPUT, { isEnough: isExport })
 }
 
@@ -152,12 +154,15 @@ export function isList(text: string): boolean {
   const scenarioLines = lines.filter(isScenarioLine)
   if (scenarioLines.length === 0) return false
   if (scenarioLines.length === 1) {
-    // Next to a complete link, a single word is a misspelled name and not the rest of the link.
+    // Only one line names a scenario. If that is a complete link and the others are single words, they are misspelled
+    // names in a list. If it does not decode, they are the rest of a wrapped link. Prose or JSON around it is no list
+    // either.
     const hasProseOrJson = lines.some((line) => /[\s{`,]/.test(line))
     return !hasProseOrJson && 'scenario' in decode(scenarioLines[0])
   }
   if (isWholeObject(lines[0])) return true
-  // The lines of one file can be objects too, but then a later line closes the brace before them.
+  // Indented JSON can have whole objects on single lines too, such as its faults. But it also has a line such as `}`, which
+  // closes a brace of an earlier line. A list has no such line.
   const closesEarlierBrace = lines.some((line) => countOpenBraces(line) < 0)
   return !closesEarlierBrace
 }

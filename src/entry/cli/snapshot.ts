@@ -5,6 +5,7 @@
 // - The lanes of each variant.
 // - The run of the baseline, which is drawn as a dashed outline. The scenario's view stores the baseline as `was`.
 // - The rest of the time axis. If the run ends at 19 s and the view shows 38 s, a longer run fills the lane of state.
+//   That lane shows how the system is doing at each time, so it should not stop in the middle of the picture.
 
 import { checkedLink } from '../../analysis/export/resultCheck.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
@@ -25,6 +26,7 @@ import { shareableUrlOf } from './pageAddress.ts'
 /** Returns the snapshot of a run. Its link points to the page at `pageAddress`. */
 export function takeSnapshot(run: Run, pageAddress: string | undefined): Snapshot {
   const baselineRun = runBaseline(run.scenario)
+  // The link has a short code for the result, so that whoever opens it can tell whether they get the same.
   const url = shareableUrlOf(checkedLink(run), pageAddress)
   const drawnRun = fillToAxisEnd(addLanes(run))
   return snapshotOf(drawnRun, { url, date: today(), was: baselineRun })
@@ -37,9 +39,15 @@ function runBaseline(scenario: Scenario): Run | undefined {
   return runScenario(baselineScenario)
 }
 
+/**
+ * Returns the run with the lanes of each variant (`group`), and the range of time that its lab suggests to show first
+ * (`opens`).
+ */
 function addLanes(run: Run): ShownRun {
   const { scenario, model, traces } = run
   const variants = traces.map((trace, variant) => {
+    // The lanes need the input that the trace was made from. A large run can have been simulated in less detail than the
+    // scenario asks for, and `asSimulated` accounts for that.
     const input = model.compile(asSimulated(scenario, trace), variant)
     const { builder, opens: initialView } = partOf(scenario.lab, 'engine').lanes(trace, input)
     return { group: buildLanes(builder), opens: initialView }
@@ -51,6 +59,7 @@ function addLanes(run: Run): ShownRun {
 function fillToAxisEnd(run: ShownRun): ShownRun {
   const { scenario, model } = run
   const axisEndMs = scenario.view?.range?.[1] ?? 0
+  // This is undefined if the run is sure to be long enough.
   const planToAxisEnd = planToTime(model, scenario, compilePlan(model, scenario), axisEndMs)
   const variantLanes = run.variants.map(({ group, opens }) => (opens ? { group, opens } : { group }))
   // This is the worker's code, which is a generator so that it can pause. `finish` runs it to its end.

@@ -3,6 +3,7 @@
 //
 // For example, a producer with 3 brokers gets 4 cards and 3 links. With 9 brokers, three of them have a card of their own,
 // and the others share one. The files in `cards` decide what a card says at an instant. A host is a broker's index.
+// The fields `row` and `requestRow` are indexes of events in the trace.
 
 import { isReply, type MessageType, type SequenceMessage } from '../../analysis/results/sequence.ts'
 import { type EventIndex, kindOf, restFieldsOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
@@ -33,6 +34,7 @@ export const clusterOf: ClusterBuilder = (source) => {
     nodes: [createClientNode(client), ...brokerCards.map(({ node }) => node)],
     links: brokerCards.map(({ link }) => link),
     messages: listMessages(client, brokerCards),
+    // An activity is what the system does for its users. The headline of a running system says whether it works or waits.
     activities: [activityOf(client)],
   }
 }
@@ -98,6 +100,7 @@ function labelWithSequence(
   const isProduce = kindOf(trace, event) === kind.SEND && wordAt(trace, event, 'api') === 'PRODUCE'
   // A failed record restarts the sequence numbers, so they are known only up to that event.
   if (!isProduce || event >= sequences.lastRow) return undefined
+  // The remaining fields of the event list the batches in the request. `numbers` has the sequence number of each batch.
   const firstBatch = restFieldsOf(trace, event)[0]
   const sequence = sequences.numbers.at(firstBatch)
   return sequence === undefined ? undefined : [`Produce, seq ${sequence}`, `seq ${sequence}`]
@@ -111,6 +114,7 @@ function offerToLose(client: Client, message: SequenceMessage): (() => Action) |
 
   return () => {
     const { at, from, to, row: event } = message
+    // The fault belongs to the broker, which is the sender of a response and the receiver of a request.
     const { host = 0 } = trace.subjects[isReply(message) ? from : to]
     // The fault loses the nth message of its type from this instant on, so count those that leave just before this one.
     const messagesAhead = messages.filter((other) => {

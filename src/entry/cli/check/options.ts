@@ -1,9 +1,13 @@
 // Turns the options of the command `check` into the input of its search. That command tries every order of writes, fetches
 // and crashes on one partition, to see whether a record can be lost.
 //
-// For example, `check --kafka 3.9 --acks 1 --crashes 2` starts from the defaults of Kafka 3.9, and from the bounds named H1,
-// which limit what may happen in a history. It then replaces `acks` and the number of crashes. Parsing does not stop at a
-// mistake, so that the user sees all mistakes at once.
+// For example, `check --kafka 3.9 --acks 1 --crashes 2` starts from the defaults of Kafka 3.9, and from the bounds named H1.
+// It then replaces `acks` and the number of crashes. Parsing does not stop at a mistake, so that the user sees all
+// mistakes at once.
+//
+// A "history" is one sequence of such steps. The "bounds" limit what it may have, such as the number of crashes. A "history
+// class", such as H1, is a named set of bounds with a default requirement. The three replicas are called A, B and C, and
+// an "order" such as ABC is their assignment, with the preferred leader first.
 
 import { parseTypedNumber } from '../../../base/core/text/typedNumber.ts'
 import { listedRelease, partitionReleases } from '../../../base/kafka/releases.ts'
@@ -30,7 +34,10 @@ const STATES_LIMIT = 50_000_000
 /** Kafka's number for acks=all. */
 const ACKS_ALL = -1
 
-/** For each value of --require, what must never happen. */
+/**
+ * For each value of --require, what must never happen. `ackedLoss` is the loss of an acknowledged record, `visibleLoss` is
+ * the loss of one that consumers could read, and `blocked` is a partition that does not accept writes.
+ */
 const requirements = {
   R1: ['ackedLoss', 'blocked'],
   R2: ['ackedLoss'],
@@ -54,7 +61,7 @@ function declareOptions(placeholder: string, names: readonly string[]): [string,
 }
 
 export type CheckCommand = {
-  /** What to search for. */
+  /** The input of the search. It has nothing to do with the option --order. */
   readonly order: CheckInput
   /** If set, only these steps are played, such as "produce a record; crash A", and nothing is searched. */
   schedule?: string
@@ -70,6 +77,8 @@ export function parseCheckCommand(args: readonly string[]): CheckCommand | reado
   const options = new OptionReader(given)
   const input = readCheckInput(options)
   if (!input) return options.errors
+  // `question` is the partition to check: its release, settings, order and bounds. Each can have a value that is out of
+  // range.
   for (const { path, what, hint } of partitionProblems(input.question)) options.errors.push(`${path}: ${what} ${hint}`)
   if (options.errors.length > 0) return options.errors
 
@@ -103,13 +112,18 @@ function readCheckInput(options: OptionReader): CheckInput | undefined {
   return {
     question: { ...release, config, order: replicaOrder, bounds },
     properties: requirements[requirement],
+    // Tracking which records consumers could read needs more states, so it is done only if the requirement is about them.
     tracksSeen: requirement === 'visible',
+    // The search stops at the first history that violates the requirement.
     until: 'first break',
     statesMax,
   }
 }
 
-/** Returns the behavior and the default settings of the era or release that --kafka names. */
+/**
+ * Returns the behavior and the default settings of the era or release that --kafka names. In the result, `variant` is the
+ * era, and `knobs` has the release's own switches, which override those of the era.
+ */
 function readRelease(options: OptionReader): Pick<PartitionSpec, 'variant' | 'knobs' | 'config'> | undefined {
   // Eras come first, because a name such as kafka-4.0-elr can also be read as a version.
   const era = eras.find((name) => name === options.text(options.releaseOption))
@@ -118,8 +132,10 @@ function readRelease(options: OptionReader): Pick<PartitionSpec, 'variant' | 'kn
   const version = readVersion(options)
   const isSupported = listedRelease(partitionReleases, version)
   const allowedNames = [...eras, ...partitionReleases.map(({ id }) => id)]
+  // For any other text, `oneOf` adds the error that lists the allowed names.
   const kafka = isSupported ? version : options.oneOf(options.releaseOption, allowedNames)
   if (kafka === undefined) return undefined
+  // This compiles a variant that has only a release. The caller replaces the order.
   return partitionSpecOf({ name: kafka, kafka, config: {} }, { order: 'ABC' })
 }
 

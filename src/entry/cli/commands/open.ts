@@ -44,6 +44,7 @@ async function serveAndOpen(args: readonly string[], terminal: Terminal): Promis
   const fragment = await buildFragment(positionals, values, terminal)
   const host = values.host === undefined ? undefined : parseHost(values.host)
 
+  // `teamAddress` is the address of a hosted copy of the page, if the environment names one.
   const server = await serve(builtPage(), { port, host, teamAddress: addressFromEnvironment() })
   const [mainAddress, ...otherAddresses] = addressesOf(server.address() as AddressInfo, networkInterfaces())
   let message = `Timeout Lab is running at ${mainAddress}${fragment} (press Ctrl+C to stop)\n`

@@ -46,8 +46,10 @@ export function listRealRunObstacles(
     obstacles.push(`The fault "${name}" needs root, a proxy or more brokers. A real run has ${formatList(lab.faults)}.`)
   }
 
+  // Records without keys move to another partition after a number of bytes, so they need a size.
   const { withoutKeys, recordSize } = plan.workload
   if (withoutKeys && recordSize === 0) obstacles.push('The partitioner counts bytes. Use --set recordSize=100.')
+  // A consumer group cannot work if the offsets topic needs more replicas than there are brokers.
   const missingOffsetsTopic = describeMissingOffsets(scenario, variant)
   if (missingOffsetsTopic) obstacles.push(missingOffsetsTopic)
   if (startsPausedProcess(scenario, activeFaults)) obstacles.push('A process would start during its pause.')
@@ -75,7 +77,10 @@ function listSoftwareObstacles({ kafka, clients = {}, knobs = {} }: Variant, jar
   return obstacles
 }
 
-/** Returns whether a release is older than 3.3. Such a variant is about its old release, so a newer one cannot stand in for it. */
+/**
+ * Returns whether a release is older than 3.3, in which KRaft became ready for production. Such a variant is about its old
+ * release, so the option --same-release cannot run it with the installed one.
+ */
 export const isBeforeKRaft = (kafka: string): boolean => compareVersions(kafka, '3.3') < 0
 
 /** Returns whether one fault would start a process while another has it paused. */
@@ -96,11 +101,16 @@ function startsPausedProcess(scenario: Scenario, faults: readonly Fault[]): bool
 
 /** Returns the process that a fault affects: a name such as "consumer 2", or else the index of a node. */
 function identifyProcess(scenario: Scenario, fault: Fault): string | number {
+  // A kind of fault has `numberedBy` if it affects one of several processes that are not brokers, such as the consumers.
   const hasNumberedTarget = faultWordingOf(scenario, fault.kind)?.numberedBy
   if (!hasNumberedTarget) return fault.node
   return targetNameOf(scenario, fault) ?? fault.node
 }
 
+/**
+ * Returns the parts of a network that loopback cannot imitate. `service` is the time that a broker takes to respond, in
+ * ms.
+ */
 function listLoopbackObstacles({ latency, service, nodes }: World): string[] {
   const obstacles: string[] = []
   if (latency > MAX_LATENCY_MS) {
@@ -109,6 +119,7 @@ function listLoopbackObstacles({ latency, service, nodes }: World): string[] {
   if (service > MAX_LATENCY_MS) {
     obstacles.push(`A real broker has no response time of ${formatDuration(service)}. Use --set service=1.`)
   }
+  // `namedNode` returns a node that has only a name and the defaults.
   const hasSpecialNode = nodes.some((node) => !isEqual(node, namedNode(node.name)))
   if (hasSpecialNode) obstacles.push('A node has its own latency, addresses or role. On loopback, all are equal.')
   return obstacles
@@ -120,10 +131,11 @@ function listSizeObstacles(plan: RealPlan): string[] {
     obstacles.push(`The run is too long: the limit is ${formatDuration(MAX_RUN_MS)}. Use --until.`)
   }
 
+  // Each partition starts with `backlog` records, and gets another one every `recordEvery` ms.
   const { brokers, producers, partitions, recordEvery, recordSize, backlog } = plan.workload
   const records = partitions * (backlog + plan.until / recordEvery)
   const consumerStarts = plan.steps.filter((step) => step.does === 'command' && step.line.startsWith('join'))
-  // The clients share one process, apart from each consumer that gets a signal.
+  // The clients share one process. Only a consumer that is killed or paused has its own, because that takes a signal.
   const separateConsumers = clientProcessesOf(plan).length - 1
   const sizes = [
     { what: 'brokers', size: brokers, limit: 9 },
@@ -145,7 +157,10 @@ function listSizeObstacles(plan: RealPlan): string[] {
   return obstacles
 }
 
-/** Returns an obstacle if the application would need too many threads. `longestSendMs` comes from the simulation. */
+/**
+ * Returns an obstacle if the application would need too many threads. Unless it has only `oneThread`, each send() that blocks
+ * takes a thread, while new records keep coming. `longestSendMs` is how long a send() blocks at most in the simulation.
+ */
 export function threadObstacles({ workload }: RealPlan, longestSendMs: number): string[] {
   if (workload.oneThread) return []
   const blockedCalls = Math.ceil((longestSendMs * workload.partitions) / workload.recordEvery)

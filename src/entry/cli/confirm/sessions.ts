@@ -6,6 +6,13 @@
 // - A paused controller resumes, and checks its old sessions before it learns that it was replaced. It cannot commit.
 // - In Kafka 4, the session of a broker ends after a controlled shutdown has fenced it.
 // - In Kafka 4.0, a new controller starts a session for a fenced broker, and that session ends too.
+//
+// An event has a time, the name of its process, and a `kind`. These kinds matter here:
+//   expired      a controller logs the line above
+//   active       a controller logs that it has become the active one
+//   registered   a broker logs that it has registered, which begins a session
+//   start        we start a process
+//   SIGSTOP      we pause a process. SIGCONT resumes it, SIGKILL kills it, and SIGTERM shuts it down.
 
 import { eventsOfKind, type RealEvent } from './events.ts'
 import { brokerProcess } from './plan.ts'
@@ -41,7 +48,8 @@ function readFencedBroker({ text }: RealEvent): string {
 function isAlreadyFenced(brokerEvents: readonly RealEvent[], lastExpiryAt: number): boolean {
   const registrationIndex = brokerEvents.findLastIndex(({ kind }) => kind === 'registered')
   const sinceRegistration = brokerEvents.slice(registrationIndex + 1)
-  // Signals after the next start reach a process that has no session yet.
+  // The broker may have been started again, and not have registered yet. The signals after that start reach the new
+  // process, and say nothing about the old session.
   const nextStartAt = sinceRegistration.find(({ kind }) => kind === 'start')?.at ?? Infinity
   const sessionEvents = sinceRegistration.filter(({ at }) => at < nextStartAt)
 

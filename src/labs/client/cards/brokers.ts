@@ -5,6 +5,11 @@
 //
 // A host is a broker's index in the simulated world. A list of texts has the same message from long to short, and the
 // picture takes the first that fits.
+//
+// `client.world` is the input of the simulation. There, a host's `broker` is its broker id, by which leaders and
+// coordinators are named. It has `boot` if it is in bootstrap.servers. `producer` and `apiCall` are set if the application
+// is a producer, or a consumer or admin client. A `History` has a value for each instant, and `FaultTarget.at` lists the
+// faults in force.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -61,12 +66,13 @@ export class Brokers {
       ...identity,
       place: 'middle',
       cardAt: (at) => this.buildCard(at),
-      // A click on the card selects the latest change of a connection's state.
+      // A click on the card selects the latest change of a connection's state. `row` is the index of that event in the trace.
       rowAt: (at) => Math.max(NO_EVENT, ...this.connectionsAt(at).map(({ row }) => row)),
     }
 
     const { name, site } = this.node
     const link: ClusterLink = { ends: [CLIENT, name], stateAt: (at) => this.describeLink(at) }
+    // A shared card has no site, and then its link has none either. `link: {}` marks a site as that of a link.
     this.link = site ? { ...link, site: { ...site, link: {} } } : link
   }
 
@@ -79,6 +85,7 @@ export class Brokers {
     const faults = this.faults.at(at).filter((fault) => !isLinkFault(fault) && faultWords([fault]))
     const failedCount = new Set(faults.map(({ node }) => node)).size
     const countsFailures = this.hosts.length > 1 && failedCount > 0
+    // A broker's name can have several addresses, and a fault can be limited to one of them.
     const faultsOfOneAddress = faults.filter(({ address }) => address)
     return {
       fault: countsFailures ? `${failedCount} failed` : faultWords(faults),
@@ -93,9 +100,11 @@ export class Brokers {
     const rows: CardRow[] = [{ kind: 'text', text: this.describeRole(at) }]
     if (world.producer) {
       rows.push(this.buildRecordsRow(at))
-      // The card of an only broker is as tall as that of the client, so it has room for a few batches.
+      // If there is only one broker, its card is as tall as that of the client. It then has room to list the batches in its
+      // log, unless the producer keeps sending and there are too many.
       if (world.hosts.length === 1 && !keepsSending) rows.push(this.buildBatchesRow(at))
     }
+    // `idleLimits` are those of a load balancer in front of the host, and `ownIdleLimits` those of the broker itself.
     const hasIdleLimit = this.hosts.some(
       (host) => world.hosts[host].idleLimits?.length || world.hosts[host].ownIdleLimits?.length,
     )
@@ -123,6 +132,10 @@ export class Brokers {
     return ledPartitions.length > 0 ? [`${leadsText}, coordinator`, leadsText] : 'Coordinator'
   }
 
+  /**
+   * Says whether the client knows these brokers from bootstrap.servers, or from metadata that it already has at the
+   * start.
+   */
   private describeHowClientKnowsThem(): Words {
     const { world } = this.client
     const bootstrapCount = this.hosts.filter((host) => world.hosts[host].boot !== undefined).length
@@ -180,6 +193,8 @@ export class Brokers {
 
   /** Returns the state of the link, or undefined if there is no connection and nothing has gone wrong. */
   private describeLink(at: number): LinkState | undefined {
+    // The most specific trouble comes first: a fault of the link, an error, a timeout, a dropped connection, and then
+    // silence.
     const stateByFault = this.faults.linkStateAt(at)
     if (stateByFault) return stateByFault
 
@@ -195,6 +210,7 @@ export class Brokers {
     if (active.some((connection) => this.isDropped(connection, at))) return brokenLink('dropped')
     if (active.some((connection) => this.isSilent(connection, at))) return brokenLink('no response')
 
+    // `stateNameFor` returns the name that the variant's client has for a state, such as READY.
     const { trace } = this.client.source
     const ready = active.find(({ state, phase }) => phase === 'open' && isReadyState(state))
     if (ready) return { state: stateNameFor(trace, ready.state), tone: 'healthy' }
@@ -212,6 +228,7 @@ export class Brokers {
   private isDropped({ phase, row: stateEvent }: Connection, at: number): boolean {
     if (phase !== 'open') return false
     const { trace } = this.client.source
+    // The "subject" of an event is what it happens to, which here is this connection.
     const drops = groupIdleDrops(this.client).get(subjectOf(trace, stateEvent)) ?? []
     const dropCount = countUpTo(drops, at, ({ deadline }) => deadline)
     if (dropCount === 0) return false
@@ -222,8 +239,12 @@ export class Brokers {
   /** Returns whether a response is overdue, or a fault keeps the whole broker from responding. */
   private isSilent({ host, since: waitingSince, heardAt }: Connection, at: number): boolean {
     const { world, overdueAfter } = this.client
+    // `conditions[0]` lists the states of the host's first address over time. `produce` is how long a Produce request takes
+    // there, if that is set apart from other requests.
     const [initialCondition] = world.hosts[host].conditions[0]
     const produceMs = initialCondition.produce ?? 0
+    // The wait counts from the start of the attempt or the oldest request in flight, or from the last response (`heardAt`) if
+    // that is later. `waitingSince` is Infinity while the connection waits for nothing.
     const overdueAt = Math.max(waitingSince, heardAt) + overdueAfter + produceMs
     if (at >= overdueAt) return true
     return this.faults

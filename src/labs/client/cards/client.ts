@@ -5,6 +5,10 @@
 // A producer that keeps sending always has a request in flight. Its card would flicker, so a wait counts only once it is
 // overdue. With a latency of 50 ms, a request of 6 s and its timer appear at 6.3 s. A client with only a few calls
 // shows each wait from its start, because it is played slowly.
+//
+// A `Queue` has the records of one partition, and its `host` is the index of the broker that the producer takes for the
+// leader. A `Connection` has the index (`host`) and the name (`broker`) of its broker. Both have `since`, which is when
+// their oldest wait began, or Infinity if nothing waits. A timer's `peer` is the name of the node that it waits for.
 
 import type { Diagram } from '../../../analysis/results/machine.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
@@ -52,10 +56,12 @@ export type ClientWait = {
 
 /** The client of one variant's run. A `History` has a value for each instant of that run. */
 export class Client {
+  /** The input of the simulation. It has `producer` for a producer, and `apiCall` for a consumer or an admin client. */
   readonly world: ClientWorld
   readonly role: 'producer' | 'consumer' | 'admin client'
+  /** It is a producer with more than a few calls. */
   readonly keepsSending: boolean
-  /** A response is overdue after this long. */
+  /** A response is overdue after this long, which is a little more than twice the usual time. */
   readonly overdueAfter: number
   /** The age from which a card shows a request, and from which it shows a record or a call. */
   readonly shownAfter: { readonly request: number; readonly record: number }
@@ -105,7 +111,7 @@ export class Client {
       connections.map((connection) => this.findKernelTimer(connection, at, connection.broker)),
     )
     const network = this.findNetworkTimer(at, connections, oldestQueue, isWaiting)
-    // The idle timeout matters only if it comes before the kernel's.
+    // connections.max.idle.ms can end a wait too. It is shown only if it expires before the kernel gives up.
     const isIdleTimeoutTooLate = network?.id === 'idle' && firstToExpire([network, kernel]) === kernel
     const timers = {
       call: call ? this.runningTimers(at, ['max-block', 'api', 'close']).at(0) : undefined,
@@ -127,12 +133,13 @@ export class Client {
       const minAgeMs = isToLeader(connection) ? 0 : this.shownAfter.request
       if (at >= connection.since + minAgeMs) return true
       if (this.isFailing(connection, at)) return true
-      // With acks=0, only the kernel waits.
+      // With acks=0, the client expects no response. But if a fault has dropped a packet (`lostBy`), the kernel still waits
+      // for its acknowledgment.
       return connection.lostBy !== undefined && brokersWithUnackedData.includes(connection.broker)
     }
 
     // The leader of the oldest record comes first, and a connection that waits comes before one that fails. Of those that
-    // wait, the one whose state has changed last comes first.
+    // wait, the one whose state has changed last comes first. `row` is the index of that event in the trace.
     const compareImportance = (a: Connection, b: Connection): number => {
       if (isToLeader(a) !== isToLeader(b)) return isToLeader(a) ? -1 : 1
       const isAFailing = this.isFailing(a, at)
@@ -157,12 +164,14 @@ export class Client {
     const timeouts = this.runningTimers(at, ['request', 'api-versions', 'setup', 'idle', 'rebootstrap'])
     const candidates = timeouts.filter(({ peer, armedAt }) => {
       if (peer) return awaitedBrokers.includes(peer)
-      // A timer that is not about one broker counts once a response is overdue.
+      // A timer that is not about one broker, such as that for a rebootstrap, counts once a response is overdue.
       return at >= armedAt + this.overdueAfter
     })
 
+    // Records for a former leader can wait until the next refresh of the metadata.
     const needsNewMetadata = oldestQueue !== undefined && this.hasOldLeader(oldestQueue, at)
     if (needsNewMetadata) candidates.push(...this.runningTimers(at, ['metadata-age']))
+    // If the application waits although no broker owes an answer, the client itself is holding back.
     const waitsForNoBroker = isWaiting && awaitedBrokers.length === 0
     if (waitsForNoBroker) candidates.push(...this.runningTimers(at, ['reconnect-backoff', 'retry-backoff', 'linger']))
     return firstToExpire(candidates)
@@ -177,6 +186,8 @@ export class Client {
     if (phase === 'closed' || this.isFailing(connection, at)) return undefined
     const hasLostPacket = DROPPING_FAULTS.includes(faultOfLastLoss)
     const isRepaired = hasLostPacket && !this.droppingFaults.at(at).some((fault) => fault.node === host)
+    // `syn-retries` and `tcp-retries` end when the kernel gives up on a SYN or on data, and `arp` when it finds no host.
+    // The next retransmission counts only after the repair, because before that it is lost too.
     const ids: ClientTimerId[] = ['syn-retries', 'tcp-retries', isRepaired ? 'retransmission' : 'arp']
     const peer = node === CLIENT ? broker : CLIENT
     return this.runningTimers(at, ids, { node, peer }).at(0)
@@ -209,6 +220,7 @@ export class Client {
 
   /** Returns the true leader of each partition, whatever the client believes. Returns undefined if there is no topic. */
   leadersAt(at: number): Leaders | undefined {
+    // `leaders` lists each change of the leaders during the run. An entry has the broker id of each partition's leader.
     const topicUser = this.world.producer ?? this.world.apiCall?.consumer
     return topicUser?.leaders.findLast((change) => change.at <= at)
   }
@@ -221,6 +233,7 @@ export class Client {
 
   /** Returns whether the client's release does not have a timer. */
   lacks(timer: ClientTimerId): boolean {
+    // The list has the timers of all releases. One that this release lacks has the field `absence`.
     return this.source.timers.some(({ id, absence }) => id === timer && absence)
   }
 }

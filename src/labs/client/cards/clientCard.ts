@@ -5,7 +5,9 @@
 //   Linux kernel    Has sent the data again 2 times
 //
 // A list of texts has the same message from long to short, and the picture takes the first that fits. A queue has the
-// counts of one partition's records.
+// counts of one partition's records. `ClientWait` has all that waits at this instant: a blocked `call`, the `queues` whose
+// records wait, the most important `connection`, and the next timer of each layer. `orLastExpiry` fills an empty timer row
+// with the last timeout of its layer, such as "expired at 30 s".
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
@@ -24,9 +26,11 @@ export function clientCard(client: Client, at: number): Card {
   const allQueues = client.queues.map((history) => history.at(at))
   const counts = countRecords(allQueues)
   const summary = summarizeWait(wait)
+  // A small picture leaves out the rows with `isDetail`.
   const kernelRow: CardRow = { kind: 'text', text: describeKernel(client, wait, at), isDetail: true }
   return {
     status: describeFinishedRecords(client, counts),
+    // The sequence diagram shows this as the state of the client.
     summary,
     tone: summary ? 'pending' : undefined,
     sections: [
@@ -59,9 +63,11 @@ function summarizeWait({ call, queues }: ClientWait): string | undefined {
 /** In librdkafka, no call blocks and only the record waits. That wait is listed as a call with the name `QUEUED_RECORD`. */
 const summarizeCall = ({ name }: BlockedCall): string => (name === QUEUED_RECORD ? 'record waits' : `${name} blocks`)
 
+/** Returns the status at the top of the card, which counts the records that have failed. Usually there is no status. */
 function describeFinishedRecords(client: Client, { waiting, succeeded, failed }: RecordCounts): Words | undefined {
   if (failed > 0) return [`${formatCount(failed, 'record')} failed`, `${formatNumber(failed)} failed`]
-  // A record that has succeeded is in the broker's log, where it could be taken for the one that still waits.
+  // Say that one record has succeeded and another still waits. The broker's card shows the first in its log, and a reader
+  // could take it for the second. So the status mentions it, if there is room.
   const couldConfuse = !client.keepsSending && waiting > 0 && succeeded > 0
   return couldConfuse ? [`${formatCount(succeeded, 'other record')} succeeded`, ''] : undefined
 }
@@ -73,6 +79,7 @@ function buildApplicationRows(client: Client, wait: ClientWait, allQueues: reado
 
   if (producer) {
     const { waiting } = countRecords(allQueues)
+    // `sending` counts the records whose send() has not returned yet.
     const areAllInSend = waiting > 0 && client.calls.at(at).sending === waiting
     const label = areAllInSend ? 'in send()' : 'pending'
     rows.push({ kind: 'records', count: waiting, tone: 'pending', label, isDetail: true })
@@ -83,6 +90,7 @@ function buildApplicationRows(client: Client, wait: ClientWait, allQueues: reado
     rows.push(orLastExpiry(recordsTimerRow, client, 'records', at))
   }
 
+  // A scenario without a producer can still have one send() at the start that waits for metadata, for up to `maxBlock`.
   const makesCalls = producer || apiCall || caller.maxBlock !== undefined
   if (makesCalls) {
     const instead = wait.call ? ['This call has no timeout', 'No timeout'] : undefined
@@ -110,6 +118,7 @@ function buildActivityRow(client: Client, wait: ClientWait, allQueues: readonly 
 
 /** Returns what a queue's records wait for, such as "broker 1", "a leader" or "a producer ID". */
 export function nameWaitTarget({ world }: Client, { obstacle, host }: Queue): string {
+  // `obstacle` is set if the records wait for something other than their leader. `host` is -1 if no leader is known.
   return obstacle ?? world.hosts[host]?.name ?? 'the Kafka client'
 }
 
@@ -119,6 +128,7 @@ function describeBlockedCall(call: BlockedCall): Words {
   return [`${name} waits for ${waitsFor}`, summarizeCall(call), shortest]
 }
 
+/** Returns the text for an application that does not wait. A failure comes first, then a success, then what it is doing. */
 function describeLastOutcome({ calls, keepsSending, world }: Client, queues: readonly Queue[], at: number): Words {
   const exception = queues.find((queue) => queue.exception)?.exception
   if (exception) return [`A record failed: ${exception}`, exception, 'A record failed']
@@ -163,6 +173,7 @@ function describeKernel(client: Client, { connection, timers }: ClientWait, at: 
   if (abandonedBroker && !connection) return [`Gave up on ${abandonedBroker}`, 'Gave up']
   if (!connection || !timers.kernel) return ['Has nothing to send again', 'Nothing to resend']
 
+  // The phase `syn` lasts until TCP is connected.
   const isConnecting = connection.phase === 'syn'
   if (connection.retransmissions === 0) return isConnecting ? 'Waits for SYN-ACK' : 'Waits for an ACK'
   const times = formatCount(connection.retransmissions, 'time')

@@ -4,7 +4,12 @@
 // The client and the kernel each have a timer that would close the connection, so the section has a row for each. In
 // Kafka 2.6, only the kernel has one while the state is CONNECTING, and the client's row says "No connection timeout".
 //
-// A list of texts has the same message from long to short, and the picture takes the first that fits.
+// A list of texts has the same message from long to short, and the picture takes the first that fits. In a timer's row,
+// `instead` is the text that stands there while no timer runs, and `leadsTo` is the state after the timer's expiry.
+//
+// A connection's `state` is Kafka's own, such as CONNECTING. Its `phase` is coarser: `closed`, `syn` until TCP is connected,
+// `handshake`, and `open`. It is "failing" while its attempts fail at once, as when they are refused. `ClientWait` has all
+// that waits at this instant, and its `timers.network` is the Kafka client's next timer for any connection.
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -58,9 +63,11 @@ export function connectionMachineAt(client: Client, index: number, at: number): 
   const isClientClosed = client.calls.at(at).isClosed
   if (isClientClosed) return { diagram, state: undefined, returnedFrom: undefined }
 
+  // The state is ABSENT if the client has never opened this connection.
   const { state = 'ABSENT', lastClose } = client.connections[index]?.at(at) ?? {}
   const isOpen = isOpenState(state)
-  // The way back is shown while the connection is closed, and also if it closes and opens again at this very instant.
+  // The diagram marks the arrow by which the connection was last closed (`returnedFrom`). It does so while the connection is
+  // closed, and also if it closes and opens again at this very instant.
   const showsLastClose = lastClose !== undefined && (!isOpen || lastClose.at === at)
   return {
     diagram,
@@ -95,12 +102,14 @@ function findStateAfterExpiry(
   connection: Connection | undefined,
 ): string | undefined {
   if (!timer || !connection) return undefined
+  // The first two states of the diagram are DISCONNECTED and CONNECTING, under the names that this client has for them.
   const [closedState, connectingState] = Object.keys(diagram)
   // A timeout closes an open connection, but an interval, such as a backoff, does not.
   if (isOpenState(connection.state)) return timer.isInterval ? undefined : closedState
   return timer.id === 'reconnect-backoff' ? connectingState : undefined
 }
 
+/** Returns the row with the Kafka client's next timer. If the connection waits without one, the row says that instead. */
 function buildClientTimerRow(
   client: Client,
   wait: ClientWait,
@@ -158,7 +167,7 @@ function findTimerBetweenRequests(
 
   const isIdleProducer = client.world.producer && !connection && !call && queues.length === 0
   if (!isIdleProducer || !shownConnection) return undefined
-  // An earlier expiry keeps this row.
+  // If a timeout has expired earlier, the row says so, which is more useful than the idle timeout.
   if (lastExpiry(client, 'network', at)) return undefined
   const idleTimers = client.runningTimers(at, ['idle'], { peer: shownConnection.broker })
   return idleTimers.find(({ armedAt }) => at >= armedAt + IDLE_AFTER_MS)
@@ -194,7 +203,7 @@ function describeWaitingConnection(client: Client, connection: Connection, at: n
   if (phase === 'syn') return describePreviousAttempt(client, since)
   if (oldestRequestEvent === undefined) return ['Waits for the handshake', 'In the handshake']
 
-  // Without the name of its API, it is "A request".
+  // `false` asks for the request, and not its response. Without the name of its API, it is "A request".
   const apiName = messageOf(client.source.trace, oldestRequestEvent, false).api || 'A'
   const subject = requests > 1 ? `${requests} requests` : `${apiName} request`
   const inFlightTexts = [`${subject} in flight`, `${formatCount(requests, 'request')} in flight`]

@@ -1,5 +1,5 @@
 // Checks our validation of settings against recordings of the real constructors of KafkaConsumer and the admin client.
-// These cases are part of the recording client-producer-caller.
+// A "case" is one recorded experiment. Those that this file replays are part of the recording client-producer-caller.
 //
 // A case gives a constructor some properties, and has one event with the outcome. An event starts with its time:
 //
@@ -59,6 +59,7 @@ export const replayCallerConsumer: Replay = (recording) => {
   return firstDifference('events', recording.events, [simulatedEvent])
 }
 
+/** Returns the result for a case that we cannot replay, because the simulator does not have its client or its release. */
 const notBuilt = (reason: string): NotBuilt => ({ what: 'not built', reason })
 
 /** Returns the keys of the settings whose effective values were recorded. */
@@ -69,6 +70,8 @@ function listRecordedKeys({ events }: Recording): unknown[] {
 
 /** Returns the event with the constructor's outcome: its exception, or the effective value for each of `keys`. */
 function simulateConstructor(kafka: string, client: Component, config: Properties, keys: readonly unknown[]): Event {
+  // `fields` has a verdict for each setting, and `refusal` is the id of the rule that rejects it. `effective` has the values
+  // that the client uses in place of the configured ones.
   const { verdict, effective, fields } = validateWithMessages(kafka, config, client)
   if (verdict === 'rejected') {
     const brokenRule = fields.find((field) => field.verdict === 'rejected')?.refusal ?? ''

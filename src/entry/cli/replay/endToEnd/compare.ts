@@ -4,6 +4,8 @@
 // Real timing varies, so the two need only be close. For example, if the simulated group gets no records from 0 s to 9 s,
 // a recorded outage that ends between 8 s and 11 s agrees with it. The trace is first reduced to what the recording has
 // (`GroupSeen`). Then three things are compared: the outages, the times of some events, and the counts of records.
+//
+// `rowsOfKind` returns the events of some kinds in a trace. `fieldOf` reads a number of an event, and `wordAt` a text.
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import {
@@ -51,7 +53,8 @@ type FirstTimes = { [name: string]: number | null | undefined }
 export function findGroupDifference(group: RecordedGroup, trace: Trace, until: number): string | undefined {
   const recorded = group.seen
   const simulated = observe(trace)
-  // `offsets` lists the replicas of the group's offsets partition. The first is its leader, and so the coordinator.
+  // `offsets` has a letter for each broker with a replica of the group's offsets partition, as in `ABC`. The first is its
+  // leader, and so the group's coordinator.
   const losesCoordinator = group.offsets[0] === 'A'
   return (
     compareOutages(listOutages(recorded, until), listOutages(simulated, until)) ??
@@ -75,6 +78,7 @@ function isSameOutage([recordedFrom, recordedTo]: Outage, [simulatedFrom, simula
   return isCloseTime(recordedFrom, simulatedFrom) && isCloseTime(recordedTo, simulatedTo)
 }
 
+/** Returns the gaps, with those that are close together joined into one. A gap that never ends lasts until `until`. */
 function listOutages({ gaps = [] }: GroupSeen, until: number): Outage[] {
   const outages: Outage[] = []
   for (const [from, to] of gaps) {
@@ -93,9 +97,11 @@ function compareTimes(recorded: FirstTimes, simulated: FirstTimes, until: number
   return mismatch(differingName, recorded[differingName] ?? null, simulated[differingName] ?? null)
 }
 
+/** Returns when the group first loses and finds its coordinator, has a member removed, rebalances, and fails to commit. */
 function listFirstTimes(seen: GroupSeen, losesCoordinator: boolean): FirstTimes {
   const times: FirstTimes = {}
   if (losesCoordinator) {
+    // `coordinator` has an entry for each consumer. Only the first consumer is compared.
     const [lostAt, foundAt] = seen.coordinator?.[0] ?? []
     times['coordinator lost'] = lostAt
     times['coordinator found'] = foundAt
@@ -103,6 +109,7 @@ function listFirstTimes(seen: GroupSeen, losesCoordinator: boolean): FirstTimes 
   times.removed = seen.removed?.[0]
   times.rebalance = findFirstLossOfPartitions(seen)
   for (const [exception, failures] of Object.entries(seen.commitFailed ?? {})) {
+    // An entry is the number of failures, followed by the time of the first.
     const firstFailureAt = failures?.[1]
     times[exception] = firstFailureAt
   }
@@ -154,6 +161,8 @@ function observe(trace: Trace): GroupSeen {
     rebalances: rowsOfKind(trace, LOST, REVOKED).map((event) => [timeSinceFault(trace, event), 'revoked']),
     commitFailed: countFailedCommits(trace),
     twice: repeatedRecords,
+    // If each record is read once, the two numbers are equal. Fewer records mean that some were skipped. More mean that the
+    // log was truncated after records were read, and that other records then got the same offsets.
     skipped: Math.max(0, endOffset - distinctRecords),
     truncated: Math.max(0, distinctRecords - endOffset),
   }
