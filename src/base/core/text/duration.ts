@@ -14,7 +14,7 @@ const DAY = 86_400_000
 
 /**
  * Formats a time in a suitable unit: `50 ms`, `1.5 s`, `131.1 s`, `1 h 30 min`, `24.9 days`. Below 10 s, it keeps the
- * milliseconds if one decimal would lose some. Infinity becomes `ever`, as in "for ever".
+ * milliseconds if one decimal would lose some. Infinity becomes `ever`.
  */
 export function formatDuration(ms: number): string {
   if (!Number.isFinite(ms)) return 'ever'
