@@ -15,6 +15,10 @@ export const ms = (n: number): Ms => n as Ms
 /** The instant n milliseconds after the start of the run. */
 export const instant = (n: number): Instant => n as Instant
 
+export const SECOND_MS = 1000
+export const MINUTE_MS = 60_000
+export const HOUR_MS = 3_600_000
+
 export const FOREVER = Number.POSITIVE_INFINITY as Ms
 export const NEVER = Number.POSITIVE_INFINITY as Instant
 export const START = 0 as Instant

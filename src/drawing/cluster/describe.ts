@@ -11,13 +11,12 @@ import { textOfMessage } from '../../analysis/results/sequence.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
+import { HOUR_MS } from '../../base/core/time.ts'
 import { declarationOf, type EventIndex, fieldOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
 import type { CardLogRow, CardRow, CardSection, Chip, RunningTimer, TimerRow, Words } from './card.ts'
 import type { ClusterMessage } from './cluster.ts'
 import type { ShownLink, ShownMessage, ShownNode } from './state.ts'
 import { longest } from './words.ts'
-
-const HOUR_MS = 3_600_000
 
 /** Above these, the time left is in whole seconds. A timer that is not strong has fewer digits, so its text changes less often. */
 const WHOLE_SECONDS_ABOVE_MS = { strong: 9900, calm: 3000 }

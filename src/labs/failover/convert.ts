@@ -6,6 +6,7 @@
 // that the variant's release does not use.
 
 import { toSignificant } from '../../base/core/text/number.ts'
+import { SECOND_MS } from '../../base/core/time.ts'
 import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Config } from '../../base/kafka/settings/types.ts'
 import { recordRateOf } from '../../base/scenario/declared/recordRate.ts'
@@ -19,8 +20,6 @@ import { groupKinds } from './consumerFaults.ts'
 import { failoverFaults, isClusterFault } from './faults.ts'
 import { worldWith } from './presets.ts'
 import { defaultFailover, type Failover, failoverFields } from './scenario/types.ts'
-
-const MS_PER_SECOND = 1000
 
 /** Returns the scenario as a failover, or undefined if this lab cannot have its brokers, releases or enabled faults. */
 export function convert(scenario: Scenario): Scenario | undefined {
@@ -50,7 +49,7 @@ function convertProducer(original: Scenario, producer: ProduceWorkload): Scenari
   const { until, world, variants } = scenario
   const workload = convertProducerWorkload(producer, original.world.nodes.length)
   const faults = world.faults.map((fault) => ({ ...fault, kind: convertBrokerFaultKind(fault) }))
-  const isTooLong = until !== 'auto' && (until * recordRateOf(workload)) / MS_PER_SECOND > MAX_RECORDS
+  const isTooLong = until !== 'auto' && (until * recordRateOf(workload)) / SECOND_MS > MAX_RECORDS
   return parseAsFailover(scenario, {
     until: isTooLong ? 'auto' : until,
     world: { ...world, workload, faults },
@@ -102,7 +101,7 @@ function convertProducerWorkload(producer: ProduceWorkload, brokerCount: number)
 /** Returns the ms between two records of a partition if that is a whole number, and else the total records per second. */
 function chooseRecordRate(producer: ProduceWorkload): { recordEvery: number } | { rate: number } {
   const intervalMs = findPartitionIntervalMs(producer)
-  if (!Number.isInteger(intervalMs)) return { rate: toSignificant((MS_PER_SECOND * producer.partitions) / intervalMs) }
+  if (!Number.isInteger(intervalMs)) return { rate: toSignificant((SECOND_MS * producer.partitions) / intervalMs) }
   return { recordEvery: Math.min(intervalMs, failoverFields.recordEvery.bounds.max) }
 }
 

@@ -1,6 +1,8 @@
 // Finds and parses the timestamp in a line of a log. Loggers have many forms, such as `2025-03-04T09:16:12.345Z`,
 // `9:16:12:345 UTC` and `09:16:12 PM +02:00`. Only the time of day is required.
 
+import { HOUR_MS, MINUTE_MS } from '../../../base/core/time.ts'
+
 /** The hours ahead of UTC, for the names that have one meaning. CST, IST and BST have several. */
 const ZONE_HOURS: { readonly [name: string]: number } = {
   UTC: 0,
@@ -32,9 +34,6 @@ export const TIMESTAMP = new RegExp(`(?:${DATE})?${TIME_OF_DAY}(?:${FRACTION})?(
 
 /** Captures the sign, the hours and the minutes of `+02:00`. */
 const OFFSET_PARTS = /([+-])(\d\d):?(\d\d)?/
-
-const MINUTE_MS = 60_000
-const HOUR_MS = 3_600_000
 
 type Timestamp = {
   /** The three numbers of the date, in the order of the text. */

@@ -7,6 +7,7 @@
 
 import { findCoveringRange, joinRanges, lengthOf, type Range, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { HOUR_MS } from '../../../base/core/time.ts'
 import { textWidth } from '../../../drawing/svg/text.ts'
 import { piecewiseLinear } from '../../../drawing/timeline/axis/axis.ts'
 
@@ -35,7 +36,6 @@ const MAX_SKIPS = 3
 /** A skip has this width, unless all of them would need more than that share of the axis. */
 const SKIP = { width: 104, share: 0.36 }
 const STEPS_IN_SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200]
-const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 
 export const overlap = (a: ClockEdges, b: ClockEdges, gap = 0): boolean =>

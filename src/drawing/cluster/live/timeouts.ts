@@ -14,6 +14,7 @@
 // expiry.
 
 import type { Expiry, Milestones } from '../../../analysis/results/story/milestones.ts'
+import { MINUTE_MS } from '../../../base/core/time.ts'
 import { type EventIndex, NO_EVENT } from '../../../base/core/trace/trace.ts'
 import type { RunningTimer } from '../card.ts'
 import type { Activity, PresentWait } from '../cluster.ts'
@@ -40,7 +41,6 @@ const MAX_ANNOUNCED_EXPIRIES = 2
 const MAX_NOTICE_DELAY_MS = 1000
 /** After an expiry, a client backs off for up to 1.2 s by default. Only then does its next timeout start. */
 const RECENT_EXPIRY_MS = 1500
-const MINUTE_MS = 60_000
 
 /**
  * Returns where Skip goes from the instant `after`, or undefined if nothing follows. An announced deadline can be after

@@ -16,6 +16,7 @@ import type { Doubt, Requirement } from '../../../analysis/results/requirementTy
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { holds } from '../../../analysis/trials/requirement.ts'
 import type { Readings } from '../../../base/core/measure.ts'
+import { SECOND_MS } from '../../../base/core/time.ts'
 import type { Occasion } from '../../../base/kafka/settings/effects.ts'
 import type { Usage } from '../../../base/kafka/settings/upperLimits.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
@@ -32,8 +33,6 @@ import { findHiddenRisks } from './hiddenRisks.ts'
 
 /** A requirement is tested in a scenario with only one variant. */
 const ONLY_VARIANT = 0
-
-const MS_PER_SECOND = 1000
 
 /** Returns the doubts about one requirement, given the readings of a run. */
 export const doubtsAbout: Required<LabModel>['doubtsAbout'] = (scenario, requirement, readings) => {
@@ -163,11 +162,11 @@ function collectRunFacts(scenario: Scenario, requirement: Requirement, readings:
     measure: requirement.id,
     outage: outageMs,
     // These are the records that one producer is given while writes stop.
-    waitingRecords: (outageMs * recordsPerSecond) / workload.producers / MS_PER_SECOND,
+    waitingRecords: (outageMs * recordsPerSecond) / workload.producers / SECOND_MS,
     // `blocked` measures how long send() blocks.
     fillsBuffer: readings.blocked?.severity !== 'none',
     isKRaft: modeOf(scenario.variants[ONLY_VARIANT]) === 'KRaft',
-    bytesPerMs: (recordsPerSecond * recordBytes) / workload.partitions / MS_PER_SECOND,
+    bytesPerMs: (recordsPerSecond * recordBytes) / workload.partitions / SECOND_MS,
     usage: () => estimateUsage(scenario),
     setting: (key) => Number(settingValue(scenario, ONLY_VARIANT, key)?.value),
     // Returns whether a record may wait longer than the limit to be written or read, with a safety factor (`MARGIN`).
@@ -192,7 +191,7 @@ function estimateUsage(scenario: Scenario): Usage {
   // A request must hold a batch, and what arrives while the one before it is replicated. That takes two round trips, or
   // 4 one-way latencies, and the broker’s own time (`service`).
   const requestMs = Math.max(1, 4 * latency + service)
-  const recordsPerRequest = Math.ceil((recordRateOf(workload) * requestMs) / MS_PER_SECOND)
+  const recordsPerRequest = Math.ceil((recordRateOf(workload) * requestMs) / SECOND_MS)
   const batchBytes = Number(settingValue(scenario, ONLY_VARIANT, 'batch.size')?.value)
   return {
     // A consumer has a further connection to its coordinator, and a broker to its controller.

@@ -19,6 +19,7 @@ import type { Doubt, Requirement } from '../../../analysis/results/requirementTy
 import { holds } from '../../../analysis/trials/requirement.ts'
 import type { Reading, Readings } from '../../../base/core/measure.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { SECOND_MS } from '../../../base/core/time.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { keyFor } from '../../../base/kafka/vocabulary.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
@@ -34,8 +35,6 @@ import { groupSpecOf } from '../consumers/compile.ts'
 import { losesBroker, trialInputOf } from '../scenario/trialInput.ts'
 import { failoverOf, hasConsumers } from '../scenario/types.ts'
 import { saturatesLink } from './readings.ts'
-
-const MS_PER_SECOND = 1000
 
 /** Returns a doubt for each risk that applies to this requirement. */
 export function findHiddenRisks(facts: RunFacts, readings: Readings, requirement: Requirement): Doubt[] {
@@ -90,7 +89,7 @@ function checkLongBacklog(facts: RunFacts, { unread, outage }: Readings): Doubt 
   // The backlog is what arrives while records stay unread, or while writes stop. In the worst case, one poll returns
   // that of all the consumer’s partitions, as far as a Fetch can hold it.
   const stopMs = Math.max(readFinishedWaitMs(unread), readFinishedWaitMs(outage))
-  const backlogPerPartition = (stopMs * recordRateOf(workload)) / partitions / MS_PER_SECOND
+  const backlogPerPartition = (stopMs * recordRateOf(workload)) / partitions / SECOND_MS
   const fetchLimitPerPartition = Math.ceil((setting('max.partition.fetch.bytes') || PARTITION_FETCH_BYTES) / recordSize)
   const recordsPerPoll = Math.min(backlogPerPartition, fetchLimitPerPartition) * Math.ceil(partitions / consumers)
   const pollIntervalMs = setting('max.poll.interval.ms')
@@ -166,7 +165,7 @@ function checkUnfetchedRecords(facts: RunFacts, readings: Readings, requirement:
 
   // Without keys, all recent records can be in the partition of the failed leader.
   const workload = failoverOf(scenario)
-  const recentRecordCount = Math.ceil((recordRateOf(workload) * FOLLOWER_LAG_MS) / MS_PER_SECOND)
+  const recentRecordCount = Math.ceil((recordRateOf(workload) * FOLLOWER_LAG_MS) / SECOND_MS)
   if (workload.keys || allowsLoss(recentRecordCount)) return undefined
   return {
     effect: 'no pass',
@@ -216,7 +215,7 @@ function mayBlockTooLong({ scenario, measure, outage: outageMs, setting, hasRoom
 function isOverloaded({ scenario, setting }: RunFacts): boolean {
   const workload = failoverOf(scenario)
   const { latency, service } = scenario.world
-  const recordsPerMs = recordRateOf(workload) / workload.producers / workload.partitions / MS_PER_SECOND
+  const recordsPerMs = recordRateOf(workload) / workload.producers / workload.partitions / SECOND_MS
   const recordsPerBatch = Math.max(1, setting('batch.size') / USUAL_RECORD_BYTES)
   const fillsBatchIn = (ms: number): boolean => recordsPerMs * ms > recordsPerBatch
   const roundTripMs = 2 * latency

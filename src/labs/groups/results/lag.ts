@@ -8,6 +8,7 @@
 // `run.timeouts` has an event for each time that a timeout removes a consumer. `world` is the input of the simulation, in
 // which each partition gets a record every `recordEvery` ms.
 
+import { MINUTE_MS } from '../../../base/core/time.ts'
 import { fieldOf, hasRule, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { usualBacklogOf } from '../../../simulation/group/consumer/records.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
@@ -18,8 +19,6 @@ import type { Gap } from './metrics.ts'
 
 /** The lag has changed by `lagGained` records in the last `gainedIn` ms of the run. */
 type LagGain = Pick<GroupRun, 'lagGained' | 'gainedIn'>
-
-const MINUTE_MS = 60_000
 
 /**
  * Returns the records per minute that the lag has gained since the last fault. 0 if it only grows until a consumer

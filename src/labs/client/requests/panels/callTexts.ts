@@ -3,10 +3,9 @@
 
 import { formatDuration, formatFractionalDuration, formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
+import { SECOND_MS } from '../../../../base/core/time.ts'
 import type { ConsumerCall, ProduceCall } from '../../../shared/client/scenario/types.ts'
 import { callRecordCount } from '../scenario/editCalls.ts'
-
-const SECOND_MS = 1000
 
 /** Returns the time of a call, such as `at 0 s` or `at 3.2 s`. */
 export function formatCallTime({ at }: ProduceCall): string {
