@@ -29,7 +29,7 @@ async function timesInPage(open, link) {
   await page.getByRole('textbox', { name: /^Proposed: Delivery timeout/ }).fill('100 s')
   const editedAt = await page.evaluate(() => performance.now() / 1000)
   await page.keyboard.press('Enter')
-  await page.getByRole('button', { name: 'Return to ours' }).waitFor()
+  await page.getByRole('button', { name: 'Use our proposal' }).waitFor()
   const edit = (await secondsUntil(page, hasVerdicts)) - editedAt
   await page.close()
   const example = await open('review')

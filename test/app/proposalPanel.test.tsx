@@ -97,7 +97,9 @@ const action = fc.oneof(
   fc.record({ pick: fc.constantFrom(...KEYS) }),
   fc.record({ nth, text: fc.constantFrom('20 s', '1', '8000', '2 min', '-5', 'soon', '', 'all', '0') }),
   fc.record({ nth, positions: fc.array(fc.nat(1000), { minLength: 1, maxLength: 3 }) }),
-  fc.record({ click: fc.constantFrom(/^Keep/, 'Remove', 'Return to ours', /^Also lower/, /^Restore/, /^(Un)?lock/i) }),
+  fc.record({
+    click: fc.constantFrom(/^Keep/, 'Remove', 'Use our proposal', /^Also lower/, /^Restore/, /^(Un)?lock/i),
+  }),
   fc.constant('undo'),
 )
 
@@ -198,9 +200,9 @@ test('an edit removes what was said about our values, and one click returns to t
   expect(ours).toMatch(/tested in each failure.*Failed.*if a broker crashes/)
   holdTrials()
   type(changes()[0], '100 s')
-  expect(panel().textContent).toMatch(/yours, \d+ rows? still to test/)
+  expect(panel().textContent).toMatch(/your values, \d+ tests? remaining/)
   expect(panel().textContent).not.toMatch(/tested in each failure|if a broker crashes/)
-  click('Return to ours')
+  click('Use our proposal')
   expect(await copied()).toEqual(lines)
   expect(panel().textContent).toMatch(/tested in each failure.*Failed.*if a broker crashes/)
 
@@ -215,14 +217,14 @@ test('a change with which a row fails is called worse than today', async () => {
   runTrials()
   await open(smallReview)
   await finished()
-  expect(panel().textContent).toContain('These requirements need no change.')
+  expect(panel().textContent).toContain('The system meets these requirements without any change.')
   holdTrials()
   type(pick('request.timeout.ms'), '2 s')
   const delivery = pick('delivery.timeout.ms')
   runTrials()
   type(delivery, '3 s')
   await finished()
-  expect(panel().textContent).toMatch(/yours, tested in each failure/)
+  expect(panel().textContent).toMatch(/your values, tested in each failure/)
   expect(panel().textContent).toMatch(/Worse than today\. .*a requirement fails if a broker crashes/)
 })
 

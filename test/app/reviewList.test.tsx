@@ -250,8 +250,8 @@ test('the headline of a running review counts a row once, even if it fails in bo
     return toPlainText(headlineOf(reviewWith(two, found)))
   }
   expect(headlineWith([])).toMatch(/^Reviewing /)
-  expect(headlineWith([1, 9])).toContain('in 1 row so far')
-  expect(headlineWith([1, 10])).toContain('in 2 rows so far')
+  expect(headlineWith([1, 9])).toContain('in 1 failure so far')
+  expect(headlineWith([1, 10])).toContain('in 2 failures so far')
 })
 
 /** A finished review. `today` and `proposed` have a letter for each failure: it holds, holds in part, fails or is untested. */
@@ -284,7 +284,7 @@ test.each([
   ['hhf', 'hhu', {}, 'Records fail if a follower stalls. Your change could not be tested in full'],
   ['hhf', 'phh', {}, 'Records fail if a follower stalls. Your change fixes that. The requirements hold only in part if a broker crashes'],
   ['hhf', 'fff', {}, 'Records fail if a follower stalls. Your change does not fix that. It causes a new problem in 2 other failures'],
-  ['ffh', 'hpf', TWO_OF_OURS, 'Records fail in 2 of 3 failures. 2 changes fix 1 of them, and 1 only in part. They cause a new problem if a follower stalls'],
+  ['ffh', 'hpf', TWO_OF_OURS, 'Records fail in 2 of 3 failures. 2 changes fix 1 of them, and 1 more only in part. They cause a new problem if a follower stalls'],
   ['ffh', 'hhh', {}, 'Records fail in 2 of 3 failures. Your change fixes both'],
   ['fff', 'hhf', {}, 'Records fail in 3 of 3 failures. Your change fixes 2 of them'],
   ['fff', 'hhh', {}, 'Records fail in 3 of 3 failures. Your change fixes all 3'],

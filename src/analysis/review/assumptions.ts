@@ -42,7 +42,7 @@ export function assumptionOf(system: Scenario, key: string): string {
  */
 function describeKeyThatIsNotOpen(system: Scenario, key: string): string {
   if (!isSimulated(key)) return `${key} has no effect`
-  return `${nameSetting(system, key)} causes no failure that the runs do not show`
+  return `${nameSetting(system, key)} causes no problems other than those in the runs`
 }
 
 /** Returns the assumption for one reason why a key is open. */
@@ -58,9 +58,9 @@ function describeOpenKey(system: Scenario, { key, reason, detail }: Open): strin
     return `only the ${detail} with ${reviewedValue} matters`
   }
   if (!isSimulated(key)) return `${key} has no effect`
-  if (!keyAndValue) return `${name} is as in the runs`
+  if (!keyAndValue) return `${name} has the simulated value`
   if (reason === 'controller') return `the controllers have ${keyAndValue}`
-  return `the value in force is ${keyAndValue}`
+  return `the system really uses ${keyAndValue}`
 }
 
 function isSimulated(key: string): boolean {

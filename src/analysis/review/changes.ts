@@ -13,7 +13,7 @@
 // A function that returns an `Experiment` is a generator. It yields the trials that it needs, and gets back their results
 // in the same order. The system has one variant, with index 0.
 
-import { formatList } from '../../base/core/text/grammar.ts'
+import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -24,13 +24,13 @@ import { adviceOfSearch, type SearchedAdvice } from '../causes/searchedAdvice.ts
 import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../causes/valueSearch.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
 import { applyValueChanges } from '../results/applied.ts'
-import { formatRequirement, holds } from '../trials/requirement.ts'
+import { holds } from '../trials/requirement.ts'
 import type { ComparedRow } from './rowComparison.ts'
 import { costsInRows, isListed, type RowCost, shownMeasuresOf } from './rowCosts.ts'
 import { failureScenarioOf, type RowTest } from './rowTest.ts'
 import type { Unmet } from './types.ts'
 import { explainUnmetNeed } from './unmet.ts'
-import { describeAsCondition, isGrowing } from './words.ts'
+import { describeAsCondition, describeRequirement, isGrowing } from './words.ts'
 
 /** The advice names this many costs for each measure. The list of rows shows the others. */
 const COSTS_PER_MEASURE = 2
@@ -62,7 +62,9 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
       result: `${gain} ${describeAsCondition(before.failure)}${describeBasis(draft, drafts, heldToday)}`,
       shortResult: gain,
       note: notes.join(' ') || undefined,
-      ...(isVerified && { verified: 'Tested in each row, together with any other change.' }),
+      ...(isVerified && {
+        verified: 'This change was tested in every failure, together with any other proposed changes.',
+      }),
       costs: [...causedCosts, ...draft.costs],
     }
   })
@@ -93,7 +95,7 @@ function draftAdvice(search: ValueSearch, rows: readonly ComparedRow[]): Experim
   })
 }
 
-/** Returns `Failed: 801 → 0` or `Meets failed = 0`. Returns undefined unless the need fails today and has a gain to show. */
+/** Returns `Failed: 801 → 0` or `No records fail`. Returns undefined unless the need fails today and has a gain to show. */
 function describeGainOverToday(
   system: Scenario,
   { requirement, index }: RowRequirement,
@@ -106,7 +108,7 @@ function describeGainOverToday(
   // Today's figure says nothing if it is within the limit, as when only a rule about the settings fails the need. Nor does
   // it if records go on failing until the run ends (`isGrowing`), since the count then depends on the run's length.
   const lacksUsefulFigure = holds(requirement, was) || isGrowing(Object.fromEntries(before.worst), id)
-  if (lacksUsefulFigure) return `Meets ${formatRequirement(requirement)}`
+  if (lacksUsefulFigure) return capitalize(describeRequirement(requirement))
   if (!was || !is || was.value === is.value) return undefined
   return describeMove(system, { id, was, is })
 }
@@ -114,7 +116,7 @@ function describeGainOverToday(
 /** Returns words to add to a result whose gain is not simply that of this one change over today, or an empty string. */
 function describeBasis(draft: SearchedAdvice, drafts: readonly SearchedAdvice[], heldToday: boolean): string {
   // The need holds today, and only the other changes would break it. So the figure before the arrow is not today's.
-  if (heldToday) return ', compared with the other changes alone'
+  if (heldToday) return ', compared with making only the other changes'
   const sharesNeed = drafts.some((other) => other.need === draft.need && other.chosen !== draft.chosen)
   return sharesNeed ? ', together with another change' : ''
 }
@@ -171,7 +173,7 @@ function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Expe
     const [upgrade] = changes
     const newRelease = upgrade.scenario.variants[0].kafka
     const bugs = formatList(fixesBetween(bugFix, system.variants[0].kafka, newRelease))
-    const note = `This works around ${bugs}. After an upgrade to Kafka ${newRelease}, the worst runs pass without it.`
+    const note = `This change works around ${bugs}. After an upgrade to Kafka ${newRelease}, the worst runs pass without the change.`
 
     for (const change of chosen) {
       // Without a need of its own, nothing shows what the change is for.
@@ -198,7 +200,7 @@ function* meetAll(probes: Probes, systems: readonly Scenario[], needs: readonly 
 function describeNewlyUntested(rows: readonly ComparedRow[]): string | undefined {
   const conditions = rows.filter(isNewlyUntested).map(({ after }) => describeAsCondition(after.failure))
   if (conditions.length === 0) return undefined
-  return `The changes may not be safe. A requirement that holds today is not tested with them ${formatList(conditions, 'or')}. Resolve that before you apply them.`
+  return `The changes may not be safe. With them, the review can no longer confirm your requirements ${formatList(conditions, 'or')}. Find out why before you apply them.`
 }
 
 /**

@@ -21,7 +21,7 @@ import { labReviewOf, removedFailuresOf } from './rows.ts'
 import { changedRowsOf } from './shownRows.ts'
 import type { FailureResult, MeasureOutcome, Review, Uncounted, VariantReview } from './types.ts'
 import { describeVariant, failuresAmong, holdsInPart, isNoFailureTested, unmetPremiseOf } from './variantVerdict.ts'
-import { describeAsCondition, hasVerdicts, verdictOf } from './words.ts'
+import { describeAsCondition, formatRowCount, hasVerdicts, verdictOf } from './words.ts'
 
 /** A title with more words is a sentence, and no name. */
 const MAX_NAME_WORDS = 4
@@ -39,7 +39,7 @@ export function headlineOf({ system, variants }: Review): RichText {
   const harmToday = describeHarmToday(system, testedRows)
   if (harmToday) sentences.push([harmToday])
   const removed = removedFailuresOf(system).length
-  if (removed > 0) sentences.push([`${formatCount(removed, 'row')} ${removed > 1 ? 'were' : 'was'} removed`])
+  if (removed > 0) sentences.push([`The review leaves out ${formatCount(removed, 'failure')}`])
   return joinRichText(sentences, '. ')
 }
 
@@ -52,9 +52,9 @@ function nameSystem({ title }: Scenario): string {
 /** Returns the headline while rows are still being tested. */
 function describeProgress(systemName: string, variants: readonly VariantReview[]): RichText {
   const failingRows = variants.flatMap(({ rows }) => rows).filter((row) => verdictOf(row) === 'fails')
-  const failing = new Set(failingRows.map(({ failure }) => failure.id)).size
-  if (failing === 0) return [`Reviewing ${systemName}`]
-  return [`${systemName} misses its requirements in `, strong(formatCount(failing, 'row')), ' so far']
+  const failing = [...groupBy(failingRows, ({ failure }) => failure.id).values()].map(([row]) => row)
+  if (failing.length === 0) return [`Reviewing ${systemName}`]
+  return [`${systemName} misses its requirements in `, strong(formatRowCount(failing)), ' so far']
 }
 
 /** Returns a sentence such as `Today, records are lost and reads stop for up to 303 s`. */
@@ -82,7 +82,7 @@ function describeLongestWait(system: Scenario, rows: readonly FailureResult[]): 
   if (failingWaits.length === 0) {
     const failingAgesMs = rows.map(({ outcomes: { age } }) => (age?.status === 'fails' ? age.reading.value : 0))
     const oldestMs = Math.max(...failingAgesMs)
-    if (oldestMs > 0) return `a record can be ${formatResultDuration(oldestMs)} old when it is read`
+    if (oldestMs > 0) return `a record takes up to ${formatResultDuration(oldestMs)} to reach a consumer`
   }
 
   const candidates = failingWaits.length > 0 ? failingWaits : allWaits

@@ -33,7 +33,8 @@ import type { RowTest, WorstRun } from './rowTest.ts'
 
 type TestsByRow = readonly (RowTest | undefined)[]
 
-const NOTE_ON_MARGIN = 'With the other changes alone, this deadline has less than a fifth of its length to spare.'
+const NOTE_ON_MARGIN =
+  'If you make only the other changes, less than a fifth of this timeout is left as a safety margin.'
 
 /** Returns whether a wait stays within its required limit, but not within the 90% of it that the search aims for. */
 export function isBarelyMet({ index, requirement }: RowRequirement, test: RowTest | undefined): boolean {

@@ -18,7 +18,7 @@ import type { RowTest } from './rowTest.ts'
 import type { Today } from './today.ts'
 import type { OpenQuestions } from './types.ts'
 
-export const NEEDS_ANSWER = 'The review cannot confirm your requirements without an answer.'
+export const NEEDS_ANSWER = 'The review needs more information before it can confirm your requirements.'
 
 export function openQuestionsOf(system: Scenario, todays: readonly Today[]): OpenQuestions {
   const textsByKey = new Map<string, string>()

@@ -20,13 +20,18 @@ import { NOTICED_MS } from '../trials/fix.ts'
 import { labReviewOf } from './rows.ts'
 import { changedRowsOf, hasArrow } from './shownRows.ts'
 import type { Changes, Failure, FailureResult, Review, VariantReview } from './types.ts'
-import { describeLostVerdicts, describeVariant, failuresAmong, holdsInPart, unmetPremiseOf } from './variantVerdict.ts'
-import { describeAsCondition, findSmallestLimit, requiredIn, verdictOf } from './words.ts'
+import {
+  describeLostVerdicts,
+  describeUntested,
+  describeVariant,
+  failuresAmong,
+  holdsInPart,
+  unmetPremiseOf,
+} from './variantVerdict.ts'
+import { canBeNamed, describeAsCondition, describeWhere, findSmallestLimit, requiredIn, verdictOf } from './words.ts'
 
 /** A headline names this many kinds of harm. */
 const MAX_HARMS = 3
-/** A longer title, such as that of several faults of the user's own, would not fit into a headline. */
-const MAX_TITLE_LENGTH = 45
 
 const fails = (row: FailureResult): boolean => verdictOf(row) === 'fails'
 
@@ -40,7 +45,7 @@ export function shortHeadlineOf({ variants }: Review): RichText {
       variant.rejection === undefined && variant.rows.some(fails) && !unmetPremiseOf(variant.system)
     if (hasFailingRuns) return describeFailingVariant(variant, name)
     if (variant.isTesting.today) return [`Reviewing ${name ?? 'the system'}`]
-    return [`${name ?? 'It'} `, ...describeVariant(variant, 'your')]
+    return [`${name ?? 'The system'} `, ...describeVariant(variant, 'your')]
   })
   return joinRichText(sentences, '. ')
 }
@@ -59,7 +64,7 @@ function describeFailingVariant(variant: VariantReview, variantName: string | un
   return [start, ...extent, ...describeFix(variant, hasSaidSoFar)].filter((piece) => piece !== '')
 }
 
-/** Returns what goes wrong in these rows: `records are lost or fail`, or `records fail or writes stop too long`. */
+/** Returns what goes wrong in these rows: `records are lost or fail`, or `records fail or writes stop for too long`. */
 function describeHarms(system: Scenario, rows: readonly FailureResult[]): string {
   const measures = Object.entries(labOf(system).measures)
   const losses = measures.filter(([, measure]) => measure.isLoss)
@@ -72,41 +77,43 @@ function describeHarms(system: Scenario, rows: readonly FailureResult[]): string
     const isOnlyPossible = failingOutcomes.some((outcome) => outcome?.failsByRule)
     harms.push(isOnlyPossible ? describePossibleHarm(measure) : describeHarm(measure))
   }
-  if (harms.length === 0) return 'a requirement is missed'
+  if (harms.length === 0) return 'a requirement is not met'
   if (harms.length <= MAX_HARMS) return joinHarms(harms)
-  return joinHarms([...harms.slice(0, MAX_HARMS - 1), 'other limits are missed'])
+  return joinHarms([...harms.slice(0, MAX_HARMS - 1), 'other requirements are not met'])
 }
 
 function describeHarm({ harm, isClause, column }: Measure): string {
-  if (isClause) return `${lowerFirst(column)} too long`
-  return harm ?? `“${column}” misses its limit`
+  if (isClause) return `${lowerFirst(column)} for too long`
+  return harm ?? `the requirement on “${column}” is not met`
 }
 
 /** Turns `records are lost` into `records can be lost`, and `records fail` into `records can fail`. */
 function describePossibleHarm({ harm, isLoss, column }: Measure): string {
   if (isLoss && harm) return harm.replace(' are ', ' be ').replace(' ', ' can ')
-  return `“${column}” can miss its limit`
+  return `the requirement on “${column}” is at risk`
 }
 
 /** Joins clauses with "or", without repeating their subject: `records are lost or fail`. */
 function joinHarms(harms: readonly string[]): string {
   const clauses = harms.map((harm, index) => {
-    const followsRecords = index > 0 && harms[index - 1].startsWith('records ')
-    return followsRecords ? harm.replace(/^records /, '') : harm
+    if (index === 0) return harm
+    const sharesSubject = harms[index - 1].startsWith('records ') && harm.startsWith('records ')
+    return sharesSubject ? ` or ${harm.replace(/^records /, '')}` : `, or ${harm}`
   })
-  return clauses.join(' or ')
+  // A last clause with its own subject is set off on both sides, so that what follows is about all clauses.
+  const end = clauses.some((clause) => clause.startsWith(',')) ? ',' : ''
+  return clauses.join('') + end
 }
 
 /** Returns where the harm occurs: `if a follower stalls`, or `in 2 of 12 failures so far`. */
 function describeExtent({ rows, isTesting }: VariantReview): RichText {
   const failures = failuresAmong(rows)
   const failing = failures.filter(fails)
-  const untested = rows.filter((row) => verdictOf(row) === 'not tested').length
-  const untestedRemark = untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : ''
-  if (canBeNamed(failing) && !isTesting.today) return [strong(describeAsCondition(failing[0].failure)), untestedRemark]
-  const noun = failures.length > 1 ? ' failures' : ' failure'
+  const untestedRemark = describeUntested(rows)
   const soFar = isTesting.today ? ' so far' : ''
-  return ['in ', strong(`${failing.length} of ${failures.length}`), noun, soFar, untestedRemark]
+  const isNamed = failures.length === 1 || (canBeNamed(failing) && !isTesting.today)
+  if (isNamed) return [strong(describeWhere(failing)), soFar, untestedRemark]
+  return ['in ', strong(`${failing.length} of ${failures.length}`), ' failures', soFar, untestedRemark]
 }
 
 /** Returns a text such as `. 1 change fixes both`. It is empty until the rows that fail today have their new verdicts. */
@@ -135,12 +142,13 @@ function describeFix(variant: VariantReview, hasSaidSoFar: boolean): RichText {
     // A row has a `warning` if the test of the changes found a timing in which today's settings fail too. The changes do
     // not cause that problem, so the sentence must not blame them.
     const occursTodayToo = changedRows.some((row, index) => fails(row) && todayRows[index].warning)
-    const where = describeOtherRows(newlyFailing)
-    if (occursTodayToo) pieces.push(`. A further test finds a problem ${where}`)
+    const where = describeWhere(newlyFailing, 'other failure')
+    if (occursTodayToo) pieces.push(`. An extra run also finds a problem ${where}`)
     else pieces.push(`. ${isPlural ? 'They cause' : 'It causes'} a new problem ${where}`)
   }
   const othersInPart = changedRows.filter((row) => holdsInPart(row) && !rowsToFix.includes(row))
-  if (othersInPart.length > 0) pieces.push(`. The requirements hold only in part ${describeOtherRows(othersInPart)}`)
+  if (othersInPart.length > 0)
+    pieces.push(`. The requirements hold only in part ${describeWhere(othersInPart, 'other failure')}`)
   return pieces
 }
 
@@ -158,25 +166,15 @@ function describeGain(rowsToFix: readonly FailureResult[], isPlural: boolean): s
   return `${isPlural ? 'do' : 'does'} not fix that`
 }
 
-/** Returns what follows "fixes": `that`, `both`, `all 5` or `6 of them, and 1 only in part`. At least one row holds. */
+/** Returns what follows "fixes": `that`, `both`, `all 5` or `6 of them, and 1 more only in part`. At least one row holds. */
 function describeFixedShare(rowsToFix: readonly FailureResult[]): string {
   const inPart = rowsToFix.filter(holdsInPart).length
   const inFull = rowsToFix.filter((row) => verdictOf(row) === 'holds').length - inPart
   if (rowsToFix.length === 1) return inPart > 0 ? 'that only in part' : 'that'
   if (inFull === 0) return `${inPart} of them only in part`
-  if (inPart > 0) return `${inFull} of them, and ${inPart} only in part`
+  if (inPart > 0) return `${inFull} of them, and ${inPart} more only in part`
   if (inFull < rowsToFix.length) return `${inFull} of them`
   return inFull === 2 ? 'both' : `all ${inFull}`
-}
-
-/** Returns `if a follower stalls`, or `in 2 other failures`. */
-function describeOtherRows(rows: readonly FailureResult[]): string {
-  return canBeNamed(rows) ? describeAsCondition(rows[0].failure) : `in ${formatCount(rows.length, 'other failure')}`
-}
-
-/** A headline names a single row with a short title. Other rows are only counted. */
-function canBeNamed(rows: readonly FailureResult[]): boolean {
-  return rows.length === 1 && rows[0].failure.title.length <= MAX_TITLE_LENGTH
 }
 
 /** `id` is that of the measure, and `subject` is `reads` or `writes`. */
@@ -228,6 +226,6 @@ function collectUnlimitedStops(review: Review, variant: VariantReview): Stop[] {
 }
 
 function describeLength({ isEndless, atLeast, value }: Reading): string {
-  if (isEndless) return 'without end'
+  if (isEndless) return 'forever'
   return `for ${atLeast ? 'over' : 'up to'} ${formatResultDuration(value)}`
 }

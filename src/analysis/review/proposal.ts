@@ -37,7 +37,7 @@ const sentencesOf = ({ what, hint }: Problem): string => `${what} ${hint}`.trim(
 
 /** `scenario` has 1 variant. A text says what is wrong with the entry. */
 function readEntry(scenario: Scenario, entry: string): Proposal[number] | string {
-  const mistake = (text: string): string => `The proposal has "${excerpt(entry, 80)}". ${text}`
+  const mistake = (text: string): string => `The entry "${excerpt(entry, 80)}" of the proposal cannot be used. ${text}`
   const [, name, text] = /^([^=]*)=(.*)$/s.exec(entry)?.map((part) => part.trim()) ?? []
   if (!name || !text) return mistake('Write a key and its value, such as "delivery.timeout.ms=20 s".')
   const input = inputNamed(scenario, name)
@@ -144,7 +144,9 @@ export function proposedIn(whole: Scenario, variant: number, known?: readonly Fa
   const idsOf = (all: readonly Failure[]): string => all.map(({ id }) => id).join()
   return idsOf(failures) === idsOf(today.failures)
     ? { proposal, steps, system, failures }
-    : rejected('With the proposal, the system has other failures than today. Make that change in the system itself.')
+    : rejected(
+        'The proposal changes which failures the system can have, so it cannot be compared with today’s settings. Make that change in the system itself.',
+      )
 }
 
 /** The steps of a draft from a link. Empty if the search could not have proposed them. `system` has 1 variant, and its locks. */
@@ -170,7 +172,7 @@ function rejectionOf(changed: Scenario, steps: readonly ValueChange[]): string |
       ({ id, input, to }) => `${id}=${input.writtenIn?.(changed, 0, to) ?? to}`,
     ),
   )
-  return `Your client or platform does not accept ${values}. Use a setting and a value that it has.`
+  return `Your client or platform does not accept ${values}. Choose a setting and a value that it supports.`
 }
 
 /** A sentence for each proposal whose variant the system lacks. */
@@ -179,5 +181,5 @@ export const describeUnusedProposals = ({ proposals = [], variants }: Scenario):
     .filter(({ variant }) => variant >= variants.length)
     .map(
       ({ variant }) =>
-        `The proposal for variant ${variant} was not tested, because the system has no such variant. The first is 0.`,
+        `The proposal for variant ${variant} was not tested, because the system has no such variant. Variants are counted from 0.`,
     )

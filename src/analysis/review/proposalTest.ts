@@ -2,12 +2,12 @@
 // user's proposal, a draft, or a result of the search. A row is one failure, which is tested `before` and `after` them.
 //
 // For example, a user proposes `delivery.timeout.ms=60000`. If records fail today while a follower stalls, and no longer
-// do with that value, the advice says "Meets the requirements if a follower stalls".
+// do with that value, the advice says "The system now meets the requirements if a follower stalls".
 //
 // `statusFor()` returns the verdict of a row's test: `holds`, `fails` or `not tested`. The generators yield the trials that
 // they need, and `together` runs several of them side by side.
 
-import { formatCount, formatList } from '../../base/core/text/grammar.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { describeTriedChange } from '../causes/change.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
@@ -21,7 +21,7 @@ import { costsInRows, isListed, shownMeasuresOf } from './rowCosts.ts'
 import { ROWS_AT_ONCE, type RowTest, rowTestsOf } from './rowTest.ts'
 import type { Today } from './today.ts'
 import type { Changes, Unmet } from './types.ts'
-import { describeAsCondition } from './words.ts'
+import { describeAsCondition, describeRequirement, formatRowCount } from './words.ts'
 
 /** What is known about the changes, apart from their rows. */
 export type FoundChanges = Omit<Changes, 'rows' | 'recommended'>
@@ -112,7 +112,7 @@ export class ProposalTest {
       result,
       shortResult: result,
       note: this.describeDrawbacks(listedRows),
-      ...(isVerified && { verified: 'Tested in each row.' }),
+      ...(isVerified && { verified: 'These values were tested in every failure.' }),
       costs: [...listCosts(listedRows), ...change.costs],
     }
   }
@@ -120,7 +120,7 @@ export class ProposalTest {
   /** Returns which rows the changes fix. It is empty while none is fixed, but one still could be. */
   private describeGain(rows: readonly ComparedRow[], isFinished: boolean): string {
     const fixed = rows.filter((row) => row.after.statusFor() === 'holds' && this.statusToday(row) !== 'holds')
-    if (fixed.length > 0) return `Meets the requirements ${nameRows(fixed)}`
+    if (fixed.length > 0) return `The system now meets the requirements ${nameRows(fixed)}`
     return isFinished ? 'This does not fix any failure' : ''
   }
 
@@ -132,10 +132,9 @@ export class ProposalTest {
     const untested = rows.filter((row) => row.after.statusFor() === 'not tested' && this.statusToday(row) === 'holds')
 
     const warnings: string[] = []
-    if (broken.length > 0)
-      warnings.push(`The proposal is not safe. Unlike today, a requirement fails ${nameRows(broken)}.`)
+    if (broken.length > 0) warnings.push(`The proposal is not safe. It breaks a requirement ${nameRows(broken)}.`)
     if (untested.length > 0)
-      warnings.push(`A requirement that holds today is not tested with the proposal ${nameRows(untested)}.`)
+      warnings.push(`With the proposal, the review can no longer confirm your requirements ${nameRows(untested)}.`)
     return warnings.length > 0 ? warnings.join(' ') : undefined
   }
 
@@ -145,9 +144,9 @@ export class ProposalTest {
   }
 }
 
-/** Returns `if a broker crashes and if a follower stalls`, or `in 4 more rows`. */
+/** Returns `if a broker crashes and if a follower stalls`, or `in 4 failures`. */
 function nameRows(rows: readonly ComparedRow[]): string {
-  if (rows.length > MAX_NAMED_ROWS) return `in ${formatCount(rows.length, 'more row')}`
+  if (rows.length > MAX_NAMED_ROWS) return `in ${formatRowCount(rows.map(({ after }) => after))}`
   return formatList(rows.map(({ after }) => describeAsCondition(after.failure)))
 }
 
@@ -161,9 +160,9 @@ function listCosts(rows: readonly ComparedRow[]): Cost[] {
 function listUnmetRequirements(test: RowTest): Unmet[] {
   if (test.runs === 0) return []
   const failing = test.required.filter((_, index) => test.statusAt(index) === 'fails')
-  return failing.map(formatRequirement).map((requirement) => ({
+  return failing.map((requirement) => ({
     failure: test.failure.id,
-    requirement,
-    sentences: [`Your proposal does not meet ${requirement}.`],
+    requirement: formatRequirement(requirement),
+    sentences: [`Your proposal does not meet the requirement “${describeRequirement(requirement)}”.`],
   }))
 }

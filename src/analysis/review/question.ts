@@ -59,7 +59,7 @@ export function readReview(system: Scenario): ReviewQuestion | { readonly proble
     if (faults && !failures.flat().some((failure) => isAbout(requirements[n], failure)))
       reader.add(
         `requirements.${n}`,
-        `No row has exactly ${formatScope(faults)}.`,
+        `None of the review’s failures consists of exactly ${formatScope(faults)}.`,
         `Add "${formatScope(faults)}" to review.own, or remove the condition.`,
       )
   return reader.problems.length > 0 ? { problems: reader.problems } : { model, system, requirements, failures }

@@ -101,6 +101,6 @@ function withValuesOf(extended: RowTest, test: RowTest): RowTest {
 function describeNewFailure(test: RowTest): string | undefined {
   const missed = test.required.filter((_, n) => test.statusAt(n) === 'fails').map(formatRequirement)
   return missed.length > 0
-    ? `Today’s settings miss ${formatList(missed)} in a timing that only the test of the changes has found. Today’s verdict does not count that run.`
+    ? `While it tested the changes, the review found an extra run in which today’s settings do not meet ${formatList(missed)}. Today’s result does not include that run.`
     : undefined
 }

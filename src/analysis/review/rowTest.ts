@@ -28,8 +28,9 @@ import type { Failure, FailureResult } from './types.ts'
 export const ROWS_AT_ONCE = 3
 
 const ONLY_QUICK =
-  'The few runs of a quick review found no failure. Only a complete review can show that the row holds.'
-export const NO_REQUIREMENT = 'No requirement is about this row. Add one for all cases, or remove the row.'
+  'A quick review makes only a few runs, and these found no problem. Run a full review to confirm that the requirements hold.'
+export const NO_REQUIREMENT =
+  'None of your requirements applies here. Add a requirement that is not limited to certain faults, or remove this failure.'
 
 /** The run with the largest value of a measure. */
 export type WorstRun = {

@@ -2,7 +2,7 @@
 // which are the same run with today's settings and with the proposed ones. It gets three kinds of text:
 //
 //   the head of each band    Today, fails in 2 of 62 runs. Reads stop: 48 s
-//   which run is drawn       Both runs use the timing that is worst for the proposal.
+//   which run is drawn       Both runs start the failure at the worst moment for the proposal.
 //   the notes below it       the cause, why the row was not tested, and caveats.
 
 import { capitalize, formatCount, formatList } from '../../base/core/text/grammar.ts'
@@ -76,7 +76,7 @@ function describeVerdict(row: FailureResult): string {
   const { failsByRule, failedRuns, runs } = row
   if (verdictOf(row) !== 'fails') return verdictOf(row)
   // A rule about the settings fails the row, although no run misses a requirement.
-  if (failsByRule) return 'fails by a rule'
+  if (failsByRule) return 'fails: the settings are a risk'
   return failedRuns < runs ? `fails in ${formatNumber(failedRuns)} of ${formatCount(runs, 'run')}` : 'fails'
 }
 
@@ -100,10 +100,10 @@ export function describeDrawnCase({ worstOf }: DrawnCase, bandCount: number): st
     const runs = worstOf?.row.runs ?? 1
     return runs > 1 ? `This is the worst of ${formatCount(runs, 'run')}.` : 'This is one run.'
   }
-  if (!worstOf) return 'Both runs use the same timing.'
+  if (!worstOf) return 'Both runs start the failure at the same moment.'
   return worstOf.name === 'Today'
-    ? 'Both runs use the timing that is worst for today’s settings.'
-    : 'Both runs use the timing that is worst for the proposal.'
+    ? 'Both runs start the failure at the worst moment for today’s settings.'
+    : 'Both runs start the failure at the worst moment for the proposal.'
 }
 
 /** Returns the notes about what the bands do not show, problems first. */
@@ -117,7 +117,7 @@ export function rowNotesOf(variant: VariantReview, failure: Failure): RowNote[] 
   // The length of a failure can follow from a setting, so the proposal can change it. `detail` describes the failure in a
   // few words. The picture has only one lane of faults, which is today's, so a difference needs a note.
   if (proposed && proposed.failure.detail !== today.failure.detail) {
-    const text = `The failure differs from the one that is drawn (${proposed.failure.detail}).`
+    const text = `The picture shows today’s failure. With the proposed settings, the review tests a different one (${proposed.failure.detail}).`
     notes.push({ kind: 'problem', band: 'Proposed', text })
   }
   notes.push(...mergeNotes('problem', today, proposed, listProblems))

@@ -103,7 +103,7 @@ function ownFailureOf(system: Scenario, own: readonly number[]): Failure {
   return {
     id: `own-${own.map((index) => index + 1).join('-')}`,
     title: capitalize(texts.length > 2 ? `${texts[0]}, and ${texts.length - 1} more faults` : formatList(texts)),
-    detail: `your ${formatScope(own)}`,
+    detail: `${formatScope(own)} of your scenario`,
     faults,
     length: faults.length === 1 && faultHasDuration(system, kind) ? until - at : undefined,
     own,

@@ -83,7 +83,7 @@ function describeHarm(review: Review, row: FailureResult, measureId: string, rea
 
   const value = buildReviewCell(review, row, measureId).text
   if (!isClause) return `${capitalize(column)}: ${value}`
-  return reading.isEndless ? `${column} without end` : `${column} for ${value}`
+  return reading.isEndless ? `${column} forever` : `${column} for ${value}`
 }
 
 /** Returns the wait in ms that fills a bar. One that is far longer than the others is cut, or it would hide them. */

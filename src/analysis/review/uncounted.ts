@@ -37,7 +37,7 @@ export function uncountedIn(requirements: readonly Requirement[], row: FailureRe
   return {
     measures: missedMeasureIds,
     harm: formatList([...harms]),
-    reason: `That does not count, because this row only tests that ${formatList(tested)}.`,
+    reason: `That does not count, because in this failure the review only tests that ${formatList(tested)}.`,
   }
 }
 

@@ -1,7 +1,7 @@
 // Explains a requirement that still fails with all changes of a review, so that the user knows what is left to do.
 //
-// It gets up to three statements: that the search found no safe values, how close it came ("The best that it found
-// is 11 s"), and which change of the design would help. Such a change alters what the system is made of, so no
+// It gets up to three statements: that the search found no safe values, how close it came ("The shortest wait that
+// the review could reach is 11 s"), and which change of the design would help. Such a change alters what the system is made of, so no
 // configuration file has it.
 //
 // A need is one requirement in one row of the review, such as `failed = 0` if a broker crashes. A probe checks a need
@@ -12,7 +12,7 @@
 // in the same order.
 
 import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { formatList } from '../../base/core/text/grammar.ts'
+import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -47,14 +47,13 @@ export function* explainUnmetNeed(search: ValueSearch, need: RowRequirement, tes
   const [closest, design] = yield* together([describeClosest(search, need, test), findDesignChange(search, need)])
 
   // `keep` has the settings that the user does not want changed.
-  const lockedSettings = system.keep ? `, without a change of ${formatList(system.keep, 'or')},` : ''
-  const sentences = [
-    `The search${lockedSettings} found no safe values with which ${describeRequirement(need.requirement)}.`,
-  ]
+  const lockedSettings = system.keep ? ` It was not allowed to change ${formatList(system.keep, 'or')}.` : ''
+  const required = describeRequirement(need.requirement)
+  const sentences = [`The review found no safe settings that meet the requirement “${required}”.${lockedSettings}`]
   if (closest) sentences.push(closest)
   if (design) {
-    const effect = design.isMet ? `meets ${requirement}` : 'ends this wait'
-    sentences.push(`A change of the design ${effect}: ${describeNewValues(system, design.settings)}.`)
+    const effect = design.isMet ? 'would meet the requirement' : 'would at least end the wait'
+    sentences.push(`A different design ${effect}: ${describeNewValues(system, design.settings)}.`)
   }
   return {
     failure: test.failure.id,
@@ -66,8 +65,8 @@ export function* explainUnmetNeed(search: ValueSearch, need: RowRequirement, tes
 
 function buildDesignAdvice(design: DesignChange, need: RowRequirement, failure: Failure): Advice {
   const requirement = formatRequirement(need.requirement)
-  const verb = design.isMet ? 'Meets' : 'Is needed for'
-  const result = `${verb} ${requirement} ${describeAsCondition(failure)}`
+  const gain = design.isMet ? capitalize(describeRequirement(need.requirement)) : 'The wait now ends'
+  const result = `${gain} ${describeAsCondition(failure)}`
   return {
     ...describeTriedChange({ ...design, costs: [] }),
     measure: need.requirement.id,
@@ -100,7 +99,7 @@ function* describeClosest(search: ValueSearch, need: RowRequirement, test: RowTe
   const tracedRun = yield* traceRowCase(cases, probed.where, measureId)
   const waitParts = tracedRun ? describeWaitParts(model, tracedRun, measureId) : ''
   const values = furtherChanges.length > 0 ? `, with ${describeNewValues(search.system, stepsOf(furtherChanges))}` : ''
-  return `The best that it found is ${formatResultDuration(reading.value)}${values}. ${waitParts}`.trim()
+  return `The shortest wait that the review could reach is ${formatResultDuration(reading.value)}${values}. ${waitParts}`.trim()
 }
 
 /** Returns a sentence such as `The wait is 30 s request timeout + 1 s retry backoff.`, or an empty string. */

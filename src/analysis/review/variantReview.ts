@@ -168,7 +168,7 @@ function describeAssumptions(system: Scenario, note: string | undefined): string
   // `assume` has the keys of the settings that the runs lack, and whose assumptions the user has accepted.
   if (system.assume) {
     const accepted = system.assume.map((key) => assumptionOf(system, key))
-    sentences.push(`Accepted without a test: ${formatList(accepted)}.`)
+    sentences.push(`You chose to assume that ${formatList(accepted)}. The review did not test that.`)
   }
   // `describeLeftOut` has the settings that are not simulated.
   const simulated: Scenario = { ...system, unsimulated: [] }
@@ -188,7 +188,7 @@ function describeLeftOut(wholeSystem: Scenario, variantSystem: Scenario, removed
   const sentences = [...describeUnusedProposals(wholeSystem)]
   if (removedRows.length > 0) {
     const titles = removedRows.map(({ title }) => title)
-    sentences.push(`The review was asked to leave out these rows: ${titles.join('; ')}.`)
+    sentences.push(`The review was asked to leave out these failures: ${titles.join('; ')}.`)
   }
   const untestedSides = describeUntestedSides(wholeSystem, 'review')
   if (untestedSides) sentences.push(untestedSides)

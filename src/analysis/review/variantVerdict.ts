@@ -11,7 +11,7 @@ import { type RichText, strong, type TextPiece } from '../../base/core/text/rich
 import { partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { FailureResult, VariantReview } from './types.ts'
-import { statusOfRows, verdictOf } from './words.ts'
+import { describeWhere, formatRowCount, statusOfRows, verdictOf } from './words.ts'
 
 /** The word before "requirements". The page speaks to the user, and a document about the system. */
 type Possessive = 'its' | 'your'
@@ -40,13 +40,11 @@ export function describeVariant(variant: VariantReview, whose: Possessive): Rich
   // "In 0 of 12" would read as if all had failed, so the next two cases have their own words.
   if (isNoFailureTested(rows)) return describeWithoutVerdict(changes, whose)
   const untested = countVerdicts(rows, 'not tested')
-  const failing = countVerdicts(rows, 'fails')
-  if (untested > 0 && untested + failing === rows.length)
-    return [
-      `misses ${whose} requirements in `,
-      strong(formatCount(failing, 'failure')),
-      `, and ${formatCount(untested, 'row')} ${untested > 1 ? 'were' : 'was'} not tested`,
-    ]
+  const failing = rows.filter((row) => verdictOf(row) === 'fails')
+  if (untested > 0 && untested + failing.length === rows.length)
+    return [`misses ${whose} requirements `, strong(describeWhere(failing)), describeUntested(rows)]
+  // One of the rows is normal operation, so two rows are one failure.
+  if (rows.length === 2) return describeOnlyFailure(rows, changes, whose)
   return describeHoldingFailures(rows, changes, whose)
 }
 
@@ -65,18 +63,64 @@ function describeFailingWithoutFault(
   const today = [`misses ${whose} requirements `, strong('even without a failure')]
   const isFixed = changes !== undefined && verdictOf(changes.rows[0]) === 'holds'
   if (!isFixed || rows.length === 1) return today
-  return [...today, ', and meets them in ', formatHoldingShare(changes.rows), ` failures${formatWithChanges(changes)}`]
+  return [...today, ...describeShareWithChanges(changes)]
 }
 
 function describeWithoutVerdict(changes: TestedChanges | undefined, whose: Possessive): RichText {
-  const today = ['has no verdict, because ', strong('no failure could be tested'), ' in full']
-  if (!changes || countHoldingFailures(changes.rows) === 0) return today
-  return [
-    ...today,
-    `. It meets ${whose} requirements in `,
-    formatHoldingShare(changes.rows),
-    formatWithChanges(changes),
+  const today = [
+    `may or may not meet ${whose} requirements, because `,
+    strong('no failure could be tested'),
+    ' in full',
   ]
+  if (!changes || countHoldingFailures(changes.rows) === 0) return today
+  return [...today, ...describeShareWithChanges(changes)]
+}
+
+/** Returns a further sentence, such as `. With 2 changes, it meets them in 5 of 8 failures`. */
+function describeShareWithChanges({ count, rows }: TestedChanges): RichText {
+  const start = `. With ${formatCount(count, 'change')}, it meets them `
+  const failures = failuresAmong(rows)
+  if (failures.length > 1) return [start, 'in ', formatHoldingShare(rows), ` failures${formatRowsInPart(rows)}`]
+  if (verdictOf(failures[0]) !== 'holds') return [start, 'in normal operation']
+  return [start, good(describeWhere(failures)), formatInPart(failures[0])]
+}
+
+/** Returns the verdict of a review with one failure: `misses its requirements if a zone is killed, but meets them with 1 change`. */
+function describeOnlyFailure(
+  rows: readonly FailureResult[],
+  changes: TestedChanges | undefined,
+  whose: Possessive,
+): RichText {
+  const [, row] = rows
+  const holdsToday = verdictOf(row) === 'holds'
+  const where = describeWhere([row])
+  const today = holdsToday
+    ? [`meets ${whose} requirements `, good(where), formatInPart(row), describeUntested(rows)]
+    : [`misses ${whose} requirements `, strong(where), describeUntested(rows)]
+  if (!changes) return today
+
+  const [, changedRow] = changes.rows
+  const withChanges = `with ${formatCount(changes.count, 'change')}`
+  const lostVerdicts = describeLostVerdicts(rows, changes.rows)
+  const verdict = verdictOf(changedRow)
+  // The user's own proposal gets its result even if it makes no difference.
+  const isSame = verdict === verdictOf(row) && holdsInPart(changedRow) === holdsInPart(row)
+  if (verdict === 'not tested' || (isSame && !changes.isOwn)) return [...today, ...lostVerdicts]
+  if (verdict === verdictOf(row))
+    return [...today, `, and also ${withChanges}`, formatInPart(changedRow), ...lostVerdicts]
+  if (holdsToday) return [...today, ', but misses them ', strong(withChanges), ...lostVerdicts]
+  return [...today, ', but meets them ', good(withChanges), formatInPart(changedRow), ...lostVerdicts]
+}
+
+const good = (text: string): TextPiece => ({ as: 'strong', isGood: true, text })
+
+const formatInPart = (row: FailureResult): string => (holdsInPart(row) ? ' (only in part)' : '')
+
+/** Returns a remark such as ` (2 failures were not tested)`, or an empty string. */
+export function describeUntested(rows: readonly FailureResult[]): string {
+  const untested = rows.filter((row) => verdictOf(row) === 'not tested')
+  if (untested.length === 0) return ''
+  return ` (${formatRowCount(untested)} ${untested.length > 1 ? 'were' : 'was'} not tested)`
 }
 
 /** Returns the usual verdict: `meets its requirements in 5 of 8 failures, and in all 8 with 2 changes`. */
@@ -85,16 +129,12 @@ function describeHoldingFailures(
   changes: TestedChanges | undefined,
   whose: Possessive,
 ): RichText {
-  // One of the rows is normal operation, so two rows are one failure.
-  const noun = rows.length > 2 ? 'failures' : 'failure'
-  const untested = countVerdicts(rows, 'not tested')
-  const untestedRemark = untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : ''
   const describeToday = (partRemark: string): RichText => [
     `meets ${whose} requirements in `,
     formatHoldingShare(rows),
-    ` ${noun}${partRemark}${untestedRemark}`,
+    ` failures${partRemark}${describeUntested(rows)}`,
   ]
-  // A remark such as ` (1 row only in part)`, or an empty string.
+  // A remark such as ` (only in part if two brokers fail in turn)`, or an empty string.
   const partRemark = formatRowsInPart(rows)
   if (!changes) return describeToday(partRemark)
 
@@ -117,8 +157,7 @@ function describeHoldingFailures(
 export function describeLostVerdicts(before: readonly FailureResult[], after: readonly FailureResult[]): string[] {
   const lost = after.filter((row, index) => verdictOf(before[index]) === 'holds' && verdictOf(row) === 'not tested')
   if (lost.length === 0) return []
-  if (lost.length === 1) return [', but 1 row that holds today is not tested with the changes']
-  return [`, but ${formatCount(lost.length, 'row')} that hold today are not tested with the changes`]
+  return [`, but ${formatRowCount(lost)} can no longer be tested with the changes`]
 }
 
 /** Returns how many of the failures hold, in bold: `5 of 8`, or `all 8`. */
@@ -126,7 +165,7 @@ function formatHoldingShare(rows: readonly FailureResult[]): TextPiece {
   const failures = failuresAmong(rows).length
   const holding = countHoldingFailures(rows)
   const allHold = holding === failures
-  const text = allHold && holding > 1 ? `all ${failures}` : `${holding} of ${failures}`
+  const text = allHold ? `all ${failures}` : `${holding} of ${failures}`
   return { as: 'strong', isGood: allHold, text }
 }
 
@@ -135,10 +174,10 @@ function formatWithChanges({ count, rows }: TestedChanges): string {
   return ` with ${formatCount(count, 'change')}${formatRowsInPart(rows)}`
 }
 
-/** Returns ` (1 row only in part)`, or an empty string. */
+/** Returns ` (only in part if two brokers fail in turn)`, or an empty string. */
 function formatRowsInPart(rows: readonly FailureResult[]): string {
-  const inPart = rows.filter(holdsInPart).length
-  return inPart > 0 ? ` (${formatCount(inPart, 'row')} only in part)` : ''
+  const inPart = rows.filter(holdsInPart)
+  return inPart.length > 0 ? ` (only in part ${describeWhere(inPart)})` : ''
 }
 
 /** Returns the rows without that of normal operation. */

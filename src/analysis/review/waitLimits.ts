@@ -34,7 +34,7 @@ export function describeOtherRequirements(system: Scenario): string {
   const phrases = usual.every((each) => others.includes(each))
     ? [usualRequirementsText, ...others.filter((each) => !usual.includes(each))]
     : others
-  return formatList(phrases) || 'only these limits'
+  return formatList(phrases) || 'only the following limits'
 }
 
 /** Each sets or removes the requirement `ID <= LIMIT` for all rows. The other requirements stay as they are. */
@@ -47,7 +47,7 @@ export function waitLimitsOf(system: Scenario): WaitLimit[] {
       id: `limit.${id}`,
       label,
       lead: waitLeads[id],
-      help: `${measure.label}. A row fails if it is longer.`,
+      help: `${measure.label}. The system misses this requirement if the time is longer in any run.`,
       isShared: true,
       whenEmpty: 'any time',
       bounds: { name: `The limit for “${measure.column}”`, unit: 'ms', min: 1, max: limits.untilMs },

@@ -2,7 +2,7 @@
 //
 // A review runs a system through many failures. A row is one failure with its results, and its `outcomes` are the worst
 // values of its runs by measure. For example, the row "A broker crashes" has the verdict `holds` for the requirement
-// `writes stop for at most 30 s`. If its longest stop is 27 s, its cell says `27 s`, with the note `margin 3 s`.
+// `writes stop for at most 30 s`. If its longest stop is 27 s, its cell says `27 s`, noting `3 s below the limit`.
 //
 // A measure has its words in `column` (`Writes stop`) and in `absence` (`no records fail`). `isClause` says that a time can
 // follow its column. A row can also fail by a rule about the settings: `acks=1` can lose records, even if no run does. Its
@@ -36,13 +36,36 @@ const operatorWords = { '=': 'exactly', '<=': 'at most', '<': 'less than', '>=':
 /** Matches the `W` of `Writes stop`, but not the `I` of `ISR shrinks`. */
 const CAPITAL_OF_FIRST_WORD = /^[A-Z](?=[a-z])/
 
-export const SCOPE = 'The review knows the settings, and not the application’s code.'
+/** A longer title, such as that of several faults of the user's own, would not fit into a headline. */
+const MAX_TITLE_LENGTH = 45
+
+export const SCOPE = 'The review simulates your settings, but not the code of your application.'
 
 export const titleOf = ({ system }: Pick<Review, 'system'>): string => `Review of ${system.title || 'a system'}`
 
 /** Returns a failure as the end of a sentence: `if a broker crashes`. */
 export function describeAsCondition({ title, faults }: Failure): string {
   return faults.length === 0 ? 'without a failure' : `if ${lowerFirst(title)}`
+}
+
+/**
+ * Returns where something happens: `if a follower stalls`, or `in 2 failures`. With the noun `other failure`, it is
+ * `in 2 other failures`.
+ */
+export function describeWhere(rows: readonly { readonly failure: Failure }[], noun = 'failure'): string {
+  return canBeNamed(rows) ? describeAsCondition(rows[0].failure) : `in ${formatRowCount(rows, noun)}`
+}
+
+/** A headline names a single row with a short title. Other rows are only counted. */
+export function canBeNamed(rows: readonly { readonly failure: Failure }[]): boolean {
+  return rows.length === 1 && rows[0].failure.title.length <= MAX_TITLE_LENGTH
+}
+
+/** Counts rows for the reader, who knows them as failures: `2 failures`, `normal operation`, or both with "and". */
+export function formatRowCount(rows: readonly { readonly failure: Failure }[], noun = 'failure'): string {
+  const failures = rows.filter(({ failure }) => failure.faults.length > 0).length
+  if (failures === rows.length) return formatCount(failures, noun)
+  return failures > 0 ? `${formatCount(failures, noun)} and normal operation` : 'normal operation'
 }
 
 /** Returns the verdict of a row. One failing run decides it at once. Any other status can change until the test is final. */
@@ -86,7 +109,7 @@ const isUpperLimit = ({ operator }: Requirement): boolean => !operator.startsWit
 export function describeRequirements({ requirements }: Review): string {
   const sentence = `Required: ${formatList(requirements.map(describeRequirement))}.`
   const limitsWait = requirements.some(({ measure }) => measure.unit === 'ms')
-  return limitsWait ? sentence : `${sentence} A wait of any length passes.`
+  return limitsWait ? sentence : `${sentence} There is no limit on how long writes or reads may stop.`
 }
 
 /** Returns a clause such as `no records fail` or `writes stop for at most 30 s`. */
@@ -110,7 +133,7 @@ export function describeMiss(scenario: Scenario, { id, measure }: Requirement, t
   const { reading, doubts = [] } = tally.worst
   const brokenRule = doubts.find(({ effect }) => effect === 'fails')
   if (brokenRule) return brokenRule.text
-  if (!reading) return `${measure.column} has no value.`
+  if (!reading) return `The run has no result for “${measure.column}”.`
 
   const worstRun = `${capitalize(describeReading({ scenario }, id, reading, formatResultDuration))} in the worst run`
   // The tally's `failed` has all runs that do not hold, including those that could not test the requirement.
@@ -130,19 +153,20 @@ export function buildReviewCell(review: Review, row: FailureResult, measureId: s
 
   if (status === 'fails') {
     // If only a rule fails the requirement, each run has a count of 0. A failing cell with `0` would puzzle, so it says
-    // `some`.
+    // `possible`.
     const requirements = review.requirements.filter(({ id }) => id === measureId)
     const isMetInRuns = requirements.every((requirement) => holds(requirement, reading))
-    if (isCount && reading.value === 0 && isMetInRuns) return { text: 'some', tone: 'failed' }
-    if (isGrowing(row.outcomes, measureId)) return { text: 'no end', tone: 'failed' }
+    if (isCount && reading.value === 0 && isMetInRuns) return { text: 'possible', tone: 'failed' }
+    if (isGrowing(row.outcomes, measureId)) return { text: 'unlimited', tone: 'failed' }
     return { text, tone: 'failed' }
   }
   // A warning is about a run that only the test of the changes has found. Today's verdict does not count that run.
-  if (row.warning && reading.value > limit) return { text, tone: 'near', note: 'in a further run' }
+  if (row.warning && reading.value > limit) return { text, tone: 'near', note: 'only in an extra run' }
   if (row.nearMiss?.measure === measureId) return { text, tone: 'near', note: 'near miss' }
   // `MARGIN` is 1.25, so this is a wait that would miss its limit if it were a quarter longer.
   const hasSmallMargin = !isCount && status === 'holds' && MARGIN * reading.value > limit
-  if (hasSmallMargin) return { text, tone: 'near', note: `margin ${formatResultDuration(limit - reading.value)}` }
+  if (hasSmallMargin)
+    return { text, tone: 'near', note: `${formatResultDuration(limit - reading.value)} below the limit` }
   return { text, tone: 'plain' }
 }
 
@@ -183,24 +207,24 @@ export function isGrowing(
 /** Returns what a comparison of releases does not show, or undefined if all variants have the same release. */
 export function describeUpgrade({ system: { variants } }: Review): string | undefined {
   if (variants.every(({ kafka }) => kafka === variants[0].kafka)) return undefined
-  return 'Each release is that of the brokers and of the clients, with their defaults. The steps of an upgrade are not simulated, such as a migration from ZooKeeper to KRaft before 4.0.'
+  return 'In each variant, the brokers and the Java clients have the same release, and use its defaults. The upgrade itself is not simulated, and neither is a migration from ZooKeeper to KRaft, which must come before 4.0.'
 }
 
 /** Returns sentences about what was run, and what that does not show. */
 export function describeTests({ runs }: Review): string[] {
   return [
-    `${formatCount(runs, 'run')}. Each row that holds has passed the full test of "timeout-lab verify", with many seeds and fault times.`,
-    'A value is the worst of those runs. This is a sample of a simulation, not a proof.',
+    `The review made ${formatCount(runs, 'run')}. Where it says "holds", the system has passed the full test of "timeout-lab verify", which starts the failure at many different moments and with many random seeds.`,
+    'Each value is the worst that these runs found. They are a sample from a simulation, and not a proof.',
     SCOPE,
   ]
 }
 
 /** Returns the short form of `describeTests`, and of the notes about what no recording covers. */
 export function describeSample({ runs, variants }: Review): string {
-  const sample = `This is a sample of ${formatCount(runs, 'run')}, not a proof.`
+  const sample = `The results come from a sample of ${formatCount(runs, 'run')}, so they are not a proof.`
   // `method` has the sentences about what no recording of real Kafka covers.
   const lacksRecording = variants.some(({ method }) => method.length > 0)
-  return lacksRecording ? `${sample} No recording of real Kafka covers this whole system.` : sample
+  return lacksRecording ? `${sample} We have not compared this exact system with real Kafka.` : sample
 }
 
 /** Returns each failure with its row in each variant, in the order of the first variant that has it. */

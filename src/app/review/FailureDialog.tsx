@@ -89,7 +89,7 @@ function FailureDialog({ fault }: { readonly fault: number }) {
       </ControlGroup>
       <p className="part">
         {own.length === 0 ? (
-          'This row was removed.'
+          'This failure was removed.'
         ) : (
           <button
             type="button"
@@ -97,7 +97,7 @@ function FailureDialog({ fault }: { readonly fault: number }) {
             disabled={faults.length >= limits.faults}
             onClick={() => edit((before) => withCopyInRow(before, Math.max(...own)))}
           >
-            Add a fault to this row
+            Add another fault
           </button>
         )}
       </p>

@@ -23,8 +23,8 @@ export function PrintedPictures({ review }: { readonly review: Review }) {
   useEffect(() => stopPrintedPictures, [review.system])
   if (!isPrinting) return null
   if (system !== review.system)
-    return <p>The pictures of the failing rows are not ready. Print again after the review.</p>
-  if (!images) return <p>The pictures of the failing rows could not be drawn: {error}</p>
+    return <p>The pictures of the failures are not ready yet. Print again when the review is complete.</p>
+  if (!images) return <p>The pictures of the failures could not be drawn: {error}</p>
   return (
     <div className="printed-pictures">
       {images.map((image) => (

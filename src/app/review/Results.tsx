@@ -45,7 +45,9 @@ export function Results({ review, selection }: Props) {
 
   return (
     <>
-      {variant.rejection && <p className="notice fail">Kafka does not start. {variant.rejection}</p>}
+      {variant.rejection && (
+        <p className="notice fail">Kafka would not start with these settings. {variant.rejection}</p>
+      )}
       <PremiseNotice system={variant.system} />
       <OpenSettingsNotice />
       <div className="review-columns">

@@ -49,7 +49,7 @@ export function ReviewScreen() {
       <div className={comparesVariants ? 'answer compared' : 'answer'}>
         <div className="review-title">
           <strong>{title || 'Your system'}</strong>
-          {removedFailureCount > 0 && <span>{formatCount(removedFailureCount, 'row')} removed</span>}
+          {removedFailureCount > 0 && <span>{formatCount(removedFailureCount, 'failure')} left out</span>}
           <AssumedSizes />
           {review && <Progress review={review} />}
         </div>

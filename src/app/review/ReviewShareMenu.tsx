@@ -31,9 +31,9 @@ export default function ReviewShareMenu({ close }: { readonly close: () => void 
 async function withCauses<Result>(write: (review: Review) => Promise<Result>): Promise<Result> {
   const review = reviewWithCauses()
   if (!(review instanceof Promise)) return write(review)
-  setShareStatus({ text: 'Testing the causes for the document…', isPending: true })
+  setShareStatus({ text: 'Finding the cause of each result for the document…', isPending: true })
   const complete = await review
-  setShareStatus({ text: 'The document is ready in Share.' })
+  setShareStatus({ text: 'The document is ready. You can get it from the Share menu.' })
   return write(complete)
 }
 

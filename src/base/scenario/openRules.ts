@@ -94,9 +94,9 @@ export function ignoredSetting(key: string, written?: unknown): Open {
 }
 
 const aboutTransactions: OpenRule['says'] = (_names, _open, { world }) =>
-  `Transactions are not simulated. Their timeouts and their coordinator can fail or delay a producer that works here.${
+  `Transactions are not simulated. So a real producer can fail or wait because of a transaction timeout or the transaction coordinator, even if it works here.${
     componentOf(world.workload) === 'cluster' && world.nodes.length < 3
-      ? ' With its default of 3 replicas, the transaction log cannot be created on fewer than 3 brokers.'
+      ? ' The transaction log has three replicas by default, so Kafka cannot create it on fewer than three brokers.'
       : ''
   }`
 
@@ -134,12 +134,13 @@ const rules: readonly OpenRule[] = [
     reason: 'unread',
     ...always,
     says: () => 'A part of a configuration file could not be used.',
-    remedy: 'Correct it, and read it again.',
+    remedy: 'Correct the file, and load it again.',
   },
   {
     reason: 'controller',
-    says: (names) => `The broker’s file sets ${names}, but what counts is the controller’s file, which is missing.`,
-    remedy: 'Add the controller’s file, or state the value.',
+    says: (names) =>
+      `The broker’s file sets ${names}, but Kafka uses the controller’s value, and the controller’s file is missing.`,
+    remedy: 'Add the controller’s file, or enter the controller’s value.',
   },
   {
     reason: 'keepsPolling',
@@ -165,8 +166,8 @@ const rules: readonly OpenRule[] = [
     on: 'reads',
     when: 'any',
     says: (names) =>
-      `The files give the consumers the same ${names}, so one fences the other. In the run, each has its own.`,
-    remedy: 'Write a placeholder that differs in each process.',
+      `The files give all consumers the same ${names}, so each would push the other out of the group. In the simulation, each consumer has its own.`,
+    remedy: 'Use a placeholder that has a different value in each process.',
     bound: ({ usage, scenario }) =>
       usage().consumers > 1 && scenario.variants[0].config.cluster?.[INSTANCE_KEY] === 'per-consumer'
         ? NO_PASS
@@ -201,14 +202,15 @@ const rules: readonly OpenRule[] = [
     key: ZOOKEEPER_SERVERS,
     on: 'writes',
     when: 'zone fails',
-    says: () => 'ZooKeeper has fewer than 3 servers, so the loss of a zone can stop it. That is not simulated.',
+    says: () => 'ZooKeeper has fewer than three servers, so the loss of a zone can stop it. That is not simulated.',
   },
   {
     reason: 'deployment',
     key: 'placeholders',
     ...always,
-    says: () => 'The files give a value to a placeholder of a setting, but the run has its default.',
-    remedy: 'Write the value in its place.',
+    says: () =>
+      'A setting has a placeholder with a default. The files set that placeholder elsewhere, but the simulation uses the default.',
+    remedy: 'Replace the placeholder with the real value.',
   },
   {
     reason: 'deployment',
@@ -222,12 +224,12 @@ const rules: readonly OpenRule[] = [
     reason: ['ignored', 'differs'],
     key: 'compression.type',
     says: (names, _, { variants }) =>
-      `${names} is not simulated. Batches are at most as large as here${variants.every((each) => usesLibrdkafka(each, 'producer')) ? '' : ', so a real buffer fills later'}.`,
+      `${names} is not simulated. Real batches are no larger than the simulated ones${variants.every((each) => usesLibrdkafka(each, 'producer')) ? '' : ', so the real producer’s buffer fills later'}.`,
     bound: ({ fillsBuffer, measure, outage, setting }) =>
       fillsBuffer && (measure === 'failed' || measure === 'blocked') && !(outage > setting('delivery.timeout.ms'))
         ? {
             effect: 'no failure',
-            text: 'The buffer fills, but compression is not simulated. Give the record size after compression.',
+            text: 'The producer’s buffer fills up in the simulation, which does not compress records. Enter the size that a record has after compression.',
           }
         : undefined,
   },
@@ -257,25 +259,26 @@ const rules: readonly OpenRule[] = [
   {
     reason: 'ignored',
     key: 'queue.buffering.max.messages',
-    says: (names) => `The records that wait can exceed ${names}, which is not simulated.`,
+    says: (names) => `More records can wait in the producer than ${names} allows. That limit is not simulated.`,
     bound: ({ measure, waitingRecords }, { value = 0 }) =>
       measure === 'failed' && waitingRecords >= value ? NO_PASS : undefined,
   },
   {
     reason: 'ignored',
     key: (key, value) => value !== undefined && upperLimitOf(key)?.used !== undefined,
-    says: (names) => `The run has no limit for ${names}. Other clients of the cluster are not counted.`,
+    says: (names) => `The simulation does not enforce ${names}, and does not count other clients of the cluster.`,
     bound(run, { key, value = 0 }) {
       const enough = Math.ceil(FAR_ABOVE * (upperLimitOf(key)?.used?.(run.usage()) ?? 0))
       const safe = Math.min(enough, upperLimitOf(key)?.usual ?? enough)
-      const text = `The system can come near ${key}=${value}, which is not simulated. From ${safe} on, it has no effect.`
+      const text = `The system can come close to the limit ${key}=${value}, which is not simulated. A value of ${safe} or more would not affect the results.`
       return value < safe ? { ...NO_PASS, text } : undefined
     },
   },
   {
     reason: 'ignored',
     key: IDLE_TOPIC_KEY,
-    says: (names) => `A producer forgets a topic that gets no record for ${names}. That is not simulated.`,
+    says: (names) =>
+      `A producer forgets the metadata of a topic if it does not send to that topic for ${names}. That is not simulated.`,
     // ProducerMetadata.add restarts the time in each send(). While that blocks, the thread makes no further call.
     bound: ({ scenario, fillsBuffer, setting }, { value = 0 }) =>
       value > FAR_ABOVE * sendIntervalOf(scenario) + (fillsBuffer ? setting('max.block.ms') : 0) ? undefined : NO_PASS,
@@ -283,7 +286,7 @@ const rules: readonly OpenRule[] = [
   {
     reason: 'ignored',
     key: IDLE_PRODUCER_KEY,
-    says: (names) => `A broker forgets a producer that writes nothing for ${names}. That is not simulated.`,
+    says: (names) => `A broker forgets a producer that does not write for ${names}. That is not simulated.`,
     bound: ({ scenario }, { value = 0 }) =>
       value >= Math.max(LONG_AGE_MS, FAR_ABOVE * sendIntervalOf(scenario)) ? undefined : NO_PASS,
   },
@@ -296,7 +299,7 @@ const rules: readonly OpenRule[] = [
   {
     reason: 'ignored',
     key: PROTOCOL_VERSION_KEY,
-    says: (names) => `The simulated brokers have the protocol of their release, whatever ${names} says.`,
+    says: (names) => `The simulated brokers use the protocol version of their release, whatever ${names} says.`,
     remedy: 'With ZooKeeper, set it to the brokers’ release.',
     // KafkaConfig.interBrokerProtocolVersion ignores it with KRaft.
     bound: ({ isKRaft }) => (isKRaft ? undefined : NO_PASS),
@@ -306,8 +309,8 @@ const rules: readonly OpenRule[] = [
     key: ZOOKEEPER_ADDRESSES,
     on: 'writes',
     when: 'zone fails',
-    says: (names) => `${names} shows fewer than 3 servers, so the loss of a zone may stop ZooKeeper.`,
-    remedy: 'List all its servers there.',
+    says: (names) => `${names} lists fewer than three servers, so the loss of a zone may stop ZooKeeper.`,
+    remedy: 'List all ZooKeeper servers in that setting.',
     bound: ({ isKRaft, scenario }) => (isKRaft || scenario.assume?.includes(ZOOKEEPER_SERVERS) ? undefined : NO_PASS),
   },
   {
@@ -315,8 +318,8 @@ const rules: readonly OpenRule[] = [
     key: CONTROLLER_ADDRESSES,
     on: 'writes',
     when: 'controller fails',
-    says: (names) => `${names} shows fewer than 3 controllers.`,
-    remedy: 'The input "controllers" must state their number.',
+    says: (names) => `${names} lists fewer than three controllers.`,
+    remedy: 'Enter the real number of controllers (the input "controllers").',
     bound: ({ isKRaft, scenario }) => (isKRaft && !('controllers' in scenario.world.workload) ? NO_PASS : undefined),
   },
   ageRule('reads', 'deletes', /retention/),
@@ -345,19 +348,20 @@ const rules: readonly OpenRule[] = [
     on: 'writes',
     when: 'broker fails',
     says: (names) =>
-      `The simulated nodes lack the ${names} of the system, so other controllers can fail with a broker.`,
+      `The simulated nodes do not have the same ${names} as yours. So when a broker fails, your cluster may lose a controller that the simulation keeps.`,
   },
   {
     reason: 'differs',
-    says: (names, { detail }) => `The run lacks ${names} of another ${detail}.`,
-    remedy: 'Review each on its own.',
+    says: (names, { detail }) => `Another ${detail} in your files differs in ${names}, and is not simulated.`,
+    remedy: 'Make a separate review for each.',
   },
   {
     reason: 'ignored',
     key: (key) =>
       settingKeys.includes(settingIdOf(key)) || key === 'replication.factor' || key === 'default.replication.factor',
-    says: (names) => `The system can have another value of ${names} than the run, such as a default of its platform.`,
-    remedy: 'State the value for the component that reads it.',
+    says: (names) =>
+      `Your system may have a different value of ${names} than the simulation, such as a default of your platform.`,
+    remedy: 'Enter the value for the client or server that reads it.',
   },
   {
     reason: 'ignored',
@@ -372,7 +376,8 @@ const rules: readonly OpenRule[] = [
 const unknownRule: OpenRule = {
   reason: 'unknown',
   ...always,
-  says: (names, { detail }) => `The run lacks ${names}${detail ? ` ${detail}` : ''}, which could change the outcome.`,
+  says: (names, { detail }) =>
+    `The simulation does not include ${names}${detail ? ` ${detail}` : ''}, which could change the outcome.`,
 }
 
 const ruleOf = (open: Open): OpenRule =>

@@ -101,7 +101,7 @@ export const failoverMeasures = {
   },
   age: {
     label: 'Longest time from the send() of a record until a consumer gets it',
-    column: 'Age when read',
+    column: 'End-to-end latency',
     unit: 'ms',
     better: 'less',
   },

@@ -346,7 +346,7 @@ test.each([
   [
     { lab: 'failover', variants: [{ config: { producer: { 'min.insync.replicas': 3 } } }] },
     'failed = 0',
-    'The system can have another value of min.insync.replicas',
+    'Your system may have a different value of min.insync.replicas',
   ],
   [withFaults('groups', [{ kind: 'pause', node: 0, at: 5000, length: 30 }]), 'removals = 0', 'lasts only 30 ms'],
   [{ lab: 'groups', variants: [{ config: { 'group.instance.id': 'orders' } }] }, 'removals = 0', 'fence each other'],

@@ -23,7 +23,7 @@ test.each([
   ['a broker with separate controllers', `${BROKER}${TOPIC}broker.session.timeout.ms=18000`, ['the controllers have broker.session.timeout.ms=9000', 'the controllers have default.replication.factor=3', 'the controllers have min.insync.replicas=2']],
   ['a broker and its controller', `# broker\n${BROKER}${TOPIC}# controller\nprocess.roles=controller\n${TOPIC}`, []],
   ['a server with both roles', `process.roles=broker,controller\nnode.id=1\n${TOPIC}broker.session.timeout.ms=18000`, []],
-  ['a placeholder', `acks=all\ndelivery.timeout.ms=\${DELIVERY}`, ['the value in force is delivery.timeout.ms=120000']],
+  ['a placeholder', `acks=all\ndelivery.timeout.ms=\${DELIVERY}`, ['the system really uses delivery.timeout.ms=120000']],
   ['2 producers', '# producer\nacks=1\n# producer\nacks=all', ['only the producer with acks=1 matters']],
   ['a setting that is not simulated', 'group.id=a\nclient.rack=b', ['client.rack has no effect']],
 ])('the assumptions for %s', (_, text, offers) => {

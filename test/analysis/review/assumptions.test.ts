@@ -39,7 +39,7 @@ describe('a topic whose replicas no input states', () => {
   test('fails in a crash if the brokers create it', async () => {
     const report = await quickReview(systemOf(['broker-crashes']), 'auto-topic')
     expect(report.failures[1].status).toBe('fails')
-    expect(JSON.stringify(report)).not.toMatch(/Without effect[^"]*auto\.create/)
+    expect(JSON.stringify(report)).not.toMatch(/do not affect the results[^"]*auto\.create/)
   })
 
   const withLine = (line: string): string => compose.replaceAll('KAFKA_AUTO_CREATE_TOPICS_ENABLE: "true"', line)
@@ -141,7 +141,7 @@ describe('Express brokers of MSK', () => {
   ])('whether they take %s is as in the list of AWS', (line, isTaken) => {
     const files = [{ name: 'main.tf', text: configured.replace('num.partitions=3', line) }]
     const { notes } = withConfigurations(parse(systemOf([], { consumers: 2 })), files)
-    expect(notes.some((note) => note.includes('do not take'))).toBe(!isTaken)
+    expect(notes.some((note) => note.includes('do not let you set'))).toBe(!isTaken)
   })
 
   test.each([

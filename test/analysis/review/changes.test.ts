@@ -124,7 +124,7 @@ fullBudgetTest('a backlog that can overrun the poll interval gets smaller batche
   const [{ changes }] = review.variants
   expect(rowIn(review, 'consumer-crashes').status).toBe('fails')
   expect(linesOf(changes).join()).toContain('max.poll.records=')
-  expect(changes.advice[0].result).toMatch(/^Meets readGap/)
+  expect(changes.advice[0].result).toMatch(/^Reads stop for at most 90\ss/)
   expect(JSON.stringify(reasonsOf(review.variants[0]))).toContain('One poll can return a backlog')
   expect(changes.rows.map(({ status }) => status)).toEqual(['holds', 'holds'])
 })
@@ -158,8 +158,8 @@ test('a lost majority on MSK is called an assumption, and a search without a res
     targets: { brokers: 'msk' },
     requirements: ['outage <= 2 s'],
   })
-  expect(rowIn(review, 'zone-killed').caveats.join(' ')).toContain('AWS places')
-  expect(JSON.stringify(reasonsOf(review.variants[0])).match(/found no safe values/g)).toHaveLength(1)
+  expect(rowIn(review, 'zone-killed').caveats.join(' ')).toContain('AWS decides where')
+  expect(JSON.stringify(reasonsOf(review.variants[0])).match(/found no safe settings/g)).toHaveLength(1)
 })
 
 test('a change that only the others make necessary states the worst value of its row', () => {

@@ -86,17 +86,17 @@ test.for(clusters)('the cluster follows from %s', ([, files, expected]) => {
 
 // biome-ignore format: one line a case
 const reported: readonly (readonly [string, 'problem' | 'note', string])[] = [
-  ['Dear team', 'problem', 'no Kafka settings'],
+  ['Dear team', 'problem', 'No Kafka settings'],
   ['acks=$ACKS\nlinger.ms=5', 'problem', 'The value of acks is not in the file'],
   ['# topic\nmin.insync.replicas=2\nreplication.factor=3\nacks=1', 'problem', 'ignores acks'],
   ['linger.ms=5s', 'problem', 'rejects linger.ms'],
   ['delivery.timeout.ms=1000', 'problem', 'rejects delivery.timeout.ms'],
   ['# topic\nreplication.factor=9', 'problem', 'replication.factor=9 cannot be simulated'],
   ['acks=all\nlinger.ms=$LINGER', 'note', 'The value of linger.ms is not in the file'],
-  ['request.timeout.ms=9000', 'note', 'a guess that request.timeout.ms is for a producer'],
+  ['request.timeout.ms=9000', 'note', 'guesses that request.timeout.ms is for a producer'],
   ['# producer\nacks=all\nmin.insync.replicas=2', 'note', 'A producer ignores min.insync.replicas'],
   ['# producer\nlinger.ms=1\n# producer\nlinger.ms=2', 'note', 'Another producer differs in linger.ms'],
-  ['# consumer\nfetch.max.wait.ms=100', 'note', 'had no consumers'],
+  ['# consumer\nfetch.max.wait.ms=100', 'note', 'the system had none'],
 ]
 
 test.for(reported)('%j gets a %s', ([text, kind, says]) => {
@@ -113,7 +113,7 @@ test('each other setting is open, or is named as harmless', () => {
   )
   expect(system.unsimulated).toHaveLength(8)
   expect(system.unsimulated).toContain('transactional.id')
-  expect(notes.join()).toMatch(/Without effect.*auto.leader.rebalance.enable/)
+  expect(notes.join()).toMatch(/do not affect the results.*auto.leader.rebalance.enable/)
 })
 
 test('a rejected value does not keep the others from being used', () => {
@@ -141,5 +141,5 @@ test('all variants get the settings, and keep their releases', () => {
     Array(2).fill('broker.min.insync.replicas=2 min.insync.replicas=2'),
   )
   expect(system.variants.map(({ kafka }) => kafka)).toEqual([lab.blank.variants[0].kafka, '4.0'])
-  expect(notes.join()).toContain('It is for Kafka 3.9.1')
+  expect(notes.join()).toContain('This file is for Kafka 3.9.1')
 })

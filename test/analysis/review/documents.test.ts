@@ -85,7 +85,7 @@ test('the changes come before the only table, and the limit to settings is said 
   const body = bodyOf(writeReviewDocument(review, options, []))
   expect(textsOf(body, 'h2').slice(0, 2)).toEqual(['Changes', 'Results'])
   expect(textsOf(body, 'table')).toHaveLength(1)
-  expect(body.textContent.match(/application’s code/g)).toHaveLength(1)
+  expect(body.textContent.match(/code of your application/g)).toHaveLength(1)
   const costs = review.variants[0].changes.advice.flatMap((advice) => advice.costs)
   expect(costs).not.toEqual([])
   for (const { text } of costs) expect(body.textContent).toContain(text)
@@ -137,7 +137,7 @@ test('Markdown that is too long keeps the links of the review and of failing row
 test('Markdown that is too long even without links says where it ends', () => {
   const markdown = reviewMarkdownOf(review, { ...options, notes: ['word '.repeat(14_000)] })
   expect(markdown.length).toBeLessThanOrEqual(65_000)
-  expect(markdown).toMatch(/Results.*The rest is too long.*\[Open the review\]/s)
+  expect(markdown).toMatch(/Results.*The rest of the review is too long.*\[Open the review\]/s)
 })
 
 test('the HTML file has a bar and a link for each row, and is a scenario file', () => {
@@ -156,8 +156,8 @@ test('the HTML file has a bar and a link for each row, and is a scenario file', 
 
 test('a problem of a configuration file comes before the results', () => {
   const markdown = reviewMarkdownOf(review, { ...options, problems: ['The value of acks is not in the file.'] })
-  expect(markdown).toMatch(/lacks a part of the configuration.*The value of acks.*## Changes/s)
-  expect(reviewMarkdownOf(review, options)).not.toContain('lacks a part')
+  expect(markdown).toMatch(/Parts of the configuration that could not be used.*The value of acks.*## Changes/s)
+  expect(reviewMarkdownOf(review, options)).not.toContain('that could not be used')
 })
 
 const textsInAllFormats = (each): string[] =>
@@ -190,21 +190,29 @@ test('bars start together on one scale, and a wait that the changes alter has it
 test('assumed sizes stand right after the headline', () => {
   const assumed = { ...review, system: withAssumedSizes(review.system, ['nodes', 'rate']) }
   for (const text of textsInAllFormats(assumed))
-    expect(text).toMatch(/Assumed, and not confirmed: 3 brokers and 5 records\/s\. ?Required/)
+    expect(text).toMatch(/Assumed, because you did not state it: 3 brokers and 5 records\/s\. ?Required/)
   expect(reviewReportOf(assumed).assumedSizes).toEqual(['3 brokers', '5 records/s'])
-  expect(textsInAllFormats(review).join()).not.toContain('not confirmed')
+  expect(textsInAllFormats(review).join()).not.toContain('because you did not state it')
   expect(reviewReportOf(review)).not.toHaveProperty('assumedSizes')
 })
 
 test.each([
-  [['delivery.timeout.ms=60 s'], /With the proposal, 2 rows hold\..*delivery\.timeout\.ms=60000/, true],
-  [['delivery.timeout.ms=7 s'], /With the proposal, 1 row fails and 1 row holds\..*What fails with the changes/, false],
+  [
+    ['delivery.timeout.ms=60 s'],
+    /With the proposal, the requirements hold in 1 failure and normal operation\..*delivery\.timeout\.ms=60000/,
+    true,
+  ],
+  [
+    ['delivery.timeout.ms=7 s'],
+    /With the proposal, the requirements are missed in 1 failure, and hold in normal operation\..*What fails with the changes/,
+    false,
+  ],
   [[], /The proposal is to change nothing\./, false],
-  [['<img src=x>=1'], /It was not tested: The proposal has "<img src=x>=1"/, false],
+  [['<img src=x>=1'], /It was not tested: The entry "<img src=x>=1" of the proposal/, false],
 ])('all formats say that %j is the user’s proposal, and how it does', (set, verdict, holdsWithChanges) => {
   const own = perform(reviewOf(readSmallReview({ ...review.system, proposals: [{ variant: 0, set }] })))
   for (const text of textsInAllFormats(own)) {
-    expect(text).toContain('This is the user’s own proposal.')
+    expect(text).toContain('This is the user’s own proposal, so the review did not search for changes.')
     expect(text).toMatch(verdict)
   }
   const report = reviewReportOf(own)

@@ -59,7 +59,9 @@ test('after files are pasted over the example, it has only their settings, and e
 test('the example’s small sizes do not stand in for those that the files omit', () => {
   const system = paste(example, { name: 'producer.properties', text: 'acks=all' })
   expect(sizeValuesOf(system)).toEqual(sizeValuesOf(review.usualSystem))
-  expect(review.assumedIn(system)[0]).toMatch(/^No input states these sizes: .*6 brokers.*2,?000 records/)
+  expect(review.assumedIn(system)[0]).toMatch(
+    /^You did not state these values, so the review assumes them: .*6 brokers.*2,?000 records/,
+  )
 })
 
 const producer = { name: 'producer.properties', text: 'linger.ms=7' }
@@ -87,7 +89,7 @@ test('without the example, a system keeps only the values that the user has set'
 test.each([
   [undefined, 'no record fails or is lost'],
   [['failed = 0', 'outage <= 20 s', 'lost = 0'], 'no record fails or is lost'],
-  [['outage <= 20 s'], 'only these limits'],
+  [['outage <= 20 s'], 'only the following limits'],
   [['outage <= 20 s', 'outage <= 5 s'], 'writes stop for at most 5 s'],
   [['lost = 0', 'failed = 0', 'outage < 9 s'], 'no record fails or is lost and writes stop for less than 9 s'],
   [['lots = 0'], '“lots = 0”'],

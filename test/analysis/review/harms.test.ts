@@ -32,7 +32,7 @@ test('each row names an offsets topic with fewer replicas than its minimum ISR, 
     ['3.7', false],
   ])
     for (const { problems } of pausedSystem(kafka, offsets).rows)
-      expect(problems.join().includes('no commit succeeds'), kafka).toBe(isRefused)
+      expect(problems.join().includes('commits fail, and consumers cannot join'), kafka).toBe(isRefused)
 })
 
 test('records fail until the run ends only if writes do not resume', () => {
@@ -43,7 +43,7 @@ test('records fail until the run ends only if writes do not resume', () => {
     expect(row.outcomes.failed.reading.value).toBeGreaterThan(0)
     expect(row.outcomes.outage.reading.atLeast).toBeFalsy()
     const texts = [...harmsOf(review, row).map(({ text }) => text), buildReviewCell(review, row, 'failed').text]
-    expect(texts.join()).not.toMatch(/until the run ends|no end/)
+    expect(texts.join()).not.toMatch(/until the run ends|unlimited/)
   })
   fc.assert(law, { numRuns: sampledRuns(3) })
 })

@@ -85,7 +85,7 @@ test.each(cases(16))('the variant has librdkafka, and the values of the files un
   const { system, problems, notes } = read(files)
   expect(system.variants[0].clients).toEqual({ producer: 'librdkafka', consumers: 'librdkafka' })
   expect([system.variants[0].config.cluster, system.unsimulated, problems]).toEqual([stored, undefined, []])
-  expect(notes.join('\n')).not.toMatch(/Java|Without effect.*(timeout|backoff|refresh|wait)/)
+  expect(notes.join('\n')).not.toMatch(/Java|do not affect the results.*(timeout|backoff|refresh|wait)/)
 })
 
 test.each(cases(8))('each version accepts each line, and the files with it give the tested scenario (%i)', (n) => {

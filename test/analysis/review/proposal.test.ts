@@ -86,7 +86,7 @@ test('the values of the search hold as a proposal, in the same runs', () => {
   const [searched, tested] = [ours, own].map(({ variants }) => variants[0].changes)
   expect(tested.system).toEqual(searched.system)
   expect(tested.rows.map(({ status }) => status)).toEqual(['holds', 'holds'])
-  expect(tested.advice[0].result).toBe('Meets the requirements if a broker crashes')
+  expect(tested.advice[0].result).toBe('The system now meets the requirements if a broker crashes')
   expect([tested.isOwn, own.runs]).toEqual([true, ours.runs])
 })
 
@@ -120,7 +120,7 @@ test('a proposal survives the link and the file, and follows its variant', () =>
 
 test.each([
   ['delivery.timeout.ms', /Write a key and its value/],
-  ['delivery=20 s', /"delivery=20 s"\. The system has no such setting/],
+  ['delivery=20 s', /"delivery=20 s" of the proposal cannot be used\. The system has no such setting/],
   ['delivery.timeout.ms=soon', /"delivery.timeout.ms=soon"/],
   ['delivery.timeout.ms=1 s', /With the proposal, the producer does not start.*request\.timeout\.ms/],
   ['nodes=1', /proposal/],

@@ -54,7 +54,7 @@ test('a limit that a link has as an open setting stays open, and changes that re
     unsimulatedValues: [`${RECORDS}=120`],
   })
   const text = await reviewed(system, '--format md')
-  expect(text).toMatch(/^## .*1\srow that holds today is not tested/)
+  expect(text).toMatch(/^## .*1\sfailure can no longer be tested/)
   expect(text).toMatch(/may not be safe.*if a follower stalls/)
 })
 

@@ -167,8 +167,8 @@ test('a band that is not tested says so, and why, and gives no all-clear', () =>
 
 test.each([
   [{ name: 'Today', row: { runs: 62 } }, 1, 'This is the worst of 62 runs.'],
-  [{ name: 'Proposed', row: { runs: 41 } }, 2, 'Both runs use the timing that is worst for the proposal.'],
-  [undefined, 2, 'Both runs use the same timing.'],
+  [{ name: 'Proposed', row: { runs: 41 } }, 2, 'Both runs start the failure at the worst moment for the proposal.'],
+  [undefined, 2, 'Both runs start the failure at the same moment.'],
 ])('the title of %j says which case is drawn', (worstOf, bands, text) => {
   expect(describeDrawnCase({ worstOf }, bands)).toBe(text)
 })

@@ -51,6 +51,6 @@ test.each([
 
 test('a run describes an open setting by its row, and not by its stored phrase', () => {
   expect(run(parse(fileWith('unread lines of a file'))).caveats).toContain(
-    'A part of a configuration file could not be used. Correct it, and read it again.',
+    'A part of a configuration file could not be used. Correct the file, and load it again.',
   )
 })

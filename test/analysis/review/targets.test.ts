@@ -63,7 +63,7 @@ test('the ranges of librdkafka apply to its files, and a link keeps the client',
     clients: { producer: 'librdkafka' },
     config: { cluster: { 'topic.metadata.refresh.interval.ms': -1, 'linger.ms': 0.5 } },
   })
-  expect(notes.join('\n')).not.toMatch(/Without effect.*request\.timeout/)
+  expect(notes.join('\n')).not.toMatch(/do not affect the results.*request\.timeout/)
 })
 
 test('a broker is fenced after its session less a heartbeat', () => {

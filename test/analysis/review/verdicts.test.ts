@@ -125,7 +125,9 @@ test('no run outlasts a poll interval of days, which matters only for reads', ()
 test('a loss that no run shows is not printed as 0', () => {
   const { scenario, required, failure } = rowOf(CRASH, 'acks=1', 'lost = 0')
   const outcomes = { lost: { reading: { value: 0 }, status: 'fails' } }
-  expect(buildReviewCell({ system: scenario, requirements: required }, { outcomes, failure }, 'lost').text).toBe('some')
+  expect(buildReviewCell({ system: scenario, requirements: required }, { outcomes, failure }, 'lost').text).toBe(
+    'possible',
+  )
 })
 
 const crowd = { partitions: 300, consumers: 60, rate: 2000 }

@@ -202,7 +202,7 @@ test('a repeated progress message gets the time so far', () => {
 
 test.each([
   [['diagnose', '-'], 'Expiring 1 record(s) for a-0:120001 ms has passed since batch creation', /^Reading the log/],
-  [['review', '-', '--quick'], JSON.stringify(smallSystem([])), /^Testing today: 0 of 1/],
+  [['review', '-', '--quick'], JSON.stringify(smallSystem([])), /^Testing today’s settings: 0 of 1/],
 ])('%j reports progress before its first long step', async (args, input, first) => {
   expect((await command(args, input)).progress[0]).toMatch(first)
 })

@@ -19,8 +19,8 @@ const impatient = configOf('producer', '4.4', { 'request.timeout.ms': 5000, 'del
 
 // biome-ignore format: one line a case
 testCheck('M19', [
-  ['exactly half', server({ [INTERVAL]: 4500 }), 'fine', 'pauses for 4.5 s just before a heartbeat keeps its session'],
-  ['just over half', server({ [INTERVAL]: 4501 }), 'risky', 'pauses for 5.7 s just before a heartbeat is fenced', `${INTERVAL}=3000`],
+  ['exactly half', server({ [INTERVAL]: 4500 }), 'fine', 'freezes for 4.5 s just before a heartbeat is not fenced'],
+  ['just over half', server({ [INTERVAL]: 4501 }), 'risky', 'freezes for 5.7 s just before a heartbeat is fenced', `${INTERVAL}=3000`],
   ['a short session', server({ [SESSION]: 3000 }, '3.9'), 'risky', 'is fenced', `${SESSION}=6000`],
   ['the whole session', server({ [INTERVAL]: 9000 }), 'broken', 'is fenced', `${INTERVAL}=3000`],
   ['more than the session', server({ [INTERVAL]: 12_000 }), 'broken', 'Without any fault', `${INTERVAL}=3000`],
@@ -38,7 +38,7 @@ testCheck('M19', [
 // biome-ignore format: one line a case
 testCheck('broker-session', [
   ['no such setting', server({})],
-  ['a long session', server({ [SESSION]: 60_000 }), 'notable', 'a killed leader stops writes for 6', `${SESSION}=9000`],
+  ['a long session', server({ [SESSION]: 60_000 }), 'notable', ', writes stop for 6', `${SESSION}=9000`],
   ['longer than the delivery timeout', server({ [SESSION]: 180_000 }), 'risky', 'default timeouts fails to send', `${SESSION}=9000`],
   ['the fix covers 3 heartbeats', server({ [SESSION]: 60_000, [INTERVAL]: 5000 }), 'notable', '', `${SESSION}=15000`],
   ['the producer is in the file', beside(server({ [SESSION]: 20_000 }), impatient), 'risky', 'The producer in this file', `${SESSION}=9000`],
@@ -53,8 +53,8 @@ testCheck('broker-session', [
   ['3.9.2 waits for 1 interval', brokerOf('3.9.2', 60_000), 'notable', 'has no effect on fencing here'],
   ['the same value as the controller', beside(broker({ [SESSION]: 18_000 }), controller({ [SESSION]: 18_000 })), 'fine', 'has no effect'],
   ['the fix covers the slowest broker', { ...controller({ [SESSION]: 45_000 }), others: [broker({}), broker({ [INTERVAL]: 5000 })] }, 'notable', `${INTERVAL}=5000`, `${SESSION}=15000`],
-  ['more than 20 ticks', server({ [ZOOKEEPER]: 300_000 }, '3.9'), 'notable', 'it lasts 40 s', `${ZOOKEEPER}=18000`],
-  ['less than 2 ticks', server({ [ZOOKEEPER]: 1000 }, '2.8'), 'notable', 'it lasts 4 s', `${ZOOKEEPER}=18000`],
+  ['more than 20 ticks', server({ [ZOOKEEPER]: 300_000 }, '3.9'), 'notable', 'the session lasts 40 s', `${ZOOKEEPER}=18000`],
+  ['less than 2 ticks', server({ [ZOOKEEPER]: 1000 }, '2.8'), 'notable', 'the session lasts 4 s', `${ZOOKEEPER}=18000`],
   ['before 2.5', server({ [ZOOKEEPER]: 6000 }, '2.4'), 'fine', 'The run uses Kafka 2.5'],
   ['a single broker', withBrokers(1, server({ [SESSION]: 180_000 }))],
 ])

@@ -7,6 +7,8 @@ export type DocumentOptions = CardOptions & {
   readonly notes?: readonly string[] | undefined
   /** Sentences about the parts of those files that could not be applied. They stand right below the headline. */
   readonly problems?: readonly string[] | undefined
+  /** Plain text has no color, so its table marks a failing value with a sign that needs an explanation. */
+  readonly isPlainText?: boolean
 }
 
 /** The place of the pictures of a variant's failing rows. `said` are the sentences about those rows that stand elsewhere. */

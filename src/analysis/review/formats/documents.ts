@@ -10,10 +10,11 @@ import { outlineOf } from './outline.ts'
 
 /** GitHub takes 65,536 characters in a description or a comment. */
 const MAX_LENGTH = 65_000
-const CUT = 'The rest is too long for a pull request. The HTML file has all of it.'
+const CUT =
+  'The rest of the review is too long for a pull request. To get all of it, export the review as an HTML file.'
 
 export const reviewTextOf = (review: Review, options: DocumentOptions): string =>
-  blocksToText(outlineOf(review, options), options.urlOf)
+  blocksToText(outlineOf(review, { ...options, isPlainText: true }), options.urlOf)
 
 /** Links are references, which are listed at the end. If not all fit, those of rows that hold are dropped first. */
 export function reviewMarkdownOf(review: Review, options: DocumentOptions): string {

@@ -4,7 +4,7 @@
 // out what the table shows, and the method. The page and the JSON have that.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
-import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
 import { code, joinRichText, type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -20,7 +20,14 @@ import { labReviewOf } from '../rows.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
 import { changedRowsOf, listedRowsOf } from '../shownRows.ts'
 import type { Changes, FailureResult, Review, VariantReview } from '../types.ts'
-import { describeRequirements, describeSample, describeUpgrade, SCOPE } from '../words.ts'
+import {
+  describeRequirements,
+  describeSample,
+  describeUpgrade,
+  describeWhere,
+  formatRowCount,
+  SCOPE,
+} from '../words.ts'
 import type { DocumentOptions, Pictures } from './blocks.ts'
 import { reasonsOf, type Topic } from './reasons.ts'
 import { comparisonTable, resultsTable } from './tables.ts'
@@ -42,7 +49,8 @@ export const outlineOf = (review: Review, options: DocumentOptions): Block[] =>
   outlineWithPicturesOf(review, options).filter((part) => part.kind !== 'pictures')
 
 /** The review must be complete. */
-export function outlineWithPicturesOf(review: Review, { date, notes = [], problems = [] }: DocumentOptions): Part[] {
+export function outlineWithPicturesOf(review: Review, options: DocumentOptions): Part[] {
+  const { date, notes = [], problems = [] } = options
   const { system, variants } = review
   const upgrade = describeUpgrade(review)
   const hasVariants = variants.length > 1
@@ -63,12 +71,14 @@ export function outlineWithPicturesOf(review: Review, { date, notes = [], proble
     ...uncountedNotesOf(review).map((text) => paragraph(...labeled('Not counted', [text]))),
     ...sizeBlocks(system),
     paragraph(`${describeRequirements(review)} ${SCOPE}`),
-    ...section(2, 'The review lacks a part of the configuration', list(sentences(problems))),
+    ...section(2, 'Parts of the configuration that could not be used', list(sentences(problems))),
     ...(hasVariants
       ? section(2, 'Comparison', [comparisonTable(review), ...(upgrade ? [paragraph(upgrade)] : [])])
       : []),
     ...variants.flatMap((variant) =>
-      hasVariants ? section(2, variant.name, variantBlocks(review, variant, 3)) : variantBlocks(review, variant, 2),
+      hasVariants
+        ? section(2, variant.name, variantBlocks(review, variant, 3, options))
+        : variantBlocks(review, variant, 2, options),
     ),
     ...variants
       .flatMap((variant) => premiseLinksOf(partOf(system.lab, 'model'), variant.system))
@@ -86,7 +96,9 @@ export function outlineWithPicturesOf(review: Review, { date, notes = [], proble
 function sizeBlocks(system: Scenario): Block[] {
   if (system.example) return [paragraph(...labeled('Example', ['This is the example system of Timeout Lab.']))]
   const sizes = assumedSizesOf(system).map(({ text }) => text)
-  return sizes.length > 0 ? [paragraph(...labeled('Assumed, and not confirmed', [`${formatList(sizes)}.`]))] : []
+  return sizes.length > 0
+    ? [paragraph(...labeled('Assumed, because you did not state it', [`${formatList(sizes)}.`]))]
+    : []
 }
 
 /** Each item once. One that only some of the sources have starts with their names. */
@@ -117,7 +129,7 @@ const notesOf = (today: FailureResult, changed: FailureResult): string[] =>
   [changed, today].flatMap(({ nearMiss, caveats }) => [...(nearMiss ? [nearMiss.text] : []), ...caveats])
 
 /** Notes have numbers, which the rows refer to. So one that many rows share is written once. */
-function resultBlocks(review: Review, variant: VariantReview): Block[] {
+function resultBlocks(review: Review, variant: VariantReview, { isPlainText }: DocumentOptions): Block[] {
   const changedRows = changedRowsOf(variant)
   const last = changedRows ?? variant.rows
   const ofRows = variant.rows.map((row, n) => notesOf(row, last[n]))
@@ -125,24 +137,26 @@ function resultBlocks(review: Review, variant: VariantReview): Block[] {
   const common = notes.filter((text) => ofRows.every((own) => own.includes(text)))
   const numbered = notes.filter((text) => !common.includes(text))
   const numbers = ofRows.map((own) => numbered.flatMap((text, n) => (own.includes(text) ? n + 1 : [])))
+  const hasFailingRow = [...variant.rows, ...last].some(({ status }) => status === 'fails')
   const item = (label: string, text: string): RichText =>
     labeled(last.some((row) => notesOf(row, row).includes(text)) ? label : `${label}, today`, [text])
   return [
     paragraph(
-      'Each value is the worst of its runs.',
+      'Each value is the worst that the runs of that failure found.',
+      isPlainText && hasFailingRow ? ' A value with "!" misses a requirement.' : '',
       changedRows
-        ? ' After an arrow, it is with the changes. The test of a row ends when it fails, so its harm can be larger.'
+        ? ' An arrow leads from today’s value to the value with the changes. The review stops testing a failure once a requirement is missed, so the real worst value can be higher.'
         : '',
     ),
     resultsTable(review, variant, numbers),
     ...list([
       ...numbered.map((text, n) => item(`Note ${n + 1}`, text)),
-      ...common.map((text) => item('All rows', text)),
+      ...common.map((text) => item('All failures', text)),
     ]),
   ]
 }
 
-function variantBlocks(review: Review, variant: VariantReview, level: Level): Part[] {
+function variantBlocks(review: Review, variant: VariantReview, level: Level, options: DocumentOptions): Part[] {
   const { rejection, changes } = variant
   const changedRows = changedRowsOf(variant)
   const first = [
@@ -159,7 +173,7 @@ function variantBlocks(review: Review, variant: VariantReview, level: Level): Pa
   const failsWithChanges = changes?.isOwn ? 'What fails with the changes' : 'What still fails'
   return [
     ...first,
-    ...section(level, 'Results', [...resultBlocks(review, variant), pictures]),
+    ...section(level, 'Results', [...resultBlocks(review, variant, options), pictures]),
     ...section(level, changedRows ? failsWithChanges : 'What fails', about('fails')),
     ...section(level, 'What was not tested', about('untested')),
     ...section(level, 'What fails without the changes', about('fixed')),
@@ -170,22 +184,22 @@ function variantBlocks(review: Review, variant: VariantReview, level: Level): Pa
 /** Says that the changes are the user's proposal, and what its test found. */
 function ownershipBlocks({ isOwn, rejection, advice, rows }: Changes): Block[] {
   if (!isOwn) return []
-  const whose = 'This is the user’s own proposal.'
+  const whose = 'This is the user’s own proposal, so the review did not search for changes.'
   if (rejection !== undefined) return [paragraph(whose), paragraph(...labeled('It was not tested', [rejection]))]
   if (advice.length === 0) return [paragraph(`${whose} The proposal is to change nothing.`)]
-  const verdicts = VERDICT_VERBS.flatMap(([status, one, many]) => {
-    const { length } = rows.filter((row) => row.status === status)
-    return length > 0 ? `${formatCount(length, 'row')} ${length > 1 ? many : one}` : []
+  const verdicts = VERDICT_VERBS.flatMap(([status, verb]) => {
+    const withStatus = rows.filter((row) => row.status === status)
+    return withStatus.length > 0 ? `${verb} in ${formatRowCount(withStatus)}` : []
   })
-  const inPart = rows.filter(({ status, uncounted }) => status === 'holds' && uncounted).length
-  const part = inPart > 0 ? ` (${inPart} only in part)` : ''
-  return [paragraph(`${whose} With the proposal, ${formatList(verdicts)}${part}.`)]
+  const inPart = rows.filter(({ status, uncounted }) => status === 'holds' && uncounted)
+  const part = inPart.length > 0 ? ` They hold only in part ${describeWhere(inPart)}.` : ''
+  return [paragraph(`${whose} With the proposal, the requirements ${verdicts.join(', and ')}.${part}`)]
 }
 
 const VERDICT_VERBS = [
-  ['fails', 'fails', 'fail'],
-  ['not tested', 'is not tested', 'are not tested'],
-  ['holds', 'holds', 'hold'],
+  ['fails', 'are missed'],
+  ['not tested', 'are not tested'],
+  ['holds', 'hold'],
 ] as const
 
 /** A change has 1 heading, because its result and costs are those of all its parts. */

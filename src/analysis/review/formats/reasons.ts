@@ -95,7 +95,7 @@ function mergeEqualSentences(sentences: readonly RowSentence[], todayRows: reado
   return [...byText].map(([text, equalSentences]) => {
     const titles = [...new Set(equalSentences.map(({ title }) => title))]
     const isOfAllRows = todayRows.length > 1 && todayRows.every(({ failure }) => titles.includes(failure.title))
-    return { topic: equalSentences[0].topic, rows: isOfAllRows ? 'All rows' : titles.join('; '), text }
+    return { topic: equalSentences[0].topic, rows: isOfAllRows ? 'All failures' : titles.join('; '), text }
   })
 }
 

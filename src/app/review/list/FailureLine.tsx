@@ -78,7 +78,7 @@ function remarkOf(review: Review, row: FailureResult, proposed: FailureResult | 
     const text = `${each === row ? '' : 'Proposed: '}${harms.map((harm) => lowerFirst(harm.text)).join(', ')}`
     if (harms.length > 0) return { text: capitalize(text), tone: 'failed', id: harms[0].id }
   }
-  if (row.warning) return { text: 'A further timing fails today', tone: 'near' }
+  if (row.warning) return { text: 'An extra run fails with today’s settings', tone: 'near' }
   const uncounted = row.uncounted ?? proposed?.uncounted
   if (uncounted) {
     const text = row.uncounted ? remarkAbout(uncounted) : `Proposed: ${lowerFirst(remarkAbout(uncounted))}`

@@ -28,7 +28,7 @@ export const ListActions = ({ system }: Props) => (
 function AbsentRows({ system }: Props) {
   const [absent, removed] = [absentFailuresOf(system), removedFailuresOf(system)]
   if (absent.length === 0) return null
-  const label = removed.length > 0 ? `More rows (${removed.length} removed)` : 'More rows'
+  const label = removed.length > 0 ? `More failures (${removed.length} left out)` : 'More failures'
   return (
     <Menu label={label} button={label} className="link" align="start">
       {(close) =>

@@ -23,14 +23,14 @@ export function RowNotes({ row, notes }: { readonly row: FailureResult; readonly
       {listOf(problems)}
       {row.decidedBy && problems.length === 0 && (
         <p>
-          Decided today by <RichTextView richText={row.decidedBy} />.
+          Today’s result is decided by <RichTextView richText={row.decidedBy} />.
         </p>
       )}
       <div className="quiet">
         {listOf(caveats.slice(0, caveats.length - folded.length))}
         {folded.length > 0 && (
           <details>
-            <summary>{formatCount(folded.length, 'more caveat')}</summary>
+            <summary>{formatCount(folded.length, 'more note')}</summary>
             {listOf(folded)}
           </details>
         )}

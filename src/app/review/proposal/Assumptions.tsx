@@ -34,7 +34,7 @@ export function Assumptions({ review, variant }: Props) {
       {isOpen && (
         <div className="assumptions" id={id} ref={isChosen ? reveal : undefined}>
           <h2 className="unseen">Assumptions</h2>
-          <Sentences title="Caveats for all rows" texts={caveats} />
+          <Sentences title="Notes on all failures" texts={caveats} />
           <Sentences title="Assumed" texts={assumed}>
             <KeyButtons list="assume" names={review.system.assume} />
           </Sentences>

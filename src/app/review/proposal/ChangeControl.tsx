@@ -1,5 +1,5 @@
 import { type CSSProperties, type ReactNode, useId } from 'react'
-import { appliedOf, ownerOf } from '../../../analysis/results/applied.ts'
+import { addsRacks, appliedOf, ownerOf } from '../../../analysis/results/applied.ts'
 import { requirementTextsOf } from '../../../analysis/review/question.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { setQuestion } from '../../../base/scenario/edit/edit.ts'
@@ -31,15 +31,29 @@ type Props = {
   readonly children: ReactNode
 }
 
+/** The review changes the replica placement only to add racks, so it names that input and its values after them. */
+const PLACEMENT = 'placement'
+const RACK_LABELS: { readonly [placement: string]: string | undefined } = {
+  kafka: 'one per zone',
+  'kafka without racks': 'none',
+}
+
+/** Returns the values that an input offers, each with its label. */
+function listChoices(system: Scenario, input: Input): (readonly [value: string, label: string])[] {
+  const choices = input.choices?.(system, 0) ?? []
+  return choices.map(([value, label]) => [value, input.id === PLACEMENT ? (RACK_LABELS[value] ?? label) : label])
+}
+
 /** `Delivery timeout, producer`. A label that already names its owner stays as it is. */
 export function nameOfSetting(system: Scenario, { id, label }: Input): string {
+  if (id === PLACEMENT) return 'Broker racks'
   const owner = ownerOf(system, id)
   return owner === 'design' || label.toLowerCase().includes(owner.replace(/s$/, '')) ? label : `${label}, ${owner}`
 }
 
 /** `15 s`, or the label of a choice. */
 export const formatSetting = (system: Scenario, input: Input, value: Value): string =>
-  input.choices?.(system, 0).find(([choice]) => choice === String(value))?.[1] ?? readableValue(input, value)
+  listChoices(system, input).find(([choice]) => choice === String(value))?.[1] ?? readableValue(input, value)
 
 /** One change: today's value and the proposed one, its control, its configuration lines, and a Keep or Remove button. */
 export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemove, children }: Props) {
@@ -58,7 +72,8 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
   }
   const shown = typeof to === 'number' ? readableValue(input, to) : ''
   const fieldSize = { '--characters': (shown || String(from)).length } as CSSProperties
-  const choices = input.choices?.(proposed, 0) ?? []
+  const choices = listChoices(proposed, input)
+  const keepLabel = addsRacks(entry.step) ? 'Don’t add racks' : `Keep ${today}`
   return (
     <li className="proposal-change" aria-label={name}>
       <div className="proposal-control">
@@ -110,11 +125,11 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
         <button
           type="button"
           className="link"
-          aria-label={`${entry.isProposed ? `Keep ${today}` : 'Remove'}: ${name}`}
-          title={entry.isProposed ? 'Locks today’s value, so that the review does not propose another' : undefined}
+          aria-label={`${entry.isProposed ? keepLabel : 'Remove'}: ${name}`}
+          title={entry.isProposed ? 'Locks today’s value, so that the review does not propose to change it' : undefined}
           onClick={entry.isProposed ? onKeep : onRemove}
         >
-          {entry.isProposed ? `Keep ${today}` : 'Remove'}
+          {entry.isProposed ? keepLabel : 'Remove'}
         </button>
       </span>
       <div className="proposal-effects">

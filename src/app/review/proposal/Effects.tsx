@@ -59,7 +59,7 @@ export function Effects({ today, changes, advice }: Props) {
       <Costs costs={openCosts} />
       {foldsCosts && (
         <details>
-          <summary className="quiet">{formatCount(foldedCosts.length, 'more cost')}</summary>
+          <summary className="quiet">{formatCount(foldedCosts.length, 'more drawback')}</summary>
           <Costs costs={foldedCosts} />
         </details>
       )}

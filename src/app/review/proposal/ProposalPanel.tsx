@@ -71,7 +71,7 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
   const allEffects = changes && <Effects today={variant.rows} changes={changes} advice={changes.advice} />
   const textOf = ({ isProposed, advice }: ProposedSetting): ReactNode => {
     if (isCompact) return undefined
-    if (!isProposed) return <p className="quiet">This is today’s value. Change it to test another.</p>
+    if (!isProposed) return <p className="quiet">This is today’s value. Change it to test a different value.</p>
     if (hasOwnEffects && changes && advice) return <Effects today={variant.rows} changes={changes} advice={[advice]} />
     return entries.length === 1 && allEffects
   }
@@ -92,7 +92,7 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
           <span role="status">{(isOwn || steps.length > 0) && describeTest(variant)}</span>{' '}
           {isOwn && (
             <button type="button" className="link" onClick={() => unlist(ids, () => dropOwnProposal(index))}>
-              Return to ours
+              Use our proposal
             </button>
           )}
         </p>
@@ -143,7 +143,7 @@ function Locks({ system, names }: { readonly system: Scenario; readonly names: r
   return (
     names.length > 0 && (
       <div className="proposal-locks">
-        <span>Our proposal leaves locked settings as they are.</span>
+        <span>The review does not propose changes to locked settings.</span>
         <KeyButtons list="keep" names={[...names, ...owners.filter((owner) => owner !== 'design')]} />
       </div>
     )

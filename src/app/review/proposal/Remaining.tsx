@@ -32,7 +32,10 @@ export function Remaining({ review, variant }: Props) {
         </div>
       )}
       {open.length > 0 && (
-        <Sentences title="Open settings" texts={['Some rows are not tested because of these. Each row says why.']}>
+        <Sentences
+          title="Settings that are not known or not simulated"
+          texts={['Some failures are not tested because of these settings. Select such a failure to see why.']}
+        >
           <KeyButtons list="assume" names={open} />
         </Sentences>
       )}

@@ -83,7 +83,7 @@ function Search({ system, onPick }: Props) {
       <p className={found.length > 0 ? 'unseen' : 'quiet'} role="status">
         {found.length > 0
           ? `Matches: ${found.length}`
-          : `The review simulates no setting with the name “${query.split(/[=:]/)[0]}” for this system. Try a part of a name or of a key, such as “timeout”. Sizes are in Settings.`}
+          : `The review does not simulate a setting called “${query.split(/[=:]/)[0]}” for this system. Try a part of the name, such as “timeout”. To change a size, such as the number of brokers, open Settings.`}
       </p>
       <div>
         {found.map((input) => (

@@ -22,8 +22,8 @@ export function Clients({ system, name, onPaste }: Props) {
           <div className="variant-fields">
             <ClientPickers scenario={system} variant={system.variants[0]} onChoose={choose} />
             <p className="release-note">
-              Confluent’s Python, Go and .NET clients use librdkafka, which has its own keys and defaults.
-              {system.example && ' A choice removes the settings of the example.'}
+              Confluent’s Python, Go and .NET clients use librdkafka, which has its own setting names and defaults.
+              {system.example && ' If you choose a client, the example’s settings are removed.'}
             </p>
           </div>
           <hr />

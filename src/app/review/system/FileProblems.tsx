@@ -13,7 +13,7 @@ export function FileProblems() {
   return (
     <div className="notice warn system-problems">
       <p>
-        <strong>The review lacks a part of your configuration.</strong> {problems.join(' ')}{' '}
+        <strong>The review could not use a part of your configuration.</strong> {problems.join(' ')}{' '}
         <button type="button" className="link" onClick={confirm}>
           I have corrected this
         </button>

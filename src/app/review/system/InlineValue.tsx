@@ -28,7 +28,7 @@ export function InlineValue({ children, noun, text, isAssumed }: Props) {
     // biome-ignore lint/a11y/noLabelWithoutControl: the children are the control.
     <label
       className={isAssumed ? 'system-value assumed' : 'system-value'}
-      title={isAssumed ? 'Assumed. Your files do not state it.' : undefined}
+      title={isAssumed ? 'This value is assumed, because your files do not state it.' : undefined}
       onInput={fit}
       onBlur={fitAfterRender}
     >

@@ -55,13 +55,15 @@ const options = {
     value: 'FILE',
     takes: 'configuration',
     multiple: true,
-    help: 'a Kafka configuration of the system (repeatable). --set overrides it.',
+    help: 'a file with Kafka settings of the system (repeatable). --set overrides its values.',
   },
   require: requireOption,
   set: scenarioOptions.set,
   assume: scenarioOptions.assume,
   keep: scenarioOptions.keep,
-  quick: { help: 'stops after a few runs of each row. A row without a failure is then not tested.' },
+  quick: {
+    help: 'makes only a few runs of each failure. This can find problems, but cannot confirm that a requirement holds.',
+  },
   kafka: scenarioOptions.kafka,
   kernel: scenarioOptions.kernel,
   seed: scenarioOptions.seed,
@@ -74,15 +76,15 @@ export const review: Command = {
   usage: '[SCENARIO] [--config FILE]... [options]',
   options,
   takes: 'scenario',
-  summary: 'tests a system in all its failures, and finds one set of changes',
-  help: `Runs a system through each failure that it can have, and tests one set of changes in all of them. It takes a minute or more.
-The system is a scenario of Broker failover. Without SCENARIO, --config and --set change a default system.
-Without requirements, no record may be lost or fail. If the scenario has your own proposal, that is tested in place of the search.
+  summary: 'tests your system against the usual failures, and proposes better settings',
+  help: `Simulates the usual failures of your system, such as a broker that crashes or a zone that goes offline. If a requirement is missed, it proposes new settings, and tests them in all failures. This takes a minute or more.
+Describe the system in a scenario of the Broker failover lab. Without SCENARIO, the review starts from a default system, and applies --config and --set to it.
+If you give no requirements, no record may be lost or fail. If the scenario has the key "proposals", the review tests those values and does not search for others.
 ${SCENARIO_HELP}
 
 ${describeOptions(options)}
 
-Exit codes, for the system without the changes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong usage.`,
+The exit code is about the system without the proposed changes: 0 if all requirements hold, 1 if a requirement fails, and 2 if a requirement was not tested or the usage is wrong.`,
 
   async run(args, terminal, budget) {
     const { values, positionals } = parseArguments(args, options)
@@ -126,7 +128,7 @@ function describeQuestions(system: Scenario, { keys, reasons }: OpenQuestions): 
   return [NEEDS_ANSWER, ...reasons, ...answers].join('\n')
 }
 
-/** `Testing today: 3 of 13 rows done. Draft: delivery.timeout.ms=60000`. */
+/** `Testing today’s settings: 3 of 13 done. Draft: delivery.timeout.ms=60000`. */
 function describeProgress({ activity, variants }: Review): string {
   const drafts = variants.flatMap(({ name, changes }) => {
     const values = changes && !changes.isOwn ? changes.advice.map(({ label }) => label).join(', ') : ''
@@ -155,7 +157,7 @@ async function readSystem(
   const system = throwIfProblems(systemOf(scenario), {})
   if (system.lab !== scenario.lab)
     terminal.warn(
-      `The scenario is of the ${labOf(scenario).title} lab. The review converts it to ${labOf(system).title}.`,
+      `The scenario belongs to the ${labOf(scenario).title} lab, so the review converts it to the ${labOf(system).title} lab.`,
     )
   const json = readJson(text)
   return { given: system, omitted: 'value' in json ? omittedSizesIn(json.value) : [] }

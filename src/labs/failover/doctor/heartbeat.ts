@@ -43,7 +43,7 @@ export const heartbeatCheck: Check = {
   id: 'M19',
   title: 'Broker heartbeats and fencing',
   problem: 'A short pause can get a broker fenced',
-  rule: 'The active controller fences a broker that sends no heartbeat within the controller’s broker.session.timeout.ms. The session should cover 2 heartbeat intervals. Since 4.2, Kafka logs an error otherwise.',
+  rule: 'If the active controller does not get a heartbeat from a broker within the controller’s broker.session.timeout.ms, it fences the broker, which means that it treats the broker as dead. The session should be at least twice as long as the heartbeat interval. Since 4.2, Kafka logs an error if it is shorter.',
   source: 'BrokerHeartbeatManager.hasValidSession; BrokerLifecycleManager',
   components: ['broker'],
   async examine(config, run) {
@@ -53,7 +53,7 @@ export const heartbeatCheck: Check = {
     const { result, statement = '' } = (await tryFencing(config, run)) ?? {}
     return {
       severity: severityOf(config),
-      problem: coversOne(timers) ? undefined : 'A healthy broker can be fenced between 2 heartbeats',
+      problem: coversOne(timers) ? undefined : 'A healthy broker can be fenced between two heartbeats',
       keys: [INTERVAL, TIMEOUT].filter((key) => readsOwnValue(config, key)),
       sentence: [
         settingIn(timers, INTERVAL),
@@ -119,12 +119,12 @@ async function tryFencing(
   const lasts = at + pause + 2 * WARM_UP
   if (lasts > LONGEST_RUN) return undefined
   const fault = { ...listReviewFaults('broker-pauses', at)[0], until: at + pause }
-  const result = await attempt('The leader pauses just before a heartbeat', lasts, fault)
-  const effect = result?.before.expired.value ? 'is fenced' : 'keeps its session'
+  const result = await attempt('The leader freezes just before a heartbeat', lasts, fault)
+  const effect = result?.before.expired.value ? 'is fenced' : 'is not fenced'
   return (
     result && {
       result,
-      statement: ` A broker that pauses for ${formatPreciseDuration(pause)} just before a heartbeat ${effect}.`,
+      statement: ` A broker that freezes for ${formatPreciseDuration(pause)} just before a heartbeat ${effect}.`,
     }
   )
 }

@@ -35,7 +35,7 @@ function describeRelease(config: Configuration): string {
 
 export const describeOwnSession = (config: Configuration): RichText => [
   settingIn(config, keys.session),
-  ` does not set the session, because this server has only the broker role. ${describeRelease(config)} of it limits how long a heartbeat waits for the controller.`,
+  ` does not decide how long the session lasts, because this server has only the broker role. ${describeRelease(config)} of this value is how long the broker waits for the controller to answer a heartbeat.`,
 ]
 
 /** The active controller drops all packets. The result is fine if no broker is fenced, and undefined without a run. */
@@ -52,7 +52,7 @@ export async function examineOwnSession(given: Configuration, run: CheckRunner):
   const lasts = at + timers.heartbeatInterval + timers.sessionTimeout + timers.sessionCheckInterval + RECOVERY
   const session = numberIn(withTimersInForce(config), keys.session)
   const result = await runTrial(config, run, {
-    ...clusterSetup(cluster, 'The active controller drops all packets', lasts, [
+    ...clusterSetup(cluster, 'The active controller is offline', lasts, [
       { kind: 'cut controller', node: 0, at, on: true },
     ]),
     comparedOn: 'expired',
@@ -72,7 +72,7 @@ export async function examineOwnSession(given: Configuration, run: CheckRunner):
     keys: [keys.session],
     sentence: [
       ...describeOwnSession(given),
-      ` When the active controller drops all packets, a heartbeat times out after ${timeout}, and ${effect} fenced.`,
+      ` When the active controller goes offline, a heartbeat times out after ${timeout}, and ${effect} fenced.`,
       ...(fenced > 0 ? describeOtherRole(config) : []),
     ],
     ...evidenceOf(result, NOT_SIMULATED, () => 'No broker is fenced.'),

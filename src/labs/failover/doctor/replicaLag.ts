@@ -37,7 +37,7 @@ export const replicaLagCheck: Check = {
   id: 'M20',
   title: 'Stalled follower and producer timeouts',
   problem: 'A stalled follower blocks writes for a long time',
-  rule: 'The leader checks its followers every half of replica.lag.time.max.ms, so it removes a stalled one after up to 1.5 times that value. Writes with acks=all wait until then. In the run, a follower stops fetching right after a check.',
+  rule: 'The leader checks its followers twice within replica.lag.time.max.ms. So it can take up to 1.5 times that value to remove a stalled follower from the in-sync replicas (ISR), and writes with acks=all wait until then. In the simulation, a follower stops fetching right after such a check.',
   source: 'ReplicaManager.maybeShrinkIsr',
   components: ['broker'],
   async examine(config, run) {
@@ -62,7 +62,7 @@ export const replicaLagCheck: Check = {
     })
     const effect = result
       ? `for ${formatOutage(result.before)}.${describeFailed(result.before, config)}`
-      : 'until it leaves the ISR.'
+      : 'until the leader removes it from the ISR.'
     const severityWithoutRun = lag > USUAL_LAG ? 'notable' : 'fine'
     return {
       severity: result ? severityOf(result.before, config) : severityWithoutRun,

@@ -111,14 +111,15 @@ export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { ka
   )
   const marked = withOpenSettings(read, listOpenSettingsFromFacts([file], read))
   const open = openOf(marked).flatMap(({ key, reason }) => (reason === 'ignored' ? key : []))
-  const lack = open.length > 0 ? ` Its runs lack ${formatList(open)}, which can change a result.` : ''
+  const lack =
+    open.length > 0 ? ` The review does not simulate your ${formatList(open)}, which can change a result.` : ''
   return {
     system: asReview(marked),
     failing: failing.map(({ id }) => id),
     overrules: failing.flatMap(({ id }) => ROWS[id]),
     says:
       failing.length > 0
-        ? `With ${rate} on ${size}, records fail or are lost if ${failures}. The review tries more failures, and finds the changes.${lack}`
-        : `The checks try only some faults. The review runs a whole system through its failures, with ${rate} on ${size}.${lack}`,
+        ? `With ${rate} on ${size}, records fail or are lost if ${failures}. A review tests more failures, and proposes changes.${lack}`
+        : `These checks try only a few faults. A review tests a whole system against the usual failures, with ${rate} on ${size}.${lack}`,
   }
 }

@@ -75,7 +75,7 @@ export const sessionCheck: Check = {
   id: 'broker-session',
   title: 'Broker session and failover',
   problem: 'Writes stop for a long time after a leader is killed',
-  rule: 'A killed broker keeps its leaders until its session ends. With KRaft, the controller’s broker.session.timeout.ms sets the session. From 3.3.2 to 3.9.1 and in 4.0.0, half of the broker’s own value is the timeout of a heartbeat. ZooKeeper limits zookeeper.session.timeout.ms to between 2 and 20 ticks. In the run, the leader is killed right after a heartbeat.',
+  rule: 'A killed broker stays the leader of its partitions until its session ends. With KRaft, the controller’s broker.session.timeout.ms decides how long that takes. In Kafka 3.3.2 to 3.9.1 and in 4.0.0, the broker uses half of its own value as the timeout of a heartbeat. ZooKeeper limits zookeeper.session.timeout.ms to between 2 and 20 times its tickTime. In the simulation, the leader is killed right after a heartbeat.',
   source: 'BrokerHeartbeatManager.hasValidSession; ZooKeeperServer.processConnectRequest',
   components: ['broker'],
   examine: examineSession,
@@ -142,11 +142,11 @@ function readGivenTimers(config: Configuration): GivenTimers | undefined {
 
 /** Returns why a failover is not simulated for this configuration, or undefined if it can be. */
 export function whyNoRun(config: Configuration): string | undefined {
-  if (hasOneBroker(config)) return 'A single broker has no failover.'
+  if (hasOneBroker(config)) return 'With a single broker, no other broker can take over.'
   if (modeIn(config) !== 'KRaft') return undefined
   const timers = withTimersInForce(config)
   const expiresBetweenHeartbeats = numberIn(timers, keys.heartbeat) >= numberIn(timers, keys.session)
-  return expiresBetweenHeartbeats ? 'With these timers, even healthy brokers can be fenced.' : undefined
+  return expiresBetweenHeartbeats ? 'With these settings, even healthy brokers can be fenced.' : undefined
 }
 
 /** Kills the leader with the file's timers, and then with the proposed ones. `opening` starts the text of the finding. */
@@ -195,7 +195,7 @@ async function examineKilledLeader(
       ...opening,
       given.ignoredKey ? ' With ' : 'With ',
       settingIn(withTimersInForce(config), sessionKey),
-      `, a killed leader stops writes for ${formatOutage(trial.before)}.`,
+      `, writes stop for ${formatOutage(trial.before)} after a leader is killed.`,
       await describeKilledController(config, planKilledLeader(cluster, timers), run),
       describeFailed(trial.before, config),
       describeNoSpareReplica(config),
@@ -268,7 +268,7 @@ function describeIgnoredTimer(config: Configuration, { ignoredKey, limitsHeartbe
 }
 
 function nameIgnoredTimerProblem({ ignoredKey, limitsHeartbeat }: GivenTimers): string {
-  if (limitsHeartbeat) return 'A broker’s own value does not set its session'
+  if (limitsHeartbeat) return 'A broker’s own value does not decide how long its session lasts'
   return `${ignoredKey} has no effect on this server`
 }
 
@@ -277,7 +277,7 @@ function describeWhereToSet({ ignoredKey }: GivenTimers): string {
 }
 
 function describeZooKeeperLimit(sessionMs: number): string {
-  return ` ZooKeeper limits the session to between 2 and 20 ticks. With an assumed tickTime=${defaultFailover.tickTime}, it lasts ${formatDuration(sessionMs)}.`
+  return ` ZooKeeper limits the session to between 2 and 20 times its tickTime. The check assumes tickTime=${defaultFailover.tickTime}, so the session lasts ${formatDuration(sessionMs)}.`
 }
 
 /** Returns how long writes stop if the killed broker is also a controller. It is empty unless the server may have both roles. */
@@ -285,14 +285,16 @@ async function describeKilledController(config: Configuration, setup: Setup, run
   const mayHaveBothRoles =
     modeIn(config) === 'KRaft' && mayHaveRole(config, 'broker') && mayHaveRole(config, 'controller')
   if (!mayHaveBothRoles) return ''
-  if (hasOneVoter(config)) return ' If it is also the only controller, they stop until it is back.'
-  if (!canReplaceController(config)) return ' If it is also one of the two controllers, they stop until it is back.'
+  if (hasOneVoter(config)) return ' If that broker is also the only controller, writes stop until it is back.'
+  if (!canReplaceController(config))
+    return ' If that broker is also one of the two controllers, writes stop until it is back.'
   // The run below has 3 controllers, each of which is also a broker. So it does not fit a smaller cluster.
   if (brokersInRun(config) < USUAL_NODES) return ''
 
   const trial = await runTrial(config, run, { ...withCombinedNodes(setup, config), candidates: [] })
-  if (!trial) return ' If it is also the active controller, the session starts again after an election.'
-  return ` If it is also the active controller, the session starts again after an election, and they stop for ${formatOutage(trial.before)}.`
+  if (!trial)
+    return ' If that broker is also the active controller, its session timeout starts again once a new controller is elected.'
+  return ` If that broker is also the active controller, its session timeout starts again once a new controller is elected, and writes stop for ${formatOutage(trial.before)}.`
 }
 
 /** Returns the same run with brokers that are also controllers. It has the file's timeouts for an election, and time for one. */

@@ -19,7 +19,7 @@ import { compile } from '../scenario/compile.ts'
 import { defaultFailover } from '../scenario/types.ts'
 import { modeIn } from './timers.ts'
 
-export const NOT_SIMULATED = 'These values are outside the limits of the Broker failover lab.'
+export const NOT_SIMULATED = 'These values are outside the range that the Broker failover lab can simulate.'
 
 /** The producer is connected and writing by then. */
 export const WARM_UP = 3000
@@ -96,6 +96,6 @@ export function describeFailed({ failed: { value: failed } }: AllReadings, { oth
 export function describeNoSpareReplica(config: Configuration): string {
   const minIsr = minIsrOf(config)
   return minIsr > 1 && minIsr >= (givenFactor(config) ?? brokersInRun(config))
-    ? ` This assumes a spare replica. With ${MIN_ISR}=${minIsr}, writes stop until the broker is back in the ISR.`
+    ? ` This assumes that the topic has a replica to spare. With ${MIN_ISR}=${minIsr}, writes stop until the broker is back in the ISR.`
     : ''
 }

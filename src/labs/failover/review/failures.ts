@@ -41,7 +41,7 @@ type Roles = {
   readonly plain: number
   readonly central: number
   readonly follower: number | undefined
-  /** `a leader and the coordinator`. */
+  /** `leader and coordinator`. */
   nameRoles(broker: number): string
 }
 
@@ -104,7 +104,7 @@ function twoBrokersFail({ scenario, workload }: Roles): Declared | false {
   return (
     first !== undefined && {
       title: 'Two brokers fail in turn',
-      detail: `a follower, then its leader${others.length > 0 ? ', while the rest lags' : ''}; only a loss counts`,
+      detail: `first a follower, then its leader${others.length > 0 ? ', while no other replica is in sync' : ''}; only lost records count`,
       measures: ['lost'],
       faults: [
         { kind: 'kill', node: first, until: backAt },
@@ -143,13 +143,13 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
   }),
   'broker-pauses': ({ central, nameRoles }) => ({
     title: 'A broker freezes',
-    detail: nameRoles(central),
+    detail: `a ${nameRoles(central)}`,
     faults: [{ kind: 'pause', node: central }],
     length: 25_000,
   }),
   'broker-drops-packets': ({ central, nameRoles }) => ({
     title: 'A broker goes offline',
-    detail: nameRoles(central),
+    detail: `a ${nameRoles(central)}`,
     faults: [{ kind: 'black hole', node: central }],
     abrupt: central,
     length: Infinity,
@@ -157,7 +157,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
   'follower-stalls': ({ scenario, follower }) =>
     follower !== undefined && {
       title: 'A follower stalls',
-      detail: 'it fetches nothing',
+      detail: 'it stops fetching',
       faults: [{ kind: 'cut replication', node: follower }],
       length: Math.min(Math.max(60_000, 2 * lagTimeOf(scenario)), 600_000),
     },
@@ -168,7 +168,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
     return (
       modeOf(scenario.variants[0]) === 'KRaft' && {
         title: isCombined ? 'The active controller crashes' : 'The active controller and a broker crash',
-        detail: isCombined ? 'with its broker' : 'at the same time',
+        detail: isCombined ? 'it is also a broker' : 'at the same time',
         faults: [{ kind: 'kill controller' }, ...(isCombined ? [] : [{ kind: 'kill', node: plain }])],
         abrupt: isCombined ? active : plain,
         length: Infinity,
@@ -186,24 +186,24 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
     },
   'brokers-restart': brokersRestart,
   'zone-killed': ofZone('A zone is killed', 'connections are reset', 'stop zone'),
-  'zone-drops-packets': ofZone('A zone goes offline', 'no resets', 'cut zone'),
+  'zone-drops-packets': ofZone('A zone goes offline', 'no packet gets an answer', 'cut zone'),
   'consumer-crashes': ({ scenario, workload }) =>
     hasConsumers(scenario) && {
       title: 'A consumer crashes',
-      detail: 'no LeaveGroup',
+      detail: 'without leaving the group',
       faults: [{ kind: 'crash' }],
       length: workload.consumers > 1 ? Infinity : 30_000,
     },
   'consumer-hangs': ({ scenario }) =>
     hasConsumers(scenario) && {
       title: 'A consumer hangs',
-      detail: 'in a batch',
+      detail: 'while it processes a batch',
       faults: [{ kind: 'slow batch' }],
       length: hangLengthOf(scenario),
     },
   'consumers-deployed': ({ scenario }) =>
     hasConsumers(scenario) && {
-      title: 'The consumers are deployed',
+      title: 'The consumers restart',
       detail: 'one by one',
       faults: [{ kind: 'restart consumers' }],
     },
@@ -211,7 +211,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
   [LEADER_ISOLATED]: ({ plain, follower }) =>
     follower !== undefined && {
       title: 'A leader is isolated',
-      detail: 'only clients reach it',
+      detail: 'only the clients can reach it',
       faults: [{ kind: 'isolate', node: plain }],
       length: 60_000,
     },
@@ -255,7 +255,7 @@ export function failuresOf(scenario: Scenario, lengths: ReadonlyMap<string, numb
     const detail = [
       failure.detail,
       length && length < Infinity && `for ${formatPreciseDuration(length)}`,
-      lag.length > 0 && `followers ${formatPreciseDuration(START_AT - lag[0].at)} behind`,
+      lag.length > 0 && `with followers ${formatPreciseDuration(START_AT - lag[0].at)} behind`,
     ]
     return {
       id,

@@ -10,7 +10,7 @@ import { hasConsumers } from '../scenario/types.ts'
 import { endsBeforePollTimeout } from './failures.ts'
 
 const LONG_INTERVAL =
-  'No simulated hang outlasts this max.poll.interval.ms. Lower it, or enter your longest hang in review.lengths.'
+  'max.poll.interval.ms is longer than the hang that the review simulates. Lower the setting, or enter the longest hang that you expect as the length of this failure (review.lengths in a file).'
 
 /** A run ignores the default limits of a session, so that a sweep can try any value. */
 function describeRejectedSession(system: Scenario): string | undefined {
@@ -18,7 +18,10 @@ function describeRejectedSession(system: Scenario): string | undefined {
   const { protocol, sessionTimeout } = compileMembers(spec, 1).config
   const limit =
     protocol === 'consumer' ? undefined : exceededSessionLimit(effectiveSettings(spec, 'group'), sessionTimeout)
-  return limit && `The brokers reject session.timeout.ms=${sessionTimeout}. Change it, or enter their ${limit}.`
+  return (
+    limit &&
+    `The brokers reject session.timeout.ms=${sessionTimeout}. Change that value, or enter the ${limit} that your brokers really have.`
+  )
 }
 
 export const obstacleIn: LabReview['obstacleIn'] = (system, failure, measures) => {

@@ -40,29 +40,37 @@ export function recommendedFor(system: Scenario): string[] {
   const disablesControlledShutdown = openOf(system).some(({ key }) => key === 'controlled.shutdown.enable')
   if (disablesControlledShutdown) advice.push('Set controlled.shutdown.enable=true, which is the default.')
 
-  const benefit = 'Each acknowledged record then has 2 copies, and 1 broker can fail.'
+  const benefit =
+    'With acks=all, each acknowledged record then has at least two copies, and writes go on if one broker fails.'
   if (replicas < RECOMMENDED_REPLICAS) advice.push(`Give the topic 3 replicas and ${keys.minIsr}=2. ${benefit}`)
-  else if (readSetting(system, keys.minIsr) === '1') advice.push(`Give the topic ${keys.minIsr}=2. ${benefit}`)
+  else if (readSetting(system, keys.minIsr) === '1') advice.push(`Set ${keys.minIsr}=2 for the topic. ${benefit}`)
 
   if (readSetting(system, keys.unclean) === 'true')
-    advice.push(`Set ${keys.unclean}=false, unless availability matters more than acknowledged records.`)
+    advice.push(
+      `Set ${keys.unclean}=false, unless you would rather lose acknowledged records than wait for an in-sync replica.`,
+    )
 
   if (consumers === 1)
-    advice.push('Run at least 2 consumers. Nobody takes over from the only one, whatever its timeouts are.')
+    advice.push(
+      'Run at least two consumers. If your only consumer fails, nobody can take over its partitions, whatever its timeouts are.',
+    )
 
   if (exceedsPollInterval(system)) advice.push(recommendSmallerBatches(system))
 
   // librdkafka’s auto-commit can include the record in progress, and `SKIP_CURE` says how to prevent that. The advice
   // does not fit a wrapper, which is a library on top of librdkafka that decides itself when offsets are stored.
   if (commitsUnfinishedIn(system) && !wrapperIn(system, 'consumers'))
-    advice.push(`${SKIP_CURE} A crash then repeats the record in progress, and does not skip it.`)
+    advice.push(
+      `${SKIP_CURE} After a crash, the record that was in progress is then processed again, and is not skipped.`,
+    )
   return advice
 }
 
 function recommendOffsetsReplicas(system: Scenario): string {
-  const warning = 'An offsets topic that exists already needs a reassignment to get 3 replicas.'
+  const warning =
+    'If the topic __consumer_offsets already exists, you must also reassign its partitions to give it three replicas.'
   if (system.world.nodes.length < RECOMMENDED_REPLICAS)
-    return `Run 3 brokers, and set ${keys.offsetsReplicas}=3. ${warning}`
+    return `Run three brokers, and set ${keys.offsetsReplicas}=3. ${warning}`
   return `Set ${keys.offsetsReplicas}=3. ${warning}`
 }
 
@@ -70,8 +78,8 @@ function recommendSmallerBatches(system: Scenario): string {
   const maxBatchMs = Number(readSetting(system, 'max.poll.interval.ms')) / BATCHES_PER_INTERVAL
   const maxRecords = Math.floor(maxBatchMs / failoverOf(system).timePerRecord)
   if (maxRecords < 1)
-    return `Set max.poll.records=1, and max.poll.interval.ms to at least ${BATCHES_PER_INTERVAL} times the time of a record.`
-  return `Set max.poll.records to ${maxRecords} or less. Then ${BATCHES_PER_INTERVAL} full batches fit into max.poll.interval.ms.`
+    return `Set max.poll.records=1, and set max.poll.interval.ms to at least ${BATCHES_PER_INTERVAL} times the time that it takes to process one record.`
+  return `Set max.poll.records to ${maxRecords} or less. The consumer can then process ${BATCHES_PER_INTERVAL} full batches within max.poll.interval.ms.`
 }
 
 /**
@@ -80,7 +88,7 @@ function recommendSmallerBatches(system: Scenario): string {
  */
 export function unrequiredRisksOf(system: Scenario, requiredMeasures: readonly string[]): string[] {
   if (!commitsUnfinishedIn(system) || requiredMeasures.includes('skipped')) return []
-  return [`${SKIP_RISK} To count that, require skipped = 0.`]
+  return [`${SKIP_RISK} To make the review fail for that, add the requirement skipped = 0.`]
 }
 
 /** Returns the caveats about one failure. `scenario` is the system with the faults of that failure. */
@@ -88,7 +96,7 @@ export function caveatsAbout(scenario: Scenario): string[] {
   const caveats: string[] = []
   if (exceedsPollInterval(scenario)) {
     caveats.push(
-      'A full batch takes longer than max.poll.interval.ms. So a large backlog removes a consumer from the group again and again.',
+      'A consumer needs longer than max.poll.interval.ms to process a full batch. So if there is a large backlog, it drops out of the group again and again.',
     )
   }
   if (losesBroker(scenario)) caveats.push(...listCaveatsAboutLostBroker(scenario))
@@ -105,7 +113,7 @@ function listCaveatsAboutLostBroker(scenario: Scenario): string[] {
 
   if (hasConsumers(scenario) && readSetting(scenario, keys.offsetsReplicas) === '1') {
     caveats.push(
-      `With ${keys.offsetsReplicas}=1, the coordinator cannot move. While its broker is down, no commit succeeds, and no consumer can join or take over.`,
+      `With ${keys.offsetsReplicas}=1, no other broker can take over as the group’s coordinator. While the coordinator is down, commits fail, and consumers cannot join the group or take over partitions.`,
     )
   }
 
@@ -113,16 +121,18 @@ function listCaveatsAboutLostBroker(scenario: Scenario): string[] {
   const hasMskControllers = scenario.targets?.brokers === 'msk' && modeOf(scenario.variants[0]) === 'KRaft'
   if (losesZone && zones === 2 && hasMskControllers) {
     caveats.push(
-      'It is an assumption that this zone has the majority of the controllers. AWS places those of MSK, so ask AWS where they are.',
+      'The review assumes that this zone has the majority of the controllers. With MSK, AWS decides where the controllers run, so ask AWS.',
     )
   }
 
   if (replicas > 1 && readSetting(scenario, keys.minIsr) === '1')
-    caveats.push(`With ${keys.minIsr}=1, an acknowledged record can have a single copy, and a second failure loses it.`)
+    caveats.push(
+      `With ${keys.minIsr}=1, an acknowledged record may exist on only one broker. If that broker fails too, the record can be lost.`,
+    )
 
   if (trialInputOf(scenario).config.allowsUnclean) {
     caveats.push(
-      `With ${keys.unclean}=true, a leader that fails while it is the only in-sync replica loses records. That takes a second failure.`,
+      `With ${keys.unclean}=true, records can be lost if a leader fails while it is the only in-sync replica. That needs two failures.`,
     )
   }
   return caveats

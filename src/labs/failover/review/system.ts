@@ -1,7 +1,7 @@
 // Puts together the failover lab's part of a review, and writes what a review says about the system, which is the
 // user's scenario without faults. There are three such texts:
 // - The facts sum it up, such as "1000 records/s" with the detail "12 partitions, 3 replicas".
-// - The assumptions are what the results rest on, such as "There are 3 controllers, on hosts of their own."
+// - The assumptions are what the results rest on, such as "There are 3 controllers, and each runs on its own host."
 // - What is left out is not tested at all, such as a full disk.
 
 import { wrapperIn } from '../../../analysis/results/applied.ts'
@@ -24,7 +24,7 @@ import { describeMissingOffsets } from '../scenario/offsetsTopic.ts'
 import { describeKeys, describeReplicas } from '../scenario/remarks.ts'
 import { doRacksMatter } from '../scenario/sharedZone.ts'
 import { failoverOf, hasConsumers, withKafkaPlacement } from '../scenario/types.ts'
-import { combinedCountOf } from '../scenario/zones.ts'
+import { combinedCountOf, zoneOf } from '../scenario/zones.ts'
 import { description, draftOfExample, exampleSystem, usualSystem } from './description.ts'
 import { failureIds, failuresOf, LEADER_ISOLATED, TWO_BROKERS } from './failures.ts'
 import { obstacleIn } from './obstacles.ts'
@@ -90,15 +90,15 @@ function summarizeWrites(system: Scenario): SystemFact {
 
 function summarizeReads(system: Scenario): SystemFact {
   const { consumers, timePerRecord } = failoverOf(system)
-  if (consumers === 0) return { main: 'No consumers', detail: 'only writes are reviewed' }
+  if (consumers === 0) return { main: 'No consumers', detail: 'the review tests only writes' }
   const speed = `${formatFractionalDuration(timePerRecord)} per record`
   return { main: formatCount(consumers, 'consumer'), detail: appendLibrary(speed, system, 'consumers') }
 }
 
 function summarizeSettings(system: Scenario): SystemFact {
   const changedKeys = new Set(system.variants.flatMap(({ config }) => Object.keys(config.cluster ?? {})))
-  if (changedKeys.size === 0) return { main: 'Default settings', detail: 'none is changed' }
-  return { main: formatCount(changedKeys.size, 'setting'), detail: 'the others are defaults' }
+  if (changedKeys.size === 0) return { main: 'Default settings', detail: 'nothing was changed' }
+  return { main: formatCount(changedKeys.size, 'setting'), detail: 'all others have their defaults' }
 }
 
 function appendLibrary(detail: string, system: Scenario, role: ClientRole): string {
@@ -115,6 +115,8 @@ function listAssumptions(system: Scenario): string[] {
   const sizes = describeAssumedSizes(system)
   if (sizes) assumptions.push(sizes)
   assumptions.push(describeSpeeds(system), describeProducers(system), describeKeys(workload), describeReplicas(system))
+  const hasSharedZone = workload.placement === 'kafka without racks' && workload.zones > 1
+  if (hasSharedZone && doRacksMatter(system, workload.replicas)) assumptions.push(describeFailingZone(system))
   const reliesOnRacks = workload.placement === 'kafka' && doRacksMatter(system, workload.replicas)
   if (reliesOnRacks) {
     assumptions.push(
@@ -139,10 +141,22 @@ function listAssumptions(system: Scenario): string[] {
   return assumptions
 }
 
+/** Names the brokers that fail together. The zone failures of a review are always those of the first zone. */
+function describeFailingZone(system: Scenario): string {
+  const { zones } = failoverOf(system)
+  const zone = zoneOf(0, zones)
+  const brokerNumbers = [...system.world.nodes.keys()]
+    .filter((index) => zoneOf(index, zones) === zone)
+    .map((index) => String(index + 1))
+  return `The zone that fails is zone ${zone}. Brokers ${formatList(brokerNumbers)} are in it, so they fail together.`
+}
+
 function describeAssumedSizes(system: Scenario): string | undefined {
-  if (system.example) return 'The system has the settings of the example.'
+  if (system.example) return 'The system has the settings of our example, and not yours.'
   const sizes = assumedSizesOf(system).map(({ text }) => text)
-  return sizes.length > 0 ? `No input states these sizes: ${formatList(sizes)}.` : undefined
+  return sizes.length > 0
+    ? `You did not state these values, so the review assumes them: ${formatList(sizes)}.`
+    : undefined
 }
 
 function describeSpeeds(system: Scenario): string {
@@ -150,15 +164,15 @@ function describeSpeeds(system: Scenario): string {
   const startup = formatPreciseDuration(startupTime)
   const catchUp = formatPreciseDuration(catchUpTime)
   const latency = formatPreciseDuration(system.world.latency)
-  return `A broker starts in ${startup} and catches up in ${catchUp}. The one-way latency is ${latency}.`
+  return `A broker needs ${startup} to start, and then ${catchUp} to catch up with its leaders. A packet takes ${latency} from one host to another.`
 }
 
 function describeProducers(system: Scenario): string {
   const { producers, recordSize, oneThread } = failoverOf(system)
   const verb = producers > 1 ? 'send' : 'sends'
-  const records = recordSize > 0 ? `records of ${formatCount(recordSize, 'byte')}` : 'records without a size'
-  const threads = oneThread ? '1 thread' : 'many threads'
-  return `${formatCount(producers, 'producer')} ${verb} ${records}, from ${threads}.`
+  const sends = `${formatCount(producers, 'producer')} ${verb} records from ${oneThread ? 'a single thread' : 'many threads'}.`
+  if (recordSize > 0) return `${sends} Each record has ${formatCount(recordSize, 'byte')}.`
+  return `${sends} The size of the records is not simulated.`
 }
 
 function describeControllers(system: Scenario): string {
@@ -166,20 +180,20 @@ function describeControllers(system: Scenario): string {
   const { controllers, combinedNodes } = workload
   if (controllers === 1)
     return combinedNodes
-      ? 'There is 1 controller, on the first broker.'
-      : 'There is 1 controller, on a host of its own.'
-  if (!combinedNodes) return `There are ${controllers} controllers, on hosts of their own.`
+      ? 'There is one controller, which runs on the first broker.'
+      : 'There is one controller, which runs on its own host.'
+  if (!combinedNodes) return `There are ${controllers} controllers, and each runs on its own host.`
 
   const countOnBrokers = combinedCountOf(workload, system.world.nodes.length)
   if (countOnBrokers < controllers)
-    return `There are ${controllers} controllers, ${countOnBrokers} on the brokers and the rest on hosts of their own.`
-  return `There are ${controllers} controllers, on the first brokers.`
+    return `There are ${controllers} controllers. Each broker is also a controller, and each remaining controller runs on its own host.`
+  return `There are ${controllers} controllers, which run on the first ${controllers} brokers.`
 }
 
 function describeRollingRestart(system: Scenario): string {
   return failoverOf(system).restartWaitsFor === 'ISR'
-    ? 'A rolling restart waits until each broker is back in all its ISRs.'
-    : 'A rolling restart waits until each broker has opened its port.'
+    ? 'A rolling restart goes on to the next broker only when all replicas of the restarted broker are in sync again.'
+    : 'A rolling restart goes on to the next broker as soon as the restarted broker has opened its port.'
 }
 
 function describeOffsetsTopic(system: Scenario): string {
@@ -192,7 +206,7 @@ function describeOffsetsTopic(system: Scenario): string {
 function describeDeployment(): string {
   const downtime = formatPreciseDuration(DEFAULT_DOWNTIME)
   const gap = formatPreciseDuration(DEFAULT_GAP)
-  return `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`
+  return `When the consumers restart one by one, each is down for ${downtime}. The next consumer closes ${gap} after the previous one is back.`
 }
 
 /**
@@ -203,7 +217,7 @@ function describeOffsetStore(system: Scenario): string | undefined {
   // A wrapper is a library on top of librdkafka.
   return wrapperIn(system, 'consumers')
     ? 'The client stores each offset after your handler has finished.'
-    : `With ${OFFSET_STORE_KEY}=false, your code stores each offset after its work.`
+    : `With ${OFFSET_STORE_KEY}=false, your code stores the offset of each record after it has processed the record.`
 }
 
 function describeClients(system: Scenario): string {
@@ -213,22 +227,25 @@ function describeClients(system: Scenario): string {
   if (librdkafkaRoles.length === 0) return 'The clients are Java clients of the same release as the brokers.'
 
   const library = clientNameOf(variant, librdkafkaRoles[0])
-  if (librdkafkaRoles.length === roles.length) return `The clients are ${library}.`
+  if (librdkafkaRoles.length === roles.length) return `The clients use ${library}.`
   return librdkafkaRoles[0] === 'producer'
-    ? `The producers are ${library}, and the consumers are Java clients of the same release as the brokers.`
-    : `The consumers are ${library}, and the producers are Java clients of the same release as the brokers.`
+    ? `The producers use ${library}, and the consumers are Java clients of the same release as the brokers.`
+    : `The consumers use ${library}, and the producers are Java clients of the same release as the brokers.`
 }
 
 /** Returns what the review does not test in this system. */
 function listOmissions(system: Scenario): string[] {
   const { zones, consumers } = failoverOf(system)
   const omissions: string[] = []
-  if (zones === 1) omissions.push('The cluster has 1 zone. If that fails, everything stops.')
+  if (zones === 1)
+    omissions.push(
+      'The cluster has only one zone. The review does not test the loss of that zone, which would stop everything.',
+    )
   if (modeOf(system.variants[0]) === 'ZooKeeper')
     omissions.push('ZooKeeper and its controller do not fail in this simulation.')
-  if (consumers === 0) omissions.push('The system has no consumers, so no read is tested.')
+  if (consumers === 0) omissions.push('The system has no consumers, so the review does not test reads.')
   omissions.push(
-    'Each row has 1 failure, unless it names more. Lost disks, full disks, overloaded brokers and preferred leader elections are not simulated.',
+    'The review tests one failure at a time, unless the name of a failure says otherwise. Lost disks, full disks, overloaded brokers and preferred leader elections are not simulated.',
   )
   return omissions
 }

@@ -93,7 +93,10 @@ function usesSetting(variant: Variant, key: string): boolean {
 function withConsumersIfConfigured(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
   const consumer = sources.find(({ owner }) => owner === 'consumer')
   if (!consumer || hasConsumers(system)) return system
-  remarks.note(consumer.file, `The system had no consumers, so it now has ${ADDED_CONSUMERS}.`)
+  remarks.note(
+    consumer.file,
+    `This file configures a consumer, but the system had none. The review has added ${ADDED_CONSUMERS} consumers.`,
+  )
   return withWorkload(system, { consumers: ADDED_CONSUMERS })
 }
 
@@ -113,7 +116,7 @@ function withDefaultOffsetsFactor(system: Scenario, sources: readonly Source[], 
     if (config.cluster?.[key] !== undefined) continue
     const defaultFactor = Number(inputOf(system, key)?.get(system, variant))
     if (defaultFactor <= system.world.nodes.length) continue
-    remarks.note(brokers[0].file, `It does not set ${key}, so Kafka’s default of ${defaultFactor} applies.`)
+    remarks.note(brokers[0].file, `This file does not set ${key}, so Kafka’s default of ${defaultFactor} applies.`)
     changed = setSetting(changed, variant, key, defaultFactor)
   }
   return changed
@@ -131,12 +134,15 @@ function withUnstatedMinIsr(system: Scenario, sources: readonly Source[], remark
   if (minIsr === 1) return system
 
   if (minIsr <= failoverOf(system).replicas) {
-    remarks.note(source.file, `It does not set ${keys.minIsr}. The system keeps ${minIsr}, but Kafka’s default is 1.`)
+    remarks.note(
+      source.file,
+      `This file does not set ${keys.minIsr}. The review keeps the system’s value of ${minIsr}, but Kafka’s default is 1.`,
+    )
     return system
   }
   remarks.note(
     source.file,
-    `It does not set ${keys.minIsr}. The system now has Kafka’s default of 1, because ${minIsr} is more than its replicas.`,
+    `This file does not set ${keys.minIsr}. The review now uses Kafka’s default of 1, because the earlier value of ${minIsr} is more than the number of replicas.`,
   )
   return resetSetting(system, keys.minIsr)
 }
@@ -150,5 +156,6 @@ function noteHarmlessSettings(remarks: Remarks): void {
     if (hasOpenTransactions && key.startsWith('transaction')) return false
     return !openKeys.includes(key)
   })
-  if (harmlessKeys.length > 0) remarks.notes.add(`Without effect on these results: ${formatNames(harmlessKeys)}.`)
+  if (harmlessKeys.length > 0)
+    remarks.notes.add(`These settings do not affect the results: ${formatNames(harmlessKeys)}.`)
 }

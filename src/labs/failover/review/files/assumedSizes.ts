@@ -15,7 +15,7 @@ export function withZonesOfFiles(system: Scenario, files: readonly ReadFile[], r
       return withWorkload(system, { zones: subnets.count })
     }
     if (factsIn([file], 'single host').length > 0 && factsIn(files, 'rack').length === 0) {
-      remarks.note(file.name, 'Compose runs all brokers on one host, so 1 zone is assumed.')
+      remarks.note(file.name, 'Compose runs all brokers on one host, so the review assumes one zone.')
       return withWorkload(system, { zones: 1 })
     }
   }

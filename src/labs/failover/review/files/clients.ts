@@ -96,7 +96,7 @@ function comparesLibraries({ variants }: Scenario, role: ClientRole): boolean {
 
 function describeSwitch(role: ClientRole, client: Client, hadSettings: boolean): string {
   const name = client === 'java' ? 'the Java client' : client
-  const sentence = `It is for ${name}, so the review simulates that.`
+  const sentence = `This file is for ${name}, so the review simulates that client.`
   return hadSettings ? `${sentence} The earlier settings of the ${role} are removed.` : sentence
 }
 
@@ -113,7 +113,10 @@ function withoutEarlierWrapper(system: Scenario, sources: readonly Source[], rem
   const keepsWrapper = consumers.some(({ section }) => section.wrapper === earlierWrapper)
   if (!newConsumer || keepsWrapper) return system
 
-  remarks.note(newConsumer.file, 'It is for another client, so the earlier settings of the consumers are removed.')
+  remarks.note(
+    newConsumer.file,
+    'This file is for a different client library, so the earlier settings of the consumers are removed.',
+  )
   // The target `consumerPlace` names the wrapper, so it is removed too.
   const { consumerPlace: _, ...targets } = system.targets ?? {}
   let changed: Scenario = { ...system, targets }

@@ -25,11 +25,14 @@ export function withConcurrency(
   const [first, ...others] = new Set(factsIn(files, 'concurrency').map(({ consumers }) => consumers))
   const count = others.length === 0 ? first : undefined
   const setting = count ? `${KEY}=${count}` : KEY
-  const advice = 'The number of consumers is the concurrency times the instances of the application.'
+  const advice = 'The number of consumers is the concurrency multiplied by the number of instances of your application.'
   if (!count || !isAssumed || 'problem' in parseInput(input, system, 0, String(count), KEY)) {
-    remarks.note(file.name, `${setting} is not used. ${advice}`)
+    remarks.note(file.name, `The review does not use ${setting}. ${advice}`)
     return system
   }
-  remarks.note(file.name, `With ${setting}, 1 instance with ${formatCount(count, 'consumer')} is assumed. ${advice}`)
+  remarks.note(
+    file.name,
+    `With ${setting}, the review assumes one instance with ${formatCount(count, 'consumer')}. ${advice}`,
+  )
   return setInput(system, input, [...system.variants.keys()], count)
 }

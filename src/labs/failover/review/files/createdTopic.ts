@@ -50,7 +50,7 @@ export function assumeAutoCreatedSizes(
   if (creatingBroker) {
     remarks.note(
       creatingBroker.file,
-      'No input states the replicas, and these brokers create a topic with 1. State the number.',
+      'You did not state how many replicas the topic has. By default, these brokers create a topic with only one replica. Enter the real number.',
     )
     remarks.open.push({ key: 'replication.factor', reason: 'ignored' })
   }
@@ -59,10 +59,10 @@ export function assumeAutoCreatedSizes(
 
 /** Returns Kafka's default sizes, and tells the user that the review assumes them. */
 function assumeDefaults(broker: Source, includesPartitions: boolean, remarks: Remarks): TopicSizes {
-  const sizeText = includesPartitions ? '1 partition and 1 replica' : '1 replica'
+  const sizeText = includesPartitions ? 'one partition and one replica' : 'one replica'
   remarks.note(
     broker.file,
-    `No input states the replicas, and these brokers create a topic with ${sizeText}. The topic is assumed to have that. If it has more, state the number.`,
+    `You did not state how many replicas the topic has. These brokers create topics with ${sizeText}, so the review assumes that. If your topic has more, enter the real number.`,
   )
   // The setting has now had an effect, so it leaves the list of those that have none.
   remarks.harmless.delete(AUTO_CREATE_KEY)

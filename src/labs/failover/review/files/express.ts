@@ -67,7 +67,7 @@ function reportUnusedSettings(source: Source, fixedValues: FixedValues, remarks:
           `${key}=${value} is not used. Express brokers of MSK always have ${fixedValues[key]}.`,
         )
     } else if (isExpress(source) && settingKeys.includes(key) && !expressTakes(key)) {
-      remarks.note(source.file, `Express brokers of MSK do not take ${key}.`)
+      remarks.note(source.file, `Express brokers of MSK do not let you set ${key}.`)
       remarks.open.push({ key, reason: 'ignored' })
     }
   }

@@ -30,7 +30,10 @@ export function withRacksOfFiles(
   const fileWithRack = findFileWithRack(files, brokers)
   if (fileWithRack !== undefined) {
     if (placement !== 'kafka without racks') return system
-    remarks.note(fileWithRack, 'It gives the brokers racks, so the replicas are assumed to be spread across the zones.')
+    remarks.note(
+      fileWithRack,
+      'This file gives the brokers racks, so the review assumes that the replicas are spread across the zones.',
+    )
     return withWorkload(system, { placement: 'kafka' })
   }
 
@@ -42,7 +45,10 @@ export function withRacksOfFiles(
 
   // With one zone, the placement changes no run. It counts as soon as the user enters more zones.
   if (zones > 1)
-    remarks.note(brokerWithoutRack.file, `It has no ${RACK}, so Kafka places the replicas without regard to the zones.`)
+    remarks.note(
+      brokerWithoutRack.file,
+      `This file does not set ${RACK}, so Kafka places the replicas without regard to the zones.`,
+    )
   return withWorkload(system, { placement: 'kafka without racks' })
 }
 

@@ -89,7 +89,7 @@ export function reportForeignKeys({ file, config, isLibrdkafka }: Source, remark
     if (!javaKey) continue
     const isKnownInRelease = definitionOf(config.component, config.kafka, key) !== undefined
     if (isKnownInRelease) continue
-    remarks.note(file, `The Java clients ignore ${key}. Their setting is ${javaKey}.`)
+    remarks.note(file, `The Java clients ignore ${key}. They call this setting ${javaKey}.`)
     // The keys in `misplaced` become open later, unless a file sets them for the right process.
     remarks.misplaced.push(ignoredSetting(javaKey))
     foreignKeys.push(key)

@@ -41,7 +41,7 @@ export function withReleaseOf(
     const kafka = listedRelease(clusterReleases, value) ? value : clusterReleases[0].id
     changed = withRelease(system, kafka)
     remarks.applied.push({ file: first.name, component: 'cluster', key: 'release', value: kafka })
-    if (basis !== 'file') remarks.note(first.name, `It suggests Kafka ${value}. ${evidence}`)
+    if (basis !== 'file') remarks.note(first.name, `This file seems to be for Kafka ${value}. ${evidence}`)
   }
   const used = changed.variants.map(({ kafka }) => kafka)
   for (const { name, input } of naming) {
@@ -49,11 +49,11 @@ export function withReleaseOf(
       if (context.kafka && !used.includes(context.kafka.value))
         remarks.note(
           name,
-          `${title}: Its image has Kafka ${context.kafka.value}, but the review uses ${formatList([...new Set(used)])}.`,
+          `${title}: The image has Kafka ${context.kafka.value}, but the review uses ${formatList([...new Set(used)])}.`,
         )
     const { value } = input.context.kafka
     if (!used.includes(value))
-      remarks.note(name, `It is for Kafka ${value}, but the review uses ${formatList([...new Set(used)])}.`)
+      remarks.note(name, `This file is for Kafka ${value}, but the review uses ${formatList([...new Set(used)])}.`)
   }
   return changed
 }

@@ -60,7 +60,7 @@ function withStatedMode(system: Scenario, servers: readonly Source[], remarks: R
   remarks.applied.push({ file: server.file, component: 'cluster', key: 'mode', value: mode })
   const variants = system.variants.map((variant) => {
     if (modesOf(variant.kafka).includes(mode)) return withMode(variant, mode)
-    remarks.note(server.file, `It is for ${mode}, but Kafka ${variant.kafka} runs with ${modeOf(variant)}.`)
+    remarks.note(server.file, `This file is for ${mode}, but Kafka ${variant.kafka} runs with ${modeOf(variant)}.`)
     return variant
   })
   return { ...system, variants }
@@ -135,16 +135,17 @@ function statedNumber(
     if (first.value !== stated)
       remarks.note(
         first.source.file,
-        `${first.key}=${first.value} is only a default for new topics. The topic has ${stated}.`,
+        `${first.key}=${first.value} is only a default for new topics. The review uses the topic’s own value of ${stated}.`,
       )
     return undefined
   }
   if (first?.key === keys[1] && isExpress(first.source) && keys[0] !== 'partitions')
     remarks.note(first.source.file, `With Express brokers of MSK, each topic has ${first.value} replicas.`)
   else if (first?.key === keys[1])
-    remarks.note(first.source.file, `The topic is assumed to have ${first.key}=${first.value}.`)
+    remarks.note(first.source.file, `The review assumes that the topic was created with ${first.key}=${first.value}.`)
   for (const { source, key, value } of others)
-    if (value !== first.value) remarks.note(source.file, `${key}=${value} is not used. The topic has ${first.value}.`)
+    if (value !== first.value)
+      remarks.note(source.file, `${key}=${value} is not used, because the topic has the value ${first.value}.`)
   return first
 }
 
@@ -173,7 +174,10 @@ function statedBrokers(sources: readonly Source[], remarks: Remarks): Stated | u
   const first = counts.find(({ basis, value }) => basis !== 'guess' && value > 0)
   for (const { source, value, evidence } of counts)
     if (value !== first?.value)
-      remarks.note(source.file, `It suggests ${formatCount(value, 'broker')}, which is not used. ${evidence}`)
+      remarks.note(
+        source.file,
+        `This file suggests ${formatCount(value, 'broker')}, but the review does not use that number. ${evidence}`,
+      )
   return first
 }
 
@@ -200,7 +204,7 @@ function withSize(
   const workload = failoverOf(changed)
   const brokers = changed.world.nodes.length
   if (workload.replicas > brokers && replicas && !nodes) {
-    remarks.note(replicas.source.file, `The system now has ${workload.replicas} brokers, 1 for each replica.`)
+    remarks.note(replicas.source.file, `The system now has ${workload.replicas} brokers, one for each replica.`)
     return setNodeCount(changed, workload.replicas)
   }
   if (!nodes) return changed
@@ -211,7 +215,7 @@ function withSize(
       'Add brokers, or use fewer replicas.',
     )
   else if (workload.replicas > brokers)
-    remarks.note(nodes.source.file, `The topic now has ${formatCount(brokers, 'replica')}, 1 on each broker.`)
+    remarks.note(nodes.source.file, `The topic now has ${formatCount(brokers, 'replica')}, one on each broker.`)
   const limited = (['replicas', 'zones', 'coordinator'] as const).filter((id) => workload[id] > brokers)
   return withWorkload(changed, Object.fromEntries(limited.map((id) => [id, brokers])))
 }

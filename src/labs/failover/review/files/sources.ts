@@ -66,7 +66,7 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
     if (unread) remarks.problem(name, `Line ${line} was not read.`, says)
     else if (input.sections.length > 0) remarks.note(name, `Line ${line}: ${says}`)
   if (input.sections.length === 0 && unreadNotes(input).length === 0)
-    remarks.problem(name, 'It has no Kafka settings that can be read.', input.notes[0]?.says ?? '')
+    remarks.problem(name, 'No Kafka settings could be read from this file.', input.notes[0]?.says ?? '')
   return input.sections.flatMap((whole) => {
     const section = withoutIgnoredLine(whole, input, remarks)
     const { component, context, defaults, entries, ignored, unresolved = [] } = section
@@ -84,10 +84,13 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
     if (entries.length > 0 && ['guess', 'default'].includes(context.component.basis))
       remarks.note(
         name,
-        `It is a guess that ${formatNames(entries.map(({ key }) => key))} ${entries.length === 1 ? 'is' : 'are'} for ${componentWithArticle(component)}. A line "# ${component}" above the settings confirms that.`,
+        `The review guesses that ${formatNames(entries.map(({ key }) => key))} ${entries.length === 1 ? 'is' : 'are'} for ${componentWithArticle(component)}. To confirm that, add the line "# ${component}" above the settings.`,
       )
     if (isGuessed(section) && !section.place)
-      remarks.note(name, 'It does not show where a further setting goes, so a change has Kafka’s own key.')
+      remarks.note(
+        name,
+        'This file does not show where a new setting would go, so the review writes its changes with Kafka’s own keys.',
+      )
     if (section.unseen) remarks.open.push(unreadLines)
     if (context.framework.basis === 'guess') remarks.note(name, context.framework.evidence)
     for (const { written, says } of ignored) remarks.note(name, `${written} does not reach Kafka. ${says}`)
@@ -126,7 +129,10 @@ function withProfile(sources: readonly Source[], remarks: Remarks): readonly Sou
   const inherited = Object.entries(base.config.given).filter(([key]) => isInherited(key))
   const unknown = (base.section.unresolved ?? []).filter(isInherited)
   const own = Object.entries(profile.config.given).filter(([key]) => !unknown.includes(key))
-  remarks.note(profile.file, `Its profile is assumed to be active, so its values replace those of ${base.file}.`)
+  remarks.note(
+    profile.file,
+    `The review assumes that this profile is active, so its values replace those of ${base.file}.`,
+  )
   const joined: Source = {
     ...profile,
     section: {
@@ -199,18 +205,18 @@ export function sourcesOf(files: readonly ReadFile[], kafka: string, remarks: Re
       if (!isSameClient) {
         remarks.note(
           next.file,
-          `Its ${component} has another client library, and is not reviewed. The review has the one in ${file}.`,
+          `The ${component} in this file uses a different client library, and is not reviewed. The review tests the ${component} in ${file}.`,
         )
         remarks.open.push({ key: 'library', reason: 'differs', detail: component })
         continue
       }
       if (differing.length === 0) continue
-      if (addsUp) remarks.note(next.file, `It is read together with ${file}, as 1 ${component}.`)
+      if (addsUp) remarks.note(next.file, `The review reads this file and ${file} as the settings of one ${component}.`)
       else {
         const where = `${file}${section.entries.length > 0 ? `, line ${section.entries[0].line}` : ''}`
         remarks.note(
           next.file,
-          `Another ${component} differs in ${formatNames(differing)}, and is not reviewed. The review has the one in ${where}.`,
+          `Another ${component} differs in ${formatNames(differing)}, and is not reviewed. The review tests the ${component} in ${where}.`,
         )
         for (const key of differing)
           remarks.open.push({

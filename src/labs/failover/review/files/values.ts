@@ -172,7 +172,7 @@ function reportMisplaced(account: FileAccount, remarks: Remarks): void {
   }
 
   const what = isOwnSession(account, 'cluster')
-    ? `On a broker, ${key} does not set the session.`
+    ? `On a broker, ${key} does not decide how long the broker’s session lasts.`
     : `A ${owner} ignores ${key}, so the review does too.`
   const hint = `It is a setting of the ${rightOwner}. Put it below a line "# ${rightOwner}", or into a file of its own.`
   // With a misplaced acks=0 or acks=1, the review could pass a producer that really loses records. So a note is not
