@@ -21,6 +21,6 @@ export function systemOf(scenario: Scenario): Scenario | { readonly problems: re
     }
   const what = `A review needs a scenario of the ${labOf(usual).title} lab.`
   return {
-    problems: [{ path: '', what, hint: `This one is of the ${labOf(scenario).title} lab, and cannot be converted.` }],
+    problems: [{ path: '', what, hint: `This one is from the ${labOf(scenario).title} lab, and cannot be converted.` }],
   }
 }

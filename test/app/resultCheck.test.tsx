@@ -68,6 +68,6 @@ test('a difference is a notice that can be closed', async () => {
 
 test('a damaged check in a file stays out of the URL', async () => {
   await act(() => navigateToScenario(scenario, { check: 'x&seed=2' }))
-  expect(await message()).toContain('Results not checked')
+  expect(await message()).toContain('We cannot compare the results')
   expect(location.hash).toBe(`#${encode(scenario)}`)
 })

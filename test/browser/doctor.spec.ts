@@ -70,7 +70,7 @@ test('a finding leads to its run and back, and no secret leaves the text box', a
 test('the check names the rows that fail, and opens the review of its text', async ({ page }) => {
   await openLab(page, 'check')
   await textBox(page).fill('delivery.timeout.ms=25000\nrequest.timeout.ms=10000')
-  await expect(answer(page)).toContainText('in its review')
+  await expect(answer(page)).toContainText('in at least one failure')
   await expect(check(page)).toContainText('if a follower stalls')
   await button(page, 'Open the review').click()
   await expect(page).toHaveURL(/delivery\.timeout\.ms=25000.*tab=review/)
@@ -151,7 +151,7 @@ test('a guessed section becomes known with one click', async ({ page }) => {
   await openLab(page)
   await button(page, TITLE).click()
   await textBox(page).fill('gateway:\n  kafka:\n    acks: all\n    delivery.timeout.ms: 1000')
-  await expect(answer(page)).toContainText('If these reach Kafka')
+  await expect(answer(page)).toContainText('If these settings reach Kafka')
   await button(page, 'check them as a producer').click()
   await expect(answer(page)).toHaveText(/^Kafka.[\d.]+ rejects/)
 })

@@ -10,7 +10,9 @@ test('only an open finding draws its run, and Back returns to it', async ({ page
   await openLab(page, 'check')
   await page.locator('textarea').fill(PRODUCER)
   const [first, second] = [0, 1].map((index) => page.locator('.finding').nth(index))
-  await expect(first.locator('.finding-title')).toHaveText('send() gives up before the client tries a second server')
+  await expect(first.locator('.finding-title')).toHaveText(
+    'send() gives up before the client tries a second bootstrap server',
+  )
   await expect(first.locator('.band-name')).toHaveText(['Your file', 'With the fix'])
   for (const origin of ['line 3', 'default', 'new'])
     await expect(first.locator('.run-picture').getByText(origin, { exact: true }).first()).toBeVisible()

@@ -2,10 +2,10 @@
 // a line that says what was checked:
 //
 //   Kafka 4.4 accepts this producer, but it has problems in 2 situations
-//   5 settings were checked, also in a few simulated failures. Of the others, 1 is unknown.
+//   5 settings were checked, and a few failures were simulated. Of the others, 1 is unknown.
 //
 // The headline is a shorter form of the one that the command prints, with its main words in color. A verdict that has a
-// condition, such as "If these reach Kafka", keeps the command's headline.
+// condition, such as "If these settings reach Kafka", keeps the command's headline.
 //
 // The verdict is whether Kafka's own validation accepts the settings. A finding is the result of one of our checks, and
 // is broken, risky, notable or fine. It has a `scenario` if a simulated run shows it. `upgrade` has what changes with a
@@ -58,7 +58,9 @@ function describeProblems(accepts: string, { section, findings }: SectionReport,
   }
   // The review simulates a system with the file's settings under the usual faults.
   if (!hasRisk && failsInReview(section, report)) {
-    return { sentence: [`${accepts}, but `, { text: 'records fail or are lost', tone: 'bad' }, ' in its review'] }
+    return {
+      sentence: [`${accepts}, but `, { text: 'records fail or are lost', tone: 'bad' }, ' in at least one failure'],
+    }
   }
   const counts = countFindings(findings)
   if (!counts) return undefined
@@ -82,7 +84,8 @@ export function describeChecked({ section, settings, verdict, findings }: Sectio
   }
   const versionCaveat = isForLibrdkafka(report.context, section) ? describeSimulatedVersion(report) : undefined
   if (hasRuns && versionCaveat) sentences.push(versionCaveat)
-  if (hasRuns && verdict.verdict === 'rejected') sentences.push('The runs assume that the errors are fixed.')
+  if (hasRuns && verdict.verdict === 'rejected')
+    sentences.push('The simulations assume that you have fixed the rejected settings.')
   return sentences.join(' ')
 }
 
@@ -92,8 +95,9 @@ function countInFile(settings: readonly SettingLine[], statuses: readonly Settin
 }
 
 function describeCheckedCount(count: number, hasRuns: boolean): string {
-  if (count === 0 && hasRuns) return 'The text gives no value for a checked setting, so the runs have the defaults.'
-  if (count === 0) return 'The text gives no value for a checked setting.'
+  if (count === 0 && hasRuns)
+    return 'The text does not give a value for any setting that we check, so the simulations use the defaults.'
+  if (count === 0) return 'The text does not give a value for any setting that we check.'
   const settingsWere = formatCount(count, 'setting was', 'settings were')
-  return hasRuns ? `${settingsWere} checked, also in a few simulated failures.` : `${settingsWere} checked.`
+  return hasRuns ? `${settingsWere} checked, and a few failures were simulated.` : `${settingsWere} checked.`
 }

@@ -247,7 +247,9 @@ async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRu
   const review = await allOf('doctor')
     .find((doctor) => doctor.review)
     ?.review?.(input, { kafka: prepared.kafka, latency: options.assumed?.latency }, run)
-    .catch((error) => void failures.push(`The first runs of the review failed (${String(error)}).`))
+    .catch(
+      (error) => void failures.push(`The first simulations of the review could not be completed (${String(error)}).`),
+    )
   const isReviewed = failures.length === prepared.failures.length
   const frame = { ...prepared, ...(review && { review }) }
   const sections: SectionReport[] = []

@@ -4,7 +4,7 @@
 // it must be certain. There are three reasons why it may not be:
 //
 // - A doubt: the finding rests on something that is not known, such as the release. It is then at most risky, and ends
-//   with a sentence such as "This rests on the guess that the release is 3.9."
+//   with a sentence such as "This finding depends on our guess that the release is 3.9."
 // - A guessed section: a section has the settings of one client or broker. It is guessed if its keys only look like Kafka's,
 //   as `app.lingerMs` does. They may never reach Kafka, so its findings are at most risky too.
 // - An unresolved key: its value is not in the file, as with `acks=${ACKS}`. A finding that depends on it is left out.
@@ -90,9 +90,9 @@ function withoutBlindFix(finding: ReportedFinding, section: Section, config: Con
 function explainBlindFix({ id, fix }: ReportedFinding, section: Section, config: Configuration): string | undefined {
   if (!fix) return undefined
   const unseenChange = fix.changes.find(({ key }) => section.unresolved?.includes(key))
-  if (unseenChange) return `The fix needs ${unseenChange.key}, whose value is not in this file.`
+  if (unseenChange) return `A fix would have to change ${unseenChange.key}, but its value is not in this file.`
   if (config.isGuessed && id === 'invalid-value') {
-    return 'The application may convert this value, or use a client that accepts it. So no fix changes it.'
+    return 'The application may convert this value, or use a client that accepts it, so we do not propose a change.'
   }
   return findHarmInGuessedSection(config, fix.changes)
 }
@@ -129,7 +129,7 @@ function listGuesses(file: FileReading, section: Section, config: GivenConfig): 
   const { framework, component } = section.context
   const doubts: Doubt[] = []
   const addIfGuessed = (fact: Fact<unknown>, guess: string, mattersFor: Doubt['mattersFor'] = always): void => {
-    if (fact.basis === 'guess') doubts.push({ says: `This rests on the guess that ${guess}.`, mattersFor })
+    if (fact.basis === 'guess') doubts.push({ says: `This finding depends on our guess that ${guess}.`, mattersFor })
   }
   // A guess does not matter if each alternative has the same finding. For example, `linger.ms=x` is rejected in any
   // release. Only a rejection can be compared like this, because the other findings would need further runs.
@@ -181,7 +181,7 @@ function listOtherDoubts(file: FileReading, { component, entries }: Section, con
   const isReleaseAssumed = kafka.basis === 'default' && kafka.value === config.kafka
   if (isReleaseAssumed && component === 'topic') {
     doubts.push({
-      says: 'The file names no release, and an older one has this setting.',
+      says: 'The file does not say which Kafka release you use, and an older release has this setting.',
       mattersFor: ({ id, severity, keys }) =>
         id === unknownKeyTexts.id && severity === 'broken' && hasKey(component, keys[0]),
     })
@@ -233,8 +233,8 @@ export function countingSeverity({ severity, findings, upgrade }: SectionReport)
 
 /** Starts a text about a guessed section with its condition. The text is a headline, or a finding that is shown without one. */
 export const withCondition = (section: Section, text: string): string =>
-  isGuessed(section) ? `If these reach Kafka: ${text}` : text
+  isGuessed(section) ? `If these settings reach Kafka: ${text}` : text
 
 /** The page and the command each complete this with how to name the component. */
 export const ABOUT_GUESSES =
-  'The file does not show that these keys reach Kafka. So a finding is at most risky, and no fix adds or removes a key. If they do reach it,'
+  'The file does not show whether your application passes these settings to Kafka. So we rate a finding as risky at worst, and our fixes do not add or remove keys. If Kafka gets the settings as they are written,'

@@ -10,7 +10,7 @@ const sentences: { readonly [doubt in CodeDoubt]: string } = {
   branch: 'This depends on which conditions in the code hold.',
   parameter: 'This depends on a default that the caller may override.',
   part: 'This assumes that no other code changes the map before a client gets it.',
-  override: 'This holds for the values as they are written. The code can override them.',
+  override: 'This is true for the values as they are written, but the code can override them.',
 }
 
 /** Whether later code may replace the value of one of these keys. */

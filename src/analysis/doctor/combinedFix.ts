@@ -239,7 +239,7 @@ function withObjections(sectionReport: SectionReport, objections: Selection['obj
     if (objection.kind === 'syntax') {
       return { ...finding, diff: describeChanges(sectionReport.section, fix?.changes ?? []) }
     }
-    const noFix = `No fix is offered, because the one that helps makes another check worse: ${objection.title}.`
+    const noFix = `No fix is offered, because the change that helps here makes the result of another check worse: ${objection.title}.`
     return { ...withoutFix, noFix }
   })
   return { ...sectionReport, findings }
@@ -262,13 +262,15 @@ function describeRecheck(reportAfter: Report, separateFixes: number): string {
   const remainingFindings = countFindings(listProblems(withoutRepeats(reportAfter)))
   // The review simulates a system with the file's settings, and has a row for each situation that it tests.
   const failingRows = reportAfter.review?.failing.length ?? 0
-  const sentences = ['The changed file was checked again.']
-  if (remainingFindings) sentences.push(`Nothing is worse, and it has ${remainingFindings}.`)
-  else if (failingRows > 0) sentences.push('It has no findings.')
-  else sentences.push('No finding remains, but only its known values and a few faults were checked.')
+  const sentences = ['We applied the diff to a copy of the file, and checked it again.']
+  if (remainingFindings) sentences.push(`Nothing got worse, and the changed file has ${remainingFindings}.`)
+  else if (failingRows > 0) sentences.push('The changed file has no findings.')
+  else sentences.push('No finding remains, but we checked only the known values and a few failures.')
 
   if (failingRows > 0) {
-    sentences.push(`Its review still has at least ${formatCount(failingRows, 'row that fails', 'rows that fail')}.`)
+    sentences.push(
+      `A review of the changed file still finds problems in at least ${failingRows} of the failures that it tests.`,
+    )
   }
   if (separateFixes > 0) {
     sentences.push(`The diff leaves out ${formatCount(separateFixes, 'fix', 'fixes')} that must be made separately.`)

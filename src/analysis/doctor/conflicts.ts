@@ -20,7 +20,7 @@ export const conflictsIn = (groups: readonly BarGroup[]): { bars: Bar[]; keys: s
 export const conflictTexts: CheckTexts = {
   id: 'conflict',
   title: 'Timeouts that do not fit together',
-  problem: 'A wait does not fit into the timeout that limits it',
+  problem: 'A wait is too long for the timeout that limits it',
   rule: 'A wait must fit into the timeout that limits it.',
   source: 'The definitions of both settings',
 }
@@ -44,8 +44,8 @@ export function conflictFindings(
         severity: isOfFetch ? 'risky' : 'notable',
         keys,
         ...(line && { line }),
-        sentence: [...joinRichText(settings, ' does not fit '), `. ${bars[0].conflict}.`],
-        noRun: 'It follows from the values alone.',
+        sentence: [...joinRichText(settings, ' is too long for '), `. ${bars[0].conflict}.`],
+        noRun: 'This follows from the values, so it needs no simulation.',
       },
     ]
   })

@@ -29,7 +29,7 @@ const UNKNOWN_BROKERS: ContextLine = {
   label: 'Brokers',
   value: 'unknown',
   short: 'an unknown number of brokers',
-  evidence: 'Their number allows more checks of replication.',
+  evidence: 'If you give the number of brokers, we can check more of the replication settings.',
 }
 
 /** Returns the lines that apply to a section. */
@@ -68,7 +68,7 @@ const findUsersLibrdkafka = (report: Report): string | undefined => report.appro
 /** Returns a caveat unless the user has the newest librdkafka. The runs follow that, whichever version validates the file. */
 export function describeSimulatedVersion(report: Report): string | undefined {
   if (findUsersLibrdkafka(report) === newestLibrdkafka) return undefined
-  return `Any runs follow librdkafka ${newestLibrdkafka}.`
+  return `The simulations use the behavior of librdkafka ${newestLibrdkafka}.`
 }
 
 function describeFramework({ context: { framework }, component }: Section): ContextLine {
@@ -92,6 +92,7 @@ function describeRelease(release: Fact<string>): ContextLine {
 
 function describeBrokers(brokers: Fact<number>): ContextLine {
   const line = describeFact('Brokers', String(brokers.value), brokers, formatCount(brokers.value, 'broker'))
-  const caveat = brokers.value === 1 ? 'Each record has 1 copy, which is offline while the broker is down.' : undefined
+  const caveat =
+    brokers.value === 1 ? 'Each record has only one copy, so it cannot be read while the broker is down.' : undefined
   return { ...line, caveat }
 }

@@ -10,15 +10,16 @@ import type { Section } from './input/types.ts'
 import type { ReportedFinding } from './report.ts'
 
 const effects: { readonly [key: string]: string } = {
-  [MIN_ISR]: ' In a new cluster, the controller’s minimum replaces that of the brokers.',
-  [DEFAULT_FACTOR]: ' A topic that an admin client creates without a replication factor gets the controller’s.',
+  [MIN_ISR]: ' In a new cluster, the controller’s min.insync.replicas replaces the value of the brokers.',
+  [DEFAULT_FACTOR]:
+    ' If an admin client creates a topic without a replication factor, the topic gets the controller’s default.',
 }
 
 export const controllerSettingTexts: CheckTexts = {
   id: 'controller-settings',
   title: 'Settings that the controllers need too',
   problem: 'The controllers may lack settings of this broker',
-  rule: `A separate controller uses its own ${DEFAULT_FACTOR}. With eligible leader replicas, it also stores its own ${MIN_ISR} for all brokers.`,
+  rule: `A separate controller uses its own ${DEFAULT_FACTOR}. If the feature "eligible leader replicas" is on, the controller’s ${MIN_ISR} also applies to all brokers.`,
   source: 'ControllerServer; ConfigurationControlManager.maybeGenerateElrSafetyRecords',
 }
 
@@ -47,7 +48,7 @@ export function controllerFindings({ entries }: Section, config: Configuration):
         ...lacking.flatMap(({ key, value }, n) => [n > 0 ? ' and ' : '', code(`${key}=${value}`)]),
         ` too. Their default is 1.${lacking.map(({ key }) => effects[key]).join('')}`,
       ],
-      noRun: 'The runs assume that the controllers have the same values.',
+      noRun: 'The simulations assume that the controllers have the same values.',
     },
   ]
 }

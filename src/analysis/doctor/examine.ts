@@ -24,7 +24,7 @@ export function withDiff(finding: ReportedFinding, section: Section): ReportedFi
   return { ...finding, diff: [action && `# ${action}`, diffOf(section, changes)].filter(Boolean).join('\n') }
 }
 
-const NO_RUN = 'No run of this check depends on this setting.'
+const NO_RUN = 'The simulations of this check do not use this setting.'
 
 /** Says why a problem has no run or no fix, unless its check does. */
 function withReasons(finding: Finding, noRun: string): Finding {

@@ -53,7 +53,8 @@ export function findHarmInGuessedSection(config: Configuration, changes: readonl
   if (!config.isGuessed) return undefined
 
   const removal = changes.find(({ value }) => value === undefined)
-  if (removal) return `The application or the chart may need its key for ${removal.key}, so no fix removes it.`
+  if (removal)
+    return `The application or the chart may need its key for ${removal.key}, so we do not propose to remove it.`
 
   const addition = changes.find(({ key }) => !isSetByFile(config, key))
   if (addition) {
@@ -61,6 +62,7 @@ export function findHarmInGuessedSection(config: Configuration, changes: readonl
   }
 
   const withUnit = changes.find(({ key }) => VALUE_WITH_UNIT.test(config.given[key]))
-  if (withUnit) return `The application or the chart may convert the unit of ${withUnit.key}, so no fix changes it.`
+  if (withUnit)
+    return `The application or the chart may convert the unit of ${withUnit.key}, so we do not propose a change.`
   return undefined
 }

@@ -60,7 +60,8 @@ export function findHarmOfFix(
   changes: readonly SettingChange[],
   fixed: Configuration,
 ): string | undefined {
-  if (changes.some(({ key }) => isProtected(key))) return 'A fix never changes a security setting, an ID or an address.'
+  if (changes.some(({ key }) => isProtected(key)))
+    return 'We never propose to change a security setting, an ID or an address.'
   for (const change of changes) {
     const frameworkHarm = findFrameworkHarm(config, change)
     if (frameworkHarm) return frameworkHarm
@@ -83,7 +84,7 @@ function findFrameworkHarm(config: Configuration, { key, value }: SettingChange)
   const isForStrimziBroker = framework === 'strimzi' && component === 'broker'
   const isNewKey = !(key in config.given)
   if (isForStrimziBroker && isNewKey && DROPPED_BY_STRIMZI.test(key)) {
-    return `The fix needs ${key}, which ${name} may not pass on to Kafka.`
+    return `A fix would have to set ${key}, which ${name} may not pass on to Kafka.`
   }
   return overridesFramework(config, key, value) ? `${name} relies on its own value of ${key}.` : undefined
 }
@@ -127,7 +128,8 @@ function findDurabilityHarm(
     const rankBefore = values.indexOf(valueInForce(config, key) ?? '')
     const rankAfter = values.indexOf(valueInForce(fixed, key) ?? '')
     const isLessDurable = rankAfter >= 0 && rankAfter < rankBefore
-    if (isLessDurable) return `The change leads to ${key}=${values[rankAfter]}, which is less safe.`
+    if (isLessDurable)
+      return `We do not propose a fix, because it would lead to ${key}=${values[rankAfter]}, which is less safe.`
   }
   return undefined
 }
@@ -146,7 +148,7 @@ function findReplicationHarm(config: Configuration, fixed: Configuration): strin
   const tooHighKey = factorKeys.find((key) => isRaisedAbove(maxFactor, numberIn(config, key), numberIn(fixed, key)))
   if (tooHighKey) return `The cluster may have too few brokers for ${tooHighKey}=${valueIn(fixed, tooHighKey)}.`
 
-  // Writes go on while 1 broker is down only if min.insync.replicas is below the replicas of every topic.
+  // Writes go on while one broker is down only if min.insync.replicas is below the replicas of every topic.
   let fewestReplicas = Math.min(brokers, givenFactor(fixed) ?? countIfUnknown)
   if (config.component === 'broker') {
     // The offsets topic inherits the broker's min.insync.replicas.
@@ -156,7 +158,7 @@ function findReplicationHarm(config: Configuration, fixed: Configuration): strin
   const maxMinIsr = Math.max(1, fewestReplicas - 1)
   const minIsr = minIsrOf(fixed)
   if (!isRaisedAbove(maxMinIsr, minIsrOf(config), minIsr)) return undefined
-  return `${MIN_ISR}=${minIsr} needs ${minIsr + 1} replicas of each topic, or writes can stop while 1 broker is down.`
+  return `${MIN_ISR}=${minIsr} needs ${minIsr + 1} replicas of each topic, or writes can stop while one broker is down.`
 }
 
 /** Returns whether a fix raises a number above a limit. `before` is NaN if the file had no valid number. */

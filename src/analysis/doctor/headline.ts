@@ -58,13 +58,13 @@ export function writeSectionHeadline(
 ): string {
   const sentences = [describeOutcome(config, results, allFindings, file)]
   const unsimulated = listUnsimulatedFeatures(results.section)
-  if (unsimulated.length > 0) sentences.push(`There is no simulation of ${unsimulated.join(' or ')}`)
+  if (unsimulated.length > 0) sentences.push(`We do not simulate ${unsimulated.join(' or ')}`)
 
   const framework = results.section.context.framework.value
   if (file.approximated) {
-    sentences.push(`That version is approximated with the rules of ${file.librdkafka}`)
+    sentences.push(`We checked it with the rules of version ${file.librdkafka}`)
   } else if (APPROXIMATED_FRAMEWORKS.includes(framework) && !allFindings.some(isBroken)) {
-    sentences.push(`${frameworkNames[framework]} is only approximated`)
+    sentences.push(`${frameworkNames[framework]} has its own behavior, which we only approximate`)
   }
   return sentences.join('. ')
 }
@@ -96,7 +96,7 @@ const hasUnreadPart = ({ notes }: FileResults): boolean => notes.some(({ unread 
 function describePartlyReadFile(subject: string, { findings }: SectionResults, file: FileResults): string {
   const counts = countFindings(findings)
   if (counts && file.complete) return `Only a part of the file was read. Its ${subject} settings have ${counts}`
-  return `Only a part of the file was read, so this ${subject} configuration cannot be judged`
+  return `Only a part of the file was read, so we cannot judge this ${subject} configuration`
 }
 
 /** Says who rejects the settings. Returns undefined if nobody does. */
@@ -146,7 +146,7 @@ function describeProblems(accepts: string, results: SectionResults, file: FileRe
   const brokenFindings = findings.filter(isBroken)
   if (brokenFindings.length > 0) return describeBroken(accepts, brokenFindings)
   if (upgrade.some(isBroken)) return `${accepts}, but it does not work in Kafka ${file.to}`
-  if (!file.complete) return `${accepts}, but it is not yet checked in failures`
+  if (!file.complete) return `${accepts}, but the failures are not simulated yet`
 
   const counts = countFindings(findings)
   const withCounts = counts ? `${accepts}, with ${counts}` : undefined
@@ -154,7 +154,7 @@ function describeProblems(accepts: string, results: SectionResults, file: FileRe
   // already warns the reader.
   const hasRisk = findings.some(({ severity }) => severity === 'risky')
   if (hasRisk || !failsInReview(section, file)) return withCounts
-  return `${withCounts ?? accepts}, but records fail or are lost in its review`
+  return `${withCounts ?? accepts}, but records fail or are lost in at least one failure`
 }
 
 /** Says that the settings do not work. It names the number of brokers, unless one of the findings holds for any number. */
@@ -174,7 +174,7 @@ function describeLimitsOfCheck(
   // A hidden entry, such as an address, has only a stand-in for its value.
   const showsNoValue = section.hasComputed && section.entries.every(({ hidden }) => hidden)
   if (showsNoValue) {
-    return `This ${subjectOf(config)} configuration cannot be judged, because the file does not show its final values`
+    return `We cannot judge this ${subjectOf(config)} configuration, because the file does not show its final values`
   }
   if (hasSkipped(file)) return `${accepts}, but the file has settings that are not checked`
   // The Scala clients have no runs, and without runs, most checks do not apply.
@@ -188,7 +188,7 @@ function describeLimitsOfCheck(
   const hasRuns = findings.some(({ scenario }) => scenario)
   if (file.librdkafka && !hasRuns) return `${accepts}. Only its values were checked`
   // Only a whole review can show that the settings hold in all of its failures.
-  return `${accepts}. Only its values and a few faults were checked`
+  return `${accepts}. Only its values and a few failures were checked`
 }
 
 function listUnsimulatedFeatures(section: Section): string[] {

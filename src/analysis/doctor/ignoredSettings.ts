@@ -21,7 +21,7 @@ export const ignoredSettingTexts: CheckTexts = {
   id: 'not-passed-on',
   title: 'Settings that do not reach Kafka',
   problem: 'A setting in the file does not reach Kafka',
-  rule: 'An image or a framework passes on only the names that it knows, and sets some settings itself.',
+  rule: 'A container image or a framework passes a setting to Kafka only if it knows the name. It also sets some settings itself.',
   source: 'The start script of the image, or the source of the framework',
 }
 
@@ -50,7 +50,7 @@ function toFinding(
     keys: settings.map(({ key }) => key),
     line: settings[0].line,
     sentence: describeIgnored(reason, settings, config),
-    noRun: 'The runs use the values that reach Kafka.',
+    noRun: 'The simulations use the values that reach Kafka.',
   }
 
   // A hidden value is only a stand-in for the real one, so a fix cannot write it.
@@ -74,7 +74,7 @@ function describeIgnored(reason: string, settings: readonly Ignored[], config: G
     const { key, value, instead } = setting
     if (instead === undefined) continue
     if (wouldWeakenGuarantee(setting, config)) {
-      warnings.push(`Do not pass on ${key}=${value}, because that gives up a guarantee.`)
+      warnings.push(`Do not pass ${key}=${value} to Kafka, because it weakens a delivery guarantee.`)
     } else {
       workingNames.add(instead)
     }
@@ -85,7 +85,7 @@ function describeIgnored(reason: string, settings: readonly Ignored[], config: G
   if (workingNames.size === 0) {
     sentences.push(isPlural ? 'have no effect.' : 'has no effect.', reason)
   } else {
-    sentences.push(isPlural ? 'are not passed on.' : 'is not passed on.', reason)
+    sentences.push(isPlural ? 'are not passed to Kafka.' : 'is not passed to Kafka.', reason)
     sentences.push(
       `Unless your own code passes ${isPlural ? 'them' : 'it'} on, write ${formatList([...workingNames])}.`,
     )

@@ -47,7 +47,7 @@ export async function withIntendedRun(finding: Finding, config: Configuration, c
         ...finding,
         scenario,
         fix: undefined,
-        noFix: `The value does harm once it takes effect. ${result.statement}`,
+        noFix: `The value would cause a problem if it took effect. ${result.statement}`,
       }
     }
   }

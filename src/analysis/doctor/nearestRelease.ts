@@ -19,7 +19,7 @@ export const withNearestRelease = (
     const isNew = (key: string) => definitionOf(component, next.id, key) && !definitionOf(component, kafka, key)
     const given = Object.fromEntries(Object.entries(config.given).filter(([key]) => !isNew(key)))
     const outcome = await check.examine({ ...config, given, kafka: next.id }, run)
-    const note = ` The run uses ${next.name}, because the lab does not simulate ${kafka}.`
+    const note = ` The run uses ${next.name}, because we cannot simulate this with ${kafka}.`
     return outcome?.scenario ? { ...outcome, sentence: [...outcome.sentence, note] } : outcome
   },
 })

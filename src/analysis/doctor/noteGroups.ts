@@ -32,7 +32,7 @@ export function groupNotes(notes: readonly InputNote[], isVerbose = false): Inpu
   const kinds = groupBy(ranked, ({ says, topic = says }) => (isVerbose ? says : topic))
   return [...kinds.values()].map(([first, ...others]) => {
     if (others.length === 0) return first
-    const also = others.every(({ says }) => says === first.says) ? 'Also' : 'Similar'
-    return { ...first, says: `${first.says} ${also} in ${formatLines(others.map(({ line }) => line))}.` }
+    const also = others.every(({ says }) => says === first.says) ? 'The same applies to' : 'There is a similar note for'
+    return { ...first, says: `${first.says} ${also} ${formatLines(others.map(({ line }) => line))}.` }
   })
 }

@@ -22,7 +22,7 @@ const refreshRanges: ReadonlyMap<string, readonly [min: number, max: number, usu
 const SHORTEST_SESSION = 1000
 const SHORT_SESSION = 60_000
 
-const noRun = 'No lab simulates SASL logins or re-authentication.'
+const noRun = 'SASL logins and re-authentication are not simulated.'
 
 export const loginRefreshTexts: CheckTexts = {
   id: 'login-refresh',
@@ -61,7 +61,7 @@ function sessionFinding({ key, value, line }: Entry): ReportedFinding[] {
   const effect =
     session <= SHORTEST_SESSION
       ? 'A connection may authenticate again only once a second, so the broker closes connections that are in use.'
-      : 'Each client must authenticate again this often on each connection, and sends nothing else meanwhile. One that cannot is disconnected.'
+      : 'Each client must authenticate again this often on each connection, and cannot send other requests meanwhile. The broker disconnects a client that cannot authenticate again.'
   return [
     {
       ...saslSessionTexts,

@@ -7,7 +7,7 @@ import { INVALID_VALUE_CHECK } from './names.ts'
 export const deliveryTimeoutTexts: CheckTexts = {
   id: 'M1',
   title: 'Delivery timeout and request timeout',
-  problem: 'Kafka rejects a delivery timeout that is shorter than 1 attempt',
+  problem: 'Kafka rejects a delivery timeout that is shorter than one attempt',
   rule: 'delivery.timeout.ms must be at least linger.ms + request.timeout.ms. The default of linger.ms is 0 up to Kafka 3.9, and 5 from 4.0.',
   source: 'KafkaProducer.configureDeliveryTimeout, KIP-91',
 }
@@ -116,7 +116,7 @@ export function rejectionTexts(rejection: Rejection): CheckTexts {
 }
 
 /** Why a rejection has no run. */
-export const NO_RUN_OF_REJECTION = 'A value that Kafka rejects is not simulated.'
+export const NO_RUN_OF_REJECTION = 'We cannot simulate a value that Kafka rejects.'
 
 /** The shapes that are always about the same settings, which their titles describe. */
 const fixedShapes = ['X2', 'X3', 'X4', 'X5']

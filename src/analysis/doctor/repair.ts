@@ -184,7 +184,7 @@ function describeRejection(step: RepairStep): RichText {
   const startsWithFirstKey = findRejectedKey(step) === rejection.involved[0]
   const reason = startsWithFirstKey && rejection.saysOfValue ? rejection.saysOfValue : rejection.says
   const commentHint = hasCommentInValue(step)
-    ? ' A properties file has no comments after a value. A comment needs its own line.'
+    ? ' A properties file does not allow a comment after a value. Put the comment on its own line.'
     : ''
   return [
     nameRejectedSetting(step),

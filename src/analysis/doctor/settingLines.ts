@@ -19,7 +19,7 @@ import { suggestedKey } from './suggestedKey.ts'
 
 type SettingStatus = Pick<SettingLine, 'status' | 'used' | 'says'>
 
-const USED_BY_RUNS = 'The runs use its value.'
+const USED_BY_RUNS = 'The simulations use its value.'
 /** Matches a number from 1 to 9999. */
 const VALID_REPLICATION_FACTOR = /^[1-9]\d{0,3}$/
 const SURROUNDING_QUOTES = /^["']|["']$/g

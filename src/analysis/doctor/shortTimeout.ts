@@ -49,9 +49,9 @@ export function shortTimeoutCheck(timeout: ShortTimeout): Check {
   const { timer, name, source, components } = timeout
   return {
     id: `short-${timer}`,
-    title: `${capitalize(name)} and a passing delay`,
+    title: `${capitalize(name)} and a short delay`,
     problem: `The ${name} expires although nothing has failed`,
-    rule: `A ${name} below its default is run with a delay that a healthy system can have.`,
+    rule: `If the ${name} is below its default, we simulate it with a short delay that can also occur in a healthy system.`,
     source,
     components,
     // The finding is left out if the fix of another one, which is no less severe, changes this setting.
@@ -144,6 +144,6 @@ function describeTrial(
     sentence: ['With ', settingIn(config, key), outcome],
     // This adds the scenario, the fix, and the fix's drawback. The empty text would say why there is no run, but there
     // is one.
-    ...evidenceOf(trial, '', describeRunWithFix, 'A real failure is detected later.'),
+    ...evidenceOf(trial, '', describeRunWithFix, 'But it takes longer to detect a real failure.'),
   }
 }

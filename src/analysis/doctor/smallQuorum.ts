@@ -22,18 +22,18 @@ export function smallQuorumFindings({ entries, unresolved }: Section, config: Co
       id: 'M9',
       title: 'Controller failover',
       problem: `No partition gets a new leader while ${isPair ? 'either' : 'the only'} controller is down`,
-      rule: 'An active controller needs a majority of the voters. Only it changes the leader or the ISR of a partition.',
+      rule: 'An active controller needs a majority of the voters. Only the active controller can change the leader or the ISR of a partition.',
       source: 'KafkaRaftClient; KIP-595',
       severity: 'notable',
       keys: [VOTERS],
       ...(line && { line }),
       sentence: [
         isPair
-          ? 'A majority of 2 voters needs both. While either is down, no partition gets a new leader, and no ISR changes.'
-          : `The ${brokers} brokers have only 1 controller. While it is down, no partition gets a new leader, and no ISR changes.${describeGuess(config)}`,
+          ? 'With two controllers, a majority needs both. While either is down, partitions cannot get a new leader or change their in-sync replicas.'
+          : `The ${brokers} brokers have only one controller. While it is down, partitions cannot get a new leader or change their in-sync replicas.${describeGuess(config)}`,
       ],
-      noRun: `${isPair ? 'A quorum of 2' : 'A single controller'} has no failover to run.`,
-      noFix: 'It takes 3 controllers to keep a majority while 1 is down.',
+      noRun: 'There is no failover to simulate with fewer than three controllers.',
+      noFix: 'You need three controllers to keep a majority while one is down.',
     },
   ]
 }

@@ -5,7 +5,7 @@ import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Section } from './input/types.ts'
 import type { ReportedFinding } from './report.ts'
 
-const common = { severity: 'broken', source: 'StreamsConfig', noRun: 'No lab simulates Kafka Streams.' } as const
+const common = { severity: 'broken', source: 'StreamsConfig', noRun: 'Kafka Streams is not simulated.' } as const
 
 export const isOfStreams = ({ source }: ReportedFinding): boolean => source === common.source
 
@@ -29,7 +29,8 @@ export function streamsFindings({ ofStreams = {} }: Section, kafka: string, isAs
         code(`producer.transaction.timeout.ms=${commit.transactionTimeout}`),
         ', so the application fails with IllegalArgumentException.',
       ],
-      noFix: 'Lower the interval, or raise the timeout. The timeout counts here only with the prefix producer.',
+      noFix:
+        'Lower the interval, or raise the timeout. For this comparison, Kafka Streams reads the timeout only as producer.transaction.timeout.ms.',
     })
   if (invalid && compareVersions(kafka, invalid.from) >= 0)
     findings.push({

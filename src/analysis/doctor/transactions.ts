@@ -27,7 +27,7 @@ export const maximumTexts: CheckTexts = {
   id: 'transaction-maximum',
   title: 'Transaction timeout and the broker’s maximum',
   problem: 'Brokers can reject the timeout of a transactional producer',
-  rule: `The coordinator gives no ID to a transactional producer whose ${TIMEOUT} is not between 1 and the broker’s ${MAXIMUM}.`,
+  rule: `The coordinator refuses a transactional producer unless its ${TIMEOUT} is between 1 and the broker’s ${MAXIMUM}.`,
   source: 'TransactionStateManager.validateTransactionTimeoutMs',
 }
 
@@ -43,7 +43,7 @@ export const expirationTexts: CheckTexts = {
   id: 'id-expiration',
   title: 'Expiration of producer IDs',
   problem: 'The brokers can forget a producer that is still in use',
-  rule: 'The brokers forget a transactional ID, and the sequence numbers of a producer, after a time without use.',
+  rule: 'The brokers forget a transactional ID, and the sequence numbers of a producer, if the producer has not used them for some time.',
   source: 'TransactionStateManager.shouldExpire; ProducerStateManager.removeExpiredProducers',
 }
 
@@ -84,7 +84,7 @@ function againstMaximum(config: Configuration, timeout: number): Result[] {
         broker ? `, so ${effect}` : `. Unless your brokers raise that limit, ${effect}`,
       ],
       noFix:
-        'Raise the maximum on all brokers, or lower the timeout. It must still outlast the longest transaction, which in Flink includes a checkpoint and a restart.',
+        'Raise the maximum on all brokers, or lower the timeout. The timeout must still be longer than your longest transaction, which in Flink includes a checkpoint and a restart.',
     },
   ]
 }
@@ -106,7 +106,7 @@ function againstRetries(config: Configuration, timeout: number): Result[] {
         keys: [REQUEST, TIMEOUT],
         sentence: [
           ...[setting(REQUEST, request), ' is not less than ', transaction],
-          '. If 1 request gets no response, the transaction expires before the retry, and the coordinator can abort it.',
+          '. If one request gets no response, the transaction expires before the retry, and the coordinator can abort it.',
           ...describeSources(config, [REQUEST, TIMEOUT]),
         ],
         noFix:
@@ -120,7 +120,7 @@ function againstRetries(config: Configuration, timeout: number): Result[] {
       keys: [DELIVERY, TIMEOUT],
       sentence: [
         ...[setting(DELIVERY, delivery), ' is above ', transaction],
-        `. Retries save a transaction for only about ${formatPreciseDuration(timeout)}, because the coordinator then aborts it.`,
+        `. Retries help only for about ${formatPreciseDuration(timeout)}, because the coordinator then aborts the transaction.`,
         ...describeSources(config, [TIMEOUT]),
       ],
     },
@@ -167,7 +167,7 @@ export function transactionFindings(section: Section, config: Configuration, isJ
     return {
       ...result,
       ...(line && { line }),
-      ...(result.severity !== 'fine' && { noRun: 'No lab simulates transactions.' }),
+      ...(result.severity !== 'fine' && { noRun: 'Transactions are not simulated.' }),
     }
   })
 }

@@ -29,7 +29,7 @@ export const unknownKeyTexts: CheckTexts = {
 /** A fix, or in `noFix` the reason why there is none. `noRun` says why no simulation shows the finding. */
 type FixOrReason = Pick<Finding, 'fix' | 'noFix' | 'noRun'>
 
-const NO_RUN = 'An ignored setting has no effect on a run.'
+const NO_RUN = 'Kafka ignores this setting, so there is nothing to simulate.'
 
 /** Matches `request.timeout.ms` or `max.block.ms`. */
 const TIMEOUT_KEY = /(timeout|block)\.ms$/
@@ -104,7 +104,7 @@ function describeWhereValid(config: Configuration, key: string): string | undefi
   )
   if (releasesWithKey.length > 0) {
     const [firstRelease] = releasesWithKey
-    if (compareVersions(kafka, firstRelease) < 0) return `It exists from Kafka ${firstRelease}.`
+    if (compareVersions(kafka, firstRelease) < 0) return `It was added in Kafka ${firstRelease}.`
     return `It was removed after Kafka ${releasesWithKey.at(-1)}.`
   }
   if (librdkafkaKeys.has(key)) return 'It is a setting of clients that are built on librdkafka.'
@@ -114,7 +114,7 @@ function describeWhereValid(config: Configuration, key: string): string | undefi
   const sentence = `It is a setting of ${formatList(owners)}.`
   const isFileOfClient = component === 'producer' || component === 'consumer' || component === 'admin'
   const isKeyOfClient = owners.includes('producers') || owners.includes('consumers')
-  return isFileOfClient && isKeyOfClient ? `${sentence} Keep it if they use this file too.` : sentence
+  return isFileOfClient && isKeyOfClient ? `${sentence} Keep it if those clients use this file too.` : sentence
 }
 
 /** Returns a fix that sets the intended key, with the changes that its value then needs. Only a useless line is removed. */
@@ -136,7 +136,7 @@ function proposeFix(config: Configuration, key: string, intendedKey: string | un
   // must not shorten a timeout here.
   const isJavaKeyElsewhere = !librdkafkaKeys.has(key) && describeWhereValid(config, key)
   if (isJavaKeyElsewhere && shortensTimeout(config, intendedKey, value)) {
-    return declineFix(`${intendedKey}=${value} would shorten a timeout, so no fix sets it.`)
+    return declineFix(`${intendedKey}=${value} would shorten a timeout, so we do not propose it.`)
   }
 
   // Once the value takes effect, Kafka may reject it unless other settings change too.

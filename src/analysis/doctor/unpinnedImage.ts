@@ -18,9 +18,9 @@ export const unpinnedImageFindings = (config: Configuration, { kafka }: FileCont
           severity: 'notable',
           keys: ['zookeeper.connect'],
           sentence: [
-            `The tag of the image names no release, so the check assumes Kafka ${config.kafka}. From Kafka 4.0, this broker does not start, because it needs ZooKeeper. Use a fixed tag.`,
+            `The tag of the image does not name a release, so the check assumes Kafka ${config.kafka}. From Kafka 4.0, this broker does not start, because it needs ZooKeeper. Use a fixed tag.`,
           ],
-          noRun: 'No lab simulates how a broker starts.',
+          noRun: 'The start of a broker is not simulated.',
         },
       ]
     : []

@@ -48,7 +48,7 @@ export function judgeAsWritten(section: Section, config: GivenConfig): { verdict
       sentence: [rejection.says],
       noRun: NO_RUN_OF_REJECTION,
       ...(rejection.shape === 'listeners'
-        ? { noFix: 'A fix never changes an address.' }
+        ? { noFix: 'We never propose to change an address.' }
         : {
             fix: { changes: rejection.keys.map((key) => ({ key, value: config.given[key] })), verifiedBy: 'verdict' },
           }),

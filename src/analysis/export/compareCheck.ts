@@ -23,7 +23,10 @@ export function compareCheck(check: string, run: Run, source: CheckSource = 'lin
   const { scenario, traces } = run
   const sent = parseCheck(check)
   if (sent?.variants.length !== traces.length)
-    return { kind: 'unchecked', text: `Results not checked: the ${source} was cut or edited.` }
+    return {
+      kind: 'unchecked',
+      text: `We cannot compare the results with the original, because the ${source} was cut or edited.`,
+    }
   const comparable = variantDigestsOf(run)
     .map((now, index) => ({ index, now, before: sent.variants[index], name: `“${variantName(scenario, index)}”` }))
     .filter(({ now, before }) => now !== TOO_LONG && before !== TOO_LONG)
@@ -41,7 +44,7 @@ export function compareCheck(check: string, run: Run, source: CheckSource = 'lin
     kind: 'different',
     text: `${inFigure.length > 0 ? 'The results have' : 'Some events have'} changed since the ${source} was made, ${cause}.`,
     details: [
-      ...describeChange('The main figure differs', inFigure),
+      ...describeChange('The main result differs', inFigure),
       ...describeChange('Some events differ', inEvents),
       ...details,
     ],
@@ -50,8 +53,15 @@ export function compareCheck(check: string, run: Run, source: CheckSource = 'lin
 
 function withoutDifference(checked: number, total: number, source: CheckSource): Comparison {
   if (checked === total) return { kind: 'same', text: `Same results as when the ${source} was made.` }
-  if (checked === 0) return { kind: 'unchecked', text: 'Results not checked: too many events.' }
-  return { kind: 'unchecked', text: `${formatCount(checked, 'run')} unchanged, ${total - checked} too long to check.` }
+  if (checked === 0)
+    return {
+      kind: 'unchecked',
+      text: 'We cannot compare the results with the original, because there are too many events.',
+    }
+  return {
+    kind: 'unchecked',
+    text: `The results are the same for ${checked} of the ${total} variants. The rest have too many events to compare.`,
+  }
 }
 
 const describeChange = (what: string, variants: readonly { readonly name: string }[]): readonly string[] =>
@@ -63,16 +73,16 @@ function causeOf(
   source: CheckSource,
 ): { cause: string; details: readonly string[] } {
   if (revision > corrections.length) {
-    const more = formatCount(revision - corrections.length, 'more corrected rule')
+    const more = formatCount(revision - corrections.length, 'more correction')
     return {
-      cause: 'because it is from a newer version',
-      details: [`That version has ${more}. Update Timeout Lab, then open the ${source} again.`],
+      cause: 'because it was made with a newer version of Timeout Lab',
+      details: [`That version has ${more} to the simulation. Update Timeout Lab, then open the ${source} again.`],
     }
   }
   return rules.length > 0
     ? { cause: 'because the simulation was corrected', details: rules }
     : {
-        cause: 'and no corrected rule explains it',
+        cause: 'and none of our corrections to the simulation explains that',
         details: [`Unless the ${source} was edited, please include it in a bug report.`],
       }
 }

@@ -96,7 +96,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'no-margin-without-leader',
-    text: 'A quorum that ends without a working leader has no margin. Its result is the time without a leader.',
+    text: 'If a quorum has no working leader at the end, it has no safety margin, and its result is the time without a leader.',
     labs: ['quorum'],
   },
   {
@@ -114,7 +114,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'one-request-at-a-time',
-    text: 'A broker serves 1 request per connection at a time. This matters only if its response time is above 0.',
+    text: 'A broker serves one request per connection at a time. This matters only if its response time is above 0.',
     labs: ['client', 'requests'],
   },
   {
@@ -135,7 +135,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'reading-without-the-group',
-    text: 'Before Kafka 2.5, a consumer reads nothing during a rebalance or without a coordinator. From 2.0, commitSync() throws after default.api.timeout.ms.',
+    text: 'Before Kafka 2.5, a consumer does not read during a rebalance or without a coordinator. From 2.0, commitSync() throws after default.api.timeout.ms.',
     labs: ['groups'],
     needs: [anyOf(before('2.5.0'), groupSetting('enable.auto.commit', /false/i))],
   },
@@ -159,7 +159,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'lag-after-backlog',
-    text: 'No time is skipped before a group has worked off its last large batches. With a backlog, the growth of the lag is that of the second half of the run.',
+    text: 'The simulation does not skip ahead until a group has processed its last large batches. With a backlog, the growth of the lag is measured in the second half of the run.',
     labs: ['groups'],
     needs: [anyOf(hasBacklog, maySkipTime)],
   },
@@ -203,7 +203,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'crash-while-closing',
-    text: 'A crash ends a consumer that is still closing.',
+    text: 'A consumer can crash while it is still closing.',
     labs: ['groups', 'failover'],
     needs: [
       hasFault('crash', 'stop zone'),
@@ -224,13 +224,13 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'automatic-length',
-    text: 'An automatic run with many events lasts until its outcome is known.',
+    text: 'A run without a fixed length, even with many events, lasts until its outcome is known.',
     labs: ['client', 'requests', 'failover', 'quorum', 'groups'],
     needs: [(_, __, until) => until === 'auto'],
   },
   {
     id: 'restart-of-stopped-broker',
-    text: 'A restart starts a broker that is down.',
+    text: 'The fault "restart" also starts a broker that is down.',
     labs: ['failover'],
     needs: [hasFault('restart'), hasFault('kill', 'shut down', 'stop zone')],
   },
@@ -278,7 +278,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'quorum-timers',
-    text: 'The timeouts of the quorum decide when there is a new controller. One without a majority resigns after 1.5 fetch timeouts, and before 3.7 not at all.',
+    text: 'The timeouts of the quorum decide when there is a new controller. A controller without a majority resigns after 1.5 times the fetch timeout. Before Kafka 3.7, it does not resign.',
     labs: ['failover'],
     needs: [since('3.3.0'), mayLoseController],
   },
@@ -306,7 +306,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'stated-controllers',
-    text: 'A stated number of controllers also applies with fewer combined nodes. The other controllers are nodes of their own.',
+    text: 'A stated number of controllers also applies with fewer combined nodes. The other controllers run on their own nodes.',
     labs: ['failover'],
     needs: [
       hasCombinedNodes,
@@ -336,7 +336,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'long-kernel-timeout',
-    text: 'An automatic run waits for the kernel to give up, also if tcp_retries2 is above its default.',
+    text: 'A run without a fixed length waits for the kernel to give up, also if tcp_retries2 is above its default.',
     labs: ['requests'],
     needs: [(_, { kernel }, until) => until === 'auto' && 'dataRetries' in kernel],
   },
@@ -348,7 +348,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'heartbeat-timeout',
-    text: 'With KRaft, a broker’s heartbeat waits for a failed controller until its own timeout, and then backs off. A new controller can fence the broker in that time. Before 4.0, it fences none until a first heartbeat arrives.',
+    text: 'With KRaft, a broker’s heartbeat waits for a failed controller until its own timeout, and then backs off. A new controller can fence the broker in that time. Before 4.0, it does not fence any broker until a first heartbeat arrives.',
     labs: ['failover'],
     needs: [since('3.3.0'), mayLoseController],
   },
@@ -369,25 +369,25 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'librdkafka-rules',
-    text: 'A librdkafka client now runs by its own rules and with its own defaults. Before, the Java client stood in for it.',
+    text: 'A librdkafka client now runs by its own rules and with its own defaults. Earlier versions simulated the Java client in its place.',
     labs: ['client', 'requests', 'failover'],
     needs: [(variant) => usesLibrdkafka(variant, 'producer') || usesLibrdkafka(variant, 'consumers')],
   },
   {
     id: 'lost-records-continue',
-    text: 'An automatic run continues while records are still lost. With acks=0, such records counted as a recovery.',
+    text: 'A run without a fixed length continues while records are still being lost. With acks=0, earlier versions counted such records as a recovery.',
     labs: ['failover'],
     needs: [({ config }) => ['0', '1'].includes(String(config.cluster?.acks))],
   },
   {
     id: 'new-record-ends-stop',
-    text: 'Only a new record ends a stop of reads. A record that is read again does not. A reduced run counts the records that one failed consumer repeats by the size of its own partitions.',
+    text: 'Reading counts as resumed only when a consumer reads a new record, not when it reads one again. When a large run is scaled down, the records that a failed consumer repeats are counted by the size of its own partitions.',
     labs: ['failover'],
     needs: [hasConsumers],
   },
   {
     id: 'librdkafka-commits',
-    text: 'A librdkafka consumer also commits while it processes a record, and by default includes that record. With auto.commit.interval.ms=0, it sends no periodic commits. A slow batch has 1 record.',
+    text: 'A librdkafka consumer also commits while it processes a record, and by default includes that record. With auto.commit.interval.ms=0, it does not commit periodically. A slow batch has one record.',
     labs: ['failover', 'groups'],
     needs: [hasConsumers, (variant) => usesLibrdkafka(variant, 'consumers')],
   },
@@ -418,7 +418,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'zone-without-racks',
-    text: 'Without racks, a zone that fails has as many replicas of one partition as it can. Before, the order of the brokers could put each replica into another zone.',
+    text: 'Without racks, the simulation puts as many replicas of one partition as it can into the zone that fails. In earlier versions, the order of the brokers could put each replica into another zone.',
     labs: ['failover'],
     needs: [
       hasFault('stop zone', 'cut zone'),
@@ -433,7 +433,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'late-retransmission-timer',
-    text: 'The kernel gives up on unacknowledged data when real timers, which fire late, would pass the limit of tcp_retries2. With tcp_retries2=5, that is after 13 s instead of 26 s.',
+    text: 'The simulation now allows for kernel timers that fire late, so the kernel can give up on unacknowledged data sooner. With tcp_retries2=5, that is after 13 s instead of 26 s.',
     labs: ['client', 'requests', 'failover'],
     needs: [hasExactTimers, (_, { faults }) => faults.some(({ on }) => on)],
   },

@@ -63,7 +63,7 @@ function setupOf(run: Run): string[] {
   return [
     ...describeScenario(run),
     ...(faults.length > 0 ? [`${faults.length > 1 ? 'Faults' : 'Fault'}: ${faults.join('; ')}.`] : []),
-    ...(values.length > 0 ? [`Not at the default: ${values.join(', ')}.`] : []),
+    ...(values.length > 0 ? [`These settings differ from their defaults: ${values.join(', ')}.`] : []),
   ]
 }
 

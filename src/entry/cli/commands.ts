@@ -63,7 +63,7 @@ Examples:
   timeout-lab doctor producer.properties --kafka 3.9 --to 4.4
   timeout-lab diagnose app.log
 
-Exit codes: 0 fine, 1 findings, 2 wrong usage or unreadable input.`
+Exit codes: 0 means success, 1 that a check found a problem, and 2 wrong usage or unreadable input.`
 
 const usageOf = ({ name, usage }: Command): string => `Usage: timeout-lab ${name} ${usage}`
 
@@ -123,7 +123,7 @@ function helpOrVersion(args: readonly string[], command: Command | undefined): s
 async function commandHint(word: string): Promise<string> {
   const kind = await findUnexpectedKindOfArgument(word, 'scenario')
   if (kind) return fileHint(word, kind)
-  if (namesScenario(word)) return 'Put run or open before a scenario.'
+  if (namesScenario(word)) return 'To use a scenario, put the command run or open before it.'
   const similar = similarWord(word, names)
   return similar ? `Did you mean ${similar}?` : `Use ${formatList(names, 'or')}.`
 }

@@ -49,7 +49,7 @@ function writeHint(written: string, { options }: Command, allCommands: readonly 
 
   const isFormatOfOtherCommand = allCommands.some((other) => listChoices(other.options.format).includes(word))
   if (isFormatOfOtherCommand || unsupportedFormats.includes(word)) {
-    if (!options.format) return 'This command has only 1 format.'
+    if (!options.format) return 'This command has only one format.'
     return `Use --format with ${formatList(listChoices(options.format), 'or')}.`
   }
 

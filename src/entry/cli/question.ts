@@ -19,7 +19,7 @@ import { today } from './snapshot.ts'
 export const requireOption = {
   value: 'CONDITION',
   multiple: true,
-  help: "what must hold, such as 'lost=0' or 'outage<=10s with fault 1' (repeatable). It replaces the scenario's.",
+  help: "what must hold, such as 'lost=0' or 'outage<=10s with fault 1' (repeatable). This replaces the scenario's requirements.",
 } as const
 
 /** The values of --vary and --require. Each is undefined if that option is absent. */

@@ -56,7 +56,7 @@ export function readOnlyScenario(args: readonly string[], terminal: Terminal): P
     args.length === 0
       ? "'timeout-lab presets' lists the presets."
       : `There are ${args.length}: ${formatList(args.map(quote))}. Put quotes around a value that has spaces.`
-  throw new UsageError(`Specify 1 preset, link or file. ${hint}`)
+  throw new UsageError(`Specify one preset, link or file. ${hint}`)
 }
 
 /**

@@ -18,7 +18,7 @@ const readErrors: { readonly [code: string]: string } = {
   Z_BUF_ERROR: 'Its gzip data ends early.',
   Z_DATA_ERROR: 'Its gzip data is damaged.',
   EISDIR: 'It is a folder.',
-  EACCES: 'You have no permission to read it.',
+  EACCES: 'You do not have permission to read it.',
 }
 
 type ReadOptions = {

@@ -23,7 +23,11 @@ import { withInputs } from './setOption.ts'
 import { withKernel, withReleases } from './versionOptions.ts'
 
 export const scenarioOptions = {
-  kafka: { value: 'VERSION', multiple: true, help: 'replaces the variants. Repeat it to compare versions.' },
+  kafka: {
+    value: 'VERSION',
+    multiple: true,
+    help: 'the Kafka version to simulate, in place of the scenario’s variants. Repeat it to compare versions.',
+  },
   kernel: { value: 'VERSION', help: 'the Linux version of all variants, such as 5.15' },
   seed: { value: 'N', help: 'the random seed of all variants' },
   until: {
@@ -32,11 +36,11 @@ export const scenarioOptions = {
   },
   measure: { value: 'ID', help: 'the measure to compare (default: the most serious one that occurs)' },
   exact: { help: 'simulates each record of a large failover, up to 750,000 records or 6 million events (about 1 GB)' },
-  reduced: { help: 'reduces a failover even if it is small' },
+  reduced: { help: 'simulates a scaled-down copy of a failover, even if the failover is small' },
   set: {
     value: 'ID=VALUE',
     multiple: true,
-    help: "an input of all variants, such as request.timeout.ms=5s (repeatable). 'timeout-lab inputs' lists them.",
+    help: "changes an input in all variants, such as request.timeout.ms=5s (repeatable). 'timeout-lab inputs' lists them.",
   },
   assume: {
     value: 'KEY',
@@ -46,7 +50,7 @@ export const scenarioOptions = {
   keep: {
     value: 'KEY',
     multiple: true,
-    help: 'a setting that no proposed change may touch, or producer, consumers, topic, brokers or controllers (repeatable)',
+    help: 'a setting that proposals must not change, or all settings of producer, consumers, topic, brokers or controllers (repeatable)',
   },
 } as const
 
@@ -89,11 +93,18 @@ export function withOptions(
 function withAssumption(scenario: Scenario, written: string, reader: Reader, warn: Terminal['warn']): Scenario {
   const open = [...new Set(openOf(scenario).map(({ key }) => key))]
   const keys = [...open, ...assumableKeys].filter((key) => matchWord(written, [key, withoutPrefix(key)]))
-  const hint = open.length > 0 ? `Use ${formatChoices(open)}.` : 'The scenario has none, so remove this option.'
+  const hint =
+    open.length > 0 ? `Use ${formatChoices(open)}.` : 'The scenario has no such setting, so remove this option.'
   if (keys.length > 0) return keys.reduce((before, key) => withListedKey(before, 'assume', key, true), scenario)
   // A script keeps working when its files no longer have the setting.
-  if (isRealSetting(written)) warn(`--assume ${written} has no effect, because that setting is not open.`)
-  else reader.add('--assume', `'${excerpt(written, 80)}' is not an open setting.`, hint)
+  if (isRealSetting(written))
+    warn(`--assume ${written} has no effect, because the result does not need an assumption about that setting.`)
+  else
+    reader.add(
+      '--assume',
+      `'${excerpt(written, 80)}' is not one of the settings that are unknown or not simulated.`,
+      hint,
+    )
   return scenario
 }
 

@@ -134,7 +134,9 @@ function findSetting(scenario: Scenario, key: string, reader: Reader, warn: Term
     key === documentedKeyOf(ACK_TIMEOUT_KEY) &&
     scenario.variants.some((each) => settingOf(each, key, component)?.client)
   )
-    warn(`${OPTION}: For librdkafka, ${key} sets socket.timeout.ms. For its own ${key}, use ${ACK_TIMEOUT_KEY}.`)
+    warn(
+      `${OPTION}: For librdkafka, ${key} sets socket.timeout.ms. To set librdkafka's own ${key}, use ${ACK_TIMEOUT_KEY}.`,
+    )
   if (!settingKeysIn(scenario).includes(settingIdOf(key)))
     warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
   for (const used of new Set(

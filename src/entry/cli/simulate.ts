@@ -60,4 +60,4 @@ export async function performWithProgress<Result>(
 
 /** Runs the scenarios of a check or a diagnosis in this thread. */
 export const runnerOf = (terminal: Terminal): CheckRunner =>
-  checkRunner(({ title }) => terminal.progress(`Trying this case: ${title}`))
+  checkRunner(({ title }) => terminal.progress(`Simulating: ${title}`))

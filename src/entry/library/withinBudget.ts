@@ -37,7 +37,7 @@ export function verifyWithin(
 ): VerifyReport {
   const { scenario } = questionOf(input, { vary: [], ...(requirements && { requirements }) })
   const question = accepted<Question>(readVerifyQuestion(partOf(scenario.lab, 'model'), scenario))
-  if (question.requirements.length === 0) throw inputError('The scenario has no requirements.', 'Add at least 1.')
+  if (question.requirements.length === 0) throw inputError('The scenario has no requirements.', 'Add at least one.')
   return verifyReportOf(perform(sweepOf({ ...question, budget })))
 }
 

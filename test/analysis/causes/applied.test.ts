@@ -68,7 +68,8 @@ function unusedLinesOf({ owner, lines, kafka, library, existing }): string[] {
   const isUsed = (line: string) =>
     settings.some(
       ({ key, status, says }) =>
-        line.startsWith(`${key}=`) && (['accepted', 'adjusted'].includes(status) || says === 'The runs use its value.'),
+        line.startsWith(`${key}=`) &&
+        (['accepted', 'adjusted'].includes(status) || says === 'The simulations use its value.'),
     )
   return lines.filter((line) => !line.startsWith('#') && !isUsed(line)).map((line) => `${owner} ${kafka}: ${line}`)
 }

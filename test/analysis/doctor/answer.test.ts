@@ -35,7 +35,7 @@ test.each([
   ['a certain rejection is marked', { verdict: rejected, findings: [found('broken')] }, {}, ['Kafka 3.9 ', bad('rejects'), ' this producer']],
   ['each run with a problem is a situation', { findings: [simulated('risky'), simulated('notable'), found('notable'), simulated('fine')] }, {}, [`${ACCEPTS}, but it has problems in `, bad('2 situations')]],
   ['a risk without a run makes it count findings', { findings: [simulated('risky'), found('risky')] }, failingReview, [`${ACCEPTS}, with `, bad('2 risky findings')]],
-  ['a failing review outweighs a notable finding', { findings: [found('notable')] }, failingReview, [`${ACCEPTS}, but `, bad('records fail or are lost'), ' in its review']],
+  ['a failing review outweighs a notable finding', { findings: [found('notable')] }, failingReview, [`${ACCEPTS}, but `, bad('records fail or are lost'), ' in at least one failure']],
   ['a notable finding is not marked as bad', { findings: [simulated('notable')] }, {}, [`${ACCEPTS}, with `, { text: '1 notable finding', tone: 'setting' }]],
 ])('%s', (_, ofSection, ofReport, sentence) => {
   expect(writeSectionAnswer({ ...sectionReport, ...ofSection }, { ...report, ...ofReport })).toEqual({ sentence })
@@ -48,17 +48,21 @@ const oldLibrdkafka = { context: { ...input.context, library: { value: 'librdkaf
 // biome-ignore format: one line a case
 test.each([
   ['counts the checked settings', { settings: settingsWith('accepted', 'adjusted', 'rejected') }, '3 settings were checked.'],
-  ['leaves out a setting without a line', { settings: [{ status: 'adjusted' }] }, 'The text gives no value for a checked setting.'],
-  ['says that runs have the defaults', withRun, 'The text gives no value for a checked setting, so the runs have the defaults.'],
+  ['leaves out a setting without a line', { settings: [{ status: 'adjusted' }] }, 'The text does not give a value for any setting that we check.'],
+  ['says that runs have the defaults', withRun, 'The text does not give a value for any setting that we check, so the simulations use the defaults.'],
   ['counts the other settings', { settings: settingsWith('accepted', 'not checked', 'unknown', 'unknown') }, '1 setting was checked. Of the others, 2 are unknown and 1 is not checked.'],
   ['counts equal configurations', { settings: settingsWith('accepted'), section: { ...section, copies: [[], []] } }, '1 setting was checked. The text has 3 configurations with the same result.'],
-  ['says what the runs of a rejected file assume', { ...withRun, settings: settingsWith('rejected'), verdict: rejected }, '1 setting was checked, also in a few simulated failures. The runs assume that the errors are fixed.'],
+  ['says what the runs of a rejected file assume', { ...withRun, settings: settingsWith('rejected'), verdict: rejected }, '1 setting was checked, and a few failures were simulated. The simulations assume that you have fixed the rejected settings.'],
 ])('the line below the headline %s', (_, ofSection, text) => {
   expect(describeChecked({ ...sectionReport, ...ofSection }, report).replace(/\s/g, ' ')).toBe(text)
 })
 
 test('the line names the version of librdkafka only if there are runs', () => {
   const oldReport = { ...report, ...oldLibrdkafka }
-  expect(describeChecked({ ...sectionReport, ...withRun }, oldReport)).toMatch(/ Any runs follow librdkafka [\d.]+$/)
-  expect(describeChecked(sectionReport, oldReport)).toBe('The text gives no value for a checked setting.')
+  expect(describeChecked({ ...sectionReport, ...withRun }, oldReport)).toMatch(
+    / The simulations use the behavior of librdkafka [\d.]+$/,
+  )
+  expect(describeChecked(sectionReport, oldReport)).toBe(
+    'The text does not give a value for any setting that we check.',
+  )
 })

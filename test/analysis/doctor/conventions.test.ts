@@ -55,7 +55,7 @@ const conflict = { 'app.yml': 'kafka:\n  delivery.timeout.ms: 1000\n  max.poll.i
 test('a guessed section gets no pass, keeps its keys, and says how to make it known', async () => {
   const { code, stdout } = await checkFiles(conflict)
   expect(code).toBe(1)
-  expect(stdout).toMatch(/^If these reach Kafka: .*add --component producer/s)
+  expect(stdout).toMatch(/^If these settings reach Kafka: .*add --component producer/s)
   const keysOf = (sign) => [...stdout.matchAll(new RegExp(`^ +\\${sign} +([\\w.]+):`, 'gm'))].map(([, key]) => key)
   expect(keysOf('+')).toContain('delivery.timeout.ms')
   expect(keysOf('+')).toEqual(keysOf('-'))
@@ -88,7 +88,7 @@ test.each(['linger.ms', 'queue.buffering.max.ms'])('next to %s, a fix keeps a nu
 test.each([
   [
     'defaultReplicationFactor: 3\n  minIsr: 1',
-    /has settings that are not checked.*A nearby key may set min\.insync\.replicas/s,
+    /has settings that are not checked.*A key nearby may set min\.insync\.replicas/s,
   ],
   ['brokerId: 1', /the other settings are not known/],
 ])('with %s, a guessed broker gets no all-clear for its defaults', async (line, says) => {

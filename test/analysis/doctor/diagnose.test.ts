@@ -85,7 +85,7 @@ test('a failed run is listed, and the headline claims no result', async () => {
   const { failures, sections } = await fullReport(readInput('acks=all'), {}, run)
   expect(failures[0]).toContain('no worker')
   expect(sections[0].headline).toBe(
-    'Kafka 4.4 accepts this producer configuration, but it is not yet checked in failures',
+    'Kafka 4.4 accepts this producer configuration, but the failures are not simulated yet',
   )
 })
 
@@ -113,7 +113,7 @@ test('an upgrade runs both releases, and lists only the changes between them', a
 
 test('an upgrade takes no credit for a repair, and a few milliseconds are not notable', async () => {
   const { upgrade } = await check('delivery.timeout.ms=30000', { kafka: '3.9', to: '4.0' })
-  expect(JSON.stringify(upgrade)).not.toContain(' before): ')
+  expect(JSON.stringify(upgrade)).not.toContain(' in older releases): ')
   expect(upgrade.filter(({ kind, severity }) => kind === 'behavior' && severity !== 'fine')).toEqual([])
 })
 

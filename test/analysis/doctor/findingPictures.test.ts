@@ -46,7 +46,7 @@ function bandsOf(finding: ReportedFinding, section: SectionReport, report: Repor
 
 const DURATION = /([\d.]+) (ms|s)\b/g
 const RESULT =
-  /(?:(?:fails with \w+|fails|is delivered|arrives|in time,|their partitions|succeeds|returns|TimeoutException) after|(?:unread|writes|Writes stop|without one|acks=all) for(?: at least)?|failover takes|changes from|\) to) [\d.]+ m?s\b/g
+  /(?:(?:fails with \w+|fails|is delivered|arrives|in time,|their partitions|succeeds|returns|TimeoutException) after|(?:unread|its partitions|crashed consumer|then stops|writes|Writes stop|no active controller|acks=all) for(?: at least)?|failover takes|changes from|\) to) [\d.]+ m?s\b/g
 const COUNT =
   /(\d+) (election|rebalance|acknowledged record|records? (?:fails?|that)|attempts time out|records? twice)/g
 

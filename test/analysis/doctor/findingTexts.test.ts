@@ -73,7 +73,7 @@ test('a comment after a value is named as the reason at any distance, and is not
     fc.property(setting, fc.integer({ min: 1, max: 80 }), (line, gap) => {
       const { findings } = quickly('producer', [`${line}${' '.repeat(gap)}# walrus`])
       expect(findings[0].problem).toContain(`comment after ${line.split('=')[0]}`)
-      expect(toPlainText(findings[0].sentence)).toContain('no comments after a value')
+      expect(toPlainText(findings[0].sentence)).toContain('does not allow a comment after a value')
       expect(JSON.stringify(findings)).not.toContain('walrus')
     }),
     { numRuns: sampledRuns(30) },
@@ -93,7 +93,7 @@ test.for([2, 3, 4])('the picture says if it has another number of servers than t
     'M18',
     configOf('producer', '4.4', { 'bootstrap.servers': servers, 'max.block.ms': 2000 }),
   )
-  expect(doubt).toBe(count <= 3 ? '' : `The run has 3 servers, not ${count}.`)
+  expect(doubt).toBe(count <= 3 ? '' : `The simulation uses 3 of your ${count} bootstrap servers.`)
 })
 
 test.for([
@@ -104,6 +104,6 @@ test.for([
   async ([poll, removes]) => {
     const given = { 'session.timeout.ms': 10_000, 'heartbeat.interval.ms': 8500, 'max.poll.interval.ms': poll }
     const { problem = '', severity } = await examine('M15', configOf('consumer', '4.4', given))
-    expect([severity, problem.includes('removes a healthy consumer')]).toEqual(['notable', removes])
+    expect([severity, problem.includes('healthy consumer is removed')]).toEqual(['notable', removes])
   },
 )

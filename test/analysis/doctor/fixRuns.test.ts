@@ -27,16 +27,16 @@ const cases: readonly Case[] = [
   ['M21', 'consumer', 'heartbeat.interval.ms=500ms', 'heartbeat.interval.ms=500', 'groups', '20 heartbeats'],
   ['M21', 'consumer', 'session.timeout.ms=5s', 'session.timeout.ms=5000', undefined, 'accepts the configuration'],
   ['M21', 'topic', 'min.insync.replicas="2"', 'min.insync.replicas=2', 'replication', 'is acknowledged'],
-  ['M21', 'consumer', 'fetch.max.wait.ms=1s', 'fetch.max.wait.ms=1000', undefined, 'is not simulated'],
+  ['M21', 'consumer', 'fetch.max.wait.ms=1s', 'fetch.max.wait.ms=1000', undefined, 'cannot simulate'],
   ['M21', 'consumer', 'metadata.max.age.ms=30', 'metadata.max.age.ms=30000', 'requests', 'no metadata requests'],
   ['M21', 'producer', 'connections.max.idle.ms=60', 'connections.max.idle.ms=60000', 'requests', 'the producer needs 1 connection'],
-  ['M21', 'topic', 'retention.ms=60', 'retention.ms=60000', undefined, 'No run of this check'],
+  ['M21', 'topic', 'retention.ms=60', 'retention.ms=60000', undefined, 'do not use this setting'],
   ['M22', 'consumer', 'sesion.timeout.ms=120000', '-sesion.timeout.ms session.timeout.ms=120000', 'groups', 'to 122 s unread'],
   ['M22', 'consumer', 'sesion.timeout.ms=5000', '', 'groups', 'No consumer gets a partition'],
-  ['M22', 'consumer', 'socket.keepalive.enable=true', '', undefined, 'has no effect'],
+  ['M22', 'consumer', 'socket.keepalive.enable=true', '', undefined, 'Kafka ignores this setting'],
   ['M22', 'producer', 'min.insync.replicas=2', 'Set min.insync.replicas=2 for the topic, if it has more than 2 replicas.', 'replication', 'does not acknowledge'],
-  ['M22', 'producer', 'min.insync.replicas=4', '', undefined, 'has no effect'],
-  ['M22', 'producer', 'min.insync.replicas=1', '', undefined, 'has no effect'],
+  ['M22', 'producer', 'min.insync.replicas=4', '', undefined, 'Kafka ignores this setting'],
+  ['M22', 'producer', 'min.insync.replicas=1', '', undefined, 'Kafka ignores this setting'],
 ]
 
 test.for(cases)('%s: the %s with %s', async ([id, component, given, fix, lab, says]) => {

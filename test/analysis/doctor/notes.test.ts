@@ -68,8 +68,8 @@ test('notes of one kind are joined, and an unread part comes first', () => {
   const { notes } = readInput('acks=1\nacks=0\nlinger.ms=1\nlinger.ms=2\nHello there\nHello again')
   expect(groupNotes([...notes, { line: 9, says: 'Not read.', unread: true }]).map(({ says }) => says)).toEqual([
     'Not read.',
-    'acks is set again in line 2. The last value counts. Similar in line 3.',
-    'This is not a known Kafka setting. Also in line 6.',
+    'acks is set again in line 2. The last value counts. There is a similar note for line 3.',
+    'This is not a known Kafka setting. The same applies to line 6.',
   ])
 })
 

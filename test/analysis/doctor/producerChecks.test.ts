@@ -21,7 +21,7 @@ type Case = readonly [
 
 // biome-ignore format: one line a case
 const cases: readonly Case[] = [
-  ['M1-upgrade', 'no room for the new linger', producer('3.9', { [DELIVERY]: 30_000 }), 'notable', 'from Kafka 4.0', `${DELIVERY}=30005`],
+  ['M1-upgrade', 'no room for the new linger', producer('3.9', { [DELIVERY]: 30_000 }), 'notable', 'Kafka 4.0 and newer reject', `${DELIVERY}=30005`],
   ['M1-upgrade', 'just enough room', producer('3.9', { [DELIVERY]: 30_005 }), 'fine'],
   ['M1-upgrade', 'before the setting', producer('2.0', { [DELIVERY]: 30_000 })],
   ['M2', 'a raised default', producer('4.4', { [REQUEST]: 180_000 }), 'notable', `${DELIVERY}=180005`, `${DELIVERY}=185000`],
@@ -47,7 +47,7 @@ const cases: readonly Case[] = [
   ['M5', 'off on purpose', producer('4.4', { 'enable.idempotence': false }), 'notable', 'written twice'],
   ['failover', 'defaults', producer('4.4', {}), 'fine', 'delivered after 30'],
   ['failover', 'fail fast', producer('4.4', { [DELIVERY]: 5000, [REQUEST]: 2000 }), 'notable', `${DELIVERY}=5000`, `${DELIVERY}=15000`],
-  ['failover', 'enough for a single record only', producer('3.9', { [DELIVERY]: 35_000 }), 'notable', 'a record is sent every second', `${DELIVERY}=45000`],
+  ['failover', 'enough for a single record only', producer('3.9', { [DELIVERY]: 35_000 }), 'notable', 'a stream of one record per second', `${DELIVERY}=45000`],
   ['failover', 'acks=0', producer('4.4', { acks: 0 }), 'notable', 'lost without an error', 'acks=all'],
   ['failover', 'no retries by default', producer('2.0', {}), 'notable', 'retries=0', 'retries=200'],
   ['failover', 'no request timeout', producer('0.8.2', {}), 'notable', 'still pending', 'Upgrade to Kafka 2.7.'],

@@ -59,7 +59,7 @@ test.each([
   [`${BROKER}transaction.state.log.min.isr=1`, undefined],
   ['acks=all\nsasl.login.refresh.window.factor=0.8', undefined],
 ])('the headline of %j says that there is no simulation of %s', (text, subject) => {
-  expect(/no simulation of ([\w-]+)/.exec(check(text).sections[0].headline)?.[1]).toBe(subject)
+  expect(/We do not simulate ([\w-]+)/.exec(check(text).sections[0].headline)?.[1]).toBe(subject)
 })
 
 test.each([

@@ -13,7 +13,7 @@ test.each([
   ['broker', '4.4', 'retention.ms', 'notable', 'of topics'],
   ['producer', '4.4', 'message.timeout.ms', 'notable', 'librdkafka. Did you mean delivery.timeout.ms?'],
   ['producer', '4.4', 'min.insync.replicas', 'notable', 'of brokers and topics'],
-  ['producer', '3.6', 'retry.backoff.max.ms', 'notable', 'exists from Kafka 3.7.0'],
+  ['producer', '3.6', 'retry.backoff.max.ms', 'notable', 'was added in Kafka 3.7.0'],
   ['producer', '3.7', 'retry.backoff.max.ms', 'fine', 'Each setting that was read'],
   ['producer', '4.4', 'timeout.ms', 'notable', 'removed after Kafka 0.10.2.2'],
   ['topic', '4.4', 'segment.jitter.ms', 'fine', 'Each setting that was read'],

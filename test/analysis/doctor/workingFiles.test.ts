@@ -45,7 +45,7 @@ test('two short client files are checked separately', () => {
 })
 
 test.each([
-  ['session.timeout.ms=45000', 'Keep it if they use this file too.'],
+  ['session.timeout.ms=45000', 'Keep it if those clients use this file too.'],
   ['sasl.mechanisms=PLAIN\nsasl.jaas.config=x', 'librdkafka'],
 ])('%s may be meant for another client', (line, says) => {
   expect(toPlainText(check(`acks=all\n${line}`).sections[0].findings[0].sentence)).toContain(says)
@@ -110,7 +110,7 @@ test.each([
   ['a:1,b:1', false],
 ])('with the bootstrap servers %s, the report asks for a second one: %s', async (servers, asks) => {
   const { stdout } = await command('doctor -', `bootstrap.servers=${servers}\nmax.block.ms=1000`)
-  expect(stdout.includes('If the only server is unreachable')).toBe(asks)
+  expect(/If\s+your\s+only\s+bootstrap\s+server\s+is\s+offline/.test(stdout)).toBe(asks)
 })
 
 test('a record that is lost in any case is no trade-off of min.insync.replicas', async () => {
@@ -150,7 +150,7 @@ test('a consumer with a copied application.id is not Kafka Streams', () => {
 
 test('Bitnami’s chart is not known to read configurationOverrides', async () => {
   const text = 'image:\n  repository: bitnami/kafka\nconfigurationOverrides:\n  min.insync.replicas: 2'
-  expect((await command('doctor -', text)).stdout).toContain('If these reach Kafka')
+  expect((await command('doctor -', text)).stdout).toContain('If these settings reach Kafka')
 })
 
 test.each([
@@ -201,7 +201,7 @@ test.each([
 
 test('a longer max.block.ms counts only the backoff that is in force, and has its cost', async () => {
   const { stdout } = await command('doctor -', 'max.block.ms=1000\nretry.backoff.ms=1000000')
-  expect(stdout).toMatch(/\+max\.block\.ms=1\d000\n.*it then blocks for 1\d s/)
+  expect(stdout).toMatch(/\+max\.block\.ms=1\d000\n.*send\(\) then blocks for 1\d s/)
 })
 
 test('a consumer of librdkafka with a session below the broker’s minimum gets a longer one', async () => {

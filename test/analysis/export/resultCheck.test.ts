@@ -84,9 +84,11 @@ describe('the comparison', () => {
   test('says what differs in each variant', () => {
     const { kind, text, details } = compare(corrections.length, changed)
     expect(kind).toBe('different')
-    expect(text).toBe('The results have changed since the link was made, and no corrected rule explains it.')
+    expect(text).toBe(
+      'The results have changed since the link was made, and none of our corrections to the simulation explains that.',
+    )
     expect(details.slice(0, 2)).toEqual([
-      'The main figure differs for “Kafka 2.7”.',
+      'The main result differs for “Kafka 2.7”.',
       'Some events differ for “Kafka 2.6”.',
     ])
   })
@@ -99,16 +101,19 @@ describe('the comparison', () => {
   })
 
   test('asks for an update if the sender had more corrections', () => {
-    expect(compare(corrections.length + 2, changed).details.at(-1)).toContain(
-      '2 more corrected rules. Update Timeout Lab',
-    )
+    expect(compare(corrections.length + 2, changed).details.at(-1)).toContain('2 more corrections. Update Timeout Lab')
   })
 
   test('skips runs beyond the event limit of the page', () => {
     const stopped: Trace = { ...changed[0], ended: 'rows' }
     const long = { ...changed[1], rows: limits.rows + 1 }
-    expect(compare(0, [stopped, long])).toEqual({ kind: 'unchecked', text: 'Results not checked: too many events.' })
-    expect(compare(0, [stopped, traces[1]]).text).toBe('1 run unchanged, 1 too long to check.')
+    expect(compare(0, [stopped, long])).toEqual({
+      kind: 'unchecked',
+      text: 'We cannot compare the results with the original, because there are too many events.',
+    })
+    expect(compare(0, [stopped, traces[1]]).text).toBe(
+      'The results are the same for 1 of the 2 variants. The rest have too many events to compare.',
+    )
     expect(compare(0, [stopped, changed[1]]).kind).toBe('different')
   })
 

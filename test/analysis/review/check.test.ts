@@ -51,7 +51,9 @@ test.for([
 
 test('a file without a finding is no all-clear if a row fails', async () => {
   const report = await check('delivery.timeout.ms=25000\nrequest.timeout.ms=10000')
-  expect(report.sections).toMatchObject([{ severity: 'notable', headline: expect.stringContaining('in its review') }])
+  expect(report.sections).toMatchObject([
+    { severity: 'notable', headline: expect.stringContaining('in at least one failure') },
+  ])
   expect(await statusOfRow(report.review?.system, 'follower-stalls')).toBe('fails')
   const args = [[{ path: '', report }], { pageUrl: 'https://example.com/', isVerbose: false }] as const
   const { link, failing } = JSON.parse(toJson(...args)).review
@@ -63,7 +65,7 @@ test('a file without a finding is no all-clear if a row fails', async () => {
 test('a fix says if rows still fail with it', async () => {
   const text = 'delivery.timeout.ms=5000\nrequest.timeout.ms=2000'
   const { fix } = await fullReport(readInput(text), {}, runDirectly, async (edits) => rewrite(text, {}, edits))
-  expect(fix?.says).toMatch(/Its review still has at least \d rows? that fail/)
+  expect(fix?.says).toMatch(/A review of the changed file still finds problems in at least \d of the failures/)
 })
 
 test('the review has the release of the check, and no row is known to fail with the defaults', async () => {

@@ -50,9 +50,9 @@ test.each(['open', 'run', 'doctor', 'scenario', 'link', 'presets', 'check', 'rep
 test.each([
   ['rnu', 'Did you mean run?'],
   ['simulate', 'Use open, run,'],
-  ['two-dead', 'Put run or open before'],
+  ['two-dead', 'put the command run or open before'],
   ['--port x', '--port must be a whole number'],
-  ['run', 'Specify 1 preset'],
+  ['run', 'Specify one preset'],
   ['run two-dead-of-tree', 'Did you mean two-dead-of-three?'],
   ['run missing.json', 'It does not exist.'],
   ['run .', 'It is a folder.'],

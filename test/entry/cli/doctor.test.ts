@@ -85,5 +85,6 @@ test.each(['text', 'md', 'json', 'sarif'])('%s has no password or host name', as
 test('the commands of the CI guide work', async () => {
   const lines = [...readFileSync('docs/doctor.md', 'utf8').matchAll(/doctor producer\.properties (.*?) >/g)]
   expect(lines).toHaveLength(2)
-  for (const [, options] of lines) expect(await doctor(options)).toMatchObject({ code: 0, stderr: '' })
+  const fixedFile = 'acks=all\ndelivery.timeout.ms=35000\n'
+  for (const [, options] of lines) expect(await doctor(options, fixedFile)).toMatchObject({ code: 0, stderr: '' })
 })

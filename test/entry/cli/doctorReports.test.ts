@@ -57,7 +57,7 @@ test('a finding that rests on a guess is at most risky, until an option confirms
   }
   const guessed = await checkFiles(files)
   expect(guessed.code).toBe(0)
-  expect(guessed.stdout).toMatch(/may reject.*Risky.*rests on the guess that the library is/s)
+  expect(guessed.stdout).toMatch(/may reject.*Risky.*depends\s+on\s+our\s+guess\s+that\s+the\s+library\s+is/s)
   expect((await checkFiles(files, '--library', 'java', '--component', 'producer')).code).toBe(1)
 })
 
@@ -147,7 +147,11 @@ const broker = (id: number, tag: string) =>
 
 test.each([
   ['compose.yml', `services:\n${broker(1, 'latest')}`, 'From Kafka 4.0, this broker does not start'],
-  ['compose.yml', `services:\n${[1, 2, 3].map((id) => broker(id, '7.6.1')).join('')}`, 'a group has no coordinator'],
+  [
+    'compose.yml',
+    `services:\n${[1, 2, 3].map((id) => broker(id, '7.6.1')).join('')}`,
+    'a consumer group has no coordinator',
+  ],
   ['consumer.properties', 'bootstrap.servers=\ngroup.id=a', 'If the application fills in the empty address'],
   [
     'worker.properties',

@@ -70,7 +70,7 @@ test.each([
   ]),
   ['review --markdown', 'Use --format md.'],
   ['verify --csv', 'Use --format with text or json.'],
-  ['scenario --json', 'This command has only 1 format.'],
+  ['scenario --json', 'This command has only one format.'],
   ['run --dark', 'Use --theme dark.'],
   ['doctor --producer', 'Use --component producer.'],
   ['run -quick', 'Use --quick.'],

@@ -24,31 +24,31 @@ testCheck('M15', [
     'just over a third',
     consumer({ [HEARTBEAT]: 16_000, ...manual }),
     'notable',
-    'unread for 16 s',
+    'nobody reads its partitions for 16 s',
     `${HEARTBEAT}=3000`,
   ],
   [
     'a pause removes the consumer',
     consumer({ [HEARTBEAT]: 30_000, ...manual }),
     'risky',
-    'pause of 27 s',
+    'pauses for 27 s',
     `${HEARTBEAT}=3000`,
   ],
   [
     'auto-commit keeps the session',
     consumer({ [HEARTBEAT]: 30_000 }),
     'notable',
-    'unread for 30 s',
+    'nobody reads its partitions for 30 s',
     `${HEARTBEAT}=3000`,
   ],
   [
     'a static member',
     consumer({ [HEARTBEAT]: 30_000, ...staticMember }),
     'notable',
-    'unread for 30 s',
+    'nobody reads its partitions for 30 s',
     `${HEARTBEAT}=3000`,
   ],
-  ['9 s in 2.8', consumer({ [HEARTBEAT]: 9000, ...manual }, '2.8'), 'risky', 'pause of 6 s', `${HEARTBEAT}=3000`],
+  ['9 s in 2.8', consumer({ [HEARTBEAT]: 9000, ...manual }, '2.8'), 'risky', 'pauses for 6 s', `${HEARTBEAT}=3000`],
   ['a rejected session timeout', consumer({ [SESSION]: 5000 })],
   ['9 s in 3.0', consumer({ [HEARTBEAT]: 9000, ...manual }, '3.0'), 'fine'],
   ['the consumer protocol', consumer(newProtocol)],
@@ -83,7 +83,7 @@ testCheck('M16-call', [
 
 testCheck('processing', [
   ['the defaults', consumer({}), 'fine', 'allows 600 ms per record'],
-  ['a batch that just fits', consumer({}, '4.4', 599), 'fine', 'margin'],
+  ['a batch that just fits', consumer({}, '4.4', 599), 'fine', 'Little time is left'],
   ['a batch that is just too long', consumer({}, '4.4', 601), 'risky', 'twice', `${RECORDS}=240`],
   ['large batches', consumer({ [RECORDS]: 5000, ...newProtocol }), 'risky', 'takes 500 s', `${RECORDS}=580`],
   [
@@ -101,9 +101,14 @@ testCheck('processing', [
     'joins in the next',
     `${RECORDS}=7`,
   ],
-  ['the same before 3.2', consumer({ ...cooperative, [RECORDS]: 20, [POLL]: 25_000 }, '3.1', 1000), 'fine', 'margin'],
+  [
+    'the same before 3.2',
+    consumer({ ...cooperative, [RECORDS]: 20, [POLL]: 25_000 }, '3.1', 1000),
+    'fine',
+    'Little time is left',
+  ],
   ['a static member', consumer({ [POLL]: 30_000, ...staticMember }), 'risky', 'takes 50 s', `${RECORDS}=130`],
-  ['a cooperative consumer', consumer(cooperative), 'risky', 'no heartbeats', `${RECORDS}=410`],
+  ['a cooperative consumer', consumer(cooperative), 'risky', 'does not send heartbeats', `${RECORDS}=410`],
   ['1 record is too slow', consumer({ [RECORDS]: 1 }, '4.4', 400_000), 'risky', '1 record', `${POLL}=804000`],
   ['0.10.0 does not limit a batch', consumer({}, '0.10.0'), 'risky', `${SESSION}=30000`, `${RECORDS}=130`],
   [
@@ -119,7 +124,7 @@ testCheck('processing', [
 test('a fix names the session timeout if that limits the batch', async () => {
   const outcome = await examine('processing', consumer({ ...cooperative, [POLL]: 30_000, [SESSION]: 6000 }))
   expect(outcome?.withFix?.[0]).toContain(
-    `a batch of 2.8 s and a heartbeat interval of 3 s must also fit into ${SESSION}=6000`,
+    `one batch (2.8 s) plus one heartbeat interval (3 s) must also fit into ${SESSION}=6000`,
   )
 })
 

@@ -9,8 +9,8 @@ const FACTOR = 'default.replication.factor'
 const OFFSETS = 'offsets.topic.replication.factor'
 const LOG = 'transaction.state.log.replication.factor'
 const LOG_MIN = 'transaction.state.log.min.isr'
-const REASSIGN = 'First give the topic 3 replicas with a partition reassignment. replication.factor=3'
-const REASSIGN_ALL = `First give each existing topic 3 replicas with a partition reassignment. ${FACTOR}=3`
+const REASSIGN = 'First give the topic three replicas with a partition reassignment. replication.factor=3'
+const REASSIGN_ALL = `First give each existing topic three replicas with a partition reassignment. ${FACTOR}=3`
 const topic = (kafka: string, factor: number, minIsr: number, unclean = false) =>
   withBrokers(5, configOf('topic', kafka, { 'replication.factor': factor, [MIN]: minIsr, [UNCLEAN]: unclean }))
 const broker = (brokers: number | undefined, kafka: string, given = {}, basis?: 'guess') =>
@@ -18,33 +18,45 @@ const broker = (brokers: number | undefined, kafka: string, given = {}, basis?: 
 
 testCheck('M13', [
   ['2 of 3 tolerate a failure', topic('4.4', 3, 2), 'fine', 'with 1 broker down'],
-  ['3 of 3 need every broker', topic('4.4', 3, 3), 'risky', 'while 1 broker is down', `${MIN}=2`],
+  ['3 of 3 need every broker', topic('4.4', 3, 3), 'risky', 'while one of the partition’s brokers is down', `${MIN}=2`],
   [
     'a spare replica also needs clean elections',
     topic('4.4', 3, 3, true),
     'risky',
-    'while 1 broker is down',
+    'while one of the partition’s brokers is down',
     `${MIN}=2 ${UNCLEAN}=false`,
   ],
-  ['2 of 2 run as 3 of 3', topic('4.4', 2, 2), 'risky', `equivalent for 3 replicas, ${MIN}=3`, REASSIGN],
-  ['5 of 5 run as 3 of 3', topic('2.8', 5, 5), 'risky', 'equivalent', `${MIN}=4`],
+  ['2 of 2 run as 3 of 3', topic('4.4', 2, 2), 'risky', `the same problem with ${MIN}=3`, REASSIGN],
+  ['5 of 5 run as 3 of 3', topic('2.8', 5, 5), 'risky', 'the same problem', `${MIN}=4`],
   ['4 of 3 are never reached', topic('3.6', 3, 4), 'broken', 'all brokers running', `${MIN}=2`],
-  ['4 of 3 count as 3 since 3.7', topic('3.7', 3, 4), 'risky', 'while 1 broker is down', `${MIN}=2`],
-  ['2 of 1 are never reached', topic('3.6', 1, 2), 'broken', 'equivalent', REASSIGN],
+  [
+    '4 of 3 count as 3 since 3.7',
+    topic('3.7', 3, 4),
+    'risky',
+    'while one of the partition’s brokers is down',
+    `${MIN}=2`,
+  ],
+  ['2 of 1 are never reached', topic('3.6', 1, 2), 'broken', 'the same problem', REASSIGN],
   ['2 of 1 count as 1 since 3.7', topic('3.7', 1, 2), 'risky', 'loses 1 acknowledged', REASSIGN],
   ['a single replica', topic('4.4', 1, 1), 'risky', 'loses 1 acknowledged', `${REASSIGN} ${MIN}=2`],
   ['1 of 2 can be a single copy', topic('0.11', 2, 1), 'notable', 'loses 1 acknowledged', `${REASSIGN} ${MIN}=2`],
   ['the default of a broker', broker(3, '4.4'), 'notable', 'an assumed replication', `${REASSIGN_ALL} ${MIN}=2`],
   ['the default of 0.8.2', broker(3, '0.8.2'), 'notable', 'loses 1 acknowledged', `${REASSIGN_ALL} ${MIN}=2`],
   ['an unknown cluster is no finding', broker(undefined, '4.4'), undefined],
-  ['a factor of 3 shows 3 brokers', broker(undefined, '4.4', { [FACTOR]: 3 }), 'notable', 'single copy', `${MIN}=2`],
+  [
+    'a factor of 3 shows 3 brokers',
+    broker(undefined, '4.4', { [FACTOR]: 3 }),
+    'notable',
+    'no other broker has',
+    `${MIN}=2`,
+  ],
   ['a factor of 2 does not', configOf('topic', '4.4', { 'replication.factor': 2, [MIN]: 2 }), 'risky'],
   ['a guess does not', broker(3, '4.4', {}, 'guess'), 'notable'],
   ['the offsets topic would reject commits', broker(3, '3.6', { [FACTOR]: 3, [OFFSETS]: 1 }), 'notable'],
   ['a topic without a factor gets none', withBrokers(3, configOf('topic', '4.4', {})), 'notable'],
   ['1 broker with 1 copy is no finding', broker(1, '3.6'), undefined],
-  ['2 brokers cannot have both', broker(2, '3.6'), 'notable', 'a single copy'],
-  ['2 of 2 brokers', broker(2, '3.6', { [MIN]: 2 }), 'risky', 'while 1 broker is down'],
+  ['2 brokers cannot have both', broker(2, '3.6'), 'notable', 'no other broker has'],
+  ['2 of 2 brokers', broker(2, '3.6', { [MIN]: 2 }), 'risky', 'while one of the partition’s brokers is down'],
   ['1 broker counts 2 as 1 since 3.7', broker(1, '3.7', { [MIN]: 2 }), 'risky', 'lowers the minimum to 1'],
   ['a guess is not broken', broker(1, '3.6', { [MIN]: 2 }, 'guess'), 'risky', 'is a guess'],
   [
@@ -117,12 +129,12 @@ test.for([
   ['internal-topics', 'the file asks for 3', broker(1, '3.6', { [OFFSETS]: 3 }), `broken ${OFFSETS}=1`, ''],
   ['internal-topics', '0.10 uses the brokers that it has', broker(1, '0.10.2'), '', ''],
   ['internal-topics', 'a controller creates none', broker(1, '4.4', { 'process.roles': 'controller' }), '', ''],
-  ['internal-topics', 'commits need the minimum', broker(3, '3.6', { [OFFSETS]: 1, [MIN]: 2 }), 'risky', 'can commit'],
+  ['internal-topics', 'commits need the minimum', broker(3, '3.6', { [OFFSETS]: 1, [MIN]: 2 }), 'risky', 'cannot commit their offsets'],
   ['internal-topics', '3.7 lowers the minimum', broker(3, '3.7', { [OFFSETS]: 1, [MIN]: 2 }), 'notable', 'no coordinator'],
   ['transaction-log', 'the default', broker(1, '3.6'), `notable ${LOG}=1 ${LOG_MIN}=1`, 'only if a client uses'],
   ['transaction-log', 'the file sets it', broker(2, '3.6', { [LOG]: 3 }), `risky ${LOG}=2 ${LOG_MIN}=1`, ''],
   ['transaction-log', 'a producer needs it', { ...broker(2, '3.6'), others: transactional }, `risky ${LOG}=2 ${LOG_MIN}=1`, ''],
-  ['transaction-log', 'no spare replica', broker(3, '3.9', { [LOG_MIN]: 3 }), 'risky', 'While 1 broker is down'],
+  ['transaction-log', 'no spare replica', broker(3, '3.9', { [LOG_MIN]: 3 }), 'risky', 'While one broker is down'],
   ['internal-topics', 'only the offsets have no spare replica', broker(3, '3.9', { 'offsets.topic.replication.factor': 2, 'min.insync.replicas': 2 }), 'risky', 'cannot commit'],
   ['transaction-log', 'its own minimum is 2', broker(1, '3.6', { [LOG]: 1 }), 'notable', `default ${LOG_MIN}=2`],
 ] as const)('%s: %s', async ([id, , config, expected, statement]) => {

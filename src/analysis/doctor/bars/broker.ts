@@ -80,7 +80,7 @@ function buildSessionGroup(config: Configuration, sessionKey: string, inside: re
 
 function buildHeartbeatBar(config: Configuration): readonly Bar[] {
   const isTooRare = 2 * usedNumber(config, HEARTBEAT) > usedNumber(config, KRAFT_SESSION)
-  const conflict = isTooRare ? 'More than half of the session' : undefined
+  const conflict = isTooRare ? 'More than half of the session timeout' : undefined
   return settingBar(config, 'Heartbeat', HEARTBEAT, { conflict })
 }
 

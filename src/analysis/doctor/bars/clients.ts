@@ -60,7 +60,7 @@ function buildSendGroup(config: Configuration): readonly BarGroup[] {
   const key = hasSetting(config, 'max.block.ms') ? 'max.block.ms' : 'metadata.fetch.timeout.ms'
   const blockMs = usedNumber(config, key)
   const blockBar = settingBar(config, 'Block', key, { inside: buildConnectBar(config, blockMs) })
-  return groupBars('send()', 'It blocks for', blockMs, blockBar)
+  return groupBars('send()', 'send() blocks for', blockMs, blockBar)
 }
 
 function buildDeliveryGroup(config: Configuration): readonly BarGroup[] {
@@ -79,10 +79,10 @@ function buildDeliveryGroup(config: Configuration): readonly BarGroup[] {
 
   if (hasSetting(config, DELIVERY)) {
     const deliveryBar = settingBar(config, 'Delivery', DELIVERY, { inside })
-    return groupBars('Delivery', 'After send(), a record takes', totalMs, deliveryBar)
+    return groupBars('Delivery', 'After send(), delivering a record takes', totalMs, deliveryBar)
   }
   const attemptsBar = derivedBar('All attempts', totalMs, { inside })
-  return groupBars('Delivery', 'After send(), a single record takes', totalMs, attemptsBar)
+  return groupBars('Delivery', 'After send(), delivering a single record takes', totalMs, attemptsBar)
 }
 
 /** Returns how long a batch can take with all its retries, or Infinity if nothing limits that. */
@@ -143,7 +143,7 @@ function findConnectConflict(config: Configuration, attemptMs: number, callLimit
   // Until KAFKA-4024, clients since 0.9 connect to other servers in the meantime.
   const triesOthersMeanwhile = !isReleaseBefore(config, '0.9') && isReleaseBefore(config, '0.10.2')
   if (triesOthersMeanwhile || !hasSecondServer(config)) return undefined
-  return attemptMs > callLimitMs ? '1 unreachable server can fail the call' : undefined
+  return attemptMs > callLimitMs ? 'The call can fail if one broker is offline' : undefined
 }
 
 /** Returns the bar of all backoffs, but only if the retries can run out before the limit. */
@@ -191,8 +191,8 @@ function buildSessionGroup(config: Configuration): readonly BarGroup[] {
 }
 
 function findHeartbeatConflict(heartbeatMs: number, sessionMs: number): string | undefined {
-  if (heartbeatMs >= sessionMs) return 'Not shorter than the session'
-  if (3 * heartbeatMs > sessionMs) return 'More than a third of the session'
+  if (heartbeatMs >= sessionMs) return 'Not shorter than the session timeout'
+  if (3 * heartbeatMs > sessionMs) return 'More than a third of the session timeout'
   return undefined
 }
 
@@ -204,7 +204,7 @@ function buildPollGroup(config: Configuration): readonly BarGroup[] {
   if (!config.keepsPolling) {
     inside.push(...buildProcessingBar(config, intervalMs))
     if (usedNumber(config, API) > intervalMs) {
-      inside.push(...settingBar(config, 'Call', API, { conflict: '1 blocked call makes the next poll() late' }))
+      inside.push(...settingBar(config, 'Call', API, { conflict: 'One blocked call makes the next poll() late' }))
     }
   }
   return groupBars('poll()', 'Processing may take', intervalMs, settingBar(config, 'Interval', POLL, { inside }))

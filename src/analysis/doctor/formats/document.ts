@@ -80,7 +80,10 @@ function listNotes(report: Report, isVerbose: boolean): ListItem[] {
   const notes = groupNotes(report.notes, isVerbose).map(({ line, says }) => plainItem(`Line ${line}: ${says}`))
   if (isVerbose || notes.length <= MAX_FIRST_NOTES) return notes
   const hiddenCount = notes.length - MAX_FIRST_NOTES
-  return [...notes.slice(0, MAX_FIRST_NOTES), plainItem(`${formatCount(hiddenCount, 'more note')} with --verbose.`)]
+  return [
+    ...notes.slice(0, MAX_FIRST_NOTES),
+    plainItem(`Add --verbose to see ${formatCount(hiddenCount, 'more note')}.`),
+  ]
 }
 
 /** Returns the line "Read as: …", and below it the evidence for each guess, or for everything in a verbose report. */

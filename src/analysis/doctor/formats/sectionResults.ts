@@ -35,7 +35,7 @@ export function writeSectionResults(sectionReport: SectionReport, report: Report
   if (section === firstGuessed?.section)
     blocks.push(paragraph(`${ABOUT_GUESSES} add --component ${section.component}.`))
   if (showsRunsOfRepairedFile(sectionReport, isVerbose)) {
-    blocks.push(paragraph('The runs and the other checks assume that the rejected settings are fixed.'))
+    blocks.push(paragraph('The simulations and the other checks assume that you have fixed the rejected settings.'))
   }
 
   const fullFindings = findings.filter(({ severity }) => isAtLeast(severity, isVerbose ? 'notable' : 'risky'))
@@ -140,7 +140,8 @@ function describeFixInline({ fix, withFix }: ReportedFinding, section: Section):
 
 /** Returns the changes that need action, or all of them in a verbose report. If there are none, one item says so. */
 function listUpgradeChanges(changes: readonly UpgradeChange[], isVerbose: boolean): ListItem[] {
-  if (changes.length === 0) return [plainItem('Nothing that is checked changes for this configuration.')]
+  if (changes.length === 0)
+    return [plainItem('The upgrade does not change anything that we check in this configuration.')]
   const shownChanges = changes.filter(({ severity }) => isVerbose || severity !== 'fine')
   if (shownChanges.length === 0) {
     return [plainItem(`${capitalize(formatCount(changes.length, 'change needs', 'changes need'))} no action.`)]

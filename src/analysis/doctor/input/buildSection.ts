@@ -223,7 +223,7 @@ function noteLookalikes(file: WholeFile, { group, note }: SectionInput): readonl
   if (!isGuess(group.convention)) return []
   const keys = file.lookalikesOf(group)
   if (keys.length > 0) {
-    const says = `A nearby key may set ${formatList(keys)}. Nothing that depends on that is checked.`
+    const says = `A key nearby may set ${formatList(keys)}, so we skip the checks that depend on that.`
     note(group.origin.line, says, 'skipped', 'nearby key')
   }
   return keys

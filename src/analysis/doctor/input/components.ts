@@ -48,7 +48,7 @@ const SCALA_CLIENTS = ['old-producer', 'old-consumer'] as const
 /** A single key of another component is a mistake, not a second configuration. */
 const MIN_EXCLUSIVE_KEYS = 2
 
-const SHOWN_BY_KEYS: Evidence = { basis: 'file', evidence: 'The keys show it.' }
+const SHOWN_BY_KEYS: Evidence = { basis: 'file', evidence: 'We can tell from the keys.' }
 
 /** Groups pairs whose component the file does not name. If they are for several components, it adds a note that says so. */
 export function groupUnnamed(pairs: readonly Pair[], { options, note }: Source): PairGroup[] {
@@ -66,7 +66,7 @@ export function groupUnnamed(pairs: readonly Pair[], { options, note }: Source):
   const separateFiles = mayBeJoinedFiles ? cutIntoFiles(pairs, components) : undefined
   const groups = separateFiles ?? distributePairs(pairs, components)
 
-  const says = `These settings are for ${formatList(components.map(componentWithArticle))}. Each that has a checked setting gets its own report.`
+  const says = `These settings are for ${formatList(components.map(componentWithArticle))}. Each of them gets its own report if it has a setting that we check.`
   note(groups[1].pairs[0].line, says)
   return groups
 }
@@ -141,10 +141,10 @@ function breakTie(
 ): Fact<ConfigComponent> {
   // A hint comes from a name around a pair, such as that of a map called `producerConfig`.
   const hintedPair = pairs.findLast(({ hint }) => hint && components.includes(hint))
-  if (hintedPair?.hint) return shown(hintedPair.hint, `The name around line ${hintedPair.line} shows it.`)
+  if (hintedPair?.hint) return shown(hintedPair.hint, `We can tell from the name around line ${hintedPair.line}.`)
 
   const inFileName = findComponentInName(fileName)
-  if (inFileName && components.includes(inFileName)) return shown(inFileName, 'The name of the file shows it.')
+  if (inFileName && components.includes(inFileName)) return shown(inFileName, 'We can tell from the name of the file.')
 
   // Most variables with this prefix are for a broker's image.
   const isBroker = components.includes('broker') && pairs.some(({ written }) => written.startsWith('KAFKA_'))

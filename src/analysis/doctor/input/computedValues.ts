@@ -35,12 +35,7 @@ export function noteComputed(
   sections: readonly Section[],
   note: AddNote,
 ): void {
-  noteValues(
-    open,
-    note,
-    'computed, or can be set elsewhere. Nothing that depends on such a value is checked.',
-    COMPUTED,
-  )
+  noteValues(open, note, 'computed, or can be set elsewhere. We skip the checks that depend on such a value.', COMPUTED)
   const entries = sections.flatMap((section) => section.entries)
   const overridable = entries.filter((entry) => canBeOverridden(entry) && !entry.hidden)
   noteValues(overridable, note, 'checked as written, although later code can override such a value.')

@@ -93,7 +93,7 @@ export const assumed = <const Value>(value: Value, evidence: string): Fact<Value
   evidence,
 })
 
-export const noFramework = assumed('none', 'Nothing shows a framework.')
+export const noFramework = assumed('none', 'The file has no sign of a framework.')
 
 export type ReadOptions = {
   /** The name of the file, without its folder. It is evidence too. */

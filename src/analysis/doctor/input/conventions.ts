@@ -135,7 +135,7 @@ export function findConvention(candidate: SectionCandidate, source: Source): Fac
   const writtenPairs = candidate.pairs.filter((pair) => pair.written !== '')
   // A server or a client without settings has no key that could be mistaken.
   if (writtenPairs.length === 0)
-    return assumed('file', 'It runs with the defaults, because the file sets none of its keys.')
+    return assumed('file', 'It is simulated with the defaults, because the file does not have any of its settings.')
   const ids = writtenPairs.map((pair) => CONVENTION_IDS.find((id) => CONVENTIONS[id].covers(pair, candidate, source)))
   const [firstId] = ids
   if (!firstId || ids.includes(undefined)) return NO_CONVENTION

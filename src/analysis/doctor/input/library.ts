@@ -78,7 +78,7 @@ export function detectLibrary(source: Source, allPairs: readonly Pair[], syntax:
     guessByLanguage(source.text, fileName, pairs) ??
     guessByCombination(pairs) ??
     guessByAssignor(pairs) ??
-    assumed('java', 'Nothing shows another library.')
+    assumed('java', 'The file has no sign of another library.')
   )
 }
 

@@ -13,7 +13,7 @@ const MAX_UNCHECKED = 2000
 
 /** At most this many configurations of one file are checked. */
 export const MAX_GROUPS = 100
-export const TOO_MANY = `At most ${MAX_GROUPS} configurations are checked. Check the rest, from this line, separately.`
+export const TOO_MANY = `At most ${MAX_GROUPS} configurations are checked. Check the rest of the file separately, starting at this line.`
 
 /** Matches `KAFKA_LINGER_MS`. */
 const VARIABLE_NAME = /^[A-Z][A-Z\d]*_[A-Z\d_]+$/

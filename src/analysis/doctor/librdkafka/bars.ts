@@ -30,7 +30,7 @@ export function barsOf(
   const isClassic = valueIn(config, verdict, 'group.protocol') !== 'consumer'
   return [
     ...groupOf('Session', 'Detecting a failed consumer takes', isClassic ? session : []),
-    ...groupOf('poll()', 'The time between 2 polls can be', bar('Poll interval', 'max.poll.interval.ms')),
+    ...groupOf('poll()', 'The time between two polls can be', bar('Poll interval', 'max.poll.interval.ms')),
   ]
 }
 

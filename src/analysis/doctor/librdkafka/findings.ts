@@ -73,8 +73,8 @@ function findingOf(
 }
 
 function explainMissingFix(problem: LibrdkafkaProblem, unseenChange: SettingChange | undefined): string | undefined {
-  if (isPrivateKey(problem.keys[0])) return 'The check does not change security settings, IDs or addresses.'
-  if (unseenChange) return `The fix needs ${unseenChange.key}, whose value is not in this file.`
+  if (isPrivateKey(problem.keys[0])) return 'We never propose to change a security setting, an ID or an address.'
+  if (unseenChange) return `A fix would have to change ${unseenChange.key}, but its value is not in this file.`
   return problem.candidates.length > 0 ? NO_FIX_FOUND : undefined
 }
 
@@ -97,7 +97,7 @@ export function findingsOf(
   const withVersions = (problem: LibrdkafkaProblem): LibrdkafkaProblem => {
     const holds = versionsOf(problem)
     const others = versions.filter((version) => !holds.includes(version))
-    const says = ` This holds for librdkafka ${formatList(holds)}, but not for ${formatList(others, 'or')}.`
+    const says = ` This is true for librdkafka ${formatList(holds)}, but not for ${formatList(others, 'or')}.`
     return others.length > 0 ? { ...problem, sentence: [...problem.sentence, says] } : problem
   }
   const problems = byVersion[older.length]

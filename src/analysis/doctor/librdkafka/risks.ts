@@ -37,7 +37,7 @@ export function lateHeartbeat(config: LibrdkafkaConfig, verdict: LibrdkafkaVerdi
     code(`${keys[0]}=${interval}`),
     ' is not less than ',
     code(`${keys[1]}=${session}`),
-    '. The session can expire between 2 heartbeats, and the consumer then leaves its group.',
+    '. The session can expire between two heartbeats, and the consumer then leaves its group.',
   ]
   const candidates = [[{ key: keys[0], value: String(Math.floor(session / 3)) }]]
   return [{ texts: texts.heartbeat, severity: 'risky', keys, sentence, candidates }]
@@ -49,7 +49,7 @@ export function noPeriodicCommits(config: LibrdkafkaConfig, verdict: LibrdkafkaV
   if (String(valueIn(config, verdict, 'enable.auto.commit')) !== 'true') return []
   const sentence = [
     code(`${key}=0`),
-    ' turns periodic commits off. Unless your code commits, a crash repeats all records since the last rebalance.',
+    ' turns periodic commits off. Unless your code commits, all records since the last rebalance are processed again after a crash.',
   ]
   return [
     { texts: texts.autoCommit, severity: 'notable', keys: [key], sentence, candidates: [[{ key, value: '5000' }]] },

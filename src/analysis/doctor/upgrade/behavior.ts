@@ -77,7 +77,7 @@ export async function behaviorChanges(
       const formerly = severityIn(findings, id)
       if (severity === formerly) continue
       const since = await firstReleaseWith(finding, config, to, context)
-      const sentence = [`From Kafka ${since} (${formerly} before): `, ...finding.sentence]
+      const sentence = [`From Kafka ${since} (rated ${formerly} in older releases): `, ...finding.sentence]
       changes.push({ kind: 'behavior', severity, keys, sentence, ...(scenario && { scenario }) })
     }
     const newSetups = baselinesOf(upgraded, context)

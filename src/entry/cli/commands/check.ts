@@ -25,8 +25,9 @@ const exitCodes = { holds: EXIT.fine, broken: EXIT.findings, undecided: 3 } as c
 /** The number of states to expand between clock checks. */
 const STATES_PER_SLICE = 20_000
 
-const help = `Tries every order of writes, fetches and crashes for one partition with the replicas A, B and C, within bounds.
-Prints the shortest such schedule that violates the requirement. Settings default to those of the release.
+const help = `Tries every order of writes, fetches and crashes for one partition with the replicas A, B and C.
+The options limit how many of each there are (the bounds). Settings that you do not give have the defaults of the release.
+The command prints the shortest order of steps (a schedule) that violates the requirement.
 For a configuration file, use 'timeout-lab doctor' instead.
 
   --kafka VERSION      a release: ${partitionReleases.map(({ id }) => id).join(' ')}
@@ -38,7 +39,7 @@ For a configuration file, use 'timeout-lab doctor' instead.
   --lag-max N|none     replica.lag.max.messages (Kafka 0.8 only)
   --order ABC|...|any  the assignment order (default: ABC). "any" tries every candidate in each election,
                        so a requirement that holds then holds for every order.
-  --history NAME       a set of bounds (default: H1). The options below override it.
+  --history NAME       a named set of bounds (default: H1). The options below override single bounds.
 ${historyClasses.map(({ name, requirement, bounds }) => `                         ${name.padEnd(4)} ${requirement}  ${describeBounds(bounds)}`).join('\n')}
   --require NAME       R1: no acknowledged record is lost, and writes are never blocked
                        R2: no acknowledged record is lost
@@ -55,7 +56,7 @@ ${historyClasses.map(({ name, requirement, bounds }) => `                       
                        It can have any length, with up to ${partitionLimits.records} records and up to leader epoch ${partitionLimits.epochs}.
                        Write each step in words or in the short form:
 ${exampleSteps.map((step) => `                         ${scheduleInWords(step).padEnd(52)}${step}`).join('\n')}
-  --states N           the state limit (default: 10000000). A check that exceeds it is undecided.
+  --states N           the most states to search (default: 10000000). If it needs more, the result is undecided.
 
 Example: timeout-lab check --kafka 3.9 --acks 1
 
@@ -65,7 +66,7 @@ export const command: Command = {
   name: 'check',
   usage: '--kafka VERSION [options]',
   options: checkOptions,
-  summary: 'searches all histories of a partition for lost records and blocked writes',
+  summary: 'searches for an order of crashes in which a partition loses records or blocks writes',
   help,
   run,
 }

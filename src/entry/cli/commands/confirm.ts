@@ -87,7 +87,7 @@ async function confirmScenario(args: readonly string[], terminal: Terminal): Pro
   const lab = realLabs.get(given.lab)
   if (!lab)
     throw new InputError(
-      `This scenario is of the ${labOf(given).title} lab. Only Broker failover and Consumer groups run on real Kafka.`,
+      `This scenario is from the ${labOf(given).title} lab. Only Broker failover and Consumer groups run on real Kafka.`,
     )
   const chosen =
     values.variant === undefined
@@ -117,7 +117,7 @@ async function confirmScenario(args: readonly string[], terminal: Terminal): Pro
   await format(confirmation, settings)
   const minutes = Math.ceil((jobs.length * (simulated.until + SETUP_TIME)) / 60_000)
   terminal.warn(
-    `${formatCount(jobs.length, 'run')} of Kafka ${jars.release} on loopback, in about ${formatCount(minutes, 'minute')}. Keep the machine idle.`,
+    `${formatCount(jobs.length, 'run')} of Kafka ${jars.release} on this computer, in about ${formatCount(minutes, 'minute')}. Keep the machine idle.`,
   )
   const workspace = new Workspace()
   try {
@@ -139,8 +139,9 @@ export const confirm: Command = {
   options,
   takes: 'scenario',
   summary: 'runs a scenario on real Kafka, and compares the result',
-  help: `Runs a scenario of Broker failover or Consumer groups on a temporary cluster on loopback. It needs a JDK of Java 17
-or later, on Linux or macOS. It downloads nothing, and touches no other cluster.
+  help: `Starts a temporary Kafka cluster on this computer, runs the scenario on it, and compares the result with the simulation.
+The scenario must be from the lab Broker failover or Consumer groups. You need a JDK of Java 17 or later, on Linux or macOS.
+The command does not download anything or connect to any other cluster.
 ${SCENARIO_HELP}
 
 ${describeOptions(options)}

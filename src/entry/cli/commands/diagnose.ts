@@ -15,7 +15,7 @@ const clientIds = choices(clients.map(({ id }) => id))
 
 const options = {
   format: formatOption(formats),
-  client: { value: 'NAME', help: 'who wrote the lines that fit several clients' },
+  client: { value: 'NAME', help: 'the client that wrote the log, for messages that several clients can write' },
   base: baseOption,
 } as const
 
@@ -25,10 +25,10 @@ export const diagnose: Command = {
   options,
   takes: 'log',
   summary: 'explains the Kafka errors in a log',
-  help: `Says what a log proves: which timer expired, and when its wait began. Lists the causes, and simulates them.
+  help: `Tells you which timeout expired in a log, and when the wait began. It lists the possible causes, and simulates them.
 FILE has an error, a stack trace or a log of any size, also compressed with gzip. Use - for standard input.
 The clients are ${formatList([...clientIds.keys()])}.
-The output has none of the log's hosts or topics. To see a run, pass its link in quotes to 'timeout-lab open'.
+The output does not contain the log's hosts or topics. To see a run, pass its link in quotes to 'timeout-lab open'.
 
 ${describeOptions(options)}
 
@@ -36,7 +36,7 @@ Exit codes: 0 the input was read, with or without a match, 2 wrong usage, or emp
 
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
-    if (positionals.length !== 1) throw new UsageError('Specify 1 log file, or - for standard input.')
+    if (positionals.length !== 1) throw new UsageError('Specify one log file, or - for standard input.')
     const format = choiceOf('--format', values.format ?? 'text', formats)
     const reader = new LogReader(
       values.client === undefined ? undefined : choiceOf('--client', values.client, clientIds),

@@ -36,9 +36,9 @@ const assumption = (field: keyof Assumptions, help: string) => ({
 const assumptionOptions = {
   latency: assumption('latency', 'the one-way network latency'),
   handshake: assumption('handshake', 'how long TCP, TLS and SASL take together'),
-  'idle-limit': assumption('idleLimit', 'when a load balancer or NAT drops an idle connection'),
-  'time-per-record': assumption('timePerRecord', 'how long a consumer processes a record'),
-  'resend-after': assumption('resendAfter', 'when the application sends a record again'),
+  'idle-limit': assumption('idleLimit', 'the idle time after which a load balancer or NAT drops a connection'),
+  'time-per-record': assumption('timePerRecord', 'how long a consumer needs to process one record'),
+  'resend-after': assumption('resendAfter', 'how long the application waits before it sends a record again'),
 }
 
 const options = {
@@ -52,7 +52,10 @@ const options = {
   to: { value: 'VERSION', help: 'also checks an upgrade to this release' },
   format: formatOption(formats),
   verbose: { help: 'adds the tables, the rules and the passed checks to text and md' },
-  'fail-on': { value: 'SEVERITY', help: 'exits with 1 from broken (default), risky or notable' },
+  'fail-on': {
+    value: 'SEVERITY',
+    help: 'the lowest severity that gives exit code 1: broken (default), risky or notable',
+  },
   ignore: { value: 'ID', multiple: true, help: 'leaves out a check, by its ID or name; can be repeated' },
   base: baseOption,
   ...assumptionOptions,
@@ -64,11 +67,12 @@ export const doctor: Command = {
   options,
   takes: 'configuration',
   summary: 'checks Kafka configuration files',
-  help: `Checks what Kafka makes of a configuration file, and what happens when something fails.
+  help: `Checks whether Kafka accepts a configuration file, and simulates what happens with it when something fails.
 FILE has properties, environment variables, YAML, JSON, HOCON, Terraform or source code. Use - for standard input.
-The report says who reads the file, and why. The options from --component to --brokers override that.
-Keys under an application's own prefix may not reach Kafka, but a rejected value under Kafka's exact key still exits with 1.
-Passwords, JAAS and host names are dropped. To see a run, pass its link in quotes to 'timeout-lab open'.
+The line "Read as" in the report says how the file was understood. Correct that with the options from --component to --brokers.
+A key with your own prefix, such as app.kafka.retries, may not reach Kafka. If it contains Kafka's exact name and Kafka
+would reject its value, the exit code is still 1.
+The report leaves out passwords, JAAS and host names. To see a run, pass its link in quotes to 'timeout-lab open'.
 
 ${describeOptions(options)}
 

@@ -11,7 +11,9 @@ import { simulate } from '../simulate.ts'
 
 const options = {
   base: baseOption,
-  results: { help: 'runs the scenario and adds a digest, so that the page can confirm the results' },
+  results: {
+    help: 'runs the scenario and adds a checksum, so that the page can confirm that it gets the same results',
+  },
   ...scenarioOptions,
 } as const
 

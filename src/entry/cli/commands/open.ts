@@ -23,7 +23,10 @@ const PARENT_CHECK_INTERVAL_MS = 500
 
 const options = {
   port: { value: 'N', help: `the port, or 0 for any (default: the first free port from ${DEFAULT_PORT})` },
-  host: { value: 'ADDRESS', help: 'serves other computers too: an address of this one, or 0.0.0.0 for all' },
+  host: {
+    value: 'ADDRESS',
+    help: 'lets other computers open the page. Give an address of this computer, or 0.0.0.0 for all its addresses.',
+  },
   'no-browser': { help: 'prints the address without opening it' },
   ...scenarioOptions,
 } as const

@@ -15,7 +15,7 @@ export const presets: Command = {
   usage: '[options]',
   options,
   summary: 'lists the built-in scenarios',
-  help: `Lists the built-in scenarios, 1 per line: name, lab and title.\n\n${describeOptions(options)}`,
+  help: `Lists the built-in scenarios, one per line: name, lab and title.\n\n${describeOptions(options)}`,
   run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
     if (positionals.length > 0) throw new UsageError(`This command takes no arguments. Remove '${positionals[0]}'.`)

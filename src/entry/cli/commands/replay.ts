@@ -5,8 +5,8 @@ import { layerNames, replayRecording } from '../replay/layers.ts'
 import { readRecordings } from '../replay/read.ts'
 import { type AgreeingShare, formatShare, meetsMark, totalShares } from '../replay/recording.ts'
 
-const help = `Replays recorded cases and compares every event. A file has 1 case per line and can be gzipped. It can also be a
-document of search results (replication.verdicts.json).
+const help = `Simulates cases that were recorded from real Kafka, and compares every event. A file has one case per line and can be gzipped.
+It can also be a document of search results (replication.verdicts.json).
 Layers: ${layerNames.join(', ')}.
 
 Prints a line for each case that does not pass in full, then the counts. A case counts as neither passed nor failed if it needs
@@ -26,7 +26,7 @@ export const replay: Command = {
 
 function replayFiles(files: readonly string[], terminal: Terminal): number {
   const print = (line: string): void => terminal.write(`${line}\n`)
-  if (files.length === 0) throw new InputError('Specify at least 1 file of recorded cases: replay FILE...')
+  if (files.length === 0) throw new InputError('Specify at least one file of recorded cases: replay FILE...')
   let passed = 0
   let failed = 0
   const shares: AgreeingShare[] = []

@@ -14,7 +14,7 @@ const LONG_OUTPUT = 5_000_000
 
 const options = {
   ...outputOptions,
-  quick: { help: 'runs each variant once, and does not test the cause or other seeds' },
+  quick: { help: 'runs each variant only once, without the extra runs that find the cause and try other random seeds' },
   ...scenarioOptions,
 } as const
 

@@ -17,14 +17,14 @@ export const scenario: Command = {
   help: `Prints a scenario as a complete JSON file.
 ${SCENARIO_HELP}
 
-With several scenarios, or with 1 per line on standard input, prints 1 JSON object per line.
+With several scenarios, or with one per line on standard input, it prints one JSON object per line.
 An unreadable scenario is reported and skipped, and the exit code is then 2.
 
 ${describeOptions(scenarioOptions)}`,
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, scenarioOptions)
     if (positionals.length === 0 && terminal.isInteractive())
-      throw new UsageError('Specify at least 1 preset, link or file.')
+      throw new UsageError('Specify at least one preset, link or file.')
     const entries = await entriesOf(positionals.length > 0 ? positionals : ['-'], terminal)
     let exitCode: number = EXIT.fine
     for (const [index, { text, place }] of entries.entries()) {

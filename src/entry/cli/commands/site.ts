@@ -12,7 +12,7 @@ export const site: Command = {
   options: {},
   summary: 'writes the page as a static site, for any web server',
   help: `Writes the page into the folder DIR. Publish that folder at any path of any web server.
-It updates a site that it wrote before, and replaces no other files.`,
+The command can update a site that it wrote before. It does not overwrite any other files.`,
   run(args, terminal) {
     const { positionals } = parseArguments(args, {})
     if (positionals.length !== 1 || positionals[0] === '') throw new UsageError('Specify 1 folder.')

@@ -51,7 +51,7 @@ const options = {
   vary: {
     value: 'ID=FROM..TO',
     multiple: true,
-    help: `an input and its values, such as linger.ms=0..1s, acks=1,all or kafka=3.7..4.4 (at most ${limits.axes})`,
+    help: `an input and its values, such as linger.ms=0..1s, acks=1,all or kafka=3.7..4.4 (at most ${limits.axes} inputs)`,
   },
   require: requireOption,
   ...outputs,
@@ -69,8 +69,9 @@ export const sweep: Command = {
   options,
   takes: 'scenario',
   summary: 'finds the values of an input for which requirements hold',
-  help: `Runs a scenario with many values, seeds and fault times, and prints the range in which all requirements hold.
-Without --vary or --require, it uses those of the scenario, or suggests them. 'timeout-lab inputs' lists inputs and measures.
+  help: `Tries many values of an input, and prints the range in which all requirements hold. Each value runs with several random
+seeds, and with the failure starting at different moments. Without --vary or --require, the command uses the inputs and
+requirements of the scenario, or suggests some. 'timeout-lab inputs' lists inputs and measures.
 ${SCENARIO_HELP}\n\n${describeOptions(options)}
 
 Example: timeout-lab sweep killed-or-shut-down --vary broker.session.timeout.ms=3s..12s --require 'outage<=10s'

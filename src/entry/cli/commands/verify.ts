@@ -37,9 +37,10 @@ export const verify: Command = {
   options,
   takes: 'scenario',
   summary: 'checks that a scenario meets its requirements',
-  help: `Runs a scenario with many seeds and fault times. If a requirement fails, it prints a link to that run.
-If one was not tested, as when a fault has no effect, it says what to change.
-If the scenario has bothSides, it also tests that limit and that delay with your value of the timeout.
+  help: `Runs a scenario with many random seeds, and with the failure starting at different moments.
+If a requirement fails, it prints a link to that run.
+If a requirement could not be tested, for example because a fault has no effect, it says what to change.
+If the scenario has the field bothSides, it also tests whether your timeout meets the limit and survives the delay in that field.
 ${SCENARIO_HELP}\n\n${describeOptions(options)}
 
 Example: timeout-lab verify killed-or-shut-down --require 'outage<=15s'

@@ -20,7 +20,7 @@ const ALLOWED = 'Use an unpacked Kafka 3.7 or later, or a folder with its jars.'
 export function findJars(home: string): Jars {
   const wrong = (why: string): InputError => new InputError(`--kafka-home '${home}' ${why}. ${ALLOWED}`)
   const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
-  if (!isFolder(home)) throw wrong('is no folder')
+  if (!isFolder(home)) throw wrong('is not a folder')
   const folder = resolve(home, isFolder(join(home, 'libs')) ? 'libs' : '')
   if (folder.includes(':')) throw wrong('has a colon in its path, which Java takes for a separator')
   const [release, other] = readdirSync(folder).flatMap(

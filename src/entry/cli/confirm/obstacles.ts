@@ -43,7 +43,9 @@ export function listRealRunObstacles(
   for (const fault of activeFaults) {
     if (lab.faults.includes(fault.kind)) continue
     const name = describeFault(fault, world.nodes, scenario.lab)
-    obstacles.push(`The fault "${name}" needs root, a proxy or more brokers. A real run has ${formatList(lab.faults)}.`)
+    obstacles.push(
+      `The fault "${name}" needs root, a proxy or more brokers. A real run supports only ${formatList(lab.faults)}.`,
+    )
   }
 
   // Records without keys move to another partition after a number of bytes, so they need a size.
@@ -52,7 +54,8 @@ export function listRealRunObstacles(
   // A consumer group cannot work if the offsets topic needs more replicas than there are brokers.
   const missingOffsetsTopic = describeMissingOffsets(scenario, variant)
   if (missingOffsetsTopic) obstacles.push(missingOffsetsTopic)
-  if (startsPausedProcess(scenario, activeFaults)) obstacles.push('A process would start during its pause.')
+  if (startsPausedProcess(scenario, activeFaults))
+    obstacles.push('The scenario starts a process while it is paused, which a real run cannot do.')
 
   return [...obstacles, ...listLoopbackObstacles(world), ...listSizeObstacles(plan)]
 }
@@ -62,17 +65,19 @@ function listSoftwareObstacles({ kafka, clients = {}, knobs = {} }: Variant, jar
   const obstacles: string[] = []
   if (minorOf(kafka) !== minorOf(jarRelease)) {
     const advice = isBeforeKRaft(kafka) ? 'A real run needs 3.7 or later' : 'Use other jars, or --same-release'
-    obstacles.push(`It is for Kafka ${kafka}, but the jars are of ${jarRelease}. ${advice}.`)
+    obstacles.push(`It is for Kafka ${kafka}, but the jars are from Kafka ${jarRelease}. ${advice}.`)
   }
   if (Object.values(clients).includes('librdkafka')) {
-    obstacles.push('It has a librdkafka client. A real run has the Java clients.')
+    obstacles.push('It has a librdkafka client. A real run uses only the Java clients.')
   }
   // `knobs` has the switches that the variant sets. Choosing KRaft is fine, because a real run uses that anyway.
   const switches = Object.entries(knobs)
     .filter(([, value]) => value !== 'KRaft')
     .map(([name]) => name)
   if (switches.length > 0) {
-    obstacles.push(`It changes the behavior of the release (${formatList(switches)}). A real run has plain KRaft.`)
+    obstacles.push(
+      `It changes the behavior of the release (${formatList(switches)}). A real run uses unchanged Kafka with KRaft.`,
+    )
   }
   return obstacles
 }
@@ -114,14 +119,19 @@ function identifyProcess(scenario: Scenario, fault: Fault): string | number {
 function listLoopbackObstacles({ latency, service, nodes }: World): string[] {
   const obstacles: string[] = []
   if (latency > MAX_LATENCY_MS) {
-    obstacles.push(`Loopback has no latency of ${formatDuration(latency)}. Use --set latency=1.`)
+    obstacles.push(
+      `A real run on one computer cannot add a latency of ${formatDuration(latency)}. Use --set latency=1.`,
+    )
   }
   if (service > MAX_LATENCY_MS) {
-    obstacles.push(`A real broker has no response time of ${formatDuration(service)}. Use --set service=1.`)
+    obstacles.push(
+      `A real run cannot give a broker a response time of ${formatDuration(service)}. Use --set service=1.`,
+    )
   }
   // `namedNode` returns a node that has only a name and the defaults.
   const hasSpecialNode = nodes.some((node) => !isEqual(node, namedNode(node.name)))
-  if (hasSpecialNode) obstacles.push('A node has its own latency, addresses or role. On loopback, all are equal.')
+  if (hasSpecialNode)
+    obstacles.push('A node has its own latency, addresses or role. In a real run on one computer, all nodes are equal.')
   return obstacles
 }
 

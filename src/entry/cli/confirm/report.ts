@@ -67,7 +67,7 @@ export function confirmationText(confirmation: Confirmation): string {
   const headline = {
     agrees: `Real Kafka ${release} agrees with the simulation`,
     differs: `Real Kafka ${release} differs from the simulation`,
-    'not judged': `The simulation could not be judged in full on Kafka ${release}`,
+    'not judged': `The simulation could not be compared in full with Kafka ${release}`,
   }[overallVerdict(variants)]
   const parts = [
     run.scenario.title,

@@ -20,7 +20,7 @@ const AFTER_KERNEL_TIMEOUT = 150_000
 
 export const unreachableBootstrapServer = (config: Configuration): Setup => ({
   lab: 'client',
-  title: `1 of ${serversInRun(config)} bootstrap servers drops all packets`,
+  title: `One of ${serversInRun(config) === 2 ? 'two' : 'three'} bootstrap servers is offline`,
   seed: SEED,
   until: AFTER_KERNEL_TIMEOUT,
   world: world(serversInRun(config), 1, {
@@ -54,13 +54,13 @@ export function candidatesFor(config: Configuration, blockKey: string): readonly
 /** The run has several servers. A file with 1 name, or with a placeholder, may have no other to move on to. */
 export const describeSingleServer = ({ given }: Configuration): string =>
   given['bootstrap.servers']?.includes(',') === false
-    ? ' This is about a list of several servers, or a name with several addresses. If the only server is unreachable, no timeout helps.'
+    ? ' This applies if you list several bootstrap servers, or one host name with several addresses. If your only bootstrap server is offline, changing a timeout does not help.'
     : ''
 
 /** Says so if the file lists more servers than the run has. */
 function describeServerCount(config: Configuration): string {
   const [listed = 0, inRun] = [listedServers(config), serversInRun(config)]
-  return listed > inRun ? ` The run has ${inRun} servers, not ${listed}.` : ''
+  return listed > inRun ? ` The simulation uses ${inRun} of your ${listed} bootstrap servers.` : ''
 }
 
 /** With a single server, only a limit of 0 is too short. */
@@ -71,15 +71,15 @@ function withOneServer(config: Configuration, blockKey: string): CheckResult | u
     problem: 'send() does not wait for metadata',
     keys: [blockKey],
     sentence: ['With ', settingIn(config, blockKey), ', the first record fails even if the server is healthy.'],
-    noRun: 'It follows from the values alone.',
+    noRun: 'This follows from the values, so it needs no simulation.',
   }
 }
 
 export const bootstrapCheck: Check = {
   id: 'M18',
-  title: 'send() and an unreachable bootstrap server',
-  problem: 'send() gives up before the client tries a second server',
-  rule: 'The first send() waits up to max.block.ms for metadata. From Kafka 0.10.2, the client tries 1 bootstrap server at a time. It moves on after the setup timeout (10 s by default, with 20% jitter). Before 2.7, it waits for the kernel.',
+  title: 'send() and an offline bootstrap server',
+  problem: 'send() gives up before the client tries a second bootstrap server',
+  rule: 'The first send() waits up to max.block.ms for metadata. Since Kafka 0.10.2, the client tries one bootstrap server at a time. It tries the next one after the connection setup timeout (10 s by default, varied at random by up to 20%). Before Kafka 2.7, the client waits until the kernel gives up.',
   source: 'KafkaProducer.waitOnMetadata; NetworkClient.leastLoadedNode; KIP-601',
   components: ['producer'],
   javaOnly: 'produce() does not wait for metadata.',
@@ -107,9 +107,9 @@ export const bootstrapCheck: Check = {
     const longer = fix?.changes.find(({ key }) => key === blockKey)?.value
     const doubt = state === 'continued' ? '' : describeSingleServer(config) + describeServerCount(config)
     const sentence: RichText = [
-      'If the first bootstrap server that the producer tries drops all packets, ',
+      'If the first bootstrap server that the producer tries is offline, ',
       ...(before.at === undefined
-        ? [`no metadata arrives within ${formatDuration(endOf(scenario))}. `]
+        ? [`the producer does not get metadata within ${formatDuration(endOf(scenario))}. `]
         : [`metadata arrives after ${formatDuration(before.at)}. `]),
       'With ',
       settingIn(config, blockKey),
@@ -125,7 +125,7 @@ export const bootstrapCheck: Check = {
     ]
     return {
       severity: state === 'continued' ? 'fine' : 'risky',
-      problem: state === 'blocked' ? 'send() stays blocked by 1 unreachable server' : undefined,
+      problem: state === 'blocked' ? 'send() stays blocked if one bootstrap server is offline' : undefined,
       keys: [blockKey, SETUP].filter((key) => hasSetting(config, key)),
       sentence,
       doubt: doubt.trim(),
@@ -135,7 +135,7 @@ export const bootstrapCheck: Check = {
         code('send()'),
         ` gets its metadata in time, after ${formatDuration(after.send.waited)}.`,
       ],
-      cost: longer && `If no broker responds, it then blocks for ${formatDuration(Number(longer))}.`,
+      cost: longer && `If all brokers are offline, send() then blocks for ${formatDuration(Number(longer))}.`,
     }
   },
 }

@@ -32,12 +32,12 @@ function firstServerUnreachable(config: Configuration): Setup {
 
 export const firstCallCheck: Check = {
   id: 'M18',
-  title: 'The first call and an unreachable bootstrap server',
-  problem: 'The first call gives up before the client reaches a second server',
-  rule: 'A call waits up to default.api.timeout.ms. From Kafka 0.10.2, the client tries 1 bootstrap server at a time. It moves on after the setup timeout (10 s by default, with 20% jitter). Before 2.7, it waits for the kernel.',
+  title: 'The first call and an offline bootstrap server',
+  problem: 'The first call gives up before the client reaches a second bootstrap server',
+  rule: 'A call waits up to default.api.timeout.ms. Since Kafka 0.10.2, the client tries one bootstrap server at a time. It tries the next one after the connection setup timeout (10 s by default, varied at random by up to 20%). Before Kafka 2.7, the client waits until the kernel gives up.',
   source: 'NetworkClient.leastLoadedNode; KIP-601',
   components: ['consumer', 'admin'],
-  javaOnly: 'Each call of librdkafka takes its own timeout.',
+  javaOnly: 'In librdkafka, you pass a timeout to each call.',
   async examine(config, run) {
     if (!hasSecondServer(config)) return undefined
     const limitKey = hasSetting(config, API) ? API : REQUEST
@@ -66,7 +66,7 @@ export const firstCallCheck: Check = {
       sentence: [
         'With ',
         settingIn(config, limitKey),
-        `, ${toPlainText(before.facts[0])} if the first bootstrap server that the client tries drops all packets.`,
+        `, ${toPlainText(before.facts[0])} if the first bootstrap server that the client tries is offline.`,
         fails ? describeSingleServer(config) : '',
       ],
       doubt: fails ? describeSingleServer(config).trim() : '',

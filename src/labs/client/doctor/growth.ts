@@ -23,8 +23,8 @@ const retry: Pair = ['retry.backoff.ms', 'retry.backoff.max.ms']
 const setup: Pair = [SETUP, SETUP_MAX]
 
 const RULE =
-  'It doubles after each failure, with 20% jitter, up to its maximum. If the maximum is not above the base, it is constant and has no jitter.'
-const WHICH_WINS = 'Kafka then uses the base up to 3.6, and the maximum from 3.7.'
+  'The client doubles it after each failure, up to the maximum, and varies it at random by up to 20% (jitter). If the maximum is not above the initial value, the time is constant and has no jitter.'
+const WHICH_WINS = 'In that case, Kafka 3.6 and older use the initial value, and Kafka 3.7 and newer use the maximum.'
 
 const LATENCY = 5
 /** Keeps a run short if the backoff is close to 0. */
@@ -87,7 +87,7 @@ async function constantReconnect(config: Configuration, run: CheckRunner, cause:
       severity: 'notable',
       keys: reconnect,
       sentence: [...cause, ', so the backoff does not grow.'],
-      noRun: 'The run needs a second broker.',
+      noRun: 'This cannot be simulated with only one broker.',
       needsMoreBrokers: true,
       fix: { changes: base > 0 ? higherMaximum : removals, verifiedBy: 'verdict' },
     }
@@ -130,11 +130,12 @@ const reconnectCheck: Check = {
   rule: `The reconnect backoff is the wait before the next connection attempt to a broker. ${RULE} ${WHICH_WINS}`,
   source: 'ClusterConnectionStates.updateReconnectBackoff; KIP-144',
   components: clients,
-  javaOnly: 'librdkafka rejects a maximum below the base.',
+  javaOnly: 'librdkafka rejects a maximum that is below the initial value.',
   async examine(config, run) {
     if (!canReconnectBackoffGrow(config) || isBaseAlone(config)) return undefined
     const [base, max] = valuesOf(config, reconnect)
-    if (base === 0) return constantReconnect(config, run, [settingIn(config, reconnect[0]), ' cannot be doubled'])
+    if (base === 0)
+      return constantReconnect(config, run, [settingIn(config, reconnect[0]), ' stays at zero when it is doubled'])
     if (base >= max) return constantReconnect(config, run, describePair(config, reconnect))
     return fine(reconnect, `The reconnect backoff may grow ${rangeOf([base, max])}.`)
   },
@@ -151,7 +152,7 @@ const baseAloneCheck: Check = {
   async examine(config, run) {
     if (!canReconnectBackoffGrow(config) || !isBaseAlone(config)) return undefined
     const [base, max] = reconnect.map((key) => settingIn(config, key))
-    return constantReconnect(config, run, [base, ' alone also sets ', max])
+    return constantReconnect(config, run, [base, ' is set without a maximum. Kafka then uses ', max])
   },
 }
 
@@ -159,7 +160,7 @@ const setupCheck: Check = {
   id: 'M6-setup',
   title: 'Connection setup timeout and its maximum',
   problem: 'The setup timeout does not grow after a failed attempt',
-  rule: `The setup timeout limits a connection attempt. ${RULE} ${WHICH_WINS}`,
+  rule: `The setup timeout is how long a client waits for a connection to open. ${RULE} ${WHICH_WINS}`,
   source: 'ClusterConnectionStates.updateConnectionSetupTimeout; KIP-601',
   components: clients,
   javaOnly: 'The setup timeout of librdkafka does not grow.',
@@ -172,7 +173,7 @@ const setupCheck: Check = {
     const change = SETUP in config.given ? changeTo(SETUP_MAX, 2 * base) : changeTo(SETUP, Math.ceil(max / 2))
     const trial = await runTrial(config, run, {
       ...connectionsOfAnyClient,
-      title: 'A broker drops all packets',
+      title: 'A broker is offline',
       until: Math.min(300_000, 3 * base + 40_000),
       world: world(brokersFor(config), 1, { workload: toLeader }),
       measure: (trace) => attemptsOf(trace).map(({ setupTimeout }) => setupTimeout),
@@ -182,7 +183,7 @@ const setupCheck: Check = {
     })
     return notable(setup, trial, {
       cause: [...describePair(config, setup), ', so the timeout does not grow and has no jitter.'],
-      before: ([first]) => `Every connection attempt gets ${formatLimit(first)}.`,
+      before: ([first]) => `The client gives up on each connection attempt after ${formatLimit(first)}.`,
       after: (timeouts) => `The timeout grows ${rangeOf(timeouts)}.`,
     })
   },
@@ -191,11 +192,11 @@ const setupCheck: Check = {
 const retryCheck: Check = {
   id: 'M6-retry',
   title: 'Retry backoff and its maximum',
-  problem: 'The retry backoff is cut to its maximum',
+  problem: 'The client waits less than retry.backoff.ms, because the maximum is lower',
   rule: 'From Kafka 3.7, retry.backoff.max.ms limits the wait before a retry, even if retry.backoff.ms is longer. Its default is 1000.',
   source: 'ExponentialBackoff.backoff; KIP-580',
   components: clients,
-  javaOnly: 'librdkafka logs a warning, which its validation reports.',
+  javaOnly: 'librdkafka logs a warning about this, and the check of its warnings reports that.',
   async examine(config, run) {
     if (!hasSetting(config, retry[1])) return undefined
     const [base, max] = valuesOf(config, retry)

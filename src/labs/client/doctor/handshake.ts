@@ -21,7 +21,10 @@ function coveredBy({ kafka, assumed }: Configuration): { readonly what: string; 
   const behavior = clientBehaviorOf({ kafka })
   return 'checkingFrom' in behavior && behavior.checkingFrom === 'request queued'
     ? { what: 'TCP, TLS and SASL', ms: assumed.handshake }
-    : { what: 'a TCP round trip (in this release, it does not apply to TLS and SASL)', ms: 2 * assumed.latency }
+    : {
+        what: 'a TCP round trip (in this release, the timeout does not apply to TLS and SASL)',
+        ms: 2 * assumed.latency,
+      }
 }
 
 const firstTimeoutOf = (config: Configuration): number =>
@@ -50,7 +53,7 @@ export const handshakeCheck: Check = {
   id: 'M11',
   title: 'Connection setup timeout and handshakes',
   problem: 'The setup timeout is shorter than the assumed time to connect',
-  rule: 'A client closes a connection that is not set up within the setup timeout, and starts over. From Kafka 3.0.1 (except 3.1.0), that includes TLS and SASL. In the run, 1 slow round trip stands for all handshakes.',
+  rule: 'A client closes a connection that is not set up within the setup timeout, and starts over. From Kafka 3.0.1 (except 3.1.0), that includes TLS and SASL. The simulation uses one slow round trip in place of all these handshakes.',
   source: 'NetworkClient.handleTimedOutConnections; KIP-601; KAFKA-13388',
   components: clients,
   javaOnly: 'librdkafka rejects a setup timeout below 1 s.',
@@ -60,8 +63,8 @@ export const handshakeCheck: Check = {
     const base = numberIn(config, SETUP)
     const first = firstTimeoutOf(config)
     const keys = first === base ? [SETUP, SETUP_MAX] : [SETUP_MAX, SETUP]
-    const assumption = `the assumed ${formatDuration(ms)} for ${what}`
-    if (first >= ms) return fine(keys, `The setup timeout of ${formatLimit(first)} covers ${assumption}.`)
+    const assumption = `the ${formatDuration(ms)} that we assume for ${what}`
+    if (first >= ms) return fine(keys, `The setup timeout of ${formatLimit(first)} is long enough for ${assumption}.`)
     // Jitter shortens a timeout by up to 20%.
     const enough = Math.max(LEAST_SETUP_MS, wholeSecondsAbove(ms / 0.8))
     const until = Math.min(300_000, 20 * wholeSecondsAbove(ms / 0.8))
@@ -85,7 +88,9 @@ export const handshakeCheck: Check = {
     if (!trial) return { severity: 'risky', keys, sentence: cause, noRun: NOT_SIMULATED }
     const { scenario, before, after, fix } = trial
     const isLucky = before.timedOut === 0 && before.successAt !== undefined
-    const effect = isLucky ? 'A client connects only because it detects the timeout late.' : describeRun(before, until)
+    const effect = isLucky
+      ? 'The connection succeeds only because the client is late in noticing that the timeout has expired.'
+      : describeRun(before, until)
     return {
       severity: before.successAt === undefined ? 'risky' : 'notable',
       keys,

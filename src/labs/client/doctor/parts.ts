@@ -23,7 +23,7 @@ export const connectionsOfAnyClient: Pick<Setup, 'lab' | 'seed' | 'settings'> = 
     Object.fromEntries(Object.entries(given).filter(([key]) => /^(socket|reconnect|retry)\./.test(key))),
 }
 
-export const NOT_SIMULATED = 'The lab does not simulate these values.'
+export const NOT_SIMULATED = 'These values cannot be simulated.'
 
 /** Before this release, only the kernel ends a connection attempt (KIP-601). */
 export const FIRST_WITH_SETUP_TIMEOUT = '2.7'

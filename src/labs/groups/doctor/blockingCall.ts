@@ -17,11 +17,11 @@ const LONGEST_EXCESS = 600_000
 export const blockingCallCheck: Check = {
   id: 'M16-call',
   title: 'Blocking calls between polls',
-  problem: 'A call that blocks can cost a consumer its partitions',
+  problem: 'A consumer can lose its partitions while a call blocks',
   rule: 'Calls such as position() and committed() block for up to default.api.timeout.ms. That time counts toward max.poll.interval.ms.',
   source: 'KafkaConsumer; KIP-62',
   components: ['consumer'],
-  javaOnly: 'Each call of librdkafka takes its own timeout.',
+  javaOnly: 'In librdkafka, you pass a timeout to each call.',
   async examine(config, run) {
     const definition = definitionOf('consumer', config.kafka, API_TIMEOUT)
     // Such a framework polls on a thread of its own, and commits without blocking.
@@ -57,7 +57,7 @@ export const blockingCallCheck: Check = {
       return {
         severity: 'fine',
         keys: pair,
-        sentence: [...start, ' The difference is too small to remove the consumer in the run.'],
+        sentence: [...start, ' The difference is so small that the consumer stays in its group in the simulation.'],
         scenario: result.scenario,
       }
     const rebalances = result ? ` and causes ${formatCount(result.before.rebalances.length, 'rebalance')}` : ''
@@ -71,7 +71,8 @@ export const blockingCallCheck: Check = {
       ...evidenceOf(
         result,
         NOT_SIMULATED,
-        (after) => `The call times out first and causes ${formatCount(after.rebalances.length, 'rebalance')}.`,
+        (after) =>
+          `The call now times out sooner than max.poll.interval.ms, and the group has ${formatCount(after.rebalances.length, 'rebalance')}.`,
       ),
     }
   },

@@ -24,16 +24,18 @@ const recoversSoon = (run: VariantRun): boolean => unreadTimeOf(run) <= NOTABLE_
 
 /** Says in which times a healthy consumer sends no heartbeats, so that a shorter session could remove it. */
 function describeDrawback(config: Configuration, { world }: VariantRun): string {
-  if (!world.behavior.heartbeatThread) return 'A pause or batch must fit into the shorter session.'
+  if (!world.behavior.heartbeatThread)
+    return 'But a consumer is removed from its group if a pause or a batch takes longer than the new session timeout.'
   const isStaticMember = Boolean(config.given[keys.instanceId])
-  if (isStaticMember) return 'A pause or restart must fit into the shorter session.'
-  return 'A pause must fit into the shorter session.'
+  if (isStaticMember)
+    return 'But a consumer is removed from its group if a pause or a restart takes longer than the new session timeout.'
+  return 'But a consumer is removed from its group if it pauses for longer than the new session timeout.'
 }
 
 export const crashCheck: Check = {
   id: 'crash',
   title: 'Recovery from a consumer crash',
-  problem: 'The partitions of a crashed consumer are unread for a long time',
+  problem: 'Nobody reads the partitions of a crashed consumer for a long time',
   rule: 'The coordinator removes a crashed consumer when its session expires. The other consumers learn of that from their next heartbeat.',
   source: 'GroupMetadataManager (GroupCoordinator before 4.0); KIP-735',
   components: ['consumer'],
@@ -55,12 +57,12 @@ export const crashCheck: Check = {
       sentence: [
         isClassic(config) ? 'With ' : 'With the broker’s ',
         code(`${keyInForce(keys.sessionTimeout, world)}=${world.config.sessionTimeout}`),
-        `, the partitions of a crashed consumer are unread for ${formatUnread(result.before)}.`,
+        `, nobody reads the partitions of a crashed consumer for ${formatUnread(result.before)}.`,
       ],
       ...evidenceOf(
         result,
         NOT_SIMULATED,
-        (after) => `They are unread for ${formatUnread(after)}.`,
+        (after) => `Reading then stops for ${formatUnread(after)}.`,
         describeDrawback(config, result.before),
       ),
     }

@@ -30,7 +30,7 @@ export const heartbeatCheck: Check = {
   id: 'M15',
   title: 'Heartbeat interval and session timeout',
   problem: 'A consumer learns of a rebalance late',
-  rule: 'The heartbeat interval should be at most a third of the session timeout. A consumer tolerates a pause of their difference, and learns of a rebalance from its next heartbeat. A commit also restarts the session timer.',
+  rule: 'The heartbeat interval should be at most a third of the session timeout. A consumer can safely pause for the session timeout minus the heartbeat interval. It learns of a rebalance from its next heartbeat. A commit also restarts the session timer.',
   source: 'AbstractCoordinator.HeartbeatThread; the documentation of heartbeat.interval.ms',
   components: ['consumer'],
   async examine(config, run) {
@@ -44,7 +44,7 @@ export const heartbeatCheck: Check = {
     const outcome: Effect = fits
       ? {
           severity: 'fine',
-          sentence: [`The session outlasts a pause shorter than ${formatDuration(session - interval)}.`],
+          sentence: [`The consumer’s session survives a pause of less than ${formatDuration(session - interval)}.`],
         }
       : await longInterval(config, run, interval, session)
     const relation = ` is ${fits ? 'at most' : 'more than'} a third of `
@@ -78,9 +78,9 @@ async function longInterval(
   if (paused && !keepsMembers(paused.before))
     return {
       severity: 'risky',
-      problem: 'A pause shorter than the session removes a consumer from its group',
+      problem: 'A consumer is removed from its group after a pause that is shorter than the session timeout',
       sentence: [
-        `A pause of ${formatDuration(pause)} removes an idle consumer and causes ${formatCount(paused.before.rebalances.length, 'rebalance')}.`,
+        `If an idle consumer pauses for ${formatDuration(pause)}, it is removed from its group, which causes ${formatCount(paused.before.rebalances.length, 'rebalance')}.`,
       ],
       ...evidenceOf(
         paused,
@@ -104,14 +104,14 @@ async function longInterval(
   return {
     severity: 'notable',
     ...(isRemoved && {
-      problem: 'A rebalance removes a healthy consumer from its group',
+      problem: 'A healthy consumer is removed from its group during a rebalance',
       relatedKeys: [keys.maxPollInterval],
     }),
     sentence: [
-      `After a consumer has left the group, its partitions are unread for ${closed ? formatUnread(closed.before) : 'up to 1 interval'}.`,
+      `After a consumer has left the group, nobody reads its partitions for ${closed ? formatUnread(closed.before) : 'up to one heartbeat interval'}.`,
       isRemoved ? ' The other consumer does not rejoin in time, and is removed.' : '',
-      closed && config.given[keys.instanceId] ? ' The run uses dynamic members.' : '',
+      closed && config.given[keys.instanceId] ? ' The simulation leaves out group.instance.id.' : '',
     ],
-    ...evidenceOf(closed, NOT_SIMULATED, (after) => `They are unread for ${formatUnread(after)}.`),
+    ...evidenceOf(closed, NOT_SIMULATED, (after) => `Reading then stops for ${formatUnread(after)}.`),
   }
 }

@@ -33,13 +33,13 @@ import {
 
 const AUTO_COMMIT = 'enable.auto.commit'
 const QUARKUS_POLLS =
-  'By default, SmallRye keeps polling, and its limit is throttled.unprocessed-record-max-age.ms (60 s).'
+  'By default, SmallRye keeps polling, and limits the processing time with throttled.unprocessed-record-max-age.ms (60 s).'
 
 export const processingCheck: Check = {
   id: 'processing',
   title: 'Processing time of a batch',
-  problem: 'A full batch can cost a consumer its partitions',
-  rule: 'A consumer that does not call poll() within max.poll.interval.ms loses its partitions. Before 0.10.1, the limit is session.timeout.ms. A backlog fills each batch up to max.poll.records.',
+  problem: 'A consumer can lose its partitions while it processes a full batch',
+  rule: 'A consumer that does not call poll() within max.poll.interval.ms loses its partitions. Before 0.10.1, the limit is session.timeout.ms. If the consumer has a backlog, each poll() returns a full batch of max.poll.records.',
   source: 'AbstractCoordinator.HeartbeatThread; KIP-62',
   components: ['consumer'],
   async examine(given, run) {
@@ -54,10 +54,10 @@ export const processingCheck: Check = {
         sentence: [
           'The framework keeps polling while records wait. With ',
           settingIn(given, AUTO_COMMIT),
-          ', the consumer can commit their offsets before they are processed, so they are skipped after a crash.',
+          ', the consumer can commit the offsets of records that are not processed yet. After a crash, those records are skipped.',
         ],
-        noRun: 'No lab simulates the poll loop of a framework.',
-        noFix: 'Set it to false, and let the framework commit the processed records.',
+        noRun: 'The poll loop of a framework is not simulated.',
+        noFix: 'Set enable.auto.commit=false, and let the framework commit the processed records.',
       }
     if (given.keepsPolling)
       return {
@@ -80,7 +80,7 @@ export const processingCheck: Check = {
       Math.ceil(((isBounded ? 10 : 2) * maxPollInterval) / Math.max(1, world.timePerRecord)),
     )
     const full = isBounded ? maxPollRecords : records
-    const batch = `At an assumed ${formatDuration(world.timePerRecord)} per record, a batch of ${formatCount(full, 'record')} takes ${formatDuration(full * world.timePerRecord)}. `
+    const batch = `If each record takes ${formatDuration(world.timePerRecord)} to process, as we assume, a batch of ${formatCount(full, 'record')} takes ${formatDuration(full * world.timePerRecord)}. `
     const wording = (effect: string): Pick<CheckResult, 'keys' | 'sentence'> => ({
       keys: [keys.maxPollRecords, limitKey],
       sentence: [
@@ -114,7 +114,7 @@ export const processingCheck: Check = {
     if (result ? keepsMembers(result.before) : verdict === 'tight')
       return {
         severity: 'fine',
-        ...wording(' The margin for a rebalance during a batch is small.'),
+        ...wording(' Little time is left if a rebalance starts during a batch.'),
         scenario: result?.scenario,
       }
     const inRebalance = verdict === 'tight' || verdict === 'rebalance'
@@ -122,7 +122,7 @@ export const processingCheck: Check = {
     const repeats = repeated ? `, and the group processes ${formatCount(repeated, 'record')} twice` : ''
     return {
       severity: 'risky',
-      problem: `At an assumed ${formatDuration(world.timePerRecord)} per record, a full batch costs a consumer its partitions`,
+      problem: `If each record takes ${formatDuration(world.timePerRecord)}, a consumer loses its partitions during a full batch`,
       ...(inRebalance && outlastsSession(world) && { relatedKeys: [keys.sessionTimeout] }),
       ...wording(` ${inRebalance ? describeRebalance(world) : describeTimeout(world)}${repeats}.`),
       ...evidenceOf(
@@ -139,10 +139,10 @@ export const processingCheck: Check = {
 function describeMargin(fixed: GroupWorld): string {
   const { fullBatch, limitKey, batches } = checkBatches(fixed)
   const { heartbeatInterval, sessionTimeout, maxPollInterval } = fixed.config
-  const fits = `of ${formatDuration(fullBatch)} and a heartbeat interval of ${formatDuration(heartbeatInterval)}`
+  const [batchTime, interval] = [fullBatch, heartbeatInterval].map((ms) => formatDuration(ms))
   return readsWhileJoining(fixed) && sessionTimeout < maxPollInterval - batches * fullBatch
-    ? `A cooperative consumer sends no heartbeats while it rejoins, so a batch ${fits} must also fit into ${keys.sessionTimeout}=${sessionTimeout}. A longer session allows larger batches.`
-    : `For a rebalance and as a margin, ${batches + 1} batches ${fits} fit into ${limitKey}.`
+    ? `A cooperative consumer does not send heartbeats while it rejoins the group. So one batch (${batchTime}) plus one heartbeat interval (${interval}) must also fit into ${keys.sessionTimeout}=${sessionTimeout}. A longer session timeout allows larger batches.`
+    : `${limitKey} is long enough for ${batches + 1} batches of ${batchTime} plus a heartbeat interval of ${interval}, which leaves time for a rebalance.`
 }
 
 const describeTimeout = (world: GroupWorld): string =>
@@ -156,8 +156,8 @@ function describeRebalance(world: GroupWorld): string {
   const { batches } = checkBatches(world)
   const { sessionTimeout } = world.config
   if (outlastsSession(world))
-    return `However, a cooperative consumer sends no heartbeats while it rejoins, and its session lasts ${formatDuration(sessionTimeout)}. A rebalance during a backlog removes it`
-  return `${batches > 1 ? `${describePolls(world)} A` : 'However, a'} rebalance during a backlog removes a consumer`
+    return `However, a cooperative consumer does not send heartbeats while it rejoins the group, and its session timeout is ${formatDuration(sessionTimeout)}. If a rebalance starts while it has a backlog, it is removed from the group`
+  return `${batches > 1 ? `${describePolls(world)} If` : 'However, if'} a rebalance starts while there is a backlog, a consumer is removed from the group`
 }
 
 /** The batches of the first consumer are full. The second one starts as the third batch does, which is the worst time. */
@@ -172,5 +172,10 @@ function backlog(world: GroupWorld, records: number): Setup {
     backlog: Math.min(batches * records, groupFields.backlog.bounds.max),
   }
   const faults = hasRecordLimit(world) ? [faultAt('start', 2 * batch)] : []
-  return groupSetup('A backlog fills the batches', (batches + 1.5) * batch + 15_000, faults, group)
+  return groupSetup(
+    'The consumers have a backlog, so each batch is full',
+    (batches + 1.5) * batch + 15_000,
+    faults,
+    group,
+  )
 }

@@ -19,7 +19,7 @@ import { groupWorldOf } from '../scenario/compile.ts'
 import { worldWithGroup } from '../scenario/presetParts.ts'
 import type { Group } from '../scenario/types.ts'
 
-export const NOT_SIMULATED = 'These values are outside the limits of the consumer group lab.'
+export const NOT_SIMULATED = 'These values are outside the range that we can simulate for a consumer group.'
 
 export const FAULT_AT = 10_000
 

@@ -29,7 +29,7 @@ export const failoverCheck: Check = {
   id: 'M9',
   title: 'Controller failover',
   problem: 'The cluster has no active controller for a long time after a crash',
-  rule: 'The voters start an election only when their fetch timeout expires. A split vote adds at least an election timeout. Without an active controller, no partition gets a new leader.',
+  rule: 'The other controllers start an election only when their fetch timeout expires. If no candidate gets a majority, the failover takes at least one more election timeout. Without an active controller, no partition gets a new leader.',
   source: 'KafkaRaftClient; KIP-595',
   components: ['broker'],
   async examine(config, run) {
@@ -48,16 +48,16 @@ export const failoverCheck: Check = {
         'With ',
         settingIn(config, FETCH),
         ...(ELECTION in config.given ? [' and ', settingIn(config, ELECTION)] : []),
-        `, a crash of the active controller leaves the cluster without one for ${formatResultDuration(outage.value, true)}${!result || outage.atLeast ? ' or more' : ''}.`,
+        `, the cluster has no active controller for ${formatResultDuration(outage.value, true)}${!result || outage.atLeast ? ' or more' : ''} after the active controller crashes.`,
         outage.value > PRODUCER_LIMIT
-          ? ` If a partition leader fails with it, default producers time out first, after ${formatDuration(PRODUCER_LIMIT)}.`
+          ? ` If the leader of a partition fails at the same time, producers with default settings give up after ${formatDuration(PRODUCER_LIMIT)}, before there is a new leader.`
           : '',
       ],
       ...evidenceOf(
         result,
         NOT_SIMULATED,
         (after) => `The failover takes ${formatResultDuration(after.leaderless.value, true)}.`,
-        'Pauses of the leader must fit into the fetch timeout.',
+        'But an election can start whenever the active controller pauses for longer than the fetch timeout.',
       ),
     }
   },

@@ -36,7 +36,7 @@ export const idleFetchCheck: Check = {
   id: 'M8',
   title: 'Quorum timeouts and an idle Fetch',
   problem: 'The quorum times out without any fault',
-  rule: 'The leader holds a Fetch for 500 ms if it has no new records. The fetch timeout and the request timeout must be longer than that plus a round trip.',
+  rule: 'If the quorum’s leader has no new records, it waits 500 ms before it answers a Fetch request. The fetch timeout and the request timeout must be longer than that plus a round trip.',
   source: 'KafkaRaftClient; KIP-1236',
   components: ['broker'],
   async examine(config, run) {
@@ -48,7 +48,7 @@ export const idleFetchCheck: Check = {
 }
 
 const describeIdleFetch = (config: Configuration): string =>
-  `an idle Fetch, which takes ${formatDuration(idleFetchTime(config))} at a latency of ${formatDuration(config.assumed.latency)}`
+  `a Fetch that finds no new records, which takes ${formatDuration(idleFetchTime(config))} at a latency of ${formatDuration(config.assumed.latency)}`
 
 function stabilityTrial(config: Configuration, title: string, faults: readonly Fault[] = []): CheckPlan {
   const idle = idleFetchTime(config)
@@ -68,7 +68,7 @@ async function withoutTimeout(config: Configuration, run: CheckRunner): Promise<
   const shortest = await withoutFault(withChanges(config, [changeTo(REQUEST, 1)]), run)
   const sentence = [settingIn(config, REQUEST), ' does not disable the timeout. It leaves no time for any response.']
   return shortest
-    ? { ...shortest, sentence: [...sentence, ' The run uses 1 ms: ', ...shortest.sentence] }
+    ? { ...shortest, sentence: [...sentence, ' The simulation uses 1 ms in its place. ', ...shortest.sentence] }
     : { severity: 'broken', keys: [REQUEST], sentence, noRun: NOT_SIMULATED }
 }
 
@@ -109,7 +109,7 @@ async function withPause(config: Configuration, run: CheckRunner): Promise<Check
     severity: numberIn(config, FETCH) < MAX_FETCH_WAIT + PAUSE ? 'risky' : 'notable',
     problem: 'A short pause of the leader makes its followers time out',
     keys: [FETCH],
-    sentence: [...sentence, ` A leader pause of ${formatDuration(PAUSE)} ${effect}.`],
+    sentence: [...sentence, ` A pause of the leader for ${formatDuration(PAUSE)} ${effect}.`],
     ...evidenceOf(result, NOT_SIMULATED, describeFixed),
   }
 }

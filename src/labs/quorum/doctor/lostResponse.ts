@@ -17,8 +17,8 @@ const keys = [REQUEST, FETCH]
 export const lostResponseCheck: Check = {
   id: 'M10',
   title: 'A lost Fetch response in the quorum',
-  problem: '1 lost Fetch response causes an election',
-  rule: 'A follower retries a Fetch after the request timeout. If its fetch timeout expires first, it starts an election. Since 4.0, it first asks for pre-votes, which a healthy quorum rejects.',
+  problem: 'One lost Fetch response causes an election',
+  rule: 'A follower retries a Fetch after the request timeout. If its fetch timeout expires first, it starts an election. Since Kafka 4.0, the follower first asks the others whether they would vote for it (pre-vote), and they refuse while the leader is healthy.',
   source: 'KafkaRaftClient; KIP-996',
   components: ['broker'],
   async examine(config, run) {
@@ -33,7 +33,7 @@ export const lostResponseCheck: Check = {
       candidates,
       upgrades: ['3.8', '4.0'],
     })
-    const start = ['With ', settingIn(config, REQUEST), ' and ', settingIn(config, FETCH), ', 1 lost Fetch response ']
+    const start = ['With ', settingIn(config, REQUEST), ' and ', settingIn(config, FETCH), ', one lost Fetch response ']
     if (!result || endOf(result.scenario) < until) return undefined
     const { before } = result
     return {
@@ -42,14 +42,18 @@ export const lostResponseCheck: Check = {
       sentence: [
         ...start,
         `causes ${formatDisruptions(before)}.`,
-        before.timeouts.value > 0 && before.elections.value === 0 ? ' Pre-vote keeps the leader.' : '',
-        candidates.length === 0 ? ' Before 3.8, no request timeout makes the follower retry in time.' : '',
+        before.timeouts.value > 0 && before.elections.value === 0
+          ? ' The leader stays, because the other controllers refuse to start an election (pre-vote).'
+          : '',
+        candidates.length === 0
+          ? ' Before Kafka 3.8, the follower does not retry in time, whatever the request timeout is.'
+          : '',
       ],
       ...evidenceOf(
         result,
         NOT_SIMULATED,
         (after) =>
-          `${after.timeouts.value > 0 ? 'Pre-vote keeps the leader' : 'The follower retries in time'}. The run has ${formatDisruptions(after)}.`,
+          `${after.timeouts.value > 0 ? 'The leader stays, because the other controllers refuse to start an election (pre-vote)' : 'The follower retries in time'}. The run has ${formatDisruptions(after)}.`,
       ),
     }
   },

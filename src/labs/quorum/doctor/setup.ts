@@ -11,7 +11,7 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import { FETCH, REQUEST } from '../../../simulation/quorum/input/settingKeys.ts'
 import { worldWithQuorum } from '../presets/parts.ts'
 
-export const NOT_SIMULATED = 'These values are outside the limits of the quorum lab.'
+export const NOT_SIMULATED = 'These values are outside the range that we can simulate for a quorum.'
 
 const LONGEST_RUN = 3_600_000
 

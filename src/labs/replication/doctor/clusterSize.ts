@@ -19,8 +19,8 @@ import { compareVersions } from '../../../base/kafka/versions.ts'
 import { factorOf, limitsMinIsr, storesPartitions } from './setup.ts'
 
 const TRANSACTION_MIN_ISR = 'transaction.state.log.min.isr'
-const noRun = 'No lab simulates how a topic is created.'
-const NO_INTERNAL_TOPICS = 'It follows from the values alone.'
+const noRun = 'The creation of a topic is not simulated.'
+const NO_INTERNAL_TOPICS = 'This follows from the values, so it needs no simulation.'
 
 const topicWith = (factor: string): string => (factor === OFFSETS_FACTOR ? 'offsets topic' : 'transaction state log')
 
@@ -58,7 +58,9 @@ function tooManyReplicas(
     ...(isCertain
       ? {
           fix: { changes: [changeTo(key, brokers), ...others], verifiedBy: 'verdict' },
-          withFix: [`A partition has only ${formatCount(brokers, 'replica')}. To keep more, add brokers instead.`],
+          withFix: [
+            `A partition has only ${formatCount(brokers, 'replica')}. If you want more replicas, add brokers instead.`,
+          ],
         }
       : { noFix: 'A lower value would be less safe if the cluster has more brokers.' }),
   }
@@ -94,17 +96,17 @@ function noSpareReplica(
   if (!storesPartitions(config) || !(replicas > 1 && numberIn(config, minIsr) >= replicas)) return undefined
   return {
     severity: 'risky',
-    problem: `Writes to the ${topicWith(factor)} fail while 1 broker is down`,
+    problem: `Writes to the ${topicWith(factor)} fail while one broker is down`,
     keys: [minIsr, factor],
     sentence: [
       ...describeSetting(config, minIsr),
       ' leaves no spare replica with ',
       settingIn(config, factor),
-      `. While 1 broker is down, ${effect}.`,
+      `. While one broker is down, ${effect}.`,
     ],
     noRun: NO_INTERNAL_TOPICS,
     noFix:
-      'With at least 3 brokers, use 3 replicas with a minimum of 2. If the topic already exists, change the topic too.',
+      'If you have at least three brokers, use three replicas and require two of them to be in sync. If the topic already exists, change the topic too.',
   }
 }
 
@@ -114,16 +116,16 @@ function singleOffsetsReplica(config: Configuration): CheckResult | undefined {
   if (!storesPartitions(config) || numberIn(config, OFFSETS_FACTOR) !== 1 || !mayHaveMore) return undefined
   return {
     severity: 'notable',
-    problem: 'A group has no coordinator while 1 broker is down',
+    problem: 'A group has no coordinator while one broker is down',
     keys: [OFFSETS_FACTOR],
     sentence: [
       'With ',
       settingIn(config, OFFSETS_FACTOR),
-      ', a group has no coordinator while the broker with its offsets is down.',
+      ', a consumer group has no coordinator while the broker that stores its offsets is down.',
     ],
     noRun: NO_INTERNAL_TOPICS,
     noFix:
-      'The setting does not change an offsets topic that exists. With at least 3 brokers, give it 3 replicas with a partition reassignment.',
+      'Changing the setting does not affect an existing offsets topic. If you have at least three brokers, give that topic three replicas with a partition reassignment.',
   }
 }
 
@@ -133,11 +135,15 @@ function singleTransactionCopy(config: Configuration): CheckResult | undefined {
   if (!storesPartitions(config) || !hasRoom) return undefined
   return {
     severity: 'notable',
-    problem: 'The state of a transaction can have only 1 copy',
+    problem: 'The state of a transaction may be stored on only one broker',
     keys: [TRANSACTION_MIN_ISR, TRANSACTION_FACTOR],
-    sentence: ['With ', settingIn(config, TRANSACTION_MIN_ISR), ', the state of a transaction can have a single copy.'],
+    sentence: [
+      'With ',
+      settingIn(config, TRANSACTION_MIN_ISR),
+      ', the state of a transaction may be stored on only one broker.',
+    ],
     noRun: NO_INTERNAL_TOPICS,
-    noFix: `Use a minimum of 2. If the topic already exists with at least 3 replicas, change its ${MIN_ISR} too.`,
+    noFix: `Set ${TRANSACTION_MIN_ISR}=2. If the topic already exists with at least three replicas, change its ${MIN_ISR} too.`,
   }
 }
 
@@ -158,7 +164,7 @@ const offsetsCheck: Check = {
   id: 'internal-topics',
   title: 'Replicas of the offsets topic',
   problem: 'The offsets topic needs more brokers than the cluster has',
-  rule: `Consumer groups need the topic __consumer_offsets. Since 0.11, Kafka creates it only if there are ${OFFSETS_FACTOR} brokers. A commit needs ${MIN_ISR} replicas of it.`,
+  rule: `Consumer groups need the topic __consumer_offsets. Since 0.11, Kafka creates it only if the number of brokers is at least ${OFFSETS_FACTOR}. A commit needs as many in-sync replicas as ${MIN_ISR} says.`,
   source: 'AutoTopicCreationManager; KIP-115',
   components: ['broker'],
   judgesDefaults: true,
@@ -171,9 +177,14 @@ const offsetsCheck: Check = {
     // It also reports that no topic has a spare replica.
     const othersHaveSpare = numberIn(config, MIN_ISR) < factorOf(config)
     return (
-      tooFewReplicas(config, OFFSETS_FACTOR, MIN_ISR, 'No group can commit to an offsets topic with that factor.') ??
+      tooFewReplicas(
+        config,
+        OFFSETS_FACTOR,
+        MIN_ISR,
+        'If the offsets topic has so few replicas, consumer groups cannot commit their offsets.',
+      ) ??
       (othersHaveSpare
-        ? noSpareReplica(config, OFFSETS_FACTOR, MIN_ISR, 'the groups with offsets on it cannot commit')
+        ? noSpareReplica(config, OFFSETS_FACTOR, MIN_ISR, 'the groups whose offsets are on that broker cannot commit')
         : undefined) ??
       singleOffsetsReplica(config)
     )
@@ -184,7 +195,7 @@ const transactionLogCheck: Check = {
   id: 'transaction-log',
   title: 'Replicas of the transaction state log',
   problem: 'The transaction state log needs more brokers than the cluster has',
-  rule: `Transactions need the topic __transaction_state. Kafka creates it only if there are ${TRANSACTION_FACTOR} brokers. A write to it needs ${TRANSACTION_MIN_ISR} replicas.`,
+  rule: `Transactions need the topic __transaction_state. Kafka creates it only if the number of brokers is at least ${TRANSACTION_FACTOR}. A write to it needs as many in-sync replicas as ${TRANSACTION_MIN_ISR} says.`,
   source: 'AutoTopicCreationManager; TransactionStateManager.transactionTopicConfigs',
   components: ['broker'],
   judgesDefaults: true,
@@ -198,7 +209,12 @@ const transactionLogCheck: Check = {
     const outcome =
       tooManyReplicas(config, TRANSACTION_FACTOR, effect, minIsr) ??
       tooFewReplicas(config, TRANSACTION_FACTOR, TRANSACTION_MIN_ISR, effect) ??
-      noSpareReplica(config, TRANSACTION_FACTOR, TRANSACTION_MIN_ISR, 'the transactions with state on it fail') ??
+      noSpareReplica(
+        config,
+        TRANSACTION_FACTOR,
+        TRANSACTION_MIN_ISR,
+        'the transactions whose state is on that broker fail',
+      ) ??
       singleTransactionCopy(config)
     if (!outcome || config.others.some(({ given }) => 'transactional.id' in given)) return outcome
     return {

@@ -32,8 +32,8 @@ import { ALWAYS_THREE, evidenceWithoutRun, factorOf, hasBrokersForRun, storesPar
 export const minIsrCheck: Check = {
   id: 'M13',
   title: 'Replication factor and min.insync.replicas',
-  problem: 'An acknowledged record can have only 1 copy',
-  rule: 'A write with acks=all needs min.insync.replicas replicas in the ISR. Only the replicas beyond that number may stop, and only that number is sure to have a record. Since 3.7, a value above the replication factor counts as the replication factor.',
+  problem: 'An acknowledged record may be stored on only one broker',
+  rule: 'With three replicas and min.insync.replicas=2, a write with acks=all needs two in-sync replicas. So one replica may stop, and only two are sure to have each record. Since Kafka 3.7, a value above the replication factor counts as the replication factor.',
   source: 'Partition.appendRecordsToLeader, Partition.effectiveMinIsr; KAFKA-1555',
   components: ['broker', 'topic'],
   async examine(config, run) {
@@ -77,7 +77,9 @@ function completeFinding(config: Configuration, outcome: MinIsrOutcome): CheckRe
   const namesBrokers = isLimitedByBrokers(config)
   const brokers = countBrokers(config)
   const cluster = namesBrokers ? formatCount(brokers, 'broker') : describeFactor(config)
-  const doubt = mayInheritMinimum(config) ? 'This assumes that the brokers set no higher minimum.' : ''
+  const doubt = mayInheritMinimum(config)
+    ? 'This assumes that the brokers do not set a higher min.insync.replicas.'
+    : ''
   return {
     ...outcome,
     keys: [MIN_ISR, factorKey(config)],
@@ -118,10 +120,10 @@ function warnOfDefaultFactor(config: Configuration, { severity, fix }: MinIsrOut
   // The warning is left out if there is a fix that does not touch the factor.
   const hasFixWithoutFactor = fix?.changes.every(({ key }) => key !== factorKey(config))
   if (hasFixWithoutFactor) return ''
-  return ' Unless something else sets default.replication.factor, a topic that is created without a factor has only 1 replica.'
+  return ' Unless something else sets default.replication.factor, a topic that is created without a replication factor has only one replica.'
 }
 
-const NEEDS_BROKERS = 'It takes 3 brokers to keep 2 copies of a record while 1 broker is down.'
+const NEEDS_BROKERS = 'You need three brokers to keep two copies of each record while one broker is down.'
 
 /** Judges a cluster of 1 or 2 brokers. No setting makes that both safe and available. */
 function judgeSmallCluster(config: Configuration): MinIsrOutcome | undefined {
@@ -161,8 +163,8 @@ function reportSingleCopy(config: Configuration): MinIsrOutcome | undefined {
   if (config.component === 'topic' && includesBroker(config) && !isOwnMinimumLowered) return undefined
   const effect =
     factorOf(config) > 1
-      ? 'acks=all can mean a single copy while the follower lags or is down. A failure of the leader can then lose acknowledged records.'
-      : 'a record has 1 copy. Its partition is offline while the broker is down, and is lost with the disk.'
+      ? 'the leader may acknowledge a record that no other broker has, even with acks=all. That can happen while the follower lags or is down. If the leader then fails, acknowledged records can be lost.'
+      : 'each record has only one copy. A partition is offline while its broker is down, and its records are lost if the disk fails.'
   return {
     severity: isMinimumLowered ? 'risky' : 'notable',
     sentence: [isMinimumLowered ? 'Kafka lowers the minimum to 1, so ' : '', effect, describeGuess(config)],

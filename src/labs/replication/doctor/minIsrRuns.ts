@@ -59,11 +59,14 @@ export async function judgeByRuns(config: Configuration, run: CheckRunner): Prom
   // add replicas to them first.
   const needsReassignment = needsMoreReplicas(config, minIsrOf(withChanges(config, changes)))
   const topics = config.component === 'topic' ? 'the topic' : 'each existing topic'
-  const action = `First give ${topics} 3 replicas with a partition reassignment.`
+  const action = `First give ${topics} three replicas with a partition reassignment.`
   const fix = needsReassignment ? { ...outcome.fix, action } : outcome.fix
 
   const withFix = [...(outcome.withFix ?? [])]
-  if (needsCleanElections) withFix.push(' With a spare replica, an unclean election could lose acknowledged records.')
+  if (needsCleanElections)
+    withFix.push(
+      ' The fix also turns off unclean elections, because they could lose acknowledged records once a write does not need all replicas.',
+    )
   return { ...outcome, fix, withFix }
 }
 
@@ -102,7 +105,7 @@ function explainWhyNoFix(config: Configuration, changes: readonly SettingChange[
   const addsFactor = changes.some(({ key }) => key === 'replication.factor' && !(key in config.given))
   if (!addsFactor && !objectionTo(config, changes)) return undefined
   const topics = config.component === 'broker' ? 'each topic, including the offsets topic' : 'each topic'
-  return `Use ${MIN_ISR}=2 with 3 replicas of ${topics}. The file does not show that many.`
+  return `Use ${MIN_ISR}=2 with three replicas of ${topics}. The file does not show that you have three replicas, so no diff is offered.`
 }
 
 /** Chooses the run that shows what is wrong with the values. Safe values need no run. */
@@ -126,9 +129,9 @@ export function describeFailingWrites(config: Configuration): MinIsrOutcome {
   }
   return {
     severity: 'risky',
-    problem: 'Writes with acks=all fail while 1 broker is down',
+    problem: 'Writes with acks=all fail while one broker is down',
     sentence: [
-      'every write with acks=all fails with NOT_ENOUGH_REPLICAS while 1 broker is down that has a replica of its partition.',
+      'every write with acks=all fails with NOT_ENOUGH_REPLICAS while one of the partition’s brokers is down.',
     ],
   }
 }
@@ -137,7 +140,7 @@ export function describeFailingWrites(config: Configuration): MinIsrOutcome {
 const toEquivalentMinIsr = (config: Configuration): number => replicas.length - countSpareReplicas(config)
 
 const WRITE_WITH_ALL_UP = { title: 'A write with all replicas in sync', schedule: 'p; f B; f C; f B; f C' }
-const WRITE_WITH_ONE_DOWN = { title: 'A write with 1 broker down', schedule: 'c C; d C; p; f B; f B' }
+const WRITE_WITH_ONE_DOWN = { title: 'A write with one broker down', schedule: 'c C; d C; p; f B; f B' }
 
 /** Shows how a write fails if the partition has no spare replica. */
 async function showFailingWrite(
@@ -149,7 +152,7 @@ async function showFailingWrite(
   const isEquivalentRun = factorOf(config) !== replicas.length
   const minIsrInRun = toEquivalentMinIsr(config)
   const fullTitle = isEquivalentRun
-    ? `${title} (3 replicas with min ISR ${minIsrInRun} stand for your ${factorOf(config)} with ${minIsrOf(config)})`
+    ? `${title} (3 replicas with min ISR ${minIsrInRun}, in place of your ${factorOf(config)} with min ISR ${minIsrOf(config)})`
     : title
   const result = await runTrial(config, run, {
     ...partitionSetup(fullTitle, schedule, toEquivalentMinIsr),
@@ -162,7 +165,9 @@ async function showFailingWrite(
 
   const failure = describeFailingWrites(config)
   const runNote =
-    result && isEquivalentRun ? ` The run shows the equivalent for 3 replicas, ${MIN_ISR}=${minIsrInRun}.` : ''
+    result && isEquivalentRun
+      ? ` The simulation always has three replicas, so it shows the same problem with ${MIN_ISR}=${minIsrInRun}.`
+      : ''
   const describeFixedRun = (): string =>
     `The write is acknowledged, and needs ${minIsrOf(withChanges(config, candidates[0]))} replicas.`
   return {
@@ -180,7 +185,7 @@ async function showSingleReplica(
   run: CheckRunner,
   candidates: Candidates,
 ): Promise<MinIsrOutcome> {
-  const title = 'The only replica loses its log (B and C stop first, to leave 1 replica)'
+  const title = 'The only replica loses its log (B and C stop first, so that one replica is left)'
   // The last argument sets the minimum to 1. `lossTrial` looks for lost records, here with no fix to try.
   const oneReplica = partitionSetup(title, `c B; d B; c C; d C; p; ${LEADER_LOSES_LOG}`, () => 1)
   const result = await runTrial(config, run, lossTrial(oneReplica, []))
@@ -192,14 +197,14 @@ async function showSingleReplica(
 
   const offline = 'a partition is offline while its broker is down.'
   if (!result) return { severity: 'risky', sentence: [offline], noRun: NOT_SIMULATED }
-  const sentence = `${offline} A crash that damages the log loses ${formatLost(result.before)}. The lab always has 3 replicas, so the run first stops 2 of them.`
+  const sentence = `${offline} If a crash damages the log, the partition loses ${formatLost(result.before)}. The simulation always has three replicas, so it first stops two of them.`
   const outcome: MinIsrOutcome = { severity: 'risky', sentence: [sentence], scenario: result.scenario }
   // `before` is the trace of the settings that a trial was given, which here already have the fix.
   if (!fixedResult || lostRecords(fixedResult.before).length > 0) return outcome
   return {
     ...outcome,
     fix: { changes, verifiedBy: 'run' },
-    withFix: [`In a separate run, the same crash loses ${formatLost(fixedResult.before)}.`],
+    withFix: [`In a separate run with the same crash, the partition loses ${formatLost(fixedResult.before)}.`],
   }
 }
 
@@ -209,10 +214,10 @@ async function showSingleCopy(config: Configuration, run: CheckRunner, candidate
   const loss = result
     ? ` When the followers lag and the leader loses its log, the partition loses ${formatLost(result.before)}.`
     : ''
-  const runNote = result && factorOf(config) !== replicas.length ? ' The run has 3 replicas.' : ''
+  const runNote = result && factorOf(config) !== replicas.length ? ' The simulation has three replicas.' : ''
   return {
     severity: 'notable',
-    sentence: ['acks=all can mean a single copy.', loss, runNote],
-    ...evidenceOf(result, NOT_SIMULATED, () => 'The leader alone does not acknowledge the record.'),
+    sentence: ['the leader may acknowledge a record that no other broker has, even with acks=all.', loss, runNote],
+    ...evidenceOf(result, NOT_SIMULATED, () => 'The leader does not acknowledge a record that only it has.'),
   }
 }

@@ -34,7 +34,7 @@ export const misplacedMinIsrCheck: Check = {
       sentence: [
         'A producer ignores ',
         code(`${MIN_ISR}=${value}`),
-        `, a setting of brokers and topics. With their default of 1, a partition loses ${formatLost(result.before)} when the followers lag and the leader loses its log.`,
+        `, because it is a setting of brokers and topics. If they keep the default of 1, a partition loses ${formatLost(result.before)} when the followers lag and the leader loses its log.`,
       ],
       scenario: result.scenario,
       // The line stays, because the application may use it to create its topics.
@@ -43,7 +43,7 @@ export const misplacedMinIsrCheck: Check = {
         changes: acks,
         action: `Set ${MIN_ISR}=${value} for the topic, if it has more than ${value} replicas.`,
       },
-      withFix: ['The leader alone does not acknowledge the record.'],
+      withFix: ['The leader does not acknowledge a record that only it has.'],
     }
   },
 }

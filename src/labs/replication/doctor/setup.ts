@@ -19,9 +19,9 @@ import { lostRecords, successWord } from '../results/recordOutcomes.ts'
 import { endOfSchedule } from '../scenario/scheduleField.ts'
 import { type Replication, replicas } from '../scenario/types.ts'
 
-export const NOT_SIMULATED = 'These values are outside the limits of the replication lab.'
+export const NOT_SIMULATED = 'These values are outside the range that we can simulate for a partition.'
 
-export const ALWAYS_THREE = 'The replication lab always has 3 brokers.'
+export const ALWAYS_THREE = 'This is not simulated, because the simulation of a partition always has three brokers.'
 
 export const hasBrokersForRun = (config: Configuration): boolean => brokersInRun(config) >= replicas.length
 

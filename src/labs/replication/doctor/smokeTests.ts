@@ -8,7 +8,7 @@ const healthyWrite = (): SmokeTest => ({
   ...partitionSetup('A write with all replicas in sync', 'p; f B; f C; f B; f C'),
   measure(trace) {
     const works = ackedRecords(trace).length > 0
-    return { works, statement: `With 3 replicas in sync, a write ${works ? 'is acknowledged' : 'fails'}.` }
+    return { works, statement: `With three replicas in sync, a write ${works ? 'is acknowledged' : 'fails'}.` }
   },
 })
 

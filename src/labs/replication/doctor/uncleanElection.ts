@@ -30,7 +30,7 @@ export const uncleanElectionCheck: Check = {
   id: 'unclean',
   title: 'Unclean leader election',
   problem: 'A lagging replica can become the leader and lose records',
-  rule: 'If no in-sync replica is running, an unclean election makes another replica the leader. The records that it lacks are lost.',
+  rule: 'If no in-sync replica is running, an unclean election makes another replica the leader. The records that the new leader does not have are lost.',
   source: 'KAFKA-1028',
   components: ['broker', 'topic'],
   async examine(config, run) {
@@ -50,9 +50,10 @@ export const uncleanElectionCheck: Check = {
         keys: [UNCLEAN],
         sentence: [
           ...start,
-          ', a lagging replica can become the leader. That loses records with acks=1. With acks=all, it does once the topic has more replicas than a write needs.',
+          ', a lagging replica can become the leader. Records written with acks=1 can then be lost. Records written with acks=all have the same risk once the topic has more replicas than min.insync.replicas.',
         ],
-        noRun: 'The runs use acks=all, with which each write needs all of these replicas.',
+        noRun:
+          'This is not simulated, because the simulation uses acks=all, and each write then needs all replicas of this topic.',
       }
     const minIsr = Math.min(minIsrOf(config), 2)
     const schedule = minIsr === 1 ? 'p; s B; s C; c A; d A' : 'c C; d C; p; f B; f B; c B; d B; r C; c A; d A'
@@ -60,14 +61,16 @@ export const uncleanElectionCheck: Check = {
     const changes = [changeTo(UNCLEAN, 'false')]
     const canRun = hasBrokersForRun(config)
     const result = canRun ? await runTrial(config, run, lossTrial(setup, [changes])) : undefined
-    const cost = 'It is offline until an in-sync replica returns.'
+    const cost = 'But the partition is offline until an in-sync replica returns.'
     return {
       severity: 'risky',
       keys: [UNCLEAN],
       sentence: [
         ...start,
         `, a lagging replica becomes the leader when the last in-sync replica crashes. The partition loses ${result ? formatLost(result.before) : 'acknowledged records'}.`,
-        result && factorOf(config) !== replicas.length ? ` The run has 3 replicas and ${MIN_ISR}=${minIsr}.` : '',
+        result && factorOf(config) !== replicas.length
+          ? ` The simulation has three replicas and ${MIN_ISR}=${minIsr}.`
+          : '',
       ],
       ...(canRun
         ? evidenceOf(result, NOT_SIMULATED, (after) => `The partition loses ${formatLost(after)}.`, cost)

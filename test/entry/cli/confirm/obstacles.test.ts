@@ -13,12 +13,12 @@ const withPlainSpaces = (text: string): string => text.replace(/\s/g, ' ')
 // biome-ignore format: one line a case
 test.each([
   ['KRaft is no switch', { variant: { knobs: { mode: 'KRaft' } } }, []],
-  ['ZooKeeper is one', { variant: { knobs: { mode: 'ZooKeeper' } } }, ['It changes the behavior of the release (mode). A real run has plain KRaft.']],
-  ['an old release cannot run', { variant: { kafka: '2.8' } }, ['It is for Kafka 2.8, but the jars are of 3.9.1. A real run needs 3.7 or later.']],
-  ['librdkafka cannot run', { variant: { clients: { producer: 'librdkafka' } } }, ['It has a librdkafka client. A real run has the Java clients.']],
+  ['ZooKeeper is one', { variant: { knobs: { mode: 'ZooKeeper' } } }, ['It changes the behavior of the release (mode). A real run uses unchanged Kafka with KRaft.']],
+  ['an old release cannot run', { variant: { kafka: '2.8' } }, ['It is for Kafka 2.8, but the jars are from Kafka 3.9.1. A real run needs 3.7 or later.']],
+  ['librdkafka cannot run', { variant: { clients: { producer: 'librdkafka' } } }, ['It has a librdkafka client. A real run uses only the Java clients.']],
   ['records without keys need a size', { workload: { withoutKeys: true, recordSize: 0 } }, ['The partitioner counts bytes. Use --set recordSize=100.']],
-  ['a broker cannot be slow', { world: { service: 6 } }, ['A real broker has no response time of 6 ms. Use --set service=1.']],
-  ['the nodes must be equal', { world: { nodes: usual.world.nodes.map((node) => ({ ...node, addresses: 2 })) } }, ['A node has its own latency, addresses or role. On loopback, all are equal.']],
+  ['a broker cannot be slow', { world: { service: 6 } }, ['A real run cannot give a broker a response time of 6 ms. Use --set service=1.']],
+  ['the nodes must be equal', { world: { nodes: usual.world.nodes.map((node) => ({ ...node, addresses: 2 })) } }, ['A node has its own latency, addresses or role. In a real run on one computer, all nodes are equal.']],
 ])('%s', (_, { variant, world, workload }, expected) => {
   const scenario = { ...usual, world: { ...usual.world, ...world }, variants: [{ ...usual.variants[0], ...variant }] }
   const changedPlan = { ...plan, workload: { ...plan.workload, ...workload } }
@@ -35,7 +35,9 @@ test.each([
   ]
   const scenario = await scenarioIn({ lab: 'groups', world: { nodes: 3, faults }, variants: [{ kafka: '3.9' }] })
   const obstacles = listRealRunObstacles(scenario, 0, realGroups, realGroups.planOf(scenario, 0, 60_000), '3.9.1')
-  expect(obstacles.includes('A process would start during its pause.')).toBe(isObstacle)
+  expect(obstacles.includes('The scenario starts a process while it is paused, which a real run cannot do.')).toBe(
+    isObstacle,
+  )
 })
 
 // biome-ignore format: one line a case

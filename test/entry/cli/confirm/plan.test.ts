@@ -73,10 +73,10 @@ test('the log of the newest leader counts, and not the longer one of the old lea
 
 test.each([
   ['two-dead-of-three', '4.4.0', 'Only Broker failover and Consumer groups'],
-  ['killed-or-frozen', '3.9.1', 'It is for Kafka 4.4, but the jars are of 3.9.1'],
+  ['killed-or-frozen', '3.9.1', 'It is for Kafka 4.4, but the jars are from Kafka 3.9.1'],
   ['killed-or-frozen', '3.6.2', 'has Kafka 3.6.2. Use an unpacked Kafka 3.7'],
   ['killed-or-frozen', 'none', 'has no kafka_2.13-VERSION.jar'],
-  ['killed-or-frozen --set latency=50', '4.4.0', 'Loopback has no latency of 50 ms'],
+  ['killed-or-frozen --set latency=50', '4.4.0', 'A real run on one computer cannot add a latency of 50 ms'],
   ['killed-or-frozen --runs 0', '4.4.0', '--runs must be a whole number from 1'],
   ['follower-fails --variant 2', '4.4.0', 'needs root'],
   ['my-crash --set partitions=500', '4.4.0', 'it has 500 partitions, and the limit is 100'],
@@ -105,5 +105,7 @@ test.each([
     variants: [{ kafka: '4.4' }],
   })
   const obstacles = listRealRunObstacles(scenario, 0, realFailover, realFailover.planOf(scenario, 0, 60_000), '4.4.0')
-  expect(obstacles.includes('A process would start during its pause.')).toBe(isObstacle)
+  expect(obstacles.includes('The scenario starts a process while it is paused, which a real run cannot do.')).toBe(
+    isObstacle,
+  )
 })

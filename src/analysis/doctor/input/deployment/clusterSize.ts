@@ -112,7 +112,7 @@ function findDoubtAboutCount(servers: readonly Container[]): string | undefined 
   if (servers.some(isOnlyGuessedServer)) return 'A script decides whether a container starts a broker.'
   if (servers.some(hasUnknownRoles)) return 'The roles of a server are not in the file.'
   if (servers.some(isResourceOtherThanStatefulSet)) return 'Other files may add brokers.'
-  if (servers.some(isServiceWithoutBrokerId)) return 'A service without a broker ID may be meant to be scaled.'
+  if (servers.some(isServiceWithoutBrokerId)) return 'A service has no broker ID, so you may run several copies of it.'
   return undefined
 }
 

@@ -126,7 +126,7 @@ function findStatedRelease(chart: Chart, top: Chart): Fact<string> | undefined {
   const appVersion = top.at('name')?.value === 'kafka' ? top.at('appVersion') : undefined
   const version = subchartVersion ?? chart.at('kafkaVersion') ?? appVersion
   const release = findReleaseByVersion(version?.value ?? '')
-  return release ? shown(release, `Line ${version?.line} names it.`) : undefined
+  return release ? shown(release, `Line ${version?.line} names the release.`) : undefined
 }
 
 /** Returns the chart's own image, for values that only change the tag. Returns '' if the chart is not recognized. */

@@ -78,7 +78,7 @@ export function releaseOfImage(reference: string, line: number): Fact<string> | 
   const isCertain = isConfluent || precedingVersion !== undefined || knownImage !== undefined
   if (isCertain) {
     const release = findReleaseByVersion(version, isConfluent ? 'confluent' : 'apache')
-    return release ? shown(release, `The image in line ${line} contains it.`) : undefined
+    return release ? shown(release, `The image in line ${line} contains this release.`) : undefined
   }
   const release = version.includes('.') ? findReleaseByVersion(version) : undefined
   return release ? guessed(release, `The tag of the image in line ${line} looks like this release.`) : undefined

@@ -156,7 +156,7 @@ function usesZooKeeper(cluster: Document): boolean {
 function findRelease(resource: Document): Fact<string> | undefined {
   const version = resource.at('spec.kafka.version') ?? resource.at('spec.version')
   const release = findReleaseByVersion(version?.value ?? '')
-  return release ? shown(release, `Line ${version?.line} names it.`) : undefined
+  return release ? shown(release, `Line ${version?.line} names the release.`) : undefined
 }
 
 /** Returns a value together with the sentence that gives the resource as its evidence. */

@@ -92,7 +92,7 @@ function noteUncheckedSettings(pairs: readonly Pair[], { connector, isWorker }: 
   if (connector && !isWorker) note(connector.line, 'Only the connector’s clients are checked, not its own settings.')
   for (const { key, line } of pairs) {
     if (!NEEDS_PREFIX.test(key)) continue
-    const says = `Without the prefix of a client, ${key} does not reach the clients of the tasks.`
+    const says = `Without a prefix such as producer. or consumer., ${key} does not reach the clients of the tasks.`
     note(line, says, 'skipped', 'no client prefix')
   }
 }

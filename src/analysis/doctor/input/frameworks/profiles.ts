@@ -35,7 +35,7 @@ export function deployedPairs(pairs: readonly Pair[], source: Source): Pair[] {
     const names = formatList([...new Set(unused.map(({ profile }) => `%${profile}`))])
     source.note(
       unused[0].line,
-      `The profile ${active.join(',')} is assumed to be active. The settings of ${names} are not used. To review another, set quarkus.profile.`,
+      `The profile ${active.join(',')} is assumed to be active. The settings of ${names} are not used. To review another profile, set quarkus.profile.`,
     )
   }
   const overriding = active.flatMap((name, n) =>

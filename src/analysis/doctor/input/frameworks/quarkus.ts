@@ -108,7 +108,7 @@ function ignoreIfQuoted(pair: PlacedPair): PlacedPair {
   const getsQuotes = format === 'yaml' && within.includes('messaging') && written.includes('.')
   if (!getsQuotes) return pair
   const says =
-    'Quarkus puts a YAML key with a period in quotation marks, so Kafka does not know it. Give each word its own level.'
+    'If a YAML key contains a period, Quarkus puts it in quotation marks, and Kafka does not recognize it. Nest the key, with one level for each word.'
   return { ...pair, ignored: { says } }
 }
 

@@ -38,7 +38,7 @@ const FIXED_WITH_EXACTLY_ONCE = new Map([
 const DEFAULT_TRANSACTION_TIMEOUT_MS = 10_000
 
 const STREAMS_PROTOCOL_NOTE =
-  'With group.protocol=streams, from Kafka 4.1, the broker sets the session and the heartbeats. The runs use the classic protocol.'
+  'With group.protocol=streams, from Kafka 4.1, the broker sets the session and the heartbeats. The simulations use the classic protocol.'
 
 /** Returns the clients of an application of Kafka Streams, or undefined if the pairs are not for one. */
 export function readStreams(pairs: readonly Pair[], reading: FileReading): FrameworkResult | undefined {

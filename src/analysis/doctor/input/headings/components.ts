@@ -42,7 +42,7 @@ const FRAMEWORK_KEY =
   /^(spring|quarkus|micronaut|mp\.messaging|connector)\.|^(application\.id|clusters|key\.converter)$/
 
 const NOT_DIVIDED =
-  'This comment does not divide the text, because all settings fit 1 client. To divide it, repeat bootstrap.servers in each part.'
+  'This comment does not divide the text, because all settings could belong to one client. To divide it, repeat bootstrap.servers in each part.'
 
 /** Gives each plain setting the component that its heading names. Returns the same array if no heading counts. */
 export function applyHeadings(source: Source, pairs: readonly Pair[], library: Library): readonly Pair[] {
@@ -62,7 +62,7 @@ export function applyHeadings(source: Source, pairs: readonly Pair[], library: L
     const isFirstOfKind = parts.find((other) => other.component === component) === part
     const isForServer = component === 'broker' || component === 'topic'
     const needsOwnScope = !isFirstOfKind || (hasFramework && isForServer)
-    const runs = shown(component, `The comment in line ${line} names it.`)
+    const runs = shown(component, `The comment in line ${line} names the component.`)
     const changes = needsOwnScope ? { component, scope: `${component} ${line}`, deployment: { runs } } : { component }
     for (const pair of part.pairs) replacements.set(pair, { ...pair, ...changes })
   }

@@ -102,7 +102,7 @@ function keepLastOfEachSetting(pairs: readonly Pair[], note: AddNote): Pair[] {
     const mainName = mainNameOf(pair.key)
     const earlierPair = lastPairByMainName.get(mainName)
     if (earlierPair && earlierPair.key !== pair.key) {
-      const says = `${pair.key} in line ${pair.line} is the same setting. The order in which the binding applies them decides, and in Go or Rust that is random. Keep only one. The check uses the last.`
+      const says = `${pair.key} in line ${pair.line} is the same setting. The one that your client library applies last wins, and in Go or Rust that order is random. Keep only one of them. The check uses the last one.`
       note(earlierPair.line, says, undefined, 'alias')
     }
     lastPairByMainName.set(mainName, pair)

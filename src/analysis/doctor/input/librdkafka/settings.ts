@@ -85,7 +85,7 @@ function findSettings(pairs: readonly Pair[], { text, note }: Source): PrefixedP
     if (unknownCount >= MAX_UNKNOWN || !pair.written.includes(key)) continue
     if (wasMeantAsSetting(setting)) settings.push(setting)
     else if (goesStraightToClient(setting))
-      note(pair.line, 'This is not a setting of librdkafka. The application must not pass it on.')
+      note(pair.line, 'This is not a setting of librdkafka. Your application must not pass it to librdkafka.')
   }
   return settings
 }

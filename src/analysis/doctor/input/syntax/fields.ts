@@ -135,6 +135,6 @@ export function parseSourceFields(text: string, dialect: Dialect, note: AddNote)
     if (/^[}\])]$/.test(peek())) failure ??= tokens[next].line
     next++
   }
-  if (failure) note(failure, 'A quote or a bracket has no partner, so settings may be missing.', 'unread')
+  if (failure) note(failure, 'A quote or a bracket is not matched, so settings may be missing.', 'unread')
   return fields
 }

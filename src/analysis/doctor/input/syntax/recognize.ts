@@ -93,7 +93,7 @@ const JSON_STRING_OR_COMMENT = /"(?:[^"\\\n]|\\.){0,5000}"?|^[ \t]*\/\/.*/gm
 /** Matches the letters that JSON has outside its strings, including the exponent of `1e3`. */
 const JSON_WORD = /true|false|null|\de/gi
 
-const DEFAULT_SYNTAX: Fact<Syntax> = assumed('properties', 'Nothing shows another syntax.')
+const DEFAULT_SYNTAX: Fact<Syntax> = assumed('properties', 'The file has no sign of another syntax.')
 
 /** Returns the syntax of a file, and never throws. The name wins over the content. */
 export function recognizeSyntax(text: string, fileName = ''): Fact<Syntax> {

@@ -8,7 +8,7 @@ import { type Document, isCollection, isScalar, type LineCounter, visit } from '
 import type { AddNote } from '../pair.ts'
 
 const INVALID_NOTE = 'This is not valid YAML or JSON, so settings may be missing. Check the indentation and the quotes.'
-const INSERTED_NOTE = 'The template inserts text here that can hold settings. Check the output of the template.'
+const INSERTED_NOTE = 'The template inserts text here that may contain settings. Check the output of the template.'
 
 /** Matches the `{{` or `{%` of a Go or Jinja template. */
 const ACTION_START = /\{[{%]/

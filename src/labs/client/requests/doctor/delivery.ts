@@ -42,7 +42,7 @@ const STREAM_INTERVAL = 1000
 /** The leader drops all packets, and another broker takes over `lasts` ms later. */
 export const failoverSetup = (config: Configuration, lasts = failoverTime(config), every?: number): Setup =>
   recordSetup(config, {
-    title: 'The leader becomes unreachable, and another broker takes over',
+    title: 'The leader goes offline, and another broker takes over',
     lasts,
     ...(every && { every }),
     faults: (at) => [
@@ -107,7 +107,7 @@ export const upgradeCheck: Check = {
       keys,
       sentence: [
         delivery,
-        ` is valid now, but is rejected from ${name}. There, linger.ms + request.timeout.ms is ${sum}.`,
+        ` is valid now, but ${name} and newer reject it. In those releases, linger.ms + request.timeout.ms is ${sum}.`,
       ],
       scenario: scenarioOf(test, { [GIVEN]: config, [`${FIXED} on ${name}`]: fixed }),
       fix: { changes, verifiedBy: after?.works ? 'run' : 'verdict' },
@@ -119,11 +119,12 @@ export const upgradeCheck: Check = {
 export const retryTimeCheck: Check = {
   id: 'M2',
   title: 'Time for a retry',
-  problem: 'A record has no time for a retry after its leader goes offline',
-  rule: 'A request without a response is retried only after request.timeout.ms, and only within delivery.timeout.ms. If that is not set, Kafka raises it to at least linger.ms + request.timeout.ms, which allows 1 attempt.',
+  problem: 'The producer has no time to retry a record after the leader goes offline',
+  rule: 'If a request gets no response, the producer retries only after request.timeout.ms, and only if delivery.timeout.ms has not expired. If you do not set delivery.timeout.ms, Kafka raises it to at least linger.ms + request.timeout.ms, which is the time for one attempt.',
   source: 'KafkaProducer.configureDeliveryTimeout, KIP-91',
   components: ['producer'],
-  javaOnly: 'A request of librdkafka ends with its oldest record, which the check of the failover shows.',
+  javaOnly:
+    'In librdkafka, a request times out together with its oldest record. The check "Leader failover" covers that.',
   async examine(config, run) {
     if (hasOneBroker(config)) return undefined
     if (!hasDeliveryTimeout(config) || numberInForce(config, RETRIES) === 0 || valueInForce(config, 'acks') === '0')
@@ -148,7 +149,7 @@ export const retryTimeCheck: Check = {
           : [delivery]),
         ` leaves ${isFine ? 'enough' : 'too little'} time for a retry after `,
         settingIn(config, REQUEST),
-        `. If the leader is unreachable and is replaced immediately, a record ${describeRecord(trial.before)}.`,
+        `. If the leader goes offline and another broker takes over immediately, a record ${describeRecord(trial.before)}.`,
       ],
       ...retryEvidenceOf(config, trial),
     }
@@ -163,7 +164,7 @@ const retriesAfterReset = (config: Configuration): boolean => config.librdkafka 
 
 /** The run, and the name of its fault. */
 function faultThatUsesRetries(config: Configuration): readonly [Setup, string] {
-  if (retriesAfterReset(config)) return [connectionReset(config), 'a reset of its connection']
+  if (retriesAfterReset(config)) return [connectionReset(config), 'a connection reset']
   const longest = hasDeliveryTimeout(config) ? Math.ceil(numberInForce(config, DELIVERY) / 2) : Infinity
   const lasts = Math.min(failoverTime(config), longest)
   const setup = recordSetup(config, {
@@ -180,7 +181,7 @@ export const retriesCheck: Check = {
   id: 'M3',
   title: 'Number of retries',
   problem: 'A record runs out of retries during a change of leader',
-  rule: 'A record fails when no retry is left or delivery.timeout.ms expires, whichever comes first. An error response uses up a retry after only a backoff.',
+  rule: 'A record fails when no retry is left or delivery.timeout.ms expires, whichever comes first. After an error response, the producer waits only for the retry backoff, so it can use up its retries quickly.',
   source: 'Sender.canRetry, KIP-91',
   components: ['producer'],
   async examine(config, run) {
@@ -208,18 +209,22 @@ export const retriesCheck: Check = {
       isExhausted && retriesAfterReset(config) ? `fails with ${before.outcome} after` : `${describeRecord(before)} and`
     return {
       severity: isExhausted ? 'risky' : 'fine',
-      ...(retriesAfterReset(config) && { problem: 'A record has no retry after a lost connection' }),
+      ...(retriesAfterReset(config) && {
+        problem: 'The producer does not retry a record after it loses its connection',
+      }),
       keys,
       sentence: [
         settingIn(config, RETRIES),
-        ` ${isExhausted ? 'does not outlast' : 'outlasts'} ${fault}. `,
+        ` ${isExhausted ? 'is not enough' : 'is enough'} for ${fault}. `,
         `A record ${outcome} ${formatCount(before.attempts, 'attempt')}`,
         ...(isExhausted && isBounded && !config.unresolved?.includes(DELIVERY)
           ? [', before ', settingIn(config, DELIVERY), ' expires.']
           : ['.']),
         // KafkaSink.writeMessageToKafka.
         ...(isExhausted && config.framework === 'quarkus' && numberInForce(config, RETRIES) > 0
-          ? [' For the retries of a channel, SmallRye then sends it again as often, which the run leaves out.']
+          ? [
+              ' If you set the retries on a channel, SmallRye then resends the record that many times. The simulation leaves this out.',
+            ]
           : []),
       ],
       ...retryEvidenceOf(config, trial),
@@ -245,7 +250,7 @@ export const failoverCheck: Check = {
   id: 'failover',
   title: 'Leader failover',
   problem: 'A record does not reach the new leader after a failover',
-  rule: 'The producer detects an unreachable leader when a request or a connection attempt times out. It then updates its metadata. The record reaches the new leader only if it has time and a retry left.',
+  rule: 'The producer notices that the leader is offline when a request or a connection attempt times out. It then updates its metadata. The record reaches the new leader only if its delivery timeout has not expired and a retry is left.',
   source: 'NetworkClient.handleTimedOutRequests, KIP-91',
   components: ['producer'],
   async examine(config, run) {
@@ -272,7 +277,7 @@ export const failoverCheck: Check = {
       severity: isFine ? 'fine' : 'notable',
       keys: [...new Set([...blamed, DELIVERY, REQUEST])],
       sentence: [
-        `If the leader is unreachable and is replaced after ${formatDuration(failoverTime(config))}, ${trial === single ? 'a record' : 'and a record is sent every second, one'} ${describeRecord(before)}`,
+        `If the leader goes offline and another broker takes over after ${formatDuration(failoverTime(config))}, ${trial === single ? 'a record' : 'one record in a stream of one record per second'} ${describeRecord(before)}`,
         ...blamed.flatMap((each) => [', because of ', settingIn(config, each)]),
         '.',
       ],

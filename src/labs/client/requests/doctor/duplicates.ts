@@ -53,7 +53,7 @@ export const resendCheck: Check = {
   id: 'M4',
   title: 'Resends by the application',
   problem: 'The application resends a record that the producer still holds',
-  rule: 'The producer keeps a record for delivery.timeout.ms, even if the application stops waiting. Each further send() is a new record, which idempotence does not remove. A record that expires in flight can still be written.',
+  rule: 'The producer keeps a record for delivery.timeout.ms, even if the application stops waiting. If the application calls send() again, that is a new record, so idempotence does not prevent the duplicate. The broker can still write a record that expires while its request is on the way.',
   source: 'KIP-91, KIP-98',
   components: ['producer'],
   async examine(config, run) {
@@ -63,7 +63,11 @@ export const resendCheck: Check = {
     const delivery = numberInForce(config, DELIVERY)
     const resends = `the application resends it after ${formatDuration(every)}`
     if (delivery <= every)
-      return { severity: 'fine', keys, sentence: [settingIn(config, DELIVERY), ` ends a record before ${resends}.`] }
+      return {
+        severity: 'fine',
+        keys,
+        sentence: [settingIn(config, DELIVERY), ` makes the producer give up on a record before ${resends}.`],
+      }
     const count = Math.min(Math.ceil(Math.min(delivery, LONGEST_RUN) / every), MOST_SENDS)
     const shorter = changeTo(DELIVERY, every)
     const request = changeTo(REQUEST, Math.ceil(every / 2))
@@ -80,7 +84,7 @@ export const resendCheck: Check = {
       keys,
       sentence: [
         settingIn(config, DELIVERY),
-        ` still keeps a record when ${resends}. `,
+        ` is so long that the producer still holds a record when ${resends}. `,
         `After ${formatDuration((count - 1) * every)} without a leader, the ${inLog(trial.before)}`,
       ],
       ...evidenceOf(trial, NOT_SIMULATED, (after) => `The ${inLog(after)}`),
@@ -98,7 +102,8 @@ const conflictChanges = (config: Configuration): SettingChange[] =>
 
 function describeWhyOff(config: Configuration, isDefault: boolean, conflicts: readonly SettingChange[]): RichText {
   if (!isDefault) return [`by default in Kafka ${config.kafka}`]
-  if (conflicts.length === 0) return [`because Kafka ${config.kafka} ignores its default (KAFKA-13598)`]
+  if (conflicts.length === 0)
+    return [`because Kafka ${config.kafka} has a bug that ignores the default of enable.idempotence (KAFKA-13598)`]
   return ['because of ', ...joinWithAnd(conflicts.map(({ key }) => [settingIn(config, key)]))]
 }
 
@@ -106,7 +111,7 @@ const isIdempotent = (config: Configuration): boolean => isTrue(valueInForce(con
 
 /** A fault that needs a retry, and a clause about it. A producer with acks=0 does not notice a pause. */
 function retryIncident(config: Configuration): readonly [setup: Setup, condition: string] {
-  if (valueInForce(config, 'acks') === '0') return [connectionReset(config), 'its connection is reset']
+  if (valueInForce(config, 'acks') === '0') return [connectionReset(config), 'the connection is reset']
   const request = numberInForce(config, REQUEST)
   const lasts = Math.min(numberInForce(config, LINGER) + request + Math.min(request, 1000), LONGEST_RUN)
   const setup = recordSetup(config, {
@@ -143,7 +148,8 @@ export const idempotenceCheck: Check = {
   rule: 'Idempotence lets the broker discard a retry that it has already written. It is the default from Kafka 3.0. Unless enable.idempotence is set, acks=0, acks=1 or retries=0 disables it without a warning.',
   source: 'ProducerConfig, KIP-98, KIP-679',
   components: ['producer'],
-  javaOnly: 'librdkafka has it off by default, and never turns it off silently.',
+  javaOnly:
+    'In librdkafka, idempotence is off by default. If you turn it on, other settings never turn it off silently.',
   async examine(config, run) {
     const row = settingOf(config.kafka, IDEMPOTENCE)
     if (!row) return undefined

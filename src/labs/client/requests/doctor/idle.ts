@@ -99,10 +99,10 @@ export const idleCheck: Check = {
   id: 'M12',
   title: 'Idle connections',
   problem: 'A request times out if a load balancer drops the idle connection',
-  rule: 'A load balancer or NAT can drop an idle connection without telling the client. The next request then waits for request.timeout.ms. The client avoids this if it closes the connection first. A metadata refresh keeps only 1 connection active, so the run has none.',
+  rule: 'A load balancer or NAT can drop an idle connection without telling the client. The next request then waits for request.timeout.ms. The client avoids this if it closes the connection first. Metadata refreshes keep only one of the connections active, so the simulation leaves them out.',
   source: 'Selector.maybeCloseOldestConnection',
   components: ['producer', 'consumer', 'admin'],
-  javaOnly: 'librdkafka keeps idle connections by default, so a file can only close them sooner.',
+  javaOnly: 'By default, librdkafka never closes an idle connection, so any value that you set closes it sooner.',
   async examine(config, run) {
     const { idleLimit } = config.assumed
     const isOfInterest =
@@ -112,7 +112,7 @@ export const idleCheck: Check = {
     const idle = value < 0 ? Number.POSITIVE_INFINITY : value
     if (Math.min(idle, idleLimit) >= BROKER_IDLE) return brokerClosesFirst(config, run)
     const setting = settingIn(config, IDLE)
-    const drops = `a load balancer drops it (assumed: after ${formatDuration(idleLimit)}).`
+    const drops = `a load balancer drops it (we assume that this happens after ${formatDuration(idleLimit)}).`
     if (idle <= idleLimit)
       return { severity: 'fine', keys, sentence: [setting, ` closes an idle connection by the time ${drops}`] }
     const incident = { title: 'A load balancer drops an idle connection', idle: idleLimit }

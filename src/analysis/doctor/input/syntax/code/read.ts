@@ -72,7 +72,7 @@ export function readCode(source: string, note: AddNote, options: ReadOptions): P
   const settingsByMap = findSettings(maps)
   const firstBeyondLimit = [...settingsByMap.values()].flat().at(MAX_SETTINGS)
   if (firstBeyondLimit) {
-    const says = `Source code is read up to ${MAX_SETTINGS} settings. Use only a part of the file.`
+    const says = `The check reads at most ${MAX_SETTINGS} settings from source code. Use only a part of the file.`
     note(firstBeyondLimit.line, says, 'unread')
     return []
   }
