@@ -52,7 +52,7 @@ function worldBlocks(lab: Lab): Block[] {
     `### World in ${lab.title}`,
     lab.world === 'none'
       ? 'A run ends with its last step.'
-      : `The default of \`until\` is ${formatDuration(Number(until))}, and that of \`seed\` is ${seed}. The \`world\` of a variant can have ${overrides}.`,
+      : `In this lab, \`until\` is ${formatDuration(Number(until))} by default, and \`seed\` is ${seed}. A variant can override these fields in its own \`world\`: ${overrides}.`,
     fieldItems({ properties }),
     'The `workload` of the world has these fields:',
     fieldItems(workload),
@@ -61,11 +61,11 @@ function worldBlocks(lab: Lab): Block[] {
 
 const fieldBlocks = (): Block[] => [
   '## Fields',
-  `A time is a number of ms, or a string with a unit. A run lasts at most ${formatDuration(limits.untilMs)}. The [schema](scenario.md#editors) also has the settings, the switches and the fields of \`view\`.`,
+  `Write a time as a number of milliseconds, such as \`30000\`, or as a string with a unit, such as \`"30 s"\`. A run lasts at most ${formatDuration(limits.untilMs)}. The [schema](scenario.md#editors) also lists the Kafka settings, the behavior switches and the fields of \`view\`, which this page leaves out.`,
   '### Scenario',
   fieldItems({ properties: { ...schema.properties, view: { description: definitions.view.description } } }),
   '### Variant',
-  `A scenario has 1 to ${limits.variants} variants.`,
+  `A variant is one Kafka release with its settings. A scenario compares up to ${limits.variants} variants under the same faults, and must have at least one.`,
   Object.entries(variantFieldsOf(labs[0])).map(([name, field]) => fieldItem(name, field, false, [])),
   ...labs.flatMap(worldBlocks),
   '### Kernel',
@@ -95,16 +95,16 @@ function faultBlocks(): Block[] {
   const { at, until, on, address } = faultFieldsOf(labs[0])
   return [
     '## Faults',
-    `A world has up to ${limits.faults} \`faults\`. Each has a \`kind\`, the index of its \`node\` from 0, and these fields:`,
+    `The list \`world.faults\` can have up to ${limits.faults} faults. Each fault has a \`kind\`, and a \`node\`, which is the index of the broker, controller or consumer that it affects. The first index is 0. A fault can also have these fields:`,
     declaredItems({ at, until, length: faultLengthField, on, address }),
-    'A process that a fault kills starts again at `until`.',
+    'If a fault kills a process, the process starts again at the time `until`.',
     ...labFaultBlocks(),
   ]
 }
 
 const measureBlocks = (): Block[] => [
   '## Measures',
-  'Use the id of a measure in `--measure outage`, or in a [requirement](sweep.md) such as `outage <= 15 s`. A run has only the measures that apply to it. Less is better, unless the entry says otherwise. The name in bold is that of its column in a result.',
+  'A measure is a number that a run reports, such as how long writes were interrupted. Use its id in an option such as `--measure outage`, or in a [requirement](sweep.md) such as `outage <= 15 s`. A run reports only the measures that apply to it. A lower value is better, unless the entry says otherwise. The name in bold is the heading of the measure’s column in a table of results.',
   ...labs.flatMap(({ title, measures }) => [
     `### Measures in ${title}`,
     Object.entries(measures).map(([id, { label, column, unit, better }]) =>
@@ -126,7 +126,7 @@ const checkItems = (checks: readonly CheckTexts[]): string[] =>
 
 const checkBlocks = (): Block[] => [
   '## Checks',
-  'These are the rules of the [configuration check](doctor.md). `--ignore` takes the name of a check, or the ID in parentheses.',
+  'These are the rules of the [configuration check](doctor.md). To turn a check off, pass its name to `--ignore`. You can also pass the ID that some entries have in parentheses.',
   '### Java clients and servers',
   checkItems([
     ...doctors.flatMap(({ checks }) => checks),

@@ -70,7 +70,7 @@ const buildFieldSets = memoize((lab: Lab): { byKind: Map<unknown, FieldSet>; ofA
 /** Returns the common fields and those of one kind, in the order in which they are stored. */
 function buildFieldSet(lab: Lab, { isMomentary, wording, fields }: Partial<FaultKindRecord>): FieldSet {
   const timeFields = isMomentary ? { at: faultTimes.at } : faultTimes
-  const help = `The index of the ${lab.host}. The first is 0.`
+  const help = `The index of the ${lab.host}. The first ${lab.host} is 0.`
   const nodeField = required(index({ name: 'The node of a fault', help, max: nodeLimitOf(lab) - 1 }))
   return {
     ...timeFields,

@@ -45,7 +45,10 @@ export const noTarget = (name: string, count: string): RemarkText =>
 export function lateFaultRemark(at: number, until: number): RemarkText | undefined {
   const [start, end] = [at, until].map(formatPreciseDuration)
   if (at > until)
-    return noEffect(`it starts at ${start}, after the end of the run at ${end}`, 'Start it earlier, or run longer.')
+    return noEffect(
+      `it starts at ${start}, after the end of the run at ${end}`,
+      'Start the fault earlier, or make the run longer.',
+    )
   return at === until ? { text: `This fault starts at ${start}, in the last millisecond of the run.` } : undefined
 }
 

@@ -21,7 +21,7 @@ export const linkFields = {
   peer: index({
     name: 'The other node of a fault',
     label: 'Link to',
-    help: 'The index of the node at the other end.',
+    help: 'The index of the node at the other end of the link.',
     max: limits.nodes - 1,
     whenEmpty: 'all others',
     check: (peer, place) =>
@@ -29,7 +29,11 @@ export const linkFields = {
         ? peer
         : refuse(place, 'A node has no link to itself.', 'Use another node, or omit this field for all other nodes.'),
   }),
-  way: choice(linkDirections, { label: 'Direction', help: 'The affected direction.', whenEmpty: 'both' }),
+  way: choice(linkDirections, {
+    label: 'Direction',
+    help: 'The direction of the link that the fault affects.',
+    whenEmpty: 'both',
+  }),
   slower: duration({
     name: 'The extra latency',
     label: 'Extra latency',
@@ -61,7 +65,7 @@ export const faultTimes = {
   at: duration({
     name: 'The start of a fault',
     label: 'Start',
-    help: 'When the fault starts. It keeps its length.',
+    help: 'When the fault starts. If you move the start in the page, the fault keeps its length.',
     default: 0,
   }),
   until: duration({
@@ -72,7 +76,7 @@ export const faultTimes = {
     whenEmpty: 'no end',
     check(until, place) {
       const at = Number(place.siblings?.at)
-      const hint = `Use a time after ${at} ms, an earlier start, or no value for a fault without an end.`
+      const hint = `Use a time after ${at} ms, or start the fault earlier. Leave the end out if the fault never ends.`
       return until > at ? until : refuse(place, 'A fault must end after it starts.', hint)
     },
   }),
@@ -89,14 +93,14 @@ export const faultLengthField = duration({
     const most = limits.untilMs - Number(place.siblings?.at)
     return length <= most
       ? length
-      : refuse(place, 'The fault would end after the longest run.', `Use at most ${most} ms.`)
+      : refuse(place, 'The fault would end later than the longest possible run.', `Use at most ${most} ms.`)
   },
 })
 
 export const faultAddressField = count({
   name: 'The address',
   label: 'Address',
-  help: 'The affected address of the broker. The first is 1.',
+  help: 'Which of the broker’s addresses the fault affects. The first address is 1.',
   min: 1,
   max: limits.addresses,
   whenEmpty: 'all',

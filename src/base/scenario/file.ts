@@ -149,7 +149,7 @@ function readInWiderLab(data: object): FileRead | undefined {
   const warning = {
     path: `world.faults.${index}.kind`,
     what: `${lab.title} has no such fault, so the scenario opens in ${wider.title}.`,
-    hint: `Its "node" is 1 of ${formatCount(converted.world.nodes.length, wider.host)}.`,
+    hint: `The fault’s "node" is one of ${formatCount(converted.world.nodes.length, wider.host)}.`,
   }
   return {
     ...read,
@@ -163,7 +163,7 @@ function readInWiderLab(data: object): FileRead | undefined {
 
 const asWarning = (problem: Problem): Problem => ({
   ...problem,
-  what: `${problem.what} It is read as in standard JSON, where a period starts a fraction.`,
+  what: `${problem.what} The period is read as a decimal point, as in standard JSON.`,
 })
 
 const workloadKindIn = (data: unknown): string | undefined =>

@@ -76,7 +76,7 @@ function checkIdempotence(state: ClientState): void {
   if (state.number(IN_FLIGHT) > 5)
     state.conflict([IN_FLIGHT, IDEMPOTENCE], 'Idempotence requires at most 5 in-flight requests.', 5)
   if (state.number('message.send.max.retries') < 1)
-    state.conflict(['message.send.max.retries', IDEMPOTENCE], 'Idempotence requires at least 1 retry.')
+    state.conflict(['message.send.max.retries', IDEMPOTENCE], 'Idempotence requires at least one retry.')
   const threshold = 'queue.buffering.backpressure.threshold'
   if (state.number(threshold) > 1) state.conflict([threshold, IDEMPOTENCE], `Idempotence requires ${threshold}=1.`, 1)
 }

@@ -26,7 +26,12 @@ function rejectionOf(
   }
   const definition = definitionOf(name, version)
   const instead = JAVA_ONLY.get(name)
-  if (instead) return { reason: 'value', keys: [name], says: `${name} is for Java. librdkafka has ${instead}.` }
+  if (instead)
+    return {
+      reason: 'value',
+      keys: [name],
+      says: `${name} is a setting of the Java client. In librdkafka, use ${instead}.`,
+    }
   if (!definition || isAddedAfter(name, actual))
     return { reason: 'unknown', keys: [name], says: `There is no setting ${name}.` }
   if (text === undefined || parseValue(definition, text) !== undefined) return undefined
@@ -57,7 +62,7 @@ function warningsOf(state: ClientState): LibrdkafkaWarning[] {
     warn(
       'conflict',
       [wait, timeout],
-      `${timeout} is not 1000 ms above ${wait}, so requests can time out behind a Fetch.`,
+      `${timeout} is not at least 1000 ms above ${wait}, so requests can time out while they wait behind a Fetch request.`,
     )
   return warnings
 }

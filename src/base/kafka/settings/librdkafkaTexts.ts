@@ -13,21 +13,22 @@ export const textsOnlyOfLibrdkafka: { readonly [key: string]: Texts } = {
   [API_VERSION_TIMEOUT_KEY]: {
     help: 'How long librdkafka waits for the ApiVersions response on a new connection.',
     source: 'rd_kafka_ApiVersionRequest',
-    modeled: 'A shorter socket.timeout.ms ends the wait sooner. The client then closes the connection.',
+    modeled: 'The client closes the connection after this time, or after socket.timeout.ms if that is shorter.',
   },
   [ACK_TIMEOUT_KEY]: {
-    help: 'The request.timeout.ms of librdkafka: how long a leader waits for its followers. The client’s own wait is socket.timeout.ms.',
+    help: 'In librdkafka, request.timeout.ms is how long a leader waits for its followers. How long the client waits for a response is set by socket.timeout.ms.',
     source: 'rd_kafka_msgset_writer_write_Produce_header',
-    modeled: 'Each Produce request has this value. With acks=all, the leader responds with REQUEST_TIMED_OUT after it.',
+    modeled:
+      'The client sends this value in each Produce request. With acks=all, the leader responds with REQUEST_TIMED_OUT if its followers take longer than this.',
   },
   [OFFSET_STORE_KEY]: {
-    help: 'Whether librdkafka stores an offset for the next commit as soon as poll() returns its record. With false, your code must store each offset after its work, or nothing is committed.',
+    help: 'Whether librdkafka stores an offset for the next commit as soon as poll() returns its record. With false, your code must store each offset after it has processed the record, or nothing is committed.',
     source: 'rd_kafka_update_app_pos',
     modeled: 'With false, the application stores each offset when it has processed the record.',
     leavesOut: 'An application that stores no offsets, or that hands records to other threads.',
   },
   [QUEUE_RECORDS_KEY]: {
-    help: 'The most records that can wait in a librdkafka producer. 0 means no limit.',
+    help: 'The maximum number of records that can wait in a librdkafka producer. 0 means no limit.',
     source: 'rd_kafka_curr_msgs_add',
     modeled: 'A record fails at once if the queue is full.',
     leavesOut: 'An application that waits for room in the queue.',
@@ -39,7 +40,7 @@ const text = (help: string, source: string): SettingText => ({ help, source })
 /** By the stored key, without a prefix. */
 export const librdkafkaTexts: { readonly [key: string]: SettingText | undefined } = {
   'socket.timeout.ms': text(
-    'How long librdkafka waits for a response. A Produce request ends sooner if its oldest record expires.',
+    'How long librdkafka waits for a response. A Produce request times out sooner if its oldest record expires.',
     'rd_kafka_buf_calc_timeout, rd_kafka_broker_timeout_scan',
   ),
   'socket.connection.setup.timeout.ms': text(
@@ -47,17 +48,20 @@ export const librdkafkaTexts: { readonly [key: string]: SettingText | undefined 
     'rd_kafka_broker_thread_main',
   ),
   'reconnect.backoff.ms': text(
-    'The first wait before librdkafka connects to a broker again. It doubles after each attempt.',
+    'How long librdkafka waits at first before it connects to a broker again. The wait doubles after each attempt.',
     'rd_kafka_broker_update_reconnect_backoff',
   ),
   'reconnect.backoff.max.ms': text(
     'The longest wait before librdkafka connects to a broker again.',
     'rd_kafka_broker_update_reconnect_backoff',
   ),
-  'retry.backoff.ms': text('The first wait before librdkafka sends a request again.', 'rd_kafka_retry_msgq'),
+  'retry.backoff.ms': text(
+    'How long librdkafka waits at first before it sends a request again.',
+    'rd_kafka_retry_msgq',
+  ),
   'retry.backoff.max.ms': text('The longest wait before librdkafka sends a request again.', 'rd_kafka_retry_msgq'),
   'topic.metadata.refresh.interval.ms': text(
-    'How often librdkafka asks for metadata without another reason. -1 turns this off.',
+    'How often librdkafka refreshes its metadata, even if nothing has failed. A value of -1 turns this off.',
     'rd_kafka_metadata_refresh_cb',
   ),
   'connections.max.idle.ms': text(
@@ -78,20 +82,20 @@ export const librdkafkaTexts: { readonly [key: string]: SettingText | undefined 
     'rd_kafka_broker_toppar_msgq_scan',
   ),
   'max.in.flight.requests.per.connection': text(
-    'The most requests without a response on 1 connection. With idempotence, it is at most 5.',
+    'The maximum number of requests on one connection that can wait for a response. With idempotence, it is at most 5.',
     'rd_kafka_send',
   ),
   retries: text(
-    'How often librdkafka sends a record again. A response that names another leader does not count.',
+    'How many times librdkafka sends a record again. A retry does not count if the broker answered that it is not the leader.',
     'rd_kafka_handle_Produce_error',
   ),
   'linger.ms': {
     ...text('How long librdkafka collects records before it sends a batch.', 'rd_kafka_toppar_producer_serve'),
-    leavesOut: 'A fraction of a ms. It is rounded up.',
+    leavesOut: 'Fractions of a millisecond. The simulation rounds them up.',
   },
   acks: text('Which replicas must have a record before the leader acknowledges it.', 'rd_kafka_ProduceRequest'),
   'enable.idempotence': text(
-    'Whether the broker drops a batch that librdkafka has sent before. It is off by default.',
+    'Whether the broker recognizes a retry of a batch that it already has, and does not write it again. It is off by default.',
     'rdkafka_idempotence.c',
   ),
   'batch.size': text('The largest size of a batch, in bytes.', 'rd_kafka_msgset_writer_write_msgq'),
@@ -105,7 +109,7 @@ export const librdkafkaTexts: { readonly [key: string]: SettingText | undefined 
   ),
   'heartbeat.interval.ms': text('The time between a consumer’s heartbeats.', 'rd_kafka_cgrp_heartbeat'),
   'max.poll.interval.ms': text(
-    'The longest time between 2 polls, after which the consumer leaves its group. It must be at least session.timeout.ms.',
+    'The longest time between two polls. After that, the consumer leaves its group. It must be at least session.timeout.ms.',
     'rd_kafka_cgrp_max_poll_interval_check_tmr_cb',
   ),
   'fetch.wait.max.ms': text('How long a broker can hold a fetch that has no records.', 'rd_kafka_broker_fetch_toppars'),
@@ -118,7 +122,7 @@ export const librdkafkaTexts: { readonly [key: string]: SettingText | undefined 
     'rd_kafka_cgrp_offset_commit_tmr_cb',
   ),
   'partition.assignment.strategy': text(
-    'With range and roundrobin, all consumers give up their partitions in a rebalance. With cooperative-sticky, only those that move.',
+    'With range and roundrobin, all consumers give up their partitions in a rebalance. With cooperative-sticky, they give up only the partitions that move.',
     'rdkafka_assignor.c',
   ),
 }

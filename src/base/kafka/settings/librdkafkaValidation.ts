@@ -39,7 +39,7 @@ function checkIdempotence(context: ValidationContext): void {
   if (!isSet(context, IN_FLIGHT)) adjust(context, IN_FLIGHT, IDEMPOTENT_IN_FLIGHT, IDEMPOTENCE)
   else if (Number(valueIn(context, IN_FLIGHT)) > IDEMPOTENT_IN_FLIGHT)
     reject(context, IN_FLIGHT, 'native idempotence', 'at most 5 in-flight requests')
-  if (Number(valueIn(context, 'retries')) < 1) reject(context, 'retries', 'native idempotence', 'at least 1 retry')
+  if (Number(valueIn(context, 'retries')) < 1) reject(context, 'retries', 'native idempotence', 'at least one retry')
   if (Number(valueIn(context, 'acks')) >= 0) reject(context, 'acks', 'native idempotence', 'acks=all')
 }
 

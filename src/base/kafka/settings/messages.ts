@@ -39,9 +39,9 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'maximum follows': (base, value) =>
     `Only ${base} is set, so reconnect.backoff.max.ms is also ${value}. The backoff does not grow and has no jitter.`,
   replaced: (key, value) => `The deprecated ${key} overrides this setting with ${value}. Kafka logs a warning.`,
-  'delivery too short': (sum) => `Kafka rejects values below ${attempt} (${sum}), the time for 1 attempt.`,
+  'delivery too short': (sum) => `Kafka rejects values below ${attempt} (${sum}), which is the time for one attempt.`,
   'delivery raised': (sum) => `Kafka raises this setting to ${attempt} (${sum}) and logs a warning.`,
-  'raises delivery': (sum) => `Kafka raises delivery.timeout.ms to ${sum} to allow time for 1 attempt.`,
+  'raises delivery': (sum) => `Kafka raises delivery.timeout.ms to ${sum} to allow time for one attempt.`,
   'linger capped': (max) => `Kafka uses ${max}, the largest int.`,
   'idempotence needs': (key) => idempotenceRejectedMessages[String(key)] ?? '',
   'idempotence is on': () => 'Kafka rejects values above 5, because idempotence is enabled by default.',
@@ -50,25 +50,26 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'default ignored': () =>
     'This release ignores the default because of a bug (KAFKA-13598). Set enable.idempotence=true to use idempotence.',
   'switched off': (warned, ...by) =>
-    `Kafka disables idempotence because of ${by.join(' and ')}. It logs ${warned ? 'a' : 'no'} warning.`,
+    `Kafka disables idempotence because of ${by.join(' and ')}. ${warned ? 'It logs a warning.' : 'It does not log a warning.'}`,
   'switches off': (key) => idempotenceDisabledMessages[String(key)] ?? '',
   // The metadata loop still polls every reconnect.backoff.ms, even if the backoff itself is capped.
   'constant wait': (max, base, value, winner, tick) =>
-    `Kafka accepts ${max} below ${base}. The wait is always ${value} ms (${winner}), without jitter.${tick === undefined ? '' : ` The metadata loop still polls every ${tick} ms.`}`,
+    `Kafka accepts ${max} below ${base}. The wait is always ${value} ms (${winner}), without jitter.${tick === undefined ? '' : ` While the client needs metadata, it still checks its connections every ${tick} ms.`}`,
   'setup unchecked': () =>
-    'Kafka does not validate this value. The first poll after the timeout closes each attempt, possibly before a response can arrive.',
+    'Kafka does not validate this value. The client gives up on each attempt at its first network poll after the timeout, which can be before the broker’s answer arrives.',
   'request too short': (longest) =>
-    `Up to 1.1, a consumer rejects ${longest} or less. The value must exceed session.timeout.ms and fetch.max.wait.ms.`,
+    `Up to Kafka 1.1, a consumer rejects ${longest} or less. The value must exceed session.timeout.ms and fetch.max.wait.ms.`,
   'heartbeat too long': (heartbeat, session) =>
     `Kafka rejects this value, because ${heartbeat} must be less than ${session}.`,
-  'call too short': (request) => `Kafka rejects values below request.timeout.ms (${request}), the time for 1 attempt.`,
+  'call too short': (request) =>
+    `Kafka rejects values below request.timeout.ms (${request}), which is the time for one attempt.`,
   'call raised': (request) => `Kafka raises this setting to request.timeout.ms (${request}) and logs a warning.`,
   'lag below wait': (wait) => `A broker does not start with a value below replica.fetch.wait.max.ms (${wait}).`,
   'more than replicas': (replicas) =>
     `Kafka does not validate this value against the replication factor. With ${replicas} replicas, every write with acks=all fails with NOT_ENOUGH_REPLICAS.`,
   'counts as replicas': (replicas) =>
     `Kafka accepts this value but uses ${replicas}, the number of replicas (KAFKA-15583).`,
-  'only with all': (acks) => `This setting rejects writes only with acks=all, not with acks=${acks}.`,
+  'only with all': (acks) => `The leader checks this setting only for writes with acks=all, and not with acks=${acks}.`,
   'not with KRaft': () =>
     'This setting applies with ZooKeeper. A KRaft controller before 3.9 accepts it but never holds an unclean election.',
   'native range': (numbers, min, max) => `librdkafka accepts only ${numbers} from ${min} to ${max}.`,
@@ -79,7 +80,7 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'native linger': (linger, timeout) =>
     `librdkafka does not start, because linger.ms (${linger}) must be less than message.timeout.ms (${timeout}).`,
   'native follows': (value, key) => `librdkafka uses ${value}, because of ${key}.`,
-  'raises call': (request) => `Kafka raises default.api.timeout.ms to ${request} to allow time for 1 attempt.`,
+  'raises call': (request) => `Kafka raises default.api.timeout.ms to ${request} to allow time for one attempt.`,
 }
 
 const IDEMPOTENCE = 'enable.idempotence'

@@ -65,7 +65,7 @@ export function checkBootstrap(judgment: Judgment): void {
 }
 
 function findBootstrapError(judgment: Judgment, addresses: readonly string[]): ValueError | undefined {
-  if (addresses.length === 0) return { shape: 'address', says: 'Kafka requires at least 1 address.' }
+  if (addresses.length === 0) return { shape: 'address', says: 'Kafka requires at least one address.' }
   const ports = addresses.map((address) => parsePort(judgment, address))
 
   // With a resolve timeout, the network client resolves the addresses later. Only their form is checked now.

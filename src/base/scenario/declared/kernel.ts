@@ -26,7 +26,7 @@ export const sysctlFields = {
   synRetries: count({
     name: sysctlNames.synRetries,
     label: 'SYN retries',
-    help: 'How many times the kernel retransmits a SYN before the attempt times out. The kernel rejects 0. The value is per network namespace, so a change on the host does not affect a container.',
+    help: 'How many times the kernel repeats a connection request (SYN) before it gives up. The kernel does not accept 0. Each network namespace has its own value, so a change on the host does not affect a container.',
     range: [1, 10],
     min: 1,
     max: limits.syns,
@@ -34,14 +34,14 @@ export const sysctlFields = {
   linearTimeouts: count({
     name: sysctlNames.linearTimeouts,
     label: 'Linear SYN timeouts',
-    help: 'How many retransmissions keep the timeout at 1 s before it starts to double. A higher value sends more SYNs, but makes an attempt only slightly longer.',
+    help: 'How many extra times the kernel repeats a SYN after 1 s, before the wait between SYNs starts to double. A higher value sends more SYNs, but makes an attempt only slightly longer.',
     range: [0, 10],
     max: limits.syns,
   }),
   rtoMax: duration({
     name: sysctlNames.rtoMax,
     label: 'Max retransmission timeout',
-    help: 'The maximum retransmission timeout for SYNs and data. Before Linux 6.15, it is fixed at 120 s.',
+    help: 'The longest time that the kernel waits before it sends a SYN or data again. Before Linux 6.15, it is fixed at 120 s.',
     range: [1000, 120_000],
     min: 1000,
     max: 120_000,
@@ -50,7 +50,7 @@ export const sysctlFields = {
   dataRetries: count({
     name: sysctlNames.dataRetries,
     label: 'TCP retries',
-    help: 'Limits how long data can stay unacknowledged. The limit is the sum of this many timeouts, which double from 200 ms.',
+    help: 'Decides how long the kernel keeps sending unacknowledged data again before it closes the connection. The kernel allows the time that this many retries take, with waits that start at 200 ms and double.',
     range: [1, 15],
     max: 255,
     usual: commonKernelDefaults.dataRetries,
@@ -58,27 +58,27 @@ export const sysctlFields = {
   userTimeout: duration({
     name: sysctlNames.userTimeout,
     label: 'TCP user timeout',
-    help: 'A time limit for one socket, or 0 for none. It replaces the time limit of a connection attempt, but not the limit on SYNs. It never applies before the first retransmission. The Kafka client does not set it.',
+    help: 'A time limit for one socket, or 0 for none. It replaces the kernel’s time limit for a connection attempt, but the limit on the number of SYNs still applies. It never expires before the first retransmission. The Kafka client does not set it.',
     range: [0, 120_000],
   }),
   keepaliveIdle: duration({
     name: sysctlNames.keepaliveIdle,
     label: 'Keepalive time',
-    help: 'How long a connection is idle before the kernel probes it. The Kafka client enables keepalive and uses the kernel’s intervals. The sysctl itself is in seconds.',
+    help: 'How long a connection is idle before the kernel probes it. The Kafka client enables keepalive and uses the kernel’s intervals. In Linux itself, you set this value in seconds.',
     range: [1000, 7_200_000],
     min: 1000,
   }),
   keepaliveInterval: duration({
     name: sysctlNames.keepaliveInterval,
     label: 'Keepalive interval',
-    help: 'The time between probes that get no response. The sysctl itself is in seconds.',
+    help: 'How long the kernel waits for the answer to a keepalive probe before it sends the next probe. In Linux itself, you set this value in seconds.',
     range: [1000, 120_000],
     min: 1000,
   }),
   keepaliveProbes: count({
     name: sysctlNames.keepaliveProbes,
     label: 'Keepalive probes',
-    help: 'The kernel closes the connection after this many probes without a response.',
+    help: 'The kernel closes the connection after this many keepalive probes without a response.',
     range: [1, 20],
     min: 1,
     max: limits.syns,
@@ -89,7 +89,7 @@ export const wheelFields = {
   hz: required(
     choice(wheelHz, {
       label: 'Kernel timers expire',
-      help: 'CONFIG_HZ.',
+      help: 'The tick rate of the kernel (CONFIG_HZ). It decides how late the kernel’s timers can expire.',
       whenEmpty: 'on time',
       labelOf: (hz) => `late, HZ=${hz}`,
     }),
@@ -98,7 +98,7 @@ export const wheelFields = {
     count({
       name: 'The phase of the timer wheel',
       label: 'Jiffies at the start',
-      help: 'The kernel rounds a timer up to a bucket of its timer wheel. Longer timers have coarser buckets. The initial position of the wheel shifts the delay within one bucket.',
+      help: 'The kernel’s tick count (jiffies) at the start of the run. The kernel rounds each timer up to a step of its timer wheel, and uses larger steps for longer timers. This value decides how much a timer is rounded up.',
       max: 4095,
       range: [0, 4095],
     }),
@@ -108,7 +108,7 @@ export const wheelFields = {
 export const connectTimeoutField = duration({
   name: 'The connect timeout',
   label: 'Kernel connect timeout',
-  help: 'How long the kernel waits for a response to a connection attempt. Use this if you do not know the sysctls.',
+  help: 'How long the kernel waits for a response to a connection attempt. Use this if you do not know the kernel’s settings (sysctls).',
   min: 1,
   range: [1000, 200_000],
 })
@@ -121,7 +121,7 @@ const { keepaliveIdle, keepaliveInterval, keepaliveProbes, ...others } = sysctlF
 export const linuxFields = {
   release: declareField<string, string>(
     {
-      help: 'A Linux version, or the output of uname -r. It determines the defaults of the sysctls.',
+      help: 'A Linux version, or the output of uname -r. It decides the defaults of the kernel’s settings (sysctls).',
       read: (input, { reader, path }) => reader.take(parseKernelVersion(input, path)),
       schema: () => ({ type: 'string', pattern: '[0-9]\\.[0-9]', examples: kernels.map(({ id }) => id) }),
     },
@@ -133,7 +133,10 @@ export const linuxFields = {
     interval: required(keepaliveInterval),
     probes: required(keepaliveProbes),
   }),
-  wheel: joined('The timer wheel, which makes timers fire late.', wheelFields),
+  wheel: joined(
+    'Simulates the kernel’s timer wheel, which rounds timers up so that they expire slightly late.',
+    wheelFields,
+  ),
 }
 
 const head = ['release', 'synRetries', 'linearTimeouts']

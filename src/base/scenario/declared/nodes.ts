@@ -12,7 +12,7 @@ export const memberships = ['left', 'joined'] as const
 export const brokerFields = {
   bootstrap: flag({
     label: 'In bootstrap.servers',
-    help: 'At least 1 broker must be a bootstrap server.',
+    help: 'Whether the broker is listed in bootstrap.servers. At least one broker must be listed.',
     default: true,
     linkKey: 'boot',
     linkDefault: true,
@@ -29,7 +29,7 @@ export const brokerFields = {
   }),
   membership: choice(memberships, {
     label: 'Membership',
-    help: '"left": the client knows the broker, but metadata no longer lists it. "joined": the reverse.',
+    help: 'With "left", the client knows the broker, but the metadata no longer lists it. With "joined", the metadata lists the broker, but the client does not know it yet.',
     choices: [
       [undefined, 'in the cluster', 'The client knows this broker, and metadata responses list it.'],
       ['left', 'left the cluster', 'The client knows this broker from earlier metadata. Responses no longer list it.'],
@@ -105,7 +105,7 @@ function checkBrokers(nodes: readonly Node[], place: Place): readonly Node[] {
     refuse(
       place,
       'No broker is in bootstrap.servers, so the client cannot connect.',
-      'Make at least 1 broker a bootstrap server.',
+      'Make at least one broker a bootstrap server.',
     )
   return nodes.map((node, i) => {
     const isTaken = nodes.findIndex(({ name }) => name === node.name) < i
@@ -122,7 +122,7 @@ function checkBrokers(nodes: readonly Node[], place: Place): readonly Node[] {
 /** The index of a broker that exists. */
 export const brokerIndex = index({
   name: 'The broker',
-  help: 'The index of the broker. The first is 0.',
+  help: 'The index of the broker. The first broker is 0.',
   max: limits.brokers - 1,
   check(node, place) {
     const { length } = place.nodes ?? []

@@ -20,14 +20,14 @@ const proposal = record(
   {
     variant: index({
       name: 'The variant',
-      help: 'The variant that it changes. The first is 0.',
+      help: 'The index of the variant that the proposal changes. The first variant is 0.',
       max: limits.variants - 1,
       default: 0,
       mayBeMissing: true,
     }),
     set: typedTexts({
       of: 'changes',
-      help: 'The new values, such as "delivery.timeout.ms=20 s". Without any, the proposal is to change nothing.',
+      help: 'The new values, such as "delivery.timeout.ms=20 s". With an empty list, the proposal is to keep all settings as they are.',
       max: MAX_PROPOSED,
     }),
   },
@@ -36,7 +36,10 @@ const proposal = record(
 
 export const optionalFields = {
   /** Its link name. A later release can have presets that this one lacks, so any name is accepted. */
-  preset: text(limits.nameLength, { help: 'The preset that the scenario was edited from.', omit: '' }),
+  preset: text(limits.nameLength, {
+    help: 'The built-in example (preset) from which this scenario was made.',
+    omit: '',
+  }),
   vary: typedTexts({
     of: 'inputs',
     help: 'The inputs that a sweep varies, such as "linger.ms=0..100" or "acks=1,all".',
@@ -44,43 +47,51 @@ export const optionalFields = {
   }),
   requirements: typedTexts({
     of: 'requirements',
-    help: 'What must hold in a sweep and in "timeout-lab verify", such as "leaderless <= 7 s with fault 2".',
+    help: 'The conditions that a sweep and "timeout-lab verify" check, such as "leaderless <= 7 s with fault 2".',
     max: limits.requirements,
     linkKey: 'require',
   }),
   bothSides: record(
     {
-      timeout: text(limits.questionLength, { help: 'The timeout, such as "session.timeout.ms".', default: '' }),
+      timeout: text(limits.questionLength, {
+        help: 'The timeout whose values are tested, such as "session.timeout.ms".',
+        default: '',
+      }),
       limit: duration({
         name: 'The limit',
-        help: 'The longest wait that is allowed after the failure.',
+        help: 'The longest wait that you can accept after a real failure.',
         min: 1,
         max: limits.untilMs,
       }),
       delay: duration({
         name: 'The delay',
-        help: 'The length of the passing delay. By default, an example.',
+        help: 'The length of a harmless delay that the timeout must tolerate, such as a short freeze. Without this field, an example length is used.',
         min: 0,
         max: MAX_DELAY_MS,
       }),
-      faultsAre: choice(['failure', 'delay', 'unused'], { help: 'The side that the scenario’s own faults stand for.' }),
+      faultsAre: choice(['failure', 'delay', 'unused'], {
+        help: 'How the test uses the scenario’s own faults: as the real failure, as the harmless delay, or not at all.',
+      }),
       proposed: duration({
         name: 'The proposed value',
-        help: 'A value that the chart marks.',
+        help: 'A value of the timeout that you propose. The chart marks it.',
         min: 1,
         max: limits.untilMs,
       }),
       variant: index({
         name: 'The variant',
-        help: 'The only variant that is tested. The first is 0.',
+        help: 'The index of the only variant to test. The first variant is 0.',
         max: limits.variants - 1,
       }),
     },
     {
-      help: 'A sweep tests both sides of a timeout: the failure that it detects, and the passing delay that it must outlast.',
+      help: 'Tests the values of one timeout against two risks. If the timeout is too long, a real failure is noticed late. If it is too short, it expires during a harmless delay.',
     },
   ),
-  note: text(limits.noteLength, { help: 'What a reader of the result must know, such as assumed values.', omit: '' }),
+  note: text(limits.noteLength, {
+    help: 'A note for readers of the result, for example about values that you have assumed.',
+    omit: '',
+  }),
   unsimulated: typedTexts({
     of: 'settings',
     help: 'The names of settings that the system has, but that are not simulated. The result mentions them.',
@@ -88,26 +99,26 @@ export const optionalFields = {
   }),
   unsimulatedValues: typedTexts({
     of: 'values',
-    help: 'The limits among those settings, such as "transaction.timeout.ms=10000".',
+    help: 'The values of those settings in "unsimulated" that set a limit, such as "transaction.timeout.ms=10000".',
     max: MAX_UNSIMULATED,
   }),
   assume: typedTexts({
     of: 'settings',
-    help: 'The settings of "unsimulated" that are assumed to have no effect, so that a requirement can hold.',
+    help: 'The settings in "unsimulated" that you assume to have no effect. Without that assumption, a requirement that such a setting could affect is reported as not tested.',
     max: MAX_UNSIMULATED,
   }),
   keep: typedTexts({
     of: 'settings',
-    help: 'The settings and components that no proposed change may touch, such as "acks" or "brokers".',
+    help: 'The settings and components that a proposed change must leave as they are, such as "acks" or "brokers".',
     max: MAX_UNSIMULATED,
   }),
   targets: record(
     {
       producer: choice(['librdkafka'], {
-        help: 'The library of the producer in each variant that does not choose one.',
+        help: 'The producer’s client library, in each variant that does not name its own library.',
       }),
       consumers: choice(['librdkafka'], {
-        help: 'The library of the consumers in each variant that does not choose one.',
+        help: 'The consumers’ client library, in each variant that does not name its own library.',
       }),
       brokers: choice(['strimzi', 'msk'], { help: 'The platform that runs the brokers.' }),
       ackTimeout: duration({
@@ -118,7 +129,7 @@ export const optionalFields = {
       }),
       socketTimeout: duration({
         name: 'The socket timeout',
-        help: 'The socket.timeout.ms of a librdkafka producer, if its message.timeout.ms ends a request sooner.',
+        help: 'The socket.timeout.ms of a librdkafka producer, for a producer whose requests time out sooner because of message.timeout.ms.',
         min: 1,
         max: 300_000,
       }),
@@ -129,25 +140,40 @@ export const optionalFields = {
         max: INT_MAX,
       }),
       topic: choice(['strimzi'], { help: 'The platform that manages the topic.' }),
-      producerFile: choice(springFiles, { help: 'Where Spring Boot has the settings of the producer.' }),
-      consumerFile: choice(springFiles, { help: 'Where Spring Boot has the settings of the consumers.' }),
+      producerFile: choice(springFiles, {
+        help: 'Whether the producer’s Spring Boot settings are in a file or in environment variables.',
+      }),
+      consumerFile: choice(springFiles, {
+        help: 'Whether the consumers’ Spring Boot settings are in a file or in environment variables.',
+      }),
       ...placeFields,
     },
     {
-      help: 'The clients and the platform of a system. Runs and proposed changes have their keys, defaults and ranges.',
+      help: 'The client libraries and the platform that your system uses. Runs and proposed changes then use the setting names, defaults and allowed values of those libraries and that platform.',
       check: (targets) => (Object.keys(targets).length > 0 ? targets : undefined),
     },
   ),
-  example: flag({ help: 'The system of a review still has the settings of the example.', omit: false }),
+  example: flag({
+    help: 'Whether a review still uses the settings of the example system, and not your own.',
+    omit: false,
+  }),
   assumedSizes: typedTexts({
     of: 'sizes',
-    help: 'The sizes of a reviewed system that nobody has stated, such as "nodes=3". Each counts while the system has that value.',
+    help: 'The sizes that a review has assumed because you did not state them, such as "nodes=3". An entry applies only while the system still has that value.',
     max: MAX_REVIEW_ROWS,
   }),
   review: record(
     {
-      without: typedTexts({ of: 'failures', help: 'The ids of the rows to leave out.', max: MAX_REVIEW_ROWS }),
-      with: typedTexts({ of: 'failures', help: 'The ids of the optional rows to add.', max: MAX_REVIEW_ROWS }),
+      without: typedTexts({
+        of: 'failures',
+        help: 'The ids of the failures that the review leaves out.',
+        max: MAX_REVIEW_ROWS,
+      }),
+      with: typedTexts({
+        of: 'failures',
+        help: 'The ids of the optional failures that the review also tests.',
+        max: MAX_REVIEW_ROWS,
+      }),
       lengths: typedTexts({
         of: 'lengths',
         help: 'How long a failure lasts, such as "broker-pauses=40 s".',
@@ -155,20 +181,20 @@ export const optionalFields = {
       }),
       own: typedTexts({
         of: 'failures',
-        help: 'Rows of the scenario’s own faults, such as "faults 1 and 2". All other faults that are on form 1 row.',
+        help: 'Groups of the scenario’s own faults, such as "faults 1 and 2". The review tests each group as one failure. All other enabled faults together form one more failure.',
         max: MAX_REVIEW_ROWS,
       }),
       ifFailing: typedTexts({
         of: 'failures',
-        help: 'The ids of the optional rows that are tested, but shown only if they fail.',
+        help: 'The ids of optional failures that the review tests, but shows only if the system does not pass.',
         max: MAX_REVIEW_ROWS,
       }),
     },
-    { help: 'The rows of a review.', check: (rows) => (Object.keys(rows).length > 0 ? rows : undefined) },
+    { help: 'The failures that a review tests.', check: (rows) => (Object.keys(rows).length > 0 ? rows : undefined) },
   ),
   proposals: list(() => proposal, {
     of: 'proposals',
-    help: 'The changes that a review tests in place of those that it would search for.',
+    help: 'Your own changes for a review to test. The review then does not search for changes itself.',
     max: limits.variants,
     letter: 'proposal',
     check: (all) => (all.length > 0 ? all : undefined),

@@ -40,22 +40,22 @@ const prefixField = text(MAX_PREFIX_LENGTH, {
 const placeField = (owner: string) =>
   record(
     {
-      syntax: choice(placeSyntaxes, { help: 'The form of a line. Default: properties.' }),
+      syntax: choice(placeSyntaxes, { help: 'The syntax in which a proposed change is written. Default: properties.' }),
       prefixes: list(() => prefixField, {
         of: 'prefixes',
-        help: 'What stands before a key of Kafka, such as "producer.override.". A change is written once for each.',
+        help: 'The prefixes that go before the name of a Kafka setting, such as "producer.override.". A proposed change is written once with each prefix.',
         max: MAX_PREFIXES,
       }),
       framework: choice(['streams', ...wrapperIds], {
-        help: 'The framework, if it sets some keys itself. promise-api is that of Confluent’s JavaScript client.',
+        help: 'The framework, if it sets some Kafka settings itself. promise-api stands for the promise API of Confluent’s JavaScript client.',
       }),
     },
-    { help: `Where a framework or an image takes the settings of the ${owner}.` },
+    { help: `How to write the settings of the ${owner} for a framework or a container image.` },
   )
 
 export const placeFields = {
   producerPlace: placeField('producer'),
   consumerPlace: placeField('consumers'),
   brokerPlace: placeField('brokers'),
-  brokerType: choice(['express'], { help: 'The type of the brokers of Amazon MSK, if they are not standard brokers.' }),
+  brokerType: choice(['express'], { help: 'The broker type in Amazon MSK. Leave it out for standard brokers.' }),
 }

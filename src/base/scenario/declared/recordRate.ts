@@ -10,7 +10,7 @@ export const rateField = rate({
   name: 'The record rate',
   label: 'Records per second',
   note: 'all partitions',
-  help: 'The rate of all partitions together, such as 5000/s. It replaces the time between records.',
+  help: 'How many records are sent to all partitions together, such as 5000/s. If you set this rate, the time between records is not used.',
   range: [1, 100_000],
   isFactor: true,
   min: 0.001,

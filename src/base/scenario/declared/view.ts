@@ -33,7 +33,7 @@ const twoVariants = (help: string): Field<readonly [number, number]> =>
     of: 'variants',
     help,
     check: (both, place) =>
-      both[0] !== both[1] ? both : refuse(place, 'The same variant is listed twice.', 'Use 2 different variants.'),
+      both[0] !== both[1] ? both : refuse(place, 'The same variant is listed twice.', 'Use two different variants.'),
   })
 
 /** The lanes depend on the run, so any name is accepted. An unknown lane is not shown. */
@@ -51,7 +51,7 @@ const reviewDraft = record(
   {
     set: typedTexts({
       of: 'changes',
-      help: 'The values that the review has proposed. It searches again.',
+      help: 'The values that the review has proposed. The review searches for them again when it is opened.',
       max: MAX_PROPOSED,
     }),
     row: text(limits.nameLength, { help: 'The id of the failure that was drawn.', omit: '' }),
@@ -101,8 +101,10 @@ const viewFields = {
   node: text(limits.nameLength, { help: 'The name of the selected node, whose state machine is shown.' }),
   hideRoutine: flag({ help: 'Whether the cluster leaves out routine heartbeats and fetches.' }),
   allVariants: flag({ help: 'Whether all variants are drawn, and not only the compared ones.' }),
-  withChanges: flag({ help: 'Ignored. A review shows its rows both as they are and with the changes.' }),
-  reviewed: { ...variant, help: 'The variant whose rows a review shows. The first is 0.' },
+  withChanges: flag({
+    help: 'This field is ignored. A review shows its results both as they are and with the changes.',
+  }),
+  reviewed: { ...variant, help: 'The variant whose results a review shows. The first variant is 0.' },
   eachNode: flag({ help: 'Whether the timeline shows the lanes of each node. Default: if another key needs them.' }),
   range: pair(anyInstant, anyInstant, {
     of: 'times',
@@ -162,25 +164,25 @@ const anyView: Field<View> = {
 
 const step = record(
   {
-    text: text(limits.stepLength, { help: 'The sentence of the step.', default: '' }),
+    text: text(limits.stepLength, { help: 'The text that is shown with the step.', default: '' }),
     view: anyView,
     values: text(limits.stepValuesLength, {
-      help: 'The scenario that the step was made with, as its link without "c1.". Default: the current one.',
+      help: 'The scenario that this step shows, written as its link without the leading "c1.". Default: the current scenario.',
       omit: '',
     }),
     sharesAxis: flag({
-      help: 'The author did not zoom. All such steps are presented with one range that covers theirs.',
+      help: 'Whether the step has no zoom of its own. All such steps are shown with the same time range, which is wide enough for each of them.',
       omit: false,
     }),
   },
-  { help: 'A moment and a view.', head: ['text'] },
+  { help: 'One step of a presentation: a moment in the run, and what the page shows then.', head: ['text'] },
 )
 
 export type PresentedStep = ValueOf<typeof step>
 
 export const stepsField = list(() => step, {
   of: 'steps',
-  help: 'The steps for presenting the scenario.',
+  help: 'The steps of a presentation of this scenario.',
   max: limits.presentedSteps,
   letter: 's',
 })

@@ -14,7 +14,7 @@ const onOff = ['on', 'off']
 export const seedField = count({
   name: 'The random seed',
   label: 'Random seed',
-  help: 'Decides the random choices, such as the first node, the jitter and the phase of timers. The same seed gives the same run.',
+  help: 'The seed decides all random choices, such as the first broker that a client tries, the variation of backoffs, and when periodic timers start. The same seed gives the same run.',
   max: limits.seed,
 })
 
@@ -37,7 +37,10 @@ export const latencyField = duration({
   isFactor: true,
 })
 
-const jitter = flag({ label: 'Jitter', help: 'Backoffs and setup timeouts vary by ±20%, as in Kafka.' }, onOff)
+const jitter = flag(
+  { label: 'Jitter', help: 'Whether backoffs and setup timeouts vary at random by ±20%, as they do in Kafka.' },
+  onOff,
+)
 
 /** A lab without a client uses only the latency. */
 export const networkFields = {
@@ -46,7 +49,7 @@ export const networkFields = {
   service: duration({
     name: 'The response time',
     label: 'Response time',
-    help: 'The time that a broker takes to process a request. It serves 1 request per connection at a time.',
+    help: 'The time that a broker takes to process a request. On each connection, it handles one request at a time.',
     max: limits.serviceMs,
     range: [0, 60_000],
     isFactor: true,
@@ -55,7 +58,7 @@ export const networkFields = {
   jitter: required({ ...jitter, default: true }),
   selectOvershootMs: choice([1, 0], {
     label: 'select() returns 1 ms late',
-    help: 'A real selector returns late when it times out.',
+    help: 'When a real client waits for network events and none arrives, it wakes up slightly late. The simulation can add 1 ms for that.',
     isCheckbox: true,
     default: 1,
     linkKey: 'overshoot',
@@ -65,12 +68,12 @@ export const networkFields = {
 export const firstBrokerField = {
   ...brokerIndex,
   label: 'First broker',
-  help: 'Kafka chooses the first broker at random. This fixes that choice in all variants. It has no effect if the client connects to a leader first.',
+  help: 'The broker that the client tries first, in all variants. A real client chooses that broker at random. It has no effect if the client connects to a leader first.',
 }
 
 export const inOrderField = flag({
   label: 'Order of brokers',
-  help: 'Kafka chooses brokers at random. With “as listed”, its first choices go through the list once, in all variants.',
+  help: 'A real client chooses brokers at random. With this option (“as listed”), the client first goes through the brokers once in the order of the list, in all variants.',
   omit: false,
 })
 
@@ -78,7 +81,7 @@ const dnsCacheTtl = count({
   name: DNS_TTL_KEY,
   label: 'DNS cache TTL',
   note: 'seconds',
-  help: `${DNS_TTL_KEY}: the JVM keeps the address of a host name for this many seconds. 0 turns the cache off, and -1 means forever.`,
+  help: `How many seconds the JVM keeps the address of a host name in its cache (${DNS_TTL_KEY}). A value of 0 turns the cache off, and -1 means forever.`,
   min: -1,
   max: 86_400,
   range: [0, 120],

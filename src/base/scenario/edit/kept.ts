@@ -19,7 +19,7 @@ export function readKept(scenario: Scenario, written: string, path: string, read
   if (!id && !isRealSetting(written))
     reader.add(
       path,
-      `'${excerpt(written, 80)}' is no setting or component.`,
+      `'${excerpt(written, 80)}' is not a setting or a component.`,
       `Use the key of a setting, or ${formatChoices(OWNERS)}.`,
     )
   return id

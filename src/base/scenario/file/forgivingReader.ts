@@ -236,8 +236,8 @@ export class ForgivingReader extends Reader {
       this.open.push(ignoredSetting(key))
       this.ignored.push({
         path: childPath(section, key),
-        what: 'The simulated cluster cannot have these controllers, so this setting is open.',
-        hint: 'Set "controllers" and "combinedNodes" in the workload to the nearest cluster.',
+        what: 'The simulated cluster cannot have these controllers, so this setting is not simulated.',
+        hint: 'Set "controllers" and "combinedNodes" in the workload to the values that come closest to your cluster.',
       })
       return undefined
     })

@@ -34,7 +34,8 @@ export function readJson(file: string): Parsed<unknown> {
     ([, , , body]) => /^\s*[{/]/.test(body) && /\b(lab|world|variants)\W? *:/i.test(body),
   )
   if (blocks.length === 0) return whole
-  if (blocks.length > 1) return refuse(`This file has ${blocks.length} fenced scenarios.`, 'Keep 1 of them.')
+  if (blocks.length > 1)
+    return refuse(`This file has ${blocks.length} scenarios in code blocks.`, 'Keep only one of them.')
   const [{ index, 1: opening, 3: body }] = blocks
   return parseJson(blank(text.slice(0, index) + opening) + body)
 }
@@ -108,11 +109,12 @@ function syntaxProblem(text: string, offset: number): { readonly problem: Proble
 }
 
 function fixFor(before: string, found: string): string {
-  if (!before.includes('{')) return 'A scenario starts with {. In other text, put it between 2 lines of ```.'
+  if (!before.includes('{'))
+    return 'A scenario starts with {. If the file has other text too, put the scenario between two lines of ```.'
   if (/^[“”„‘’]/.test(found)) return 'Use straight quotes (").'
   if (before.split('{').length === before.split('}').length)
-    return 'The scenario ends before it. Keep 1 scenario in a file, and check the closing brackets.'
+    return 'The scenario has already ended before this place. Keep only one scenario in a file, and check the closing brackets.'
   if (/[a-z][.-]$/i.test(before)) return 'Put a key with dots or dashes in quotes.'
   if (/^\w/.test(found) && before.trimEnd().endsWith(':')) return 'Put text in quotes.'
-  return 'Check the commas, colons, quotes and brackets before it.'
+  return 'Check the commas, colons, quotes and brackets before this place.'
 }

@@ -184,8 +184,8 @@ export function warnAboutSettingAccount({ fate, key, given }: Account<GivenSetti
   if (fate === 'unusable') return warnAboutUnusableValue(key, given.key, component)
   if (fate === 'equivalent')
     return {
-      what: `This is a setting of librdkafka. The run has the Java client, and sets its ${withoutPrefix(key)} to match.`,
-      hint: `The two can act differently. ${CHOOSE_LIBRDKAFKA}`,
+      what: `This is a setting of librdkafka. The run uses the Java client, and sets its ${withoutPrefix(key)} to match.`,
+      hint: `The two clients can behave differently. ${CHOOSE_LIBRDKAFKA}`,
     }
   return warnAboutWrongProcess(key, given.roles[0], component)
 }
@@ -201,8 +201,8 @@ function warnAboutUnusableValue(key: string, writtenKey: string, component: Comp
   const setting = settingInAnyRelease(key, component)
   const range = setting ? `${rangeHint(setting)} ` : ''
   return {
-    what: `${origin}The run cannot take this value for ${name}, so that setting is open.`,
-    hint: `${range}It must fit the release, the workload and the other settings.`,
+    what: `${origin}The run cannot use this value for ${name}, so that setting is not simulated.`,
+    hint: `${range}The value must fit the release, the workload and the other settings.`,
   }
 }
 
@@ -214,8 +214,8 @@ function warnAboutWrongProcess(key: string, role: string, component: Component):
   // The setting is broker.session.timeout.ms. A broker does not ignore it completely, so it gets its own text.
   if (role === 'broker' && key === withoutPrefix(OWN_SESSION_KEY))
     return {
-      what: 'Only the controller’s value sets the session. Up to Kafka 3.9.1, and in 4.0.0, a broker’s value limits the waits of its heartbeats.',
-      hint: `To change the session, move it to "${owner}".`,
+      what: 'Only the controller’s value sets the session timeout. Up to Kafka 3.9.1, and in 4.0.0, a broker’s own value limits how long the broker waits during its heartbeats.',
+      hint: `To change the session timeout, move this setting to "${owner}".`,
     }
-  return { what: `A ${role} ignores this ${owner} setting, so the run does too.`, hint: `Move it to "${owner}".` }
+  return { what: `A ${role} ignores this ${owner} setting, so the run ignores it too.`, hint: `Move it to "${owner}".` }
 }

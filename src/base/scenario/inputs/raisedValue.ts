@@ -19,6 +19,6 @@ export function raisedValueOf(
   const { value, origin, rule } =
     effectiveValueOf(scenario.variants[variant], key, componentOf(scenario.world.workload)) ?? {}
   return rule && typeof value === 'number' && value > given
-    ? { value, says: `Kafka allows no lower value: it is ${origin}.` }
+    ? { value, says: `Kafka does not allow a lower value. The minimum is ${origin}.` }
     : undefined
 }

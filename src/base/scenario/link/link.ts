@@ -125,7 +125,7 @@ export const decodeDraft = (pasted: string): Decoded => decodeWith(pasted, parse
 function decodeWith(pasted: string, parseStored: typeof parse): Decoded {
   if (pasted.length > MAX_PASTED_LENGTH) return decodeFailure(tooLong(pasted.length))
   const [text = pasted.trim(), another] = linksIn(pasted)
-  if (another) return decodeFailure('This text contains more than 1 link.', OPEN_ONE_LINK)
+  if (another) return decodeFailure('This text contains more than one link.', OPEN_ONE_LINK)
   if (text.length > MAX_DECODE_LENGTH) return decodeFailure(tooLong(text.length))
   const [, version] = /^c(\d{1,6})\./.exec(text) ?? []
   if (version === undefined) return decodeFailure('This is not a complete Timeout Lab link.', COPY_AGAIN)
@@ -167,13 +167,13 @@ function decodePreset(name: string): Decoded {
   const preset = namedPreset(name)
   if (preset) return { scenario: preset.scenario }
   const atStart = namedPreset(/^[^.]*\.\d+/.exec(name)?.[0] ?? '')
-  return atStart ? partialRecovery(EXTRA_TEXT, atStart.scenario, 'The unchanged preset') : unknownPresetFailure(name)
+  return atStart ? partialRecovery(EXTRA_TEXT, atStart.scenario, 'The unchanged example') : unknownPresetFailure(name)
 }
 
 /** A name without a revision means that the link was truncated. */
 const unknownPresetFailure = (name: string): Decoded =>
   /\.\d/.test(name)
-    ? decodeFailure('This link refers to a preset that this version of Timeout Lab does not have.', RELOAD)
+    ? decodeFailure('This link refers to an example that this version of Timeout Lab does not have.', RELOAD)
     : decodeFailure(TRUNCATED_LINK, COPY_AGAIN)
 
 const EXTRA_TEXT = 'This link has extra text at the end.'
@@ -270,7 +270,7 @@ function summarizeProblems(problems: readonly Problem[]): string {
   const summary = `This link is not valid. ${describeProblem(problems[0])}`
   const otherCount = problems.length - 1
   if (otherCount === 0) return summary
-  if (otherCount === 1) return `${summary} There is 1 more problem.`
+  if (otherCount === 1) return `${summary} There is one more problem.`
   return `${summary} There are ${otherCount} more problems.`
 }
 

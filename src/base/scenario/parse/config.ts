@@ -262,7 +262,7 @@ function warnAboutReplacedValues(
     const replacement = accepted[key] ?? 'its default'
     reader.warn(
       reader.settingPath(path, component, key),
-      `${describeNewClient(key, component)}, which rejects ${rejected} with these settings. The run has ${replacement}.`,
+      `${describeNewClient(key, component)}, which rejects ${rejected} with these settings. The run uses ${replacement} instead.`,
       'Set a value that librdkafka accepts, or choose the Java client.',
     )
   }

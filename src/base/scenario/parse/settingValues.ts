@@ -263,7 +263,7 @@ const smallerKeysByRule: { readonly [refusal: string]: readonly string[] | undef
 /** Returns the hint for a value that conflicts with another setting. `refusal` is the id of the rule that it breaks. */
 function suggestFixForConflict({ refusal, key }: ExplainedField): string {
   const isLibrdkafkaConflict = refusal === 'native conflict'
-  if (isLibrdkafkaConflict) return 'Change one of the 2 settings.'
+  if (isLibrdkafkaConflict) return 'Change one of the two settings.'
 
   const isLagTimeBelowFetchWait = refusal === 'ordering'
   if (isLagTimeBelowFetchWait) return `Use a whole number of at least ${FETCH_WAIT_MAX}.`

@@ -32,7 +32,7 @@ const commonFields = (labs: readonly Lab[]): SchemaProperties => ({
   $schema: { description: 'The path or URL of this schema, for editors.', type: 'string' },
   v: { description: 'The version of the file format.', enum: [1] },
   lab: describedChoice(
-    `The lab. Default: the one that has the workload, or "${labs[0].name}".`,
+    `The lab, which is the part of Kafka that is simulated. Default: the lab that has the scenario’s kind of workload, or else "${labs[0].name}".`,
     labs.map(({ name, title }) => [name, title]),
   ),
   title: schemaOf(text(limits.titleLength, { help: 'The heading of the scenario.' })),
@@ -41,11 +41,18 @@ const commonFields = (labs: readonly Lab[]): SchemaProperties => ({
     description: 'The end of the run. With "auto", it lasts until the outcome is known.',
     anyOf: [untilField.schema(), { const: 'auto' }],
   },
-  measure: { description: 'The measure that variants are compared on. Default: the most serious one that occurs.' },
+  measure: {
+    description:
+      'The measure by which the variants are compared. Default: the measure of the most serious problem that occurs.',
+  },
   world: { description: WORLD },
   variants: { description: 'The configurations to compare.' },
   ...mapFields(optionalFields, schemaOf),
-  wording: { description: 'Keeps a title or variant name that a preset used to have.', enum: [KEEP_WORDING[1]] },
+  wording: {
+    description:
+      'If a title or a variant’s name has the wording of an older version of a preset, it is normally updated. With "keep", it stays as it is written.',
+    enum: [KEEP_WORDING[1]],
+  },
 })
 
 const kernelSchema = described('The kernel of the client.', {
@@ -54,7 +61,7 @@ const kernelSchema = described('The kernel of the client.', {
     giveUpAfter: {
       ...schemaOf({
         ...connectTimeoutField,
-        help: 'A fixed connect timeout instead of all other fields, or null for none.',
+        help: 'A fixed time after which the kernel gives up connecting, or null if it never gives up. Use it instead of all other fields.',
       }),
       type: ['integer', 'string', 'null'],
     },

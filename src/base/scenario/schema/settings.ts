@@ -55,7 +55,10 @@ export function configSchema(lab: Lab): Schema {
   const faultSettings = brokerSettingsOf(lab).map(({ key, field }) => [key, schemaOf(field)])
   if (faultSettings.length > 0) {
     const brokerSchema = objectSchema(Object.fromEntries(faultSettings))
-    properties.broker = described('The broker settings that are read as faults.', brokerSchema)
+    properties.broker = described(
+      'The broker settings that are simulated as a fault, such as closing idle connections.',
+      brokerSchema,
+    )
   }
 
   // A setting outside of any section refers to its schema in the first component that has it.

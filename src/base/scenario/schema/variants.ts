@@ -37,19 +37,29 @@ export function variantsSchema(lab: Lab, texts: AllSwitchTexts): Schema {
   ])
   const overrides = overridableFieldsOf(lab).map((name) => [name, schemaOf(overrideFields[name])])
   const fields: { readonly [field in keyof Variant]-?: Schema } = {
-    name: schemaOf(text(limits.nameLength, { help: 'The name in results.' })),
-    kafka: described('The Kafka release or draft. An unknown patch or a later release runs as a known one.', {
-      ...versionSchema(lab),
-      default: DEFAULT_FILE_RELEASE,
-    }),
+    name: schemaOf(text(limits.nameLength, { help: 'The name under which results show this variant.' })),
+    kafka: described(
+      'The Kafka release, or the draft of a KIP. A patch version or a later release that the simulator does not know is simulated as a release that it knows.',
+      {
+        ...versionSchema(lab),
+        default: DEFAULT_FILE_RELEASE,
+      },
+    ),
     clients: described(
-      'The library of the "producer" and of the "consumers": "java" or "librdkafka". The default is that of "targets", or else Java.',
+      'The client library of the "producer" and of the "consumers": "java" or "librdkafka". The default is the library in "targets", or else Java.',
       objectSchema(Object.fromEntries(clientRoles.map((role) => [role, { enum: clients }]))),
     ),
     config: configSchema(lab),
-    knobs: described('The behavior switches that differ from the release.', objectSchema(Object.fromEntries(switches))),
+    knobs: described(
+      'The switches that make this variant behave differently from its release. Each switch stands for one difference between releases.',
+      objectSchema(Object.fromEntries(switches)),
+    ),
     world: described('A different cluster or network for this variant.', objectSchema(Object.fromEntries(overrides))),
-    parked: { description: 'Settings that the page keeps for other releases. They have no effect.', type: 'object' },
+    parked: {
+      description:
+        'Settings that this release does not use. The page keeps them in case you change the release. They do not affect the run.',
+      type: 'object',
+    },
   }
   return described('The configurations to compare.', listSchema(objectSchema(fields), 1, limits.variants))
 }

@@ -45,13 +45,13 @@ const reports = [
 const ownFields = {
   by: choice(unreachableBy, {
     label: 'Reported by',
-    help: 'How the client finds that the host is unreachable. Default: ICMP host. A wrong address refuses connections by default.',
+    help: 'How the client learns that the host is unreachable. For an unreachable broker, the default is an ICMP “host unreachable” error. A wrong or old address refuses connections by default.',
     choices: reports,
     ...withDashes,
   }),
   resets: flag({
     label: 'Next segment',
-    help: 'Whether the next segment gets an RST. By default, it is dropped, but a wrong address sends an RST.',
+    help: 'Whether the next TCP packet is answered with a reset (RST), or is dropped. On a lost connection, it is dropped by default. At a wrong or old address, it gets a reset by default.',
     choices: [
       [undefined, 'dropped (firewall)'],
       [true, 'gets RST (crash)'],
@@ -59,7 +59,7 @@ const ownFields = {
   }),
   answers: choice(stillServedRequests, {
     label: 'Still responds to',
-    help: 'The requests that still get a response.',
+    help: 'The kinds of request that the broker still answers.',
     whenEmpty: 'nothing',
     ...withDashes,
   }),
@@ -71,14 +71,14 @@ const ownFields = {
   }),
   error: choice(produceErrors, {
     label: 'Error',
-    help: 'The error in responses to PRODUCE.',
+    help: 'The error with which the broker answers PRODUCE requests.',
     labelOf: (name) => `${name} (${name === 'INVALID_TOPIC_EXCEPTION' ? 'not ' : ''}retriable)`,
     usual: 'NOT_ENOUGH_REPLICAS',
     read: (input, place) =>
       input === 'UNKNOWN_TOPIC_OR_PARTITION'
         ? refuse(
             place,
-            'A missing topic is a fault of its own, because it also affects metadata.',
+            'A missing topic is a separate kind of fault, because it also affects metadata.',
             'Use the fault { "kind": "no topic" } in the Requests lab.',
           )
         : place.reader.oneOf(input, place.path, produceErrors),
@@ -143,13 +143,13 @@ const kinds = {
     plural: 'are offline',
     usual: ['Take it offline', 'All packets are lost, and nobody gets an error'],
     noun: 'outage',
-    help: 'All packets are lost without an error. SYNs are retransmitted until a timeout. Requests on open connections get no response.',
+    help: 'Packets to the broker are lost, and nobody gets an error. The client’s kernel keeps trying to connect until a timeout expires. Requests on open connections do not get a response.',
   },
   unreachable: {
     label: 'is unreachable',
     asVariant: 'an unreachable broker',
     plural: 'are unreachable',
-    help: 'ARP gets no response, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
+    help: 'The network reports that it cannot reach the broker. A connection attempt fails immediately if a router sends an ICMP error, or after 3 s if nobody answers the ARP request. Requests on open connections do not get a response.',
     fields: { by: { ...by, usual: 'ICMP host' } },
     details: reportOf,
   },
@@ -157,13 +157,13 @@ const kinds = {
     label: 'has a full listen backlog',
     asVariant: 'a full listen backlog',
     plural: 'have a full listen backlog',
-    help: 'The listener’s accept queue is full, so the kernel ignores each SYN. Open connections still work.',
+    help: 'The queue of connections that wait for the broker to accept them is full, so its kernel ignores each new connection request (SYN). Open connections still work.',
   },
   refuse: {
     label: 'refuses connections',
     asVariant: 'a closed port',
     plural: 'refuse connections',
-    help: 'The port is closed, so a SYN is refused immediately. An open connection is reset when it sends data, and its requests are lost.',
+    help: 'The port is closed, so a connection attempt fails immediately. An open connection is reset when it sends data, and its requests are lost.',
   },
   stop: {
     label: 'is killed',
@@ -176,7 +176,7 @@ const kinds = {
       phrase: (fault, format) =>
         killWording.phrase(fault, format) + (fault.address === undefined ? '' : ` (address ${fault.address})`),
     },
-    help: 'The process exits. Open connections are reset and their requests are lost. New connections are refused until it restarts.',
+    help: 'The process exits. Open connections are reset and their requests are lost. New connections are refused until the broker restarts.',
   },
   pause: {
     label: 'freezes',
@@ -185,14 +185,14 @@ const kinds = {
     plural: 'freeze',
     usual: ['Freeze it', 'It stands still, as in a long garbage collection'],
     noun: 'freeze',
-    help: 'The process freezes, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until it resumes.',
+    help: 'The process freezes, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until the broker resumes.',
   },
   mute: {
     label: 'stops responding',
     asVariant: 'a silent broker',
     plural: 'stop responding',
     usual: ['Make it stop responding', 'It still accepts connections and requests'],
-    help: 'The broker accepts connections and reads requests. It responds only to the kinds of request that you select.',
+    help: 'The broker accepts connections and reads requests. It does not answer them, except for the kinds of request that you select.',
     fields: { answers },
     details: ({ answers }) =>
       answers === 'all but PRODUCE' ? 'to PRODUCE' : answers?.replace('API versions', 'except to API_VERSIONS'),
@@ -210,7 +210,7 @@ const kinds = {
     plural: 'have a cut link',
     usual: ['Cut the link', 'Messages are lost without an error'],
     noun: 'link cut',
-    help: 'Packets are lost in one or both directions. Connections are not closed.',
+    help: 'Packets between the client and the broker are lost, in one or both directions. The connections stay open.',
     fields: { way },
     details: direction,
   },
@@ -219,14 +219,14 @@ const kinds = {
     plural: 'have a slow link',
     usual: ['Slow down the link', 'Messages take longer'],
     noun: 'slow link',
-    help: 'Packets take longer in one or both directions.',
+    help: 'Packets between the client and the broker take longer, in one or both directions.',
     fields: { way, slower },
     details: (fault) => [formatExtraLatency(fault), direction(fault)].filter(Boolean).join(' '),
   },
   'lose message': {
     label: 'loses a message',
     noun: 'message loss',
-    help: 'One message is lost, counted from the start of the fault. TCP retransmits a SYN after 1 s and data after about 200 ms.',
+    help: 'The network loses one message. You choose which one, counted from the start of the fault. TCP sends a lost connection request (SYN) again after 1 s, and lost data after about 200 ms.',
     fields: { message: lostMessageField(losableMessages, 'request'), nth },
     details: ({ message = 'request', nth = 1 }) => `${messageLabel(message)}${nth > 1 ? ` ${nth}` : ''}`,
   },
@@ -234,7 +234,7 @@ const kinds = {
     label: 'loses its connections',
     plural: 'lose their connections',
     asVariant: 'lost connections',
-    help: 'A firewall or a crashed host loses the state of open connections. They get no response or are reset. New connections work.',
+    help: 'A firewall or a crashed host forgets the open connections. Data on those connections is then lost, or is answered with a reset. New connections work.',
     isMomentary: true,
     fields: { resets },
     details: ({ resets }) => (resets ? 'with RST' : undefined),
@@ -252,14 +252,14 @@ const kinds = {
     label: 'loses leadership',
     asVariant: 'a partition without a leader',
     plural: 'lose leadership',
-    help: 'The partitions of this broker have no leader. Their records wait in the producer.',
+    help: 'The partitions of this broker have no leader. Records for those partitions wait in the producer.',
     workloads: withTopic,
   },
   'answer error': {
     label: 'returns an error',
     asVariant: 'an error response',
     plural: 'return an error',
-    help: 'The broker responds to PRODUCE requests with an error and appends nothing.',
+    help: 'The broker responds to PRODUCE requests with an error, and does not write their records.',
     workloads: ['produce'],
     fields: { error },
     details: ({ error = 'NOT_ENOUGH_REPLICAS' }) => error,
@@ -269,14 +269,14 @@ const kinds = {
     plural: 'have a wrong address in advertised.listeners',
     noun: 'wrong address',
     correction: 'Set advertised.listeners of the broker to an address that the client can reach.',
-    help: 'Its bootstrap address works. Connections to the address in the metadata fail.',
+    help: 'The client can reach the broker at its address in bootstrap.servers, but not at the address that the broker advertises in the metadata.',
     ...failingAddress,
   },
   'drop idle': {
     label: 'is behind a load balancer that drops idle connections',
     asVariant: 'a load balancer',
     plural: 'are behind a load balancer that drops idle connections',
-    help: 'Once a connection was idle for this long, all its packets are lost without an error. New connections work.',
+    help: 'When a connection has been idle for longer than the idle limit, the load balancer forgets it. All later packets on that connection are lost, and nobody gets an error. New connections work.',
     fields: { idleFor },
     details: ({ idleFor = DEFAULT_IDLE_LIMIT }) => `after ${formatDuration(idleFor)}`,
   },
@@ -284,8 +284,9 @@ const kinds = {
     label: 'does not match the security.protocol of the client',
     plural: 'do not match the security.protocol of the client',
     noun: 'protocol mismatch',
-    correction: 'Set security.protocol of the client to that of the listener, or use the port of another listener.',
-    help: 'Only one side uses TLS. TCP connects, and the broker closes the connection at the first request.',
+    correction:
+      'Set the client’s security.protocol to the protocol of the broker’s listener, or use the port of another listener.',
+    help: 'Either the client or the broker uses TLS, but not both. TCP connects, and the broker closes the connection at the first request.',
   },
   'no topic': {
     label: 'topic does not exist',
@@ -304,7 +305,7 @@ const kinds = {
   'close idle': {
     label: 'brokers close idle connections',
     asVariant: 'closed idle connections',
-    help: 'Each broker closes a connection that was idle for its connections.max.idle.ms. The client is notified.',
+    help: 'Each broker closes a connection that has been idle for the broker’s connections.max.idle.ms. The client notices that the connection is closed.',
     fields: { idleFor: { ...idleFor, usual: BROKER_IDLE_LIMIT } },
     brokerSetting: { key: 'connections.max.idle.ms', field: 'idleFor' },
     wording: {
@@ -318,7 +319,7 @@ const kinds = {
     label: 'restarts with a new IP address',
     asVariant: 'a new IP address',
     plural: 'restart with a new IP address',
-    help: 'The broker stops. When the fault ends, it is back, and its host name has a new address. Connections to the old one fail.',
+    help: 'The broker stops. When the fault ends, the broker is back, and its host name resolves to a new IP address. Connections to the old address fail.',
     ...failingAddress,
   },
 } satisfies Record<ClientFaultKind, FaultKindRecord>

@@ -15,7 +15,7 @@ const ownFields = {
   downtime: duration({
     name: 'The downtime of a consumer',
     label: 'Downtime',
-    help: 'The time from the close of a consumer to its start.',
+    help: 'How long each consumer is down before it starts again.',
     min: 1,
     usual: DEFAULT_DOWNTIME,
     isFactor: true,
@@ -23,7 +23,7 @@ const ownFields = {
   gap: duration({
     name: 'The gap between restarts',
     label: 'Gap',
-    help: 'The time from the start of a consumer to the close of the next one.',
+    help: 'How long after one consumer has started again the next consumer closes.',
     usual: DEFAULT_GAP,
     isFactor: true,
   }),
@@ -49,7 +49,7 @@ const kinds = {
     plural: 'close',
     usual: ['Close it', 'It commits and leaves the group'],
     noun: 'shutdown',
-    help: 'The consumer finishes its batch, commits and leaves the group. A static member keeps its partitions until its session expires. The consumer restarts when the fault ends.',
+    help: 'The consumer finishes its batch, commits and leaves the group. A static member (one with group.instance.id) does not leave, and keeps its partitions until its session expires. The consumer restarts when the fault ends.',
     wording: restartWording('closes'),
   },
   'close without leaving': {
@@ -75,14 +75,14 @@ const kinds = {
     plural: 'freeze',
     usual: ['Freeze it', 'It stands still, as in a long garbage collection'],
     noun: 'freeze',
-    help: 'The whole process freezes, as in a long garbage collection. That includes the heartbeat thread.',
+    help: 'The whole process freezes, as in a long garbage collection. The consumer’s heartbeats stop too.',
   },
   'slow batch': {
     label: 'has a slow batch',
     plural: 'have a slow batch',
     usual: ['Make it hang in a batch', 'The application stops calling poll()'],
     noun: 'slow batch',
-    help: 'The next batch takes as long as the fault lasts, regardless of its size. Without an end, the application hangs. To slow down every batch, raise the time per record.',
+    help: 'The next batch takes as long as the fault lasts, regardless of its size. If the fault has no end, the application hangs forever. To slow down every batch, raise the time per record.',
     wording: {
       end: 'Done at',
       phrase: ({ at, until }, format) =>
@@ -93,24 +93,24 @@ const kinds = {
     label: 'has a cut link',
     asVariant: 'a cut link',
     plural: 'have a cut link',
-    usual: ['Cut the link', 'It reaches no broker'],
+    usual: ['Cut the link', 'It cannot reach any broker'],
     noun: 'link cut',
-    help: 'The consumer reaches no broker. Its requests and their responses arrive when the fault ends.',
+    help: 'The consumer cannot reach any broker. Its requests and their responses arrive when the fault ends.',
   },
   'slow link': {
     label: 'has a slow link',
     plural: 'have a slow link',
     usual: ['Slow down the link', 'Messages take longer'],
     noun: 'slow link',
-    help: 'Messages to and from the coordinator have extra latency. Of overlapping faults, the slowest counts.',
+    help: 'Messages to and from the coordinator take longer. If several of these faults overlap, only the largest extra latency applies.',
     fields: { slower: linkFields.slower },
     details: formatExtraLatency,
   },
   'move coordinator': {
     label: 'coordinator moves',
-    usual: ['Move it to another broker', 'The group has no coordinator meanwhile'],
+    usual: ['Move it to another broker', 'The group has no coordinator during the move'],
     noun: 'coordinator move',
-    help: 'The group has no coordinator. From 2.5, it continues to read. Older consumers stop after their session timeout. When the fault ends, another broker has loaded the group, and all session timers restart.',
+    help: 'The group has no coordinator while the fault lasts. Since Kafka 2.5, the consumers keep reading in that time. Older consumers stop after their session timeout. When the fault ends, another broker has loaded the group, and all session timers restart.',
     wording: {
       target: 'coordinator',
       end: 'Ready at',
@@ -121,7 +121,7 @@ const kinds = {
   'rolling restart': {
     label: 'consumers restart one by one',
     noun: 'consumer restart',
-    help: 'Each consumer in turn closes, and starts again after the downtime. The next one closes after the gap.',
+    help: 'The consumers restart one after another. Each consumer closes, and starts again after the downtime. Then the gap passes before the next consumer closes.',
     isMomentary: true,
     fields: ownFields,
     details: ({ downtime = DEFAULT_DOWNTIME, gap = DEFAULT_GAP }) =>

@@ -223,7 +223,7 @@ function removeInstanceId({ world, names }: Group): Remedy {
     avoids: names.removals,
     reduces: names.unread,
     noteFor: () =>
-      'A consumer without an ID leaves the group when it closes, so even a short restart causes rebalances.',
+      'A consumer without a group.instance.id leaves the group when it closes, so even a short restart causes rebalances.',
   }
 }
 

@@ -6,10 +6,10 @@ import type { Readings } from '../../../base/core/measure.ts'
 import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
 
 export const SKIP_RISK =
-  'A librdkafka consumer that crashes can skip a record, because auto-commit includes the one in progress.'
+  'A librdkafka consumer that crashes can skip a record, because auto-commit includes the record that is still being processed.'
 
 /** With that setting, nothing is committed unless the application stores offsets. So the sentence has both. */
-export const SKIP_CURE = `Store each offset in your code after its work, and set ${OFFSET_STORE_KEY}=false.`
+export const SKIP_CURE = `Store each offset in your code after you have processed the record, and set ${OFFSET_STORE_KEY}=false.`
 
 /**
  * For a group that can skip a record. A run skips one only if a commit and the crash both happen during that record.
@@ -21,7 +21,7 @@ export function skipDoubtsAbout(requirement: Requirement, { skipped }: Readings)
     {
       effect: 'fails',
       cause: OFFSET_STORE_KEY,
-      text: `${SKIP_RISK} That depends on timing, so a run may not show it.`,
+      text: `${SKIP_RISK} That depends on the exact moment of the crash, so a run may not show it.`,
     },
   ]
 }

@@ -58,7 +58,7 @@ export function checkControllerListener(judgment: Judgment): void {
   // A controller must have such a listener, and a server that is only a broker must not.
   if (hasControllerListener === isController) return
   const says = isController
-    ? `With the controller role, at least 1 of the ${LISTENERS} must be in ${CONTROLLER_NAMES}.`
+    ? `With the controller role, at least one of the ${LISTENERS} must be in ${CONTROLLER_NAMES}.`
     : `Without the controller role, none of the ${LISTENERS} can be in ${CONTROLLER_NAMES}.`
   reject(judgment, { ...ROLES_ERROR, keys: keysInMessage, involved: [LISTENERS, CONTROLLER_NAMES], says })
 }

@@ -6,47 +6,47 @@ import type { ClientSwitch } from './switches.ts'
 /** The type requires an entry for every switch. */
 export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
   nodeChoice: {
-    help: 'How leastLoadedNode chooses a node for metadata. “fewest in flight” compares all nodes, and “idle” prefers a connection without requests. The other values choose among the nodes that the client can connect to.',
+    help: 'How the client chooses a broker for a metadata request (leastLoadedNode). With “fewest in flight”, it compares all brokers. With “idle”, it prefers a connection without requests. With the other values, it chooses among the brokers that the client can connect to.',
     source: 'NetworkClient.leastLoadedNode; KIP-601',
   },
   setupTimeout: {
-    help: 'With “none”, only the kernel times out an attempt. Otherwise, the client checks the setup timeout when leastLoadedNode chooses a node, or in each poll.',
+    help: 'When the client checks the setup timeout: when it chooses a broker, or in each network poll. With “none”, an attempt to connect lasts until the kernel gives up.',
     source: 'NetworkClient.handleTimedOutConnections; KIP-601',
   },
   backoff: {
-    help: 'The reconnect backoff and the setup timeout grow by the formula of KIP-144 or of ExponentialBackoff. If capped, they never exceed their maximum.',
+    help: 'Which formula makes the reconnect backoff and the setup timeout grow: that of KIP-144, or that of Kafka’s class ExponentialBackoff. With the capped formula, they never exceed their maximum.',
     source: 'ClusterConnectionStates.updateReconnectBackoff; KIP-144, KIP-580',
   },
   retryBackoff: {
-    help: 'After consecutive failed metadata updates, retry.backoff.ms stays constant or grows to retry.backoff.max.ms.',
+    help: 'Whether the wait after a failed metadata update is always retry.backoff.ms, or grows with each failure up to retry.backoff.max.ms.',
     source: 'Metadata.timeToAllowUpdate; KIP-580',
   },
   connectingDelay: {
-    help: 'A caller that waits for a connecting node sets no limit on the poll, or limits it to the node’s setup timeout.',
+    help: 'How long a network poll can last while the client waits for a connection to open: without a limit, or at most the setup timeout of that connection.',
     source: 'ClusterConnectionStates.connectionDelay; KAFKA-12762',
   },
   checkingFrom: {
-    help: 'The state starts when TCP connects, or when the API versions request is queued. In the second case, the setup timeout also covers TLS and SASL.',
+    help: 'A connection enters the state CHECKING_API_VERSIONS either when TCP connects, or when the API versions request is queued. In the second case, the setup timeout also covers TLS and SASL.',
     source: 'NetworkClient.handleInitiateApiVersionRequests; KAFKA-13388',
   },
   checkingResetsBackoff: {
-    help: 'The reconnect backoff resets when the client requests API versions, before the connection is READY.',
+    help: 'Whether the client resets the reconnect backoff as soon as it requests API versions, before the connection is READY.',
     source: 'ClusterConnectionStates.checkingApiVersions; KAFKA-13879',
   },
   resetDraws: {
-    help: 'After a reset, a backoff or timeout is its base value with jitter, instead of exactly the base value.',
+    help: 'Whether a backoff or timeout also varies at random (jitter) right after it was reset. Otherwise, it is exactly the configured value.',
     source: 'ClusterConnectionStates.resetReconnectBackoff',
   },
   lostConnection: {
-    help: 'A connection that is lost while an update is due can count as a failed update, so the next one waits for retry.backoff.ms. Otherwise, it only requests an update.',
+    help: 'What the client does if it loses a connection while a metadata update is due. It either counts that as a failed update, so that the next update waits for retry.backoff.ms, or it only requests an update.',
     source: 'DefaultMetadataUpdater.handleServerDisconnect; KAFKA-8933',
   },
   firstUpdate: {
-    help: 'The request is sent at the first poll, after retry.backoff.ms, or only when an update is also requested. A send() to a new topic does not wait for this.',
+    help: 'When the client sends its first metadata request: at the first poll, after retry.backoff.ms, or only when an update is also requested. A send() to a new topic does not wait for this.',
     source: 'Metadata.timeToAllowUpdate',
   },
   expiresFor: {
-    help: 'The client checks the timeout of only the oldest in-flight request of a connection, or of all its requests.',
+    help: 'Whether the client checks the timeout of only the oldest in-flight request on a connection, or the timeouts of all its requests.',
     source: 'InFlightRequests.hasExpiredRequest',
   },
   cancels: {
@@ -54,15 +54,15 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'InFlightRequests.clearAll',
   },
   tellsFatal: {
-    help: 'A caller that waits for metadata gets the authentication error.',
+    help: 'Whether a call that waits for metadata fails with the authentication error.',
     source: 'DefaultMetadataUpdater.handleServerDisconnect',
   },
   resolvesAgain: {
-    help: 'The client resolves the host name again when it has tried all addresses. Only 2.1.0 does not.',
+    help: 'Whether the client resolves the host name again when it has tried all addresses. Only Kafka 2.1.0 does not do that.',
     source: 'NodeConnectionState.moveToNextAddress; KAFKA-7755',
   },
   forgetsAddresses: {
-    help: 'The client resolves the host name again after it loses an established connection.',
+    help: 'Whether the client resolves the host name again after it loses an established connection.',
     source: 'ClusterConnectionStates.disconnected; KAFKA-12193',
   },
   skipsLastAddress: {
@@ -70,11 +70,11 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'ClusterConnectionStates.currentAddress; KAFKA-15817',
   },
   closeLeavesConnecting: {
-    help: 'A node that is closed while it connects stays in the set of connecting nodes. The next poll throws an exception.',
+    help: 'If a connection is closed while it is still opening, the client keeps listing that broker as connecting. The next poll then throws an exception.',
     source: 'NetworkClient.close(node); KAFKA-12948',
   },
   timedOutFlag: {
-    help: 'A request that a timeout cancels is marked as timed out, not only as disconnected.',
+    help: 'Whether the client marks a request as timed out, and not only as disconnected, when it cancels the request after a timeout.',
     source: 'NetworkClient.cancelInFlightRequests; KAFKA-14317',
   },
   expiryExcludesThrottle: {
@@ -82,15 +82,15 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'InFlightRequests.hasExpiredRequest; KAFKA-16083',
   },
   sameBucketExpiry: {
-    help: 'The order of nodes whose requests time out in the same poll, if their IDs share a hash bucket.',
+    help: 'The order in which the client handles brokers whose requests time out in the same poll. It matters only if their IDs share a bucket of Java’s hash table.',
     source: 'InFlightRequests.nodesWithTimedOutRequests',
   },
   rebootstrap: {
-    help: 'When a client with metadata.recovery.strategy=rebootstrap returns to its bootstrap servers: never, when no known node is available, or also after metadata.recovery.rebootstrap.trigger.ms.',
+    help: 'When a client with metadata.recovery.strategy=rebootstrap returns to its bootstrap servers: never, when no known broker is available, or also after metadata.recovery.rebootstrap.trigger.ms.',
     source: 'NetworkClient.handleRebootstrap; KIP-899, KIP-1102',
   },
   closeForgetsVersions: {
-    help: 'After a node is closed, the client starts again with the highest version of the API versions request.',
+    help: 'After it has closed a connection, the client starts again with the highest version of the API versions request.',
     source: 'NetworkClient.close(node)',
   },
   reconnectBackoff: {
@@ -102,15 +102,15 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'NetworkClient.handleDisconnections',
   },
   negotiatesApiVersions: {
-    help: 'The client starts with version 3 of the request and falls back to the version that the broker names. Otherwise, it starts with version 2 and falls back to version 0.',
+    help: 'The client starts with version 3 of the API versions request, and falls back to the version that the broker names. Otherwise, it starts with version 2 and falls back to version 0.',
     source: 'NetworkClient.handleApiVersionsResponse; KIP-511',
   },
   backoffFrom: {
-    help: 'reconnect.backoff.ms counts from the start of the attempt or from the disconnect. In the first case, it ends long before the kernel times out.',
+    help: 'reconnect.backoff.ms counts from the start of the attempt or from the disconnect. In the first case, the backoff is over long before the kernel gives up.',
     source: 'ClusterConnectionStates.disconnected; KAFKA-2459',
   },
   scanOffset: {
-    help: 'leastLoadedNode chooses its random starting node once per client, or for each scan.',
+    help: 'To choose a broker, the client goes through its list from a random starting point. It picks that point either once, or again for each choice.',
     source: 'NetworkClient.leastLoadedNode',
   },
   requestExpiry: {
@@ -118,11 +118,11 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'NetworkClient.handleTimedOutRequests; KIP-19',
   },
   requestsGoWithPoll: {
-    help: 'Requests are passed to the next poll, which uses its caller’s timestamp. Otherwise, they are queued immediately.',
+    help: 'Whether the client hands requests to its next network poll, which uses the time that its caller passes. Otherwise, it queues them immediately.',
     source: 'NetworkClient.poll and send',
   },
   emptyAnswer: {
-    help: 'The response is ignored, or counts as a failed update. If that resets the metadata age, a periodic update is repeated only after metadata.max.age.ms.',
+    help: 'The client either ignores a metadata response without brokers, or counts it as a failed update. If the failure resets the age of the metadata, a periodic update is repeated only after metadata.max.age.ms.',
     source: 'DefaultMetadataUpdater.handleResponse',
   },
   awaitsChannel: {
@@ -154,7 +154,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'RecordAccumulator.mutePartition',
   },
   'producer.singleRecordFills': {
-    help: 'A batch is full immediately if 1 record takes all its space. Otherwise, it counts as full only when another batch follows, because the reserved size is an upper bound.',
+    help: 'A batch is full immediately if one record takes all its space. Otherwise, a batch counts as full only when another batch follows, because the reserved size is an upper bound.',
     source: 'ProducerBatch.isFull',
   },
   'producer.appendToRetried': {
@@ -162,27 +162,27 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'RecordAccumulator.append; KAFKA-3594',
   },
   'producer.partitions': {
-    help: 'The Sender visits partitions in hash order, which puts the highest number first, or in ascending order.',
+    help: 'The order in which the producer goes through its partitions: in hash order, which puts the highest number first, or in ascending order.',
     source: 'RecordAccumulator.ready and expiredBatches',
   },
   'producer.newTopic': {
-    help: 'The producer requests a new topic with the next allowed update, immediately, or immediately in a separate request or a full update. In the last 2 cases, a partition without a leader in the response triggers another update.',
+    help: 'When the producer asks for the metadata of a new topic: with the next allowed update, or immediately. With “separate request” and “full update”, it asks immediately, and asks again if the response has a partition without a leader.',
     source: 'Metadata.requestUpdateForNewTopics; KIP-526',
   },
   'producer.emptyPartitionsAsk': {
-    help: 'A partition without a leader triggers a metadata update even if it has no batches.',
+    help: 'Whether the producer asks for metadata for a partition without a leader, even if it has no batches for that partition.',
     source: 'RecordAccumulator.ready',
   },
   'producer.zeroBlocksForEver': {
-    help: 'A timeout of 0 ms waits forever, like Object.wait(0). Otherwise, it expires immediately.',
+    help: 'Whether send() waits forever for metadata if its timeout is 0 ms, like Object.wait(0). Otherwise, that timeout expires immediately.',
     source: 'Metadata.awaitUpdate',
   },
   'producer.boundedClose': {
-    help: 'Without these methods, flush() is skipped and close() waits without a timeout.',
+    help: 'If the producer does not have these methods, the simulation skips flush(), and close() waits without a timeout.',
     source: 'KafkaProducer; KIP-8, KIP-15',
   },
   'producer.memoryFull': {
-    help: 'send() follows block.on.buffer.full, or waits for the rest of max.block.ms and then returns a future with this exception.',
+    help: 'What send() does when the buffer is full. It either follows block.on.buffer.full, or it waits for the rest of max.block.ms and then returns a future with the chosen exception.',
     source: 'BufferPool.allocate; KIP-19, KAFKA-3720',
   },
   'producer.closeEndsMemoryWait': {
@@ -190,7 +190,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'BufferPool.close; KAFKA-9449',
   },
   'producer.expiredInFlight': {
-    help: 'The memory is freed immediately, although the request may not be written yet, or only when the request ends.',
+    help: 'When the producer frees the memory of a batch that expires in flight: immediately, although the request may not be written yet, or only when the request ends.',
     source: 'Sender.failBatch; KAFKA-19012',
   },
   'producer.batchHeader': {
@@ -198,7 +198,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'DefaultRecordBatch; KIP-98',
   },
   'producer.drainIndex': {
-    help: 'If sequence numbers hold back a batch, the next drain starts at the following partition (shared) or at the same one (per node).',
+    help: 'Where the producer continues to collect batches for a request after one batch had to wait because of its sequence number: at the following partition (shared), or at the same partition (per node).',
     source: 'RecordAccumulator.drainBatchesForOneNode',
   },
   'producer.awaitReadyUsesPollDelay': {
@@ -206,7 +206,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'NetworkClientUtils.awaitReady',
   },
   'producer.anyFirstSequence': {
-    help: 'A partition without state for an idempotent producer accepts any sequence number. It then rejects the earlier batches.',
+    help: 'If a partition does not know an idempotent producer yet, the broker accepts any sequence number from that producer. It then rejects the batches with earlier numbers.',
     source: 'ProducerAppendInfo.checkSequence',
   },
   'producer.lateFailureBumpsEpoch': {

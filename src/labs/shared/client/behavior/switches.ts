@@ -68,8 +68,8 @@ const producerValues: { readonly [name in ProducerSwitch]: BehaviorSwitch<Produc
   'producer.retryBackoff': { label: 'Backoff of a batch', values: ['constant', 'exponential'] },
   'producer.leaderChangeEndsBackoff': { label: 'A new leader ends the backoff', values: booleanValues },
   'producer.drainsBackingOff': { label: 'A batch in backoff can be sent early', values: booleanValues },
-  'producer.mutes': { label: '1 in-flight request preserves order', values: booleanValues },
-  'producer.singleRecordFills': { label: '1 record can fill a batch', values: booleanValues },
+  'producer.mutes': { label: 'One in-flight request preserves order', values: booleanValues },
+  'producer.singleRecordFills': { label: 'One record can fill a batch', values: booleanValues },
   'producer.appendToRetried': { label: 'send() to a requeued batch', values: ['new batch', 'throws'] },
   'producer.partitions': { label: 'Order of partitions', values: ['highest first', 'lowest first'] },
   'producer.newTopic': {

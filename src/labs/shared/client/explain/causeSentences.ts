@@ -73,7 +73,9 @@ export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row
     case kind.CHOSEN:
       return explained(
         `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for ${purposeOfChoice(trace, row)}.`,
-        ...(usesLibrdkafka(trace, 'producer') ? [] : ['An update is due, so it calls ', code('leastLoadedNode'), '. ']),
+        ...(usesLibrdkafka(trace, 'producer')
+          ? []
+          : ['The client needs new metadata, and chooses a broker with ', code('leastLoadedNode'), '. ']),
         ruleSentence(trace, row),
       )
     case kind.METADATA:
@@ -104,13 +106,13 @@ function describeKernelTimeout(trace: Trace, row: number): CauseText {
     timeOfRow(trace, row) - timeOfRow(trace, armedByOf(trace, row)) === LINEAR_ATTEMPT.ms &&
     fieldOf(trace, causeOf(trace, row), 'nth') === LINEAR_ATTEMPT.retries
   const sentences = [
-    `The kernel stops retrying the SYN to ${peer}.`,
-    isLinear && 'Before Linux 6.5, that took 127 s.',
+    `The kernel gives up connecting to ${peer}.`,
+    isLinear && 'Before Linux 6.5, it gave up after 127 s.',
     isChosenAgain && 'The client randomly chooses that broker again.',
   ]
   return explained(
     sentences.filter(Boolean).join(' '),
-    `The last SYN got no response.${isLinear ? ' Linux 6.5 added 4 retries that are 1 s apart (tcp_syn_linear_timeouts).' : ''}`,
+    `The last connection request (SYN) did not get an answer.${isLinear ? ' Linux 6.5 added 4 retries that are 1 s apart (tcp_syn_linear_timeouts).' : ''}`,
   )
 }
 
@@ -129,7 +131,7 @@ function describeClose(sentence: LabEvents['sentence'], trace: Trace, row: numbe
   return {
     description: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
     details: [
-      `${hasRule(trace, row, PRODUCE_EXPIRED) ? 'Its oldest record expires after' : `The ${timeout} is`} ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
+      `${hasRule(trace, row, PRODUCE_EXPIRED) ? 'The oldest record in the request expires after' : `The ${timeout} is`} ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
     ],
   }
 }
@@ -141,12 +143,14 @@ function describeSyn(trace: Trace, row: number): CauseText {
   const isIgnored = wordAt(trace, row, 'fate') === 'ignored'
   if (count === 1)
     return explained(
-      isIgnored ? `${capitalize(peer)} ignores the SYN because its backlog is full.` : `The SYN to ${peer} is lost.`,
+      isIgnored
+        ? `${capitalize(peer)} ignores the SYN because its listen backlog is full.`
+        : `The SYN to ${peer} is lost.`,
     )
   const syns = `${formatCount(count, 'SYN')} to ${peer}`
-  const which = isLastSyn(trace, row) ? 'This is the last SYN of the attempt.' : 'The attempt continues.'
+  const which = isLastSyn(trace, row) ? 'This is the last SYN of the attempt.' : 'The kernel keeps trying to connect.'
   return isIgnored
-    ? explained(`${syns} get no response.`, `The broker ignores this one because its backlog is full. ${which}`)
+    ? explained(`${syns} get no response.`, `The broker ignores this SYN because its listen backlog is full. ${which}`)
     : explained(`${syns} are lost.`, which)
 }
 
@@ -155,8 +159,11 @@ function describeDeliveredSyn(trace: Trace, row: number): CauseText {
   const peer = peerOf(trace, row)
   const before = armedByOf(trace, row)
   if (hasKind(trace, before, kind.SYN) && !isSynLost(trace, before))
-    return explained(`${which} also reaches ${peer}.`, 'The response to an earlier SYN is still in transit.')
-  return explained(`${which} is the first to reach ${peer}.`, 'An attempt can succeed only when a SYN is sent.')
+    return explained(`${which} also reaches ${peer}.`, 'The answer to an earlier SYN is still on its way.')
+  return explained(
+    `${which} is the first to reach ${peer}.`,
+    'Even if the broker is reachable earlier, the connection has to wait for the kernel’s next SYN.',
+  )
 }
 
 /** Whether this is the last SYN of its attempt: no other was scheduled, or the attempt moved on before it was sent. */
@@ -173,7 +180,7 @@ function describeMetadataEvent(sentence: LabEvents['sentence'], trace: Trace, ro
   if (!isMetadata(trace, row, 'failed')) return describeEvent(sentence, trace, row)
   return {
     description: [
-      'The metadata update fails, so the next one waits ',
+      'The metadata update fails, so the next update waits ',
       linkedNumber(metadataBackoffText(trace, row), row),
       '.',
     ],
@@ -199,9 +206,12 @@ export function describeExpiredMetadata(trace: Trace, row: number): CauseText {
 
 /** What a poll waits for, by rule. The name of the setting follows in parentheses. */
 const pollWaitTexts: readonly (readonly [rule: number, text: string])[] = [
-  [rule.WAIT_SETUP, 'The caller needs a connecting node, so the poll waits for the whole setup timeout'],
+  [
+    rule.WAIT_SETUP,
+    'The client is still connecting to a broker that it needs, so the poll waits for the whole setup timeout',
+  ],
   [rule.WAIT_RETRY, 'The poll waits until the next metadata update is allowed'],
-  [rule.WAIT_NO_NODE, 'No node is available, so the poll waits for the rest of the retry backoff'],
+  [rule.WAIT_NO_NODE, 'No broker is available, so the poll waits for the rest of the retry backoff'],
   [rule.WAIT_RECONNECT, 'The poll waits until a reconnect backoff ends'],
   [rule.WAIT_DEADLINE, 'The poll waits until the first in-flight request would time out'],
 ]
@@ -209,21 +219,21 @@ const pollWaitTexts: readonly (readonly [rule: number, text: string])[] = [
 /** Explains why the poll loop did not wake up sooner. */
 export function describePollDelay(trace: Trace, poll: number): CauseText {
   const { setting } = ruleOf(trace, poll)
-  if (setting === undefined) return explained('The client starts a poll.', ruleSentence(trace, poll))
+  if (setting === undefined) return explained('The client starts a network poll.', ruleSentence(trace, poll))
   const length = linkedNumber(formatSecondsOrMillis(fieldOf(trace, poll, 'timeout')), poll)
   if (hasRule(trace, poll, rule.WAIT_BACKOFF)) {
     // A select can return later than its timeout.
     const late = formatSecondsOrMillis(fieldOf(trace, poll, 'wakesAt') - timeOfRow(trace, poll))
     return {
-      description: ['The client polls every ', length, '.'],
-      details: [code(setting), ` sets this interval. The client detects a timeout up to ${late} late.`],
+      description: ['The client checks its connections every ', length, '.'],
+      details: [code(setting), ` sets this interval. So the client can notice a timeout up to ${late} late.`],
     }
   }
   const why =
     textByRule(pollWaitTexts, trace, poll) ??
-    'Connection and request deadlines do not shorten a poll. It uses the shortest of its other timeouts'
+    'The poll does not end early when a connection or a request times out. It lasts until the first of the client’s other timers expires'
   return {
-    description: ['The client starts a poll that waits up to ', length, '.'],
+    description: ['The client waits for network events for up to ', length, '.'],
     details: [`${why} (`, code(keyFor(trace, setting)), ').'],
   }
 }
@@ -254,7 +264,7 @@ export function describeArmedTimer(sentence: LabEvents['sentence'], trace: Trace
           linkedNumber(formatMillis(fieldOf(trace, row, 'nextAt')), row),
           '.',
         ],
-        details: ['The kernel then retransmits it.'],
+        details: ['The kernel then sends the SYN again.'],
       }
     case kind.STATE:
       return describeBackoff(trace, row)
@@ -282,5 +292,8 @@ function describeConnect(trace: Trace, row: number): CauseText {
   const cause = causeOf(trace, row)
   const byCaller = cause >= 0 && hasRule(trace, cause, rule.CONNECT_CALLER)
   const need = `The ${isProducerTrace(trace) || requestsProducerId(trace) ? termsOf(trace).sender : 'caller'} needs this broker.`
-  return explained(`The client opens a connection to ${peerOf(trace, row)}.`, byCaller ? need : 'It needs metadata.')
+  return explained(
+    `The client opens a connection to ${peerOf(trace, row)}.`,
+    byCaller ? need : 'The client needs metadata.',
+  )
 }

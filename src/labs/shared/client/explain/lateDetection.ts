@@ -24,7 +24,7 @@ export function describeLateDetection(
   const deadline = deadlineOf(trace, row)
   const late = deadline === undefined ? 0 : timeOfRow(trace, row) - deadline
   if (deadline === undefined || late <= MIN_DETECTION_DELAY_MS) return undefined
-  const detected = `The timeout expires at ${formatMillis(deadline)} and is detected ${formatSecondsOrMillis(late)} late.`
+  const detected = `The timeout expires at ${formatMillis(deadline)}, but the client notices that ${formatSecondsOrMillis(late)} later.`
   if (usesLibrdkafka(trace, 'producer')) return [`${detected} The client checks it ${termsOf(trace).checks}.`]
   const poll = previousPoll(trace, row)
   if (poll < 0) return undefined
@@ -32,9 +32,9 @@ export function describeLateDetection(
   if (setting === undefined) return undefined
   const value = settingInForce(scenario, variant, setting)?.value
   return [
-    `${detected} The poll that starts at `,
+    `${detected} The client is in a network poll that starts at `,
     linkedNumber(formatMillis(timeOfRow(trace, poll)), poll),
-    ' waits for ',
+    ' and waits for ',
     code(value === undefined ? setting : `${setting}=${value}`),
     '.',
   ]

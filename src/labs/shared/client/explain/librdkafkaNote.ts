@@ -6,14 +6,14 @@ import { clientRoles, LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../../base/k
 import { FAULT } from '../../../../simulation/client/trace/events.ts'
 import { ASKED } from '../../../../simulation/client/trace/producerEvents.ts'
 
-const BASIS = `The simulation of ${LIBRDKAFKA_NAME} follows recordings of the real client within a tolerance.`
+const BASIS = `The simulation of ${LIBRDKAFKA_NAME} comes close to recordings of the real client, but does not match them exactly.`
 
 /** Empty if the run has only Java clients. `ofLab` has what else is approximated in it. Each item follows `for`. */
 export function librdkafkaNotes(trace: Trace, ofLab: readonly (string | false)[] = []): LabNote[] {
   if (!clientRoles.some((role) => usesLibrdkafka(trace, role))) return []
   const ofProducer = usesLibrdkafka(trace, 'producer') ? approximatedOfProducer(trace) : []
   const items = [...ofProducer, ...ofLab].filter((item) => item !== false)
-  const text = items.length > 0 ? `${BASIS} It does not have that client’s own rules for` : BASIS
+  const text = items.length > 0 ? `${BASIS} It does not follow the real client’s rules for` : BASIS
   return [{ id: LIBRDKAFKA_BASIS, level: 'method', text: [text], items, amount: items.length }]
 }
 

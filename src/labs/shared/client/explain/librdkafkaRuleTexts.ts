@@ -18,18 +18,24 @@ const THREAD = 'broker_thread_main'
 
 export const librdkafkaRuleTexts: OwnRuleTexts = {
   // Connections and requests.
-  'wait-nothing': inLibrdkafka(THREAD, 'It then continues with its pending work.'),
+  'wait-nothing': inLibrdkafka(THREAD, 'Then the client continues with its pending work.'),
   'wait-call': { source: 'the scenario', description: 'The application then makes its next call.' },
   'wait-caller': { source: 'the scenario', description: 'The application waits.' },
-  'wait-reconnect': inLibrdkafka(THREAD, 'A broker that it needs is in reconnect backoff.'),
-  'wait-setup-timeout': inLibrdkafka(THREAD, 'A connection attempt then reaches its setup timeout.'),
-  'nothing-ends': inLibrdkafka(THREAD, 'No timeout ends this wait.'),
+  'wait-reconnect': inLibrdkafka(THREAD, 'The client needs a broker whose reconnect backoff is not over yet.'),
+  'wait-setup-timeout': inLibrdkafka(
+    THREAD,
+    'At the end of this wait, a connection attempt reaches its setup timeout.',
+  ),
+  'nothing-ends': inLibrdkafka(THREAD, 'This wait does not have a timeout.'),
   'handshake-stalls': inLibrdkafka('transport_io_event'),
   'connect-caller': inLibrdkafka(THREAD, 'The client needs this broker, and its reconnect backoff is over.'),
-  'setup-timed-out': inLibrdkafka(THREAD, 'The client ends an attempt that is not ready within its setup timeout.'),
+  'setup-timed-out': inLibrdkafka(
+    THREAD,
+    'The client gives up on a connection that is not ready within the setup timeout.',
+  ),
   'request-timed-out': inLibrdkafka(
     'broker_timeout_scan',
-    'Each second, the client checks its requests. If one is older than its timeout, it closes the whole connection.',
+    'Each second, the client checks its requests. If a request is older than its timeout, the client closes the whole connection.',
   ),
   'one-request-at-a-time': {
     description:
@@ -48,12 +54,18 @@ export const librdkafkaRuleTexts: OwnRuleTexts = {
   'answer-handled': inLibrdkafka('req_response', 'The client reads the response.'),
   cancelled: inLibrdkafka('broker_fail'),
   // Metadata.
-  'wait-metadata-age': inLibrdkafka('metadata_refresh_cb', 'The next periodic metadata update is then due.'),
+  'wait-metadata-age': inLibrdkafka(
+    'metadata_refresh_cb',
+    'At the end of this wait, the next periodic metadata update is due.',
+  ),
   'send-goes-on': inLibrdkafka('msg_partitioner', 'The metadata is available, so the record can be sent.'),
   'update-failed': inLibrdkafka('handle_Metadata', 'The metadata request has failed.'),
   'rebootstrap-triggered': inLibrdkafka('rebootstrap_tmr_cb'),
   'metadata-sent': inLibrdkafka('MetadataRequest'),
-  'update-requested': inLibrdkafka('metadata_refresh_topics', 'It does not know a leader that it needs.'),
+  'update-requested': inLibrdkafka(
+    'metadata_refresh_topics',
+    'The client does not know the leader of a partition that it needs.',
+  ),
   'update-arrived': inLibrdkafka('parse_Metadata'),
   'topic-unknown': inLibrdkafka('topic_set_notexists'),
   'leader-unknown': inLibrdkafka('topic_scan_all', 'The client asks for metadata while a leader is unknown.'),
@@ -67,7 +79,10 @@ export const librdkafkaRuleTexts: OwnRuleTexts = {
   'held-without-leader': inLibrdkafka('topic_scan_all'),
   'held-by-connection': inLibrdkafka(SERVE),
   'held-by-requests': inLibrdkafka(SERVE),
-  'batch-opened': inLibrdkafka('toppar_enq_msg', 'The record is queued. linger.ms and message.timeout.ms start.'),
+  'batch-opened': inLibrdkafka(
+    'toppar_enq_msg',
+    'The producer queues the record. Both linger.ms and message.timeout.ms count from this moment.',
+  ),
   'batch-drained': inLibrdkafka(SERVE, 'Records leave the queue when the connection to their leader is ready.'),
   'produce-sent': inLibrdkafka(
     'ProduceRequest',
@@ -89,9 +104,15 @@ export const librdkafkaRuleTexts: OwnRuleTexts = {
   ),
   'close-done': inLibrdkafka('flush'),
   'send-after-close': inLibrdkafka('destroy'),
-  'partitions-after-close': inLibrdkafka('destroy', 'A closed producer fetches no metadata.'),
+  'partitions-after-close': inLibrdkafka('destroy', 'A closed producer does not fetch metadata.'),
   // Idempotence.
-  'held-without-producer-id': inLibrdkafka(SERVE, 'Without a producer ID, records are not sent. They still expire.'),
-  'producer-id-sent': inLibrdkafka(PRODUCER_ID, 'InitProducerId times out after socket.timeout.ms, and is repeated.'),
+  'held-without-producer-id': inLibrdkafka(
+    SERVE,
+    'The producer does not send records until it has a producer ID. The records can still expire while they wait.',
+  ),
+  'producer-id-sent': inLibrdkafka(
+    PRODUCER_ID,
+    'The InitProducerId request times out after socket.timeout.ms, and the producer sends it again.',
+  ),
   'producer-id-received': inLibrdkafka(PRODUCER_ID),
 }

@@ -12,15 +12,15 @@ function describeNodeWait(trace: Trace, row: number): string {
     return 'The producer needs a producer ID. It asks for one when a connection is ready.'
   const length = formatDuration(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))
   return hasRule(trace, row, producerRule.PRODUCER_ID_NO_NODE)
-    ? `The Sender needs a producer ID, but no node is available. It checks again within ${length} (retry.backoff.ms).`
-    : `The Sender chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} to request a producer ID. It waits up to ${length} for the connection to be ready (request.timeout.ms).`
+    ? `The producer needs a producer ID, but no broker is available. It checks again within ${length} (retry.backoff.ms).`
+    : `The producer chooses to ask ${nodeName(trace, fieldOf(trace, row, 'node'))} for a producer ID. It waits up to ${length} for the connection to be ready (request.timeout.ms).`
 }
 
 function describeSleep(trace: Trace, row: number): string {
-  const sleeps = `The Sender sleeps for ${formatDuration(fieldOf(trace, row, 'duration'))}`
+  const sleeps = `The producer’s Sender thread sleeps for ${formatDuration(fieldOf(trace, row, 'duration'))}`
   return hasRule(trace, row, producerRule.PRODUCER_ID_BACKOFF)
     ? `${sleeps} before it requests the producer ID again (retry.backoff.ms).`
-    : `${sleeps} (retry.backoff.ms). The node that it chose for the producer ID did not become ready.`
+    : `${sleeps} (retry.backoff.ms). It wanted to ask a broker for a producer ID, but the connection did not become ready.`
 }
 
 const describeReceived = (trace: Trace, row: number): string =>

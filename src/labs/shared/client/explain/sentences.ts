@@ -47,7 +47,7 @@ export const textByRule = (
 const callTexts: { readonly [what in Word]?: (node: string) => string } = {
   ready: (node) => `The caller checks whether ${node} is ready.`,
   disconnect: (node) => `The caller disconnects from ${node}.`,
-  close: (node) => `The caller closes the connection to ${node}. The client discards its state.`,
+  close: (node) => `The caller closes the connection to ${node}. The client forgets the state of that connection.`,
   update: () => 'The caller requests a metadata update.',
 }
 
@@ -66,28 +66,40 @@ function describeUnblocked(trace: Trace, row: number): string {
   const waited = formatSecondsOrMillis(fieldOf(trace, row, 'waited'))
   const what = wordAt(trace, row, 'what')
   if (hasRule(trace, row, RECORD_TIMED_OUT)) return `The record fails with _MSG_TIMED_OUT after ${waited}.`
-  if (usesLibrdkafka(trace, 'producer')) return `The record has its metadata after ${waited}.`
+  if (usesLibrdkafka(trace, 'producer')) return `The metadata for the record arrives after ${waited}.`
   if (wordAt(trace, row, 'outcome') === 'metadata') return `${what} gets its metadata after ${waited} and continues.`
   return `${what} times out after ${waited}. Its future and callback get a TimeoutException.`
 }
 
 /** The reason for a select's timeout, by rule. */
 const waitTexts: readonly (readonly [rule: number, description: string])[] = [
-  [rule.WAIT_CALLER, 'The caller set this timeout'],
-  [rule.WAIT_BACKOFF, 'No node is available for a metadata request, so reconnect.backoff.ms applies'],
+  [rule.WAIT_CALLER, 'The code that started the poll chose this timeout'],
+  [
+    rule.WAIT_BACKOFF,
+    'No broker is available for a metadata request, so the client checks again after reconnect.backoff.ms',
+  ],
   [rule.WAIT_RETRY, 'The next metadata update must wait for retry.backoff.ms'],
   [rule.WAIT_AGE, 'The metadata is fresh until metadata.max.age.ms expires'],
-  [rule.WAIT_METADATA, 'A metadata request is in flight, so request.timeout.ms applies'],
+  [rule.WAIT_METADATA, 'The client waits up to request.timeout.ms for the response to a metadata request'],
   [rule.WAIT_RESPONSE, 'A metadata request without a timeout is in flight'],
-  [rule.WAIT_NO_NODE, 'No node is available for a metadata request, so retry.backoff.ms applies'],
-  [rule.WAIT_REQUEST, 'No poll waits longer than request.timeout.ms'],
-  [rule.WAIT_DEADLINE, 'The first in-flight request then reaches request.timeout.ms'],
-  [rule.WAIT_SETUP, 'The caller needs a connecting node, so socket.connection.setup.timeout.ms applies'],
-  [rule.WAIT_RECONNECT, 'The caller needs a node that is in reconnect backoff'],
-  [rule.WAIT_THROTTLE, 'The caller waits for a throttle time to end'],
+  [
+    rule.WAIT_NO_NODE,
+    'No broker is available for a metadata request, so the client checks again after retry.backoff.ms',
+  ],
+  [rule.WAIT_REQUEST, 'A poll never waits longer than request.timeout.ms'],
+  [rule.WAIT_DEADLINE, 'At the end of this wait, the first in-flight request reaches request.timeout.ms'],
+  [
+    rule.WAIT_SETUP,
+    'The client is still connecting to a broker that it needs, so the poll uses socket.connection.setup.timeout.ms',
+  ],
+  [rule.WAIT_RECONNECT, 'The client needs a broker whose reconnect backoff is not over yet'],
+  [rule.WAIT_THROTTLE, 'A broker has throttled the client, which waits for the throttling to end'],
   [rule.WAIT_CALL, 'The caller then makes its next call'],
-  [producerRule.PRODUCER_ID_AWAITS_NODE, 'The Sender needs a ready node to request a producer ID (request.timeout.ms)'],
-  [producerRule.WAIT_PRODUCER_ID, 'The Sender waits for a producer ID (retry.backoff.ms)'],
+  [
+    producerRule.PRODUCER_ID_AWAITS_NODE,
+    'The producer needs a ready connection to ask for a producer ID (request.timeout.ms)',
+  ],
+  [producerRule.WAIT_PRODUCER_ID, 'The producer waits for a producer ID (retry.backoff.ms)'],
 ]
 
 /** librdkafka has no poll loop. A POLL row is a time in which all its threads wait. */
@@ -102,19 +114,19 @@ function describeThreadWait(trace: Trace, row: number): string {
 export function describePoll(trace: Trace, row: number, why: string = textByRule(waitTexts, trace, row) ?? ''): string {
   if (usesLibrdkafka(trace, 'producer')) return describeThreadWait(trace, row)
   if (hasRule(trace, row, rule.WAIT_SPIN))
-    return 'The poll timeout is 0 ms, so the loop spins. The next simulated poll is 1 ms later.'
-  if (hasRule(trace, row, rule.WAIT_NOTHING)) return 'The poll returns immediately because work is pending.'
+    return 'The poll timeout is 0 ms, so the client polls in a busy loop. The simulation runs the next poll 1 ms later.'
+  if (hasRule(trace, row, rule.WAIT_NOTHING)) return 'The network poll returns immediately because work is pending.'
   const length = fieldOf(trace, row, 'timeout')
   const most =
     Number.isFinite(length) && !hasRule(trace, row, rule.WAIT_RESPONSE)
       ? `up to ${formatSecondsOrMillis(length)}`
       : 'without a timeout'
-  return `The poll waits ${most}.${why && ` ${capitalize(why)}.`}`
+  return `The network poll waits ${most}.${why && ` ${capitalize(why)}.`}`
 }
 
 const updateReasonTexts: readonly (readonly [rule: number, description: string])[] = [
   [rule.UPDATE_ON_DISCONNECT, 'The client needs a metadata update because a connection was lost.'],
-  [producerRule.PRODUCER_ID_NODE_FAILED, 'The producer could not request its ID, so it requests metadata.'],
+  [producerRule.PRODUCER_ID_NODE_FAILED, 'The producer could not ask for a producer ID, so it requests new metadata.'],
   [rule.REBOOTSTRAP_REQUIRED, 'The broker tells the client to return to its bootstrap servers.'],
 ]
 
@@ -126,9 +138,9 @@ function describeMetadata(trace: Trace, row: number): string {
         return 'The client receives metadata with UNKNOWN_TOPIC_OR_PARTITION for its topic.'
       return `The client receives metadata that lists ${formatList(brokersOf(trace, row)) || 'no brokers'}.`
     case 'failed':
-      return `The metadata update fails. The next one waits ${metadataBackoffText(trace, row)} (retry.backoff.ms).`
+      return `The metadata update fails. The next update waits ${metadataBackoffText(trace, row)} (retry.backoff.ms).`
     case 'fatal':
-      return 'The client saves the authentication error for the caller.'
+      return 'The client keeps the authentication error, and passes it to the code that waits for metadata.'
     case 'rebootstrap':
       return `The client returns to its bootstrap servers (${nodes}).`
     default:
@@ -177,7 +189,7 @@ function describeDraw(trace: Trace, row: number): string {
   const node = fieldOf(trace, row, 'node')
   if (what === 'shuffle') {
     const first = fieldOf(trace, row, 'value')
-    return `The shuffled node list ${first === kind.NONE ? 'is empty' : `starts with ${nodeName(trace, first)}`}.`
+    return `The shuffled list of brokers ${first === kind.NONE ? 'is empty' : `starts with ${nodeName(trace, first)}`}.`
   }
   const [base, value] = [fieldOf(trace, row, 'argument'), fieldOf(trace, row, 'value')]
   const whose = node === kind.NONE ? '' : ` for ${nodeName(trace, node)}`
@@ -202,9 +214,9 @@ function describeStateChange(trace: Trace, row: number): string {
 }
 
 function reconnectText(trace: Trace, row: number, until: number): string {
-  if (!hasRule(trace, row, rule.BACKOFF_FROM_START)) return `The backoff ends at ${formatMillis(until)}`
+  if (!hasRule(trace, row, rule.BACKOFF_FROM_START)) return `The reconnect backoff ends at ${formatMillis(until)}`
   const ends = until > timeOfRow(trace, row) ? 'ends' : 'already ended'
-  return `The backoff counts from the start of the attempt and ${ends} at ${formatMillis(until)}`
+  return `The reconnect backoff counts from the start of the attempt, so it ${ends} at ${formatMillis(until)}`
 }
 
 function describeConnect(trace: Trace, row: number): string {
@@ -218,7 +230,7 @@ function describeConnect(trace: Trace, row: number): string {
   const target = hasRule(trace, row, rule.OLD_ADDRESS_CACHED)
     ? `the old address of ${peer}, which the JVM still has in its cache (${DNS_TTL_KEY})`
     : peer
-  return `The client opens a connection to ${target}. It has ${limit(timeout, 'setup timeout')} and ${limit(kernel, 'kernel timeout')}.`
+  return `The client opens a connection to ${target}. The attempt has ${limit(timeout, 'setup timeout')} and ${limit(kernel, 'kernel timeout')}.`
 }
 
 function describeSyn(trace: Trace, row: number): string {
@@ -226,18 +238,21 @@ function describeSyn(trace: Trace, row: number): string {
   const fate = wordAt(trace, row, 'fate')
   const nextAt = fieldOf(trace, row, 'nextAt')
   const what = nth === 0 ? 'The first SYN' : `SYN ${nth + 1}`
-  const next = Number.isFinite(nextAt) ? `The next one is due at ${formatMillis(nextAt)}` : 'It is the last one'
-  if (fate === 'ignored') return `${what} to ${peerOf(trace, row)} is ignored because the backlog is full. ${next}.`
+  const next = Number.isFinite(nextAt)
+    ? `The kernel’s next SYN is due at ${formatMillis(nextAt)}`
+    : 'The kernel will not send another SYN'
+  if (fate === 'ignored')
+    return `${what} to ${peerOf(trace, row)} is ignored because the listen backlog is full. ${next}.`
   if (fate !== 'lost') return `${what} reaches ${peerOf(trace, row)} and is ${fate === 'answered' ? 'accepted' : fate}.`
   return `${what} to ${peerOf(trace, row)} is lost. ${next}.`
 }
 
 const describeConnected: RowDescriber = (trace, row) => `The TCP connection to ${peerOf(trace, row)} is established.`
 const describeStall: RowDescriber = (trace, row) =>
-  `The TLS or SASL handshake with ${peerOf(trace, row)} stalls. The channel never becomes ready.`
+  `The TLS or SASL handshake with ${peerOf(trace, row)} stalls. This connection never becomes ready.`
 const describeChannelReady: RowDescriber = (trace, row) => `The handshake with ${peerOf(trace, row)} completes.`
 const describeKernelTimeout: RowDescriber = (trace, row) =>
-  `The kernel times out the connection attempt to ${peerOf(trace, row)} (ETIMEDOUT).`
+  `The kernel gives up connecting to ${peerOf(trace, row)} (ETIMEDOUT).`
 const describeRefused: RowDescriber = (trace, row) =>
   hasRule(trace, row, rule.ADVERTISED_REFUSED)
     ? `The advertised address of ${peerOf(trace, row)} refuses the connection (RST).`
@@ -249,15 +264,16 @@ const describeUnreachable: RowDescriber = (trace, row) =>
 
 function describeDropped(trace: Trace, row: number): string {
   const error = wordAt(trace, row, 'error')
-  const kernel = `The kernel times out the connection to ${peerOf(trace, row)} (${error}).`
+  const kernel = `The kernel gives up on the connection to ${peerOf(trace, row)} (${error}).`
   const unreachable = error === 'ETIMEDOUT' ? '' : ' The host was last reported as unreachable.'
   if (hasRule(trace, row, rule.BROKER_CLOSED_IDLE))
     return `${capitalize(peerOf(trace, row))} closes the idle connection. The client connects again when it needs to.`
   if (hasRule(trace, row, rule.BROKER_CLOSED_ON_ERROR))
     return `${capitalize(peerOf(trace, row))} closes the connection, because it has rejected a record with acks=0.`
   if (hasRule(trace, row, rule.TLS_MISMATCH))
-    return `${capitalize(peerOf(trace, row))} closes the connection, because only one side uses TLS.`
-  if (hasRule(trace, row, rule.DATA_GAVE_UP)) return `${kernel} No retransmission was acknowledged.${unreachable}`
+    return `${capitalize(peerOf(trace, row))} closes the connection, because only one end of the connection uses TLS.`
+  if (hasRule(trace, row, rule.DATA_GAVE_UP))
+    return `${kernel} It sent the data again, but never got an acknowledgment.${unreachable}`
   if (hasRule(trace, row, rule.KEEPALIVE_GAVE_UP)) return `${kernel} Its keepalive probes got no response.`
   return `${capitalize(peerOf(trace, row))} resets the connection (RST).`
 }
@@ -276,7 +292,7 @@ function describeClose(trace: Trace, row: number): string {
     return `${capitalize(requestName(trace, armedBy))} has exceeded its timeout of ${formatSecondsOrMillis(limit)}, so the client disconnects from ${peerOf(trace, row)}.`
   }
   if (hasRule(trace, row, rule.REBOOTSTRAP_TRIGGERED))
-    return `${what} to rebootstrap. It got no metadata within metadata.recovery.rebootstrap.trigger.ms.`
+    return `${what} to start again from its bootstrap servers. It did not get metadata within metadata.recovery.rebootstrap.trigger.ms.`
   if (hasRule(trace, row, rule.IDLE_EXPIRED)) return `${what}, because the connection has been idle for too long.`
   if (hasRule(trace, row, rule.CALLER_CLOSED)) return `${what} at the caller’s request.`
   return `${what}. ${ruleTextIn(trace, ruleOf(trace, row)).description}`.replace(/\. $/, '.')
@@ -315,7 +331,7 @@ function describeRequestArrival(trace: Trace, row: number): string {
     case 'waits':
       return Number.isFinite(backAt)
         ? `${what} while it is frozen. The response is due at ${formatMillis(backAt)}.`
-        : `${what} while it is frozen. It never resumes.`
+        : `${what} while it is frozen. The broker never resumes.`
     default:
       return Number.isFinite(backAt) ? `${what}. The response is due at ${formatMillis(backAt)}.` : `${what}.`
   }
@@ -333,7 +349,7 @@ function describeRetransmit(trace: Trace, row: number): string {
     wordAt(trace, row, 'half') === 'request' ? `${request} to ${peer}` : `the response from ${peer} to ${request}`
   const again = `TCP retransmission ${fieldOf(trace, row, 'nth')} of ${what}`
   if (wordAt(trace, row, 'fate') !== 'lost') return `${again} gets through.`
-  return `${again} is lost. The timer expires again at ${formatMillis(fieldOf(trace, row, 'nextAt'))}.`
+  return `${again} is lost. The retransmission timer expires again at ${formatMillis(fieldOf(trace, row, 'nextAt'))}.`
 }
 
 function describeReceive(trace: Trace, row: number): string {
@@ -355,7 +371,7 @@ const describeExpiry: RowDescriber = (trace, row) =>
 const outcomeTexts: { readonly [outcome in Word]?: string } = {
   response: 'gets a response',
   disconnected: 'is canceled because its connection was lost',
-  timedOut: 'is canceled because a timeout closed its connection',
+  timedOut: 'is canceled because the client closed the connection after a timeout',
 }
 
 function describeCompletion(trace: Trace, row: number): string {

@@ -29,14 +29,21 @@ export function explainUnfinishedAttempt(
   const ender = expectedEndRule(attempt, setupTimeoutRule(scenario, variant))
   if (ender === NO_RULE) {
     const rule = ruleByNumber(UNBOUNDED_WAIT)
-    return { rule, description: ['The wait continues at the end of the run. ', ruleTextIn(trace, rule).description] }
+    return {
+      rule,
+      description: ['The client is still waiting when the simulation ends. ', ruleTextIn(trace, rule).description],
+    }
   }
   const at = formatMillis(deadlineOf(trace, attempt, ender))
   const detection =
-    ender === KERNEL_GAVE_UP || usesLibrdkafka(trace, 'producer') ? '' : ' The next poll after that would detect it.'
+    ender === KERNEL_GAVE_UP || usesLibrdkafka(trace, 'producer')
+      ? ''
+      : ' The client would notice that in its next network poll.'
   return {
     rule: ruleByNumber(ender),
-    description: [`The wait continues at the end of the run. Its timeout expires at ${at}.${detection}`],
+    description: [
+      `The client is still waiting when the simulation ends. The timeout would expire at ${at}.${detection}`,
+    ],
   }
 }
 

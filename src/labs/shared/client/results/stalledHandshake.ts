@@ -21,7 +21,7 @@ export function describeLastingStall(trace: Trace): string | undefined {
     else if (hasKind(trace, row, STATE) && wordAt(trace, row, 'to') === 'DISCONNECTED')
       stalled.delete(subjectOf(trace, row))
     else if (hasKind(trace, row, HEALED) && [...stalled.values()].includes(fieldOf(trace, row, 'fault')))
-      return 'A connection stays stalled after the fault has ended. For a slow handshake that then goes on, use the fault "pause".'
+      return 'A connection stays stalled after the fault has ended. To simulate a handshake that continues when the fault ends, use the fault "pause".'
   }
   return undefined
 }

@@ -35,6 +35,6 @@ export function lacksNewConnection(
 
 export const noNewConnection = ({ name }: Node): RemarkText =>
   noEffect(
-    `it affects only new connections, and the client opens none to ${name} while it lasts`,
+    `it affects only new connections, and the client does not open a connection to ${name} during the fault`,
     'Start it at 0 s, or use a fault that ends the open connection.',
   )

@@ -30,7 +30,7 @@ const sendFields = {
   partition: count({
     name: 'The partition of a record',
     label: 'Partition',
-    help: 'The partition of the records. The first is 0.',
+    help: 'The partition to which the records are sent. The first partition is 0.',
     max: limits.partitions - 1,
     whenEmpty: 'round-robin',
   }),
@@ -45,12 +45,12 @@ const sendFields = {
   every: fractionalInterval({
     name: 'The time between records',
     label: 'Time between records',
-    help: 'With 0, all records are sent at once.',
+    help: 'The time between two records. With 0, all records are sent at once.',
     omit: 0,
   }),
   afterIdle: flag({
     label: 'Start after the idle limit',
-    help: 'The start counts from the idle limit of the faults, so the connection stays idle for long enough if that changes.',
+    help: 'Whether the time of the call counts from the idle limit of the faults, and not from 0 s. The connection then stays idle for long enough, even if you change that limit.',
     omit: false,
     isImplied: true,
   }),
@@ -63,19 +63,25 @@ export const producerMethods = {
     fields: {},
   },
   partitionsFor: {
-    help: 'Returns the partitions of the topic. Blocks until metadata arrives if they are not known.',
+    help: 'Returns the partitions of the topic. If the producer does not know them yet, the call blocks until metadata arrives.',
     fields: {},
   },
   close: {
-    help: 'Rejects new records. Unfinished records are aborted when the timeout expires, or immediately if it is 0.',
-    fields: { timeout: { ...timeoutArgument, help: 'The argument of close().', whenEmpty: 'no timeout' } },
+    help: 'Closes the producer, which then rejects new records. Unfinished records fail when the timeout of close() expires, or immediately if that timeout is 0.',
+    fields: {
+      timeout: {
+        ...timeoutArgument,
+        help: 'The timeout that the application passes to close().',
+        whenEmpty: 'no timeout',
+      },
+    },
   },
 }
 
 const head = ['what', 'at']
 
 export const produceCall = tagged('what', producerMethods, {
-  help: 'A call of the producer.',
+  help: 'The method of the producer that the application calls.',
   first: { at },
   head,
   refusesOthers: true,
@@ -85,20 +91,26 @@ const appliesTo = ({ what }: FieldValues): boolean => !isLocalMethod(what as Con
 
 export const consumerCall = record(
   {
-    at: { ...at, help: 'The earliest time of the call.', mayBeMissing: true },
+    at: {
+      ...at,
+      help: 'When the application makes the call, or later if the previous call has not returned yet.',
+      mayBeMissing: true,
+    },
     what: required(
-      choice(consumerMethods, { help: 'The method. Without subscribe, the consumer has its partition assigned.' }),
+      choice(consumerMethods, {
+        help: 'The method of the consumer that the application calls. If it does not call subscribe, the consumer already has its partition assigned.',
+      }),
     ),
     timeout: {
       ...timeoutArgument,
-      help: 'The timeout argument. Without it, the settings apply, and poll() waits 1 s.',
+      help: 'The timeout that the application passes to the call. Without it, poll() waits 1 s, and other calls use the consumer’s settings.',
       whenEmpty: 'default',
       appliesTo,
     },
     count: count({
       name: 'The number of calls',
       label: 'Count',
-      help: 'How often the call is made.',
+      help: 'How many times the application makes the call.',
       min: 1,
       max: limits.records,
       omit: 1,
@@ -107,7 +119,7 @@ export const consumerCall = record(
     every: interval({
       name: 'The time between calls',
       label: 'Interval',
-      help: 'With 0, each call follows the previous one immediately.',
+      help: 'The time between two calls. With 0, each call follows the previous one immediately.',
       omit: 0,
       appliesTo,
     }),

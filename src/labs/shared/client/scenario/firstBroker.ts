@@ -101,7 +101,7 @@ function createBootstrapServersInput(brokerCount: number): Input {
   return {
     id: 'bootstrapServers',
     label: 'Bootstrap servers',
-    help: 'The number of brokers in bootstrap.servers. Setting it lists the first ones.',
+    help: 'The number of brokers in bootstrap.servers. With a value of 2, for example, the list has the first two brokers.',
     isShared: true,
     isImplied: true,
     bounds: { name: 'The number of bootstrap servers', min: 1, max: brokerCount, unit: '' },

@@ -10,13 +10,13 @@ import { consumerCall, produceCall, timeoutArgument } from './calls.ts'
 
 const newProducer = flag({
   label: 'Producer',
-  help: 'Whether the producer starts at time 0.',
+  help: 'Whether the producer is created at the start of the run. Otherwise, it has already been running.',
   choices: [
     [false, 'has been running', 'With idempotence, it already has its producer ID.'],
     [
       true,
       'is new',
-      'With idempotence, it requests a producer ID first. Until it has one, no record is sent or expires.',
+      'With idempotence, it requests a producer ID first. Until it has that ID, it does not send records, and the records do not expire.',
     ],
   ],
   omit: false,
@@ -28,7 +28,7 @@ const bootstrapServer: Field<number> = {
   check(index, place) {
     const node = place.nodes?.[index]
     if (node?.bootstrap !== false) return brokerIndex.check?.(index, place)
-    const what = `The client cannot connect to ${node.name} before it has metadata, because that is not a bootstrap server.`
+    const what = `The client cannot connect to ${node.name} before it has metadata, because that broker is not in bootstrap.servers.`
     return refuse(place, what, 'Choose a broker that is in bootstrap.servers.')
   },
 }
@@ -43,7 +43,7 @@ export const connectionForms = {
     fields: {},
   },
   leader: {
-    help: 'Metadata is fresh. The producer keeps trying to connect to the leader of its partition.',
+    help: 'The producer already has fresh metadata. It keeps trying to connect to the leader of its partition.',
     fields: { node: required(brokerIndex) },
   },
   busy: {
@@ -54,13 +54,13 @@ export const connectionForms = {
 
 export const connectionWorkload = workloads(connectionForms, { refusesOthers: true })
 
-const calls = { of: 'calls', help: 'The calls of the application.', max: limits.calls, letter: 'c' }
+const calls = { of: 'calls', help: 'The calls that the application makes.', max: limits.calls, letter: 'c' }
 
 const produceFields = {
   partitions: count({
     name: 'The number of partitions',
     label: 'Partitions',
-    help: 'Leaders are assigned round-robin. The first broker leads partition 0, the second partition 1, and so on. A fault can move a partition.',
+    help: 'The number of partitions of the topic. The first broker leads partition 0, the second broker leads partition 1, and so on. A fault can change the leader of a partition.',
     min: 1,
     max: limits.partitions,
     range: [1, 100],
@@ -69,7 +69,7 @@ const produceFields = {
   recordsPerBatch: count({
     name: 'The number of records in a batch',
     label: 'Max records per batch',
-    help: 'A batch is full with this many records.',
+    help: 'A batch is full when it has this many records.',
     min: 1,
     max: limits.recordsPerBatch,
     whenEmpty: 'no limit',
@@ -84,7 +84,7 @@ const produceFields = {
   recordSize: bytes({
     name: 'The size of a record',
     label: 'Record size',
-    help: 'With a size, each batch uses batch.size bytes of buffer.memory, and is full when the next record does not fit.',
+    help: 'The size of each record. If you set it, each batch uses batch.size bytes of buffer.memory, and is full when the next record does not fit.',
     min: 1,
     max: limits.recordSize,
     whenEmpty: 'none',
@@ -93,7 +93,7 @@ const produceFields = {
   metadataLag: duration({
     name: 'The age of metadata',
     label: 'Metadata delay',
-    help: 'Metadata responses name the old leader for this long after a change. The old leader rejects PRODUCE requests immediately.',
+    help: 'After a leader changes, metadata responses still name the old leader for this long. The old leader rejects PRODUCE requests immediately.',
     range: [0, 60_000],
     isFactor: true,
     omit: 0,
@@ -101,7 +101,7 @@ const produceFields = {
   newProducer,
   oneThread: flag({
     label: 'One thread makes all calls',
-    help: 'With one thread, a call starts only when the previous one has returned.',
+    help: 'Whether the application makes all calls from one thread. A call then starts only when the previous call has returned.',
     omit: false,
     isImplied: true,
   }),
@@ -120,7 +120,7 @@ const apiFields = {
     ...timeoutArgument,
     id: 'call.timeout',
     label: 'Timeout argument of the call',
-    help: 'It overrides the settings in the releases that have it.',
+    help: 'The timeout that the application passes to the call. It applies instead of the client’s settings, in releases in which the call takes a timeout.',
     whenEmpty: 'not set',
     timeoutOf: 'the call',
   },
@@ -128,11 +128,11 @@ const apiFields = {
 
 export const requestForms = {
   produce: {
-    help: 'A producer sends records to 1 topic. The run shows the outcome of each record and what the caller sees.',
+    help: 'A producer sends records to one topic. The run shows what happens to each record, and what the application sees.',
     fields: produceFields,
   },
   consumer: {
-    help: 'One thread makes the calls in order. Without a list, it calls partitionsFor() at 0 s. The first broker leads the partition, and the last is the coordinator.',
+    help: 'One thread makes the consumer’s calls in order. If you do not list any calls, it calls partitionsFor() at 0 s. The first broker leads the partition, and the last broker is the group’s coordinator.',
     fields: { ...apiFields, calls: list(() => consumerCall, calls) },
   },
   admin: {

@@ -4,30 +4,31 @@ export const queueRuleTexts = {
   'queue-full': {
     source: 'rd_kafka_curr_msgs_add',
     description:
-      'The records that wait reach queue.buffering.max.messages or queue.buffering.max.kbytes. The call fails at once with _QUEUE_FULL.',
+      'The producer’s queue is full: it has reached queue.buffering.max.messages or queue.buffering.max.kbytes. The call fails at once with _QUEUE_FULL.',
   },
   'produce-expired': {
     source: 'rd_kafka_ProduceRequest; rd_kafka_broker_timeout_scan',
     description:
-      'A PRODUCE times out when its oldest record reaches message.timeout.ms. The client checks each second, and closes the connection.',
+      'A PRODUCE request times out when its oldest record reaches message.timeout.ms. The client checks this once a second, and then closes the connection.',
   },
   'retried-for-free': {
     source: 'rd_kafka_handle_Produce_error',
     description:
-      'The error means that the leader or the sequence was out of date. The records return to their queue, and use up no retry.',
+      'The error means that the leader or the sequence number was out of date. The records return to their queue, and this does not count as a retry.',
   },
   'held-until-drained': {
     source: 'rd_kafka_idemp_drain_toppar; rd_kafka_idemp_drain_epoch_bump',
     description:
-      'After an error or a change of leader, a partition waits for its requests in flight. After a gap in the sequence, such as an expired record, all partitions wait for all requests.',
+      'After an error or a change of leader, the producer waits for the partition’s requests in flight before it sends more. After a gap in the sequence numbers, as when a record expires, it waits for the requests of all partitions.',
   },
   'held-by-records-in-flight': {
     source: 'rd_kafka_toppar_producer_serve',
-    description: 'With idempotence, a partition sends no request while it has 5 or more records in flight.',
+    description:
+      'With idempotence, the producer does not send more to a partition that has five or more records in flight.',
   },
   'topic-unknown': {
     source: 'rd_kafka_topic_set_notexists; rd_kafka_msg_partitioner',
     description:
-      'Metadata does not have the topic, and the client has used it for 30 s (topic.metadata.propagation.max.ms). Queued records fail, and so does each new call.',
+      'The topic is still missing from the metadata 30 s after the client first used it (topic.metadata.propagation.max.ms). Queued records fail, and so does each new call.',
   },
 }

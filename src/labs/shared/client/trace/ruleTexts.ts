@@ -17,12 +17,12 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   'syn-retransmitted': {
     source: 'Linux tcp_retransmit_timer',
     description:
-      'No SYN-ACK has arrived. In its linear phase, the kernel retransmits the SYN at intervals of the initial RTO.',
+      'The connection request (SYN) has not been answered, so the kernel sends it again. For the first few retries, the wait between them does not grow.',
   },
   'syn-doubled': {
     source: 'RFC 6298 5.5',
     description:
-      'No SYN-ACK has arrived. The kernel retransmits the SYN after the initial RTO, and then doubles the interval each time.',
+      'The connection request (SYN) has not been answered, so the kernel sends it again. The kernel doubles its wait after each retry.',
   },
   'syn-lost': { source: 'the scenario', description: 'The network drops the SYN.' },
   'syn-refused': {
@@ -31,7 +31,8 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'kernel-gave-up': {
     source: 'Linux tcp_write_timeout',
-    description: 'The last retransmission gets no response. The kernel ends the attempt with ETIMEDOUT.',
+    description:
+      'The kernel’s last retry does not get an answer, so the kernel gives up on the connection (ETIMEDOUT).',
   },
   reset: {
     source: 'RFC 9293 3.10.7.1',
@@ -39,11 +40,13 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'syn-ignored': {
     source: 'Linux tcp_conn_request',
-    description: 'The accept queue of the listener is full, so its kernel ignores the SYN. The client sees a lost SYN.',
+    description:
+      'The accept queue of the listener is full, so its kernel ignores the SYN. To the client, that looks like a lost SYN.',
   },
   'arp-failed': {
     source: 'Linux neigh_timer_handler; arp(7)',
-    description: 'The kernel sends 3 ARP requests, 1 s apart. Without a response, the attempt fails with EHOSTUNREACH.',
+    description:
+      'The kernel sends three ARP requests, 1 s apart. Without a response, the attempt fails with EHOSTUNREACH.',
   },
   'icmp-unreachable': {
     source: 'Linux tcp_v4_err; RFC 1122 4.2.3.9',
@@ -61,7 +64,8 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'keepalive-gave-up': {
     source: 'Linux tcp_keepalive_timer',
-    description: 'The keepalive probes of an idle connection get no response, so the kernel closes it.',
+    description:
+      'The keepalive probes of an idle connection do not get an answer, so the kernel closes the connection.',
   },
   'handshake-stalls': {
     source: 'KafkaChannel.prepare',
@@ -72,7 +76,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   'wait-reconnect-backoff': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
     description:
-      'A metadata update is due, but no node is available. The client polls again after reconnect.backoff.ms, without growth or jitter.',
+      'A metadata update is due, but no broker is available. The client checks again after reconnect.backoff.ms. This wait does not grow or vary.',
   },
   'wait-retry-backoff': {
     source: 'Metadata.timeToAllowUpdate',
@@ -93,11 +97,13 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'wait-no-node': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate, up to 0.10.1',
-    description: 'leastLoadedNode found no available node. The client calls it again after the retry backoff.',
+    description:
+      'No broker is available for a metadata request (leastLoadedNode). The client looks again after the retry backoff.',
   },
   'wait-request-timeout': {
     source: 'NetworkClient.poll',
-    description: 'No poll waits longer than the default request timeout, regardless of what is in flight.',
+    description:
+      'A network poll never waits longer than the default request timeout, whichever requests are in flight.',
   },
   'wait-request-deadline': {
     source: 'KIP-19 draft',
@@ -106,76 +112,79 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   'wait-nothing': { source: 'NetworkClient.poll', description: 'Work is pending, so the poll returns immediately.' },
   'wait-spin': {
     source: 'NetworkClient.poll',
-    description: 'The poll timeout is 0 ms, so the loop spins. The simulator runs the next poll 1 ms later.',
+    description:
+      'The poll timeout is 0 ms, so the client polls in a busy loop. The simulator runs the next poll 1 ms later.',
   },
   'wait-setup-timeout': {
     source: 'ClusterConnectionStates.connectionDelay',
     description:
-      'The caller needs a connecting node. The poll waits for the whole setup timeout, not for the remaining time.',
+      'The client is still connecting to a broker that it needs. The poll waits for the whole setup timeout, and not only for the time that is left of it.',
   },
   'wait-reconnect': {
     source: 'ClusterConnectionStates.connectionDelay',
-    description: 'The caller needs a node that is in reconnect backoff.',
+    description: 'The client needs a broker whose reconnect backoff is not over yet.',
   },
   'wait-throttle': {
     source: 'ClusterConnectionStates.throttleDelayMs',
-    description: 'The broker returned a throttle time. The caller waits until it ends.',
+    description: 'The broker has throttled the client. The client waits until the throttle time is over.',
   },
   'wait-call': { source: 'KafkaProducer', description: 'The caller wakes the client for its next call.' },
   // Connections.
   'connect-metadata': {
     source: 'NetworkClient.leastLoadedNode',
-    description: 'A metadata update is due. The client connects to the node that leastLoadedNode chose.',
+    description: 'A metadata update is due. The client connects to the broker that it has chosen (leastLoadedNode).',
   },
   'chosen-ready': {
     source: 'NetworkClient.leastLoadedNode',
-    description: 'The client prefers the ready node with the fewest in-flight requests.',
+    description: 'The client prefers the connected broker with the fewest in-flight requests.',
   },
   'chosen-last-visited': {
     source: 'NetworkClient.leastLoadedNode (2.3 to 2.6)',
     description:
-      'The scan starts at a random node and chooses the last available one. It can choose a node that has just failed.',
+      'The client goes through the brokers from a random starting point, and chooses the last one that is available. That can be a broker that has just failed.',
   },
   'chosen-fewest-failures': {
     source: 'KIP-601, as first proposed',
-    description: 'The client chooses an available node with the fewest failed attempts.',
+    description: 'The client chooses an available broker with the fewest failed attempts.',
   },
   'chosen-oldest-attempt': {
     source: 'NetworkClient.leastLoadedNode; KIP-601',
     description:
-      'The client chooses the available node whose last attempt is oldest. It tries all nodes before it repeats one.',
+      'The client chooses the available broker that it has not tried for the longest time. So it tries all brokers before it tries one of them again.',
   },
   'chosen-fewest-in-flight': {
     source: 'NetworkClient.leastLoadedNode (up to 2.2)',
     description:
-      'The client chooses the first node with the fewest in-flight requests, whether it is connected or not.',
+      'The client chooses the first broker with the fewest in-flight requests, whether or not it has a connection to that broker.',
   },
   'chosen-from-one-place': {
     source: 'NetworkClient.leastLoadedNode, 0.8.2',
     description:
-      'The scan always starts at the same node. It chooses the first node that has the fewest in-flight requests and is not in backoff.',
+      'The client always goes through the brokers from the same starting point. It chooses the first broker that has the fewest in-flight requests and is not in backoff.',
   },
   'chosen-from-anywhere': {
     source: 'NetworkClient.leastLoadedNode, 0.9',
     description:
-      'The scan starts at a random node. It chooses the first node that has the fewest in-flight requests and is not in backoff. It does not wait for a connecting node.',
+      'The client goes through the brokers from a random starting point. It chooses the first broker that has the fewest in-flight requests and is not in backoff. It does not wait for a connection that is still opening.',
   },
   'connect-caller': {
     source: 'NetworkClient.ready',
-    description: 'The caller needs this node, and the node is not in backoff.',
+    description: 'The client needs this broker, and does not have to wait for a reconnect backoff.',
   },
   'setup-timed-out': {
     source: 'NetworkClient.handleTimedOutConnections; KIP-601',
-    description: 'Each poll closes the connection attempts that are strictly older than their setup timeout.',
+    description:
+      'In each network poll, the client closes the connection attempts that are older than their setup timeout.',
   },
   'setup-timed-out-lazily': {
     source: 'KIP-601 draft, leastLoadedNode',
     description:
-      'leastLoadedNode closes an attempt that is older than the fixed setup timeout. No other code checks this timeout.',
+      'When the client chooses a broker (leastLoadedNode), it closes an attempt that is older than the fixed setup timeout. It does not check this timeout at any other time.',
   },
   'request-timed-out': {
     source: 'NetworkClient.handleTimedOutRequests; KIP-19',
-    description: 'If an in-flight request is strictly older than its timeout, the client closes the whole connection.',
+    description:
+      'If a request has waited for its response for longer than its timeout, the client closes the whole connection.',
   },
   'request-expired': {
     source: 'KIP-19 draft',
@@ -188,25 +197,26 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'idle-expired': {
     source: 'Selector.maybeCloseOldestConnection',
-    description: 'Each poll closes at most 1 connection that has been idle for longer than connections.max.idle.ms.',
+    description:
+      'In each network poll, the client closes at most one connection that has been idle for longer than connections.max.idle.ms.',
   },
   'disconnect-seen': {
     source: 'NetworkClient.handleDisconnections',
-    description: 'The selector reports that the connection is closed.',
+    description: 'The client notices that the connection is closed.',
   },
   'backoff-from-start': {
     source: 'ClusterConnectionStates.disconnected, 0.8.2 (KAFKA-2459)',
     description:
-      'The selector reports that the connection is closed. The reconnect backoff counts from the start of the attempt.',
+      'The client notices that the connection is closed. The reconnect backoff counts from the start of the attempt.',
   },
   'reconnect-backoff': {
     source: 'ClusterConnectionStates.updateReconnectBackoff; KIP-144',
-    description: 'The client can connect to a node again after its reconnect backoff.',
+    description: 'The client can connect to a broker again after its reconnect backoff.',
   },
   'tcp-up': { source: 'NetworkClient.handleConnections', description: 'The TCP handshake is complete.' },
   'api-versions-queued': {
     source: 'NetworkClient.handleInitiateApiVersionRequests',
-    description: 'The channel is ready, so the client requests the broker’s API versions.',
+    description: 'The connection is open, so the client requests the broker’s API versions.',
   },
   ready: { source: 'ClusterConnectionStates.ready', description: 'The connection is ready for requests.' },
   'authentication-failed': {
@@ -217,15 +227,15 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   // Requests.
   'metadata-sent': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
-    description: 'The chosen node is ready, so the client sends the metadata request.',
+    description: 'The connection to the chosen broker is ready, so the client sends the metadata request.',
   },
   'user-sent': {
     source: 'NetworkClient.doSend',
-    description: 'The node is ready, so the client sends the caller’s request.',
+    description: 'The connection to the broker is ready, so the client sends the caller’s request.',
   },
   'answer-handled': {
     source: 'NetworkClient.handleCompletedReceives',
-    description: 'The selector passes the response to the client.',
+    description: 'The client reads the response.',
   },
   cancelled: {
     source: 'NetworkClient.cancelInFlightRequests',
@@ -238,7 +248,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'update-on-disconnect': {
     source: 'NetworkClient.DefaultMetadataUpdater.handleServerDisconnect',
-    description: 'A lost connection triggers a metadata update, because the cluster may have changed.',
+    description: 'After a lost connection, the client asks for new metadata, because the cluster may have changed.',
   },
   'update-failed': {
     source: 'Metadata.failedUpdate',
@@ -255,9 +265,13 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'rebootstrap-triggered': {
     source: 'NetworkClient.handleRebootstrap; KIP-1102',
-    description: 'The client gets no metadata within the trigger time, so it returns to its bootstrap servers.',
+    description:
+      'The client did not get metadata within metadata.recovery.rebootstrap.trigger.ms, so it returns to its bootstrap servers.',
   },
-  'rebootstrap-required': { source: 'KIP-1102', description: 'The broker tells the client to rebootstrap.' },
+  'rebootstrap-required': {
+    source: 'KIP-1102',
+    description: 'The broker tells the client to return to its bootstrap servers.',
+  },
   // The caller.
   'send-blocks': {
     source: 'KafkaProducer.waitOnMetadata',
@@ -265,7 +279,8 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'send-timed-out': {
     source: 'KafkaProducer.waitOnMetadata',
-    description: 'No metadata arrives within max.block.ms. The future and the callback get a TimeoutException.',
+    description:
+      'The metadata does not arrive within max.block.ms. The future and the callback get a TimeoutException.',
   },
   'send-blocks-fetch': {
     source: 'KafkaProducer.waitOnMetadata, 0.8.2',
@@ -274,7 +289,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   'send-timed-out-fetch': {
     source: 'KafkaProducer.waitOnMetadata, 0.8.2',
     description:
-      'No metadata arrives within metadata.fetch.timeout.ms. The future and the callback get a TimeoutException.',
+      'The metadata does not arrive within metadata.fetch.timeout.ms. The future and the callback get a TimeoutException.',
   },
   'send-goes-on': {
     source: 'KafkaProducer.waitOnMetadata',
@@ -284,32 +299,34 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   // Kafka bugs that the model reproduces.
   'connecting-set-bug': {
     source: 'KAFKA-12948',
-    description: 'A removed node is still in the set of connecting nodes, so the next poll throws an exception.',
+    description:
+      'The client has removed a broker, but still lists it as connecting, so the next poll throws an exception.',
   },
   'metadata-forgotten-bug': {
     source: 'KAFKA-8933',
     description:
-      'A disconnect from another node cleared the pending metadata request, so the response causes an exception.',
+      'When the connection to another broker was lost, the client forgot its pending metadata request. So it throws an exception when the response arrives.',
   },
   // A new idempotent producer.
   'producer-id-awaits-node': {
     source: 'NetworkClientUtils.awaitReady',
     description:
-      'The Sender requests its producer ID from the least loaded node. It waits until that node is ready, its connection fails, or request.timeout.ms expires. It does not switch to a node that is ready sooner.',
+      'The producer asks the least loaded broker for its producer ID. It waits until the connection to that broker is ready or fails, or until request.timeout.ms expires. It does not switch to a broker that is ready sooner.',
   },
   'producer-id-no-node': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
-    description: 'If no node is available for InitProducerId, the Sender polls for retry.backoff.ms and tries again.',
+    description:
+      'If no broker is available for the InitProducerId request, the producer waits for retry.backoff.ms and tries again.',
   },
   'producer-id-node-failed': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
     description:
-      'If the node does not become ready, the Sender sleeps for retry.backoff.ms. It then requests metadata and chooses a node again.',
+      'If the connection does not become ready, the producer’s Sender thread sleeps for retry.backoff.ms. It then requests metadata and chooses a broker again.',
   },
   'producer-id-backoff': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
     description:
-      'The Sender sleeps for retry.backoff.ms before it repeats InitProducerId. It does not poll during that time.',
+      'The producer’s Sender thread sleeps for retry.backoff.ms before it repeats InitProducerId. It does not poll during that time.',
   },
   'producer-id-timer': {
     source: 'rd_kafka_idemp_pid_fsm',
@@ -318,7 +335,7 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'producer-id-sent': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
-    description: 'InitProducerId times out after request.timeout.ms. The Sender retries it without a limit.',
+    description: 'InitProducerId times out after request.timeout.ms. The producer retries it without a limit.',
   },
   'producer-id-received': {
     source: 'TransactionManager; KIP-98',
@@ -326,11 +343,12 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   },
   'wait-producer-id': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
-    description: 'The Sender polls every retry.backoff.ms while it waits for a producer ID.',
+    description: 'The producer polls the network every retry.backoff.ms while it waits for a producer ID.',
   },
   'update-not-enough': {
     source: 'Metadata.update',
-    description: 'Another update is due if the response lacks a leader or a newly requested topic.',
+    description:
+      'The client asks for metadata again if the response does not name a leader, or does not include a topic that the client now needs.',
   },
 
   // Common incidents.
@@ -364,14 +382,14 @@ const texts: RuleTexts<RuleIds<typeof import('../../../../simulation/client/trac
   'send-timed-out-topic': {
     source: 'KafkaProducer.waitOnMetadata',
     description:
-      'The wait ends after max.block.ms. Since Kafka 3.9, the error of the topic is the cause of the exception.',
+      'The producer stops waiting after max.block.ms. Since Kafka 3.9, the exception has the broker’s error for the topic as its cause.',
   },
 
   // Waits without a timeout of their own.
   'nothing-ends': {
     source: 'Selector.maybeCloseOldestConnection',
     description:
-      'No setup or request timeout ends this wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) ends it.',
+      'Neither a setup timeout nor a request timeout applies to this wait. Since Kafka 0.9, the client closes the connection after connections.max.idle.ms (9 min by default).',
   },
 }
 

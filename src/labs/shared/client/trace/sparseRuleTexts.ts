@@ -8,7 +8,8 @@ export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simul
   {
     'wait-timeout-scan': {
       source: 'rd_kafka_broker_timeout_scan',
-      description: 'Each connection checks its timeouts once a second, so it detects one up to 1 s late.',
+      description:
+        'The client checks the timeouts of each connection once a second, so it can notice a timeout up to 1 s late.',
     },
     'wait-each-second': {
       source: 'rd_kafka_1s_tmr_cb',
@@ -16,11 +17,13 @@ export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simul
     },
     'wait-attempt-interval': {
       source: 'rd_kafka_connect_any',
-      description: 'Attempts to random brokers are at least half of reconnect.backoff.ms apart, within 11 ms to 1 s.',
+      description:
+        'Between two attempts to connect to random brokers, the client waits at least half of reconnect.backoff.ms. That minimum is always between 11 ms and 1 s.',
     },
     'wait-leader-query': {
       source: 'rd_kafka_metadata_leader_query_tmr_cb',
-      description: 'The time between 2 queries for a leader doubles from retry.backoff.ms to retry.backoff.max.ms.',
+      description:
+        'The time between two metadata requests for a leader doubles from retry.backoff.ms to retry.backoff.max.ms.',
     },
     'chosen-untried': {
       source: 'rd_kafka_connect_any',
@@ -33,11 +36,12 @@ export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simul
     'chosen-last-sent': {
       source: 'rd_kafka_broker_weight_usable',
       description:
-        'The client takes the ready connection that sent last, in whole seconds, even if its broker has stopped responding.',
+        'The client takes the ready connection on which it last sent a request, even if that broker has stopped responding. It compares those times in whole seconds.',
     },
     'connect-any': {
       source: 'rd_kafka_connect_any',
-      description: 'The client needs 1 ready connection. It starts this attempt without waiting for earlier ones.',
+      description:
+        'The client needs one ready connection. It starts this attempt without waiting for its earlier attempts.',
     },
     'api-versions-limited': {
       source: 'rd_kafka_ApiVersionRequest',
@@ -51,7 +55,8 @@ export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simul
     },
     'broker-dropped': {
       source: 'rd_kafka_broker_decommission',
-      description: 'The broker is no longer in the client’s list. The client drops it, and ends its requests at once.',
+      description:
+        'The broker is no longer in the client’s list. The client forgets that broker, and cancels the requests to it at once.',
     },
     'bootstrap-dropped': {
       source: 'rd_kafka_metadata_decommission_unavailable_brokers',
@@ -68,12 +73,13 @@ export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simul
     },
     'query-on-disconnect': {
       source: 'rd_kafka_broker_fail',
-      description: 'A lost connection causes 1 metadata request, but only if another connection is ready.',
+      description:
+        'After a lost connection, the client asks for metadata once, but only if another connection is ready.',
     },
     'query-each-second': {
       source: 'rd_kafka_topic_scan_all',
       description:
-        'Each second, the client requests metadata if a leader is unknown, in backoff or connecting. A leader that is asked for ApiVersions counts as working.',
+        'Each second, the client requests metadata if a leader is unknown, in backoff or connecting. A leader counts as working while the client waits for its ApiVersions response.',
     },
     'query-leader': {
       source: 'rd_kafka_metadata_fast_leader_query',
@@ -82,15 +88,15 @@ export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simul
     'record-waits-for-metadata': {
       source: 'rd_kafka_msg_partitioner',
       description:
-        'produce() returns at once. The record waits in the queue for metadata, and message.timeout.ms runs.',
+        'produce() returns at once. The record waits in the queue for metadata, and that time counts toward message.timeout.ms.',
     },
     'record-timed-out-without-metadata': {
       source: 'rd_kafka_topic_scan_all',
-      description: 'The record got no metadata within message.timeout.ms, so it fails with _MSG_TIMED_OUT.',
+      description: 'The metadata did not arrive within message.timeout.ms, so the record fails with _MSG_TIMED_OUT.',
     },
     'query-periodic': {
       source: 'rd_kafka_metadata_refresh_cb',
       description:
-        'The client requests metadata every topic.metadata.refresh.interval.ms, whatever other updates it got.',
+        'The client requests metadata every topic.metadata.refresh.interval.ms, even if it got other updates in between.',
     },
   }

@@ -41,35 +41,39 @@ const activitiesOf = (trace: Trace): Record<kind.ConsumerActivity, string> => ({
   processing: 'processes a long batch and does not poll',
   committing: `waits in ${commitCallOf(trace)} and does not poll`,
   joining: 'waits to join the group',
-  waiting: 'reads nothing until the rebalance ends',
+  waiting: 'does not read until the rebalance ends',
   paused: 'is frozen',
   down: 'is not running',
 })
 
 const assigned: EventDescriber = (trace, row) => {
   if (hasRule(trace, row, rule.AT_START)) return [`owns ${partitionsAt(trace, row)}`]
-  return [`is assigned ${hasPartitions(trace, row) ? partitionsAt(trace, row) : 'no new partitions'}`]
+  return [hasPartitions(trace, row) ? `is assigned ${partitionsAt(trace, row)}` : 'does not get any new partitions']
 }
 
 const revoked: EventDescriber = (trace, row) => {
   if (!hasPartitions(trace, row)) return ['has no partitions to revoke']
   const action = `revokes ${partitionsAt(trace, row)}`
-  if (hasRule(trace, row, rule.EAGER_REVOKE)) return [action, 'An eager rebalance revokes all partitions.']
+  if (hasRule(trace, row, rule.EAGER_REVOKE))
+    return [action, 'In an eager rebalance, each consumer first gives up all its partitions.']
   return [hasRule(trace, row, rule.PROCESSING) ? `${action} after its batch` : action]
 }
 
 const lost: EventDescriber = (trace, row) => [
   `loses ${partitionsAt(trace, row)}`,
   usesLibrdkafka(trace, 'consumers')
-    ? 'A rebalance callback learns that the assignment is lost.'
-    : 'A rebalance listener gets onPartitionsLost.',
+    ? 'The consumer tells its rebalance callback that the assignment is lost.'
+    : 'If the application has a rebalance listener, the consumer calls its onPartitionsLost().',
 ]
 
 const batch: EventDescriber = (trace, row) => {
   const takes = fieldOf(trace, row, 'takes')
   const what = `a batch of ${recordsAt(trace, row)}`
   if (hasRule(trace, row, rule.SKIPPED_POLL_EVENT))
-    return [`starts ${what} that takes ${formatDuration(takes)}`, 'This poll does not restart the poll timer.']
+    return [
+      `starts ${what} that takes ${formatDuration(takes)}`,
+      'This call of poll() does not restart the timer of max.poll.interval.ms.',
+    ]
   return [Number.isFinite(takes) ? `starts ${what} that takes ${formatDuration(takes)}` : `hangs in ${what}`]
 }
 
@@ -80,7 +84,7 @@ const pollTimeout: EventDescriber = (trace, row) => {
   return hasRule(trace, row, rule.SKIPPED_POLL_EVENT)
     ? [
         `reports “consumer poll timeout has expired” after ${since}`,
-        'It has polled in time, but that poll did not restart the timer. This may be a bug in Kafka.',
+        'The application called poll() in time, but that call did not restart the timer. This may be a bug in Kafka.',
       ]
     : [`has not polled for ${since}: “consumer poll timeout has expired”`]
 }
@@ -96,7 +100,7 @@ function librdkafkaCommitError(trace: Trace, row: number, commit: string): Event
   if (error === 'TimeoutException' || error === 'disconnected')
     return [`${commit}.`, 'The coordinator has not responded.']
   // The code depends on whether the consumer or the coordinator notices first.
-  if (error === 'UNKNOWN_MEMBER_ID') return [`${commit}.`, 'It is no longer a member.']
+  if (error === 'UNKNOWN_MEMBER_ID') return [`${commit}.`, 'The consumer is no longer a member of the group.']
   return [`${commit} with ${error}.`, `${capitalize(errorMeanings[error])}.`]
 }
 
@@ -108,15 +112,17 @@ const commitFailed: EventDescriber = (trace, row) => {
   if (error === 'REBALANCE_IN_PROGRESS') return [`${commit} because the group is rebalancing.`]
   return [
     `${commit} with CommitFailedException.`,
-    error === 'ILLEGAL_GENERATION' ? 'The group has rebalanced without it.' : 'It is no longer a member.',
+    error === 'ILLEGAL_GENERATION'
+      ? 'The group has rebalanced without this consumer.'
+      : 'The consumer is no longer a member of the group.',
   ]
 }
 
 const repeated: EventDescriber = (trace, row) => [
   `gets ${recordsAt(trace, row)} of ${partitionsAt(trace, row)} that ${fieldOf(trace, row, 'records') === 1 ? 'was' : 'were'} already read`,
   hasRule(trace, row, rule.PREFETCHED)
-    ? 'It does not know yet that it was removed.'
-    : 'It starts at the committed offset.',
+    ? 'The consumer does not know yet that it was removed from the group.'
+    : 'The consumer starts at the last committed offset, which is before those records.',
 ]
 
 /** Why a consumer sends the ConsumerGroupHeartbeat of a REQUEST row. */
@@ -137,9 +143,12 @@ const request: EventDescriber = (trace, row) => {
 function reading(trace: Trace, row: number): EventText {
   const isCommit = hasRule(trace, row, rule.SLOW_COMMIT)
   if (hasRule(trace, row, rule.POLL_BLOCKS))
-    return ['stops reading', 'Before 2.5, poll() returns nothing during a rebalance.']
+    return ['stops reading', 'Before Kafka 2.5, poll() does not return records during a rebalance.']
   if (hasRule(trace, row, rule.NO_COORDINATOR) && !hasPartitions(trace, row))
-    return ['gives up its coordinator and stops reading', 'Before 2.5, poll() returns nothing without a coordinator.']
+    return [
+      'gives up on its coordinator and stops reading',
+      'Before Kafka 2.5, poll() does not return records while the consumer has no coordinator.',
+    ]
   if (!hasPartitions(trace, row))
     return [isCommit ? `waits in ${commitCallOf(trace)} and stops reading` : 'stops reading']
   return [`${isCommit ? `returns from ${commitCallOf(trace)} and ` : ''}reads ${partitionsAt(trace, row)}`]
@@ -151,14 +160,14 @@ const errorMeanings: { readonly [error: string]: string } = {
   ILLEGAL_GENERATION: 'the group has rebalanced without it',
   MEMBER_ID_REQUIRED: 'it must join again with its new member ID',
   NOT_COORDINATOR: 'the coordinator has moved',
-  COORDINATOR_NOT_AVAILABLE: 'the coordinator cannot write',
+  COORDINATOR_NOT_AVAILABLE: 'the coordinator cannot write to the offsets topic',
   COORDINATOR_LOAD_IN_PROGRESS: 'the coordinator is still loading the group',
   INVALID_SESSION_TIMEOUT: 'its session timeout is outside the broker’s limits',
 }
 
 function response(trace: Trace, row: number): EventText {
   const [api, error] = [wordAt(trace, row, 'api'), wordAt(trace, row, 'error')]
-  if (error === 'disconnected') return [`gets no response to its ${api}`]
+  if (error === 'disconnected') return [`does not get a response to its ${api} request`]
   if (error !== 'NONE') return [`learns that ${errorMeanings[error]}`, `${api} returns ${error}.`]
   return [
     api === 'ConsumerGroupHeartbeat'
@@ -169,11 +178,11 @@ function response(trace: Trace, row: number): EventText {
 
 const closed: EventDescriber = (trace, row) =>
   hasRule(trace, row, rule.REMAIN_IN_GROUP)
-    ? ['is closed, but stays a member', 'The coordinator waits for its session to time out.']
+    ? ['is closed, but stays a member', 'The coordinator removes the consumer only when its session times out.']
     : ['is closed']
 
 const recordSkipped: EventDescriber = (trace, row) => [
-  `had committed a record of partition ${fieldOf(trace, row, 'partition')} that it did not finish, so the group skips it`,
+  `had committed a record of partition ${fieldOf(trace, row, 'partition')} before it finished processing it, so the group skips that record`,
 ]
 
 /** By event kind. */

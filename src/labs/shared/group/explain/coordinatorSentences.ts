@@ -11,7 +11,7 @@ import { type EventDescriber, type EventText, nameAt, subjectDoes } from './rows
 const session: EventDescriber = (trace, row) => {
   const timer = `session timer of ${nameAt(trace, row)}`
   const [api, timeout] = [wordAt(trace, row, 'api'), fieldOf(trace, row, 'timeout')]
-  if (!Number.isFinite(timeout)) return [`The ${timer} stops while its ${api} waits.`]
+  if (!Number.isFinite(timeout)) return [`The ${timer} stops while its ${api} request waits for a response.`]
   return [
     hasRule(trace, row, rule.AT_START) ? `The ${timer} is running.` : `${api} restarts the ${timer}.`,
     `It expires in ${formatDuration(timeout)}.`,
@@ -27,10 +27,12 @@ const added: EventDescriber = (trace, row) => [
 const removed: EventDescriber = (trace, row) => {
   if (hasRule(trace, row, rule.LEFT_GROUP)) return [subjectDoes(trace, row, 'leaves the group')]
   if (hasRule(trace, row, rule.NEW_MEMBER_TIMEOUT))
-    return [`The coordinator removes ${nameAt(trace, row)}, which has waited for 5 min as a new member.`]
+    return [
+      `The coordinator removes ${nameAt(trace, row)}, because this new member has waited 5 min for its join to complete.`,
+    ]
   const reason = hasRule(trace, row, rule.SESSION_TIMEOUT)
     ? `after ${formatDuration(fieldOf(trace, row, 'since'))} without a heartbeat`
-    : 'because it missed the rebalance timeout'
+    : 'because it did not do its part of the rebalance within the rebalance timeout'
   const member = `${followsOwnEnd(trace, row) ? 'the old member of ' : ''}${nameAt(trace, row)}`
   return [`The coordinator removes ${member} ${reason}.`]
 }
@@ -45,28 +47,28 @@ function describeJoinEnd(trace: Trace, row: number): string {
 const state: EventDescriber = (trace, row) => {
   const members = formatCount(fieldOf(trace, row, 'members'), 'member')
   const texts: Record<kind.GroupState, EventText> = {
-    Empty: ['The group is Empty.'],
+    Empty: ['The group has no members (state Empty).'],
     PreparingRebalance: [
       'A rebalance starts.',
-      'The group is in PreparingRebalance and waits for all members to join.',
+      'The coordinator waits for all members to join (state PreparingRebalance).',
     ],
     CompletingRebalance: [
       describeJoinEnd(trace, row),
-      `Generation ${fieldOf(trace, row, 'generation')} is in CompletingRebalance with ${members}.`,
+      `Generation ${fieldOf(trace, row, 'generation')} of the group has ${members}, and waits for the assignment (state CompletingRebalance).`,
     ],
     Reconciling: [
-      'The group is Assigning until it has a target assignment.',
-      'It is then Reconciling until each member has its part.',
+      'The group needs a new assignment of its partitions.',
+      'Its state is Assigning until the coordinator has computed the assignment, and then Reconciling until each member has its partitions.',
     ],
-    Stable: [`The group is Stable with ${members}.`],
+    Stable: [`The group is stable with ${members}.`],
     Loading: ['Another broker starts to load the group.'],
   }
   return texts[wordAt(trace, row, 'state') as kind.GroupState]
 }
 
 const target: EventDescriber = (trace, row) => [
-  `The coordinator computes a target assignment that moves ${formatCount(fieldOf(trace, row, 'moved'), 'partition')}.`,
-  `Its epoch is ${fieldOf(trace, row, 'epoch')}.`,
+  `The coordinator computes a new assignment that moves ${formatCount(fieldOf(trace, row, 'moved'), 'partition')}.`,
+  `The epoch (version number) of this assignment is ${fieldOf(trace, row, 'epoch')}.`,
 ]
 
 const skipped: EventDescriber = (trace, row) => [

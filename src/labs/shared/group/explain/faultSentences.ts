@@ -22,7 +22,7 @@ export const describeFault: EventDescriber = (trace, row) => {
     'slow link': [`The link between ${name} and the brokers is slow${lasting}.`],
     'move coordinator': [
       'The coordinator moves to another broker.',
-      `Consumers can fetch, but cannot commit or join${lasting}.`,
+      `The consumers can still fetch records, but they cannot commit offsets or join the group${lasting}.`,
     ],
   }
   const kind = wordAt(trace, row, 'what') as GroupFaultKind

@@ -13,7 +13,7 @@ const describeLimit: EventDescriber = (trace, row) =>
   trace.ended === 'steps'
     ? [
         `The run stops at its limit of ${formatNumber(fieldOf(trace, row, 'limit'))} steps.`,
-        'Each poll, request and response is a step, even if it is not listed as an event.',
+        'Each poll, request and response counts as a step, even if it is not listed as an event.',
       ]
     : [describeLimitReached(trace, row)]
 

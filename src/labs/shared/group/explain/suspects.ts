@@ -32,4 +32,4 @@ export const restartsAsNewMember = ({ faults, consumers }: GroupWorld): boolean 
   )
 
 /** The note of advice for a consumer that is stuck in a batch. */
-export const BLOCKING_CALL = 'Also give the call that blocks a timeout of its own.'
+export const BLOCKING_CALL = 'Also set a timeout on the call that blocks in your code.'

@@ -11,7 +11,8 @@ import { endsProcess } from '../../../../simulation/group/input/world.ts'
 /** `kind` is named as in the Consumer groups lab. `node` is the index of the consumer, and `on` means enabled. */
 type ConsumerFault = Pick<Fault, 'kind' | 'node' | 'at' | 'until' | 'on'>
 
-const HOW_TO_RESTART = 'A "start" is a consumer’s first start. To restart one, give its crash or close an end instead.'
+const HOW_TO_RESTART =
+  'The fault "start" is only for a consumer’s first start. To restart a consumer, set an end time on the fault that kills or closes it.'
 
 /** Returns the remark on a fault, if it needs one. `allFaults` are those of all consumers, including `fault` itself. */
 export function remarkOnConsumerFault(
@@ -42,7 +43,7 @@ export function remarkOnConsumerFault(
     return noEffect(`${name} is already down at ${time}`, 'Move or remove one of the faults.')
   }
   if (kind.startsWith('close') && isFrozenForGood(otherFaults, at)) {
-    return noEffect(`${name} is already frozen at ${time}, and never resumes`, 'Give the freeze an end.')
+    return noEffect(`${name} is already frozen at ${time}, and never resumes`, 'Set an end time on the freeze.')
   }
   return lateFaultRemark(at, runEndAt)
 }

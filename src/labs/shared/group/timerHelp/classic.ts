@@ -20,10 +20,10 @@ export function classicHelp(behavior: GroupBehavior, kafka: string, isStatic: bo
       starts: 'when the consumer sends a heartbeat.',
       stops: 'only when it expires.',
       expiry: behavior.heartbeatThread
-        ? 'A background thread sends the next heartbeat. Its response tells the consumer of a rebalance.'
-        : 'The next poll() sends a heartbeat. Its response tells the consumer of a rebalance.',
+        ? 'A background thread sends the next heartbeat. If a rebalance has started, the consumer learns that from the response.'
+        : 'The next poll() sends a heartbeat. If a rebalance has started, the consumer learns that from the response.',
       relation:
-        'It must be shorter than session.timeout.ms, and should be at most a third of it. A pause that is longer than their difference can remove the consumer.',
+        'It must be shorter than session.timeout.ms, and should be at most a third of that timeout. If the consumer freezes for longer than the session timeout minus this interval, the coordinator can remove it.',
       since: 'Kafka 0.9',
       source: 'Heartbeat.shouldHeartbeat',
       tooLong: examples.rareHeartbeats,
@@ -54,10 +54,10 @@ const sessionHelp = ({ heartbeatThread }: GroupBehavior, hasConsumerProtocol: bo
   starts: 'again when the coordinator gets a heartbeat or a commit from the member.',
   stops: 'when the member leaves the group. It is suspended while the member waits in a rebalance.',
   expiry:
-    'The coordinator removes the member and starts a rebalance. A consumer that gets no heartbeat response for this long looks for its coordinator again.',
+    'The coordinator removes the member and starts a rebalance. A consumer that does not get a heartbeat response for this long looks for its coordinator again.',
   relation: heartbeatThread
-    ? `The consumer chooses it, within the broker’s limits. It should cover at least 3 heartbeat intervals. A background thread sends the heartbeats, so slow processing counts only against max.poll.interval.ms.${hasConsumerProtocol ? ' With group.protocol=consumer, the broker sets the session timeout and the heartbeat interval instead.' : ''}`
-    : 'The consumer chooses it, within the broker’s limits. It should cover at least 3 heartbeat intervals. Only poll() sends heartbeats, so it must also cover the slowest batch.',
+    ? `You set it in the consumer, within limits that the broker sets. It should be at least three times the heartbeat interval. A background thread sends the heartbeats, so slow processing counts only against max.poll.interval.ms.${hasConsumerProtocol ? ' With group.protocol=consumer, the broker sets the session timeout and the heartbeat interval instead.' : ''}`
+    : 'You set it in the consumer, within limits that the broker sets. It should be at least three times the heartbeat interval. Only poll() sends heartbeats, so the session timeout must also be longer than the slowest batch.',
   since: 'Kafka 0.9',
   source: 'GroupMetadataManager.expireClassicGroupMemberHeartbeat; Heartbeat.sessionTimeoutExpired',
   tooShort: heartbeatThread ? examples.pause : examples.batchWithoutHeartbeats,
@@ -66,10 +66,10 @@ const sessionHelp = ({ heartbeatThread }: GroupBehavior, hasConsumerProtocol: bo
 
 const rebalanceHelp = ({ heartbeatThread, syncTimeout }: GroupBehavior, isStatic: boolean): TimerHelp => ({
   starts: 'when a rebalance begins, because a member has joined, left or failed.',
-  stops: `when all members have sent JoinGroup.${syncTimeout ? ' It then runs once more for their SyncGroup.' : ''}`,
+  stops: `when all members have sent JoinGroup.${syncTimeout ? ' It then runs once more, until all members have sent SyncGroup.' : ''}`,
   expiry: `The rebalance continues without the late members. ${isStatic ? 'A static member stays in the group until its session expires.' : 'The coordinator removes them.'}`,
   relation: heartbeatThread
-    ? 'It has no setting of its own. It is the largest max.poll.interval.ms in the group, because a consumer joins only in poll(). The session timeout can remove a crashed member sooner.'
+    ? 'It has no setting of its own. It is the largest max.poll.interval.ms in the group, because a consumer joins only in poll(). The coordinator can remove a crashed member sooner, when its session times out.'
     : 'It has no setting of its own. It is the largest session.timeout.ms in the group.',
   ...(heartbeatThread ? { since: 'Kafka 0.10.1', kip: 'KIP-62' } : { since: 'Kafka 0.9' }),
   source: 'ClassicGroup.rebalanceTimeoutMs; GroupMetadataManager.completeClassicGroupJoin',

@@ -11,7 +11,7 @@ export const consumerProtocolHelp: ProtocolHelp = {
     stops: 'when the member leaves the group.',
     expiry: 'The coordinator removes the member, and assigns its partitions to the others.',
     relation:
-      'The broker chooses it and the heartbeat interval. A consumer that sets session.timeout.ms does not start. A background thread sends the heartbeats, so slow processing counts only against max.poll.interval.ms.',
+      'You set this timeout and the heartbeat interval on the broker. A consumer that sets session.timeout.ms does not start. A background thread sends the heartbeats, so slow processing counts only against max.poll.interval.ms.',
     log: '[GroupId orders] Member consumer-1 fenced from the group because the member session expired.',
     ...origin,
     source: 'GroupMetadataManager.scheduleConsumerGroupSessionTimeout',
@@ -21,17 +21,20 @@ export const consumerProtocolHelp: ProtocolHelp = {
   heartbeat: {
     starts: 'again with each heartbeat.',
     stops: 'early if the member has an assignment to acknowledge.',
-    expiry: 'A background thread sends the next heartbeat. Its response has any new assignment.',
+    expiry:
+      'A background thread sends the next heartbeat. If the consumer has a new assignment, it learns that from the response.',
     relation:
-      'The broker chooses it, and it must be shorter than the session timeout. A partition that moves waits for a heartbeat of its old owner, and then of its new one.',
+      'You set it on the broker, and it must be shorter than the session timeout. Before a partition can move, first its old owner and then its new owner must send a heartbeat.',
     ...origin,
     source: 'AbstractHeartbeatRequestManager.poll',
   },
   rebalance: {
     starts: 'when the coordinator tells a member to release partitions.',
-    stops: 'when a heartbeat of the member confirms that.',
-    expiry: 'The coordinator removes the member. Only the partitions that move have waited for it.',
-    relation: 'It has no setting of its own. Each member sends its max.poll.interval.ms, and has its own timer.',
+    stops: 'when the member confirms in a heartbeat that it has released them.',
+    expiry:
+      'The coordinator removes the member. Until then, only the partitions that move had to wait for this member.',
+    relation:
+      'It has no setting of its own. The coordinator has a timer for each member, which is as long as that member’s max.poll.interval.ms.',
     log: '[GroupId orders] Member consumer-1 fenced from the group because it failed to transition from epoch 4 within 300000ms.',
     ...origin,
     source: 'GroupMetadataManager.scheduleConsumerGroupRebalanceTimeout',

@@ -9,7 +9,8 @@ type Texts = Partial<TimerHelp> & Pick<TimerHelp, 'source'>
 const ofConsumer: { readonly [id in GroupTimerId]?: Texts } = {
   poll: {
     starts: 'again in each poll(), so it runs while the application processes a record.',
-    relation: 'It detects a slow application, and the session timeout a crash. Heartbeats continue meanwhile.',
+    relation:
+      'This timer detects a slow application, while the session timeout detects a crash. Heartbeats continue while the application processes a record.',
     log: 'Application maximum poll interval (300000ms) exceeded by 12ms',
     source: 'rd_kafka_cgrp_max_poll_interval_check_tmr_cb',
   },
@@ -17,15 +18,15 @@ const ofConsumer: { readonly [id in GroupTimerId]?: Texts } = {
     starts: 'never. librdkafka has no timeout for a whole commit.',
     stops: 'never.',
     expiry:
-      'A commit fails when its request does. Without a coordinator, it waits for session.timeout.ms, and fails with _WAIT_COORD.',
+      'A commit fails when its request fails. Without a coordinator, the commit waits for session.timeout.ms, and fails with _WAIT_COORD.',
     relation: 'socket.timeout.ms limits each request. The time also counts against max.poll.interval.ms.',
     source: 'rd_kafka_commit, rd_kafka_cgrp_defer_offset_commit',
   },
   'auto-commit': {
     expiry:
-      'A background thread commits the stored offsets that are new. By default, they include the record in progress.',
+      'A background thread commits the stored offsets that are new. By default, they include the record that the application is still processing.',
     relation:
-      'After a crash, the next owner skips that record if it was committed, and repeats those since the last commit. 0 turns this timer off.',
+      'After a crash, the next owner of the partition skips an unfinished record if it was committed, and repeats the records since the last commit. A value of 0 turns this timer off.',
     source: 'rd_kafka_cgrp_offset_commit_tmr_cb',
   },
   'join-backoff': {
@@ -39,7 +40,7 @@ const inClassicProtocol: typeof ofConsumer = {
     expiry:
       'The coordinator removes the member and starts a rebalance. The consumer also ends its own session after this long without a successful heartbeat. It then stops reading, and joins as a new member.',
     relation:
-      'A new coordinator still lists the old member, so that join waits until the old session has expired there too. A heartbeat request times out after this time, or after a shorter socket.timeout.ms.',
+      'A new coordinator still lists the consumer under its old member ID, so the consumer can join only when the old session has expired there too. A heartbeat request times out after this time, or after socket.timeout.ms if that is shorter.',
     log: 'Consumer group session timed out (in join-state steady) after 45000 ms without a successful response from the group coordinator',
     source: 'rd_kafka_cgrp_session_timeout_check',
   },

@@ -20,8 +20,9 @@ export function groupTimerHelp(world: GroupWorld, kafka: string): TimerHelps<Gro
     'initial-delay': {
       starts: 'when the first consumer joins an empty classic group.',
       stops: 'only when it expires.',
-      expiry: 'If another consumer has joined meanwhile, it starts again. Otherwise the partitions are assigned.',
-      relation: 'The rebalance timeout limits the sum of these delays.',
+      expiry:
+        'If another consumer has joined in this time, the delay starts again. Otherwise, the partitions are assigned.',
+      relation: 'All these delays together last at most as long as the rebalance timeout.',
       since: 'Kafka 0.11',
       kip: 'KIP-134',
       source: 'GroupMetadataManager.tryCompleteInitialRebalanceElseSchedule',
@@ -31,7 +32,7 @@ export function groupTimerHelp(world: GroupWorld, kafka: string): TimerHelps<Gro
       starts: 'with each automatic commit.',
       stops: 'only when it expires.',
       expiry: 'The next poll() commits the records that earlier polls have returned.',
-      relation: 'After a crash, the next owner processes all records since the last commit again.',
+      relation: 'After a crash, the next owner of the partition processes all records since the last commit again.',
       since: 'Kafka 0.9',
       source: 'ConsumerCoordinator.maybeAutoCommitOffsetsAsync; CommitRequestManager.updateTimerAndMaybeCommit',
       tooLong: examples.processedTwice,
@@ -40,7 +41,8 @@ export function groupTimerHelp(world: GroupWorld, kafka: string): TimerHelps<Gro
       starts: 'when a new member’s JoinGroup arrives.',
       stops: 'when all members have joined, or the rebalance timeout expires.',
       expiry: 'The coordinator removes the new member. A consumer that is still running joins again.',
-      relation: 'It replaces the session timeout during the first join, in which a member sends no heartbeats.',
+      relation:
+        'It replaces the session timeout during the first join, because a new member does not send heartbeats yet.',
       default: '5 min, which no setting changes',
       since: 'Kafka 2.1.1',
       kip: 'KAFKA-7610',
@@ -57,7 +59,7 @@ function pollHelp(isStatic: boolean): Omit<TimerHelp, 'source'> {
       ? 'The static member stops its heartbeats. It keeps its partitions until its session expires.'
       : 'The consumer leaves the group, and its partitions move. The application finishes its batch, but cannot commit it.',
     relation:
-      'It detects a slow application, and the session timeout a crash. Heartbeats continue during a batch, so a batch can outlast the session timeout. A batch has up to max.poll.records records.',
+      'This timer detects a slow application, while the session timeout detects a crash. Heartbeats continue during a batch, so a batch can take longer than the session timeout. A batch has up to max.poll.records records.',
     since: 'Kafka 0.10.1',
     kip: 'KIP-62',
     tooShort: examples.slowBatch,
@@ -70,7 +72,7 @@ const commitHelp: Omit<TimerHelp, 'source'> = {
   stops: 'when the commit succeeds, or fails with an error that a retry cannot fix.',
   expiry: 'commitSync() throws a TimeoutException. The coordinator may still have stored the offsets.',
   relation:
-    'It covers all attempts, and request.timeout.ms only 1 of them. The time also counts against max.poll.interval.ms.',
+    'It limits all attempts together, while request.timeout.ms limits a single attempt. The time also counts against max.poll.interval.ms.',
   since: 'Kafka 2.0',
   kip: 'KIP-266',
   tooLong: examples.blockedCommit,

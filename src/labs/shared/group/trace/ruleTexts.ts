@@ -15,17 +15,17 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   processing: {
     source: 'the scenario',
     description:
-      'The application calls poll() again when it has processed its batch. Only then can it revoke partitions or join.',
+      'The application calls poll() again when it has processed its batch. Only then can the consumer revoke partitions or join the group.',
   },
   'session-timeout': {
     source: 'GroupMetadataManager (GroupCoordinator before 4.0)',
     description:
-      'The coordinator removes a member when no heartbeat arrives within the session timeout. A closed connection does not remove it.',
+      'The coordinator removes a member when no heartbeat arrives within the session timeout. It does not remove a member just because the member’s connection is closed.',
   },
   'rebalance-timeout': {
     source: 'GroupMetadataManager; KIP-62',
     description:
-      'The coordinator waits for a member for at most the rebalance timeout. That is max.poll.interval.ms, or session.timeout.ms before 0.10.1.',
+      'The coordinator waits for a member for at most the rebalance timeout. That is max.poll.interval.ms, or session.timeout.ms before Kafka 0.10.1.',
   },
   'initial-rebalance-delay': {
     source: 'GroupMetadataManager (GroupCoordinator before 4.0)',
@@ -34,8 +34,7 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   },
   'assignment-interval': {
     source: 'KIP-1263',
-    description:
-      'The coordinator computes at most 1 target assignment per second. It does so when a heartbeat arrives.',
+    description: 'The coordinator computes at most one new assignment per second. It does so when a heartbeat arrives.',
   },
   'new-member': {
     source: 'GroupMetadataManager',
@@ -47,7 +46,8 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   },
   'left-group': {
     source: 'GroupMetadataManager',
-    description: 'The coordinator removes a member that leaves without waiting for the session timeout.',
+    description:
+      'When a member says that it leaves, the coordinator removes it at once, and does not wait for the session timeout.',
   },
   'members-changed': {
     source: 'GroupMetadataManager',
@@ -60,7 +60,7 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   'assignment-complete': {
     source: 'GroupMetadataManager; KIP-848',
     description:
-      'In the classic protocol, the group leader computes the assignment and SyncGroup distributes it. In the consumer protocol, the coordinator computes it and heartbeats distribute it.',
+      'In the classic protocol, one consumer (the group leader) computes the assignment, and the members get it in their SyncGroup responses. In the consumer protocol, the coordinator computes it, and the members get it in their heartbeat responses.',
   },
   'heartbeat-interval': {
     source: 'AbstractCoordinator; KIP-848',
@@ -70,12 +70,12 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   'max-poll-interval': {
     source: 'AbstractCoordinator.HeartbeatThread; AbstractHeartbeatRequestManager.poll; KIP-62',
     description:
-      'A background thread checks the time since the last poll(). With the consumer protocol, the check can wait for the next heartbeat. When the poll timer expires, it stops the heartbeats. A dynamic member leaves the group. A static member stays until its session times out.',
+      'A background thread checks the time since the last poll(). With the consumer protocol, the check can wait for the next heartbeat. When max.poll.interval.ms expires, the consumer stops its heartbeats and leaves the group. A static member (one with group.instance.id) does not leave, and stays until its session times out.',
   },
   'max-poll-records': {
     source: 'KafkaConsumer.poll',
     description:
-      'One poll() returns the available records, from 0.10.0 at most max.poll.records. A backlog therefore makes batches longer.',
+      'One poll() returns the records that are available. Since Kafka 0.10.0, it returns at most max.poll.records. A backlog therefore makes batches longer.',
   },
   'join-backoff': {
     source: 'AbstractCoordinator.joinGroupIfNeeded',
@@ -107,17 +107,17 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   'consumer-closing': {
     source: 'KafkaConsumer.close; KIP-345',
     description:
-      'With auto-commit, close() commits the offsets. That takes at most 30 s or request.timeout.ms. A dynamic member then leaves the group if it knows its coordinator. A static member keeps its partitions until its session times out.',
+      'With auto-commit, close() commits the offsets. That takes at most 30 s or request.timeout.ms. The consumer then leaves the group, if it knows its coordinator. A static member (one with group.instance.id) stays, and keeps its partitions until its session times out.',
   },
   'remain-in-group': {
     source: 'AbstractCoordinator.close; CloseOptions',
     description:
-      'close() sends no LeaveGroup with internal.leave.group.on.close=false (0.10.2.2 to 4.1) or with REMAIN_IN_GROUP (from 4.1). Kafka Streams closes its consumers this way by default.',
+      'close() does not send LeaveGroup if the consumer has internal.leave.group.on.close=false (Kafka 0.10.2.2 to 4.1), or is closed with REMAIN_IN_GROUP (since Kafka 4.1). Kafka Streams closes its consumers this way by default.',
   },
   'since-auto-commit': {
     source: 'ConsumerCoordinator',
     description:
-      'A new owner starts at the committed offset. Auto-commit runs only inside poll() and close(), and covers only the records of earlier polls.',
+      'The new owner of a partition starts at the committed offset. Auto-commit runs only inside poll() and close(), and covers only the records of earlier polls.',
   },
   'stored-at-poll': {
     source: 'rd_kafka_update_app_pos',
@@ -126,7 +126,8 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   },
   'since-sync-commit': {
     source: 'KafkaConsumer.commitSync',
-    description: 'A new owner starts at the committed offset, so it repeats a batch that was not committed.',
+    description:
+      'The new owner of a partition starts at the committed offset, so it repeats a batch that was not committed.',
   },
   'slow-commit': {
     source: 'KafkaConsumer.commitSync',
@@ -140,7 +141,7 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   'new-member-timeout': {
     source: 'GroupCoordinatorConfig.CLASSIC_GROUP_NEW_MEMBER_JOIN_TIMEOUT_MS; KAFKA-7610',
     description:
-      'The coordinator removes a new member whose JoinGroup has waited for 5 min. No setting changes this time.',
+      'The coordinator removes a new member whose JoinGroup has waited for 5 min. You cannot change this time.',
   },
   'commit-first': {
     source: 'ConsumerCoordinator.onJoinPrepare; AbstractMembershipManager.maybeReconcile',
@@ -150,12 +151,12 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   'poll-blocks': {
     source: 'KafkaConsumer.poll; KAFKA-8421',
     description:
-      'Before 2.5, poll() returns no records during a rebalance, even from the partitions that the consumer keeps.',
+      'Before Kafka 2.5, poll() does not return records during a rebalance, even from the partitions that the consumer keeps.',
   },
   'no-coordinator': {
     source: 'ConsumerCoordinator.poll; KAFKA-8421',
     description:
-      'A consumer gives up a coordinator that has not responded for a session timeout. Before 2.5, poll() then returns no records until there is a new one.',
+      'A consumer gives up on a coordinator that has not responded for as long as the session timeout. Before Kafka 2.5, poll() then does not return records until the consumer has found a coordinator again.',
   },
   'commit-timeout': {
     source: 'KafkaConsumer.commitSync; KIP-266',
@@ -165,7 +166,7 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   'skipped-poll-event': {
     source: 'Observed in recordings of 4.4.0; probably AsyncKafkaConsumer.maybeClearPreviousInflightPoll',
     description:
-      'From 4.2, with the consumer protocol, a poll() that finds buffered records can leave the poll timer running. 2 batches must then fit into max.poll.interval.ms. This may be a bug in Kafka.',
+      'Since Kafka 4.2, with the consumer protocol, a poll() that finds buffered records does not always restart the poll timer. Two batches must then fit into max.poll.interval.ms. This may be a bug in Kafka.',
   },
   'own-session-timeout': {
     source: 'rd_kafka_cgrp_session_timeout_check',
@@ -179,7 +180,7 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('../../../../simula
   prefetched: {
     source: 'KafkaConsumer.poll; AbstractCoordinator.markCoordinatorUnknown',
     description:
-      'A removed consumer can still get records from poll() until it learns of its removal. From 1.0, a classic consumer first reconnects to the coordinator, and reads its backlog meanwhile.',
+      'A removed consumer can still get records from poll() until it learns that it was removed. Since Kafka 1.0, a classic consumer first reconnects to the coordinator, and reads its backlog meanwhile.',
   },
 }
 

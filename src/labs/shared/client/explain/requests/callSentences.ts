@@ -59,11 +59,11 @@ const describeAttemptStart: RowDescriber = (trace, row) =>
 
 const outcomeTexts: { readonly [outcome in Word]?: string } = {
   response: 'gets a response',
-  disconnected: 'fails because of a disconnect',
-  timedOut: 'fails because a timeout closed its connection',
-  unsent: 'is not sent. Its node was not ready in time',
-  'no node': 'finds no available node',
-  metadata: 'is reassigned after a metadata update',
+  disconnected: 'fails because its connection was lost',
+  timedOut: 'fails because the client closed the connection after a timeout',
+  unsent: 'is not sent. The connection to its broker was not ready in time',
+  'no node': 'does not find an available broker',
+  metadata: 'has to choose its broker again after a metadata update',
 }
 
 function describeAttemptEnd(trace: Trace, row: number): string {
@@ -71,8 +71,8 @@ function describeAttemptEnd(trace: Trace, row: number): string {
   const what = `${attemptName(trace, row)} ${outcomeTexts[outcome] ?? `gets ${outcome}`}`
   const retryAt = fieldOf(trace, row, 'retryAt')
   if (!Number.isFinite(retryAt)) return `${what}.`
-  if (retryAt <= timeOfRow(trace, row)) return `${what}. The next can start immediately.`
-  return `${what}. The next can start at ${formatMillis(retryAt)} (retry.backoff.ms).`
+  if (retryAt <= timeOfRow(trace, row)) return `${what}. The next attempt can start immediately.`
+  return `${what}. The next attempt can start at ${formatMillis(retryAt)} (retry.backoff.ms).`
 }
 
 export const callDescribers: readonly (readonly [kind: number, describe: RowDescriber])[] = [
@@ -82,8 +82,8 @@ export const callDescribers: readonly (readonly [kind: number, describe: RowDesc
 
 /** The reason for a select's timeout, by rule. Each is a sentence without its period. */
 export const callWaitTexts: readonly (readonly [rule: number, description: string])[] = [
-  [callRule.WAIT_API, 'A call times out then'],
-  [callRule.WAIT_HEARTBEAT, 'heartbeat.interval.ms limits each poll of a consumer'],
+  [callRule.WAIT_API, 'At the end of this wait, a call times out'],
+  [callRule.WAIT_HEARTBEAT, 'A consumer’s network poll lasts at most heartbeat.interval.ms'],
   [callRule.WAIT_ATTEMPT, 'A call is waiting to be sent (retry.backoff.ms)'],
 ]
 

@@ -35,12 +35,13 @@ function describeCall(trace: Trace, row: number): string {
   if (what === 'send')
     return `The application calls ${termsOf(trace).send} with record ${fieldOf(trace, row, 'record')} for partition ${fieldOf(trace, row, 'partition')}.`
   if (what === 'partitionsFor') return 'The application calls partitionsFor().'
-  if (what === 'flush') return 'The application calls flush(). No batch lingers until all current batches are complete.'
+  if (what === 'flush')
+    return 'The application calls flush(). While flush() waits, the producer sends batches without waiting for linger.ms.'
   const timeout = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
   if (!Number.isFinite(timeout))
-    return 'The application calls close() without a timeout. The producer accepts no more records.'
+    return 'The application calls close() without a timeout. The producer stops accepting records.'
   return timeout > 0
-    ? `The application calls close() with a timeout of ${formatDuration(timeout)}. The producer accepts no more records.`
+    ? `The application calls close() with a timeout of ${formatDuration(timeout)}. The producer stops accepting records.`
     : 'The application calls close() with a timeout of 0 ms. The producer closes immediately.'
 }
 
@@ -56,8 +57,8 @@ function describeMemoryWait(trace: Trace, row: number): string {
   const most = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
   const bound = Number.isFinite(most) ? `for up to ${formatDuration(most)} (max.block.ms)` : 'without a timeout'
   const line = ahead > 0 ? ` ${formatCount(ahead, 'earlier call is', 'earlier calls are')} waiting.` : ''
-  const holder = batch >= 0 ? ` Batch ${batch} is the oldest that holds memory.` : ''
-  return `send() of record ${fieldOf(trace, row, 'record')} blocks ${bound}. It needs ${formatCount(needs, 'byte')} of buffer.memory, with ${formatNumber(left)} free.${line}${holder}`
+  const holder = batch >= 0 ? ` Batch ${batch} is the oldest batch that still holds memory.` : ''
+  return `send() of record ${fieldOf(trace, row, 'record')} blocks ${bound}. It needs ${formatCount(needs, 'byte')} of buffer.memory, and the buffer has ${formatNumber(left)} free.${line}${holder}`
 }
 
 const describeMemoryFreed: RowDescriber = (trace, row) =>
@@ -99,7 +100,7 @@ function timeSinceSendText(trace: Trace, row: number, record: number): string {
 function describeFlushEnd(trace: Trace, row: number): string {
   const waited = timeOfRow(trace, row) - timeOfRow(trace, causeOf(trace, row))
   if (waited === 0) return 'flush() returns immediately.'
-  return `flush() returns after ${formatDuration(waited)}. All its batches have succeeded or failed.`
+  return `flush() returns after ${formatDuration(waited)}. Each batch that it waited for has succeeded or failed.`
 }
 
 const describeForcedClose: RowDescriber = () => 'The timeout of close() expires. All pending records will fail.'
@@ -124,7 +125,7 @@ function describeBatchChange(trace: Trace, row: number): string {
       return `${what} leaves the ${termsOf(trace).queue} for its ${formatOrdinal(retries + 1)} attempt.`
     case 'RETRYING':
       if (hasRule(trace, row, producerRule.RETRIED_FOR_FREE))
-        return `${what} is queued again after ${errorOf(trace, row) ?? 'a failed attempt'}. That uses up no retry.`
+        return `${what} is queued again after ${errorOf(trace, row) ?? 'a failed attempt'}. This does not count as a retry.`
       return `${what} is queued for its ${formatOrdinal(retries)} retry after ${errorOf(trace, row) ?? 'a failed attempt'}. It returns to ${queuePositionText(trace, row)} ${subjectAt(trace, row).name}.`
     case 'SUCCEEDED':
       return `${what} ${successText(trace, row)}.`
@@ -152,12 +153,14 @@ const queuePositionText = (trace: Trace, row: number): string =>
 
 function lingerText(trace: Trace, row: number): string {
   const until = fieldOf(trace, row, 'until')
-  return until > timeOfRow(trace, row) ? ` It lingers until ${formatMillis(until)} or until it is full.` : ''
+  return until > timeOfRow(trace, row)
+    ? ` It waits for more records until ${formatMillis(until)}, or until it is full.`
+    : ''
 }
 
 function expiryText(trace: Trace, row: number): string {
   const at = fieldOf(trace, row, 'expiresAt')
-  return Number.isFinite(at) ? `Its deadline is ${formatMillis(at)}` : 'It does not expire'
+  return Number.isFinite(at) ? `It expires at ${formatMillis(at)}` : 'It does not expire'
 }
 
 /** `Its record fails`, `Its 2 records fail`. */
@@ -170,7 +173,7 @@ function failedRecordsText(trace: Trace, row: number): string {
 function successText(trace: Trace, row: number): string {
   const received = causeOf(trace, causeOf(trace, row))
   const hasResponse = hasKind(trace, received, kind.RECEIVE)
-  return hasResponse ? 'is acknowledged by the leader' : 'is written to the socket, which completes it with acks=0'
+  return hasResponse ? 'is acknowledged by the leader' : 'is written to the socket. With acks=0, that counts as success'
 }
 
 function failureText(trace: Trace, row: number): string {
@@ -188,8 +191,9 @@ function failureText(trace: Trace, row: number): string {
 
 function expiredStateText(trace: Trace, row: number): string {
   const from = wordAt(trace, row, 'from')
-  if (from === 'IN_FLIGHT') return 'Its request stays in flight, and any response is ignored'
-  if (isExpiryPostponed(trace, row)) return 'It could not expire until the producer had its ID'
+  if (from === 'IN_FLIGHT') return 'Its request is still in flight, but the producer will ignore the response'
+  if (isExpiryPostponed(trace, row))
+    return 'It could not expire earlier, because the producer was still waiting for its producer ID'
   return from === 'RETRYING' ? 'It was waiting for a retry' : 'It was never sent'
 }
 
@@ -204,17 +208,18 @@ function describeBatchWait(trace: Trace, row: number): string {
     return `${what} for the previous batch of its partition (max.in.flight.requests.per.connection=1).`
   if (hasRule(trace, row, producerRule.HELD_WITHOUT_LEADER))
     return `${what} because ${subjectAt(trace, row).name} has no known leader.`
-  if (hasRule(trace, row, producerRule.HELD_BY_UPDATE)) return `${what} because a metadata update has priority.`
+  if (hasRule(trace, row, producerRule.HELD_BY_UPDATE))
+    return `${what} because the producer must update its metadata first.`
   if (hasRule(trace, row, producerRule.HELD_WITHOUT_PRODUCER_ID))
-    return `${what} for the producer ID.${usesLibrdkafka(trace, 'producer') ? '' : ' It cannot expire until the producer has one.'}`
+    return `${what} for the producer ID.${usesLibrdkafka(trace, 'producer') ? '' : ' The batch cannot expire until the producer has that ID.'}`
   if (hasRule(trace, row, producerRule.HELD_BY_EARLIER_BATCH))
-    return `${what} for an earlier batch. An idempotent producer has only 1 retry in flight per partition.`
+    return `${what} for an earlier batch. An idempotent producer retries only one batch of a partition at a time.`
   if (hasRule(trace, row, producerRule.HELD_BY_SEQUENCE))
     return `${what} for the batches in flight. An earlier batch failed, so the next sequence number is not known.`
   if (hasRule(trace, row, producerRule.HELD_UNTIL_DRAINED))
-    return `${what} for the requests in flight. After an error or a new leader, an idempotent producer needs their results.`
+    return `${what} for the requests in flight. After an error or a new leader, an idempotent producer needs their results before it sends more.`
   if (hasRule(trace, row, producerRule.HELD_BY_RECORDS_IN_FLIGHT))
-    return `${what} for the records in flight. An idempotent producer sends no request while a partition has 5 or more.`
+    return `${what} for the records in flight. An idempotent producer does not send more to a partition that has five or more records in flight.`
   const peer = cause < 0 ? 'its leader' : peerOf(trace, cause)
   if (hasRule(trace, row, producerRule.HELD_BY_REQUESTS))
     return `${what} for earlier requests to ${peer} (max.in.flight.requests.per.connection).`
@@ -230,11 +235,11 @@ function describeLogAppend(trace: Trace, row: number): string {
   const where = `partition ${fieldOf(trace, row, 'partition')}, offset ${fieldOf(trace, row, 'offset')}`
   const times = fieldOf(trace, row, 'times')
   const again = times > 1 ? ` for the ${formatOrdinal(times)} time. The duplicate is in ${where}` : ` to ${where}`
-  return `${what}${again}${hasBatchFailed(trace, number, row) ? '. The batch has already failed in the producer' : ''}.`
+  return `${what}${again}${hasBatchFailed(trace, number, row) ? '. The producer has already reported this batch as failed' : ''}.`
 }
 
 const describeDeduplication: RowDescriber = (trace, row) =>
-  `${capitalize(peerOf(trace, row))} acknowledges batch ${fieldOf(trace, row, 'batch')} without writing it again. Its sequence number matches partition ${fieldOf(trace, row, 'partition')}, offset ${fieldOf(trace, row, 'offset')}.`
+  `${capitalize(peerOf(trace, row))} acknowledges batch ${fieldOf(trace, row, 'batch')} without writing it again. The sequence number shows that the batch is already in partition ${fieldOf(trace, row, 'partition')}, offset ${fieldOf(trace, row, 'offset')}.`
 
 function describeProduceOutcome(trace: Trace, row: number): string {
   const api = findProducerIdEvents(trace).steps.includes(row) ? 'INIT_PRODUCER_ID' : 'PRODUCE'
@@ -244,7 +249,7 @@ function describeProduceOutcome(trace: Trace, row: number): string {
   if (kindOf(trace, closing) === kind.EXPIRED) return `${what} times out. Its connection stays open.`
   const expired = kindOf(trace, closing) === kind.CLOSE ? armedByOf(trace, closing) : -1
   const sent = sendRowOf(trace, row)
-  if (!hasKind(trace, expired, kind.SEND)) return `${what} is canceled by a disconnect.`
+  if (!hasKind(trace, expired, kind.SEND)) return `${what} is canceled because its connection was closed.`
   if (expired === sent) return `${what} times out and is canceled.`
   if (sent < 0 || timeOfRow(trace, row) > fieldOf(trace, sent, 'expiresAt'))
     return `${what} also times out and is canceled.`
@@ -296,15 +301,18 @@ export const recordDescribers: readonly (readonly [kind: number, describe: RowDe
 export const senderWaitTexts: readonly (readonly [rule: number, description: string])[] = [
   [producerRule.WAIT_LINGER, 'A batch waits for more records (linger.ms)'],
   [producerRule.WAIT_BATCH_BACKOFF, 'A batch waits for its retry backoff (retry.backoff.ms)'],
-  [producerRule.WAIT_DELIVERY, 'The oldest batch expires then (delivery.timeout.ms)'],
+  [producerRule.WAIT_DELIVERY, 'At the end of this wait, the oldest batch expires (delivery.timeout.ms)'],
 ]
 
 /** The reasons why a producer requests a metadata update, by rule. */
 export const producerUpdateTexts: readonly (readonly [rule: number, description: string])[] = [
   [producerRule.LEADER_UNKNOWN, 'A batch has no known leader, so the producer requests metadata.'],
-  [producerRule.ERROR_ASKS_FOR_UPDATE, 'The error may mean stale metadata, so the producer requests an update.'],
+  [
+    producerRule.ERROR_ASKS_FOR_UPDATE,
+    'The error can mean that the metadata is out of date, so the producer asks for new metadata.',
+  ],
   [
     producerRule.UPDATE_INCOMPLETE,
-    'The producer requests metadata again. The response lacks a leader or a newly requested topic.',
+    'The producer requests metadata again. The last response did not name a leader, or did not include a topic that the producer now needs.',
   ],
 ]

@@ -14,7 +14,7 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   // The producer.
   'wait-linger': {
     source: 'RecordAccumulator.ready',
-    description: 'A batch is waiting for more records. The Sender polls again when linger.ms expires.',
+    description: 'A batch is waiting for more records. The producer checks again when linger.ms expires.',
   },
   'wait-batch-backoff': {
     source: 'RecordAccumulator.ready',
@@ -22,7 +22,7 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   },
   'wait-delivery-timeout': {
     source: 'Sender.sendProducerData; KIP-91',
-    description: 'The Sender polls again no later than the delivery timeout of its oldest batch.',
+    description: 'The producer checks again at the latest when the delivery timeout of its oldest batch expires.',
   },
   'held-by-linger': {
     source: 'RecordAccumulator.ready',
@@ -35,7 +35,7 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   'held-by-order': {
     source: 'RecordAccumulator.isMuted',
     description:
-      'With max.in.flight.requests.per.connection=1, a partition sends its next batch only after the previous one completes.',
+      'With max.in.flight.requests.per.connection=1, the producer sends the next batch of a partition only after the previous batch completes.',
   },
   'held-without-leader': {
     source: 'RecordAccumulator.ready',
@@ -59,12 +59,12 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   },
   'batch-drained': {
     source: 'RecordAccumulator.drain',
-    description: 'A batch leaves the accumulator when its leader is ready.',
+    description: 'A batch leaves the producer’s queue (the accumulator) when the connection to its leader is ready.',
   },
   'produce-sent': {
     source: 'Sender.sendProduceRequest',
     description:
-      'Each iteration sends at most 1 PRODUCE request per broker, with 1 batch per partition. The client waits up to request.timeout.ms for the response.',
+      'In each pass of its loop, the producer sends at most one PRODUCE request to each broker, with one batch per partition. The client waits up to request.timeout.ms for the response.',
   },
   'batch-retried': {
     source: 'Sender.reenqueueBatch',
@@ -77,12 +77,12 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   'batch-known-again': {
     source: 'ProducerStateManager; UnifiedLog.analyzeAndValidateProducerState; KIP-98',
     description:
-      'The broker recognizes a retry of an idempotent producer by its sequence number. It reports success and writes nothing.',
+      'The broker recognizes a retry of an idempotent producer by its sequence number. It reports success, and does not write the batch again.',
   },
   'held-without-producer-id': {
     source: 'Sender.runOnce',
     description:
-      'Without a producer ID, the Sender neither sends nor expires batches. So delivery.timeout.ms does not limit this wait.',
+      'Without a producer ID, the producer does not send batches, and does not check whether they have expired. So delivery.timeout.ms does not limit this wait.',
   },
   'held-by-earlier-batch': {
     source: 'RecordAccumulator.shouldStopDrainBatchesForPartition',
@@ -91,11 +91,12 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   'wait-busy': {
     source: 'Sender.sendProducerData',
     description:
-      'A node is ready, so the poll timeout is 0 ms. The Sender spins until the sequence numbers allow it to send the batch.',
+      'A broker is ready, so the poll timeout is 0 ms. The producer polls in a busy loop until the sequence numbers allow it to send the batch.',
   },
   'held-by-sequence': {
     source: 'RecordAccumulator.shouldStopDrainBatchesForPartition',
-    description: 'After a sent batch fails, its partition sends no new batch until all batches in flight are complete.',
+    description:
+      'After a sent batch fails, the producer does not send a new batch to that partition until all batches in flight are complete.',
   },
   'batch-expired': {
     source: 'ProducerBatch.hasReachedDeliveryTimeout; KIP-91',
@@ -105,7 +106,7 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   'batch-expired-unsent': {
     source: 'ProducerBatch.maybeExpire',
     description:
-      'A batch expires when it has waited in the accumulator for longer than request.timeout.ms. The future and the callback of each record get the exception.',
+      'A batch expires when it has waited in the producer’s queue for longer than request.timeout.ms. The future and the callback of each record get the exception.',
   },
   'retries-exhausted': {
     source: 'Sender.canRetry',
@@ -125,22 +126,23 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
     source: 'Sender.run',
     description: 'close() returns when nothing is queued or in flight, or after a forced close.',
   },
-  'send-after-close': { source: 'KafkaProducer.send', description: 'A closed producer accepts no more records.' },
+  'send-after-close': { source: 'KafkaProducer.send', description: 'A closed producer does not accept records.' },
   'partitions-after-close': {
     source: 'Metadata.awaitUpdate; KAFKA-6897',
-    description: 'A closed producer fetches no metadata, so partitionsFor() throws.',
+    description: 'A closed producer does not fetch metadata, so partitionsFor() throws.',
   },
   'append-to-retried-bug': {
     source: 'KAFKA-3594',
-    description: 'The newest batch of the partition is queued for a retry and is closed for appends, so send() throws.',
+    description:
+      'The newest batch of the partition is queued for a retry and cannot take more records, so send() throws.',
   },
   'leader-unknown': {
     source: 'Sender.sendProducerData',
-    description: 'The Sender requests metadata in each iteration while a batch has no known leader.',
+    description: 'The producer keeps requesting metadata while a batch has no known leader.',
   },
   'error-asks-for-update': {
     source: 'Sender.completeBatch',
-    description: 'The error indicates that the metadata may be stale, so the Sender requests an update.',
+    description: 'The error indicates that the metadata may be out of date, so the producer requests an update.',
   },
   'memory-blocks': {
     source: 'BufferPool.allocate; KIP-19',
@@ -162,7 +164,7 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   },
   'memory-closed': {
     source: 'BufferPool.close; KAFKA-9449',
-    description: 'A closed producer allocates no more memory.',
+    description: 'A closed producer does not give out memory for new batches.',
   },
   'memory-freed': {
     source: 'RecordAccumulator.deallocate; BufferPool.deallocate',
@@ -212,7 +214,7 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   'attempt-begins': {
     source: 'NetworkClient.leastLoadedNode',
     description:
-      'Any node can handle the call. leastLoadedNode prefers an idle ready node, then a connecting node, then a disconnected node.',
+      'Any broker can handle the call. The client prefers a broker with a ready and idle connection, then one to which it is connecting, and then one without a connection (leastLoadedNode).',
   },
   'attempt-answered': { source: 'KafkaAdminClient.handleResponses; RequestFuture', description: 'A broker responded.' },
   'attempt-failed': {
@@ -221,17 +223,17 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   },
   'attempt-unsent': {
     source: 'ConsumerNetworkClient.failExpiredRequests; 0.9: failUnsentRequests',
-    description: 'The request was never sent, because its node was not ready in time.',
+    description: 'The request was never sent, because the connection to its broker was not ready in time.',
   },
   'attempt-overtaken': {
     source: 'KafkaAdminClient.unassignUnsentCalls',
     description:
-      'An unsent call is reassigned when its node disconnects or new metadata arrives. This does not count as a retry.',
+      'If a call is not sent yet, the client chooses its broker again when the connection is lost or new metadata arrives. This does not count as a retry.',
   },
   'node-never-ready': {
     source: 'KafkaAdminClient.sendEligibleCalls (KAFKA-12432)',
     description:
-      'The node was not ready within request.timeout.ms. The admin client disconnects it and reassigns its calls.',
+      'The connection was not ready within request.timeout.ms. The admin client closes it, and chooses a broker again for the calls that waited for it.',
   },
   'api-blocks-for-ever': {
     source: 'KafkaConsumer before KIP-266',
@@ -255,10 +257,10 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   },
   'wait-heartbeat': {
     source: 'ConsumerNetworkClient.poll',
-    description: 'A poll of a consumer lasts at most heartbeat.interval.ms, and never more than 5 s.',
+    description: 'A network poll of a consumer lasts at most heartbeat.interval.ms, and never more than 5 s.',
   },
   'wait-attempt': {
     source: 'ConsumerNetworkClient.poll; KafkaAdminClient.processRequests',
-    description: 'While a call is unsent, the client polls every retry.backoff.ms.',
+    description: 'While a call waits to be sent, the client polls the network every retry.backoff.ms.',
   },
 }

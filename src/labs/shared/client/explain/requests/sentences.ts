@@ -26,7 +26,7 @@ function ownSentence(trace: Trace, row: number): string | undefined {
       return isApiCallRow(trace, row) ? describeCallEnd(trace, row) : undefined
     case kind.POLL:
       if (hasRule(trace, row, WAIT_BUSY))
-        return 'The Sender polls in a busy loop. A node is ready, but its batch must wait for earlier batches.'
+        return 'The producer’s Sender thread polls in a busy loop. A broker is ready, but the batch for it must wait for earlier batches.'
       return describePoll(trace, row, textByRule(waits, trace, row))
     case kind.METADATA:
       return wordAt(trace, row, 'what') === 'requested' ? textByRule(producerUpdateTexts, trace, row) : undefined

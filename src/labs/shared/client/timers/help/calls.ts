@@ -20,12 +20,12 @@ function api(client: DescribedClient): TimerHelp {
   if (!client.isSince(`${since}.0`))
     return {
       ...texts,
-      relation: `This release uses request.timeout.ms for it, so a request that times out leaves no time for a retry. Kafka ${since} adds default.api.timeout.ms.`,
+      relation: `In this release, request.timeout.ms also limits the whole call. So when a request times out, the call does not have time for a retry. Kafka ${since} adds default.api.timeout.ms.`,
       since: firstReleaseOf(client, since),
     }
   return {
     ...texts,
-    relation: `It covers connecting, all requests and all backoffs. A timeout that the application passes replaces it. ${isAdmin ? 'The setting must be at least request.timeout.ms.' : 'It does not apply to poll().'}`,
+    relation: `It covers the whole call: connecting, all requests and all backoffs. If the application passes a timeout to the call, that timeout applies instead. ${isAdmin ? 'The setting must be at least request.timeout.ms.' : 'It does not apply to poll().'}`,
     since: `Kafka ${since}`,
     kip,
   }
@@ -35,7 +35,7 @@ const asAnyRequest: TimerHelp = {
   starts: 'when the client sends ApiVersions on a new connection.',
   stops: 'when the response arrives.',
   expiry: 'The client closes the connection.',
-  relation: 'The Java producer has no timer of its own for this request. The request timeout limits it.',
+  relation: 'The Java producer does not have a separate timeout for this request. It uses the request timeout.',
   source: 'NetworkClient.handleTimedOutRequests',
 }
 
@@ -43,7 +43,7 @@ const apiVersions: TimerHelp = {
   starts: 'when the admin client sends ApiVersions on a new connection.',
   stops: 'when the response arrives.',
   expiry: 'The client closes the connection.',
-  relation: 'No setting changes it. The timeout of a call usually expires long before.',
+  relation: 'You cannot change this timeout. The timeout of a call usually expires much earlier.',
   default: '1 h',
   since: 'Kafka 0.11',
   source: 'KafkaAdminClient.createInternal, NetworkClient.handleTimedOutRequests',

@@ -9,14 +9,17 @@ export const connectionHelp = (client: DescribedClient): TimerHelps<'request' | 
   setup: client.network.setupTimeout === 'lazy' ? draftSetup : setup(client),
 })
 
-const SENT = { starts: 'when the client sends a request. Each retry has its own.', stops: 'when the response arrives.' }
+const SENT = {
+  starts: 'when the client sends a request. Each retry gets a new timer.',
+  stops: 'when the response arrives.',
+}
 
-const LATE = 'The client notices the expiry only when its network poll returns, so it can act late.'
+const LATE = 'The client checks this timeout only between its network polls, so it can notice it late.'
 
 /** The level of the messages of both timeouts. The sources that were read are those of Kafka 0.9, 2.1, 2.7 and 4.3. */
 function logLevelOf({ isSince }: DescribedClient): string | undefined {
   if (!isSince('2.8.0')) return ONLY_DEBUG
-  return isSince('4.3.0') ? undefined : 'DEBUG in Kafka 2.7, and INFO in Kafka 4.3.'
+  return isSince('4.3.0') ? undefined : 'Kafka 2.7 logs this message at DEBUG, and Kafka 4.3 logs it at INFO.'
 }
 
 function request(client: DescribedClient): TimerHelp {
@@ -33,20 +36,20 @@ function request(client: DescribedClient): TimerHelp {
     return {
       ...shared,
       expiry:
-        'The client closes the connection, which fails all requests on it. It retries them if their calls have time left.',
+        'The client closes the connection, which fails all requests on it. The client retries those requests if their calls have time left.',
       relation: client.isSince(kind === 'admin' ? '3.0.0' : '0.10.0.0')
-        ? 'A second timer of this length limits how long a request waits for its connection.'
+        ? 'Before a request is sent, it can also wait this long for its connection. That is a separate timer.'
         : undefined,
     }
-  const connecting = `It does not cover connecting, which ${hasSetupTimeout ? 'the setup timeout' : 'the kernel'} limits.`
+  const connecting = `It does not cover the time to connect, which is limited by ${hasSetupTimeout ? 'the setup timeout' : 'the kernel'}.`
   const hasDelivery = producer.batchExpiry === 'delivery timeout'
   return {
     ...shared,
-    expiry: `The client closes the connection, which fails all requests on it. It ${hasDelivery ? 'retries their records' : 'retries their records only if retries is above 0'}. The broker may still have written them, so a retry without idempotence can write them twice.`,
+    expiry: `The client closes the connection, which fails all requests on it. The producer sends their records again${hasDelivery ? '' : ', but only if retries is above 0'}. The broker may have written the records already, so a retry without idempotence can write them twice.`,
     relation: hasDelivery
-      ? `It limits 1 attempt, and the delivery timeout limits all of them. ${connecting} With acks=all, it includes the wait for the followers. Kafka’s documentation advises more than replica.lag.time.max.ms. ${LATE}`
-      : `It limits 1 attempt, so retries multiply it. ${connecting} ${LATE}`,
-    tooShort: { lab: 'requests', preset: 'duplicates', text: 'A paused broker writes a record twice' },
+      ? `It limits one attempt, and the delivery timeout limits all attempts together. ${connecting} With acks=all, it includes the wait for the followers. Kafka’s documentation advises a value above replica.lag.time.max.ms. ${LATE}`
+      : `It limits one attempt, so each retry can take this long again. ${connecting} ${LATE}`,
+    tooShort: { lab: 'requests', preset: 'duplicates', text: 'A broker freezes, and a record is written twice' },
     tooLong: { lab: 'failover', preset: 'killed-or-frozen', variant: 1, text: 'A frozen leader stops writes for 31 s' },
   }
 }
@@ -54,8 +57,8 @@ function request(client: DescribedClient): TimerHelp {
 const draftRequest: TimerHelp = {
   ...SENT,
   expiry:
-    'The request fails, and the client retries its records if retries is above 0. The broker may still have written them.',
-  relation: 'It does not cover a batch that is not sent yet, so that can wait without a limit.',
+    'The request fails, and the client retries its records if retries is above 0. The broker may have written the records already.',
+  relation: 'It starts only when a batch is sent, so a batch that is not sent yet can wait forever.',
   since: 'the draft of KIP-19, which was never released',
   source: 'KIP-19, first draft',
   sourceIn: null,
@@ -72,13 +75,16 @@ const setupExamples = (variant: number): Pick<TimerHelp, 'tooShort' | 'tooLong'>
     lab: 'client',
     preset: 'offline-servers',
     variant: 1,
-    text: 'Each offline server delays the start by 10 s',
+    text: 'Each offline broker delays the start by 10 s',
   },
 })
 
 function setup(client: DescribedClient): TimerHelp {
   const { kind, network, hasSetupTimeout } = client
-  const outer = kind === 'producer' ? 'No record fails, but the wait counts toward its timeout.' : 'The call continues.'
+  const outer =
+    kind === 'producer'
+      ? 'Records do not fail because of this, but their own timeouts keep running.'
+      : 'The call continues.'
   return {
     starts: 'when the client starts to connect to a broker.',
     stops:
@@ -87,7 +93,7 @@ function setup(client: DescribedClient): TimerHelp {
         : 'when TCP, TLS and SASL are done, or the attempt fails.',
     expiry: `The client closes the socket. It tries again after the reconnect backoff, and can ask another broker for metadata. ${outer}`,
     relation:
-      'It doubles with each failure, ±20%, up to socket.connection.setup.timeout.max.ms. If the kernel’s SYN retries end first, they end the attempt. A refused connection fails at once.',
+      'It doubles after each failure, up to socket.connection.setup.timeout.max.ms, and varies at random by ±20%. If the kernel gives up on the connection first, the attempt fails then. A refused connection fails at once.',
     log: hasSetupTimeout
       ? 'Disconnecting from node 1 due to socket connection setup timeout. The timeout value is 10047 ms.'
       : undefined,
@@ -102,8 +108,8 @@ function setup(client: DescribedClient): TimerHelp {
 const draftSetup: TimerHelp = {
   starts: 'when the client starts to connect to a broker.',
   stops: 'when TCP connects, or the attempt fails.',
-  expiry: 'The client closes the socket, but only when it next chooses a node for a metadata request.',
-  relation: 'It never grows. While the client needs no metadata, only the kernel’s SYN retries end an attempt.',
+  expiry: 'The client closes the socket, but only when it next chooses a broker for a metadata request.',
+  relation: 'It never grows. While the client does not need metadata, an attempt lasts until the kernel gives up.',
   since: 'the draft of KIP-601, which was never released',
   source: 'KIP-601, first draft; NetworkClient.leastLoadedNode',
   sourceIn: null,

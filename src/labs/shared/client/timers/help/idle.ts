@@ -9,7 +9,7 @@ export const idleHelp = (client: DescribedClient): TimerHelps<'idle' | 'idle-lim
   idle: {
     ...QUIET,
     expiry: 'The client closes the connection. It opens a new one for its next request.',
-    relation: 'It should be shorter than the idle limit of any load balancer on the way.',
+    relation: 'It should be shorter than the idle limit of any load balancer between the client and the broker.',
     since: firstReleaseOf(client, '0.9'),
     source: 'Selector.maybeCloseOldestConnection',
     tooLong: { lab: 'requests', preset: 'idle-connection', text: 'A load balancer drops the connection first' },
@@ -17,17 +17,18 @@ export const idleHelp = (client: DescribedClient): TimerHelps<'idle' | 'idle-lim
   'idle-limit': {
     ...QUIET,
     expiry:
-      'The load balancer drops the connection, and tells neither side. The next request gets no response, and waits for its timeout.',
+      'The load balancer drops the connection, and does not tell the client or the broker. The next request does not get a response, and waits until it times out.',
     relation:
-      'Keep connections.max.idle.ms below it, so that the client closes the connection first. TCP keepalive helps only if tcp_keepalive_time, which is 2 h by default, is below it too.',
+      'Keep connections.max.idle.ms below this limit, so that the client closes the connection first. TCP keepalive helps only if tcp_keepalive_time, which is 2 h by default, is below this limit too.',
     source: 'The documentation of the load balancer, firewall or NAT gateway',
     sourceIn: null,
   },
   'broker-idle': {
     ...QUIET,
-    expiry: 'The broker closes the connection. The client notices that, and opens a new one for its next request.',
+    expiry:
+      'The broker closes the connection. The client notices that, and opens a new connection for its next request.',
     relation:
-      'It is the broker’s own connections.max.idle.ms. The client’s is shorter by default, so the client closes first. A load balancer’s idle limit should be longer than the shorter of the 2.',
+      'This is connections.max.idle.ms in the broker’s configuration. By default, the client’s value is shorter, so the client closes the connection first. At least one of the two values should be below the idle limit of a load balancer.',
     default: '10 min',
     since: 'Kafka 0.8.2',
     source: 'SocketServer, Selector.maybeCloseOldestConnection',

@@ -11,7 +11,7 @@ import type { DescribedClient } from './describedClient.ts'
 
 type Id = 'syn-retries' | 'tcp-retries' | 'retransmission' | 'keepalive' | 'arp'
 
-export const ONLY_DEBUG = 'DEBUG, so a log at the usual INFO level does not have this message.'
+export const ONLY_DEBUG = 'The client logs this message at DEBUG, so you do not see it at the usual INFO level.'
 
 const since = 'Linux 2.2'
 const WRITE_TIMEOUT = 'tcp_write_timeout in net/ipv4/tcp_timer.c; tcp(7)'
@@ -22,42 +22,46 @@ export const kernelHelp = (
 ): TimerHelps<Id> => ({
   'syn-retries': {
     starts: 'when the kernel sends the first SYN of a connection attempt.',
-    stops: 'when the server accepts or refuses the connection, or the client closes the socket.',
+    stops: 'when the broker accepts or refuses the connection, or the client closes the socket.',
     expiry: 'The connection attempt fails. The client tries again after the reconnect backoff.',
     relation: hasSetupTimeout
-      ? 'It runs at the same time as the setup timeout, and the shorter one ends the attempt. By default, that is the setup timeout.'
-      : 'It is the only certain limit of a connection attempt, until Kafka 2.7 adds the setup timeout.',
+      ? 'It runs at the same time as the setup timeout, and the attempt fails when the first of the two expires. By default, the setup timeout expires first.'
+      : 'Before Kafka 2.7, which adds the setup timeout, this is the only limit that applies to every connection attempt.',
     log: 'java.net.ConnectException: Connection timed out',
     logLevel: isSince('0.9.0') ? ONLY_DEBUG : undefined,
     default: synDefaultOf(kernel),
     since,
     source: WRITE_TIMEOUT,
     sourceIn: null,
-    tooLong: { lab: 'client', preset: 'syn-retries', text: 'An offline server delays Kafka 2.6 by 127 s' },
+    tooLong: { lab: 'client', preset: 'syn-retries', text: 'An offline broker delays a Kafka 2.6 client by 127 s' },
   },
   'tcp-retries': {
     starts: 'when the kernel sends data on an open connection.',
     stops: 'when the other host’s kernel acknowledges the data, or the client closes the socket.',
     expiry:
-      'The kernel closes the connection, which fails all requests on it. The broker may still have received them.',
+      'The kernel closes the connection, which fails all requests on it. The broker may have received those requests already.',
     relation: hasRequestTimeout
-      ? 'By default, the request timeout ends the wait long before. A frozen broker’s kernel still acknowledges data, so this timer does not detect it.'
-      : 'It is the only limit of a request, until Kafka 0.9 adds the request timeout. A frozen broker’s kernel still acknowledges data, so that request waits forever.',
+      ? 'By default, the request timeout expires much earlier. This timer does not detect a frozen broker, because the broker’s kernel still acknowledges data.'
+      : 'Before Kafka 0.9, which adds the request timeout, this is the only limit on a request. A frozen broker’s kernel still acknowledges data, so a request to a frozen broker waits forever.',
     log: 'java.io.IOException: Connection timed out',
     logLevel: isSince('0.9.0') ? ONLY_DEBUG : undefined,
     default: dataDefault(),
     since,
     source: WRITE_TIMEOUT,
     sourceIn: null,
-    tooLong: { lab: 'requests', preset: 'unanswered-request', text: 'A record of Kafka 0.8.2 fails only after 927 s' },
+    tooLong: {
+      lab: 'requests',
+      preset: 'unanswered-request',
+      text: 'With Kafka 0.8.2, a record fails only after 927 s',
+    },
   },
   retransmission: {
     starts: 'when the kernel sends a SYN or data.',
     stops: 'when the other host acknowledges it.',
     expiry:
-      'The kernel sends the packet again. The wait doubles, up to 120 s by default. Since Linux 6.5, the first waits of a SYN are equal.',
+      'The kernel sends the packet again. The wait doubles, up to 120 s by default. Since Linux 6.5, the first few waits for a SYN do not double.',
     relation:
-      'The SYN retries and the data retries limit how often that happens. The first retransmission of data is a loss probe, which comes on top, so tcp_retries2=15 usually gives 16 retransmissions.',
+      'The kernel’s limits on SYN retries and data retries decide how often a packet is sent again. The first retransmission of data (the loss probe) does not count toward the limit, so tcp_retries2=15 usually gives 16 retransmissions.',
     default: 'for data, the round trip plus at least 200 ms',
     source: 'tcp_retransmit_timer in net/ipv4/tcp_timer.c; RFC 6298',
     sourceIn: null,
@@ -65,9 +69,9 @@ export const kernelHelp = (
   keepalive: {
     starts: 'when the last packet arrives on a connection that has no unacknowledged data.',
     stops: 'when the next packet arrives, such as the response to a probe.',
-    expiry: 'All probes are lost, so the kernel closes the connection.',
+    expiry: 'None of the keepalive probes got an answer, so the kernel closes the connection.',
     relation:
-      'The Java client enables keepalive, but does not change its times. By default, connections.max.idle.ms closes an idle connection long before the first probe. A load balancer’s idle limit is usually shorter too.',
+      'The Java client enables keepalive, but uses the kernel’s intervals. By default, connections.max.idle.ms closes an idle connection long before the first probe. A load balancer’s idle limit is usually shorter too.',
     default: '2 h, and then 9 probes 75 s apart',
     since,
     source: 'tcp_keepalive_timer in net/ipv4/tcp_timer.c; tcp(7)',

@@ -20,12 +20,13 @@ const blockExamples: Pick<TimerHelp, 'tooShort' | 'tooLong'> = {
 }
 
 const maxBlock = ({ isSince, producer }: DescribedClient): TimerHelp => ({
-  starts: 'when send() must wait for the topic’s metadata or for space in buffer.memory. Both waits share it.',
+  starts:
+    'when send() must wait for the topic’s metadata or for space in buffer.memory. The limit applies to both waits together.',
   stops: 'when the record is in a batch. send() then returns, without waiting for the broker.',
   expiry: FUTURE_FAILS,
   relation:
     producer.batchExpiry === 'delivery timeout'
-      ? 'The delivery timeout starts only after it, so a record can take the sum of both. It does not limit flush() or the future’s get().'
+      ? 'The delivery timeout starts only when send() stops blocking, so a record can take the sum of both timeouts. max.block.ms does not limit flush() or the future’s get().'
       : 'It does not limit flush() or the future’s get().',
   log: isSince('2.1.1') ? 'Topic orders not present in metadata after 60000 ms.' : OLD_METADATA_LOG,
   since: 'Kafka 0.9',
@@ -38,7 +39,8 @@ const metadataTimeout: TimerHelp = {
   starts: 'when send() must wait for the topic’s metadata.',
   stops: 'when the metadata arrives.',
   expiry: FUTURE_FAILS,
-  relation: 'It does not limit the wait for buffer memory. Kafka 0.9 replaces it with max.block.ms, which limits both.',
+  relation:
+    'It does not limit the wait for buffer memory. Kafka 0.9 replaces it with max.block.ms, which limits the waits for metadata and for memory.',
   log: OLD_METADATA_LOG,
   since: 'Kafka 0.8.2',
   source: 'KafkaProducer.waitOnMetadata',
@@ -50,9 +52,9 @@ const delivery: TimerHelp = {
   starts: 'when send() creates the record’s batch. A retry does not restart it.',
   stops: 'when the batch is acknowledged, or fails with an error that is not retried.',
   expiry:
-    'The future and the callback get a TimeoutException, even if a request is in flight. A record that was sent may still be written. A new idempotent producer checks this only once it has its producer ID.',
+    'The future and the callback get a TimeoutException, even if a request is in flight. A record that was sent may still be written. A new idempotent producer starts to check this timeout only when it has its producer ID.',
   relation:
-    'It covers lingering, connecting, all requests and all backoffs. It must be at least linger.ms + request.timeout.ms. If you set it lower, the producer does not start. If you do not set it, the producer raises it to that sum.',
+    'It covers all waits of a batch: for linger.ms, for a connection, for responses and between retries. It must be at least linger.ms + request.timeout.ms. If you set it lower, the producer does not start. If you do not set it, the producer raises it to that sum.',
   log: 'Expiring 1 record(s) for orders-0:120000 ms has passed since batch creation',
   since: 'Kafka 2.1',
   kip: 'KIP-91',
@@ -71,11 +73,11 @@ function batchExpiry({ isSince }: DescribedClient): TimerHelp {
     ? 'Expiring 1 record(s) for orders-0: 30001 ms has passed since batch creation plus linger time'
     : undefined
   return {
-    starts: 'when a batch is full or has lingered. Each retry restarts it.',
+    starts: 'when a batch is full or has waited for linger.ms. Each retry restarts it.',
     stops: 'when the batch is sent.',
     expiry: 'The future and the callback get a TimeoutException. The batch is not retried.',
     relation:
-      'It has the length of request.timeout.ms, but runs before the request. No setting limits the total time of a record until Kafka 2.1 adds delivery.timeout.ms.',
+      'It is as long as request.timeout.ms, but it runs before the request is sent. Before Kafka 2.1, which adds delivery.timeout.ms, you cannot limit the total time of a record.',
     log: isSince('0.10.0.0') ? later : 'TimeoutException: Batch Expired',
     since: 'Kafka 0.9',
     kip: 'KIP-19',
@@ -85,9 +87,9 @@ function batchExpiry({ isSince }: DescribedClient): TimerHelp {
 }
 
 const lingerRelations: { readonly [expiry in DescribedClient['producer']['batchExpiry']]: string } = {
-  none: 'It adds to the time of a record, which no setting limits.',
-  'from last attempt': 'The batch expiry counts from its end.',
-  'from last append': 'The batch expiry counts from its end.',
+  none: 'It adds to the total time of a record, which you cannot limit in this release.',
+  'from last attempt': 'The batch expiry counts from the end of this time.',
+  'from last append': 'The batch expiry counts from the end of this time.',
   'delivery timeout': 'It counts toward the delivery timeout, but not toward the request timeout.',
 }
 
@@ -105,7 +107,7 @@ const close: TimerHelp = {
   stops: 'when all records are acknowledged or have failed, and no request is in flight.',
   expiry: 'The producer fails all incomplete batches and closes. A record that was sent may still be written.',
   relation:
-    'Without it, close() waits until each record is acknowledged or has failed, which can take a whole delivery timeout.',
+    'Without this timeout, close() waits until each record is acknowledged or has failed, which can take a whole delivery timeout.',
   default: 'no limit',
   since: 'Kafka 0.9',
   kip: 'KIP-15',
