@@ -34,7 +34,7 @@ const chosen = () => within(list()).getByRole('option', { selected: true })
 test('the list shows events as sentences, without polls', () => {
   render(<Events />)
   act(() => selectEvent(0, 0))
-  expect(list()).not.toHaveTextContent(/The poll waits/)
+  expect(list()).not.toHaveTextContent(/The network poll waits/)
   expect(options()[0]).toHaveTextContent(/The run starts/)
 })
 
@@ -70,9 +70,9 @@ test('a filter shows the polls', async () => {
   const user = userEvent.setup()
   render(<Events />)
   await user.selectOptions(screen.getByRole('combobox', { name: 'Kind of event' }), 'poll loop')
-  expect(list()).toHaveTextContent(/The poll waits/)
+  expect(list()).toHaveTextContent(/The network poll waits/)
   await user.click(screen.getByRole('button', { name: 'Clear filters' }))
-  expect(list()).not.toHaveTextContent(/The poll waits/)
+  expect(list()).not.toHaveTextContent(/The network poll waits/)
 })
 
 test('the component and variant filters combine', async () => {
@@ -159,7 +159,7 @@ test('the list follows the cursor', () => {
 test('matches that the filter hides are counted and can be shown', async () => {
   const user = userEvent.setup()
   render(<Events />)
-  await user.type(screen.getByRole('searchbox'), 'the poll waits')
+  await user.type(screen.getByRole('searchbox'), 'the network poll waits')
   expect(screen.getByText(/hidden by the filter/)).toHaveTextContent(/^[\d, ]+hidden by the filter/)
   await user.click(screen.getByRole('button', { name: 'Show everything' }))
   expect(screen.queryByText(/hidden by the filter/)).toBeNull()

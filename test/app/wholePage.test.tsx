@@ -53,7 +53,7 @@ describe('Connections', () => {
   test('Why explains the selected event back to the fault', async () => {
     await openPage()
     await userEvent.click(screen.getAllByRole('button', { name: /^The kernel gives up/ })[0])
-    expect(part('.chain [data-role=timer]')).toHaveTextContent('The kernel stops retrying')
+    expect(part('.chain [data-role=timer]')).toHaveTextContent('The kernel gives up connecting')
     await click(/more causes/)
     expect(part('.why')).toHaveTextContent('tcp_syn_retries=6')
     expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Fault: broker 1')

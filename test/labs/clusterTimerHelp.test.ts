@@ -13,8 +13,15 @@ function scenarioOf(lab: string, preset: string): Scenario {
 
 test.each([
   // Lab, preset, variant, timer, what its help says, and what it must not say.
-  ['groups', 'consumer-crash', 1, 'session', 'The consumer chooses', 'group.consumer'],
-  ['groups', 'consumer-crash', 2, 'session', 'The broker chooses', 'or a commit'],
+  ['groups', 'consumer-crash', 1, 'session', 'You set it in the consumer', 'group.consumer'],
+  [
+    'groups',
+    'consumer-crash',
+    2,
+    'session',
+    'You set this timeout and the heartbeat interval on the broker',
+    'or a commit',
+  ],
   ['groups', 'kip-62', 0, 'session', 'Only poll() sends heartbeats', 'max.poll.interval.ms'],
   ['groups', 'kip-62', 0, 'rebalance', 'session.timeout.ms', 'max.poll.interval.ms'],
   ['groups', 'kip-62', 1, 'rebalance', 'max.poll.interval.ms', 'static'],

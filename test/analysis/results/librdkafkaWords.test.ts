@@ -90,7 +90,9 @@ describe.each(cases)('%s', (_, pair) => {
   })
 
   test('says once that it follows recordings, and only of librdkafka', () => {
-    const notes = notesOf(runOf(pair), [0, 1]).filter(({ text }) => toPlainText(text).includes('within a tolerance'))
+    const notes = notesOf(runOf(pair), [0, 1]).filter(({ text }) =>
+      toPlainText(text).includes('does not match them exactly'),
+    )
     expect(notes.map(({ variants }) => variants)).toEqual([[0]])
   })
 

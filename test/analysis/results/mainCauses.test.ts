@@ -20,7 +20,7 @@ test.each([
   [
     'two-dead',
     /^Brokers 1 and 2 are offline\.$/,
-    /^The kernel stops retrying the SYN to broker 1\.$/,
+    /^The kernel gives up connecting to broker 1\.$/,
     /waits .* for metadata/,
   ],
   ['twice', /^Broker 1 freezes/, /request .* times out/, /for the 2nd time/],

@@ -41,7 +41,7 @@ const skipping = {
 }
 
 test('a group tells a skipped record, a skipped time and its limit of events', () => {
-  expect(sentencesOf(skipping)).toContain('so the group skips it')
+  expect(sentencesOf(skipping)).toContain('so the group skips that record')
   expect(sentencesOf({ lab: 'groups', until: '24 h', world: { faults: [] } })).toContain('Nothing changes for')
   expect(sentencesOf(skipping, 50)).toMatch(/limit/)
 })

@@ -20,7 +20,7 @@ const linesOf = (run, screen = PLAIN_SCREEN) => [...transcriptLines(run, { scree
 test('repeated polls are collapsed, even with network events between them', () => {
   const scenario = clientScenario(1, 10_100, [['2.7']], { faults: [fault(1, 'black hole')] })
   const lines = transcript(runOf(scenario)).split('\n')
-  expect(lines.filter((line) => line.includes('so reconnect.backoff.ms applies'))).toHaveLength(1)
+  expect(lines.filter((line) => line.includes('so the client checks again after reconnect.backoff.ms'))).toHaveLength(1)
   expect(lines).toContain('10,047 ms  client    The client polled 197 times for up to 50 ms each.')
 })
 

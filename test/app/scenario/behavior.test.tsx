@@ -101,7 +101,7 @@ test('an early release has different switches', () => {
 
 test('a producer switch can be reset in Connections', async () => {
   act(() => edit((scenario) => setSwitch(scenario, 1, 'producer.mutes', false)))
-  await userEvent.setup().click(button('Reset 1 in-flight request preserves order of variant 2'))
+  await userEvent.setup().click(button('Reset One in-flight request preserves order of variant 2'))
   expect(knobs(1)).toBeUndefined()
 })
 

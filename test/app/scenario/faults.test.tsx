@@ -72,9 +72,9 @@ test('a fault must end after it starts, or have no end', async () => {
 test('explains the selected kind', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
-  expect(screen.getByText(/All packets are lost without an error/)).toBeVisible()
+  expect(screen.getByText(/Packets to the broker are lost, and nobody gets an error/)).toBeVisible()
   await user.selectOptions(screen.getByRole('combobox', { name: 'Fault' }), 'mute')
-  expect(screen.getByText(/responds only to the kinds of request/)).toBeVisible()
+  expect(screen.getByText(/except for the kinds of request/)).toBeVisible()
 })
 
 test('after a removal, the focus moves to a neighbor or the add button', async () => {

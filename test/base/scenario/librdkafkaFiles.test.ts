@@ -136,7 +136,7 @@ test('a value outside the range is refused, and with only `targets` it is moved 
   expect(own(config).said).toContain('librdkafka accepts only whole numbers from 1000')
   expect(inherited(config)).toMatchObject({
     values: { 'socket.connection.setup.timeout.ms': 1000 },
-    said: expect.stringContaining('The run has 1000'),
+    said: expect.stringContaining('The run uses 1000 instead'),
   })
 })
 

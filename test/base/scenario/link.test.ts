@@ -176,9 +176,9 @@ describe('link format', () => {
 
   test('2 concatenated links are rejected', () => {
     const twice = `${encode(start)}#${encode(large)}`
-    expect(decode(twice)).toEqual({ problem: expect.stringMatching(/^This text contains more than 1 link/) })
+    expect(decode(twice)).toEqual({ problem: expect.stringMatching(/^This text contains more than one link/) })
     expect(decode(`https://lab.example/#${twice}`)).toEqual({
-      problem: expect.stringMatching(/^This text contains more than 1 link/),
+      problem: expect.stringMatching(/^This text contains more than one link/),
     })
   })
 
@@ -345,7 +345,7 @@ describe('an invalid link reports what failed, what was loaded and what to do', 
     ['an unknown parameter', sealed('c1.e.two-dead.1&colour=red'), /unknown parameter: colour/, true],
     ['a run of a year', sealed('c1.e.two-dead.1&until=31536000000'), /not valid. until: The end of the run must be at most 86400000 ms/, true],
     ['a setting that the release lacks', sealed(`c1.e.two-dead.1&v1.${SETUP}=5`), /not in Kafka 2.6/, true],
-    ['2 errors', sealed('c1.e.two-dead.1&latency=-1&seed=x'), /not valid. seed.*There is 1 more problem/, true],
+    ['2 errors', sealed('c1.e.two-dead.1&latency=-1&seed=x'), /not valid. seed.*There is one more problem/, true],
   ])('%s', (_, link, problem, keeps) => {
     const decoded = decode(link)
     expect('problem' in decoded && decoded.problem).toMatch(problem)

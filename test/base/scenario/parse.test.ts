@@ -65,7 +65,7 @@ describe('an error is reported with its path', () => {
     ['a leader that is not there', (s) => (s.world.workload = { kind: 'leader', node: 9 }), 'world.workload.node', /Broker 10 .* does not exist/],
     ['a broker for send()', (s) => (s.world.workload = { kind: 'send', node: 0 }), 'world.workload.node', /only to "leader" or "busy"/],
     ['a busy broker that is not there', (s) => (s.world.workload = { kind: 'busy', node: 3 }), 'world.workload.node', /Broker 4 .* does not exist/],
-    ['a busy broker that is no bootstrap server', (s) => Object.assign(s.world, { workload: { kind: 'busy', node: 1 }, nodes: s.world.nodes.map((n: Any, i: number) => ({ ...n, bootstrap: i !== 1 })) }), 'world.workload.node', /broker 2 .* not a bootstrap server/],
+    ['a busy broker that is no bootstrap server', (s) => Object.assign(s.world, { workload: { kind: 'busy', node: 1 }, nodes: s.world.nodes.map((n: Any, i: number) => ({ ...n, bootstrap: i !== 1 })) }), 'world.workload.node', /broker 2 .* not in bootstrap.servers/],
     ['a leader without a broker', (s) => (s.world.workload = { kind: 'leader' }), 'world.workload.node', /missing/],
     ['served requests on a stopped broker', (s) => Object.assign(s.world.faults[0], { kind: 'stop', answers: 'API versions' }), 'world.faults.0.answers', /only to faults of kind "mute"/],
     ['a partition beyond any topic', (s) => Object.assign(s.world.faults[0], { kind: 'take over', partition: 1000 }), 'world.faults.0.partition', /at most 999/],

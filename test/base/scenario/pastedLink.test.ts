@@ -69,8 +69,8 @@ test('no repair hides that the end is missing', () => {
 })
 
 test.each([
-  ['c1.two-dead.1 or c1.tick.1', /more than 1 link/],
-  ['c1.two-dead.1&latency=5', /extra text.*unchanged preset was loaded/],
+  ['c1.two-dead.1 or c1.tick.1', /more than one link/],
+  ['c1.two-dead.1&latency=5', /extra text.*unchanged example was loaded/],
   [`See <${PAGE}c2.two-dead.1>`, /newer version/],
   [`See ${PAGE}c1.e.two-dead.1&amp;latency=5.00000000.`, /checksum does not match/],
   [encodeURIComponent(`${PAGE}c1.e.two-dead.1&latency=5`), /end of this link is missing/],

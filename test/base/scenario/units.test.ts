@@ -66,7 +66,7 @@ test('the length of a fault is stored as its end', () => {
 test.for([
   [{ length: '5 s', until: '6 s' }, 'ends at 7000 ms, not at 6000 ms'],
   [{ length: 0 }, 'at least 1 ms'],
-  [{ length: '24 h' }, 'after the longest run'],
+  [{ length: '24 h' }, 'later than the longest possible run'],
   [{ length: 1, kind: 'resign' }, 'has no duration'],
 ])('the fault %j is refused', ([fault, what]) =>
   expect(withFault(fault).problems).toMatchObject([

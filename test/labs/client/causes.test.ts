@@ -14,16 +14,16 @@ import { causesOf, sentence } from '../../support/results.ts'
 import { presetScenario, run, runInputsOf, traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
-const FAULT = '0 happened: Fault: broker 1 is offline. [It drops all packets.]'
+const FAULT = '0 happened: Fault: broker 1 is offline. [Packets that are sent to it do not get an answer.]'
 
 describe('why', () => {
   test('a setup timeout leads to the poll, the SYNs, the attempt and the fault', () => {
     const trace = traceOf(dark('2.7', 11_000))
     expect(chain(trace, rowOf(trace, kind.CLOSE))).toEqual([
       '10047 happened: The attempt to reach broker 1 times out after 10,047 ms. [The setup timeout is 10 s. The client checks it when a poll returns.]',
-      '9996 looked: The client polls every 50 ms. [reconnect.backoff.ms sets this interval. The client detects a timeout up to 51 ms late.]',
+      '9996 looked: The client checks its connections every 50 ms. [reconnect.backoff.ms sets this interval. So the client can notice a timeout up to 51 ms late.]',
       '7000 happened: 7 SYNs to broker 1 are lost. [This is the last SYN of the attempt.]',
-      '0 armed: The client opens a connection to broker 1. [It needs metadata.]',
+      '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
       FAULT,
     ])
   })
@@ -31,20 +31,21 @@ describe('why', () => {
   test('a setup timeout that is detected late names the long poll', () => {
     const trace = traceOf(presetScenario('dead-leader'), 2)
     expect(chain(trace, rowOf(trace, kind.CLOSE))[1]).toBe(
-      '0 looked: The client starts a poll that waits up to 30 s. [Connection and request deadlines do not shorten a poll. It uses the shortest of its other timeouts (request.timeout.ms).]',
+      '0 looked: The client waits for network events for up to 30 s. [The poll does not end early when a connection or a request times out. It lasts until the first of the client’s other timers expires (request.timeout.ms).]',
     )
   })
 
   const backlog = (until: number, world: Partial<World> = {}) =>
     traceOf(clientScenario(1, until, [['2.6']], { faults: [fault(1, 'backlog full')], ...world }))
-  const FULL = '0 happened: Fault: broker 1 has a full listen backlog. [Its kernel ignores every SYN.]'
+  const FULL =
+    '0 happened: Fault: broker 1 has a full listen backlog. [Its kernel ignores every new connection request (SYN).]'
 
   test('a full backlog: no SYN got through', () => {
     const trace = backlog(132_000)
     expect(chain(trace, rowOf(trace, kind.KERNEL_TIMEOUT))).toEqual([
-      '131000 happened: The kernel stops retrying the SYN to broker 1. Before Linux 6.5, that took 127 s. [The last SYN got no response. Linux 6.5 added 4 retries that are 1 s apart (tcp_syn_linear_timeouts).]',
-      '67000 happened: 11 SYNs to broker 1 get no response. [The broker ignores this one because its backlog is full. This is the last SYN of the attempt.]',
-      '0 armed: The client opens a connection to broker 1. [It needs metadata.]',
+      '131000 happened: The kernel gives up connecting to broker 1. Before Linux 6.5, it gave up after 127 s. [The last connection request (SYN) did not get an answer. Linux 6.5 added 4 retries that are 1 s apart (tcp_syn_linear_timeouts).]',
+      '67000 happened: 11 SYNs to broker 1 get no response. [The broker ignores this SYN because its listen backlog is full. This is the last SYN of the attempt.]',
+      '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
       FULL,
     ])
   })
@@ -52,8 +53,8 @@ describe('why', () => {
   test('a send() that times out while the backlog is full', () => {
     const trace = backlog(61_000)
     expect(chain(trace, rowOf(trace, kind.UNBLOCKED)).slice(1)).toEqual([
-      '35000 happened: 10 SYNs to broker 1 get no response. [The broker ignores this one because its backlog is full. The attempt continues.]',
-      '0 armed: The client opens a connection to broker 1. [It needs metadata.]',
+      '35000 happened: 10 SYNs to broker 1 get no response. [The broker ignores this SYN because its listen backlog is full. The kernel keeps trying to connect.]',
+      '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
       '0 armed: send() waits for metadata for up to 60 s (max.block.ms).',
       FULL,
     ])
@@ -63,7 +64,7 @@ describe('why', () => {
     const kernel = { release: '3.7', synRetries: 1, linearTimeouts: 0 } as const
     const trace = traceOf(clientScenario(1, 4000, [['2.6']], { latency: 2000, kernel }))
     expect(chain(trace, rowOf(trace, kind.KERNEL_TIMEOUT))[1]).toBe(
-      '1000 happened: SYN 2 also reaches broker 1. [The response to an earlier SYN is still in transit.]',
+      '1000 happened: SYN 2 also reaches broker 1. [The answer to an earlier SYN is still on its way.]',
     )
   })
 
@@ -83,16 +84,16 @@ describe('why', () => {
     const kernel = { release: '6.5', synRetries: 6, linearTimeouts: 4, dataRetries: 3 } as const
     const trace = traceOf(clientScenario(1, 5000, [['2.6']], { kernel, faults: [fault(1, 'unreachable', 3)] }))
     expect(sentence(trace, rowOf(trace, kind.DROPPED))).toBe(
-      'The kernel times out the connection to broker 1 (EHOSTUNREACH). No retransmission was acknowledged. The host was last reported as unreachable.',
+      'The kernel gives up on the connection to broker 1 (EHOSTUNREACH). It sent the data again, but never got an acknowledgment. The host was last reported as unreachable.',
     )
   })
 
   test('a kernel timeout does not depend on a poll', () => {
     const trace = traceOf(dark('2.6', 132_000))
     expect(chain(trace, rowOf(trace, kind.KERNEL_TIMEOUT))).toEqual([
-      '131000 happened: The kernel stops retrying the SYN to broker 1. Before Linux 6.5, that took 127 s. [The last SYN got no response. Linux 6.5 added 4 retries that are 1 s apart (tcp_syn_linear_timeouts).]',
+      '131000 happened: The kernel gives up connecting to broker 1. Before Linux 6.5, it gave up after 127 s. [The last connection request (SYN) did not get an answer. Linux 6.5 added 4 retries that are 1 s apart (tcp_syn_linear_timeouts).]',
       '67000 happened: 11 SYNs to broker 1 are lost. [This is the last SYN of the attempt.]',
-      '0 armed: The client opens a connection to broker 1. [It needs metadata.]',
+      '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
       FAULT,
     ])
   })
@@ -101,8 +102,8 @@ describe('why', () => {
     const trace = traceOf(dark('2.6', 61_000))
     expect(chain(trace, rowOf(trace, kind.UNBLOCKED))).toEqual([
       '60000 happened: send() times out after 60 s. [Its future and callback get a TimeoutException.]',
-      '35000 happened: 10 SYNs to broker 1 are lost. [The attempt continues.]',
-      '0 armed: The client opens a connection to broker 1. [It needs metadata.]',
+      '35000 happened: 10 SYNs to broker 1 are lost. [The kernel keeps trying to connect.]',
+      '0 armed: The client opens a connection to broker 1. [The client needs metadata.]',
       '0 armed: send() waits for metadata for up to 60 s (max.block.ms).',
       FAULT,
     ])
@@ -113,7 +114,7 @@ describe('why', () => {
     const second = rowOf(trace, kind.SYN) + 1
     const row = [...Array(trace.rows - second).keys()].map((n) => n + second).find((r) => kindOf(trace, r) === kind.SYN)
     expect(chain(trace, row ?? -1)[1]).toBe(
-      '0 armed: SYN 1 gets no response by 1000 ms. [The kernel then retransmits it.]',
+      '0 armed: SYN 1 gets no response by 1000 ms. [The kernel then sends the SYN again.]',
     )
   })
 
@@ -189,7 +190,7 @@ describe('why', () => {
 test('a shuffle names the first node', () => {
   const trace = traceOf(clientScenario(3, 50, [['2.6']]))
   expect(sentence(trace, rowOf(trace, kind.DRAW, 'shuffle'))).toMatch(
-    /^The shuffled node list starts with broker \d\.$/,
+    /^The shuffled list of brokers starts with broker \d\.$/,
   )
 })
 

@@ -96,7 +96,7 @@ describe('the details of a wait', () => {
   test('a timeout that is detected late names both settings', () => {
     const late = (trace: Trace) => rowOf(trace, kind.CLOSE)
     expect(says(presetScenario('dead-leader'), late, 2)).toBe(
-      'setting socket.connection.setup.timeout.ms: The timeout expires at 10,000 ms and is detected 20,001 ms late. The poll that starts at 0 ms waits for request.timeout.ms=30000.',
+      'setting socket.connection.setup.timeout.ms: The timeout expires at 10,000 ms, but the client notices that 20,001 ms later. The client is in a network poll that starts at 0 ms and waits for request.timeout.ms=30000.',
     )
     expect(says(presetScenario('dead-leader'), late, 3)).toBe('setting socket.connection.setup.timeout.ms: ')
   })
@@ -106,25 +106,25 @@ describe('the details of a wait', () => {
       'the kernel',
       dark('2.6', 9_000),
       'CONNECTING',
-      'kernel tcp_syn_retries: The wait continues at the end of the run. Its timeout expires at 131,000 ms.',
+      'kernel tcp_syn_retries: The client is still waiting when the simulation ends. The timeout would expire at 131,000 ms.',
     ],
     [
       'a setting',
       dark('2.7', 9_000),
       'CONNECTING',
-      'setting socket.connection.setup.timeout.ms: The wait continues at the end of the run. Its timeout expires at 10,000 ms. The next poll after that would detect it.',
+      'setting socket.connection.setup.timeout.ms: The client is still waiting when the simulation ends. The timeout would expire at 10,000 ms. The client would notice that in its next network poll.',
     ],
     [
       'nothing',
       clientScenario(1, 9_000, [['2.7']], { faults: [fault(1, 'stall')] }),
       'CHECKING_API_VERSIONS',
-      'world : The wait continues at the end of the run. No setup or request timeout ends this wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) ends it.',
+      'world : The client is still waiting when the simulation ends. Neither a setup timeout nor a request timeout applies to this wait. Since Kafka 0.9, the client closes the connection after connections.max.idle.ms (9 min by default).',
     ],
     [
       'a request’s timeout',
       clientScenario(1, 9_000, [['2.7']], { faults: [fault(1, 'mute')] }),
       'CHECKING_API_VERSIONS',
-      'setting request.timeout.ms: The wait continues at the end of the run. Its timeout expires at 30,002 ms. The next poll after that would detect it.',
+      'setting request.timeout.ms: The client is still waiting when the simulation ends. The timeout would expire at 30,002 ms. The client would notice that in its next network poll.',
     ],
   ])('%s would end an attempt in progress', (_, scenario, to, expected) => {
     expect(says(scenario, state(to))).toBe(expected)

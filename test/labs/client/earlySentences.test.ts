@@ -46,19 +46,19 @@ describe('the sentence of a row', () => {
       'the backoff of 0.8.2 has ended when the kernel times out',
       leader(140_000, ['0.8.2']),
       (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
-      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The backoff counts from the start of the attempt and already ended at 10 ms.',
+      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The reconnect backoff counts from the start of the attempt, so it already ended at 10 ms.',
     ],
     [
       'the backoff of 0.8.2 outlasts a refused attempt',
       clientScenario(1, 200, [['0.8.2']], { faults: [fault(1, 'refuse')] }),
       (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
-      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The backoff counts from the start of the attempt and ends at 111 ms.',
+      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The reconnect backoff counts from the start of the attempt, so it ends at 111 ms.',
     ],
     [
       'the backoff of 0.9 starts at the disconnect',
       leader(140_000, ['0.9']),
       (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
-      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The backoff ends at 131,050 ms.',
+      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The reconnect backoff ends at 131,050 ms.',
     ],
     [
       '0.8.2 waits for a response without a timeout',
@@ -69,7 +69,7 @@ describe('the sentence of a row', () => {
           kind.POLL,
           Array.from({ length: trace.rows }, (_, r) => r).filter((r) => kindOf(trace, r) === kind.POLL).length - 1,
         ),
-      'The poll waits without a timeout. A metadata request without a timeout is in flight.',
+      'The network poll waits without a timeout. A metadata request without a timeout is in flight.',
     ],
     [
       'the KIP-19 draft times out a single request',
@@ -81,7 +81,7 @@ describe('the sentence of a row', () => {
       'the KIP-19 draft polls until the first deadline',
       mute(40_000, ['kip-19-draft']),
       (trace) => previousPoll(trace, previousPoll(trace, rowOf(trace, kind.EXPIRED))),
-      'The poll waits up to 30 s. The first in-flight request then reaches request.timeout.ms.',
+      'The network poll waits up to 30 s. At the end of this wait, the first in-flight request reaches request.timeout.ms.',
     ],
     [
       'the KIP-19 draft discards a late response',
@@ -95,7 +95,7 @@ describe('the sentence of a row', () => {
       'an attempt without a setup timeout',
       dark(200, ['0.9']),
       (trace) => rowOf(trace, kind.CONNECT),
-      'The client opens a connection to broker 1. It has no setup timeout and a kernel timeout of 131 s.',
+      'The client opens a connection to broker 1. The attempt has no setup timeout, and it has a kernel timeout of 131 s.',
     ],
   ])('%s', (_, scenario, row, says) => {
     const trace = traceOf(scenario)
@@ -212,13 +212,13 @@ describe('deciding settings and causes', () => {
       'a request of 0.8.2 stays in flight',
       mute(9_000, ['0.8.2']),
       (trace) => rowOf(trace, kind.STATE, 0, 'CONNECTED'),
-      'world : The wait continues at the end of the run. No setup or request timeout ends this wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) ends it.',
+      'world : The client is still waiting when the simulation ends. Neither a setup timeout nor a request timeout applies to this wait. Since Kafka 0.9, the client closes the connection after connections.max.idle.ms (9 min by default).',
     ],
     [
       'a request of 0.9 would time out',
       mute(9_000, ['0.9']),
       (trace) => rowOf(trace, kind.STATE, 0, 'CONNECTED'),
-      'setting request.timeout.ms: The wait continues at the end of the run. Its timeout expires at 30,202 ms. The next poll after that would detect it.',
+      'setting request.timeout.ms: The client is still waiting when the simulation ends. The timeout would expire at 30,202 ms. The client would notice that in its next network poll.',
     ],
   ])('%s', (_, scenario, row, says) => expect(owner(scenario, row)).toBe(says))
 
@@ -227,8 +227,8 @@ describe('deciding settings and causes', () => {
     const row = rowOf(trace, kind.CHOSEN, 1)
     expect(timeOfRow(trace, row)).toBeGreaterThan(131_000)
     expect(causesOf(trace, row).map((cause) => `${cause.link}: ${causeText(cause)}`)).toEqual([
-      'happened: The client chooses broker 1 for a metadata request. [An update is due, so it calls leastLoadedNode. The scan always starts at the same node. It chooses the first node that has the fewest in-flight requests and is not in backoff.]',
-      'looked: The client starts a poll that waits up to 97 ms. [No node is available, so the poll waits for the rest of the retry backoff (retry.backoff.ms).]',
+      'happened: The client chooses broker 1 for a metadata request. [The client needs new metadata, and chooses a broker with leastLoadedNode. The client always goes through the brokers from the same starting point. It chooses the first broker that has the fewest in-flight requests and is not in backoff.]',
+      'looked: The client waits for network events for up to 97 ms. [No broker is available, so the poll waits for the rest of the retry backoff (retry.backoff.ms).]',
       'happened: The caller requests a metadata update.',
       'happened: The run starts.',
     ])

@@ -135,7 +135,7 @@ describe('a fault that cannot happen', () => {
   test.each<[string, Fault, string]>([
     ['its broker does not exist', { ...hole, node: 5 }, 'This fault has no effect, because broker 6 does not exist. The scenario has 3 brokers. Choose one of them, or add more.'],
     ['its address does not exist', { ...hole, address: 2 }, 'This fault has no effect, because address 2 does not exist. The scenario has 1 address for broker 1. Choose one of them, or add more.'],
-    ['it starts after the run', fault('stop', 200_000), 'This fault has no effect, because it starts at 200 s, after the end of the run at 150 s. Start it earlier, or run longer.'],
+    ['it starts after the run', fault('stop', 200_000), 'This fault has no effect, because it starts at 200 s, after the end of the run at 150 s. Start the fault earlier, or make the run longer.'],
     ['it starts when the run ends', fault('stop', 150_000), 'This fault starts at 150 s, in the last millisecond of the run.'],
     ['nothing is connected yet', fault('forget connections', 0), 'This fault has no effect, because no connection exists at 0 s. Start it later.'],
   ])('%s', (_, only, description) => {

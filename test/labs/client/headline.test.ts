@@ -25,7 +25,7 @@ test('the first preset has both outcomes of send() in its bands, and opens at th
     { outcome: 'send() succeeded', figure: '10 s', tone: 'setting' },
   ])
   const { variant = 0, row = 0 } = firstEventOf(run) ?? {}
-  expect(sentence(run.traces[variant], row)).toMatch(/^The kernel times out the connection attempt/)
+  expect(sentence(run.traces[variant], row)).toMatch(/^The kernel gives up connecting/)
 })
 
 test.each<[name: string, preset: string, compared: Compared, reason: string]>([

@@ -36,7 +36,7 @@ describe('TCP and kernel events', () => {
     ['ARP gets no response', meets({ ...fault(1, 'unreachable'), by: 'ARP' }), 'The ARP requests for broker 1 get no response (EHOSTUNREACH).'],
     ['a router has no route', meets({ ...fault(1, 'unreachable'), by: 'ICMP net' }), 'An ICMP error reports that broker 1 is unreachable (ENETUNREACH).'],
     ['a firewall rejects', meets({ ...fault(1, 'unreachable'), by: 'ICMP port' }), 'An ICMP error reports that broker 1 is unreachable (ECONNREFUSED).'],
-    ['a full backlog', meets(fault(1, 'backlog full')), 'The first SYN to broker 1 is ignored because the backlog is full. The next one is due at 1000 ms.'],
+    ['a full backlog', meets(fault(1, 'backlog full')), 'The first SYN to broker 1 is ignored because the listen backlog is full. The kernel’s next SYN is due at 1000 ms.'],
     ['a request that is lost once', meets(fault(1, 'lose message')), 'TCP retransmission 1 of API_VERSIONS request 0 to broker 1 gets through.'],
     ['a response that is lost once', meets({ ...fault(1, 'lose message'), message: 'answer' }), 'TCP retransmission 1 of the response from broker 1 to API_VERSIONS request 0 gets through.'],
   ])('%s', (_, scenario, says) => expect(sentences(scenario)).toContain(says))
@@ -48,9 +48,11 @@ describe('TCP and kernel events', () => {
     const texts = sentences({ ...patient, world: { ...patient.world, kernel } })
     const again = texts.filter((each) => each.includes('TCP retransmission'))
     expect(again.length).toBeGreaterThan(1)
-    expect(again[0]).toMatch(/^TCP retransmission 1 of .+ is lost\. The timer expires again at \d+ ms\.$/)
+    expect(again[0]).toMatch(
+      /^TCP retransmission 1 of .+ is lost\. The retransmission timer expires again at \d+ ms\.$/,
+    )
     expect(texts).toContain(
-      'The kernel times out the connection to broker 1 (ETIMEDOUT). No retransmission was acknowledged.',
+      'The kernel gives up on the connection to broker 1 (ETIMEDOUT). It sent the data again, but never got an acknowledgment.',
     )
   })
 })

@@ -138,9 +138,9 @@ describe('a variant compiles to a partition spec', () => {
 describe('messages about setting values', () => {
   // biome-ignore format: a case is one line.
   test.each<[kafka: string, key: string, text: string, statement: string]>([
-    ['2.1', 'min.insync.replicas', '4', 'Kafka does not validate this value against the replication factor. With 3 replicas, every write with acks=all fails with NOT_ENOUGH_REPLICAS. This setting rejects writes only with acks=all, not with acks=1.'],
+    ['2.1', 'min.insync.replicas', '4', 'Kafka does not validate this value against the replication factor. With 3 replicas, every write with acks=all fails with NOT_ENOUGH_REPLICAS. The leader checks this setting only for writes with acks=all, and not with acks=1.'],
     ['3.7', 'min.insync.replicas', '4', 'Kafka accepts this value but uses 3, the number of replicas (KAFKA-15583).'],
-    ['0.9', 'min.insync.replicas', '2', 'This setting rejects writes only with acks=all, not with acks=1.'],
+    ['0.9', 'min.insync.replicas', '2', 'The leader checks this setting only for writes with acks=all, and not with acks=1.'],
     ['2.1', 'min.insync.replicas', '0', 'Kafka rejects values below 1.'],
     ['0.8.1', 'min.insync.replicas', '2', 'min.insync.replicas is not in Kafka 0.8.1 (added in Kafka 0.8.2).'],
     ['0.9', 'replica.lag.max.messages', '5', 'only up to Kafka 0.8.2'],

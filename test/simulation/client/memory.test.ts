@@ -104,8 +104,8 @@ describe('where the budget goes', () => {
       (row) => kindOf(trace, row) === AWAITS_MEMORY,
     )
     expect(rows.map((row) => sentence(trace, row).replace(/\u202f/g, ' '))).toEqual([
-      'send() of record 3 blocks for up to 60 s (max.block.ms). It needs 1000 bytes of buffer.memory, with 0 free. Batch 1 is the oldest that holds memory.',
-      'send() of record 4 blocks for up to 60 s (max.block.ms). It needs 1000 bytes of buffer.memory, with 0 free. 1 earlier call is waiting. Batch 1 is the oldest that holds memory.',
+      'send() of record 3 blocks for up to 60 s (max.block.ms). It needs 1000 bytes of buffer.memory, and the buffer has 0 free. Batch 1 is the oldest batch that still holds memory.',
+      'send() of record 4 blocks for up to 60 s (max.block.ms). It needs 1000 bytes of buffer.memory, and the buffer has 0 free. 1 earlier call is waiting. Batch 1 is the oldest batch that still holds memory.',
     ])
   })
 })

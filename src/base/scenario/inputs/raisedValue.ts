@@ -19,6 +19,6 @@ export function raisedValueOf(
   const { value, origin, rule } =
     effectiveValueOf(scenario.variants[variant], key, componentOf(scenario.world.workload)) ?? {}
   return rule && typeof value === 'number' && value > given
-    ? { value, says: `Kafka does not allow a lower value. The minimum is ${origin}.` }
+    ? { value, says: `Kafka does not allow a lower value, so this setting is ${origin}.` }
     : undefined
 }

@@ -121,11 +121,11 @@ describe('why', () => {
     expect(chain(produce(sends(0), [['3.9', BUDGET]], { faults: [dead] }), 0)).toEqual([
       '3501 happened: Record 0 fails with a TimeoutException after 3501 ms.',
       '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [It was never sent. Its record fails.]',
-      '3000 happened: 4 SYNs to broker 1 are lost. [The attempt continues.]',
+      '3000 happened: 4 SYNs to broker 1 are lost. [The kernel keeps trying to connect.]',
       '0 happened: Batch 0 waits for the connection to broker 1. [The connection is CONNECTING.]',
       '0 armed: The client opens a connection to broker 1. [The Sender needs this broker.]',
-      '0 armed: Batch 0 of partition 0 is created. [Its deadline is 3500 ms.]',
-      '0 happened: Fault: broker 1 is offline. [It drops all packets.]',
+      '0 armed: Batch 0 of partition 0 is created. [It expires at 3500 ms.]',
+      '0 happened: Fault: broker 1 is offline. [Packets that are sent to it do not get an answer.]',
     ])
   })
 
@@ -156,7 +156,7 @@ describe('why', () => {
     const stuck: Fault = { ...fault(1, 'mute'), answers: 'API versions' }
     const description = chain(produce(sends(0), [['2.7', BUDGET]], { faults: [stuck] }), 0)
     expect(description[1]).toBe(
-      '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [Its request stays in flight, and any response is ignored. Its record fails.]',
+      '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [Its request is still in flight, but the producer will ignore the response. Its record fails.]',
     )
     expect(description[2]).toMatch(/happened: Broker 1 receives PRODUCE request \d+ and never responds\.$/)
     expect(description.at(-1)).toMatch(/Fault: broker 1 stops responding/)

@@ -230,7 +230,7 @@ function describeConnect(trace: Trace, row: number): string {
   const target = hasRule(trace, row, rule.OLD_ADDRESS_CACHED)
     ? `the old address of ${peer}, which the JVM still has in its cache (${DNS_TTL_KEY})`
     : peer
-  return `The client opens a connection to ${target}. The attempt has ${limit(timeout, 'setup timeout')} and ${limit(kernel, 'kernel timeout')}.`
+  return `The client opens a connection to ${target}. The attempt has ${limit(timeout, 'setup timeout')}, and it has ${limit(kernel, 'kernel timeout')}.`
 }
 
 function describeSyn(trace: Trace, row: number): string {
