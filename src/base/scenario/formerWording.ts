@@ -87,6 +87,16 @@ const rows: readonly (readonly string[])[] = [
   'unclean2 jahn gf2b a5id wq8s',
   'zombie dipl u3hq l43u bovh x836',
   'far-apart iziz',
+  'broker-dies rsn0 3m6t a9ke',
+  'zone-fails gkcr 3m6t a9ke',
+  'broker-gc exzo',
+  'truncates utaj',
+  'sweep-isr 0wkl',
+  'zone-cut 7yuz x6hl 2akg',
+  'removed kvre',
+  'zone-reads 784y',
+  'not-leaving 3o37 29bk',
+  'sweep-poll 841l',
   'break-send emkh',
 ].map((row) => row.split(' '))
 

@@ -30,7 +30,7 @@ export const choices: readonly TimeoutChoice[] = [
     key: BROKER_SESSION,
     seeAlso: {
       key: ZOOKEEPER_SESSION,
-      when: 'In a cluster with ZooKeeper, the ZooKeeper session timeout does this job.',
+      when: 'In a cluster with ZooKeeper, the ZooKeeper session timeout applies instead.',
     },
   },
   {
@@ -40,7 +40,7 @@ export const choices: readonly TimeoutChoice[] = [
     key: ZOOKEEPER_SESSION,
     // With only one partition, the range would end 2 s later than it does with three.
     inputs: { partitions: 3, kafka: '3.9', mode: 'ZooKeeper' },
-    seeAlso: { key: BROKER_SESSION, when: 'In a cluster with KRaft, the broker session timeout does this job.' },
+    seeAlso: { key: BROKER_SESSION, when: 'In a cluster with KRaft, the broker session timeout applies instead.' },
   },
   { ...inCluster, owner: 'Broker', name: 'Replica lag time', key: 'replica.lag.time.max.ms' },
 ]

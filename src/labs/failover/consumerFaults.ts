@@ -12,7 +12,7 @@ const fields = {
   consumer: count({
     name: 'The consumer of a fault',
     label: 'Consumer',
-    help: 'The first consumer is 1.',
+    help: 'The number of the consumer, counted from 1.',
     min: 1,
     max: limits.consumers,
     usual: 1,

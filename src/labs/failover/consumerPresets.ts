@@ -28,7 +28,7 @@ export const consumerPresets: readonly Preset[] = [
     id: 'consumers-frozen-leader',
     link: 'reads',
     title: 'The producer has moved on, but the consumer waits',
-    question: 'The leader freezes, and the producer has a short request timeout. When do the records arrive?',
+    question: 'The leader freezes, and the producer has a short request timeout. When does the consumer read again?',
     picture: { measure: 'readGap', timers: ['broker-session', 'request', 'consumer-request'] },
     sliders: [REQUEST_KEY, REQUEST],
     inputs: [REQUEST_KEY, REQUEST, keys.session, 'consumers'],
@@ -52,8 +52,9 @@ export const consumerPresets: readonly Preset[] = [
   failoverPreset({
     id: 'healthy-consumer-removed',
     link: 'removed',
-    title: 'A frozen broker removes a healthy consumer',
-    question: 'The coordinator freezes. With the consumer protocol, what does a longer request timeout cost?',
+    title: 'A healthy consumer is removed after its coordinator freezes',
+    question:
+      'The group’s coordinator freezes. With group.protocol=consumer, what goes wrong if the request timeout is long?',
     measure: 'processedTwice',
     inputs: [REQUEST_KEY, 'group.consumer.session.timeout.ms', 'group.protocol'],
     until: 85_000,
@@ -66,7 +67,7 @@ export const consumerPresets: readonly Preset[] = [
   failoverPreset({
     id: 'zone-with-consumers',
     link: 'zone-reads',
-    title: 'A zone takes a consumer with it',
+    title: 'A zone fails, and one of the consumers is in it',
     question: 'The leaders have moved, and writes continue. When is every partition read again?',
     inputs: ['zones', 'nodes', 'consumers', SESSION, 'coordinator'],
     seed: 4,

@@ -14,7 +14,7 @@ const rollingFields = {
   brokers: count({
     name: 'The number of brokers that restart',
     label: 'Brokers',
-    help: 'Only this many restart, from the first one. Without a number, all do.',
+    help: 'How many brokers restart, starting with the first broker. Without a number, all brokers restart.',
     min: 1,
     max: limits.brokers,
     whenEmpty: 'all',
@@ -40,7 +40,7 @@ const clusterFaults = {
     plural: 'are killed',
     usual: ['Kill it', 'The process ends, and connections are reset'],
     noun: 'crash',
-    help: 'The process ends at once, and its host resets all connections. The controller notices nothing until the session ends. The log survives.',
+    help: 'The process ends at once, and its host resets all connections. The controller does not notice until the broker’s session expires. The broker keeps its log.',
     wording: restartWording('is killed'),
   },
   'shut down': {
@@ -61,12 +61,12 @@ const clusterFaults = {
   },
   pause: {
     ...namesOf(brokerFaults.pause),
-    help: 'The process freezes, as in a long garbage collection. It sends no heartbeats and no fetches. Its kernel keeps connections open and accepts new ones.',
+    help: 'The process freezes, as in a long garbage collection. It stops sending heartbeats and fetches. Its kernel keeps connections open and accepts new ones.',
   },
   'black hole': {
     ...namesOf(brokerFaults['black hole']),
-    help: 'The host reaches neither the producer, the other brokers nor the controller, as after a loss of power. Nothing is reset.',
-    leavesOut: 'The TCP backoff between brokers. They continue as soon as the fault ends.',
+    help: 'The host cannot reach the clients, the other brokers or the controller, as after a loss of power. Its connections are not reset.',
+    leavesOut: 'The delay of TCP retransmissions between brokers. Here the brokers continue as soon as the fault ends.',
   },
   'cut replication': {
     label: 'cannot fetch from its leaders',
@@ -74,12 +74,12 @@ const clusterFaults = {
     asVariant: 'stalled replication',
     usual: ['Stop its replication', 'It cannot fetch, but still serves clients'],
     noun: 'replication stall',
-    help: 'As a follower, the broker gets no records. It still sends heartbeats and serves clients.',
+    help: 'The broker cannot copy records from the leaders that it follows. It still sends heartbeats and serves clients.',
   },
   'rolling restart': {
     label: 'brokers restart one by one',
     noun: 'rolling restart',
-    help: 'Each broker in turn has a controlled shutdown and starts again. The next one waits until it is back in all its ISRs, or only for its port if the workload says so.',
+    help: 'Each broker in turn has a controlled shutdown and starts again. The next broker stops when the previous one is back in sync. With “Rolling restart waits for”, you can make it wait only for an open port.',
     isMomentary: true,
     fields: rollingFields,
     details: ({ brokers }) => (brokers ? `the first ${brokers}` : ''),
@@ -96,9 +96,9 @@ const clusterFaults = {
     plural: 'are isolated from the cluster',
     usual: ['Isolate it', 'Only the clients still reach it'],
     noun: 'isolation',
-    help: 'The broker reaches neither the other brokers nor a controller or ZooKeeper, but clients still reach it. It keeps its roles, its ISRs and its old metadata. With combined nodes, its controller stops working.',
+    help: 'The broker cannot reach the other brokers, the controllers or ZooKeeper, but clients still reach it. It keeps its roles, its ISRs and its old metadata. With combined nodes, its controller stops working.',
     leavesOut:
-      'The timeouts and backoffs of its own requests, which continue as soon as the fault ends. As a coordinator, it removes no member.',
+      'The timeouts and backoffs of the broker’s own requests. Here those requests continue as soon as the fault ends. If the broker is a coordinator, it does not remove consumers.',
   },
 } satisfies Record<ClusterFaultKind, FaultKindRecord>
 
@@ -108,7 +108,7 @@ const controllerFields = {
   controller: count({
     name: 'The controller of a fault',
     label: 'Controller',
-    help: 'The first controller is 1. Without a number, it is the one that is active at the start.',
+    help: 'The number of the controller, counted from 1. Without a number, the fault hits the controller that is active at the start.',
     min: 1,
     max: MAX_CONTROLLERS,
     whenEmpty: 'active',
@@ -146,13 +146,13 @@ const zoneFaults: FaultKinds = {
   'stop zone': zoneFault(
     'loses',
     ['Kill all its nodes', 'Their processes end, and connections are reset'],
-    'All brokers, controllers and consumers of the zone are killed, and their hosts reset the connections. The producer is elsewhere.',
+    'All brokers, controllers and consumers of the zone are killed, and their hosts reset the connections. The producer is outside the zone.',
   ),
   'cut zone': {
     ...zoneFault(
       'cannot reach',
       ['Take it offline', 'As after a loss of power or of the network'],
-      'All brokers, controllers and consumers of the zone drop all packets, as after a loss of power or of the network. The producer is elsewhere.',
+      'All brokers, controllers and consumers of the zone go offline, as after a loss of power or of the network. The producer is outside the zone.',
     ),
     leavesOut: 'The messages within the zone.',
   },
@@ -164,9 +164,9 @@ const controllerFaults: FaultKinds = {
   'kill controller': {
     label: 'controller is killed',
     asVariant: 'a killed controller',
-    usual: ['Kill it', 'No leader moves until another one is active'],
+    usual: ['Kill it', 'Leaders cannot move until another controller is active'],
     noun: 'crash',
-    help: 'The process of a KRaft controller ends at once. If it was active, no leader moves until another one is elected. With combined nodes, its broker is killed too.',
+    help: 'The process of a KRaft controller ends at once. If it was the active controller, leaders cannot move until another controller is elected. With combined nodes, its broker is killed too.',
     fields: controllerFields,
     wording: { ...restartWording('is killed'), ...ofController },
   },
@@ -176,7 +176,7 @@ const controllerFaults: FaultKinds = {
     formerLabel: 'controller drops all packets',
     usual: ['Take it offline', 'All packets are lost, and nobody gets an error'],
     noun: 'outage',
-    help: 'A KRaft controller reaches neither the brokers nor the other controllers. With combined nodes, its broker is offline too.',
+    help: 'A KRaft controller cannot reach the brokers or the other controllers. With combined nodes, its broker is offline too.',
     fields: controllerFields,
     wording: {
       ...ofController,
@@ -202,8 +202,8 @@ const connectionKinds = [
 function forProducerOnly({ help, details, usual, ...kind }: FaultKindRecord): FaultKindRecord {
   return {
     ...kind,
-    usual: usual && [usual[0], 'Only for the producer, so no leader moves'],
-    help: `${help} This affects only the producer, so no leader moves.`,
+    usual: usual && [usual[0], 'Only for the producer, so the leader stays'],
+    help: `${help} This affects only the producer, so the leaders stay where they are.`,
     details: (fault) => ['producer only', details?.(fault)].filter(Boolean).join(', '),
   }
 }

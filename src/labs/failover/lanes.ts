@@ -88,7 +88,7 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
 /** `partition 3`, or `partition 3 and 9 alike` for one that stands for several. */
 export function partitionName({ input: { scale } }: FailoverRun, partition: number): string {
   const others = scale.partitions[partition] - 1
-  return `partition ${partition}${others > 0 ? ` and ${others} alike` : ''}`
+  return `partition ${partition}${others > 0 ? ` and ${others} similar` : ''}`
 }
 
 /** With more brokers or consumers than this, those of a zone that fail together, or not at all, share a lane. */

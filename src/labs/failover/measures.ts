@@ -15,7 +15,7 @@ export const failoverMeasures = {
     better: 'less',
   },
   readGap: {
-    label: 'Longest time between 2 new records of a partition at the consumers',
+    label: 'Longest time in which consumers get no new record of a partition',
     column: 'Reads stop',
     isClause: true,
     place: 1,
@@ -87,7 +87,7 @@ export const failoverMeasures = {
     better: 'less',
   },
   blocked: {
-    label: 'Longest time that send() blocks, or by which one thread falls behind',
+    label: 'Longest time that send() blocks, or that a single sending thread is behind',
     column: 'send() blocks',
     isClause: true,
     unit: 'ms',
@@ -120,7 +120,7 @@ export const failoverMeasures = {
 export const extraFailoverMeasures = {
   ...timeoutMeasures,
   isrShrinks: {
-    label: 'Times that a lagging follower leaves an ISR',
+    label: 'Removals of a lagging follower from the in-sync replicas',
     column: 'ISR shrinks',
     unit: 'count',
     better: 'less',

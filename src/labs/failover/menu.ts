@@ -11,14 +11,14 @@ const config = { cluster: { [keys.minIsr]: 2 } }
 const workload = { ...defaultFailover, consumers: 1 }
 
 /** A question with both ways in which hosts fail. A killed process resets its connections. A host without power does not. */
-function withBothFailures(question: Preset): Preset {
+function withBothFailures(target: 'broker' | 'zone', question: Preset): Preset {
   const { scenario } = question
   const [variant] = scenario.variants
   const variants = [
-    { ...variant, name: 'reset connections' },
+    { ...variant, name: `a killed ${target}` },
     {
       ...variant,
-      name: 'dropped packets',
+      name: `an offline ${target}`,
       world: {
         faults: [
           [0, false],
@@ -32,6 +32,7 @@ function withBothFailures(question: Preset): Preset {
 
 export const failoverQuestions: readonly Preset[] = [
   withBothFailures(
+    'broker',
     questionPreset({
       lab: 'failover',
       id: 'broker-dies',
@@ -66,6 +67,7 @@ export const failoverQuestions: readonly Preset[] = [
     config,
   }),
   withBothFailures(
+    'zone',
     questionPreset({
       lab: 'failover',
       id: 'zone-fails',

@@ -6,15 +6,15 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Detection',
     models:
-      'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. With KRaft, it exits after initial.broker.registration.timeout.ms, and is restarted at once. A controlled shutdown moves the leaders first, and waits at most 5 min for a KRaft controller. A broker leaves an unresponsive controller only when its heartbeat times out. These 2 timeouts are taken from Kafka’s source. A new KRaft controller starts the sessions again, in 4.0 also those of fenced brokers. The timeouts of the quorum decide the time of its election. Since 3.7, a controller without a majority resigns.',
+      'A broker that is killed, frozen or offline is fenced (treated as failed) when its session expires. A restarted broker cannot register before that. With KRaft, it exits if it cannot register within initial.broker.registration.timeout.ms, and is restarted at once. A controlled shutdown moves the leaders first, and waits at most 5 min for a KRaft controller. A broker gives up on a silent controller only when its heartbeat times out. The last two rules are taken from Kafka’s source. A new KRaft controller restarts the brokers’ sessions, and in Kafka 4.0 also those of fenced brokers. The quorum’s timeouts decide how long the election of a controller takes. Since 3.7, a controller without a majority resigns.',
     leavesOut:
-      'Failures of ZooKeeper and of its controller, and the latency of requests to a controller. A real controller can still fence a broker until it resigns. If it is elected again, that counts, and writes resume up to a session sooner.',
+      'Failures of ZooKeeper and of its controller, and the latency of requests to a controller. A real controller that has lost its majority can still decide to fence a broker until it resigns. If it is elected again, that decision takes effect, and writes resume up to one session timeout sooner.',
     held: 'real failovers',
   },
   {
     title: 'Elections',
     models:
-      'The candidates are the ISR, then the ELR, then the last leader, and with an unclean election any replica. Each broker applies a change after its own delay. Until then, a replaced leader accepts writes. A follower that is ahead of the new leader backs off for replica.fetch.backoff.ms.',
+      'The controller prefers an in-sync replica as the new leader, then an eligible leader replica (ELR), and then the last leader. In an unclean election, it can choose any replica. Each broker applies a change after its own delay. Until then, a replaced leader accepts writes. A follower that learns of the change before the new leader does waits for replica.fetch.backoff.ms.',
     leavesOut: 'Preferred leader elections, which by default move a leader back within 5 min, and reassignments.',
     held: 'real failovers',
   },
@@ -29,23 +29,23 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Consumers',
     models:
-      'The group is that of Consumer groups. Each consumer has its own connections, metadata and request timeout, and fetches up to the high watermark. The coordinator leads an offsets partition with its own replicas and the min.insync.replicas of the cluster. The application calls poll() with 500 ms. When a paused coordinator resumes, the seed decides how many overdue sessions expire before the waiting heartbeats, even if it was replaced. With auto-commit, close() waits for its commit before it leaves.',
+      'The group works as in the Consumer groups lab. Each consumer has its own connections, metadata and request timeout, and fetches up to the high watermark. The coordinator leads an offsets partition with its own replicas and the min.insync.replicas of the cluster. The application calls poll() with a timeout of 500 ms. When a frozen coordinator wakes up, the random seed decides how many consumers it removes before it handles their waiting heartbeats. It does that even if it was replaced. With auto-commit, close() waits for its commit before it leaves.',
     leavesOut:
-      'Fetching from followers, byte limits, OffsetFetch, other groups on the offsets partition, and joins at a replaced coordinator. A coordinator that drops all packets counts as paused, although a real one always expires its sessions.',
+      'Fetching from followers, byte limits, OffsetFetch, other groups on the offsets partition, and joins at a replaced coordinator. An offline coordinator is treated like a frozen one, although a real offline coordinator always lets its sessions expire.',
     held: 'real failovers',
   },
   {
     title: 'Consumers of librdkafka',
     models:
-      'A classic consumer ends its own session after session.timeout.ms without a successful heartbeat. It stops reading and joins as a new member, which waits until a new coordinator has removed the old one. A heartbeat times out after the session timeout, or after a shorter socket.timeout.ms. A poll returns 1 record.',
+      'A classic consumer ends its own session after session.timeout.ms without a successful heartbeat. It stops reading and joins as a new member, and then waits until a new coordinator has removed its old membership. A heartbeat times out after the session timeout, or after a shorter socket.timeout.ms. A poll returns one record.',
     leavesOut:
-      'Its own membership in the consumer protocol, which follows the Java client. Polls within 100 ms are joined into one. A rebalance waits for the next poll, as it does with a rebalance callback. The limits of its fetch queue.',
+      'librdkafka’s own rules for the consumer protocol. The rules of the Java client are used instead. Polls within 100 ms are simulated as one poll. A rebalance waits for the next poll, as it does with a rebalance callback. The limits of its fetch queue.',
     held: 'recordings of librdkafka',
   },
   {
     title: 'Measures',
     models:
-      'An outage lasts while records of a partition wait and none is acknowledged. Records are counted in the log of the last leader, at the end of the run. The producer is that of the Requests lab.',
+      'An outage lasts while records of a partition wait and none is acknowledged. Records are counted in the log of the last leader, at the end of the run. The producer works as in the Requests lab.',
     leavesOut: 'The order of records.',
     held: 'tables',
   },
@@ -53,8 +53,8 @@ export const modeledFailover: readonly ModeledFact[] = [
 
 export const failoverLimitations: readonly string[] = [
   'The metadata delay and its spread depend on the machines, and so does the number of records that a controlled shutdown loses with acks=1. Each broker keeps its delay for the whole run.',
-  'During a cooperative rebalance, commitSync() fails after each batch. The failures of one join count as 1 failed commit, so a real application sees more.',
+  'During a cooperative rebalance, commitSync() fails after each batch. Here all failures during one join count as one failed commit, so a real application sees more of them.',
   'A killed broker keeps its whole log. The Replication lab also covers a loss of unflushed records.',
-  'One producer is simulated, and a Java producer has the same release as the brokers. With several, its counts are multiplied. Real producers differ by chance, and would shorten the outage of Kafka 2.7 to 3.0 after an ISR shrink.',
-  'A large run is reduced: it simulates fewer partitions and consumers, and 1 record counts as many. Its typical times are within 1 s or 10% of an exact run, and its counts within 25%, unless they are shown as rough.',
+  'One producer is simulated, and a Java producer has the same release as the brokers. If you have several producers, the counts of that one are multiplied. Real producers differ by chance. In Kafka 2.7 to 3.0, having several would also shorten the outage after a follower leaves the ISR.',
+  'A large run is reduced: it simulates fewer partitions and consumers, and one simulated record stands for many real ones. Its typical times are within 1 s or 10% of an exact run, and its counts within 25%, unless they are shown as rough.',
 ]

@@ -16,12 +16,14 @@ const changes: ReleaseNotes = {
   ],
   '2.7': [
     {
-      text: 'Removing a lagging follower no longer releases waiting writes (KAFKA-13091). Connection attempts have a setup timeout (KIP-601).',
+      text: 'After the leader removes a lagging follower, writes keep waiting until another write arrives (KAFKA-13091). Connection attempts have a setup timeout (KIP-601).',
     },
     { text: 'An isolated leader no longer stops accepting records when it tries to shrink its ISR (KIP-497).' },
   ],
   '3.0': [{ text: 'The producer’s defaults are acks=all and idempotence (KIP-679).', appliesTo: producers }],
-  '3.1': [{ text: 'Removing a lagging follower releases waiting writes again (KAFKA-13091).' }],
+  '3.1': [
+    { text: 'The leader again acknowledges waiting writes as soon as it removes a lagging follower (KAFKA-13091).' },
+  ],
   '3.3': [
     {
       text: 'KRaft is ready for production (KIP-833), with sessions of 9 s. A fenced follower cannot join the ISR (KIP-841).',
@@ -30,13 +32,13 @@ const changes: ReleaseNotes = {
   '3.6': [{ text: 'With KRaft, an ISR shrink no longer raises the leader epoch (KAFKA-15021).' }],
   '3.7': [
     {
-      text: 'The high watermark waits for min.insync.replicas (KAFKA-15583). A former leader names the new one (KIP-951). Retry backoffs grow (KIP-580).',
+      text: 'The high watermark advances only while min.insync.replicas is met (KAFKA-15583). A former leader tells the producer who the new leader is (KIP-951). Retry backoffs grow (KIP-580).',
     },
   ],
   '3.9': [
     { text: 'A KRaft controller applies unclean.leader.election.enable.' },
     {
-      text: 'Since 3.9.2, a heartbeat times out after 1 heartbeat interval. A failed heartbeat or registration is repeated after another interval (KAFKA-19294).',
+      text: 'Since 3.9.2, a heartbeat times out after one heartbeat interval. A failed heartbeat or registration is repeated after another interval (KAFKA-19294).',
     },
   ],
   '4.0': [
@@ -47,7 +49,7 @@ const changes: ReleaseNotes = {
   ],
   '4.1': [
     {
-      text: 'Eligible leader replicas are on by default (KIP-966). A new controller starts no session for a fenced broker (KAFKA-19130).',
+      text: 'Eligible leader replicas are on by default (KIP-966). A new controller no longer starts sessions for fenced brokers (KAFKA-19130).',
     },
   ],
 }

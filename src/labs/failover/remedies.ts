@@ -211,7 +211,8 @@ function upgradeForLaggingFollower(scenario: Scenario): Remedy {
     // make.
     fixes: 'shrinkReleasesWrites',
     isDesign: true,
-    noteFor: () => 'From this release on, removing a lagging follower releases waiting writes (KAFKA-13091).',
+    noteFor: () =>
+      'From this release on, the leader acknowledges waiting writes as soon as it removes a lagging follower (KAFKA-13091).',
   }
   return hasFault(scenario, 'cut replication') ? { ...upgrade, reduces: ['outage'] } : upgrade
 }
@@ -231,7 +232,7 @@ function lowerMinIsr(now: Present): Remedy {
     reduces: ['outage'],
     // `givesUp` names the guarantee that the change weakens. Such a remedy is tried last.
     givesUp: hasSeveralReplicasInZone
-      ? `An acknowledged record can then have fewer than ${minIsr} copies, and all can be in 1 zone.`
+      ? `An acknowledged record can then have fewer than ${minIsr} copies, and all of them can be in one zone.`
       : `An acknowledged record can then have fewer than ${minIsr} copies.`,
   }
 }

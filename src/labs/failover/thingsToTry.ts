@@ -19,13 +19,14 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set broker.session.timeout.ms=4000',
       apply: set(keys.session, 4000),
-      outcome: 'Writes stop for {v1.outage} with the killed leader. With the frozen one, it is still {v2.outage}.',
+      outcome:
+        'Writes stop for {v1.outage} with the killed leader. With the frozen leader, they still stop for {v2.outage}.',
       expected: ['v1.outage < 6 s', 'v2.outage > 30 s'],
     },
     {
       action: 'Set request.timeout.ms=10000',
       apply: set(REQUEST, 10_000),
-      outcome: 'The producer leaves the frozen leader sooner, and writes stop for {v2.outage}.',
+      outcome: 'The producer gives up on the frozen leader sooner, and writes stop for {v2.outage}.',
       expected: ['v2.outage < 15 s'],
     },
   ],
@@ -33,13 +34,13 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set librdkafka’s request.timeout.ms=10000',
       apply: set(ACK_TIMEOUT_KEY, 10_000, [2]),
-      outcome: 'Writes still stop for {v2.outage}. The leader applies this limit, and it is frozen.',
+      outcome: 'Writes still stop for {v2.outage}. Only the leader checks this timeout, and the leader is frozen.',
       expected: ['v2.outage > 55 s'],
     },
     {
       action: 'Set socket.timeout.ms=10000',
       apply: set(REQUEST, 10_000, [2]),
-      outcome: 'librdkafka leaves the frozen leader sooner, and writes stop for {v2.outage}.',
+      outcome: 'librdkafka gives up on the frozen leader sooner, and writes stop for {v2.outage}.',
       expected: ['v2.outage < 25 s'],
     },
   ],
@@ -55,7 +56,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set broker.session.timeout.ms=6000',
       apply: set(keys.session, 6000),
-      outcome: 'The election takes as long as before, and writes stop for {v1.outage}.',
+      outcome: 'The election of a new controller takes as long as before, and writes stop for {v1.outage}.',
       expected: ['v1.outage > 7500 ms', 'v1.outage < 11 s'],
     },
   ],
@@ -63,7 +64,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Use 2 zones',
       apply: all(set('zones', 2), untilKnown),
-      outcome: 'Zone A has 2 of the 3 controllers. Without a majority, no leader moves, and writes do not resume.',
+      outcome:
+        'Zone A has two of the three controllers. The remaining one cannot move leaders alone, so writes do not resume.',
       expected: ['v1.outage > 60 s'],
     },
   ],
@@ -77,7 +79,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set acks=1',
       apply: set('acks', '1'),
-      outcome: 'The leader waits for no follower, so writes do not stop.',
+      outcome: 'The leader does not wait for its followers, so writes do not stop.',
       expected: ['v1.outage < 100 ms', 'v2.outage < 100 ms'],
     },
   ],
@@ -85,7 +87,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Kill a follower instead',
       apply: all(changeFault(1, { node: 1 }), changeFault(2, { node: 1 })),
-      outcome: 'A restarted follower fetches before it is registered. That ends the wait after {v2.outage}.',
+      outcome: 'A restarted follower can fetch before it has registered, so writes resume after {v2.outage}.',
       expected: ['v2.outage < 5 s', 'v1.outage > 7 s'],
     },
   ],
@@ -109,15 +111,16 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'End the isolation after 5 s',
       apply: set('fault.1.length', 5000),
-      outcome: 'The session outlasts the isolation. The followers fetch the records later, and none is lost.',
+      outcome:
+        'The leader is back before its session expires. The followers fetch the records later, so nothing is lost.',
       expected: ['v1.lost = 0'],
     },
   ],
   'paused-leader-truncates': [
     {
-      action: 'End the pause after 6 s',
+      action: 'End the freeze after 6 s',
       apply: set('fault.1.length', 6000),
-      outcome: 'The session outlasts the pause. The broker is still the leader, and no record is lost.',
+      outcome: 'The broker wakes up before its session expires. It is still the leader, so nothing is lost.',
       expected: ['v1.lost = 0'],
     },
   ],
@@ -133,7 +136,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Use 3 replicas',
       apply: set('replicas', 3),
-      outcome: '2 replicas are always in sync, so no record waits longer than {v1.outage}.',
+      outcome: 'Two replicas are always in sync, so no record waits longer than {v1.outage}.',
       expected: ['v1.outage < 1 s'],
     },
     {
@@ -147,7 +150,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set acks=1',
       apply: set('acks', '1'),
-      outcome: 'The paused leader acknowledges {v1.lost} records that are then lost.',
+      outcome: 'The old leader wakes up and acknowledges {v1.lost} records, which are then lost.',
       expected: ['v1.lost > 0'],
     },
   ],
@@ -155,7 +158,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Kill the broker instead',
       apply: changeFault(1, { kind: 'kill' }),
-      outcome: 'The closed connection makes the consumer ask for metadata, so reads stop for only {v1.readGap}.',
+      outcome:
+        'The consumer sees that its connection is closed and asks for metadata, so reads stop for only {v1.readGap}.',
       expected: ['v1.readGap < 13 s'],
     },
   ],
@@ -180,7 +184,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Make broker 1 the coordinator',
       apply: all(set('coordinator', 1), untilKnown),
-      outcome: 'The session starts again after the failover, so reads stop for {v2.readGap} with the shorter one.',
+      outcome:
+        'The new coordinator restarts the failed consumer’s session. Even with the shorter timeout, reads stop for {v2.readGap}.',
       expected: ['v2.readGap > 30 s'],
     },
   ],
@@ -196,7 +201,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set request.timeout.ms=10000',
       apply: set('request.timeout.ms', 10_000),
-      outcome: 'With dropped packets, the request times out sooner, and writes stop for {v2.outage}.',
+      outcome: 'The producer gives up on the offline broker sooner, and writes stop for {v2.outage}.',
       expected: ['v2.outage < 25 s'],
     },
   ],
@@ -204,7 +209,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Use 2 replicas',
       apply: set('replicas', 2),
-      outcome: 'The ISR falls below min.insync.replicas, and writes stop for {v1.outage}.',
+      outcome: 'Too few replicas are in sync for min.insync.replicas, so writes stop for {v1.outage}.',
       expected: ['v1.outage > 3 s'],
     },
   ],

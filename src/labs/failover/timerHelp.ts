@@ -47,8 +47,8 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps {
       ...request,
       ...(isLibrdkafka && { expiry: 'The consumer closes the connection, which fails all requests on it.' }),
       relation: isLibrdkafka
-        ? 'It limits commits, and the requests for metadata and for the coordinator. A fetch and a heartbeat have their own timeouts.'
-        : 'It must cover fetch.max.wait.ms. A fetch at a frozen broker waits this long, even if the partition has a new leader.',
+        ? 'This timeout limits commits, and the requests for metadata and for the coordinator. A fetch and a heartbeat have their own timeouts.'
+        : 'This timeout must be longer than fetch.max.wait.ms. A fetch at a frozen broker waits this long, even if the partition has a new leader.',
       tooShort: undefined,
       tooLong: isLibrdkafka
         ? undefined
@@ -75,16 +75,16 @@ const kraftSessionHelp = (
   { periodicFencing, sessionOutlivesFencing }: ClusterBehavior,
   deliveryKey: string,
 ): TimerHelp => ({
-  starts: 'again when the active controller gets a heartbeat from the broker. A new controller starts it anew.',
+  starts: 'again when the active controller gets a heartbeat from the broker. A new controller also restarts it.',
   stops: sessionOutlivesFencing
-    ? 'only when it expires. It runs on after a closed connection, and even after a controlled shutdown.'
+    ? 'only when it expires. It keeps running after a closed connection, and even after a controlled shutdown.'
     : 'when a controlled shutdown completes. A closed connection does not stop it.',
-  expiry: `The controller fences the broker, removes it from the ISRs, and elects new leaders.${periodicFencing ? ' It notices that up to an eighth of the timeout late.' : ''}`,
-  relation: `It should cover several heartbeats, which come every broker.heartbeat.interval.ms. The controller’s value counts. A producer’s ${deliveryKey} must outlast it, or records fail before there is a new leader.`,
+  expiry: `The controller fences the broker (treats it as failed), removes it from the in-sync replicas, and elects new leaders.${periodicFencing ? ' The controller can be late by up to one eighth of the timeout.' : ''}`,
+  relation: `This timeout should cover several heartbeats, which come every broker.heartbeat.interval.ms. Set it on the controller, whose value is the one that counts. A producer’s ${deliveryKey} must be longer, or records fail before there is a new leader.`,
   log: `Fencing broker 1 ${periodicFencing ? 'at epoch 12 ' : ''}because its session has timed out.`,
   ...kip631,
   source: 'ReplicationControlManager.maybeFenceOneStaleBroker',
-  tooShort: example('broker-gc-pause', 1, 'expired', 'A GC pause costs a broker its leaders'),
+  tooShort: example('broker-gc-pause', 1, 'expired', 'A broker loses its partitions in a GC pause'),
   tooLong: example('killed-or-shut-down', 0, 'outage', 'Writes wait for a killed leader'),
 })
 
@@ -92,7 +92,7 @@ const zookeeperSessionHelp = (deliveryKey: string): TimerHelp => ({
   starts: 'again when ZooKeeper gets a request or a ping from the broker.',
   stops: 'when the broker shuts down. A closed connection does not stop it.',
   expiry: 'ZooKeeper deletes the broker’s registration. The controller then elects new leaders.',
-  relation: `An idle broker sends a ping after a third of it. ZooKeeper limits it to between 2 and 20 times its tickTime. A producer’s ${deliveryKey} must outlast it.`,
+  relation: `An idle broker sends a ping after a third of this timeout. ZooKeeper limits the timeout to between 2 and 20 times its tickTime. A producer’s ${deliveryKey} must be longer than this timeout.`,
   log: '[ZooKeeperClient Kafka server] Session expired.',
   since: 'Kafka 0.8',
   source: 'SessionTrackerImpl.run in ZooKeeper; KafkaController.onBrokerFailure',
@@ -111,7 +111,7 @@ const heartbeatHelp = ({ heartbeatTimeout }: ClusterBehavior): TimerHelp => ({
   stops: 'when the active controller responds.',
   expiry:
     'The broker closes the connection, looks up the active controller, and tries again. It keeps serving clients.',
-  relation: `It is as long as ${heartbeatLimits[heartbeatTimeout]}. It must be well below the broker session timeout. Otherwise a new controller fences a healthy broker that still waits for the old one.`,
+  relation: `This timeout is as long as ${heartbeatLimits[heartbeatTimeout]}. It must be well below the broker session timeout. Otherwise a new controller fences a healthy broker that still waits for the old one.`,
   log: 'Unable to send a heartbeat because the RPC got timed out before it could be sent.',
   default: heartbeatTimeout === 'heartbeat interval' ? undefined : heartbeatLimits[heartbeatTimeout],
   ...kip631,
@@ -122,8 +122,8 @@ const replicaLagHelp = (deliveryKey: string): TimerHelp => ({
   starts: 'at the last moment at which the follower had all records of the leader.',
   stops: 'when the follower catches up, or leaves the ISR because its session has expired.',
   expiry:
-    'The leader has the follower removed from the ISR. It checks every half of this time, so that can take 1.5 times as long.',
-  relation: `Writes with acks=all wait for each follower in the ISR, whatever min.insync.replicas says. They time out and are retried if request.timeout.ms ends first. They fail if ${deliveryKey} does.`,
+    'The leader removes the follower from the in-sync replicas (ISR). The leader checks only twice per timeout, so this can take 1.5 times as long.',
+  relation: `Writes with acks=all wait for each follower in the ISR, even if min.insync.replicas is lower. If request.timeout.ms expires first, the producer retries them. If ${deliveryKey} expires first, they fail.`,
   log: '[Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,3.',
   since: 'Kafka 0.8',
   source: 'Partition.maybeShrinkIsr',
@@ -134,9 +134,10 @@ const sameInEachRelease = {
   'quorum-fetch': {
     starts: 'again when a standby controller gets a Fetch response from the active one.',
     stops: 'when there is a new active controller.',
-    expiry: 'The standby starts an election. No broker is fenced and no partition gets a new leader until that ends.',
+    expiry:
+      'The standby starts an election. Until the election ends, failed brokers are not fenced, and partitions cannot get new leaders.',
     relation:
-      'The new controller gives each broker a whole new session. If a broker fails with the active controller, the 2 timeouts add up.',
+      'The new controller restarts the session timeout of every broker. So if a broker fails together with the active controller, this timeout and the broker session timeout add up.',
     since: 'Kafka 2.8',
     kip: 'KIP-595',
     source: 'KafkaRaftClient.pollFollowerAsVoter; ClusterControlManager.activate',
@@ -146,7 +147,7 @@ const sameInEachRelease = {
     stops: 'when the active controller accepts its registration.',
     expiry: 'The broker shuts down.',
     relation:
-      'It must outlast the broker session timeout. After a crash, the controller refuses the new process until the old session has expired.',
+      'This timeout must be longer than the broker session timeout. After a crash, the controller refuses the new process until the old session has expired.',
     log: 'Shutting down because we were unable to register with the controller quorum.',
     ...kip631,
     source: 'BrokerLifecycleManager.RegistrationTimeoutEvent',
@@ -154,7 +155,8 @@ const sameInEachRelease = {
   'controlled-shutdown': {
     starts: 'when a broker is told to stop, for example by SIGTERM.',
     stops: 'when the controller has moved the broker’s leaders, and lets it stop.',
-    expiry: 'The broker stops anyway. Its partitions then wait for its session, as after a crash.',
+    expiry:
+      'The broker stops anyway. Its partitions then get new leaders only when its session expires, as after a crash.',
     relation: 'A controlled shutdown moves the leaders first, so writes do not wait for the broker session timeout.',
     default: '5 min, which no setting changes',
     ...kip631,
@@ -174,7 +176,7 @@ const sameInEachRelease = {
     expiry:
       'The request fails with COORDINATOR_NOT_AVAILABLE, and the consumer looks for its coordinator again. Before Kafka 4.0, a commit gets REQUEST_TIMED_OUT, and a change of the group gets REBALANCE_IN_PROGRESS.',
     relation:
-      'By default, it is shorter than the broker session timeout. So commits fail while a crashed follower is still in the ISR.',
+      'By default, this timeout is shorter than the broker session timeout. So commits fail while a crashed follower is still in the ISR.',
     since: 'Kafka 0.8.2',
     source: 'GroupCoordinatorConfig.offsetCommitTimeoutMs',
   },

@@ -11,7 +11,7 @@ const stoppedWrites = {
   waitChanges: (failure, now, before) => `if ${failure}, writes now stop for ${now} instead of ${before}`,
   neverRecovers: (failure) => `If ${failure}, writes do not resume in this system, whatever the timeout is.`,
   rareRace: (wait) =>
-    `In a rare timing, the producer reconnects to the silent leader just before it hears of the new one. Writes then stop for ${wait}. No value of this timeout rules that out, so this answer ignores it.`,
+    `In rare cases, the producer reconnects to the silent leader just before it hears of the new one. Writes then stop for ${wait}. No value of this timeout rules that out, so this answer ignores it.`,
 } satisfies Partial<TradeOffWords>
 
 export const brokerSessionWords: TradeOffWords = {

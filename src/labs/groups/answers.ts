@@ -11,7 +11,7 @@ export const answers: PresetAnswers = {
       when: ['v1.removals > 0', 'v1.max.poll.records × v1.timePerRecord > v1.max.poll.interval.ms'],
       text: 'A batch of {v1.max.poll.records} records at {v1.timePerRecord} each takes longer than max.poll.interval.ms, which is {v1.max.poll.interval.ms}.',
     },
-    { when: ['v1.removals > 0'], text: 'A timeout removes the consumer from the group.' },
+    { when: ['v1.removals > 0'], text: 'The consumer times out, and is removed from the group.' },
     {
       when: ['v1.lagGrowth > 0', 'v1.max.poll.records × v1.timePerRecord > v1.max.poll.interval.ms'],
       text: 'The lag grows until a batch takes longer than max.poll.interval.ms.',
@@ -23,7 +23,7 @@ export const answers: PresetAnswers = {
     {
       when: [`v1.unread < ${real} + v1.heartbeat.interval.ms`, `v1.unread > ${real} - v1.heartbeat.interval.ms`],
       needsUnchanged: true,
-      text: `The simulation is within one heartbeat of the real run. Partitions are unread for {v1.unread} here, and for {${real}} with real consumers.`,
+      text: `The simulation differs from the real run by less than one heartbeat interval. Partitions are unread for {v1.unread} here, and for {${real}} with real consumers.`,
     },
     {
       when: ['v1.unread > 0'],

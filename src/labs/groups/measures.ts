@@ -12,7 +12,7 @@ export const groupMeasures = {
     better: 'less',
   },
   removals: {
-    label: 'Removals of a consumer by a timeout',
+    label: 'Removals of a consumer after a timeout',
     column: 'Timeouts',
     harm: 'a consumer is removed from the group',
     isDisruption: true,

@@ -17,7 +17,7 @@ export const presetTexts: PresetTexts = {
     problem: QUESTIONS,
     keywords: ['rolling restart of consumers', 'consumer deployment', 'rollout', 'Kubernetes pods'],
     background:
-      'Each consumer causes a rebalance when it closes and another when it returns. A static member causes none, but nobody reads its partitions while it is down.',
+      'Each consumer causes one rebalance when it closes and another when it returns. A static member (a consumer with a group.instance.id) avoids both, but nobody reads its partitions while it is down.',
   },
   'slow-poll': {
     problem: QUESTIONS,
@@ -41,7 +41,7 @@ export const presetTexts: PresetTexts = {
     problem: CONSUMER_FAILS,
     keywords: [...sessionTimeoutLogs, 'consumer lag', 'KIP-735', 'KIP-848'],
     background:
-      'A crashed consumer keeps its partitions until its session times out. Kafka 3.0 raised the default of session.timeout.ms from 10 s to 45 s (KIP-735). The consumer protocol uses the broker setting group.consumer.session.timeout.ms instead, which is also 45 s by default.',
+      'A crashed consumer keeps its partitions until its session times out. Kafka 3.0 raised the default of session.timeout.ms from 10 s to 45 s (KIP-735). With group.protocol=consumer, the broker setting group.consumer.session.timeout.ms applies instead, which is also 45 s by default.',
   },
   'recorded-crash': {
     problem: CONSUMER_FAILS,
@@ -53,25 +53,25 @@ export const presetTexts: PresetTexts = {
     problem: SLOW_PROCESSING,
     keywords: [...rebalanceLogs, 'CooperativeStickyAssignor', 'KIP-429', 'KIP-848'],
     background:
-      'A classic rebalance waits until every member calls poll(), for up to max.poll.interval.ms. Eager consumers revoke all their partitions before this wait. Cooperative consumers keep reading during it (KIP-429). They cannot commit meanwhile, so a partition that moves repeats those records unless onPartitionsRevoked commits. In the consumer protocol, a partition that moves waits only for its old and new owner (KIP-848).',
+      'With the classic protocol, a rebalance waits until every member calls poll(), for up to max.poll.interval.ms. With eager rebalancing, the consumers give up all their partitions before this wait. With cooperative rebalancing, they keep reading (KIP-429), but cannot commit. So if a partition moves, its new owner processes those records again, unless the old owner commits in onPartitionsRevoked. With group.protocol=consumer, a partition that moves waits only for its old and new owner (KIP-848).',
   },
   'consumer-rolling-restart': {
     problem: DEPLOYMENT,
     keywords: [...rebalanceLogs, 'static membership', 'group.instance.id', 'Kubernetes', 'KIP-345'],
     background:
-      'A dynamic member causes a rebalance when it closes and another when it returns. A member with a group.instance.id causes none if it returns within the session timeout (KIP-345). In exchange, nobody reads its partitions while it is down.',
+      'A normal (dynamic) member causes one rebalance when it closes and another when it returns. A static member, which has a group.instance.id, avoids both if it returns within the session timeout (KIP-345). In exchange, nobody reads its partitions while it is down.',
   },
   'close-without-leaving': {
     problem: DEPLOYMENT,
     keywords: ['Kafka Streams', 'internal.leave.group.on.close', 'CloseOptions', 'REMAIN_IN_GROUP', 'LeaveGroup'],
     background:
-      'By default, Kafka Streams closes its consumers without leaving the group. The coordinator keeps such a member until its session times out, as after a crash. A restarted consumer is a new member, so its rebalance waits for the old one too. With a group.instance.id, it takes over its old partitions at once.',
+      'By default, Kafka Streams closes its consumers without leaving the group. The coordinator keeps such a member until its session times out, as after a crash. A restarted consumer is a new member, so the rebalance that it starts also waits for the old member. With a group.instance.id, the restarted consumer takes over its old partitions at once.',
   },
   'consumer-gc-pause': {
     problem: CONSUMER_FAILS,
     keywords: [...sessionTimeoutLogs, 'GC pause', 'KIP-735'],
     background:
-      'A pause stops the heartbeat thread too, so the coordinator cannot tell it from a crash. A longer session.timeout.ms tolerates longer pauses, but detects a crash later.',
+      'A GC pause also stops the heartbeat thread, so to the coordinator it looks like a crash. With a longer session.timeout.ms, a consumer survives longer pauses, but the coordinator detects a real crash later.',
   },
   'kip-62': {
     problem: SLOW_PROCESSING,
@@ -88,13 +88,13 @@ export const presetTexts: PresetTexts = {
     problem: CONSUMER_FAILS,
     keywords: sessionTimeoutLogs,
     background:
-      'The session timer is already running when a pause starts. A pause is only safe if it is shorter than session.timeout.ms minus heartbeat.interval.ms. Kafka recommends an interval of at most a third of the session timeout.',
+      'The session timeout counts from the last heartbeat, and not from the start of a pause. So a pause is only safe if it is shorter than session.timeout.ms minus heartbeat.interval.ms. Kafka recommends an interval of at most a third of the session timeout.',
   },
   'endless-rebalances': {
     problem: SLOW_PROCESSING,
     keywords: [...pollTimeoutLogs, ...rebalanceLogs, 'rebalance loop', 'rebalance storm', 'consumer lag'],
     background:
-      'With a backlog, each poll() returns max.poll.records records. If they take longer than max.poll.interval.ms, the consumer leaves the group and its commit fails. The next owner gets the same records and fails in the same way. A smaller batch or a longer interval ends this loop.',
+      'With a backlog, each poll() returns max.poll.records records. If they take longer than max.poll.interval.ms, the consumer leaves the group and its commit fails. The next owner gets the same records and fails in the same way. To end this loop, lower max.poll.records or raise max.poll.interval.ms.',
   },
   'consumer-deployment': {
     problem: DEPLOYMENT,
@@ -106,7 +106,7 @@ export const presetTexts: PresetTexts = {
     problem: CONSUMER_FAILS,
     keywords: ['duplicates', 'duplicate messages', 'at least once', 'enable.auto.commit', 'commitSync'],
     background:
-      'With auto-commit, a crash repeats the work of up to auto.commit.interval.ms plus 1 batch. With commitSync() after each batch, it repeats at most 1 batch. Neither prevents all duplicates, so processing should be idempotent.',
+      'After a crash with auto-commit, the next owner repeats the records of up to auto.commit.interval.ms, plus one batch. With commitSync() after each batch, it repeats at most one batch. Neither prevents all duplicates, so processing should be idempotent.',
   },
   'sweep-max-poll-records': {
     problem: WHICH_VALUE,
@@ -117,6 +117,6 @@ export const presetTexts: PresetTexts = {
     problem: TO_BREAK,
     keywords: ['playground', 'sandbox'],
     background:
-      'The coordinator removes a consumer when its session ends. A consumer that closes, or that stops polling, leaves the group itself.',
+      'The coordinator removes a consumer whose heartbeats are missing for the session timeout. A consumer that closes, or that stops polling, leaves the group itself.',
   },
 }

@@ -39,10 +39,10 @@ const changes: ReleaseNotes = {
       text: 'With CooperativeStickyAssignor, a consumer revokes only the partitions that move (KIP-429).',
       appliesTo: cooperativeAssignor,
     },
-    { text: 'It still reads nothing during a rebalance.' },
+    { text: 'The consumer still does not read during a rebalance.' },
   ],
   '2.5': [{ text: 'poll() returns records during a cooperative rebalance, and without a coordinator (KAFKA-8421).' }],
-  '2.8': [{ text: 'The rebalance timeout also removes a member that sends no SyncGroup (KAFKA-12890).' }],
+  '2.8': [{ text: 'A member that does not send SyncGroup is also removed after the rebalance timeout (KAFKA-12890).' }],
   '3.0': [{ text: 'The default session timeout is 45 s instead of 10 s (KIP-735).', appliesTo: defaultSessionTimeout }],
   '3.2': [
     {
@@ -63,7 +63,7 @@ const changes: ReleaseNotes = {
   ],
   '4.3': [
     {
-      text: 'The consumer protocol computes at most 1 target assignment per second (KIP-1263), and a consumer applies it only in poll().',
+      text: 'The consumer protocol computes at most one target assignment per second (KIP-1263), and a consumer applies it only in poll().',
       appliesTo: consumerProtocol,
     },
   ],

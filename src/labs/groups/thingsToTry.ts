@@ -8,7 +8,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set max.poll.interval.ms=360000',
       apply: set(keys.maxPollInterval, 360_000),
-      outcome: 'The consumer stays in the group and no record is repeated, but its partitions wait {v1.unread}.',
+      outcome:
+        'The consumer stays in the group and no record is repeated, but its partitions stay unread for {v1.unread}.',
       expected: ['v1.removals = 0', 'v1.duplicates = 0', 'v2.removals = 0', 'v1.unread ~ 330 s'],
     },
   ],
@@ -16,7 +17,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Restart the consumer at 15 s',
       apply: set('fault.1.end', 15_000),
-      outcome: 'The rebalance waits for the old member. With the long session, the others stop for {v2.stopped}.',
+      outcome:
+        'The rebalance waits for the crashed member. With the long session timeout, the other consumers stop for {v2.stopped}.',
       expected: ['v2.stopped > 30 s'],
     },
   ],
@@ -24,7 +26,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set session.timeout.ms=3000',
       apply: set(keys.sessionTimeout, 3000),
-      outcome: 'The partitions wait {v1.unread}. The recordings have another timeout, so they are no longer offered.',
+      outcome:
+        'The partitions stay unread for {v1.unread}. The real runs used another timeout, so you can no longer compare with them.',
       expected: ['v1.unread > 2500 ms', 'v2.unread > 2500 ms'],
     },
   ],
@@ -32,7 +35,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set max.poll.interval.ms=20000',
       apply: set(keys.maxPollInterval, 20_000),
-      outcome: 'The slow consumer leaves the group, so the eager consumers stop for only {v1.stopped}.',
+      outcome: 'The slow consumer leaves the group, so with eager rebalancing the others stop for only {v1.stopped}.',
       expected: ['v1.removals = 1', 'v1.stopped < 20 s'],
     },
   ],
@@ -56,7 +59,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Raise the short session timeout to 19 s',
       apply: set(keys.sessionTimeout, 19_000, [1]),
-      outcome: 'The timeout now covers the pause plus 1 heartbeat interval. The consumer stays in the group.',
+      outcome: 'The timeout now covers the pause plus one heartbeat interval. The consumer stays in the group.',
       expected: ['v1.removals = 0', 'v1.rebalances = 0'],
     },
   ],
@@ -64,7 +67,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set max.poll.interval.ms=30000',
       apply: set(keys.maxPollInterval, 30_000, [2]),
-      outcome: 'The batch exceeds this limit too, so both releases remove the consumer.',
+      outcome: 'The batch takes longer than this limit too, so the consumer loses its partitions in both releases.',
       expected: ['v1.removals = 1', 'v2.removals = 1'],
     },
   ],
@@ -96,7 +99,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Close the consumer instead of crashing it',
       apply: all(changeFault(1, { kind: 'close' }), untilKnown),
-      outcome: 'It commits before it leaves, so no record is processed twice.',
+      outcome: 'The consumer commits before it leaves, so no record is processed twice.',
       expected: ['v1.duplicates = 0', 'v2.duplicates = 0', 'v3.duplicates = 0'],
     },
   ],
@@ -112,7 +115,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Use static members',
       apply: set(keys.instanceId, 'per-consumer'),
-      outcome: 'The group does not rebalance, but partitions wait {v1.unread} for their consumer.',
+      outcome:
+        'The group does not rebalance, but a consumer’s partitions stay unread for {v1.unread} while it restarts.',
       expected: ['v1.rebalances = 0', 'v1.unread ~ 10 s'],
     },
   ],

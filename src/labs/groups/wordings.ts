@@ -50,20 +50,18 @@ export const groupWordings = {
     figure: ({ amount }) => say`${amount} removed`,
   },
   'one removal': {
-    clause: ({ amount }) => say`a timeout removes ${amount}`,
+    clause: ({ amount }) => say`${amount} times out`,
     figure: ({ amount }) => say`${amount} removed`,
-    pairWithZero: (a, b) => say`a timeout removes ${a.amount} ${a.variant}, but ${b.mark('not')} ${b.variant}`,
+    pairWithZero: (a, b) => say`${a.amount} times out ${a.variant}, but ${b.mark('not')} ${b.variant}`,
   },
   /** The same consumer can be removed again and again. */
   'several removals': {
-    clause: ({ amount }) => say`a timeout removes a consumer ${amount}`,
+    clause: ({ amount }) => say`a consumer times out ${amount}`,
     figure: ({ amount }) => say`removed ${amount}`,
-    pair: (a, b) => say`a timeout removes a consumer ${a.amount} ${a.variant}, and ${b.amount} times ${b.variant}`,
-    pairWithZero: (a, b) =>
-      say`a timeout removes a consumer ${a.amount} ${a.variant}, but ${b.mark('never')} ${b.variant}`,
+    pair: (a, b) => say`a consumer times out ${a.amount} ${a.variant}, and ${b.amount} times ${b.variant}`,
+    pairWithZero: (a, b) => say`a consumer times out ${a.amount} ${a.variant}, but ${b.mark('never')} ${b.variant}`,
     pairWith: {
-      'one removal': (a, b) =>
-        say`a timeout removes a consumer ${a.amount} ${a.variant}, and ${b.mark('once')} ${b.variant}`,
+      'one removal': (a, b) => say`a consumer times out ${a.amount} ${a.variant}, and ${b.mark('once')} ${b.variant}`,
     },
   },
   'never stops rebalancing': shortWording(({ mark }) => say`the group ${mark('never stops rebalancing')}`, {

@@ -65,7 +65,9 @@ test('each output says what no recording covers', async () => {
   ]
   const outputs = await Promise.all(formats.map((format) => write(quick(scenario), format)))
   for (const output of [...outputs, ...reports.map((each) => JSON.stringify(each))])
-    expect(letters(output)).toContain(letters('No recording of a real failover covers Kafka 3.5'))
+    expect(letters(output)).toContain(
+      letters('We checked the simulation against real failovers, but not with Kafka 3.5'),
+    )
 })
 
 describe('a share', () => {

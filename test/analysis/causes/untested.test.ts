@@ -295,7 +295,7 @@ describe('the questions', () => {
 
   test.each([
     ['broker-roll', {}, 'Yes. Each broker hands over its partitions before it stops, so no record fails or is lost.'],
-    ['broker-roll', { replicas: 2, retries: 0 }, 'No. Records fail in the producer while the brokers restart.'],
+    ['broker-roll', { replicas: 2, retries: 0 }, 'No. The producer reports some records as failed while the brokers restart.'],
     ['two-fail', {}, 'These steps lose an acknowledged record.'],
     ['two-fail', { 'min.insync.replicas': 2 }, 'Not with these steps, because no record is acknowledged.'],
     ['slow-poll', {}, 'A batch of 500 records at 700 ms each takes longer than max.poll.interval.ms, which is 300 s.'],

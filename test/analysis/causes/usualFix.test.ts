@@ -37,7 +37,7 @@ test('a group that cannot keep up gets more consumers, and the smallest number t
   const scenario = file('advice/no-spare-consumer')
   const [first] = changesFor(scenario)
   expect(first).toMatchObject({ set: { nodes: 11 }, applied: [{ by: 'design', lines: [] }] })
-  expect(first.note).toMatch(/^9 consumers keep up/)
+  expect(first.note).toMatch(/^9 consumers would also keep up/)
   expect(runScenario(inputOf(scenario, 'nodes').set(scenario, [0], 9)).readings[0].lagGrowth.value).toBe(0)
 })
 

@@ -150,7 +150,7 @@ describe('the race in which the producer keeps reconnecting to a frozen leader',
     expect(verify(plain, { requirements: ['outage <= 25 s'] }).status).toBe('fails')
     const { status, variants } = verify({ ...plain, bothSides: { ...sides, faultsAre: 'failure' } })
     expect(status).toBe('holds')
-    expect(variants[0].remarks.join()).toContain('In a rare timing')
+    expect(variants[0].remarks.join()).toContain('In rare cases')
   })
 
   test('counts if many seeds have it', () => {

@@ -88,7 +88,7 @@ test.each([
   expect(broken({ kind: 'slow batch' }, only).readsAt(20_000).wait.timer.id).toBe(id),
 )
 
-test.each(variants)('only a consumer without a heartbeat thread sends none during its batch: $name', (only) => {
+test.each(variants)('only a consumer without a heartbeat thread cannot send one during its batch: $name', (only) => {
   const { cluster, readsAt } = broken({ kind: 'slow batch' }, only, { ...system, until: 400_000 })
   const reasons = cluster.activities[0].changes().map((at) => readsAt(at).wait?.reason)
   expect(reasons.join().includes('sends none during its batch')).toBe(only === old)

@@ -63,7 +63,7 @@ test.each([
   [{ faults: [fault('pause', 0, 5000)] }, ''],
   [
     { kafka: '3.5', workload: { partitions: 2 } },
-    'No recording of a real failover covers Kafka 3.5 or several partitions.',
+    'We checked the simulation against real failovers, but not with Kafka 3.5 or several partitions.',
   ],
   [{ faults: [fault('black hole', 0, 5000)] }, ''],
   [

@@ -27,7 +27,7 @@ test('the result says when the backlog is gone', () => {
   // A consumer has 100,000 records, and gains 180 per second on them.
   const scenario = groupWith({ backlog: 50_000, timePerRecord: 5 }, { kafka: '3.9' })
   expect(statements(runOf(scenario).traces[0], scenario, 'lag')[0].text[0]).toMatch(
-    /works off its backlog within 5[567]\d s/,
+    /clears its backlog within 5[567]\d s/,
   )
 })
 

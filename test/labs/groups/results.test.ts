@@ -60,7 +60,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 9.5 s.*\n.*leaves the group/],
   ['consumer-rolling-restart', 'a short session', set('session.timeout.ms', 6000), /^In both variants, the group has 12 rebalances/],
   ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /^In both variants, reading stops for 15 s on 1 partition\n/],
-  ['kip-62', 'a shorter poll interval', set('max.poll.interval.ms', 30_000, 1), /^In both variants, a timeout removes 1 consumer/],
+  ['kip-62', 'a shorter poll interval', set('max.poll.interval.ms', 30_000, 1), /^In both variants, 1 consumer times out/],
   ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /^In both variants, reading stops for 4 s on 1 partition/],
   ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^In all 3 variants, the group has 1 rebalance/],
   ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /never stops rebalancing with max.poll.records=429/],

@@ -5,19 +5,19 @@ import type { ClusterBehavior } from '../../../simulation/cluster/input/behavior
 
 export const switchTexts: { readonly [name in keyof ClusterBehavior]: SwitchTexts } = {
   mode: {
-    help: 'Whether brokers have their sessions with a KRaft controller (3.3 and later) or with ZooKeeper (up to 3.9).',
+    help: 'Whether the cluster uses KRaft controllers (Kafka 3.3 and later) or ZooKeeper (up to 3.9) to track which brokers are alive.',
     source: 'KIP-500, KIP-833',
   },
   shrinkReleasesWrites: {
-    help: 'The high watermark advances when the leader removes a lagging follower. From 2.7 to 3.0, a waiting write stays unacknowledged until the next append.',
+    help: 'When the leader removes a lagging follower from the in-sync replicas, it acknowledges the writes that waited for that follower. From Kafka 2.7 to 3.0, they keep waiting until another write arrives.',
     source: 'Partition.handleAlterIsrResponse; KAFKA-13091',
   },
   minIsrHoldsHighWatermark: {
-    help: 'The high watermark does not advance while the ISR is below min.insync.replicas. Older releases respond with NOT_ENOUGH_REPLICAS_AFTER_APPEND.',
+    help: 'While fewer replicas are in sync than min.insync.replicas, the high watermark (the offset up to which consumers can read) does not advance. Older releases advance it, and answer waiting writes with NOT_ENOUGH_REPLICAS_AFTER_APPEND.',
     source: 'Partition.maybeIncrementLeaderHW; KAFKA-15583',
   },
   joinNeedsSession: {
-    help: 'A fenced follower cannot join the ISR. In older releases, it only has to catch up.',
+    help: 'A follower cannot join the in-sync replicas while the controller treats it as failed (fenced). In older releases, it only has to catch up.',
     source: 'Partition.isReplicaIsrEligible; KIP-841',
   },
   namesNewLeader: {
@@ -33,7 +33,7 @@ export const switchTexts: { readonly [name in keyof ClusterBehavior]: SwitchText
     source: 'Partition.maybeShrinkIsr; KIP-497',
   },
   shrinkBumpsEpoch: {
-    help: 'The leader epoch rises when the controller removes a follower from the ISR, as it always does with ZooKeeper.',
+    help: 'The leader epoch increases when the controller removes a follower from the ISR. With ZooKeeper, this always happens.',
     source: 'PartitionChangeBuilder; KAFKA-15021',
   },
   uncleanWithKRaft: {
@@ -41,23 +41,23 @@ export const switchTexts: { readonly [name in keyof ClusterBehavior]: SwitchText
     source: 'ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic',
   },
   periodicFencing: {
-    help: 'The controller checks the sessions every eighth of the session timeout. Older releases fence a broker when its session ends.',
+    help: 'The controller looks for expired broker sessions eight times per session timeout, so it can notice one a little late. Older releases notice it at once.',
     source: 'QuorumController.maybeFenceStaleBrokerPeriodNs',
   },
   sessionOutlivesFencing: {
-    help: 'After a controlled shutdown, a new process cannot register until the session timeout has passed.',
+    help: 'After a controlled shutdown, the restarted broker cannot register until the session timeout has passed.',
     source: 'BrokerHeartbeatTracker.hasValidSession',
   },
   electionRenewsFenced: {
-    help: 'A controller that becomes active also starts a session for each fenced broker. If a fenced broker keeps its session, its new process waits for all of it. Only 4.0 does both.',
+    help: 'A newly elected controller also starts a session for each broker that is fenced (treated as failed). In Kafka 4.0, such a broker cannot register after a restart until that session has expired.',
     source: 'ClusterControlManager.activate; KAFKA-19130',
   },
   registrationRetry: {
-    help: 'How long a broker waits after a refused registration or a heartbeat that times out. The first two values double a backoff of 100 ms up to that limit.',
+    help: 'How long a broker waits before it tries again, after its registration is refused or its heartbeat times out. With the first two choices, the wait starts at 100 ms and doubles up to the chosen limit.',
     source: 'BrokerLifecycleManager.scheduleNextCommunicationAfterFailure',
   },
   heartbeatTimeout: {
-    help: 'How long a broker waits for the response to a heartbeat. The session is the broker’s own broker.session.timeout.ms. The socket timeout of 30 s also limits the other two.',
+    help: 'How long a broker waits for the response to a heartbeat. Here, “the session” means broker.session.timeout.ms in the broker’s own configuration. With any choice, the broker waits no longer than the socket timeout of 30 s.',
     source: 'BrokerServer.startup; KAFKA-14392, KAFKA-19294',
   },
 }

@@ -61,18 +61,18 @@ export function clusterCause(
     }
     case 'follower backs off':
       return because(
-        `The leader waits for ${name}, which backs off after a failed fetch.`,
+        `The leader waits for ${name}, which pauses after a failed fetch.`,
         source.runningAt(at, { ids: ['fetch-backoff'], nodes: [name] })[0],
       )
     case 'no controller':
-      return because(`${name} has failed, and no controller is active to fence it.`, quorumTimerAt(servers, at))
+      return because(`${name} has failed, and no controller is active to react to that.`, quorumTimerAt(servers, at))
     case 'election':
       return because('The brokers have not applied the controller’s change yet.')
     case 'no leader':
-      return because('No available replica may become the leader.')
+      return because('None of the available replicas is allowed to become the leader.')
     case 'too few replicas':
-      return because(`The ISR has fewer replicas than min.insync.replicas=${servers.run.input.config.minIsr}.`)
+      return because(`Too few replicas are in sync for min.insync.replicas=${servers.run.input.config.minIsr}.`)
     case 'high watermark stuck':
-      return because('The high watermark does not move until the next append.')
+      return because('The leader does not confirm the waiting records until another write arrives.')
   }
 }

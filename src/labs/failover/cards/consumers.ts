@@ -229,7 +229,7 @@ export class ConsumersView {
       case 'rebalance':
         return because('The consumers wait for the rebalance to end.', ofCoordinator(['initial-delay']))
       case 'no consumer':
-        return because('No consumer works.')
+        return because('None of the consumers is working.')
       case 'processing':
         return because(`${who} processes a batch.`, this.lateAt(at, ['poll'], [who]).at(0))
       case 'committing':

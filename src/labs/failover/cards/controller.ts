@@ -117,13 +117,13 @@ function buildInactiveCard(servers: Servers, at: number): Card {
   const quorumRow: TimerRow = {
     kind: 'timer',
     running: quorumTimerAt(servers, at),
-    instead: hasMajority ? ['An election runs', 'Election'] : ['No leader can move', 'No election'],
+    instead: hasMajority ? ['Election in progress', 'Election'] : ['No leader can move', 'No election'],
   }
   const emptyRows = servers.groups.slice(1).map((): TimerRow => ({ kind: 'timer', running: undefined }))
   return {
     fault: hasMajority ? describeFailure(servers, at) : ['no majority', 'no quorum'],
     sections: [{ rows: [quorumRow, ...emptyRows] }],
-    facts: ['No session expires without an active controller'],
+    facts: ['Sessions cannot expire without an active controller'],
   }
 }
 

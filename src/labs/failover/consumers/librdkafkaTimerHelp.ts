@@ -4,7 +4,7 @@ import type { TimerHelps } from '../../../base/core/timerHelp.ts'
 import type { RequestTimerId } from './librdkafkaTimers.ts'
 
 const sourceIn = 'librdkafka 2.16'
-const CLOSES = 'librdkafka notices it within 1 s, and closes the connection.'
+const CLOSES = 'librdkafka notices the timeout within 1 s, and closes the connection.'
 
 export const requestTimerHelp: TimerHelps<RequestTimerId> = {
   'consumer-fetch': {
@@ -12,17 +12,17 @@ export const requestTimerHelp: TimerHelps<RequestTimerId> = {
     stops: 'when the response arrives.',
     expiry: `${CLOSES} It then looks for the leader.`,
     relation:
-      'It is socket.timeout.ms plus fetch.wait.max.ms. A fetch at a frozen broker can wait this long, even if the partition has a new leader.',
+      'This timeout is socket.timeout.ms plus fetch.wait.max.ms. A fetch at a frozen broker can wait this long, even if the partition has a new leader.',
     log: 'Timed out FetchRequest in flight (after 60812ms, timeout #0)',
     source: 'rd_kafka_broker_fetch_toppars',
     sourceIn,
   },
   'consumer-heartbeat': {
-    starts: 'when the consumer sends a heartbeat. It sends no other one meanwhile.',
+    starts: 'when the consumer sends a heartbeat. The consumer does not send another heartbeat while it waits.',
     stops: 'when the response arrives.',
     expiry: `${CLOSES} It then looks up its coordinator.`,
     relation:
-      'It is as long as session.timeout.ms, so the consumer has lost its partitions by then. A shorter socket.timeout.ms lets it find a new coordinator first.',
+      'This timeout is as long as session.timeout.ms, so the consumer has lost its partitions when it expires. A shorter socket.timeout.ms lets the consumer find a new coordinator first.',
     log: 'Timed out HeartbeatRequest in flight (after 45310ms, timeout #0)',
     source: 'rd_kafka_HeartbeatRequest',
     sourceIn,
@@ -32,7 +32,7 @@ export const requestTimerHelp: TimerHelps<RequestTimerId> = {
     stops: 'when the response arrives.',
     expiry: CLOSES,
     relation:
-      'A frozen broker accepts connections, so each attempt to connect to it takes this long. A shorter socket.timeout.ms ends it sooner.',
+      'A frozen broker accepts connections, so each attempt to connect to it takes this long. With a shorter socket.timeout.ms, librdkafka gives up sooner.',
     log: 'Timed out ApiVersionRequest in flight (after 10009ms, timeout #0)',
     source: 'rd_kafka_ApiVersionRequest',
     sourceIn,

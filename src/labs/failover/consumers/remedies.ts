@@ -81,7 +81,8 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
       options: [atLeast(now, clusterKeys.offsetsReplicas, Math.min(3, scenario.world.nodes.length))],
       avoids,
       reduces,
-      noteFor: () => 'An offsets topic that exists already needs a reassignment to get more replicas.',
+      noteFor: () =>
+        'If the offsets topic already exists, you have to reassign its partitions to give it more replicas.',
     },
     ...remedies(scenario, now, [REQUEST_KEY]).map((each) =>
       each.reduces?.includes('outage') ? { ...each, reduces: [...each.reduces, ...reduces] } : each,
@@ -92,7 +93,8 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
       // The application must be written for it, so a search leaves it alone.
       range: [],
       reduces,
-      noteFor: () => 'commitAsync() does not block either. With both, a consumer that fails repeats more records.',
+      noteFor: () =>
+        'commitAsync() does not block either. With auto-commit or commitAsync(), more records are processed twice if a consumer fails.',
     },
   ]
 }

@@ -11,11 +11,11 @@ const ofConsumers: OwnRuleTexts = {
   'consumer-fetch': inLibrdkafka('broker_fetch_toppars'),
   'consumer-request-timeout': inLibrdkafka(
     'broker_timeout_scan',
-    'A consumer closes a connection on which a request has timed out. A fetch gets socket.timeout.ms + fetch.wait.max.ms.',
+    'A consumer closes a connection on which a request has timed out. A fetch times out after socket.timeout.ms plus fetch.wait.max.ms.',
   ),
   'consumer-setup-timeout': inLibrdkafka(
     'broker_thread_main',
-    'A consumer ends a connection attempt after its setup timeout.',
+    'A consumer gives up a connection attempt after its setup timeout.',
   ),
   'consumer-metadata': inLibrdkafka('broker_weight_usable'),
   'coordinator-lookup': inLibrdkafka('cgrp_coord_query'),

@@ -52,7 +52,8 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
     case kind.SESSION:
       // The start of the shutdown and the new leader already tell this.
       if (wordAt(trace, row, 'state') === 'stopping') return undefined
-      if (has(rule.SESSION_EXPIRED)) return { role: 'expiry', effect: `the controller fences ${broker('broker')}` }
+      if (has(rule.SESSION_EXPIRED))
+        return { role: 'expiry', effect: `the controller fences ${broker('broker')} (treats it as failed)` }
       return has(rule.ZOOKEEPER_SESSION_EXPIRED)
         ? { role: 'expiry', effect: `ZooKeeper removes ${broker('broker')}` }
         : { role: 'change' }
@@ -66,7 +67,7 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
         )
         return {
           role: 'expiry',
-          effect: `its next check removes ${followers} from the ISR of ${partitionAt(trace, row)}`,
+          effect: `at its next check, it removes ${followers} from the in-sync replicas of ${partitionAt(trace, row)}`,
         }
       }
       if (!isElection(trace, row)) return { role: 'change' }
@@ -82,7 +83,10 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
         ? { role: 'change' }
         : undefined
     case kind.LOCKED:
-      return { role: 'expiry', effect: `its next check blocks ${partitionAt(trace, row)} until ZooKeeper answers` }
+      return {
+        role: 'expiry',
+        effect: `at its next check, it blocks ${partitionAt(trace, row)} until ZooKeeper answers`,
+      }
     case kind.UNLOCKED:
     case kind.HEARTBEAT_WAITS:
       return { role: 'change' }

@@ -10,21 +10,21 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
   },
   'zookeeper-ping': {
     source: 'ZooKeeper: ClientCnxn.SendThread',
-    description: 'An idle broker sends a ping every third of its session timeout.',
+    description: 'An idle broker pings ZooKeeper three times per session timeout.',
   },
   'broker-session': {
     source: 'ReplicationControlManager.maybeFenceOneStaleBroker',
     description:
-      'The controller fences a broker that has sent no heartbeat for broker.session.timeout.ms. A closed connection does not shorten this. Since 4.0, it checks every eighth of that time.',
+      'If a broker’s heartbeats are missing for broker.session.timeout.ms, the controller fences it, which means that it treats the broker as failed. A closed connection does not shorten this wait. Since Kafka 4.0, the controller checks only eight times per timeout.',
   },
   'zookeeper-session': {
     source: 'ZooKeeper: ExpiryQueue; KafkaController.onBrokerFailure',
     description:
-      'ZooKeeper ends a session at the first tick after its timeout, which it limits to between 2 and 20 ticks. A closed connection does not shorten this.',
+      'ZooKeeper checks its sessions once per tickTime, and ends those that have timed out. It limits the timeout to between 2 and 20 times tickTime. A closed connection does not shorten this wait.',
   },
   'old-session': {
     source: 'ClusterControlManager.registerBroker',
-    description: 'A new process cannot register until the session of the previous one has ended.',
+    description: 'A restarted broker cannot register until the session of its previous process has expired.',
   },
   'renewed-session': {
     source: 'ClusterControlManager.activate; KAFKA-19130',
@@ -32,11 +32,12 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
   },
   'old-node': {
     source: 'KafkaZkClient.CheckedEphemeral',
-    description: 'A new process exits if the ZooKeeper node of the previous one still exists.',
+    description: 'A restarted broker exits if its previous process is still registered in ZooKeeper.',
   },
   'broker-startup': {
     source: 'the scenario',
-    description: 'A new process loads its logs and registers after the startup time. Then it accepts clients.',
+    description:
+      'A starting broker loads its logs, and registers when the scenario’s startup time has passed. Then it accepts clients.',
   },
   'broker-registration': {
     source: 'ReplicationControlManager.handleBrokerUnfenced; KafkaController.onBrokerStartup',
@@ -54,31 +55,32 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
   'controlled-shutdown-timeout': {
     source: 'BrokerServer.shutdown',
     description:
-      'A broker waits 5 min for the controller to approve its shutdown. Then it stops, even if it still leads.',
+      'A broker waits 5 min for the controller to approve its shutdown. Then it stops, even if it still leads partitions.',
   },
   'broker-heartbeat-timeout': {
     source: 'NodeToControllerRequestThread; KAFKA-14392, KAFKA-19294',
     description:
-      'A broker leaves an unresponsive controller only when its heartbeat times out, after at most 30 s. From 3.3.2, that takes half of its own session timeout. From 3.9.2 and 4.0.1, it takes 1 heartbeat interval.',
+      'A broker gives up on a controller that does not respond only when its heartbeat times out, after at most 30 s. From Kafka 3.3.2, that takes half of the broker’s own session timeout. From 3.9.2 and 4.0.1, it takes one heartbeat interval.',
   },
   'clean-election': {
     source: 'PartitionChangeBuilder.electAnyLeader',
     description:
-      'The first in-sync replica in the assignment that is not fenced becomes the leader. It may have failed too.',
+      'The controller goes through the partition’s list of replicas, and elects the first one that is in sync and not fenced. That broker may have failed too, without the controller knowing it yet.',
   },
   'elr-election': {
     source: 'PartitionChangeBuilder.isValidNewLeader; KIP-966',
     description:
-      'With an empty ISR, an eligible leader replica is elected. It has all records that were acknowledged with acks=all.',
+      'If no replica is in sync, the controller elects an eligible leader replica (ELR). Such a replica has all records that were acknowledged with acks=all.',
   },
   'last-leader-election': {
     source: 'PartitionChangeBuilder.canElectLastKnownLeader; KIP-966',
-    description: 'If the ISR and the ELR are empty, the last leader is elected when it returns.',
+    description:
+      'If there is neither an in-sync replica nor an eligible leader replica, the controller elects the last leader when that broker returns.',
   },
   'unclean-election': {
     source: 'PartitionChangeBuilder.electAnyLeader',
     description:
-      'With unclean.leader.election.enable=true, a replica outside the ISR can become the leader. What it lacks is lost.',
+      'With unclean.leader.election.enable=true, a replica outside the ISR can become the leader. The records that this replica does not have are lost.',
   },
   'no-candidate': {
     source: 'PartitionChangeBuilder.electAnyLeader',
@@ -87,12 +89,12 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
   'isr-removal': {
     source: 'ReplicationControlManager.handleBrokerFenced',
     description:
-      'A broker that is fenced or shuts down leaves the ISR. After an unclean shutdown, it also leaves the ELR.',
+      'A broker that is fenced or shuts down leaves the ISR. After an unclean shutdown, it is no longer an eligible leader replica (ELR) either.',
   },
   'follower-lags': {
     source: 'Partition.maybeShrinkIsr',
     description:
-      'The leader removes a follower that has been behind for longer than replica.lag.time.max.ms. It checks every half of that time.',
+      'The leader removes a follower that has been behind for longer than replica.lag.time.max.ms. The leader checks twice per timeout, so this can take 1.5 times as long.',
   },
   'shrink-blocks': {
     source: 'Partition.maybeShrinkIsr; KafkaZkClient.retryRequestsUntilConnected',
@@ -107,32 +109,32 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
   'follower-joins': {
     source: 'Partition.maybeExpandIsr',
     description:
-      'A follower joins the ISR when it has reached the high watermark. The scenario’s catch-up time says how long that takes.',
+      'A follower joins the ISR when it has caught up with the other in-sync replicas. The scenario’s catch-up time says how long that takes.',
   },
   'metadata-applied': {
     source: 'ReplicaManager.applyDelta, becomeLeaderOrFollower',
     description:
-      'A broker keeps its old role until it has applied the controller’s change, after the scenario’s metadata delay.',
+      'A broker keeps its old role until it has applied the controller’s change. The scenario’s metadata delay says how long that takes.',
   },
   'replica-fetch': {
     source: 'ReplicaFetcherThread',
     description:
-      'A follower’s fetch waits at the leader until there are records. Its next fetch tells the leader that it has them.',
+      'A follower’s fetch waits at the leader until there are records. With its next fetch, the follower tells the leader that it has those records.',
   },
   'all-in-sync': {
     source: 'Partition.checkEnoughReplicasReachOffset',
     description:
-      'With acks=all, the leader responds when every replica in the ISR has the batch, whatever min.insync.replicas says.',
+      'With acks=all, the leader responds when every replica in the ISR has the batch, even if min.insync.replicas is lower.',
   },
   'controller-quorum': {
     source: 'QuorumController; KIP-631',
     description:
-      'A change needs the active controller and a majority of the controllers. Without them, no broker is fenced and no leader or ISR changes.',
+      'A change needs the active controller and a majority of the controllers. Without them, failed brokers are not fenced, and leaders and ISRs cannot change.',
   },
   'controller-elected': {
     source: 'ClusterControlManager.activate',
     description:
-      'A new active controller does not know the last heartbeats. It starts a whole session for each unfenced broker, also for one that has failed.',
+      'A newly elected controller does not know when each broker sent its last heartbeat. So it restarts the session timeout of every broker that is not fenced, even of a broker that has failed.',
   },
   'log-truncation': {
     source: 'AbstractFetcherThread; KIP-101, KIP-279',

@@ -55,7 +55,7 @@ const faultTexts: { readonly [what: string]: readonly [start: string, end?: stri
   kill: ['is killed. Its host resets its connections.', 'may start again.'],
   'shut down': ['is told to shut down.', 'may start again.'],
   restart: ['is told to restart.'],
-  'cut replication': ['cannot fetch from its leaders. It still has its session.', 'can fetch again.'],
+  'cut replication': ['cannot fetch from its leaders. It still sends heartbeats.', 'can fetch again.'],
   isolate: ['is isolated from the cluster. Clients still reach it.', 'reaches the cluster again.'],
   'kill controller': ['is killed.', 'starts again.'],
   'cut controller': ['is offline.', 'is back online.'],
@@ -77,7 +77,7 @@ function describeProcess({ trace, row, who, has }: Event): string {
   if (has(rule.REGISTRATION_TIMEOUT)) return `${who} exits, because it could not register in time.`
   if (has(rule.SHUTDOWN_TIMEOUT)) return `${who} exits, because no controller has approved its shutdown in time.`
   return has(rule.OLD_NODE)
-    ? `${who} exits, because its old ZooKeeper node still exists.`
+    ? `${who} exits, because its previous process is still registered in ZooKeeper.`
     : `The process of ${subjectAt(trace, row).name} ends.`
 }
 
@@ -85,9 +85,9 @@ function describeSession({ trace, row, has, ...event }: Event): string {
   const broker = event.broker('broker')
   const contact = armedByOf(trace, row)
   if (isFencedWhileHealthy(trace, row))
-    return `The controller fences the healthy ${broker}, whose heartbeat has not arrived.`
+    return `The controller fences ${broker} although it is healthy, because its heartbeat has not arrived.`
   if (has(rule.SESSION_EXPIRED) && contact >= 0 && kindOf(trace, contact) === kind.QUORUM)
-    return `The new controller fences ${broker}, a whole session after its election.`
+    return `The new controller fences ${broker}, one full session timeout after the election.`
   if (has(rule.RENEWED_SESSION))
     return capitalize(`${broker} cannot register, because the new controller has started its old session again.`)
   const since =
@@ -96,7 +96,7 @@ function describeSession({ trace, row, has, ...event }: Event): string {
   if (has(rule.ZOOKEEPER_SESSION_EXPIRED)) return `The ZooKeeper session of ${broker} ends${since && `${since} ping`}.`
   const texts: { readonly [state in kind.SessionState]: string } = {
     refused: `${broker} cannot register, because the session of its previous process has not ended.`,
-    registered: `${broker} registers. It is still fenced.`,
+    registered: `${broker} registers with the controller, but is still fenced, so it cannot lead yet.`,
     unfenced: `${broker} has a session again.`,
     stopping: `the controller prepares the shutdown of ${broker}.`,
     fenced: `the controlled shutdown of ${broker} is complete.`,
@@ -110,10 +110,10 @@ function describePartition({ trace, row, field, has, broker, brokers }: Event): 
   const although = has(rule.CLEAN_ELECTION) ? '' : ', although it is not in the ISR'
   if (isElection(trace, row))
     return `The controller makes ${broker('leader')} the leader of ${partition}${although}. ${sets}`
-  if (has(rule.NO_CANDIDATE)) return `No available replica may lead ${partition}. ${sets}`
+  if (has(rule.NO_CANDIDATE)) return `None of the available replicas is allowed to lead ${partition}. ${sets}`
   if (has(rule.FOLLOWER_JOINS)) return `The leader of ${partition} adds ${brokers('changed')} to the ISR. ${sets}`
   if (has(rule.FOLLOWER_LAGS) || has(rule.SHRINK_RESUMES))
-    return `The leader of ${partition} removes ${brokers('changed')} from the ISR for lagging. ${sets}`
+    return `The leader of ${partition} removes ${brokers('changed')} from the ISR because of replication lag. ${sets}`
   if (field('changed') === 0) return `The ELR of ${partition} changes. ${sets}`
   return `The controller removes ${brokers('changed')} from the ISR of ${partition}. ${sets}`
 }
@@ -131,22 +131,23 @@ export function writeStateText(trace: Trace, row: number): string {
   const broker = (name: string): string => brokerName(trace, fieldOf(trace, row, name))
   const texts: { readonly [state in kind.WriteState]: string } = {
     writable: 'can acknowledge writes',
-    'leader failed': `is still assigned to ${broker('broker')}, which does not work`,
+    'leader failed': `is still assigned to ${broker('broker')}, which is not working`,
     'follower failed': `waits for ${broker('broker')}, which is still in the ISR`,
     election: 'waits until its replicas have applied the controller’s change',
     'no leader': 'has no leader',
     'no controller': `waits for an active controller to fence ${broker('broker')}`,
     'too few replicas': 'has fewer in-sync replicas than min.insync.replicas',
-    'follower backs off': `waits for ${broker('broker')}, which backs off after a failed fetch`,
-    'high watermark stuck': 'acknowledges nothing until its next append',
+    'follower backs off': `waits for ${broker('broker')}, which pauses after a failed fetch`,
+    'high watermark stuck': 'does not confirm its waiting records until another write arrives',
   }
   return texts[wordAt(trace, row, 'state') as kind.WriteState]
 }
 
 function describeQuorum({ trace, row, field, has }: Event): string {
   const name = `Controller ${field('active') + 1}`
-  if (has(rule.CONTROLLER_ELECTED)) return `${name} becomes active, and starts all broker sessions again.`
-  if (field('active') !== kind.NO_LEADER) return `${name} continues before another one is elected.`
+  if (has(rule.CONTROLLER_ELECTED)) return `${name} becomes active, and restarts the session timeout of every broker.`
+  if (field('active') !== kind.NO_LEADER)
+    return `${name} stays active, because the controllers recover before they elect another one.`
   if (lacksMajority(trace, row))
     return `With ${field('running')} of ${formatCount(field('voters'), 'controller')}, there is no majority.`
   return 'No controller is active, so an election is needed.'

@@ -59,6 +59,6 @@ export function sequence(trace: Trace): Sequence {
     messages,
     notes,
     remark:
-      'Fetch requests and TCP handshakes are shown only if they time out at a consumer. Responses have the time at which they arrive.',
+      'Fetch requests and TCP handshakes are shown only if they time out at a consumer. A response is shown at the time at which it arrives.',
   }
 }

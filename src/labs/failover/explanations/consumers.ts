@@ -38,7 +38,7 @@ export function explainConsumerPart(facts: GroupFacts, part: ConsumerPart): Reas
       return consumerProcessesBatch(facts, part)
     case 'no consumer':
       return {
-        text: 'None of the consumers works, so nobody can take over the partition.',
+        text: 'None of the consumers is working, so nobody can take over the partition.',
         suspects: [],
         about: ['faults'],
       }
@@ -101,7 +101,7 @@ export function explainWithLaterWait(
     }
   if (part.kind !== 'response' || next.broker !== part.broker) return undefined
   return {
-    text: `${capitalize(consumer)} waits for ${broker} until its own ${timeout} expires. Then it tries the same broker again, although another one leads.`,
+    text: `${capitalize(consumer)} waits for ${broker} until its own ${timeout} expires. Then it tries the same broker again, although another broker is now the leader.`,
     timers,
   }
 }
@@ -128,7 +128,7 @@ function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: Wait
   const ofTimer = aboutTimer(facts, part, timer)
   if (isOldMemberPart(trace, part))
     return {
-      text: `${capitalize(consumer)} has ended its own session and joins as a new member. The coordinator waits for the old member for up to ${session}.`,
+      text: `${capitalize(consumer)} considers its session expired, and joins as a new member. The coordinator still waits for its old membership, for up to ${session}.`,
       suspects: [timer.key, keys.instanceId],
       ...ofTimer,
     }

@@ -147,7 +147,7 @@ function describeWaitForIsr({ input, partition }: PartFacts): string {
   if (!input.config.waitsForIsr) return 'Consumers get a record only when every in-sync replica (ISR) has it.'
   if (input.config.minIsr >= input.assignments[partition].length)
     return 'With acks=all, the leader waits for every in-sync replica (ISR).'
-  return 'With acks=all, the leader waits for the whole ISR, not only for min.insync.replicas.'
+  return 'With acks=all, the leader waits for all in-sync replicas (ISR), even if min.insync.replicas is lower.'
 }
 
 function removalLeavesTooFew(facts: PartFacts): WrittenExplanation | undefined {
@@ -157,7 +157,7 @@ function removalLeavesTooFew(facts: PartFacts): WrittenExplanation | undefined {
   if (!staysStopped || !(hasLagged || endsWithSession(facts))) return undefined
   const key = hasLagged ? keys.lagTime : sessionKey
   return {
-    text: `The leader waits for ${nameOf(part.broker, part)} until ${setting(key)} removes it from the ISR. Too few replicas are then in sync for ${setting(keys.minIsr)}, so writes fail until a follower is back in sync.`,
+    text: `The leader waits for ${nameOf(part.broker, part)} until it is removed from the ISR after ${setting(key)}. Too few replicas are then in sync for ${setting(keys.minIsr)}, so writes fail until a follower is back in sync.`,
     timers: timersOf(key),
   }
 }
@@ -168,7 +168,7 @@ function followerLags(facts: PartFacts): WrittenExplanation | undefined {
   const lagTime = setting(keys.lagTime)
   const removal =
     faultOf(part.broker, part) === 'cut replication'
-      ? `${capitalize(brokerName(trace, part.broker))} still sends heartbeats, so only ${lagTime} removes it from the ISR.`
+      ? `${capitalize(brokerName(trace, part.broker))} still sends heartbeats, so it is removed from the ISR only after ${lagTime}.`
       : `${capitalize(nameOf(part.broker, part))} stays in the ISR until it has lagged for more than ${lagTime}.`
   return { text: `${describeWaitForIsr(facts)} ${removal}`, timers: timersOf(keys.lagTime), endedBy: keys.lagTime }
 }
@@ -186,12 +186,12 @@ function sessionOfFollowerExpires(facts: PartFacts): WrittenExplanation | undefi
 function followerIsBackInTime(facts: PartFacts): WrittenExplanation | undefined {
   if (!endsWithReturn(facts)) return undefined
   const follower = capitalize(brokerName(facts.trace, facts.part.broker))
-  return { text: `${describeWaitForIsr(facts)} ${follower} fetches again before any timeout removes it from the ISR.` }
+  return { text: `${describeWaitForIsr(facts)} ${follower} fetches again in time, so it stays in the ISR.` }
 }
 
 function followerStaysInSync(facts: PartFacts): WrittenExplanation {
   const follower = capitalize(facts.nameOf(facts.part.broker, facts.part))
   return {
-    text: `${describeWaitForIsr(facts)} ${follower} does not fetch, but no timeout has removed it from the ISR yet.`,
+    text: `${describeWaitForIsr(facts)} ${follower} does not fetch, but it has not timed out yet, so it is still in the ISR.`,
   }
 }

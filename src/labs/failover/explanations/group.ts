@@ -31,7 +31,7 @@ export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[
   const { name } = subjectAt(trace, row)
   if (hasRule(trace, row, REBALANCE_TIMEOUT)) {
     const missesRebalance: Reason = {
-      text: `The coordinator removes ${name}, because it does not respond to a rebalance within ${setting(keys.maxPollInterval)}.`,
+      text: `The coordinator removes ${name}, because that consumer does not respond to a rebalance within ${setting(keys.maxPollInterval)}.`,
       timers: ['rebalance'],
       suspects: suspectsOf('poll timeout', world),
     }

@@ -69,7 +69,7 @@ function brokerHasNoReplica(facts: Facts): WrittenExplanation | undefined {
     isOfOneBroker(fault) && facts.input.assignments.every((replicas) => !replicas.includes(fault.node))
   if (faults.length === 0 || !faults.every(hasNoReplica) || facts.trace.reduction) return undefined
   return {
-    text: 'The failure does not hit any replica of the topic, so its leaders keep accepting and serving records.',
+    text: 'The failure does not affect any replica of the topic, so the topic’s leaders keep accepting and serving records.',
   }
 }
 

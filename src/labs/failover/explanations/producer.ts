@@ -27,7 +27,7 @@ export function reconnectsToOldLeader(facts: PartFacts): Reason | undefined {
   const isLast = part === parts.findLast(({ wait }) => wait?.broker === part.broker)
   if (!isLast || !keepsReconnecting(facts, parts, part.broker)) return undefined
   return {
-    text: `After ${setting(RECONNECT_KEY)}, the producer is already reconnecting to the old leader when its metadata request is due. So it does not ask another broker who leads.`,
+    text: `After ${setting(RECONNECT_KEY)}, the producer is already reconnecting to the old leader when its metadata request is due. So it does not ask another broker who the new leader is.`,
     timers: timersOf(RECONNECT_KEY),
     suspects: [RECONNECT_KEY],
     reversedAt: backoffAfterMetadata(retryBackoff),
@@ -53,7 +53,10 @@ export function isolatedLeaderHoldsRequest(facts: PartFacts): WrittenExplanation
   const next = parts[parts.indexOf(part) + 1]?.wait
   const lateMs = next?.broker === wait.broker ? latenessOf(trace, next) : 0
   if (lateMs === 0)
-    return { text: `${holds} The producer waits for it, although another broker leads.`, timers: timersOf(key) }
+    return {
+      text: `${holds} The producer waits for it, although another broker is now the leader.`,
+      timers: timersOf(key),
+    }
   return {
     text: `${holds} The producer notices the timeout of its next request ${formatResultDuration(lateMs)} too late.`,
     timers: timersOf(key),
@@ -89,7 +92,7 @@ function describeSilence(facts: PartFacts, wait: ProducerWait): string {
   if (waitsForLock(facts, wait))
     return `${capitalize(broker)} blocks all writes while it waits for ZooKeeper to shrink the ISR.`
   if (fault === 'isolate' && wait.batches.length > 0)
-    return `The isolated ${broker} still acts as the leader, and waits in vain for its followers.`
+    return `The isolated ${broker} still acts as the leader, and waits for followers that cannot reach it.`
   if (isConnectionFault(fault) && !hasOtherLeader(facts))
     return `Only the producer has trouble reaching ${broker}, so the leader does not move.`
   return `${capitalize(broker)} does not respond to the producer in the usual time.`
@@ -137,7 +140,7 @@ export function waitsForSessionAndRequest(facts: PartFacts): WrittenExplanation 
 
 export function expiredBatchLeavesGap({ setting, timersOf }: PartFacts): WrittenExplanation {
   return {
-    text: `An expired batch leaves a gap in the sequence numbers. The leader rejects the next batch with OUT_OF_ORDER_SEQUENCE_NUMBER until ${setting(DELIVERY_KEY)} ends it too.`,
+    text: `An expired batch leaves a gap in the sequence numbers. The leader rejects the next batch with OUT_OF_ORDER_SEQUENCE_NUMBER until that batch expires too, after ${setting(DELIVERY_KEY)}.`,
     timers: timersOf(DELIVERY_KEY),
   }
 }

@@ -35,7 +35,8 @@ export function describeSharedZone({ scenario, trace, input, partition }: PartFa
 export function tooFewReplicas(facts: PartFacts): WrittenExplanation {
   const { input, part, partition, setting } = facts
   const minIsr = setting(keys.minIsr)
-  if (isHastyRestart(facts, partition)) return { text: `${HASTY_RESTART} The rest cannot meet ${minIsr}.` }
+  if (isHastyRestart(facts, partition))
+    return { text: `${HASTY_RESTART} The remaining replicas are too few for ${minIsr}.` }
 
   const replicas = input.assignments[partition].length
   const effect = input.config.waitsForIsr
@@ -48,13 +49,13 @@ export function tooFewReplicas(facts: PartFacts): WrittenExplanation {
     return { text: `With ${minIsr}, every replica must be in sync, and at least one is not. ${effect}` }
 
   const sharedZone = describeSharedZone(facts)
-  if (sharedZone) return { text: `${sharedZone} The rest cannot meet ${minIsr}. ${effect}` }
+  if (sharedZone) return { text: `${sharedZone} The remaining replicas are too few for ${minIsr}. ${effect}` }
 
   const states = isrStatesOf(facts, partition)
   const sizes = states.filter(({ from, to }) => from < part.to && part.from < to).map(({ isr }) => isr.length)
   // The leader can learn of a change a little later than the controller.
   const inSync = Math.min(input.config.minIsr - 1, ...sizes)
-  if (inSync <= 1) return { text: `Only 1 replica is in sync, and ${minIsr} requires more. ${effect}` }
+  if (inSync <= 1) return { text: `Only one replica is in sync, and ${minIsr} requires more. ${effect}` }
   return { text: `Only ${inSync} replicas are in sync, and ${minIsr} requires more. ${effect}` }
 }
 
@@ -69,9 +70,10 @@ export function onlyReplicaFails(facts: PartFacts): WrittenExplanation | undefin
 
 export function noReplicaMayLead(facts: PartFacts): WrittenExplanation {
   const { input, scenario, partition, setting } = facts
-  if (isHastyRestart(facts, partition)) return { text: `${HASTY_RESTART} No in-sync replica is left to lead.` }
+  if (isHastyRestart(facts, partition))
+    return { text: `${HASTY_RESTART} No in-sync replica is left that could become the leader.` }
   const sharedZone = describeSharedZone(facts)
-  if (sharedZone) return { text: `${sharedZone} No in-sync replica is left to lead.` }
+  if (sharedZone) return { text: `${sharedZone} No in-sync replica is left that could become the leader.` }
   if (input.config.allowsUnclean)
     return { text: 'No replica of the partition is available, so it cannot have a leader.' }
   // Some releases do not act on the setting at once.

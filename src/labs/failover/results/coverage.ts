@@ -1,6 +1,6 @@
 // Tells the user where a scenario goes beyond what we have checked. The simulation is tested against recordings of real
 // clusters, but those cover only some releases, loads and faults. For example, a scenario with 6 partitions and acks=0 gets
-// a note that no recording of a real failover covers "several partitions" and "acks=0".
+// a note that we checked the simulation against real failovers, but not with "several partitions" or "acks=0".
 
 import { COVERAGE, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
@@ -31,7 +31,9 @@ export function coverageNotes(scenario: Scenario, variant: number): LabNote[] {
   ]
   if (items.length === 0) return []
   // The `items` complete the sentence, as in "A, B or C". The level `method` marks a note that is not a warning.
-  return [{ id: COVERAGE, level: 'method', text: ['No recording of a real failover covers'], items }]
+  return [
+    { id: COVERAGE, level: 'method', text: ['We checked the simulation against real failovers, but not with'], items },
+  ]
 }
 
 /** A minor release is recorded with either KRaft or ZooKeeper, or not at all. */
@@ -40,7 +42,7 @@ function listUnrecordedRelease(release: string, mode: Mode): string[] {
   // The `failover` of a release in the table is the mode in which its failovers were recorded.
   const recordedMode = releaseTable.find(({ id }) => id === minorRelease)?.failover
   if (recordedMode === mode) return []
-  return recordedMode ? [`${releaseName(release)} with ${mode}`] : [releaseName(release)]
+  return recordedMode ? [`${releaseName(release)} in ${mode} mode`] : [releaseName(release)]
 }
 
 function listUnrecordedLoad({ workload, producer }: FailoverInput, { latency, service }: World): string[] {
@@ -58,9 +60,9 @@ function listUnrecordedLoad({ workload, producer }: FailoverInput, { latency, se
 function listUnrecordedConsumers({ workload, behavior }: FailoverInput, world: World): string[] {
   const items: string[] = []
   const hasConsumers = workload.consumers > 0
-  if (listFaultKinds(world).some(isConsumerFault)) items.push('the fault of a consumer')
+  if (listFaultKinds(world).some(isConsumerFault)) items.push('a consumer that fails')
   if (hasConsumers && workload.timePerRecord > 0) items.push('slow processing')
-  if (hasConsumers && behavior.mode === 'ZooKeeper') items.push('consumers with ZooKeeper')
+  if (hasConsumers && behavior.mode === 'ZooKeeper') items.push('consumers in a ZooKeeper cluster')
   return items
 }
 
@@ -69,10 +71,10 @@ function listUnrecordedFaults({ controllers }: FailoverInput, world: World): str
   const faultKinds = listFaultKinds(world)
   if (faultKinds.includes('isolate')) items.push('an isolated broker')
   if (faultKinds.includes('rolling restart')) items.push('a whole rolling restart')
-  if (faultKinds.some((kind) => isZoneFault({ kind }))) items.push('the failure of a zone')
+  if (faultKinds.some((kind) => isZoneFault({ kind }))) items.push('a zone that fails')
   // A controller can also fail as part of a zone. `index` is the fault that causes its outage.
   const hasControllerFault = controllers?.outages.some(({ index }) => isControllerFault(world.faults[index]))
-  if (hasControllerFault) items.push('the failure of a separate controller')
+  if (hasControllerFault) items.push('a separate controller that fails')
   if (faultKinds.some(affectsOnlyProducer)) items.push('a fault that only the producer sees')
   return items
 }

@@ -95,7 +95,7 @@ function listAssumableDoubts(scenario: Scenario, requirement: Requirement, readi
 const NEEDS_THIRD_SITE: Doubt = {
   effect: 'no pass',
   key: ZOOKEEPER_SERVERS,
-  text: `With 2 zones, one has the majority of ZooKeeper’s servers. If that zone fails, no leader moves. That is not simulated. If a third site keeps the majority, assume ${ZOOKEEPER_SERVERS}.`,
+  text: `With two zones, one of them has the majority of ZooKeeper’s servers. If that zone fails, leaders cannot move, and that is not simulated. If servers at a third site keep the majority, add ${ZOOKEEPER_SERVERS} to your assumptions.`,
 }
 
 function mayLoseZooKeeper(scenario: Scenario): boolean {
@@ -120,7 +120,7 @@ function findDoubtAboutSetting(openSetting: Open, facts: RunFacts): Doubt | unde
   const { effect, text, isCertain } = verdict
   if (isCertain) return { effect, text }
   const { key } = openSetting
-  return { effect, key, text: `${text} To accept the result of the simulation, assume ${key}.` }
+  return { effect, key, text: `${text} To accept the simulated result anyway, add ${key} to your assumptions.` }
 }
 
 /** Returns whether an enabled fault of the scenario brings about the occasion on which a setting matters. */

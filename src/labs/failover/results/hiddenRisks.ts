@@ -98,7 +98,7 @@ function checkLongBacklog(facts: RunFacts, { unread, outage }: Readings): Doubt 
   return {
     effect: 'fails',
     cause: 'max.poll.records',
-    text: `One poll can return a backlog that takes longer than max.poll.interval.ms=${pollIntervalMs}. The consumer then leaves the group before it commits, and that can repeat. It depends on timing, so a run can miss it.`,
+    text: `One poll can return a backlog that takes longer to process than max.poll.interval.ms=${pollIntervalMs}. The consumer then leaves the group before it commits, and that can repeat. Whether this happens depends on chance, so a run may not show it.`,
   }
 }
 
@@ -160,7 +160,7 @@ function checkUnfetchedRecords(facts: RunFacts, readings: Readings, requirement:
       effect: 'fails',
       cause: 'acks',
       note: UNFETCHED_NOTE,
-      text: `${UNFETCHED_RISK} That depends on timing, so a run can have none.`,
+      text: `${UNFETCHED_RISK} Whether there are any depends on the moment at which it fails, so a run may not show the loss.`,
     }
 
   // Without keys, all recent records can be in the partition of the failed leader.
@@ -169,7 +169,7 @@ function checkUnfetchedRecords(facts: RunFacts, readings: Readings, requirement:
   if (workload.keys || allowsLoss(recentRecordCount)) return undefined
   return {
     effect: 'no pass',
-    text: `${UNFETCHED_RISK} Without keys, that can be ${formatCount(recentRecordCount, 'record')}. Set acks=all, or allow that many.`,
+    text: `${UNFETCHED_RISK} Because the records have no keys, it can lose ${formatCount(recentRecordCount, 'record')}. Set acks=all, or allow that loss in your requirement.`,
     note: UNFETCHED_NOTE,
   }
 }
@@ -192,7 +192,7 @@ function checkMissingRecordSize(facts: RunFacts): Doubt | undefined {
   if (!isAtRisk) return undefined
   return {
     effect: 'no pass',
-    text: 'The records have no size, and records of 1 kB would fill the producer’s buffer. Enter their size as recordSize.',
+    text: 'You have not entered a record size, and records of 1 kB would fill the producer’s buffer. Enter their size as recordSize.',
   }
 }
 
@@ -240,7 +240,7 @@ function checkFewRetries(facts: RunFacts): Doubt | undefined {
   const retries = setting('retries')
   return {
     effect: 'no pass',
-    text: `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors. Remove that setting, so that only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies, or assume retries.`,
+    text: `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. If your brokers learn of a new leader later than the simulated ones, a record gets more errors. Remove the setting retries, so that only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies, or add retries to your assumptions.`,
     key: 'retries',
     asksForChange: true,
   }
@@ -271,7 +271,7 @@ function checkExitAtStart({ scenario, isKRaft, setting }: RunFacts): Doubt | und
   if (!restartsBroker) return undefined
   return {
     effect: 'no pass',
-    text: `A restarted broker can exit before its old session ends. Set ${keys.registration} above ${keys.session}. If a supervisor restarts the broker, assume ${keys.registration}.`,
+    text: `A restarted broker can give up and exit while it waits for its old session to expire. Set ${keys.registration} above ${keys.session}. If a supervisor restarts the broker, add ${keys.registration} to your assumptions.`,
     key: keys.registration,
     asksForChange: true,
   }

@@ -22,7 +22,7 @@ export function knownDifferencesOf(scenario: Scenario, run: FailoverRun, variant
 
   if (isSaturated(run)) {
     notes.push(
-      'A connection is saturated, which a reduced run shows only roughly. Its waits and counts can be twice those of an exact run.',
+      'The producer sends more than a connection can carry. This run is reduced (one simulated record stands for many), so its waits and counts can be twice those of an exact run.',
     )
   }
 
@@ -41,14 +41,14 @@ export function knownDifferencesOf(scenario: Scenario, run: FailoverRun, variant
 
   if (canControllersFailInTurn(run) && regainsMajority(trace)) {
     notes.push(
-      'A real controller without a majority can still decide to fence a broker until it resigns, so real writes can resume sooner.',
+      'Writes can resume sooner in a real cluster, because a controller that has lost its majority can still decide to give up on a failed broker.',
     )
   }
 
   if (hasCooperativeAssignor(scenario, variant) && failsCommitInRebalance(trace)) {
     const commitCall = termsOf(trace, 'consumers').commit
     notes.push(
-      `The failed commits of one cooperative rebalance count once. A real ${commitCall} fails after each batch.`,
+      `All commits that fail during one cooperative rebalance are counted as one. In a real consumer, ${commitCall} fails after each batch.`,
     )
   }
   return asNotes(notes)

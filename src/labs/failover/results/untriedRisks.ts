@@ -46,7 +46,7 @@ function noteRestartedBroker(run: FailoverRun): string | undefined {
     (event) => hasRule(trace, event, REGISTRATION_TIMEOUT) || startsCutOff(run, event),
   )
   if (!exitsAtStart) return undefined
-  return `A starting broker cannot register within ${keys.registration}=${input.config.registrationTimeout}, and exits. The run assumes that a supervisor restarts it at once. Without one, it stays down.`
+  return `A starting broker cannot register within ${keys.registration}=${input.config.registrationTimeout}, and exits. The run assumes that a supervisor restarts it at once. Without a supervisor, the broker stays down.`
 }
 
 /**
@@ -69,7 +69,7 @@ function noteFaultOfFollower(scenario: Scenario, { input }: FailoverRun): string
   // A preset that hits only a follower does so on purpose.
   const isFromPreset = sourcePresetOf(scenario) !== undefined
   if (isFromPreset) return undefined
-  return `Broker ${firstFault.broker + 1} leads no partition of the topic. To hit a leader, choose broker 1, which is "node": 0 in a file.`
+  return `Broker ${firstFault.broker + 1} does not lead any partition of the topic. To test the failure of a leader, choose broker 1, which is "node": 0 in a file.`
 }
 
 /** Returns a note if a leader fails without acks=all, and happens to lose nothing. */
@@ -81,7 +81,7 @@ function noteUnfetchedRecords({ input, counts }: FailoverRun): LabNote | undefin
     id: UNFETCHED_NOTE,
     counts: ['lost'],
     text: [
-      'Without acks=all, a failed leader loses the records that no follower has fetched yet. This run has none, but a follower that lags makes it likely.',
+      'Without acks=all, a failed leader loses the records that no follower has fetched yet. Nothing is lost in this run, but a loss is likely if a follower lags.',
     ],
   }
 }
@@ -122,8 +122,8 @@ function noteMissingRecordSize(scenario: Scenario, { outages, counts }: Failover
 
   const text =
     counts.failed > 0
-      ? 'The records have no size, so a batch that expires holds too many of them, and the buffer never fills. Set a record size for a true count.'
-      : 'The records have no size, so the buffer of the producer never fills. Set a record size to test that.'
+      ? 'No record size is set, so the producer’s buffer never fills, and an expired batch holds too many records. Set a record size to get the right number of failed records.'
+      : 'No record size is set, so the producer’s buffer never fills. Set a record size to test whether it would.'
   return { counts: ['failed'], text: [text] }
 }
 

@@ -64,7 +64,7 @@ function remarkOnTarget(faultIndex: number, scenario: Scenario): RemarkText | un
 function remarkOnZone({ zone = 'A' }: Fault, scenario: Scenario): RemarkText | undefined {
   const { zones } = failoverOf(scenario)
   if (zoneNames.indexOf(zone) >= zones) return noTarget(`zone ${zone}`, formatCount(zones, 'zone'))
-  return zones === 1 ? { text: 'The cluster has 1 zone, so all brokers fail.' } : undefined
+  return zones === 1 ? { text: 'The cluster has only one zone, so all brokers fail.' } : undefined
 }
 
 function remarkOnController(faultIndex: number, scenario: Scenario): RemarkText | undefined {
@@ -108,7 +108,10 @@ function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefine
   // A controlled shutdown needs a process that runs and reaches its controller.
   const isControlledShutdown = kind === 'shut down' || kind === 'restart'
   if (isControlledShutdown && isBrokerSilentForGood(fault, scenario))
-    return noEffect(`${name} is already frozen or offline, and stays so`, 'Give the other fault an end.')
+    return noEffect(
+      `${name} is already frozen or offline, and does not come back`,
+      'Set an end time for the other fault.',
+    )
 
   const hasReplica = scenario.variants.some((_, variant) => assignmentsIn(scenario, variant).flat().includes(node))
   if (hasReplica) return undefined

@@ -33,7 +33,7 @@ export function describeRefusedCommits(scenario: Scenario, variant: number): str
   const minIsr = Number(inputOf(scenario, keys.offsetsMinIsr)?.get(scenario, variant))
   const needsMoreReplicas = minIsr > replicas
   if (!needsMoreReplicas) return undefined
-  return `With ${keys.offsetsReplicas}=${replicas} and the brokers’ ${keys.minIsr}=${minIsr}, no commit succeeds, even without a failure. Give the offsets topic more replicas.`
+  return `With ${keys.offsetsReplicas}=${replicas} and the brokers’ ${keys.minIsr}=${minIsr}, every commit fails, even if all brokers are healthy. Give the offsets topic more replicas.`
 }
 
 /** Returns the replication factor that a variant states for the offsets topic, or 0 if it states none. */

@@ -50,8 +50,8 @@ export function describe(scenario: Scenario): readonly string[] {
   lines.push(
     `The topic has ${formatCount(partitions, 'partition')} with ${formatCount(replicas, 'replica')}. Each ${describeArrivals(workload)}.`,
   )
-  if (producers > 1) lines.push(`${formatNumber(producers)} equal producers share the records.`)
-  if (workload.oneThread) lines.push('One thread calls send(), so the application falls behind while that blocks.')
+  if (producers > 1) lines.push(`${formatNumber(producers)} identical producers share the records.`)
+  if (workload.oneThread) lines.push('One thread calls send(), so the application falls behind while send() blocks.')
   if (!workload.keys) lines.push(describeKeys(workload))
   if (workload.consumers > 0) lines.push(describeGroup(scenario))
   lines.push(describeBrokerSpeed(workload))
@@ -76,12 +76,12 @@ export function describeReplicas(scenario: Scenario): string {
   const { placement, zones, replicas } = failoverOf(scenario)
   if (placement === 'in order')
     return 'The replicas are placed in order, so a broker follows fewer leaders than in most real clusters.'
-  if (zones === 1) return 'The replicas are placed as Kafka does it.'
+  if (zones === 1) return 'The replicas are placed in the way that Kafka places them.'
   if (placement === 'kafka')
     return 'Each broker has its zone as broker.rack, and Kafka has spread the replicas of each partition across the zones.'
   if (!doRacksMatter(scenario, replicas))
     return 'The brokers have no broker.rack. With so few brokers or replicas, racks would not spread the topic any better.'
-  return `The brokers have no broker.rack, so a zone can have ${mostReplicasInZone(scenario, replicas)} of the ${replicas} replicas of a partition. A zone that fails is simulated with such a placement.`
+  return `The brokers have no broker.rack, so a zone can have ${mostReplicasInZone(scenario, replicas)} of the ${replicas} replicas of a partition. If a zone fails, the simulation assumes that it has that many.`
 }
 
 /**
@@ -119,14 +119,14 @@ function locateActiveController(scenario: Scenario, { active, combined }: Contro
 /** Says whether the records have keys, and what that means for their partitions. */
 export function describeKeys(workload: CompleteFailover): string {
   return workload.keys
-    ? 'The records have keys, so a partition gets its share also while it fails.'
+    ? 'The records have keys, so a partition keeps getting its share of them even while it is unavailable.'
     : 'The records have no keys, so the built-in partitioner chooses their partitions.'
 }
 
 function describeGroup(scenario: Scenario): string {
   const { consumers, coordinator, timePerRecord } = failoverOf(scenario)
   const coordinatorName = scenario.world.nodes[coordinator - 1]?.name
-  const group = `A group of ${formatCount(consumers, 'consumer')} reads it, with ${coordinatorName} as its coordinator.`
+  const group = `A group of ${formatCount(consumers, 'consumer')} reads the topic, with ${coordinatorName} as its coordinator.`
   return timePerRecord > 0 ? `${group} A record takes ${formatFractionalDuration(timePerRecord)} to process.` : group
 }
 
@@ -173,7 +173,7 @@ function markUnusedSettings({ behavior, workload, election }: FailoverInput): Se
     markUnused(
       keys.ownSession,
       'not in this release',
-      'From Kafka 3.9.2 and 4.0.1, a broker’s own session timeout does not delay its heartbeats (KAFKA-19294). For an earlier patch, name it, such as 3.9.1.',
+      'From Kafka 3.9.2 and 4.0.1, a broker’s own session timeout does not delay its heartbeats (KAFKA-19294). To simulate an earlier patch release, enter its full version, such as 3.9.1.',
     )
   }
   return marks
@@ -220,7 +220,7 @@ export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] 
 
   // Only the input of a reduced run has `steps`.
   if (simulated.steps && realRecordsPerRecord > 1) {
-    const text = `Reduced run: 1 simulated record stands for up to ${formatNumber(toSignificant(realRecordsPerRecord, 2))}, so counts are rounded.`
+    const text = `Reduced run: one simulated record stands for up to ${formatNumber(toSignificant(realRecordsPerRecord, 2))} real records, so counts are rounded.`
     // The notes of several runs are joined by their `id`, and keep the text of the largest `amount`.
     notes.push({ id: 'reduced', amount: realRecordsPerRecord, text: [text] })
   }
@@ -238,7 +238,7 @@ export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] 
   const writeIntervalMs = simulated.workload.recordEvery / partitionsPerBroker
   if (producers > 1 && writeIntervalMs > RARE_WRITES_MS) {
     notes.push(
-      `Each producer writes to a broker only every ${formatResultDuration(writeIntervalMs)}. One is simulated, so its waits can be that much shorter than those of the others.`,
+      `Each producer writes to a broker only every ${formatResultDuration(writeIntervalMs)}. Only one producer is simulated, and the others can wait up to that much longer.`,
     )
   }
   return asNotes(notes)

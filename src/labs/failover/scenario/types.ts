@@ -58,7 +58,7 @@ export const failoverFields = {
     name: 'The time between records',
     label: 'New record every',
     note: 'per partition',
-    help: 'The time between 2 records for a partition. The producer sends until the end of the run.',
+    help: 'The time between two records for a partition. The producer sends until the end of the run.',
     range: [10, 5000],
     isFactor: true,
     min: 1,
@@ -69,7 +69,7 @@ export const failoverFields = {
     name: 'The size of a record',
     label: 'Record size',
     note: 'bytes',
-    help: 'It counts against batch.size and buffer.memory. With 0, neither is a limit.',
+    help: 'The record size decides when batch.size and buffer.memory are reached. With a size of 0, they are never reached.',
     max: limits.recordSize,
     ...orElse(0),
   }),
@@ -95,7 +95,7 @@ export const failoverFields = {
   metadataDelay: duration({
     name: 'The metadata delay',
     label: 'Metadata delay',
-    help: 'The least time that a broker takes to apply a change of the controller. After a pause, a replaced leader continues for this long.',
+    help: 'The shortest time that a broker needs to apply a decision of the controller, such as a new leader. After a freeze, a replaced leader still acts as the leader for this long.',
     range: [0, 2000],
     isFactor: true,
     max: 60_000,
@@ -104,7 +104,7 @@ export const failoverFields = {
   tickTime: duration({
     name: 'The tick time',
     label: 'ZooKeeper tickTime',
-    help: 'ZooKeeper ends sessions at its ticks, and limits their timeout to between 2 and 20 ticks.',
+    help: 'ZooKeeper looks for expired sessions once per tick, and limits the session timeout to between 2 and 20 ticks.',
     range: [500, 6000],
     isFactor: true,
     min: 1,
@@ -114,7 +114,7 @@ export const failoverFields = {
   metadataSpread: duration({
     name: 'The metadata spread',
     label: 'Metadata spread',
-    help: 'Each broker takes up to this much longer than the metadata delay. The random seed decides how much. An old leader that is slower than the new one loses records with acks=1.',
+    help: 'Each broker takes up to this much longer than the metadata delay. The random seed decides how much. With acks=1, records are lost if the old leader learns of a change later than the new leader.',
     range: [0, 2000],
     isFactor: true,
     max: 60_000,
@@ -124,7 +124,7 @@ export const failoverFields = {
   zones: count({
     name: 'The number of zones',
     label: 'Zones',
-    help: 'The brokers take turns in the zones A, B and C, and so do the controllers. The replicas of a partition are spread across the zones, unless they are placed without racks.',
+    help: 'Brokers and controllers are placed in the zones A, B and C in turn. The replicas of a partition are spread across the zones, unless they are placed without racks.',
     range: [1, zoneNames.length],
     min: 1,
     max: zoneNames.length,
@@ -138,7 +138,7 @@ export const failoverFields = {
   activeController: count({
     name: 'The active controller',
     label: 'Active controller',
-    help: 'The controller that is active at the start. The first is 1.',
+    help: 'The number of the controller that is active at the start, counted from 1.',
     range: [1, 3],
     min: 1,
     max: MAX_CONTROLLERS,
@@ -147,7 +147,7 @@ export const failoverFields = {
   electionTime: duration({
     name: 'The election time',
     label: 'Election time',
-    help: 'The least time to replace a failed controller. At its default, it follows controller.quorum.fetch.timeout.ms, less the 500 ms that a Fetch can have waited.',
+    help: 'The shortest time that it takes to replace a failed controller. By default, this is controller.quorum.fetch.timeout.ms minus 500 ms, because the last Fetch can already have waited that long.',
     range: [500, 30_000],
     isFactor: true,
     min: 1,
@@ -157,7 +157,7 @@ export const failoverFields = {
   electionSpread: duration({
     name: 'The election spread',
     label: 'Election spread',
-    help: 'An election takes up to this much longer, depending on the seed. At its default, it is twice controller.quorum.election.timeout.ms, which a split vote can cost.',
+    help: 'An election takes up to this much longer, depending on the random seed. By default, this is twice controller.quorum.election.timeout.ms, which is the time that can be lost if no candidate wins the first vote.',
     range: [0, 10_000],
     max: HOUR,
     omit: 2000,
@@ -165,7 +165,7 @@ export const failoverFields = {
   consumers: count({
     name: 'The number of consumers',
     label: 'Consumers',
-    help: 'The members of a group that reads the topic. They take turns in the zones. Consumer 1 starts with partition 0.',
+    help: 'The members of a group that reads the topic. They are placed in the zones in turn. Consumer 1 starts with partition 0.',
     range: [0, 20],
     max: limits.consumers,
     omit: 0,
@@ -174,7 +174,7 @@ export const failoverFields = {
     name: 'The coordinator',
     label: 'Coordinator',
     note: 'broker',
-    help: 'The broker that leads the offsets partition of the group at the start. The first is 1. The placement decides its followers.',
+    help: 'The number of the broker that is the group’s coordinator at the start, counted from 1. It leads the group’s offsets partition, whose followers depend on the placement.',
     range: [1, 9],
     min: 1,
     max: limits.brokers,
@@ -183,7 +183,7 @@ export const failoverFields = {
   timePerRecord: fractionalDuration({
     name: 'The time per record',
     label: 'Time per record',
-    help: 'How long a consumer processes 1 record. It polls again when it has processed the whole batch.',
+    help: 'How long a consumer needs to process one record. It polls again when it has processed the whole batch.',
     range: [0, 10_000],
     isFactor: true,
     max: HOUR,
@@ -192,7 +192,7 @@ export const failoverFields = {
   loadTime: duration({
     name: 'The load time',
     label: 'Group load time',
-    help: 'How long a new coordinator takes to read the offsets partition. If that is not compacted, this takes minutes.',
+    help: 'How long a new coordinator takes to read the offsets partition. If that partition is not compacted, this takes minutes.',
     range: [0, 60_000],
     isFactor: true,
     max: HOUR,
@@ -202,7 +202,7 @@ export const failoverFields = {
   producers: count({
     name: 'The number of producers',
     label: 'Producers',
-    help: 'Equal producers that share the rate. Each has its own buffer and connections. One is simulated, and its counts are multiplied.',
+    help: 'The number of identical producers that share the record rate. Each has its own buffer and connections. Only one is simulated, and its counts are multiplied.',
     range: [1, 100],
     min: 1,
     max: MAX_PRODUCERS,
@@ -217,12 +217,12 @@ export const failoverFields = {
   }),
   detail: choice(['automatic', ...details], {
     label: 'Simulated records',
-    help: 'An exact run simulates each record. In a reduced run, 1 record stands for many. By default, only a large run is reduced.',
+    help: 'An exact run simulates each record. In a reduced run, one simulated record stands for many real ones. By default, only a large run is reduced.',
     omit: 'automatic',
   }),
   placement: choice(['in order', 'kafka', 'kafka without racks'], {
     label: 'Replica placement',
-    help: 'In order, the brokers lead in turn, and the next ones follow. Kafka draws the replicas, so they vary with the seed. Without broker.rack, it does not know the zones, so a zone that fails has as many replicas of one partition as it can.',
+    help: 'With “in order”, each broker in turn leads a partition, and the next brokers are its followers. Kafka’s own placement is random, so it varies with the seed. Without broker.rack, Kafka does not know the zones, so the simulation puts as many replicas of one partition as possible into the zone that fails.',
     labelOf: (placement) => (placement === 'kafka' ? 'kafka with racks' : placement),
     isFactor: true,
     usual: 'in order',
@@ -230,14 +230,14 @@ export const failoverFields = {
   }),
   keys: flag({
     label: 'Records have keys',
-    help: 'With keys, each partition gets the same share, also while it fails. Without, the built-in partitioner of the release chooses.',
+    help: 'With keys, each partition gets the same share of the records, even while it is unavailable. Without keys, the producer’s built-in partitioner chooses the partition.',
     omit: true,
     before: 'recordSize',
   }),
   controllers: count({
     name: 'The number of controllers',
     label: 'Controllers',
-    help: 'The voters of the KRaft quorum, usually 1, 3 or 5. No leader moves without a majority of them. Fewer than 3 combined nodes have 1 by default.',
+    help: 'The voters of the KRaft quorum, usually 1, 3 or 5. Leaders cannot move without a majority of them. A cluster of fewer than three combined nodes has one controller by default.',
     range: [1, MAX_CONTROLLERS],
     min: 1,
     max: MAX_CONTROLLERS,
@@ -246,7 +246,7 @@ export const failoverFields = {
   }),
   restartWaitsFor: choice(['ISR', 'port'], {
     label: 'Rolling restart waits for',
-    help: 'The next broker stops when this one is back in all its ISRs, or as soon as its port is open, as with a TCP readiness probe.',
+    help: 'When the next broker stops: either when the restarted broker is back in sync, or as soon as its port is open, as with a TCP readiness probe.',
     isFactor: true,
     omit: 'ISR',
     before: 'metadataDelay',

@@ -37,10 +37,12 @@ export function unstableQuorumOf(scenario: Scenario, variant: number): UnmetPrem
   const [key, timeout] = short
   const idle = formatMillis(idleFetchTimeAt(worldOf(scenario, variant).latency))
   const change =
-    key === keys.quorumFetch ? `Set it well above ${idle}.` : 'This lab assumes that default, so use a lower latency.'
+    key === keys.quorumFetch
+      ? `Set that timeout well above ${idle}.`
+      : 'This lab always uses the default of that timeout, so use a lower latency.'
   return {
     clause: 'the KRaft quorum cannot keep a leader',
-    text: `The controllers keep holding elections, so a failed broker may never be fenced. Only the KRaft quorum lab simulates those elections. An idle Fetch takes ${idle}, which is too long for ${key}=${timeout}. ${change}`,
+    text: `The controllers keep holding elections, so a failed broker may never be replaced. Only the KRaft quorum lab simulates those elections. When there is nothing new, a controller’s Fetch request takes ${idle}, which is too long for ${key}=${timeout}. ${change}`,
     lab: 'quorum',
   }
 }

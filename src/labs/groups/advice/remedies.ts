@@ -29,7 +29,7 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
       reduces: ['lagGrowth'],
       noteFor: ({ world }) =>
         world.nodes.length > least && least > now('nodes')
-          ? `${least} consumers keep up too, with little to spare.`
+          ? `${least} consumers would also keep up, but with little spare capacity.`
           : undefined,
     },
     ...others,

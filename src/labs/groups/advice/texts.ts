@@ -22,9 +22,9 @@ import {
 } from '../../shared/group/scenario/batches.ts'
 
 export const verdictTexts: { readonly [verdict in BatchCheck['verdict']]: string } = {
-  enough: 'The settings are enough.',
+  enough: 'The timeouts are long enough.',
   tight: 'The margin is small.',
-  rebalance: 'A rebalance can remove a consumer.',
+  rebalance: 'A consumer can time out during a rebalance.',
   'too long': 'A batch can take too long.',
   unbounded: 'A batch can have any size.',
 }
@@ -55,7 +55,7 @@ export function describeBatches(world: GroupWorld): RichText {
     skipsPolls(world) ? ` ${SKIPPED_POLLS}` : '',
     batches > 1 ? ` ${describePolls(world)}` : '',
     readsWhileJoining(world)
-      ? ` A cooperative consumer sends no heartbeats while it joins, so a batch must also fit into the session timeout of ${time(config.sessionTimeout)}.`
+      ? ` A cooperative consumer does not send heartbeats while it joins, so a batch must also fit into the session timeout of ${time(config.sessionTimeout)}.`
       : '',
     !world.behavior.fetchesInBackground && slowBatch === 0 && fit >= 1 && Number.isFinite(fit)
       ? ` With the margin, that is enough for ${formatCount(fit, 'record')}.`
@@ -77,15 +77,16 @@ export function describeCosts(world: GroupWorld): string {
   const work =
     autoCommitInterval < Infinity ? `${time(autoCommitInterval)} of work` : 'all work since the last rebalance'
   const uncommitted = world.consumers[0].commitsSync ? '' : ` + ${work}`
-  const skip = world.config.commitsUnfinished ? ' It can also skip the record in progress.' : ''
+  const skip = world.config.commitsUnfinished ? ' The record that was in progress can also be skipped.' : ''
   const unread = formatDuration(Math.ceil(unreadAfterCrash(world) / 100) * 100)
-  return `That takes up to about ${unread}${hasRecordLimit(world) ? '' : ' + 2 batches'}, and repeats up to ${batch}${uncommitted}.${skip} ${hang}`
+  return `In total, that takes up to about ${unread}${hasRecordLimit(world) ? '' : ' + 2 batches'}. The new owner repeats up to ${batch}${uncommitted}.${skip} ${hang}`
 }
 
 /** What the time after a crash consists of. */
 export const describeCrash = (world: GroupWorld): RichText => [
+  'The coordinator detects a crash after ',
   code(keyInForce(keys.sessionTimeout, world)),
-  ` detects a crash after ${time(world.config.sessionTimeout)}. The others take over after a heartbeat and up to ${formatCount(batchesAfterCrash(world), 'batch', 'batches')}.`,
+  `, which is ${time(world.config.sessionTimeout)}. The other consumers take over after a heartbeat and up to ${formatCount(batchesAfterCrash(world), 'batch', 'batches')}.`,
 ]
 
 /** A warning if records arrive faster than the busiest consumer processes them. Otherwise undefined. */
@@ -102,5 +103,5 @@ export function describeOverload({
     most > 0
       ? `The group needs ${Math.ceil(partitions / most)} consumers.`
       : 'Process records faster, or spread them over more partitions and consumers.'
-  return `The lag grows with any timeout. A consumer with ${formatCount(share, 'partition')} gets ${formatFractionalDuration(share * timePerRecord)} of work every ${formatFractionalDuration(recordEvery)}. ${remedy}`
+  return `The lag keeps growing, whatever the timeouts are. A consumer with ${formatCount(share, 'partition')} gets ${formatFractionalDuration(share * timePerRecord)} of work every ${formatFractionalDuration(recordEvery)}. ${remedy}`
 }

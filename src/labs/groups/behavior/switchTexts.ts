@@ -5,7 +5,7 @@ import type { GroupBehavior } from '../../../simulation/group/input/behavior.ts'
 
 export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts } = {
   heartbeatThread: {
-    help: 'A background thread sends heartbeats and checks max.poll.interval.ms. Without it, only poll() sends them, so session.timeout.ms also limits a batch.',
+    help: 'A background thread sends heartbeats and checks max.poll.interval.ms. Without that thread, only poll() sends heartbeats, so session.timeout.ms also limits a batch.',
     source: 'KIP-62',
   },
   lateHeartbeats: {
@@ -13,7 +13,7 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     source: 'AbstractCoordinator.pollHeartbeat; KAFKA-5512',
   },
   missedRebalance: {
-    help: 'A heartbeat that coincides with an auto-commit is sometimes lost. The consumer then detects a rebalance 1 heartbeat later.',
+    help: 'A heartbeat that coincides with an auto-commit is sometimes lost. The consumer then detects a rebalance one heartbeat later.',
     source: 'ConsumerNetworkClient.poll; observed in recordings of 0.9',
   },
   reconnectsToCoordinator: {
@@ -21,7 +21,7 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     source: 'AbstractCoordinator.markCoordinatorUnknown',
   },
   memberIdRequired: {
-    help: 'A new dynamic member first gets its ID with MEMBER_ID_REQUIRED and joins again. That takes 1 more round trip.',
+    help: 'A new dynamic member first gets its ID with MEMBER_ID_REQUIRED and joins again. That takes one more round trip.',
     source: 'KIP-394',
   },
   lostCallback: {
@@ -29,11 +29,11 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     source: 'KIP-429',
   },
   batchedAssignment: {
-    help: 'With the consumer protocol, the coordinator computes at most 1 target assignment per second. Older releases compute it after each change.',
+    help: 'With the consumer protocol, the coordinator computes at most one target assignment per second. Older releases compute it after each change.',
     source: 'KIP-1263; observed in recordings of 4.4',
   },
   sessionLimits: {
-    help: 'With the classic protocol, a JoinGroup fails if session.timeout.ms is outside the broker’s limits, and the consumer stops. Every real broker checks its limits. Without this switch, only a limit that you change applies.',
+    help: 'With the classic protocol, a JoinGroup fails if session.timeout.ms is outside the broker’s limits, and the consumer stops. Every real broker checks its limits. With this switch off, a limit applies only if you have changed it.',
     source: 'group.min.session.timeout.ms, group.max.session.timeout.ms',
   },
   newMemberTimeout: {
@@ -41,11 +41,11 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     source: 'KAFKA-7610',
   },
   nonBlockingPoll: {
-    help: 'With the classic protocol, poll() returns records during a cooperative rebalance and while the consumer has no coordinator. Older releases return none.',
+    help: 'With the classic protocol, poll() returns records during a cooperative rebalance and while the consumer has no coordinator. Older releases do not return records at those times.',
     source: 'KafkaConsumer.poll; KAFKA-8421',
   },
   syncTimeout: {
-    help: 'The rebalance timeout removes a member that has joined but sends no SyncGroup. Otherwise only its session timeout does.',
+    help: 'If a member has joined but does not send SyncGroup, the coordinator removes it after the rebalance timeout. With this switch off, the coordinator waits for the member’s session timeout.',
     source: 'GroupCoordinator.onExpirePendingSync; KAFKA-12890',
   },
   asyncJoinCommit: {
@@ -57,7 +57,7 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     source: 'ConsumerCoordinator.onJoinPrepare; KAFKA-14196',
   },
   skipsPollEvent: {
-    help: 'With the consumer protocol and a backlog, only every second poll() restarts the poll timer, commits or starts a reconciliation. Some consumers of each recorded 4.4.0 group did this, and here all do. It may be a bug in Kafka.',
+    help: 'With the consumer protocol and a backlog, only every second poll() restarts the poll timer, commits or starts a reconciliation. In each of our recordings of Kafka 4.4.0, some consumers behaved like this. In the simulation, all consumers do. It may be a bug in Kafka.',
     source: 'Observed in recordings of 4.4.0; probably AsyncKafkaConsumer.maybeClearPreviousInflightPoll',
   },
   revokesInPoll: {

@@ -13,7 +13,7 @@ export const switches: { readonly [name in keyof GroupBehavior]: BehaviorSwitch<
   reconnectsToCoordinator: { label: 'An expired session closes the connection', values },
   memberIdRequired: { label: 'A new member gets its ID first', values },
   lostCallback: { label: 'onPartitionsLost callback', values },
-  batchedAssignment: { label: 'At most 1 target assignment per second', values },
+  batchedAssignment: { label: 'At most one target assignment per second', values },
   sessionLimits: { label: 'The broker limits session timeouts', values },
   newMemberTimeout: { label: 'A new member waits for at most 5 min', values },
   nonBlockingPoll: { label: 'poll() does not wait for the group', values },

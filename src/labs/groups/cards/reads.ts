@@ -93,7 +93,7 @@ function findHoldUp(source: GroupSource, consumer: number, at: number): WaitReas
   if (activity === 'committing') return { reason: `${capitalize(name)} waits for the response to its commit.`, timer }
   // From here on, the consumer is processing a batch. In old releases, only poll() sends heartbeats.
   if (!world.behavior.heartbeatThread)
-    return untilRemoval(`The coordinator waits for a heartbeat from ${name}, which sends none during its batch.`)
+    return untilRemoval(`The coordinator waits for a heartbeat from ${name}, which cannot send one during its batch.`)
   const sendsHeartbeats = runningAt(at, { ids: ['heartbeat'], nodes: [name] }).length > 0
   if (sendsHeartbeats) return { reason: `These reads wait for ${name} to finish its batch and call poll().`, timer }
   // Heartbeats stop when the poll interval expires. The LeaveGroup request can then still be on its way.

@@ -33,7 +33,7 @@ const linkTo = (trace: Trace, row: number) => linkedText(sentence(trace, row), r
 function noteOn(trace: Trace, row: number, world: GroupWorld): RichText | undefined {
   if (!hasKind(trace, row, kind.REMOVED) || !hasRule(trace, row, SESSION_TIMEOUT)) return undefined
   if (!world.behavior.heartbeatThread && hasKind(trace, causeOf(trace, row), kind.LONG_BATCH))
-    return ['Without a heartbeat thread (KIP-62), a consumer sends no heartbeats while it processes a batch.']
+    return ['Without a heartbeat thread (KIP-62), a consumer cannot send heartbeats while it processes a batch.']
   const request = world.config.protocol === 'consumer' ? 'heartbeat' : 'heartbeat or commit'
   return [`The session timer runs from the last ${request} that reached the coordinator.`]
 }

@@ -42,7 +42,7 @@ export function sequence(trace: Trace): Sequence {
       notes.push({ row, over: what === kind.REMOVED ? kind.COORDINATOR_SUBJECT : subjectOf(trace, row) })
   }
   const remark =
-    'Commits, routine heartbeat responses and heartbeats in skipped time are not shown. Responses and periodic heartbeats have the time at which they are handled.'
+    'Commits, routine heartbeat responses and heartbeats in skipped time are not shown. Responses and periodic heartbeats are shown at the time at which they are handled.'
   return { messages, notes, remark }
 }
 

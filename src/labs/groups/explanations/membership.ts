@@ -139,5 +139,5 @@ export const noTimeoutExpires: GroupEntry = (run) => {
   const isUndisturbed = removals.length + rebalances.length === 0 && world.faults.every(({ at }) => at >= trace.until)
   if (isUndisturbed)
     return { text: 'Every consumer sends its heartbeats and calls poll() in time, so each one keeps its partitions.' }
-  return { text: 'No member of the group is silent or busy long enough in this run for a timeout to remove it.' }
+  return { text: 'In this run, no member of the group is silent or busy for long enough to time out.' }
 }

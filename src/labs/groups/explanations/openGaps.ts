@@ -57,7 +57,7 @@ export const batchIsStillRunning: GapEntry = (facts) => {
 
 export const noConsumerIsLeft: GroupEntry = ({ world }) => {
   if (countWorkingConsumers(world) > 0) return undefined
-  return { text: 'Every consumer has stopped reading for good, so nobody is left to take over the partitions.' }
+  return { text: 'Every consumer has stopped reading permanently, so nobody is left to take over the partitions.' }
 }
 
 export const coordinatorStaysAway: GroupEntry = ({ trace, world }) => {

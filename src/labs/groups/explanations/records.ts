@@ -36,13 +36,13 @@ export const groupKeepsUp: GroupEntry = (run) => {
   const caughtUpMs = caughtUpAt(run)
   if (caughtUpMs === undefined) return { text: 'Each consumer processes its records faster than they arrive.' }
   return {
-    text: `The consumers process records faster than they arrive, so the group works off its backlog within ${formatResultDuration(caughtUpMs)}.`,
+    text: `The consumers process records faster than they arrive, so the group clears its backlog within ${formatResultDuration(caughtUpMs)}.`,
   }
 }
 
 export const backlogRemains: GroupEntry = ({ world }) => {
   if (world.backlog === 0) return undefined
-  return { text: 'The group starts with a backlog, and the simulation ends before the consumers have worked it off.' }
+  return { text: 'The group starts with a backlog, and the simulation ends before the consumers have cleared it.' }
 }
 
 /** Returns the REPEATED row with the most records. */

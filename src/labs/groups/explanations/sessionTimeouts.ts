@@ -36,7 +36,7 @@ const newCoordinatorRestartsSession: EventEntry = (facts) => {
   )
   if (!restartsSession) return undefined
   return aboutSession(
-    `The new coordinator starts every session timeout from the beginning. No heartbeat of ${name} arrives, so it is removed only after that full time.`,
+    `The new coordinator starts every session timeout from the beginning. So it waits for that full time before it removes ${name}, whose heartbeats do not arrive.`,
   )
 }
 
@@ -77,10 +77,10 @@ const frozenConsumerIsSilent: EventEntry = (facts) => {
   if (!freeze) return undefined
   if (freeze.until - freeze.at < world.config.sessionTimeout)
     return aboutSession(
-      `The session timeout counts from the last heartbeat, and not from the start of the freeze. So the coordinator removes ${name}, although the freeze is shorter.`,
+      `The session timeout counts from the last heartbeat, and not from the start of the freeze. So the coordinator removes ${name}, although the freeze is shorter than the timeout.`,
     )
   return aboutSession(
-    `A frozen consumer sends no heartbeats, and the coordinator cannot tell a freeze from a crash. It removes ${name} after the session timeout of ${formatSession(facts)}.`,
+    `A frozen consumer cannot send heartbeats, so to the coordinator it looks like a crashed one. It removes ${name} after the session timeout of ${formatSession(facts)}.`,
   )
 }
 
@@ -94,7 +94,7 @@ const linkHoldsHeartbeats: EventEntry = (facts) => {
 const batchHoldsHeartbeats: EventEntry = (facts) => {
   if (facts.world.behavior.heartbeatThread || findRunningBatch(facts, facts.row) === undefined) return undefined
   return aboutSession(
-    `Before Kafka 0.10.1, a consumer sends heartbeats only inside poll(). The batch of ${facts.name} outlasts the session timeout, so the coordinator removes the consumer.`,
+    `Before Kafka 0.10.1, a consumer sends heartbeats only inside poll(). The batch of ${facts.name} takes longer than the session timeout, so the coordinator removes the consumer.`,
   )
 }
 
@@ -114,7 +114,7 @@ export const sessionTimesOut: EventEntry = (facts) => {
   return (
     findExplanation(causesOfSilence, facts) ??
     aboutSession(
-      `No heartbeat of ${facts.name} reaches the coordinator within the session timeout, so the coordinator removes it.`,
+      `The heartbeats of ${facts.name} do not reach the coordinator within the session timeout, so the coordinator removes the consumer.`,
     )
   )
 }

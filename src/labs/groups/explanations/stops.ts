@@ -15,17 +15,17 @@ function explainLateMember(facts: EventFacts): WrittenExplanation | undefined {
   if (waitsForBatch(facts)) return { text: `${title} can join only after it has finished its batch.` }
   if (hasKind(trace, row, POLL_TIMEOUT))
     return {
-      text: `${title} does not call poll(), so they wait until it gives up after max.poll.interval.ms.`,
+      text: `${title} does not call poll(), so the others wait until it gives up after max.poll.interval.ms.`,
       timers: ['poll'],
     }
   if (isEventOf(facts, REMOVED, rule.SESSION_TIMEOUT))
     return {
-      text: `They wait for ${name}, which is silent, until the session timeout removes it.`,
+      text: `They wait for ${name}, which is silent, until the coordinator removes it after the session timeout.`,
       timers: ['session'],
     }
   if (isEventOf(facts, REMOVED, rule.REBALANCE_TIMEOUT))
     return {
-      text: `${title} does not join, so they wait until the rebalance timeout removes it.`,
+      text: `${title} does not join, so the others wait until it is removed after the rebalance timeout.`,
       timers: ['rebalance'],
     }
   if (hasRule(trace, row, rule.HEARTBEAT_INTERVAL))
@@ -53,7 +53,7 @@ export const consumersKeepReading: GroupEntry = ({ world, longestStop, rebalance
     }
   if (world.config.protocol === 'cooperative')
     return {
-      text: 'In a cooperative rebalance, consumers give up only the partitions that move. They keep reading the others while the rebalance runs.',
+      text: 'In a cooperative rebalance, consumers give up only the partitions that move. They keep reading their other partitions while the rebalance runs.',
     }
   if (world.config.protocol === 'consumer')
     return {

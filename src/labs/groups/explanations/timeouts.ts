@@ -59,7 +59,7 @@ const pollComesTooLate: EventEntry = (facts) => {
 const consumerEndsOwnSession: EventEntry = ({ trace, row, title }) => {
   if (!hasRule(trace, row, rule.OWN_SESSION_TIMEOUT)) return undefined
   return {
-    text: `${title} gets no successful heartbeat response within the session timeout. So it assumes that it was removed, and gives up its partitions.`,
+    text: `${title} does not get a successful heartbeat response within the session timeout. So it assumes that it was removed, and gives up its partitions.`,
     timers: ['session'],
   }
 }

@@ -31,9 +31,9 @@ const consumerIsBusyWithBatch: EventEntry = (facts) => {
       text: `A consumer takes part in a rebalance only when it calls poll(). So the partitions wait until ${name} has finished its batch.`,
     }
   if (!staysMember(facts) || !world.behavior.heartbeatThread)
-    return { text: `${title} reads no new records until it has finished its batch.` }
+    return { text: `${title} does not read new records until it has finished its batch.` }
   return {
-    text: `${title} reads no new records until it has finished its batch. That takes less than max.poll.interval.ms, so it stays in the group.`,
+    text: `${title} does not read new records until it has finished its batch. That takes less than max.poll.interval.ms, so it stays in the group.`,
     timers: ['poll'],
   }
 }
@@ -64,7 +64,7 @@ const faultEnds: EventEntry = (facts) => {
   if (!staysMember(facts)) return { text: `No other consumer takes over the partitions before ${name} is back.` }
   if (fault === 'pause')
     return {
-      text: `${title} reads nothing while it is frozen, but it keeps its partitions. It resumes before the session timeout, so it stays in the group.`,
+      text: `${title} cannot read while it is frozen, but it keeps its partitions. It resumes before the session timeout, so it stays in the group.`,
       timers: ['session'],
     }
   if (fault === 'cut link')
@@ -93,7 +93,10 @@ const commitBlocks: EventEntry = ({ trace, row, world, title }) => {
 }
 
 const explanationsByRule = new Map<number, WrittenExplanation>([
-  [rule.NO_COORDINATOR, { text: 'Before Kafka 2.5, poll() returns no records while the consumer has no coordinator.' }],
+  [
+    rule.NO_COORDINATOR,
+    { text: 'Before Kafka 2.5, poll() does not return records while the consumer has no coordinator.' },
+  ],
   [
     rule.INITIAL_DELAY,
     {
@@ -108,7 +111,7 @@ const explanationsByRule = new Map<number, WrittenExplanation>([
   [
     LATENCY,
     {
-      text: 'The consumers need several round trips to the coordinator before they can read, so the latency decides the wait.',
+      text: 'The consumers need several round trips to the coordinator before they can read, so the wait depends on the network latency.',
     },
   ],
 ])

@@ -13,8 +13,8 @@ export default function Checks() {
   return (
     <SettingGroup title="Timeout checks" summary="by formula">
       <p className="quiet">
-        A timeout is enough if it covers the heartbeat that reports a rebalance, the batches until a consumer has
-        responded, and 1 more batch as a margin. {describeOverload(worlds[0])}
+        A timeout is long enough if it covers three things: the heartbeat from which a consumer learns of a rebalance,
+        the batches that it processes before it responds, and one more batch as a margin. {describeOverload(worlds[0])}
       </p>
       {worlds.map((world, variant) => (
         <details key={variant} className="more" open={worlds.length < 3}>

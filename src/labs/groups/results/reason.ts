@@ -53,7 +53,8 @@ const GENERAL_TEXT = 'The partitions wait for the rebalance.'
 function reasonOf(measure: GroupMeasure, run: VariantRun): Reason {
   if (measure === 'lagGrowth' || measure === 'lag') return lagReason(run)
   if (measure === 'unread' && run.longestGap) return gapReason(run, run.longestGap)
-  if (measure === 'unread') return { explanation: { text: 'No fault or rebalance interrupts the consumers.' } }
+  if (measure === 'unread')
+    return { explanation: { text: 'The consumers are not interrupted by a fault or a rebalance.' } }
   if (measure === 'stopped') return stopReason(run)
   if (measure === 'duplicates') return duplicateReason(run)
   if (measure === 'skipped') return skipReason(run)

@@ -19,7 +19,7 @@ import { NOTABLE_STOP_MS } from './readings.ts'
 import { type VariantRun, variantRun } from './variantRun.ts'
 
 const NO_BROKERS_NOTE: LabNote = {
-  text: ['This lab has no brokers, so no partition loses its leader.'],
+  text: ['This lab does not simulate brokers, so every partition keeps its leader.'],
   action: { kind: 'lab', lab: 'failover' },
 }
 
@@ -93,9 +93,9 @@ function describeIdleConsumers(run: VariantRun): string | undefined {
   const consumerFailures = faults.filter(({ kind }) => kind !== 'start' && kind !== 'move coordinator')
   const harmlessFault = consumerFailures.find((fault) => hitsIdleConsumer(run, fault))
   if (harmlessFault)
-    return `The fault of consumer ${harmlessFault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`
-  if (idleCount === 1) return `1 of ${consumers.length} consumers has no partition.`
-  return `${idleCount} of ${consumers.length} consumers have no partition.`
+    return `The fault of consumer ${harmlessFault.consumer + 1} does not stop any reads. There are more consumers than partitions, and this consumer has none.`
+  if (idleCount === 1) return `One of the ${consumers.length} consumers has no partition.`
+  return `${idleCount} of the ${consumers.length} consumers have no partition.`
 }
 
 /** Returns whether a fault hits a consumer that reads nothing, and no rebalance has to wait for it. */

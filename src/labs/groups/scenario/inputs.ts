@@ -19,7 +19,7 @@ const timePerBatch: Input = {
   id: 'timePerBatch',
   label: 'Time per batch',
   noteIn: (scenario) => formatCount(recordsPerBatch(scenario), 'record'),
-  help: 'How long the application processes a full batch. It is the time per record × max.poll.records, and sets the time per record.',
+  help: 'How long the application needs to process a full batch. This is the time per record × max.poll.records, so if you change it, the time per record changes too.',
   isShared: true,
   isImplied: true,
   bounds,

@@ -63,7 +63,7 @@ const twoControllers = {
 const caveatsOf = (file) => String(run(file).caveats)
 
 test('the failed commits of a cooperative rebalance are a lower bound', () => {
-  expect(caveatsOf(cooperative)).toContain('cooperative rebalance count once')
+  expect(caveatsOf(cooperative)).toContain('cooperative rebalance are counted as one')
   expect(caveatsOf({ ...cooperative, variants: [{ kafka: '3.9' }] })).not.toContain('count once')
 })
 

@@ -6,46 +6,47 @@ import type * as rules from '../../../../simulation/cluster/trace/consumerRules.
 export const consumerRuleTexts: RuleTexts<RuleIds<typeof rules>> = {
   'consumer-fetch': {
     source: 'AbstractFetch; Partition.fetchRecords',
-    description: 'A consumer fetches from the leader, and gets only the records below the high watermark.',
+    description:
+      'A consumer fetches from the leader, and gets only the records that all in-sync replicas have (those below the high watermark).',
   },
   'consumer-request-timeout': {
     source: 'NetworkClient.handleTimedOutRequests',
     description:
-      'A consumer closes a connection whose oldest request has had no response for its request.timeout.ms. Only then does it ask for new metadata.',
+      'If a request gets no response within the consumer’s request.timeout.ms, the consumer closes the connection. Only then does it ask for new metadata.',
   },
   'consumer-setup-timeout': {
     source: 'NetworkClient.handleTimedOutConnections; KIP-601',
-    description: 'A consumer ends a connection attempt after its setup timeout, which doubles with each failure.',
+    description: 'A consumer gives up a connection attempt after its setup timeout, which doubles with each failure.',
   },
   'consumer-metadata': {
     source: 'NetworkClient.leastLoadedNode; KIP-951',
     description:
-      'A consumer learns of a new leader from metadata or from a rejected fetch. It asks on an open connection, even if that broker hangs.',
+      'A consumer learns of a new leader from metadata or from a rejected fetch. It asks for metadata on a connection that is already open, even if the broker at the other end is frozen.',
   },
   'coordinator-lookup': {
     source: 'AbstractCoordinator.lookupCoordinator; CoordinatorRequestManager',
     description:
-      'A consumer that loses its coordinator asks any broker for it, and reads on. Until the failed broker is fenced, the response names it again.',
+      'A consumer that loses its coordinator keeps reading, and asks any broker who the coordinator is. The answer is still the failed broker until the controller has given up on that broker.',
   },
   'no-heartbeat-response': {
     source: 'AbstractCoordinator.HeartbeatThread',
     description:
-      'A classic consumer looks up its coordinator again if that has not responded for session.timeout.ms. The consumer protocol has no such timer.',
+      'With the classic protocol, a consumer looks up its coordinator again if the coordinator has not responded for session.timeout.ms. The consumer protocol has no such timer.',
   },
   'commit-not-replicated': {
     source: 'CoordinatorRuntime; GroupMetadataManager.storeOffsets',
     description:
-      'A commit needs the whole ISR of the offsets partition. It fails after offsets.commit.timeout.ms, or at once with too few replicas in sync.',
+      'A commit succeeds when all in-sync replicas of the group’s offsets partition have it. It fails after offsets.commit.timeout.ms, or at once if too few replicas are in sync.',
   },
   'overdue-session': {
     source: 'GroupCoordinator.onExpireHeartbeat; GroupMetadataManager; CoordinatorRuntime',
     description:
-      'When a paused coordinator resumes, its overdue session timers race with the waiting heartbeats. It can remove a member before it learns that it was replaced.',
+      'When a frozen coordinator wakes up, it may handle its overdue session timeouts before the heartbeats that are waiting. So it can remove a healthy consumer, even if another broker is the coordinator by then.',
   },
   'coordinator-query': {
     source: 'rd_kafka_cgrp_coord_query; rd_kafka_broker_weight_usable',
     description:
-      'librdkafka asks for its coordinator on the ready connection that sent last, even if that broker hangs. It waits until that request ends.',
+      'librdkafka asks for its coordinator on the open connection on which it last sent a request, even if that broker is frozen. It waits until that request ends.',
   },
   'consumer-heartbeat-timeout': {
     source: 'rd_kafka_HeartbeatRequest; rd_kafka_broker_timeout_scan',
@@ -55,17 +56,17 @@ export const consumerRuleTexts: RuleTexts<RuleIds<typeof rules>> = {
   'consumer-fetch-timeout': {
     source: 'rd_kafka_broker_fetch_toppars; rd_kafka_broker_timeout_scan',
     description:
-      'A fetch times out after socket.timeout.ms plus fetch.wait.max.ms. librdkafka checks that each second, and closes the connection.',
+      'A fetch times out after socket.timeout.ms plus fetch.wait.max.ms. librdkafka checks for such timeouts once a second, and then closes the connection.',
   },
   'consumer-versions-timeout': {
     source: 'rd_kafka_ApiVersionRequest',
     description:
-      'A new connection waits for the ApiVersions response for api.version.request.timeout.ms, or for a shorter socket.timeout.ms.',
+      'On a new connection, librdkafka waits up to api.version.request.timeout.ms for the ApiVersions response. If socket.timeout.ms is shorter, that applies.',
   },
   'consumer-join-timeout': {
     source: 'rd_kafka_JoinGroupRequest; rd_kafka_SyncGroupRequest; rd_kafka_LeaveGroupRequest',
     description:
-      'A JoinGroup times out 3 s after max.poll.interval.ms, and a SyncGroup 3 s after session.timeout.ms. A LeaveGroup has 5 s.',
+      'A JoinGroup times out 3 s after max.poll.interval.ms, and a SyncGroup 3 s after session.timeout.ms. A LeaveGroup times out after 5 s.',
   },
   'commit-retries-used': {
     source: 'rd_kafka_handle_OffsetCommit; rd_kafka_cgrp_defer_offset_commit',
@@ -74,11 +75,11 @@ export const consumerRuleTexts: RuleTexts<RuleIds<typeof rules>> = {
   'old-member': {
     source: 'rd_kafka_cgrp_session_timeout_check; GroupMetadataManager.onLoaded',
     description:
-      'A consumer that has ended its own session joins as a new member. The rebalance waits until the session of its old member expires too.',
+      'A consumer that considers its session expired joins again as a new member. The coordinator still lists its old membership, so the rebalance waits until that expires too.',
   },
   'group-loaded': {
     source: 'GroupMetadataManager.onLoaded',
     description:
-      'The leader of the offsets partition is the coordinator. A new one gives each member a whole session, also one that has failed.',
+      'The group’s coordinator is the broker that leads its offsets partition. A new coordinator restarts the session timeout of every member, even of a member that has failed.',
   },
 }

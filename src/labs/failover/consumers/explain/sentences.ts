@@ -15,9 +15,9 @@ import { consumerName } from '../results/parts.ts'
 const brokerAt = (trace: Trace, row: number): string => brokerName(trace, fieldOf(trace, row, 'broker'))
 
 const lossReasons: { readonly [error: string]: string } = {
-  session: 'It has had no heartbeat response for a whole session.',
+  session: 'Its heartbeats have not been answered for a whole session timeout.',
   disconnected: 'The connection is closed.',
-  NOT_COORDINATOR: 'The broker no longer has the group.',
+  NOT_COORDINATOR: 'That broker no longer manages the group.',
   COORDINATOR_NOT_AVAILABLE: 'The broker cannot replicate a write to the offsets partition.',
 }
 
@@ -30,10 +30,10 @@ const describeReads: EventDescriber = (trace, row) => {
   const texts: { readonly [state: string]: string | undefined } = {
     reading: `can be read by ${who}`,
     session: hasRule(trace, row, OLD_MEMBER)
-      ? `is not read while the coordinator still lists the old member of ${who}`
+      ? `is not read while the coordinator still lists the old membership of ${who}`
       : `is not read while the failed ${who} is still a member`,
     rebalance: 'is not read until the rebalance ends',
-    'no consumer': 'is not read, because no consumer works',
+    'no consumer': 'is not read, because none of the consumers is working',
     'no coordinator': 'needs a new owner, but the group has no working coordinator',
     processing: `is not read while ${who} processes a batch`,
     committing: `is not read while ${who} waits in ${commitCallOf(trace)}`,
@@ -82,7 +82,7 @@ const describers = new Map<number, EventDescriber>([
   [
     own.COORDINATOR_LOST,
     (trace, row) => [
-      subjectDoes(trace, row, `marks its coordinator, ${brokerAt(trace, row)}, as unknown`),
+      subjectDoes(trace, row, `stops using ${brokerAt(trace, row)} as its coordinator`),
       lossReasons[wordAt(trace, row, 'error')],
     ],
   ],
@@ -90,7 +90,7 @@ const describers = new Map<number, EventDescriber>([
     own.COORDINATOR_MOVED,
     (trace, row) => [
       `${capitalize(brokerAt(trace, row))} becomes the coordinator.`,
-      'When it has loaded the group, all sessions start again.',
+      'When it has loaded the group, it restarts the session timeout of every consumer.',
     ],
   ],
   [
