@@ -38,7 +38,7 @@ test.each([
 })
 
 test.each([
-  ['idle-consumers', /3 of 6 consumers have no partition/],
+  ['idle-consumers', /3 of the 6 consumers have no partition/],
   ['healthy-quorum', /^The quorum is stable and has 1400 ms margin \|/],
   ['zookeeper-and-kraft', /16 s.*9.6 s.*zookeeper.session.timeout.ms=18000.*broker.session.timeout.ms=9000/],
   ['regions', /Chance: elections in \d+ of 100 runs/],

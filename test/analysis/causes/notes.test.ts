@@ -115,7 +115,7 @@ test('a row of a review that loses records has no note that it loses none', () =
       }
       const { failures } = review(smallSystem([], own)).variants[0]
       const { measures, caveats } = failures.find((row) => row.measures.outage.value > 5000)
-      expect(caveats.join().includes('This run has none')).toBe(measures.lost.value === 0)
+      expect(caveats.join().includes('Nothing is lost in this run')).toBe(measures.lost.value === 0)
       losses += measures.lost.value
     }),
     { numRuns: sampledRuns(3), endOnFailure: true },

@@ -33,7 +33,7 @@ describe('the first statement', () => {
       'stalled-follower',
       'outage',
       'replica.lag.time.max.ms',
-      /waits for the whole ISR.*Broker 3 still sends heartbeats/,
+      /waits for all in-sync replicas.*Broker 3 still sends heartbeats/,
     ],
     [
       'stalled-follower',

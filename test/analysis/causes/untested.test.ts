@@ -295,7 +295,11 @@ describe('the questions', () => {
 
   test.each([
     ['broker-roll', {}, 'Yes. Each broker hands over its partitions before it stops, so no record fails or is lost.'],
-    ['broker-roll', { replicas: 2, retries: 0 }, 'No. The producer reports some records as failed while the brokers restart.'],
+    [
+      'broker-roll',
+      { replicas: 2, retries: 0 },
+      'No. The producer reports some records as failed while the brokers restart.',
+    ],
     ['two-fail', {}, 'These steps lose an acknowledged record.'],
     ['two-fail', { 'min.insync.replicas': 2 }, 'Not with these steps, because no record is acknowledged.'],
     ['slow-poll', {}, 'A batch of 500 records at 700 ms each takes longer than max.poll.interval.ms, which is 300 s.'],
@@ -321,7 +325,7 @@ test('the fault of a zone with a node is that of the node’s zone', () =>
   expect(read(withFaults('failover', [{ kind: 'stop zone', node: 1 }], { zones: 3 })).world.faults[0].zone).toBe('B'))
 
 test.each([
-  [withFaults('failover', [{ kind: 'kill', node: 1, at: 5000 }]), 'lost = 0', 'Broker 2 leads no partition'],
+  [withFaults('failover', [{ kind: 'kill', node: 1, at: 5000 }]), 'lost = 0', 'Broker 2 does not lead any partition'],
   [
     withFaults('failover', [{ kind: 'kill', node: 0, at: 5000 }], undefined, { variants: [{ config: { acks: 1 } }] }),
     'lost <= 100',

@@ -91,7 +91,7 @@ test.each([
 test.each(variants)('only a consumer without a heartbeat thread cannot send one during its batch: $name', (only) => {
   const { cluster, readsAt } = broken({ kind: 'slow batch' }, only, { ...system, until: 400_000 })
   const reasons = cluster.activities[0].changes().map((at) => readsAt(at).wait?.reason)
-  expect(reasons.join().includes('sends none during its batch')).toBe(only === old)
+  expect(reasons.join().includes('cannot send one during its batch')).toBe(only === old)
 })
 
 test.each([eager, consumerProtocol])('the old session of a restarted consumer runs down: $name', (only) => {

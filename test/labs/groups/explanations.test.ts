@@ -54,7 +54,11 @@ test.each([
   ['unread', groupWith([fault('close', 10_000, undefined, 0)], {}, { nodes: 1 }), 'nobody is left'],
   ['unread', groupWith([fault('close', 10_000)], STATIC), 'does not leave the group when it closes'],
   ['unread', groupWith([{ ...MOVE, until: 100_000 }], COMMIT_SYNC), 'default.api.timeout.ms'],
-  ['unread', groupWith([{ ...MOVE, until: 100_000 }], { kafka: '2.4' }), 'Before Kafka 2.5, poll() returns no records'],
+  [
+    'unread',
+    groupWith([{ ...MOVE, until: 100_000 }], { kafka: '2.4' }),
+    'Before Kafka 2.5, poll() does not return records',
+  ],
   ['rebalances', groupWith([fault('start', 10_000)]), 'so that the new member can get a share'],
 ])('%s is explained in case %#', (measure, scenario, text) => expect(explain(scenario, measure)).toContain(text))
 

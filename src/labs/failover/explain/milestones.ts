@@ -67,7 +67,7 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
         )
         return {
           role: 'expiry',
-          effect: `at its next check, it removes ${followers} from the in-sync replicas of ${partitionAt(trace, row)}`,
+          effect: `the leader removes ${followers} from the in-sync replicas of ${partitionAt(trace, row)} at its next check`,
         }
       }
       if (!isElection(trace, row)) return { role: 'change' }
@@ -85,7 +85,7 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
     case kind.LOCKED:
       return {
         role: 'expiry',
-        effect: `at its next check, it blocks ${partitionAt(trace, row)} until ZooKeeper answers`,
+        effect: `at its next check, the leader blocks ${partitionAt(trace, row)} until ZooKeeper answers`,
       }
     case kind.UNLOCKED:
     case kind.HEARTBEAT_WAITS:
@@ -96,7 +96,7 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
       return { role: 'harm' }
     case WAIT_EXPIRED: {
       const action = wordAt(trace, row, 'api') === 'setup' ? 'stops connecting to' : 'disconnects from'
-      return { role: 'expiry', effect: `it ${action} ${broker('broker')}` }
+      return { role: 'expiry', effect: `the consumer ${action} ${broker('broker')}` }
     }
     case COORDINATOR_MOVED:
       return { role: 'election' }
