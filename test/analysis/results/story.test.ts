@@ -93,7 +93,7 @@ test('faults that start in one step also end in one', () => {
 
 test('reads that wait for 2 clients have one story, which names both', () =>
   expect(opening('broker-dies').lines.slice(-3)).toEqual([
-    'setting: Consumer 1’s request timeout of 30 s expires, so it disconnects from broker 1.',
+    'setting: Consumer 1’s request timeout of 30 s expires, so the consumer disconnects from broker 1.',
     'setting: The producer request timeout of 30 s expires, so the producer disconnects from broker 1.',
     'working: Consumer 1 gets 1 record of partition 0.',
   ]))
