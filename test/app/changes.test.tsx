@@ -125,7 +125,7 @@ test('a lack of effect is shown at the fault, and is announced', async () => {
   await act(() => vi.dynamicImportSettled())
   expect(document.querySelector('.band .earlier')).toBeNull()
   const line = screen.getByRole('button', { name: /^Broker 3 is offline/ }).closest('li')
-  expect(within(line as HTMLElement).getByText(/affects no packet/)).toBeVisible()
+  expect(within(line as HTMLElement).getByText(/does not affect any packet/)).toBeVisible()
   act(() => vi.advanceTimersByTime(1_000))
   expect(screen.getByText(/^No change\. This fault had no effect: broker 3 is offline/)).toHaveAttribute(
     'role',

@@ -4,7 +4,7 @@ import Help from '../../src/app/frame/Help.tsx'
 import { openLab } from '../support/page.ts'
 import { presetScenario } from '../support/run.ts'
 
-const dialog = () => screen.getByText(/Each variant is one run/)
+const dialog = () => screen.getByText(/A variant is one Kafka release/)
 const heading = (name: string) => screen.queryByRole('heading', { name, hidden: true })
 
 test.each([

@@ -56,7 +56,7 @@ test('the values travel in a link and a file', async () => {
 
 test('a step with other values says so, and can take the current ones', async () => {
   await addSteps()
-  expect(screen.getAllByText(/Has other values/)).toHaveLength(1)
+  expect(screen.getAllByText(/This step has other values/)).toHaveLength(1)
   await click('Use the current ones')
   const [first, second] = currentScenario().steps
   expect(first.values).toBe(second.values)

@@ -71,7 +71,7 @@ test('the difference is a lower bound if 1 variant has no result, and has no siz
   expect(article('Kafka 2.6')).toHaveTextContent('Kafka 2.6: at least 25 s')
   expect(article('Difference')).toHaveTextContent('at least 4698 ms less')
   act(() => edit((scenario) => setUntil(scenario, 5000)))
-  expect(article('Difference')).toHaveTextContent('open in both')
+  expect(article('Difference')).toHaveTextContent('still going on in both when the run ends')
 })
 
 test('the headline and the difference follow the chosen pair', () => {

@@ -61,7 +61,7 @@ test('the key C copies the link', async () => {
 test('an edit that has not run is in the link, but not in the exported results', async () => {
   const scenario = { ...currentScenario(), seed: 77 }
   act(() => setAppState({ draft: { scenario, invalidInputs: {} } }))
-  expect(screen.getByText(/Your last edit has not run/)).toBeVisible()
+  expect(screen.getByText(/Your last edit has not been simulated/)).toBeVisible()
   await choose('Copy link')
   expect(await navigator.clipboard.readText()).toBe(`${location.origin}/#${encode(scenario)}`)
   expect(currentSnapshot().url).toMatch(CHECKED_URL)

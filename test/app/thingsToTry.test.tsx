@@ -48,7 +48,7 @@ test('each thing starts from the latest revision, and a further edit hides its o
   expect(outcomes()).toEqual(['', expect.stringContaining('still waits 10 s')])
   act(() => edit((scenario) => setSeed(scenario, 99)))
   expect(outcomes()).toEqual(['', ''])
-  expect(screen.queryByText('Restore the preset')).toBeNull()
+  expect(screen.queryByText('Restore the example')).toBeNull()
 })
 
 test('a thing that removes the premise stays visible, and the preset can be restored', async () => {
@@ -56,7 +56,7 @@ test('a thing that removes the premise stays visible, and the preset can be rest
   click('Let the faults never end')
   expect(screen.getByText(/no longer applies/)).toBeVisible()
   expect(outcomes()).toEqual([expect.stringContaining('after 60 s')])
-  click('Restore the preset')
+  click('Restore the example')
   await waitFor(() => expect(currentScenario()).toEqual(latestScenario('max-block')))
   expect(screen.getByRole('button', { name: 'Let the faults never end' })).toHaveFocus()
 })

@@ -213,7 +213,7 @@ test('an edited scenario does not widen the page', async ({ page }) => {
     await page.setViewportSize({ width, height: 720 })
     await openSettings(page)
     await framesLater(page)
-    await expect(page.getByText('Preset was edited')).toBeVisible()
+    await expect(page.getByText('Example was edited')).toBeVisible()
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
   }
 })

@@ -49,7 +49,7 @@ test('files replace the example, and the sizes that they omit are marked until t
 test('the sentences and Settings edit the system, its requirements and its variants', async ({ page }) => {
   await openLab(page, 'review')
   await type(page, 'Number of zones', 'many')
-  await expect(sentences(page).getByRole('alert')).toContainText('“many” is not in use')
+  await expect(sentences(page).getByRole('alert')).toContainText('“many” was not applied')
   await page.keyboard.press('Escape')
   await type(page, 'Writes stop for at most', '20')
   await button(page, /^Required: /).click()

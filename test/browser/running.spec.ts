@@ -32,7 +32,7 @@ async function skipToKernel(page): Promise<void> {
 test('4 skips after the producer is broken, the kernel gives up', async ({ page }) => {
   await openLab(page, 'c1.break-send.1')
   await skip(page)
-  await expect(page.getByText('No new timeout follows.')).toBeVisible()
+  await expect(page.getByText('There is no further timeout to skip to.')).toBeVisible()
   await expect.poll(() => time(page)).toBeGreaterThan(3200)
   const stage = await page.locator('.cluster').boundingBox()
   await breakBroker(page)

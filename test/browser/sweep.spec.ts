@@ -134,11 +134,11 @@ test('the button beside a number sweeps it, and a link holds the edited question
   await expect(values).toHaveValue('300 to 200')
   await values.fill('100 to 300')
   await values.press('Enter')
-  await expect(page.locator('.reason')).toHaveText(/Tested from 100\sms to 300\sms/)
+  await expect(page.locator('.reason')).toHaveText(/Values from 100\sms to 300\sms were tested/)
 
   await openLab(page, (await copyFromShare(page, 'Copy link')).split('#')[1])
   await finished(page)
-  await expect(page.locator('.reason')).toHaveText(/margin of 99\sms. Tested from 100\sms/)
+  await expect(page.locator('.reason')).toHaveText(/margin of 99\sms. Values from 100\sms/)
 })
 
 test('a cell of the map says its result and opens its run, and the card downloads', async ({ page }) => {

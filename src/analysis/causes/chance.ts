@@ -13,7 +13,7 @@ import { lowerFirst } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Analysis, Sometimes } from '../results/analysis.ts'
 import { formatVariantPrefix } from '../results/headline/comparedNames.ts'
-import { chooseMainMeasure } from '../results/measures.ts'
+import { chooseMainMeasure, columnNameOf } from '../results/measures.ts'
 import type { ComparedVariant } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { formatRange } from '../results/table.ts'
@@ -76,7 +76,7 @@ export function describeRoleOfChance(
 
   // Samples can turn on Kafka's random jitter although the scenario has it off. The sentence must then say so.
   const addsJitter = varyingVariants.some(({ samples }) => samples.some((sample) => sample.addsJitter))
-  const sentenceStart = `${measure.column}, over ${describeSamples(sampledVariants)}${addsJitter ? ' with jitter on' : ''}`
+  const sentenceStart = `“${measure.column}” in ${describeSamples(sampledVariants)}${addsJitter ? ', with jitter on' : ''}`
   // This finds the worst sample of all variants. `readingGain` is negative if its second reading is the worse one.
   const [{ worst }] = varyingVariants.toSorted((a, b) =>
     readingGain(measure, b.worst.readings[measureId], a.worst.readings[measureId]),
@@ -123,10 +123,11 @@ function decidesResult(samples: readonly Sample[], measureId: string, gap: Varia
   return spread !== undefined && spread.max > DECIDING_RATIO * spread.min
 }
 
-/** Returns `50 random seeds` or `50 seeds and fault times`. */
+/** Returns `50 runs with different random seeds`. */
 function describeSamples(variants: readonly SampledVariant[]): string {
   const runCount = countRuns(variants)
-  return variesFaultTimes(variants) ? `${runCount} seeds and fault times` : `${runCount} random seeds`
+  if (variesFaultTimes(variants)) return `${runCount} runs with different random seeds and fault times`
+  return `${runCount} runs with different random seeds`
 }
 
 function countRuns(variants: readonly SampledVariant[]): number {
@@ -145,10 +146,9 @@ function describeAgreement(run: Run, variants: readonly SampledVariant[]): strin
     const shownValue = samples[0].readings[measureId]?.value
     return samples.every(({ readings }) => readings[measureId]?.value === shownValue)
   })
-  const verb = variesFaultTimes(variants) ? 'agree' : 'give the same result'
-  const tolerance = areIdentical ? '' : ' within 10%'
-  const label = lowerFirst(labOf(run.scenario).measures[measureId].label)
-  return `${describeSamples(variants)} ${verb}${tolerance} for the ${label}.`
+  const tolerance = areIdentical ? '' : ', within 10%'
+  const column = columnNameOf(run, measureId)
+  return `“${column}” is the same in ${describeSamples(variants)}${tolerance}.`
 }
 
 /** Completes `sentenceStart`, which names the measure and the samples, with the range of each variant. */
@@ -212,9 +212,9 @@ export function badShareOf(run: Run, samples: readonly Sample[]): string | undef
 /** Returns a sentence about the part of chance in a gap between two variants. Undefined if the same one nearly always does better. */
 export function describeChanceIn({ holds, tally, differences }: VariantGap): string | undefined {
   if (differences.at(0)?.id === 'seed')
-    return 'Chance decides the difference, because the variants have different seeds.'
+    return 'The difference is due to chance, because the variants have different random seeds.'
   if (holds === 'always') return undefined
-  if (holds === 'chance') return 'Chance decides the difference.'
+  if (holds === 'chance') return 'The difference between the variants is due to chance.'
   // Without `hasOdds`, the count depends on which timings happened to be sampled, so stating it would mislead.
   if (!tally.hasOdds) return 'The variants differ only in some runs.'
   const differingRuns = tally.wins[0] + tally.wins[1]

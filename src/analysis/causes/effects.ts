@@ -1,17 +1,21 @@
 // The effects and the measured costs of a change, each as a before and an after from the same case.
 
 import { failureWords } from '../../base/core/measure.ts'
+import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Cost } from '../results/analysis.ts'
+import { hasAmount, stateReading, wordingIdOf } from '../results/headline/readingWords.ts'
 import { formatMeasureAmount } from '../results/measures.ts'
 import { formatRunLength } from '../results/notes/runLength.ts'
 import type { Move } from '../trials/compare.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
 
+type StatedMove = Pick<Move, 'id' | 'was' | 'is'>
+
 /** `Failed: 801 → 0`. The values are written as in the answer's table. */
-export function describeMove(scenario: Scenario, { id, was, is }: Pick<Move, 'id' | 'was' | 'is'>): string {
+export function describeMove(scenario: Scenario, { id, was, is }: StatedMove): string {
   const { column, unit, isFlag } = labOf(scenario).measures[id]
   const results = { scenario, readings: [{ [id]: was }, { [id]: is }] }
   const values = [was, is].map((reading, side) => {
@@ -28,10 +32,40 @@ export function describeMove(scenario: Scenario, { id, was, is }: Pick<Move, 'id
   return `${column}: ${values.join(' → ')}`
 }
 
-/** `Expired sessions: 0 → 1 if the leader pauses for 6 s.` */
+/** Returns `Benefit: writes stop for 7.6 s instead of 10 s`, without a period. `scope` says in which run, or is empty. */
+export function describeBenefit(scenario: Scenario, moves: readonly StatedMove[], scope: string): string {
+  const clauses = moves.map((move) => compareInWords(scenario, move)).join(', and ')
+  return scope ? `Benefit: ${scope}, ${clauses}` : `Benefit: ${clauses}`
+}
+
+/** Returns a sentence such as `If the leader pauses for 6 s, the cluster has 1 expired session.` */
 export function costOf({ condition, moves, countedUntil, scenario }: MeasuredCost): Cost {
-  const values = moves.map((move) => move.measure.drawback ?? describeMove(scenario, move)).join(', ')
+  const clauses = moves.map((move) => describeWorseMove(scenario, move)).join(', and ')
   const length = countedUntil && `in a run of ${formatRunLength(countedUntil)}`
-  const scope = [condition, length].filter(Boolean).join(', ')
-  return { text: `${values}${scope && ` ${scope}`}.`, measures: moves.map(({ id }) => id), scenario }
+  const sentence = [condition, length, clauses].filter(Boolean).join(', ')
+  // The name of a method keeps its small letter.
+  const text = /^\w+\(/.test(sentence) ? sentence : capitalize(sentence)
+  return { text: `${text}.`, measures: moves.map(({ id }) => id), scenario }
+}
+
+function describeWorseMove(scenario: Scenario, move: Move): string {
+  const { id, measure, was, is } = move
+  if (measure.drawback) return lowerFirst(measure.drawback)
+  if (was.value > 0) return compareInWords(scenario, move)
+  // A drawback is new by definition, so the 0 before the change needs no words.
+  return stateReading(scenario, is, formatMeasureAmount({ scenario, readings: [{ [id]: is }] }, id, 0))
+}
+
+/** Returns the lab's clause about the result with the change, and then the result without it. */
+function compareInWords(scenario: Scenario, move: StatedMove): string {
+  const { id, was } = move
+  // "No write succeeds" is true, but the point of the change is that no acknowledged record is lost.
+  const is = move.is.hasNothingToCount ? { ...was, value: 0 } : move.is
+  const results = { scenario, readings: [{ [id]: was }, { [id]: is }] }
+  const [amountBefore, amountAfter] = [0, 1].map((side) => formatMeasureAmount(results, id, side))
+  const after = stateReading(scenario, is, amountAfter)
+  const isTime = labOf(scenario).measures[id].unit === 'ms'
+  const endsAlike = wordingIdOf(was) === wordingIdOf(is) && was.value > 0 && is.value > 0
+  if (isTime && endsAlike && hasAmount(scenario, is)) return `${after} instead of ${amountBefore}`
+  return `${after} (without the change, ${stateReading(scenario, was, amountBefore)})`
 }

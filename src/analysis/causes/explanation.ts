@@ -3,7 +3,7 @@
 // A lab makes statements about a run. Each is a clause, with the inputs that act in it, which are called its suspects. The
 // first sentence is the statement about the cause. Without one, it describes the faults or names the input.
 // Anything more is a fixed sentence of its own, so no clause has to fit to another. For example: "Consumer 1 processes a
-// batch for 20 s. The result depends on max.poll.records=500. A longer run shows this."
+// batch for 20 s. The result depends on max.poll.records=500. This happens only in a longer run."
 //
 // The finding is the result of the tests. Its `factors` are the inputs that are the cause, and `faults` are the indexes
 // of the faults that the result needs. Its `behavior` is a switch whose value in the latest release avoids the problem,
@@ -115,7 +115,7 @@ function describeInputsAsCause(
   statement: Statement | undefined,
 ): Sentences {
   const inputs = decidingInputs.map((input) => withKeyOfClient(scenario, input))
-  if (!statement) return [asSentence(['this is decided by ', ...joinWithAnd(inputs.map(nameOf))])]
+  if (!statement) return [asSentence(['the result depends on ', ...joinWithAnd(inputs.map(nameOf))])]
 
   const sentences = [asSentence(statement.text)]
   const unmentioned = inputs.filter(({ key }) => key && !mentionsKey(statement, key))
@@ -162,13 +162,13 @@ function writeFaultSentence(scenario: Scenario, faults: readonly number[]): stri
 /** Returns the sentences as one text, which says so if they are about a longer run than the one that is shown. */
 function joinSentences({ isLonger }: CauseSubject, sentences: Sentences): RichText {
   const text = joinRichText(sentences, ' ')
-  return isLonger ? [...text, ' A longer run shows this.'] : text
+  return isLonger ? [...text, ' This happens only in a longer run.'] : text
 }
 
 /** Returns what the trials without the faults have shown. `neededFaults` are those without which the result was different. */
 function writeConclusion(scenario: Scenario, neededFaults: readonly number[]): string | undefined {
   if (neededFaults.length > 0) return correctionOf(scenario, neededFaults)
-  return faultsOf(scenario).length > 0 ? 'It is about the same without a fault.' : undefined
+  return faultsOf(scenario).length > 0 ? 'The result is about the same without a fault.' : undefined
 }
 
 /** Returns the explanation of a result that is no problem, or of a problem that no tested change explains. */
@@ -190,7 +190,7 @@ function explainWithoutCause(
 
   // A lab with a schedule of steps has no faults that could be the cause.
   if (isBad(reading) && !labOf(scenario).steps) {
-    const sentences = [['No tested change explains this.']]
+    const sentences = [['The cause was not found: none of the tested changes explains this result.']]
     if (!finding.isComplete) sentences.push(['Not all changes were tested.'])
     return toExplanation(sentences, [])
   }

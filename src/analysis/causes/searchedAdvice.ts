@@ -71,7 +71,7 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     const result = was && is && was.value !== is.value ? describeMove(system, { id, was, is }) : `Meets ${requirement}`
     const isOnlyForOthers = today.isMet && today.keysToChange.length === 0
     const note =
-      [isOnlyForOthers && 'The other changes make it necessary.', writeRemedyNote(remedy, changed)]
+      [isOnlyForOthers && 'This change is needed only because of the other changes.', writeRemedyNote(remedy, changed)]
         .filter(Boolean)
         .join(' ') || undefined
     return [

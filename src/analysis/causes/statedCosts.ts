@@ -29,11 +29,13 @@ const canDuplicate = ({ owner, value }: System): boolean =>
 /** A request that times out is sent again only if a retry is left (Sender.canRetry, KafkaAdminClient.Call.fail). A consumer has no such limit. */
 function describeRequestTimeout(system: System): string {
   const hasNoRetries = Number(system.value('retries')) === 0
-  if (hasNoRetries && system.owner === 'producer') return 'A slower request fails its records.'
-  if (hasNoRetries && system.owner === 'admin client') return 'A slower request fails its call.'
+  if (hasNoRetries && system.owner === 'producer')
+    return 'If a request takes longer than the new timeout, its records fail.'
+  if (hasNoRetries && system.owner === 'admin client')
+    return 'If a request takes longer than the new timeout, the call fails.'
   return canDuplicate(system)
     ? 'Without idempotence, retries can duplicate records.'
-    : 'A slower request is sent again.'
+    : 'If a request takes longer than the new timeout, the client sends it again.'
 }
 
 const hasFollowers = ({ value }: System): boolean => value('replicas') !== 1
@@ -52,23 +54,24 @@ const isStatic = ({ value }: System): boolean => value('group.instance.id') === 
 /** A session starts at the last heartbeat, which can be a whole interval before the pause. */
 function describeFencing({ value }: System): string {
   const pause = Number(value('broker.session.timeout.ms')) - Number(value('broker.heartbeat.interval.ms'))
-  return `A broker that pauses for more than ${formatPreciseDuration(Math.max(0, pause))} can be fenced.`
+  return `A broker that pauses for more than ${formatPreciseDuration(Math.max(0, pause))} can be fenced, so it stops being a leader.`
 }
 
 /** The list of a librdkafka consumer cannot have both kinds of assignor (rd_kafka_assignor_rebalance_protocol_check). */
 const describeAssignorSwitch = ({ isLibrdkafka }: System): string =>
   isLibrdkafka
-    ? 'librdkafka cannot mix cooperative-sticky with range. Stop all consumers of the group before you start the first with it.'
-    : 'The switch can take 2 rolling restarts.'
+    ? 'librdkafka cannot mix cooperative-sticky with range. Stop all consumers of the group before you start the first one with the new assignor.'
+    : 'Changing the assignor can take two rolling restarts of the consumers.'
 
 const endsOwnSession = ({ isLibrdkafka, value }: System): boolean =>
   isLibrdkafka && value('group.protocol') !== 'consumer'
 
-const BLOCKS = 'The calling thread can block for this long.'
-const GIVES_UP_SOONER = 'A call that has to wait longer than this fails, even if the brokers come back later.'
+const BLOCKS = 'The calling thread can block until the new timeout expires.'
+const GIVES_UP_SOONER =
+  'A call fails if it has to wait longer than the new timeout, even if the brokers come back later.'
 const REASSIGNMENT =
-  'Racks do not move the replicas that exist. You must also reassign the partitions, which copies their data between brokers.'
-const WHOLE_HOST = 'It applies to all connections of the host.'
+  'Setting broker.rack does not move existing replicas. You must also reassign the partitions, which copies their data between brokers.'
+const WHOLE_HOST = 'This kernel setting applies to all TCP connections of the host.'
 
 // biome-ignore format: a cost is one line.
 const costs: readonly StatedCost[] = [
@@ -78,39 +81,39 @@ const costs: readonly StatedCost[] = [
   { key: 'min.insync.replicas', if: 'lower', text: describeFewerCopies, applies: hasFollowers },
   { key: 'unclean.leader.election.enable', if: 'lower', text: 'A replica that is not in sync can become the leader. Acknowledged records are then lost.', applies: hasFollowers },
   { key: 'replicas', if: 'lower', text: 'Each record has fewer copies, so fewer brokers can fail.' },
-  { key: 'min.insync.replicas', if: 'higher', text: 'Writes fail while the ISR is smaller than min.insync.replicas.' },
-  { key: 'unclean.leader.election.enable', if: 'higher', text: 'Without an in-sync replica, the partition is offline.' },
-  { key: 'replica.lag.time.max.ms', if: 'lower', text: 'A follower that lags for this long can leave the ISR.' },
+  { key: 'min.insync.replicas', if: 'higher', text: 'Writes fail while fewer replicas are in sync than min.insync.replicas requires.' },
+  { key: 'unclean.leader.election.enable', if: 'higher', text: 'If no in-sync replica is running, the partition stays offline.' },
+  { key: 'replica.lag.time.max.ms', if: 'lower', text: 'The leader can remove a follower from the in-sync replicas (ISR) after a shorter lag.' },
   { key: 'replicas', if: 'higher', text: 'The topic needs more disk space and replication traffic.' },
   { key: 'placement', if: 'higher', text: REASSIGNMENT, applies: ({ value }) => value('placement') === 'kafka' && Number(value('zones')) > 1 },
   { key: 'broker.session.timeout.ms', if: 'lower', text: describeFencing },
-  { key: 'zookeeper.session.timeout.ms', if: 'lower', text: 'A broker that pauses for two thirds of this time can lose its session.' },
-  { key: QUEUE_RECORDS_KEY, if: 'higher', text: 'The producer needs memory for this many records, up to queue.buffering.max.kbytes.' },
-  { key: 'buffer.memory', if: 'higher', text: ({ isLibrdkafka }) => `The producer needs this much ${isLibrdkafka ? 'memory' : 'heap'}.` },
+  { key: 'zookeeper.session.timeout.ms', if: 'lower', text: 'A broker that pauses for two thirds of the new timeout can lose its session.' },
+  { key: QUEUE_RECORDS_KEY, if: 'higher', text: 'The producer needs more memory for the queued records, up to queue.buffering.max.kbytes.' },
+  { key: 'buffer.memory', if: 'higher', text: ({ isLibrdkafka }) => `The producer needs enough ${isLibrdkafka ? 'memory' : 'heap'} for the larger buffer.` },
   { key: 'delivery.timeout.ms', if: 'higher', text: ({ isLibrdkafka }) => `Waiting records take up ${isLibrdkafka ? 'the queue' : 'buffer.memory'} for longer.` },
   { key: 'max.block.ms', if: 'higher', text: BLOCKS },
   { key: 'max.block.ms', if: 'lower', text: GIVES_UP_SOONER },
   { key: 'default.api.timeout.ms', if: 'higher', text: BLOCKS },
   { key: 'default.api.timeout.ms', if: 'lower', text: GIVES_UP_SOONER },
   { key: 'request.timeout.ms', if: 'lower', text: describeRequestTimeout },
-  { key: 'socket.connection.setup.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },
-  { key: 'api.version.request.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },
-  { key: 'reconnect.backoff.ms', if: 'higher', text: 'The client waits this long before it reconnects.' },
+  { key: 'socket.connection.setup.timeout.ms', if: 'lower', text: 'If a connection takes longer to open than the new timeout, the client gives up and tries again.' },
+  { key: 'api.version.request.timeout.ms', if: 'lower', text: 'If a connection takes longer to open than the new timeout, the client gives up and tries again.' },
+  { key: 'reconnect.backoff.ms', if: 'higher', text: 'The client waits longer before it reconnects.' },
   { key: 'connections.max.idle.ms', if: 'lower', text: 'The client reconnects more often.' },
   { key: 'metadata.max.age.ms', if: 'lower', text: 'The brokers get more metadata requests.' },
-  { key: 'metadata.recovery.rebootstrap.trigger.ms', if: 'lower', text: 'After this long without metadata, the client closes all connections.' },
-  { key: 'session.timeout.ms', if: 'lower', text: 'A static member that restarts for longer loses its partitions.', applies: isStatic },
-  { key: 'session.timeout.ms', if: 'lower', text: 'It applies to all groups with the consumer protocol.', applies: ({ owner }) => owner === 'brokers' },
-  { key: 'session.timeout.ms', if: 'lower', text: 'A consumer that cannot reach its coordinator for this long stops reading.', applies: endsOwnSession },
-  { key: 'session.timeout.ms', if: 'higher', text: 'The partitions of a crashed consumer stay unread for this long.', applies: ({ isLibrdkafka }) => isLibrdkafka },
+  { key: 'metadata.recovery.rebootstrap.trigger.ms', if: 'lower', text: 'If the client cannot get metadata within the new time, it closes all its connections.' },
+  { key: 'session.timeout.ms', if: 'lower', text: 'A static member loses its partitions if its restart takes longer than the new timeout.', applies: isStatic },
+  { key: 'session.timeout.ms', if: 'lower', text: 'The new timeout applies to all groups that use group.protocol=consumer.', applies: ({ owner }) => owner === 'brokers' },
+  { key: 'session.timeout.ms', if: 'lower', text: 'A consumer stops reading if it cannot reach its coordinator within the new timeout.', applies: endsOwnSession },
+  { key: 'session.timeout.ms', if: 'higher', text: 'The partitions of a crashed consumer stay unread until the new timeout expires.', applies: ({ isLibrdkafka }) => isLibrdkafka },
   { key: 'group.instance.id', if: 'higher', text: 'The partitions of a consumer that stops stay unread until it returns or its session ends.', applies: (system) => system.isLibrdkafka && isStatic(system) },
-  { key: 'max.poll.interval.ms', if: 'higher', text: 'A hung consumer delays a rebalance this long.' },
-  { key: 'max.poll.interval.ms', if: 'lower', text: ({ isLibrdkafka }) => `A longer ${isLibrdkafka ? 'time between polls' : 'batch'} removes its consumer from the group.` },
+  { key: 'max.poll.interval.ms', if: 'higher', text: 'A consumer that hangs can delay a rebalance until the new timeout expires.' },
+  { key: 'max.poll.interval.ms', if: 'lower', text: ({ isLibrdkafka }) => `A consumer has to leave the group if ${isLibrdkafka ? 'the time between two polls' : 'the time for a batch'} is longer than the new interval.` },
   { key: 'partition.assignment.strategy', if: 'higher', text: describeAssignorSwitch },
   { key: 'auto.commit.interval.ms', if: 'lower', text: 'The coordinator gets more commits.' },
   { key: OFFSET_STORE_KEY, if: 'higher', text: 'Your code must store each offset after its work, with store_offsets() or StoreOffset(). Otherwise nothing is committed.' },
   { key: OFFSET_STORE_KEY, if: 'lower', text: 'A consumer that crashes can skip the record in progress.' },
-  { key: 'controller.quorum.election.timeout.ms', if: 'lower', text: 'Slower votes start another election.' },
+  { key: 'controller.quorum.election.timeout.ms', if: 'lower', text: 'If the votes take longer than the new timeout, the controllers start another election.' },
   { key: DNS_TTL_KEY, if: 'lower', text: 'The whole JVM makes more DNS queries. DNS servers have their own caches.' },
   { key: 'net.ipv4.tcp_syn_retries', if: 'lower', text: WHOLE_HOST },
   { key: 'net.ipv4.tcp_retries2', if: 'lower', text: WHOLE_HOST },

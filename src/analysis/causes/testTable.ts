@@ -118,7 +118,7 @@ function differenceNoteOf(
   { id, kind, isDefault }: GapDifference,
   keys: readonly string[],
 ): RichText[] {
-  if (kind === 'client') return [['the client makes the difference']]
+  if (kind === 'client') return [['the different client library causes the difference']]
   if (kind !== 'setting') return []
   const [own, others] = [variant, other].map((each) => settingValue(scenario, each, id))
   const isSameClient = hasSameClients(scenario.variants[variant], scenario.variants[other])
@@ -133,7 +133,7 @@ function differenceNoteOf(
       : [['the clients’ defaults of ', name, ' differ']]
   }
   if (keys.includes(id) || keys.includes(own?.key ?? id)) return []
-  if (own || !others) return [[name, ' makes the difference']]
+  if (own || !others) return [[name, ' causes the difference']]
   return [['no ', code(nameIn(other, others.key)), ` in this ${isSameClient ? 'release' : 'client'}`]]
 }
 

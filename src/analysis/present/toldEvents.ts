@@ -138,6 +138,6 @@ function describeStep(step: Step, sentence: string, repeatNumber: number): strin
   // Only `joinRepeatedFault` makes a step that has both faults and repairs.
   if (first.role === 'fault' && repairCount > 0) return `The fault repeats ${repairCount} more times.`
   if (first.timed && repeatNumber > 1) return `${sentence} This is the ${formatOrdinal(repeatNumber)} time.`
-  if (step.length > 1) return `${sentence} This step includes ${step.length - 1} more like it.`
+  if (step.length > 1) return `${sentence} This step includes ${step.length - 1} more of the same kind.`
   return sentence
 }

@@ -168,6 +168,13 @@ function hasHigherScores(scores: readonly number[], otherScores: readonly number
 
 // Formatting readings
 
+/** Returns the short name of a measure in this run. `Slowest record` is just `Record` if only one record matters in each variant. */
+export function columnNameOf({ scenario, readings }: Results, id: string): string {
+  const ownNames = new Set(readings.map((variantReadings) => variantReadings[id]?.column))
+  const [sharedName] = ownNames.size === 1 ? ownNames : []
+  return sharedName ?? labOf(scenario).measures[id].column
+}
+
 /** From this length on, a time is shown in seconds even if its milliseconds matter. */
 const SHORTEST_IN_SECONDS_MS = 10_000
 

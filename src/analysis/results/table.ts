@@ -15,6 +15,7 @@ import { topicsOf } from './headline/topics.ts'
 import { variantNamesOf } from './headline/variantNames.ts'
 import {
   chooseMainMeasure,
+  columnNameOf,
   comparedOf,
   formatCounted,
   formatMeasureAmount,
@@ -61,7 +62,7 @@ export type Table = {
 export function tableOf(run: Run, addedIds?: readonly string[]): Table {
   const { measures } = labOf(run.scenario)
   const measureIds = columnIdsOf(run, addedIds)
-  const columns = measureIds.map((id) => ({ ...measures[id], id }))
+  const columns = measureIds.map((id) => ({ ...measures[id], id, column: columnNameOf(run, id) }))
   const rows = variantNamesOf(run.scenario).map((name, variant) => ({
     name,
     cells: measureIds.map((id) => cellOf(run, variant, id)),

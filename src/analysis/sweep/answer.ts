@@ -2,8 +2,8 @@
 // which all requirements hold. The answer has a headline, a summary below it, and remarks with the details:
 //
 //   Keep the fetch timeout at 1.4 s to 2.9 s
-//   Your value, 2000 ms, has a margin of 619 ms. Tested from 600 ms to 3000 ms.
-//   At 1380 ms, elections = 0 fails at 2 of 580 start times.
+//   Your value, 2000 ms, is safe, with a margin of 619 ms. Values from 600 ms to 3000 ms were tested.
+//   At 1380 ms, elections = 0 fails for 2 of 580 start times of the faults.
 //
 // A position is a value on the axis, or its index if the axis is a list of words. A span is a range of positions. A variant's
 // "own" value is the one in the user's scenario. A sweep of both sides of a timeout has other words, in sides/answer.
@@ -110,8 +110,8 @@ export function summaryOfSweep(sweep: Sweep): string {
   if (isComplete) sentences.push(...ineffectiveOf(sweep))
   sentences.push(...describeOwnValues(sweep, variantsWithInput))
   if (suggested !== undefined && variantsWithInput.some(({ ownPosition }) => ownPosition !== suggested))
-    sentences.push(`${formatInputValue(axis.input, suggested)} has a margin.`)
-  if (!axis.list) sentences.push(`Tested ${formatSpans(axis, [axis], { isClosed: true })}.`)
+    sentences.push(`We suggest ${formatInputValue(axis.input, suggested)}, which leaves a safety margin.`)
+  if (!axis.list) sentences.push(`Values ${formatSpans(axis, [axis], { isClosed: true })} were tested.`)
   if (secondAxis) sentences.push(describeSecondAxis(secondAxis, variantsWithInput))
   const firstCaveat = variantsWithInput.flatMap(({ caveats }) => caveats).at(0)
   if (firstCaveat) sentences.push(firstCaveat)
@@ -135,26 +135,26 @@ function describeSecondAxis(axis: SweepAxis, variants: readonly VariantSweep[]):
   return `For this range, ${lowerFirst(input.label)} is ${value}.`
 }
 
-/** Returns a sentence such as `Your value, 2000 ms, has a margin of 619 ms.` It is empty until that value has run. */
+/** Returns a sentence such as `Your value, 2000 ms, is safe, with a margin of 619 ms.` It is empty until that value has run. */
 export function describeOwnValue(question: Question, variant: VariantSweep): string {
   const [axis] = question.axes
   const { own: finding, ownPosition } = variant
   if (!finding) return ''
   const verdict = pointVerdictOf(finding)
   if (!variant.hasInput) {
-    const lack = `It does not have ${nameOfAxis(axis)}`
+    const lack = `This variant does not have ${nameOfAxis(axis)}`
     if (verdict === 'holds') return `${lack}, and meets the requirements.`
-    return verdict === 'not tested' ? `${lack}, and was not tested.` : `${lack}, and fails.`
+    return verdict === 'not tested' ? `${lack}, and was not tested.` : `${lack}, and fails a requirement.`
   }
 
   const subject =
     ownPosition === undefined ? 'The scenario as it is' : `Your value, ${formatPosition(axis, ownPosition)},`
   const margin = marginOf(axis, variant)
-  if (margin === 0) return `${subject} holds, but has no margin.`
-  if (margin !== undefined) return `${subject} has a margin of ${formatPosition(axis, margin)}.`
-  if (verdict === 'holds') return `${subject} holds.`
+  if (margin === 0) return `${subject} is safe, but it is at the very end of the safe range.`
+  if (margin !== undefined) return `${subject} is safe, with a margin of ${formatPosition(axis, margin)}.`
+  if (verdict === 'holds') return `${subject} is safe.`
   if (verdict === 'not tested') return `${subject} was not tested. ${allReasonsUntested(question, finding)[0]}`
-  const failure = verdict === 'rejected' ? `${subject} is rejected.` : `${subject} fails.`
+  const failure = verdict === 'rejected' ? `${subject} is rejected.` : `${subject} is not safe.`
   const advice = describeNearestSafeValue(axis, variant)
   return advice ? `${failure} ${advice}` : failure
 }
@@ -204,7 +204,7 @@ function explainMissingRange({ axes: [axis], requirements }: Question, variant: 
       const ranges = formatSpans(axis, spansByRequirement[index].slice(0, MAX_RANGES))
       return `${formatRequirement(requirements[index])} holds ${ranges}.`
     })
-    if (requirementIndexes.length > 1) sentences.unshift('These requirements conflict.')
+    if (requirementIndexes.length > 1) sentences.unshift('No tested value meets these requirements together.')
     return { text: sentences.join(' ') }
   })
 }

@@ -33,7 +33,7 @@ import { describeUnrequired } from './runs.ts'
 import { FAILURE } from './sides/sides.ts'
 
 const NO_JITTER =
-  'Jitter is off, but Kafka varies its backoffs and setup timeouts by ±20%. Turn it on before you rely on this result.'
+  'Jitter is off in this scenario, but real Kafka varies its backoffs and setup timeouts at random by ±20%. Turn jitter on before you rely on this result.'
 
 /** Returns sentences about the values that the answer recommends. Without a safe range, they are about the axis's ends. */
 export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment<string[]> {
@@ -161,7 +161,7 @@ function describeSettings(question: Question, ownPoint: SweepPoint, ends: readon
     for (const warning of listSettingWarnings(question, point)) {
       if (mentioned.has(warning)) continue
       mentioned.add(warning)
-      sentences.push(`At ${formatPosition(question.axes[0], position)}, for ${warning}`)
+      sentences.push(`At ${formatPosition(question.axes[0], position)}, there is a warning about ${warning}`)
     }
   }
   return sentences

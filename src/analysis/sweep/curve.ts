@@ -254,7 +254,7 @@ export function withHarms(text: string, { harms }: CurveResult): string {
   return figures.length > 0 ? `${text} (${figures.join(', ')})` : text
 }
 
-export const CURVE_CAVEAT = 'Each point is 1 run. Other seeds and fault times are not tested.'
+export const CURVE_CAVEAT = 'Each point is a single run. With another random seed or fault time, the result can differ.'
 
 /** `Writes stop, by Request timeout`. */
 export const curveTitleOf = ({ measure, axis }: CurveQuestion): string => `${measure.column}, by ${axis.input.label}`

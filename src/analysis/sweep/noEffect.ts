@@ -30,6 +30,6 @@ const isSecondIneffective = ({ map }: VariantSweep): boolean =>
 export const ineffectiveOf = ({ question: { axes }, variants }: Sweep): string[] =>
   [isFirstIneffective, isSecondIneffective].flatMap((isIneffective, n) =>
     variants.every(isIneffective)
-      ? `${axes[n].input.label} had no effect on the requirements in the runs of its range.`
+      ? `${axes[n].input.label} had no effect on the requirements at any tested value.`
       : [],
   )

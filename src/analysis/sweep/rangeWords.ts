@@ -2,10 +2,26 @@
 // 13,002 ms to 27,480 ms is `13.5 s to 27 s`.
 
 import { formatList } from '../../base/core/text/grammar.ts'
-import { readableValue } from '../../base/scenario/inputs/readableValue.ts'
+import { readableDuration, readableValue } from '../../base/scenario/inputs/readableValue.ts'
 import { ceilToStep, floorToStep } from '../trials/round.ts'
 import { formatPosition, nameOfAxis, type SweepAxis } from './axis.ts'
 import type { Span } from './findRanges.ts'
+
+/** From this length on, a number of seconds is hard to picture. */
+const SHORTEST_IN_MINUTES_MS = 600_000
+
+/** Formats a tested time without rounding it: `500 ms`, `10.5 s`, `20 min`, `20 min 50 s`, `1 h 30 min`. */
+export function formatTestedTime(ms: number): string {
+  if (ms < SHORTEST_IN_MINUTES_MS || ms % 1000 !== 0) return readableDuration(ms)
+  const totalSeconds = ms / 1000
+  const parts = [
+    [Math.floor(totalSeconds / 3600), 'h'],
+    [Math.floor(totalSeconds / 60) % 60, 'min'],
+    [totalSeconds % 60, 's'],
+  ] as const
+  const shownParts = parts.filter(([amount]) => amount > 0)
+  return shownParts.map(([amount, unit]) => `${amount} ${unit}`).join(' ')
+}
 
 /** Rounds both ends inward, except at an end of the axis. A range that is too narrow, or not in ms, stays as it is. */
 export function roundedInward(axis: SweepAxis, span: Span): Span {
@@ -17,7 +33,8 @@ export function roundedInward(axis: SweepAxis, span: Span): Span {
 /** `13.5 s to 27 s`. A range that reaches one end of the axis is `27 s or less`, or `13.5 s or more`. */
 export function formatRoundRange(axis: SweepAxis, span: Span): string {
   const { from, to } = roundedInward(axis, span)
-  const [first, last] = [from, to].map((at) => readableValue(axis.input, at))
+  const isTime = axis.input.bounds?.unit === 'ms'
+  const [first, last] = [from, to].map((at) => (isTime ? formatTestedTime(at) : readableValue(axis.input, at)))
   if (from === to) return first
   if ((from === axis.from) === (to === axis.to)) return `${first} to ${last}`
   return from === axis.from ? `${last} or less` : `${first} or more`

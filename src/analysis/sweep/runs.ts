@@ -35,16 +35,16 @@ export function describeReading(
 
 /** A requirement on the wrong measure passes next to a failure. */
 export const describeUnrequired = (scenario: Scenario, id: string, reading: Reading): string =>
-  `No requirement is about ${id}, but ${describeReading({ scenario }, id, reading)}.`
+  `Your requirements do not check the measure “${id}”, but ${describeReading({ scenario }, id, reading)}.`
 
-/** `elections = 0 fails at 2 of 580 start times. In the worst run, the quorum holds 1 election.` */
+/** `elections = 0 fails for 2 of 580 start times of the faults. In the worst run, the quorum holds 1 election.` */
 export function describeFailure(question: Question, requirement: number, tally: Tally): string {
   const { runs, starts, failedStarts, worst } = tally
   const failed = tally.failed - tally.untested
   const { id } = question.requirements[requirement]
   const isAboutStarts = starts > 1 && failedStarts > 0 && failedStarts < starts && tally.hasOneArrangement
   const share = isAboutStarts
-    ? ` at ${formatNumber(failedStarts)} of ${formatNumber(starts)} start times`
+    ? ` for ${formatNumber(failedStarts)} of ${formatNumber(starts)} start times of the faults`
     : ` in ${failed === runs ? 'all' : `${formatNumber(failed)} of`} ${formatNumber(runs)} runs`
   const outcome = worst.reading ? describeReading(question, id, worst.reading) : `${id} has no value`
   const text = formatRequirement(question.requirements[requirement])

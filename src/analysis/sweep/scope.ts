@@ -130,10 +130,12 @@ export function describeTests(sweep: Sweep): string[] {
   const valueCounts = variants.filter(({ hasInput }) => hasInput).map(({ values }) => values.length)
   const hasAxis = valueCounts.length > 0
   const runs = formatCount(runsOf(sweep), 'run')
-  const sentences = [hasAxis ? `${runs} of ${formatBetween(valueCounts)} values.` : `${runs}.`]
+  const sentences = [
+    hasAxis ? `The sweep tested ${formatBetween(valueCounts)} values in ${runs}.` : `The test took ${runs}.`,
+  ]
   if (labOf(question.scenario).steps) {
     sentences.push(
-      'The steps have no random choices, so 1 run decides. Other steps were not tested. The command check searches all orders of steps.',
+      'The steps have no random choices, so one run is enough. Other steps were not tested. To search all orders of steps, use "timeout-lab check".',
     )
     return sentences
   }
@@ -141,26 +143,27 @@ export function describeTests(sweep: Sweep): string[] {
   const fullTestCases = listCasesOfFullTests(checks)
   const hasFullTestCases = fullTestCases.length > 0
   if (hasFullTestCases) {
-    const subject = hasAxis
-      ? 'The ends of a safe range, and your value unless it always fails, were'
-      : 'The scenario was'
-    sentences.push(`${subject} run with ${fullTestCases.join(', and with ')}.`)
+    if (hasAxis)
+      sentences.push('The ends of a safe range got the full test, and so did your value unless it always fails.')
+    sentences.push(`The full test uses ${fullTestCases.join(', and ')}.`)
   }
   sentences.push(...describeVariationOfCases(checks))
   if (hasAxis)
     sentences.push(
-      hasFullTestCases ? 'Most other values got a few of these cases.' : 'Each got a few seeds and start times.',
+      hasFullTestCases
+        ? 'Most other values got only a few runs.'
+        : 'Each value was run with a few random seeds and fault times.',
     )
   sentences.push(...describeUnfinishedWork(sweep))
-  const otherValues = hasAxis ? ', or a value in between,' : ''
-  sentences.push(`This is a sample, not a proof: another seed or start time${otherValues} can fail.`)
+  sentences.push('This is a sample, not a proof: a run with another seed or fault time can still fail.')
+  if (hasAxis) sentences.push('A value between two tested values can fail too.')
   return sentences
 }
 
 export const runsOf = ({ checks }: Sweep): number => checks.reduce((sum, { runs }) => sum + runs, 0)
 
 /**
- * Returns what the full tests were run with, such as `100 seeds` and `each start of the faults within 580 ms`. The faults
+ * Returns what the full tests were run with, such as `100 random seeds`. The faults
  * start at many times within one period of the lab's timers. That period is 1 ms if no fault can move.
  */
 function listCasesOfFullTests(checks: readonly CaseCheck[]): string[] {
@@ -183,17 +186,18 @@ function listCasesOfFullTests(checks: readonly CaseCheck[]): string[] {
 
   const phrases: string[] = []
   const largestStepMs = Math.max(...stepsMs)
-  if (seedCounts.some((seeds) => seeds > 1)) phrases.push(`${formatBetween(seedCounts)} seeds`)
-  if (largestStepMs === 1) phrases.push(`each start of the faults within ${formatBetween(periodsMs)} ms`)
+  if (seedCounts.some((seeds) => seeds > 1)) phrases.push(`${formatBetween(seedCounts)} random seeds`)
+  if (largestStepMs === 1)
+    phrases.push(`faults that start at each millisecond of a window of ${formatBetween(periodsMs)} ms`)
   if (driftingPeriodsMs.length > 0) {
     const events = checks.some(({ skipsEvents }) => skipsEvents) ? 'many of the events' : 'each event'
     phrases.push(
-      `the faults started at ${events} within ${formatBetween(driftingPeriodsMs)} ms, because the timers drift apart`,
+      `faults that start at ${events} in a window of ${formatBetween(driftingPeriodsMs)} ms, because the timers drift apart`,
     )
   }
   if (largestStepMs > 1)
     phrases.push(
-      `starts of the faults up to ${formatMillis(largestStepMs)} apart within ${formatBetween(periodsMs)} ms, then closer around the worst`,
+      `faults that start in steps of up to ${formatMillis(largestStepMs)} across a window of ${formatBetween(periodsMs)} ms, with smaller steps around the worst run`,
     )
   return phrases
 }
@@ -203,17 +207,18 @@ function describeVariationOfCases(checks: readonly CaseCheck[]): string[] {
   const sentences: string[] = []
   // `lateDelay` is above 0 if the first fault starts during the startup of the cluster.
   if (checks.some(({ full, cases }) => full && cases.lateDelay > 0))
-    sentences.push('The starts were repeated well after the startup.')
+    sentences.push('The faults were also started later, long after the system has started.')
   if (checks.some(({ cases }) => cases.addsJitter))
-    sentences.push('All cases but the first have jitter, as Kafka does.')
+    sentences.push('Except in the first run, jitter is on: timers vary at random, as in real Kafka.')
   // `hostTiming` is an input that depends on the real hosts, such as how far apart followers fetch.
   const { hasSeeds, hostTiming } = checks[0].cases
   if (hasSeeds && hostTiming)
-    sentences.push(`Some seeds have a ${hostTiming.id} of up to ${formatMillis(Math.max(...hostTiming.values))}.`)
+    sentences.push(`In some runs, the input ${hostTiming.id} is up to ${formatMillis(Math.max(...hostTiming.values))}.`)
   // An arrangement is another state of the cluster, such as another leader.
   const arrangements = new Set(checks.flatMap(({ cases }) => cases.arrangements.map(({ label }) => label)))
-  if (arrangements.size > 0) sentences.push(`Each case was also run ${formatList([...arrangements])}.`)
-  if (checks.some(({ cases }) => cases.hasFixedFault)) sentences.push('Faults that start at 0 s were not moved.')
+  if (arrangements.size > 0) sentences.push(`The runs were also repeated ${formatList([...arrangements])}.`)
+  if (checks.some(({ cases }) => cases.hasFixedFault))
+    sentences.push('A fault that starts at 0 s keeps that start time in all runs.')
   return sentences
 }
 
@@ -226,10 +231,12 @@ function describeUnfinishedWork({ variants, checks }: Sweep): string[] {
   if (testedCells.length < cells.length)
     sentences.push(`The runs are large, so the map has only ${testedCells.length} of ${cells.length} cells.`)
   if (variants.some(({ isExact }) => !isExact))
-    sentences.push('The search reached its limit, so a safe range can be wider than shown.')
+    sentences.push('The search used up its budget of runs, so a safe range can be wider than shown.')
   const unsettledRuns = checks.reduce((sum, { openRuns }) => sum + openRuns, 0)
   if (unsettledRuns > 0)
-    sentences.push(`${formatCount(unsettledRuns, 'run')} did not settle, and counted only what happened until the end.`)
+    sentences.push(
+      `${formatCount(unsettledRuns, 'run')} ended before the result was final, so later events are not counted.`,
+    )
   return sentences
 }
 

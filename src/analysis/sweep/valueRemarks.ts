@@ -32,7 +32,9 @@ export function describeTestedValues(question: Question, variant: VariantSweep, 
   const remarks = neighbors.flatMap((neighbor) => describeNeighbor(question, neighbor))
   if (!axis.list) remarks.push(...describeRareFailures(axis, variant))
   if (neighbors.some(({ value }) => failsOnlyWithOtherSeeds(value)))
-    remarks.push({ text: 'An end of the range depends on the seed. More seeds would move it, so leave a margin.' })
+    remarks.push({
+      text: 'Where the range ends depends on chance. More runs could make the range narrower, so leave a margin.',
+    })
 
   const { own: ownFinding, ownPosition } = variant
   const isOwnValueDescribed = neighbors.some(({ value }) => value.at === ownPosition)
@@ -73,7 +75,7 @@ function describeNeighbor(question: Question, { value, safeAt }: Neighbor): Rema
 
 /** Returns what fails at a value, with a link to each worst run. `at` is undefined for an own value without a position. */
 function describeFailures(question: Question, finding: PointFinding, at: number | undefined): Remark[] {
-  const start = at === undefined ? 'As it is, ' : startSentenceAt(question.axes[0], at)
+  const start = at === undefined ? 'With your settings, ' : startSentenceAt(question.axes[0], at)
   if (finding.rejection !== undefined) return [{ text: `${start}the value is rejected. ${finding.rejection}` }]
   if (pointVerdictOf(finding) === 'not tested')
     return [{ text: `${start}the requirements were not tested. ${allReasonsUntested(question, finding).join(' ')}` }]

@@ -23,7 +23,7 @@ export function doubtsIn(
   const all = model.doubtsAbout?.(scenario, requirement, measured.readings) ?? []
   const { value = 0, isRough } = reading ?? {}
   if (isRough && value < ROUGH_FACTOR * requirement.limit && requirement.limit < ROUGH_FACTOR * value) {
-    const text = `A reduced run gives only a rough count, which is too near to the limit of ${formatRequirement(requirement)}. Use an exact run.`
+    const text = `This large system was simulated in a reduced form. That gives only a rough count, which is too close to the limit of ${formatRequirement(requirement)}. Use an exact run.`
     all.push({ effect: isMet ? 'no pass' : 'no failure', text })
   }
   return all.filter(({ effect }) => isMet !== (effect === 'no failure'))

@@ -207,7 +207,11 @@ function createCost(
   if (moves.length === 0) return undefined
   const [firstMove] = moves
   const comparison = putSideBySide(cases.scenario, changed)
-  const scenario = { ...cases.shown(firstMove.where, comparison), title: 'The cost of a change', measure: firstMove.id }
+  const scenario = {
+    ...cases.shown(firstMove.where, comparison),
+    title: 'The drawback of a change',
+    measure: firstMove.id,
+  }
   const countedUntil = moves.find((move) => move.countedUntil)?.countedUntil
   return { condition, moves, countedUntil, scenario }
 }

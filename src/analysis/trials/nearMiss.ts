@@ -146,7 +146,7 @@ function describeNearMiss(worstRun: WorstRun, limit: Input, userValue: number, b
   const outageMs = worstRun.readings.outage?.value ?? 0
   const timeLeft = limit.id === 'delivery.timeout.ms' ? userValue - outageMs : userValue
   if (timeLeft > 0 && timeLeft <= testedMargin) {
-    const text = `Near miss: ${key} (${format(userValue)}) has only ${format(timeLeft)} left in the worst run before ${harm}.`
+    const text = `Near miss: ${key} (${format(userValue)}) almost expires. In the worst run, only ${format(timeLeft)} is left before ${harm}.`
     return { key, margin: timeLeft, measure: measureId, text }
   }
 

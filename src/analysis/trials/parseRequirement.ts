@@ -61,7 +61,7 @@ export function parseScope(scope: string, { world }: Scenario, path: string): Pa
     problem: {
       path,
       what: `'${excerpt(scope)}' does not name faults of this scenario, which has ${count || 'none'}.`,
-      hint: `Use ${formatList([...examples, 'nothing for all cases'], 'or')}.`,
+      hint: `Use ${formatList([...examples, 'leave this part out'], 'or')}.`,
     },
   }
 }

@@ -16,7 +16,7 @@ export function SeeAlso() {
     <p className="see-also">
       {seeAlso.when}{' '}
       <button type="button" className="link" onClick={() => void openChoice(other, { client, numbers: sides })}>
-        Choose that one instead
+        Choose that timeout instead
       </button>
     </p>
   )

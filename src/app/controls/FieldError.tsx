@@ -35,7 +35,7 @@ export function FieldError({ id, path, showsText }: Props) {
     <span className="complaint" id={id} role="alert">
       {showsText && scenario && (
         <strong>
-          “{invalid.text}” is not in use{forField(scenario, path)}.{' '}
+          “{invalid.text}” was not applied{forField(scenario, path)}.{' '}
         </strong>
       )}
       {problem.kafka === 'refuses' && !problem.statesRejection && <strong>{rejecter} rejects this value. </strong>}

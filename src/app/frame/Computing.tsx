@@ -17,7 +17,7 @@ export function Computing({ run = slowLabRun }: { readonly run?: SlowRun }) {
             Computing… {showsPrevious && 'The previous run is shown. '}
             <span className="computing-progress" aria-live="off">
               {progress
-                ? `Simulation ${progress.simulation} is at ${formatDuration(progress.at)}.`
+                ? `Simulation ${progress.simulation} has reached ${formatDuration(progress.at)}.`
                 : 'The simulation is starting.'}
             </span>
           </span>

@@ -38,11 +38,11 @@ const timelineKeys: readonly KeyGroup[] = [
 
 const faultKeys: KeyGroup = [
   'Faults on the timeline',
-  [['drag'], 'Move a fault by its bar, or one of its ends by the grip. With Ctrl, it snaps to events.'],
-  [['N'], 'Add a fault at the playhead'],
+  [['drag'], 'Drag the bar to move a fault, or drag one end to change its length. Hold Ctrl to snap to events.'],
+  [['N'], 'Add a fault at the cursor'],
   [['double click'], 'Add a fault in a lane'],
   [['click', 'Enter'], 'Change the kind, the node or the times of a fault'],
-  [['←', '→'], 'Move the fault. Shift moves its end, Alt its start.'],
+  [['←', '→'], 'Move the fault. Hold Shift to move only its end, or Alt to move only its start.'],
   [['Delete'], 'Remove the fault'],
 ]
 
@@ -55,9 +55,9 @@ const panelKeys: readonly KeyGroup[] = [
   ],
   [
     'Scenario',
-    [['P'], 'Search the questions and presets'],
+    [['P'], 'Search the examples'],
     [['C'], 'Copy the link'],
-    [['←', '→'], 'Move a slider, or the grip at the end of a timer'],
+    [['←', '→'], 'Move a slider, or the handle at the end of a timer'],
     [['Ctrl', 'Z'], 'Undo'],
     [['Ctrl', 'Shift', 'Z'], 'Redo'],
     [['↑', '↓'], 'Increase or decrease a number'],
@@ -73,7 +73,7 @@ const touchGestures: readonly (readonly [gesture: string, does: string, needsFau
   ['Tap empty space', 'Move the cursor'],
   ['Drag sideways', 'Pan while zoomed in'],
   ['Pinch', 'Zoom in or out'],
-  ['Tap or drag a fault', 'Change it, or move it. Its grips move its ends.', true],
+  ['Tap or drag a fault', 'Tap to change the fault, or drag to move it or one of its ends', true],
   ['Drag the end of a timer', 'Change its setting'],
   ['Drag the cursor', 'Move through the run'],
   ['Drag on the minimap', 'Show that part of the run'],
@@ -107,8 +107,9 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title="Help and keys" kind="help" onClose={onClose}>
       <p>
-        {help.subject}. Each variant is one run. Move a slider, or drag the end of a timer, to run it again. Select
-        anything in the timeline to see why it happened. Nothing leaves your browser.
+        {help.subject}. A variant is one Kafka release or configuration, and a run is one simulation of it. Move a
+        slider, or drag the end of a timer, to run the simulation again. Select anything in the timeline to see why it
+        happened. Nothing leaves your browser.
       </p>
       <ul className="colors">
         {legend.map(({ token: tint, help: what }) => (

@@ -171,7 +171,9 @@ function earlyEndMessages({ traces, scenario }: StoredRun): string[] {
     const name = variantName(scenario, index)
     const at = formatStop(trace)
     if (trace.ended === 'rows')
-      return [`${name}: the run was stopped at ${at}, at its limit of ${formatNumber(limits.rows)} events.`]
+      return [
+        `${name}: the run was stopped at ${at}, because it reached the limit of ${formatNumber(limits.rows)} events.`,
+      ]
     if (trace.ended === 'steps') return [`${name}: the run was stopped at ${at} after too many polls and requests.`]
     if (trace.ended === 'events an instant')
       return [

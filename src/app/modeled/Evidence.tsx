@@ -62,17 +62,17 @@ export function Evidence() {
         on the first connection, and within 30 ms after that. <ByRelease cases={realCallCases} />
       </li>
       <li>
-        <strong>{incidents} incidents with a real broker</strong>, in real time. Times match within 300 ms, or 1 s where
-        jitter matters, and numbers of records within 1. <ByRelease cases={incidentCases} />
+        <strong>{incidents} incidents with a real broker</strong>, in real time. Times match within 300 ms, or within 1
+        s where jitter matters. The number of records differs by at most 1. <ByRelease cases={incidentCases} />
       </li>
       <li>
-        <strong>{formatNumber(quorums)} recorded quorum runs</strong> of KafkaRaftClient, with 1 thread per node and a
+        <strong>{formatNumber(quorums)} recorded quorum runs</strong> of KafkaRaftClient, with one thread per node and a
         shared virtual clock. Tests compare every event, every random number and the final state.{' '}
         <ByRelease cases={quorumCases} />
       </li>
       <li>
         <strong>{playedSchedules} replication schedules</strong> and{' '}
-        <strong>{countedSearches} exhaustive searches</strong>, compared state by state with 2 independent models.
+        <strong>{countedSearches} exhaustive searches</strong>, compared state by state with two independent models.
       </li>
       <li>
         <strong>{brokers} schedules run on real brokers</strong>. Their differences from the simulation are documented.{' '}
@@ -110,8 +110,8 @@ export function Evidence() {
         <strong>Defaults and ranges of {settingsReleases} releases</strong>, read from Kafka’s configuration classes.
       </li>
       <li>
-        Table tests and transcripts cover the rest, including the effect of each fault on a SYN, a connection, a request
-        and a response. Property tests check what must be true for any scenario and random seed.
+        Unit tests cover the rest, including the effect of each fault on a SYN, a connection, a request and a response.
+        Property tests check what must be true for any scenario and random seed.
       </li>
     </ul>
   )

@@ -104,7 +104,7 @@ function SwitchFacts() {
   return (
     <>
       <p>
-        Each release is a combination of these switches and its default settings. The recordings verify those
+        Each release is a combination of these switches and its default settings. Recordings of real Kafka verify those
         combinations. Changing a single switch shows a hypothetical behavior that may not exist in any release.
       </p>
       <dl>

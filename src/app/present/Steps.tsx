@@ -42,10 +42,10 @@ export default function Steps() {
       <p>
         {isFull
           ? `A scenario can have ${limits.presentedSteps} steps. Delete one to add another.`
-          : 'Choose a moment and a view above, then add it with a sentence. Without steps, Present tells the run from its question to its answer.'}{' '}
+          : 'Choose a moment and a view above, write a sentence about it, and add it as a step. If you do not add steps, Present makes its own.'}{' '}
         {values
-          ? 'A step keeps the values that it was made with.'
-          : 'This scenario is too large for a step to keep its values, so later edits change new steps.'}
+          ? 'Each step remembers the settings that you had when you added it.'
+          : 'This scenario is too large to store its settings in each step. So your later edits also change the steps that you add now.'}
       </p>
       <ol>
         {steps.map((step, n) => (
@@ -69,7 +69,7 @@ export default function Steps() {
               className="link"
               title={
                 hasOtherValues(step, scenario)
-                  ? 'Show this step with its values. Undo returns to yours.'
+                  ? 'Show this step with its own values. Undo brings your values back.'
                   : 'Show this step'
               }
               aria-label={`Show step ${n + 1}`}
@@ -79,7 +79,7 @@ export default function Steps() {
             </button>
             {values && hasOtherValues(step, scenario) && (
               <small>
-                Has other values.{' '}
+                This step has other values.{' '}
                 <button
                   type="button"
                   className="link"

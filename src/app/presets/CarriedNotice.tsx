@@ -5,9 +5,9 @@ import { type Carried, type RunObstacle, setAppState } from '../state/state.ts'
 import './carriedNotice.css'
 
 const obstacles: { readonly [obstacle in RunObstacle]: string } = {
-  lacks: 'Not part of this question',
-  sets: 'Set by this question',
-  conflicts: 'Not possible in this question',
+  lacks: 'Not part of this example',
+  sets: 'Set by this example',
+  conflicts: 'Not possible in this example',
 }
 
 /** Says which of the user's values a preset was opened with, and which it could not take. */
@@ -21,7 +21,7 @@ export default function CarriedNotice({ carried: { kept, left, original } }: { r
         ))}
         {original && (
           <button type="button" className="link" onClick={() => void navigateToScenario(original)}>
-            Use the preset’s values
+            Use the example’s values
           </button>
         )}
       </p>

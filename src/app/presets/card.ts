@@ -1,8 +1,7 @@
 import { headlineVariantsOf } from '../../analysis/results/headline/worstVariant.ts'
-import { chooseMainMeasure, comparedOf } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure, columnNameOf, comparedOf } from '../../analysis/results/measures.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { cellOf } from '../../analysis/results/table.ts'
-import { labOf } from '../../base/scenario/labs.ts'
 // What the card of an example shows. cards.json has this for each example, so that the gallery needs no runs.
 
 export type CardResult = {
@@ -22,7 +21,7 @@ export function cardResultOf(run: Run): CardResult {
   const amountIn = (variant: number): number => run.readings[variant][id]?.value ?? 0
   const most = Math.max(1, ...variants.map(({ index }) => amountIn(index)))
   return {
-    measure: labOf(run.scenario).measures[id].column,
+    measure: columnNameOf(run, id),
     bars: variants.map(({ index, name }) => {
       const { value, tone } = cellOf(run, index, id)
       return {

@@ -78,7 +78,7 @@ const timerEntry = ({ name, key, figure, address }: TimerMatch): SearchEntry => 
   heading: 'How the timeouts fit together',
   lab: '',
   title: `${name} · ${figure}`,
-  description: `When ${key ?? 'it'} starts and stops, and what its expiry does.`,
+  description: `When ${key ?? 'it'} starts and stops, and what happens when it expires.`,
   keywords: [],
   inputs: [],
   mentions: [],
@@ -163,7 +163,7 @@ const blankEntry = ({ name, title: lab, blank }: Lab): SearchEntry => ({
   heading: OWN,
   lab,
   title: blank.title,
-  description: 'Start with 1 variant and no faults.',
+  description: 'Start with one variant and no faults.',
   keywords: ['new', 'empty', 'blank'],
   inputs: [],
   mentions: [],
@@ -215,7 +215,7 @@ const settingEntries = (query: string): SearchEntry[] =>
         checkEntry(
           'Your configuration',
           'Check these settings',
-          'Whether Kafka accepts them, and their risks.',
+          'See whether Kafka accepts these settings, and what their risks are.',
           query.replace(/,?\s+(?=[\w.-]+\s*=)/g, '\n'),
         ),
       ]
@@ -229,7 +229,7 @@ const errorEntries = (query: string): SearchEntry[] =>
       checkEntry(
         'Your error',
         message.title,
-        'Which timer expired, the usual causes, and their runs with your numbers.',
+        'See which timer expired, and simulate the usual causes with your numbers.',
         query,
       ),
     )

@@ -33,7 +33,7 @@ export function OtherSide() {
   const { result, error } = useExperiment(startTest)
 
   if (!run || !timeoutEdit) return null
-  const errorText = error && `The test of the other side failed: ${error}`
+  const errorText = error && `The test for benefits and drawbacks failed: ${error}`
   const text = result ?? errorText
   return (
     <small className="other-side">

@@ -1,9 +1,8 @@
 import type { CSSProperties } from 'react'
 import { changePrefix } from '../../analysis/results/headline/earlierFigure.ts'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
-import { chooseMainMeasure } from '../../analysis/results/measures.ts'
+import { chooseMainMeasure, columnNameOf } from '../../analysis/results/measures.ts'
 import { cellOf } from '../../analysis/results/table.ts'
-import { labOf } from '../../base/scenario/labs.ts'
 import { comparedIn } from '../state/results.ts'
 import { endsRun, type StoredRun, useAppState } from '../state/state.ts'
 import { showsSafeRange } from '../state/sweepTab.ts'
@@ -28,7 +27,7 @@ export function OutcomeBars() {
   const widthOf = (of: StoredRun | undefined, variant: number): CSSProperties => ({
     width: `${(100 * Math.max(valueIn(of?.readings, variant), 0)) / most}%`,
   })
-  const { column } = labOf(run.scenario).measures[id]
+  const column = columnNameOf(run, id)
   return (
     <ul className="outcome-bars" aria-label={column}>
       {variants.map((variant) => {

@@ -47,7 +47,7 @@ export function BeforeAndAfter({ close: closeMenu }: { readonly close: () => voi
 /** Returns the small text of the entry: why it is disabled, which variant has to make room, or which one is compared. */
 function describeEffect(scenario: Scenario, variant: number, comparison: Comparison): string | undefined {
   if (!comparison) {
-    return 'Not possible for these changes. All variants share the nodes and the workload, and each must be valid.'
+    return 'These changes cannot be compared. Variants must have the same nodes and workload, and each variant must be valid.'
   }
   if (comparison.removed !== undefined) return `Replaces the variant “${variantName(scenario, comparison.removed)}”`
   return scenario.variants.length > 1 ? `For “${variantName(scenario, variant)}”` : undefined

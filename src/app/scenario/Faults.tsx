@@ -27,7 +27,7 @@ const FaultFields = lazy(() => import('./form/FaultFields.tsx'))
 /** The number of faults shown until the user expands the list. */
 const MAX_FAULTS_SHOWN = 24
 
-const NO_EFFECT_TEXT = 'This fault affects no packet or process in any variant.'
+const NO_EFFECT_TEXT = 'This fault does not affect any packet or process, in any variant.'
 
 /** The faults as chips that expand to show their fields. */
 export function Faults() {

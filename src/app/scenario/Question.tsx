@@ -29,19 +29,19 @@ export function Question() {
             {/* The question keeps its room, so that the fields keep their places. */}
             <p className="outdated" data-text={preset.question} />
             <p>
-              No longer the preset. <OpenPresetButton preset={latestRevision} label="Restore it" />
+              You changed the example. <OpenPresetButton preset={latestRevision} label="Restore it" />
             </p>
           </>
         )}
       </div>
       {questionApplies && isEdited && (
-        <p className="aside" title="This text describes the preset before your edits.">
-          Preset was edited
+        <p className="aside" title="This text describes the example before your edits.">
+          Example was edited
         </p>
       )}
       {questionApplies && latestRevision !== preset && (
         <p className="gone">
-          This link is for an earlier revision of the preset.{' '}
+          This link is for an earlier revision of the example.{' '}
           <OpenPresetButton preset={latestRevision} label="Open the current revision" />
         </p>
       )}

@@ -8,13 +8,15 @@ export default function Explanation() {
   const preset = scenario && basePresetOf(scenario)
   const latest = preset && presetOf(preset.id)
   if (!preset || !latest)
-    return <p>Only presets have an explanation. Select an event in the timeline to see why it happened.</p>
+    return (
+      <p>Only the built-in examples have an explanation. Select an event in the timeline to see why it happened.</p>
+    )
   return (
     <div className="prose">
       <p>
         {keepsPremise(preset, scenario)
           ? presetTextOf(preset).background
-          : 'The explanation of the preset no longer applies. Select an event in the timeline to see why it happened.'}
+          : 'The explanation of the example no longer applies. Select an event in the timeline to see why it happened.'}
       </p>
       <ThingsToTry key={latest.id} preset={latest} />
     </div>

@@ -57,7 +57,7 @@ function Thing({ preset, thing }: { readonly preset: Preset; readonly thing: Thi
       <p role="status">{run && withValues(outcome, { run, moments })}</p>
       {run && (
         <button type="button" className="link" onClick={restore}>
-          Restore the preset
+          Restore the example
         </button>
       )}
     </div>

@@ -30,8 +30,8 @@ export function AddressForm({ onSaved }: { readonly onSaved: () => void }) {
       />
       {isInvalid && <p role="alert">It {ADDRESS_RULE}</p>}
       <small>
-        All links from this browser then use it. If it is empty, they use {defaultAddress()}. To host the page, run{' '}
-        <code>timeout-lab site DIR</code> and publish that folder.
+        All links that you copy in this browser will use this address. If the field is empty, they use{' '}
+        {defaultAddress()}. To host the page, run <code>timeout-lab site DIR</code> and publish that folder.
       </small>
       <button type="submit" className="primary">
         Save

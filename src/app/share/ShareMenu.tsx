@@ -108,7 +108,7 @@ export default function ShareMenu({ close, entries: own }: Props) {
 
 function editWarning({ draft, run }: AppState): string | undefined {
   if (run && run.scenario !== draft.scenario)
-    return 'Your last edit has not run. Only the link, the embed code and the scenario file include it.'
+    return 'Your last edit has not been simulated. Only the link, the embed code and the scenario file include it.'
   return Object.keys(draft.invalidInputs).length > 0 ? 'For invalid fields, the last valid value is shared.' : undefined
 }
 

@@ -79,7 +79,7 @@ async function withLink(copy: (link: string) => Promise<CopyResult>): Promise<Co
   const link = sharedLink(appState())
   if (fitsLink(link)) return copy(link)
   return {
-    problem: `This scenario needs ${formatNumber(link.length)} characters. A link can have ${formatNumber(limits.linkLength)}. Send it as a file, which opens from the list of scenarios.`,
+    problem: `This scenario needs ${formatNumber(link.length)} characters, but a link can have at most ${formatNumber(limits.linkLength)}. Send the scenario file instead. Others can open it under Examples.`,
     instead: scenarioDownload,
   }
 }

@@ -13,7 +13,7 @@ async function readOwnFile(path: string): Promise<string> {
 
 /** This page as one file. Rejects if a part of the page cannot be loaded. */
 export async function htmlFileOf(scenario: Scenario, preview: Preview): Promise<Blob> {
-  if (import.meta.env.DEV) throw new Error('It needs the built page. Use npm start.')
+  if (import.meta.env.DEV) throw new Error('This download works only in the built page. Use npm start.')
   const application = savedApplication()?.outerHTML ?? (await packApplication(readOwnFile))
   return new Blob([toHtmlFile({ scenario, preview, address: teamAddress(), application })], { type: 'text/html' })
 }

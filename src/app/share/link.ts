@@ -21,7 +21,7 @@ export const urlOf = (link: string, query = ''): string =>
 
 export const lengthWarning = (link: string): string | undefined =>
   link.length > LONG_LINK_LENGTH
-    ? `It has ${formatNumber(link.length)} characters, too many for some chat programs.`
+    ? `The link has ${formatNumber(link.length)} characters, too many for some chat programs.`
     : undefined
 
 export const localWarning = (): string | undefined =>

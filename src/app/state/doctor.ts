@@ -99,7 +99,7 @@ export function checkText(text: string, name?: string): void {
 export async function checkFiles([file, another]: readonly File[]): Promise<void> {
   const refuse = (error: string): void => useDoctor.setState({ error })
   if (!file) return
-  if (another) return refuse('Several files were dropped. Drop 1 file.')
+  if (another) return refuse('Several files were dropped. Drop only one.')
   const read = await readTextFile(file)
   if ('problem' in read) refuse(read.problem)
   else checkText(read.text, read.name)

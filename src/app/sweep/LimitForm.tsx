@@ -56,7 +56,7 @@ export function LimitForm({ scenario, id: measureId, vary, onClose }: Props) {
 
   return (
     <form className="sweep-limit" onSubmit={onSubmit}>
-      {vary.length > 1 && <span>A map of 2 inputs shows where a limit holds.</span>}
+      {vary.length > 1 && <span>Enter a limit to see which combinations of the two inputs meet it.</span>}
       <label>
         {measure.column}: at {isMoreBetter ? 'least' : 'most'}{' '}
         <input

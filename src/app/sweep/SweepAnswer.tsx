@@ -27,5 +27,8 @@ function useAnswer(): [Headline['sentence'], string] {
   if (sweep.isComplete && awaitsOwnValue) return [sentence, 'Testing your value…']
   if (sweep.isComplete) return [sentence, summaryOfSweep(sweep)]
   const plain = sentence.map((part) => (typeof part === 'string' ? part : part.text))
-  return [[...plain, ' so far'], `Still testing after ${formatCount(runsOf(sweep), 'run')}. The range can change.`]
+  return [
+    [...plain, ' so far'],
+    `Still testing after ${formatCount(runsOf(sweep), 'run')}. The range can still change.`,
+  ]
 }

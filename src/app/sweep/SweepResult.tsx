@@ -22,7 +22,7 @@ export function SweepResult() {
   const scenario = useAppState((state) => state.draft.scenario)
   let status = 'Testing…'
   if (sweep) status = 'The sweep is complete.'
-  else if (problems.length > 0) status = 'There is no result until the question is corrected.'
+  else if (problems.length > 0) status = 'There is no result until you correct the invalid field.'
   return (
     <div className="sweep-result">
       <div className="sweep-form">

@@ -77,7 +77,9 @@ function Skip() {
         <Icon name="next" />
         <span>{SKIP}</span>
       </button>
-      <span aria-live="polite">{hasNone && <span className="pace-note">No new timeout follows.</span>}</span>
+      <span aria-live="polite">
+        {hasNone && <span className="pace-note">There is no further timeout to skip to.</span>}
+      </span>
     </>
   )
 }

@@ -28,7 +28,7 @@ export function TimerSlider({ scenario, variant, timer, grips, children }: Props
     return (
       <header>
         {children}
-        <p className="quiet">{absence ? `${capitalize(absence)}.` : 'No setting changes it here.'}</p>
+        <p className="quiet">{absence ? `${capitalize(absence)}.` : 'You cannot change this timer here.'}</p>
       </header>
     )
   const { input, value, lengths, range } = setting

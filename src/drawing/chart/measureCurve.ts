@@ -141,8 +141,7 @@ function legendEntries({ points }: Curve, palette: Palette): ChartLegendEntry[] 
   const harms = [...new Set(results.flatMap((result) => result.harms.map(({ kind }) => lowerFirst(kind))))]
   const unknown = [...new Set(results.flatMap(({ value, figure }) => (value === undefined ? figure : [])))]
   return [
-    results.some(({ value, best = value }) => best !== value) &&
-      areaEntry('best to worst timing', bandLook(palette.ink)),
+    results.some(({ value, best = value }) => best !== value) && areaEntry('best to worst run', bandLook(palette.ink)),
     harms.length > 0 && markEntry(harms.join(', or '), failurePath, failureLook(palette)),
     results.some(({ isOpen }) => isOpen) &&
       markEntry('still going on when the run ends', (x, y) => openPath(x, y + 8), noteLook(palette)),

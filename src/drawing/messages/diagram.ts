@@ -91,5 +91,5 @@ const instantsOf = ({ arrows, bars, notes }: Excerpt): number[] => [
 /** Returns what a reader must know about the rows of the diagrams. */
 export const describeRows = (hasAllMessages: boolean): string =>
   hasAllMessages
-    ? 'Rows are not to scale. Each message in the timeline’s visible range has the row of the time when it is sent.'
-    : 'Rows are not to scale. Only the messages that explain the result are drawn.'
+    ? 'Time is not drawn to scale. The diagram has the messages from the visible part of the timeline, in the order in which they are sent.'
+    : 'Time is not drawn to scale. Only the messages that explain the result are drawn.'

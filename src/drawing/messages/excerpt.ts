@@ -118,7 +118,7 @@ function withExtras(told: readonly ClusterMessage[], others: readonly ClusterMes
 
 function describeOmitted(names: readonly string[]): string | undefined {
   if (names.length === 0) return undefined
-  return `There is no room for ${names.length > 2 ? `${names.length} more nodes` : formatList(names)}.`
+  return `The diagram has no room for ${names.length > 2 ? `${names.length} more nodes` : formatList(names)}.`
 }
 
 const describeRest = (count: number): string | undefined =>

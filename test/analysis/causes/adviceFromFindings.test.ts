@@ -127,8 +127,8 @@ describe('sentences', () => {
   })
 
   test.each([
-    [false, 'over 50 random seeds with jitter on: 25 to 36 s'],
-    [true, 'over 50 random seeds: 25 to 36 s'],
+    [false, 'in 50 runs with different random seeds, with jitter on: 25 to 36 s'],
+    [true, 'in 50 runs with different random seeds: 25 to 36 s'],
   ])('with jitter=%s, the range is "%s"', (jitter, range) =>
     expect(analyze(withWorld(read('dead-addresses'), { jitter })).chance).toContain(range),
   )

@@ -105,7 +105,7 @@ test('the first card for KAFKA-1555 is the fix of that ticket, and keeps acks=al
 
 test('Kafka 0.8.2 is offered the request timeout of 0.9, and the kernel’s setting', () =>
   expect(changesFor(linked('#c1.unanswered.1'))).toMatchObject([
-    { set: { kafka: '0.9' }, result: 'Slowest record: fails after 927 s → fails after 30 s' },
+    { set: { kafka: '0.9' }, result: 'Benefit: the record fails after 30 s instead of 927 s' },
     { set: { tcp_retries2: 8 } },
   ]))
 

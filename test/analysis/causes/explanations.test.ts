@@ -38,7 +38,7 @@ test.each([
     'pending-record-wrong-timeout',
     0,
     'request.timeout.ms',
-    /times out after request.timeout.ms=5000.*retries=0.*A longer run shows this/,
+    /times out after request.timeout.ms=5000.*retries=0.*This happens only in a longer run/,
   ],
   [
     'min-isr-above-replicas',
@@ -50,7 +50,7 @@ test.each([
     'fault-hides-slow-fetch',
     0,
     FETCH,
-    /holds a Fetch for 500 ms.*adds 600 ms.*controller.quorum.fetch.timeout.ms=1000\. It is about the same without a fault\.(?!.*freeze)/,
+    /holds a Fetch for 500 ms.*adds 600 ms.*controller.quorum.fetch.timeout.ms=1000\. The result is about the same without a fault\.(?!.*freeze)/,
   ],
   ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*differ in \d+ of 100/],
 ])('a setting decides: %s', (name, variant, key, facts) => {
@@ -63,13 +63,13 @@ test.each([
 test.each([
   ['lucky-first-broker', /Kafka 2.6: .*tcp_syn_retries.*Chance decides/],
   ['one-dead-server', /Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/],
-  ['pre-vote-blamed-for-chance', /Chance decides the difference\.$/],
+  ['pre-vote-blamed-for-chance', /The difference between the variants is due to chance\.$/],
 ])('chance decides: %s', (name, facts) => {
   const { reason, chanceDecides } = analyze(scenarioOf(name))
   expect(chanceDecides).toBe(true)
   expect(reason).toMatch(facts)
-  expect(reason.match(/chance decides the difference/gi)).toHaveLength(1)
-  expect(reason).not.toMatch(/pre-vote|makes the difference/)
+  expect(reason.match(/is due to chance/gi)).toHaveLength(1)
+  expect(reason).not.toMatch(/pre-vote|causes the difference/)
 })
 
 test('an error of the broker comes before the limit at which the record fails', () => {

@@ -139,8 +139,8 @@ describe('an explanation', () => {
   const ofFault = { cause: { kind: 'fault', inputs: [] }, faults: [0] }
 
   test.each([
-    [true, 'No tested change explains this.'],
-    [false, 'No tested change explains this. Not all changes were tested.'],
+    [true, 'The cause was not found: none of the tested changes explains this result.'],
+    [false, 'The cause was not found: none of the tested changes explains this result. Not all changes were tested.'],
   ])('blames nothing if a search with isComplete=%s finds nothing', (isComplete, text) =>
     expect(explain(latestScenario('killed-or-frozen'), { isComplete })).toEqual({ text }),
   )

@@ -353,7 +353,11 @@ test.each([
     'Your system may have a different value of min.insync.replicas',
   ],
   [withFaults('groups', [{ kind: 'pause', node: 0, at: 5000, length: 30 }]), 'removals = 0', 'lasts only 30 ms'],
-  [{ lab: 'groups', variants: [{ config: { 'group.instance.id': 'orders' } }] }, 'removals = 0', 'fence each other'],
+  [
+    { lab: 'groups', variants: [{ config: { 'group.instance.id': 'orders' } }] },
+    'removals = 0',
+    'force each other out of the group',
+  ],
   [
     withFaults(
       'requests',
@@ -362,7 +366,7 @@ test.each([
       { variants: [{ config: { acks: 0 } }] },
     ),
     'failed = 0',
-    'No requirement is about unwritten',
+    'Your requirements do not check the measure “unwritten”',
   ],
 ])('a pass of %j with %s says: %s', (scenario, requirement, remark) => {
   const { holds, variants } = verify(read(scenario), { requirements: [requirement] })

@@ -50,7 +50,7 @@ test('the entries for a lucky run are about the other runs', () => {
 test('a consumer has no cost of a producer', () =>
   expect(changesFor(file('advice/consumer-cost-of-producer'))[0]).toMatchObject({
     applied: [{ by: 'consumers', lines: ['request.timeout.ms=10000'] }],
-    cost: 'A slower request is sent again.',
+    cost: 'If a request takes longer than the new timeout, the client sends it again.',
   }))
 
 test('a wait below 1 s is no cost', () => {
@@ -68,7 +68,7 @@ test('acks=all in Kafka 0.8.1 says that records can still be lost', () =>
 
 test('a connection that cannot carry the load is a backlog with a cause, and no backoff', () => {
   const [variant] = reportOf(analyzed(runScenario(file('advice/saturated-link')))).variants
-  expect(JSON.stringify(variant)).not.toMatch(/a backoff|No tested change explains/)
+  expect(JSON.stringify(variant)).not.toMatch(/a backoff|The cause was not found/)
   expect(JSON.stringify(variant)).toContain('25 s behind earlier requests')
   expect(variant.cause).toEqual({ kind: 'setting', inputs: ['batch.size'] })
 })

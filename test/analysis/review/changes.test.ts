@@ -47,7 +47,7 @@ test('the changes hold together, also in a row that only the first of them break
   expect(verdictsOf(rows)).toEqual({ 'no-failure': 'holds', 'broker-pauses': 'fails', 'follower-stalls': 'holds' })
   expect(linesOf(changes)).toContain('acks=all')
   expect(changes.advice.map(({ measure }) => measure)).toEqual(['lost', 'failed'])
-  expect(changes.advice.at(-1)).toMatchObject({ note: 'The other changes make it necessary.' })
+  expect(changes.advice.at(-1)).toMatchObject({ note: 'This change is needed only because of the other changes.' })
   expect(toPlainText(headlineOf(review))).toMatch(
     /^Orders meets its requirements in 1 of 2 failures, and in all 2 with/,
   )
@@ -169,6 +169,6 @@ test('a change that only the others make necessary states the worst value of its
     requirements: ['lost = 0', 'outage <= 30 s'],
   }).variants
   const { result, note } = changes.advice.at(-1)
-  expect(note).toBe('The other changes make it necessary.')
+  expect(note).toBe('This change is needed only because of the other changes.')
   expect(result).toContain(`→ ${formatResultDuration(changes.rows.at(-1).outcomes.outage.reading.value)} if`)
 })

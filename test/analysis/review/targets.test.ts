@@ -91,11 +91,11 @@ fullBudgetTest('a crashed consumer of librdkafka needs a shorter session, and no
 
 // biome-ignore format: a case is one line.
 test.each([
-  [java('producer', { retries: 0 }), 'request.timeout.ms', 'A slower request fails its records.'],
-  [python('Producer', { retries: 0 }), 'request.timeout.ms', 'A slower request fails its records.'],
-  [python('Producer', { retries: 0 }), 'topic.request.timeout.ms', 'A slower request fails its records.'],
-  [java('producer', { retries: 0 }), 'consumer.request.timeout.ms', 'A slower request is sent again.'],
-  [java('producer', { 'enable.idempotence': 'true' }), 'request.timeout.ms', 'A slower request is sent again.'],
+  [java('producer', { retries: 0 }), 'request.timeout.ms', 'If a request takes longer than the new timeout, its records fail.'],
+  [python('Producer', { retries: 0 }), 'request.timeout.ms', 'If a request takes longer than the new timeout, its records fail.'],
+  [python('Producer', { retries: 0 }), 'topic.request.timeout.ms', 'If a request takes longer than the new timeout, its records fail.'],
+  [java('producer', { retries: 0 }), 'consumer.request.timeout.ms', 'If a request takes longer than the new timeout, the client sends it again.'],
+  [java('producer', { 'enable.idempotence': 'true' }), 'request.timeout.ms', 'If a request takes longer than the new timeout, the client sends it again.'],
   [python('Producer', { retries: 3 }), 'request.timeout.ms', 'Without idempotence, retries can duplicate records.'],
 ])('the cost of a shorter request timeout depends on the retries (%#)', (file, id, cost) => {
   const { system } = read(file)
@@ -111,5 +111,7 @@ test('without retries, a shorter request timeout fails the call of an admin clie
     variants: [{ kafka: '3.9', config: { admin: { retries: 0 } } }],
   })
   const steps = [{ input: inputOf(scenario, id), id, from: 30_000, to: 15_000 }]
-  expect(statedCostsOf(applyValueChanges(scenario, 0, steps), steps)).toEqual(['A slower request fails its call.'])
+  expect(statedCostsOf(applyValueChanges(scenario, 0, steps), steps)).toEqual([
+    'If a request takes longer than the new timeout, the call fails.',
+  ])
 })

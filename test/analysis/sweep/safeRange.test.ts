@@ -25,13 +25,13 @@ describe('a leader pause of 800 ms at 40 ms latency', () => {
     expect(safe).toEqual([{ from: 1381, to: 3000 }])
     expect(headline).toMatch(/^Keep the fetch timeout at 1\.4\ss or more/)
     expect(variants[0].margin).toBe(619)
-    expect(variants[0].remarks[0]).toContain('At 1380 ms, elections = 0 fails at 2 of 580 start times.')
-    expect(tested).toMatch(/100 seeds.*each start of the faults within 580 ms.*not a proof/)
+    expect(variants[0].remarks[0]).toContain('At 1380 ms, elections = 0 fails for 2 of 580 start times of the faults.')
+    expect(tested).toMatch(/100 random seeds.*each millisecond of a window of 580 ms.*not a proof/)
   })
 
   test('marks a value that fails and the suggested one in its chart', () => {
     const result = swept(quorum({ faults: [pause(1500)] }), [`${FETCH}=1000..4000`], ['elections=0'])
-    expect(summaryOfSweep(result)).toContain('Your value, 2000 ms, fails.')
+    expect(summaryOfSweep(result)).toContain('Your value, 2000 ms, is not safe.')
     expect(sweepToSvg(result, { date: '2026-01-01', urlOf: () => undefined }).text).toMatch(
       />suggested: [\d.]+\ss<.*>now 2\ss</s,
     )

@@ -111,7 +111,7 @@ test('another client keeps the numbers, and another timeout keeps only the clien
 
 test('the session timeout of the other protocol answers the same two numbers', async () => {
   await showMenus(withTypedNumbers(SESSION))
-  await click('Choose that one instead')
+  await click('Choose that timeout instead')
   const expected = { timeout: 'group.consumer.session.timeout.ms', limit: 30_000, delay: 8000 }
   await waitFor(() => expect(currentScenario().bothSides).toEqual(expected))
 })

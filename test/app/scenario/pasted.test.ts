@@ -79,9 +79,13 @@ test.each([
   [
     'frozen',
     'node.id=1\nprocess.roles=broker\nrequest.timeout.ms=5000',
-    /request\.timeout\.ms: The text sets it for the broker/,
+    /request\.timeout\.ms: The pasted text sets this for the broker/,
   ],
-  ['two-dead', 'group.id=a\nrequest.timeout.ms=5000', /request\.timeout\.ms: The text sets it for the consumer/],
+  [
+    'two-dead',
+    'group.id=a\nrequest.timeout.ms=5000',
+    /request\.timeout\.ms: The pasted text sets this for the consumer/,
+  ],
   ['frozen', 'hello: world', /No Kafka settings/],
 ])('in %s, says why it does not use %j', (link, text, reason) => {
   const { scenario, applied, unused } = paste(link, text)

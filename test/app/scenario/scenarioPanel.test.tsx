@@ -71,13 +71,13 @@ test.each([
 ])('notes that %s changed', (_, scenario) => {
   openLab(scenario)
   render(<MainInputs />)
-  expect(screen.getByText('Preset was edited')).toBeVisible()
+  expect(screen.getByText('Example was edited')).toBeVisible()
 })
 
 test('renaming a variant does not count as an edit', () => {
   openLab(setVariantName(firstRevision.scenario, 0, 'Ours'))
   render(<MainInputs />)
-  expect(screen.queryByText('Preset was edited')).toBeNull()
+  expect(screen.queryByText('Example was edited')).toBeNull()
 })
 
 test('an earlier revision is not marked as edited', () => {
@@ -87,7 +87,7 @@ test('an earlier revision is not marked as edited', () => {
   expect(screen.getByText(/^This link is for an earlier revision/)).toBeVisible()
   expect(shownTitle({ ...former })).toBe(former.title)
   expect(shownTitle(setKafkaRelease(former, 0, '0.8.2'))).toBe(`${former.title} (edited)`)
-  expect(screen.queryByText('Preset was edited')).toBeNull()
+  expect(screen.queryByText('Example was edited')).toBeNull()
 })
 
 test('the selection stays in its variant after an edit of another', async () => {

@@ -184,7 +184,7 @@ test('a version can be typed, and an unknown one changes nothing', async () => {
   expect(release.value).toBe('2.6')
   await userEvent.type(field, '{Backspace}{Backspace}5.1{Enter}')
   expect(release.value).toBe('3.5.1')
-  expect(screen.queryByText('Kafka 3.5.1 follows the recordings of 3.5.2.')).not.toBeNull()
+  expect(screen.queryByText('Kafka 3.5.1 is simulated with the recorded behavior of 3.5.2.')).not.toBeNull()
   await userEvent.clear(field)
   await userEvent.type(field, '4.5{Enter}')
   expect(release.value).toBe('4.5')

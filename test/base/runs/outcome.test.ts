@@ -50,7 +50,7 @@ test('a late fault is included', () => {
 })
 
 test('a run that does not settle says so', () => {
-  expect(noteOf(overloaded)).toBe('This does not settle within 30 min: the lag keeps growing.')
+  expect(noteOf(overloaded)).toBe('The result is still not final after 30 min: the lag keeps growing.')
   expect(runScenario(overloaded).readings[0].removals.value).toBeGreaterThan(0)
 })
 
@@ -58,7 +58,7 @@ test('a fixed length is kept, and a longer run shows the open outcome', () => {
   const short = outage('25 s', { until: '10 s' })
   expect(runScenario(short).traces[0].until).toBe(10_000)
   expect(noteOf(short)).toMatch(
-    /^The run ends at 10 s, before the faults are over\. A run of \d+ s shows it\. .* is delivered after \d\d s/,
+    /^The run ends at 10 s, before the faults are over\. A run of \d+ s shows the outcome\. .* is delivered after \d\d s/,
   )
   expect(noteOf(outage('25 s', { until: '60 s' }))).toBeUndefined()
 })

@@ -108,7 +108,7 @@ test('the command line takes several Kafka versions and a kernel', () => {
   const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   expect(stdout.match(/^== Kafka.*/gm)).toEqual(['== Kafka 2.3.0', '== Kafka 3.5'])
   expect(stdout.replace(/\s+/g, ' ')).toContain('Linux 4.18.0 (follows Linux 3.7 to 6.4)')
-  expect(stdout).toContain('Kafka 3.5 follows the recordings of 3.5.2.')
+  expect(stdout).toContain('Kafka 3.5 is simulated with the recorded behavior of 3.5.2.')
 })
 
 test.each(['producer', 'consumer', 'admin', 'controller', 'topic', 'group'])(

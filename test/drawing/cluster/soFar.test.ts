@@ -111,7 +111,9 @@ const producer = presetOf('break-producer').scenario
 test('the old producer waits for the kernel, and the new one for its settings', () => {
   const { shownAt } = systemOf(producer, [{ kind: 'black hole', at: 8500, until: 200_000 }], 400_000)
   const { answer, strip } = shownAt(27_000)
-  expect(answer).toMatch(/18 s so far. The next timeout is in 9\d\d s with Kafka 0.8.2, and in 13 s with Kafka 4.4.$/)
+  expect(answer).toMatch(
+    /18 s so far. The next timeout expires in 9\d\d s with Kafka 0.8.2, and in 13 s with Kafka 4.4.$/,
+  )
   expect(strip.map((phases) => phases.at(-1).tone)).toEqual(['kernel', 'setting'])
   expect(shownAt(190_000).stories[1].map(({ role, repeats }) => [role, repeats !== undefined])).toEqual([
     ['fault', false],

@@ -142,7 +142,7 @@ describe('the example of KIP-1236', () => {
 
   test('draws one follower if there is no election', () => {
     expect(long.excerpt.nodes.map(({ name }) => name)).toEqual(['n1', 'n2'])
-    expect(textsOf(long)).toContain('Reset, with 300 ms left')
+    expect(textsOf(long)).toContain('Restarted with 300 ms left')
   })
 
   test('adds the other messages of a range on request', () => {
@@ -150,7 +150,7 @@ describe('the example of KIP-1236', () => {
     const extras = all.excerpt.arrows.filter(({ isExtra }) => isExtra).map(({ message }) => message)
     expect(extras.map(({ api }) => api)).toContain('BeginQuorumEpoch')
     expect(extras.every(({ sentAt }) => sentAt <= 100)).toBe(true)
-    expect(textsOf(all)).toContain('Reset, with 300 ms left')
+    expect(textsOf(all)).toContain('Restarted with 300 ms left')
   })
 
   test('is pale after the time that playback has reached', () => {

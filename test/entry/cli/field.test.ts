@@ -102,7 +102,7 @@ test('the reason names the error with which the broker rejects every attempt', a
 })
 
 test('if variants try different servers first, the reason says that chance decides', async () => {
-  expect((await reportOf('one-dead-server')).reason).toContain('Chance decides the difference')
+  expect((await reportOf('one-dead-server')).reason).toContain('is due to chance')
 })
 
 test('a leader that stops is not replaced, and the result refers to the lab that replaces it', async () => {

@@ -39,19 +39,19 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The kernel gives up on 2 attempts to connect (tcp_syn_retries=6). Chance: a failure in 32 of 43 runs. Kafka 2.6 (another seed): The kernel gives up on 5 attempts to connect (tcp_syn_retries=6). Chance: a failure in 32 of 43 runs. Chance decides the difference, because the variants have different seeds.',
+    'Broker 1 is offline. The same happens to broker 2, broker 3 and broker 4. Kafka 2.6: The kernel gives up on 2 attempts to connect (tcp_syn_retries=6). Chance: a failure in 32 of 43 runs. Kafka 2.6 (another seed): The kernel gives up on 5 attempts to connect (tcp_syn_retries=6). Chance: a failure in 32 of 43 runs. The difference is due to chance, because the variants have different random seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',
     'rolling-restart',
     [0, 1],
-    'Broker 1 is killed at 5 s and restarts at 15 s. The result depends on the length of the fault. Backoff up to 10 s: reconnect.backoff.max.ms makes the difference.',
+    'Broker 1 is killed at 5 s and restarts at 15 s. The result depends on the length of the fault. Backoff up to 10 s: reconnect.backoff.max.ms causes the difference.',
   ],
   [
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'Kafka 3.9 (rebootstrap): The client waits for retry.backoff.max.ms=1000 before it asks again. Kafka 4.0 (SYN loss): The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). Since KIP-1102; reconnect.backoff.max.ms makes the difference.',
+    'Kafka 3.9 (rebootstrap): The client waits for retry.backoff.max.ms=1000 before it asks again. Kafka 4.0 (SYN loss): The brokers that the client knows do not give it metadata, so it returns to its bootstrap servers (metadata.recovery.rebootstrap.trigger.ms=300000). Since KIP-1102; reconnect.backoff.max.ms causes the difference.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -114,7 +114,7 @@ describe('edited scenarios', () => {
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
       'The client has no connection to its leader for at least 20 s with Kafka 2.6, and the client detects the failed connection after 10 s with Kafka 3.9',
-      'Broker 1 is offline. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). A longer run shows this. Kafka 3.9: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. Since KIP-601.',
+      'Broker 1 is offline. Kafka 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). This happens only in a longer run. Kafka 3.9: The client gives up on the attempt after socket.connection.setup.timeout.ms=10000. Since KIP-601.',
     ],
     [
       'a leader that never returns',

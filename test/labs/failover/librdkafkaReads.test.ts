@@ -77,7 +77,7 @@ test('a cooperative member joins during a long batch, so the others take over a 
 
 test.each([
   ['librdkafka', 'range,roundrobin', 'cooperative-sticky', /Stop all consumers/],
-  ['java', 'RangeAssignor', 'CooperativeStickyAssignor', /2 rolling restarts/],
+  ['java', 'RangeAssignor', 'CooperativeStickyAssignor', /two rolling restarts/],
 ])('the cost of another assignor in %s', (consumers, from, to, cost) => {
   const id = 'partition.assignment.strategy'
   const changed = parse({

@@ -71,7 +71,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['slow-batch', 'a batch without an end', changeFault({ until: undefined }), /Consumer 2 never finishes its batch.*leaves the group/],
   ['slow-batch', 'static members', set('group.instance.id', 'per-consumer'), /stops its heartbeats after max.poll.interval.ms=3000/],
   ['slow-batch', 'a cut link', changeFault({ kind: 'cut link' }), / session.timeout.ms=1500.* group.consumer.session.timeout.ms=1500/],
-  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*Consumer 2 is killed.*session.timeout.ms=45000.*A longer run shows this/s],
+  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*Consumer 2 is killed.*session.timeout.ms=45000.*This happens only in a longer run/s],
   ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 29 s/],
   ['slow-batch', 'a second fault', (scenario) => withFault(scenario, { kind: 'close', node: 2, at: 1000, on: true }), /Consumer 2 needs 5 s for one batch, and does not call poll.*leaves the group/],
   ['slow-batch', 'a crash during the gap', (scenario) => withFault(scenario, { kind: 'crash', node: 1, at: 8500, on: true }), /Consumer 2 needs 5 s for one batch at 6 s. Consumer 2 is killed at 8.5 s.*session.timeout.ms=1500/],
@@ -91,10 +91,10 @@ test.each(edits)('%s with %s', (id, _, change, expected) => {
 // biome-ignore format: a case is one line.
 const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, expected: RegExp])[] = [
   ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s unread, 1 consumer removed \| 15 s unread, keeps up/],
-  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Reading stops.*at least 20 s.*\n.*Consumer 2 is killed.*=45000.*A longer run shows this/s],
+  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Reading stops.*at least 20 s.*\n.*Consumer 2 is killed.*=45000.*This happens only in a longer run/s],
   ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /^Reading stops .* for .* with static members/],
   ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again\n.*max.poll.interval.ms=300000/],
-  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /Consumer 2 never finishes its batch.*leaves the group only after max.poll.interval.ms=300000.*A longer run shows this/],
+  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /Consumer 2 never finishes its batch.*leaves the group only after max.poll.interval.ms=300000.*This happens only in a longer run/],
   ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Reading stops for up to 59 s with eager rebalancing, and for 59 s with cooperative/],
 ]
 

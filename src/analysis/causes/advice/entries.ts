@@ -26,7 +26,7 @@ import { NOTICED_MS } from '../../trials/fix.ts'
 import { formatRequirement, usualRequirementOf } from '../../trials/requirement.ts'
 import type { RatedChange } from '../adviceOrder.ts'
 import { describeTriedChange, writeRemedyNote } from '../change.ts'
-import { describeMove } from '../effects.ts'
+import { describeBenefit } from '../effects.ts'
 import { readingGain } from '../gain.ts'
 import { type ConfirmedChange, isDrastic } from './confirm.ts'
 import { helpsWorstCase } from './reduce.ts'
@@ -141,7 +141,6 @@ function withFiguresOfTable(move: Move, before: Readings, after: Readings, conte
 function writeAdvice(change: ConfirmedChange, lengthMs: number, context: EntryContext): Advice {
   const { scenario, remedy, move, verified } = change
   const statedMoves = chooseStatedMoves(change, context.mainMeasure)
-  const effects = statedMoves.map((stated) => describeMove(scenario, stated))
   const scope = describeScope(change, statedMoves, lengthMs, context.baseline)
   // `move.after` has the readings of all cases with the change, from the smallest to the largest.
   const worstAfter = move.after[move.after.length - 1]
@@ -151,14 +150,16 @@ function writeAdvice(change: ConfirmedChange, lengthMs: number, context: EntryCo
     ...describeTriedChange(change),
     measure: move.id,
     requirement: formatRequirement(usualRequirementOf(scenario, move.id, worstAfter.value)),
-    result: effects.join(', ') + scope,
-    shortResult: effects[0] + scope,
-    note: missesWorstCase ? 'It helps in most runs, but not in the worst.' : writeRemedyNote(remedy, scenario),
+    result: describeBenefit(scenario, statedMoves, scope),
+    shortResult: describeBenefit(scenario, statedMoves.slice(0, 1), scope),
+    note: missesWorstCase
+      ? 'This change helps in most runs, but not in the worst run.'
+      : writeRemedyNote(remedy, scenario),
   }
   return verified ? { ...advice, verified } : advice
 }
 
-/** Returns the words that follow the effects if those can differ from the table, or else an empty string. */
+/** Returns the words that say in which run the effects occur, if they can differ from the table, or else an empty string. */
 function describeScope(
   change: ConfirmedChange,
   statedMoves: readonly Move[],
@@ -166,12 +167,12 @@ function describeScope(
   baseline: Baseline,
 ): string {
   const [firstTrial] = baseline.runs
-  if (change.move.where !== firstTrial.where) return ' in such a run'
+  if (change.move.where !== firstTrial.where) return 'in such a run'
   // A count that keeps growing differs from the table's if the runs differ in length.
   const { measures } = labOf(change.scenario)
   const statesCount = statedMoves.some(({ id }) => measures[id].unit === 'count')
   const dependsOnLength = statesCount && !firstTrial.isSettled && lengthMs !== change.scenario.until
-  return dependsOnLength ? ` in a run of ${formatRunLength(lengthMs)}` : ''
+  return dependsOnLength ? `in a run of ${formatRunLength(lengthMs)}` : ''
 }
 
 /** Returns the one or two effects that an entry states. The headline's measure comes first. */

@@ -34,7 +34,7 @@ export function describeVerification(scenario: Scenario): string {
   const names = listLongerInputs(scenario)
     .map(({ name }) => name)
     .filter((name) => name !== undefined)
-  if (names.length === 0) return 'Verified also with other timings.'
+  if (names.length === 0) return 'Verified in repeated runs with different timing.'
   return `Verified also with ${formatList([...new Set(names)])} that are 25% longer.`
 }
 

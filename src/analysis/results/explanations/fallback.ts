@@ -20,7 +20,7 @@ export function fallbackExplanationOf(run: ShownRun, compared: Compared, variant
     const timer = step.alike[0].timed?.timer
     return { text: step.text, timers: timer ? [timer.id] : [] }
   }
-  if (!isTested(run, variant)) return { text: 'Nothing in this run puts a timeout to the test.' }
+  if (!isTested(run, variant)) return { text: 'This run does not test any timeout.' }
   return { text: story.remark ?? 'Only routine events happen in this run.' }
 }
 

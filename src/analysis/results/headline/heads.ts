@@ -6,10 +6,10 @@
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
-import { componentOf, labOf } from '../../../base/scenario/labs.ts'
+import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { describeMeasureAt } from '../counters.ts'
-import { chooseMainMeasure } from '../measures.ts'
+import { chooseMainMeasure, columnNameOf } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { cellOf, tableOf } from '../table.ts'
 import { isStepBased } from '../text/instantText.ts'
@@ -94,7 +94,7 @@ export function headFiguresOf(run: Run, variant: number, options: HeadOptions): 
 function writeHeadFigure(run: Run, variant: number, measureId: string, at: number | undefined): HeadFigure {
   const cellAtCursor = at === undefined ? undefined : describeMeasureAt(run, variant, measureId, at)
   const { value, tone } = cellAtCursor ?? cellOf(run, variant, measureId)
-  const measureName = labOf(run.scenario).measures[measureId].column
+  const measureName = columnNameOf(run, measureId)
   const hasEnded = at === undefined || at >= (extentOf(run, variant, measureId)?.to ?? 0)
   // With `isInFuture`, the call returns normally, and only its future has the error. "future fails after 60 s" has its
   // own subject, so it cannot continue the name of the measure.
@@ -106,7 +106,7 @@ function writeHeadFigure(run: Run, variant: number, measureId: string, at: numbe
 /** Returns the words at the end of a head (see `HeadContent.remark`). They can be empty. */
 function writeRemark(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
   const mainId = chooseMainMeasure(run)
-  const measureName = labOf(run.scenario).measures[mainId].column
+  const measureName = columnNameOf(run, mainId)
 
   // A scope is a part of a large system: `10 of 300 partitions`. If the variants share it, the headline has it.
   const scopes = run.readings.map((readings) => readings[mainId]?.scope)

@@ -50,7 +50,7 @@ function describeShortFault(scenario: Scenario): string {
     if (!on || until === undefined) continue
     const lengthMs = until - at
     if (lengthMs < SHORT_FAULT_MS)
-      return `${nameOfFault(scenario, index)} lasts only ${lengthMs} ms. A time without a unit is in ms.`
+      return `${nameOfFault(scenario, index)} lasts only ${lengthMs} ms. If you meant seconds, add the unit, because a time without a unit is in ms.`
   }
   return ''
 }
@@ -66,5 +66,5 @@ function describeInstanceIds(scenario: Scenario): string {
   // consumers share an ID, another note already has that.
   const isKnownToShareId = openOf(scenario).some(({ reason }) => reason === 'shared')
   if (isKnownToShareId) return ''
-  return `Where ${INSTANCE_KEY} is set, each consumer has its own. Consumers that share one fence each other.`
+  return `The simulation gives each consumer its own ${INSTANCE_KEY}. Real consumers that share the same ID force each other out of the group.`
 }

@@ -96,7 +96,7 @@ function statusNotesIn(run: Run, variant: number): LabNote[] {
     rejected && `${rejected.reason} The run shows what would happen without that error.`,
     ...Object.entries(assumedFor(scenario, variant)).map(
       ([key, value]) =>
-        `With this session, the consumer starts only with a longer request timeout, such as ${key}=${value}.`,
+        `With this session timeout, the consumer starts only with a longer request timeout, such as ${key}=${value}.`,
     ),
     ...idempotenceNotesOf(scenario, variant),
     ...reasons.map(([each]) => describeIdleFault(scenario, each)),

@@ -2,7 +2,7 @@
 // quorum can hold no election, although it holds one in 48 of 50 runs. Here, such a finding is called the odds.
 //
 // The headline states the odds (headline/additions.ts). The exception is an unchanged preset that shows a rare failure on
-// purpose. It gets a note instead: "This run is unlucky. Its failure occurs in 12 of 50 runs."
+// purpose. It gets a note instead: "This run is an unlucky one. The failure occurs in 12 of 50 runs."
 //
 // `odds.share` has them in words, such as `48 of 50 runs`, and `odds.id` is the id of the measure.
 
@@ -42,8 +42,8 @@ export function oddsNotesOf(run: Run, compared: Compared): Note[] {
   if (!odds || !isShownOnPurpose(run, odds)) return []
   const label = compared.length > 1 ? formatVariantPrefix(odds) : ''
   const text = odds.isRare
-    ? `This is rare. It occurs in ${odds.share}.`
-    : `This run is unlucky. Its failure occurs in ${odds.share}.`
+    ? `This failure is rare. It occurs in ${odds.share}.`
+    : `This run is an unlucky one. The failure occurs in ${odds.share}.`
   const action = toOtherRunAction(odds)
   return [{ id: 'odds', level: 'method', variants: [odds.index], text: [label + text], needsTrials: true, action }]
 }

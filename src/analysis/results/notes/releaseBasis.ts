@@ -15,5 +15,5 @@ export function describeReleaseBasis({ releases, switches, behaviorOf }: Lab, ka
     .filter((name) => !switches[name].isUnused && own[name] !== basis[name])
     .map((name) => `“${switches[name].label}”`)
   const except = differences.length > 0 ? `, except for ${formatList(differences)}` : ''
-  return `${releaseName(kafka)} follows the ${recorded ? 'recordings' : 'rules'} of ${recorded ?? id}${except}.`
+  return `${releaseName(kafka)} is simulated with the ${recorded ? 'recorded behavior' : 'rules'} of ${recorded ?? id}${except}.`
 }

@@ -1,7 +1,7 @@
 // Writes the note that a run ends before its outcome is known, and what a longer run shows. Without it, a run of 60 s
 // would seem fine although the delivery timeout fails a record after 120 s:
 //
-//   The run ends at 60 s, before the outcome is known. A run of 150 s shows it. The record fails after 120 s.
+//   The run ends at 60 s, before the outcome is known. A run of 150 s shows the outcome. The record fails after 120 s.
 //
 // A run with a fixed length comes with such a longer run, `run.longer`. An automatic run usually has none, because it
 // already lasts as long as is worth trying.
@@ -40,14 +40,17 @@ function describeOpenOutcome(run: Run): string {
 
   const length = formatRunLength(until)
   const ongoing = describeOngoing(scenario, run)
-  if (!ongoing) return `The outcome is still open after ${length}. A longer run has too many events.`
-  return `The outcome is still open after ${length}: ${ongoing}. A longer run has too many events.`
+  if (!ongoing)
+    return `The outcome is still not known after ${length}. A longer run would have too many events to simulate.`
+  return `The outcome is still not known after ${length}: ${ongoing}. A longer run would have too many events to simulate.`
 }
 
 function describeNotSettling(scenario: Scenario, longestRun: Measured): string {
   const length = formatRunLength(longestRun.until)
   const ongoing = describeOngoing(scenario, longestRun)
-  return ongoing ? `This does not settle within ${length}: ${ongoing}.` : `This does not settle within ${length}.`
+  return ongoing
+    ? `The result is still not final after ${length}: ${ongoing}.`
+    : `The result is still not final after ${length}.`
 }
 
 /** Returns where the run ends, and the headline that the longer run would have. */
@@ -71,8 +74,8 @@ function describeLongerRun(run: Run, longerRun: Measured, compared: Compared): s
     ? `The run ends at ${length}, before the faults are over.`
     : `The run ends at ${length}, before the outcome is known.`
   const ongoing = describeOngoing(scenario, longerRun)
-  if (!ongoing) return `${start} A run of ${longerLength} shows it. ${stateLaterResult(scenario)}.`
-  const text = `${start} A run of ${longerLength} does not settle either: ${ongoing}.`
+  if (!ongoing) return `${start} A run of ${longerLength} shows the outcome. ${stateLaterResult(scenario)}.`
+  const text = `${start} Even after ${longerLength}, the result is not final: ${ongoing}.`
   return laterProblemId ? `${text} ${stateLaterResult(scenario)}.` : text
 }
 

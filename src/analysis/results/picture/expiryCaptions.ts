@@ -30,7 +30,7 @@ function captionsOfOne(slots: CaptionSlots, { armedAt, deadline, endedAt }: Time
   if (lateMs > NEGLIGIBLE_SHARE * (deadline - armedAt)) {
     const late = formatResultDuration(lateMs, isExact)
     return [
-      `Times out after ${limit}${formula}${where}, but this is noticed ${late} late`,
+      `Times out after ${limit}${formula}${where}, but this is noticed only ${late} later`,
       `Limit of ${limit}, noticed ${late} late`,
       `${limit} limit`,
     ]

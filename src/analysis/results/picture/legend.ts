@@ -18,13 +18,13 @@ export const legend: readonly LegendEntry[] = [
     tones: ['kernel'],
     meaning: 'the kernel',
     token: 'kernel',
-    help: 'Amber: a timer or a wait whose length the kernel decides',
+    help: 'Amber: a timer or a wait that depends on the kernel',
   },
   {
     tones: ['setting'],
     meaning: 'a setting',
     token: 'config',
-    help: 'Blue: a timer or a wait whose length a Kafka setting decides. A timer is hollow for the time left, and pale if it has nothing to do with the result',
+    help: 'Blue: a timer or a wait that depends on a Kafka setting. The hollow part of a timer is the time that was left. A pale timer does not affect the result',
   },
   {
     tones: ['healthy'],
@@ -44,7 +44,7 @@ export const legend: readonly LegendEntry[] = [
     tones: ['failed', 'collateral'],
     meaning: 'failed or stopped',
     token: 'fail',
-    help: 'Red: failed, lost or stopped. Pale red is a fault, and cross-hatched red is a side effect. A tick is where a timer expires, and a cross is a lost message',
+    help: 'Red: failed, lost or stopped. Pale red is a fault, and cross-hatched red is a side effect. A short vertical line marks where a timer expires, and a cross marks a lost message',
   },
 ]
 

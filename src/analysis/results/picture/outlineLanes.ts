@@ -17,7 +17,7 @@ export function withOutlineMarks(lanes: readonly Lane[], above: readonly Lane[] 
       term: termOf(outer.timer),
       spans: outer.timer.periods.map((_, i) => ({ from: outer.tracks[0].from[i], to: outer.tracks[0].to[i] })),
     }
-    const note = startsGroup && remote ? `indented: within the ${termOf(remote)}` : undefined
+    const note = startsGroup && remote ? `indented: runs within the ${termOf(remote)}` : undefined
     return { ...lane, outline: { heading: startsGroup ? group : undefined, note, within } }
   })
 }

@@ -55,8 +55,8 @@ function sentenceOf(run: Run, variant: number, milestone: Milestone): RichText {
   const lateMs = period.endedAt - period.deadline
   if (lateMs > LATE_SHARE * limitOf(period) && lateMs >= NOTABLE_DELAY_MS) {
     const delay = formatResultDuration(lateMs, isExactIn(run.scenario))
-    if (effect) return [...subject, ` is checked ${delay} late. It has expired, so ${effect}.`]
-    return [...subject, ` is checked ${delay} late, and has expired.`]
+    if (effect) return [...subject, ` has expired, but this is noticed only ${delay} later. Then ${effect}.`]
+    return [...subject, ` has expired, but this is noticed only ${delay} later.`]
   }
   if (effect) return [...subject, ` expires, so ${effect}.`]
   if (period.outcome) return [...subject, ` expires (${period.outcome}).`]
@@ -81,7 +81,12 @@ function describeMiss(timed: TimedPeriod, isExact: boolean): RichText {
   const { stoppedBy, end, armedAt, endedAt, deadline } = timed.period
   const elapsed = formatResultDuration(endedAt - armedAt, isExact)
   const limit = nameLimit(timed)
-  if (endedAt > deadline) return [`The wait ends after ${elapsed}, before anything has checked `, ...limit, '.']
+  if (endedAt > deadline)
+    return [
+      `The wait ends after ${elapsed}. That is longer than `,
+      ...limit,
+      ', but the timeout was not checked in time.',
+    ]
   switch (stoppedBy) {
     case 'response':
       return [`The response arrives after ${elapsed}, within `, ...limit, '.']
@@ -98,8 +103,9 @@ function describeMiss(timed: TimedPeriod, isExact: boolean): RichText {
     case 'other timeout':
       return [`Another timeout expires after ${elapsed}, so `, ...limit, ' is not reached.']
     case undefined:
-      if (end === 'reset') return [...capitalized(limit), ` starts again after ${elapsed}, before it can expire.`]
-      return [...capitalized(limit), ` is not reached, because its wait ends after ${elapsed}.`]
+      if (end === 'reset')
+        return [...capitalized(limit), ` does not expire, because its timer is restarted after ${elapsed}.`]
+      return [...capitalized(limit), ` is not reached, because the wait is over after ${elapsed}.`]
   }
 }
 

@@ -6,7 +6,7 @@ import { code, type RichText, toPlainText } from '../../../base/core/text/richTe
 import { labOf } from '../../../base/scenario/labs.ts'
 import { type DecidingInput, nameOf } from '../analysis.ts'
 import { realKeyOf } from '../applied.ts'
-import { chooseMainMeasure, isProblem } from '../measures.ts'
+import { chooseMainMeasure, columnNameOf, isProblem } from '../measures.ts'
 import type { Run } from '../run.ts'
 
 export type ProblemCause = {
@@ -43,7 +43,7 @@ function listCauses(run: Run, variant: number): ProblemCause[] {
     if (isBesideOccasionalProblem && !isProblem(measures[id], run.readings[variant][id])) continue
     if (decidingInputs.length === 0) continue
     const decider = withKafkaKey(decidingInputs[0])
-    causes.push({ id, problem: measures[id].column, decider, cause: writeCause(decider, limit) })
+    causes.push({ id, problem: columnNameOf(run, id), decider, cause: writeCause(decider, limit) })
   }
   return causes
 }
@@ -52,7 +52,7 @@ function listCauses(run: Run, variant: number): ProblemCause[] {
 function writeCause(decider: DecidingInput, limit: DecidingInput | undefined): RichText {
   const cause = describeDecidingInput(decider)
   if (!limit) return cause
-  return [...cause, ', against the limit ', ...describeDecidingInput(limit)]
+  return [...cause, ', limited by ', ...describeDecidingInput(limit)]
 }
 
 /** Returns a cause after the name of its problem: `Writes stop: broker.session.timeout.ms 9 s`. */

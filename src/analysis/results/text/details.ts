@@ -7,7 +7,14 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { joinRichText, linkedNumber, type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
-import { chooseMainMeasure, endAlike, formatMeasureAmount, formatMeasured, gradeDifference } from '../measures.ts'
+import {
+  chooseMainMeasure,
+  columnNameOf,
+  endAlike,
+  formatMeasureAmount,
+  formatMeasured,
+  gradeDifference,
+} from '../measures.ts'
 import { isStopped, type Run } from '../run.ts'
 import { columnIdsOf } from '../table.ts'
 import { extentOf } from '../waits/extent.ts'
@@ -43,7 +50,6 @@ const endWithPeriod = (text: RichText): RichText => (toPlainText(text).endsWith(
  * record can be the first that fails.
  */
 function describeWaits(run: Run, variant: number): RichText[] {
-  const { measures } = labOf(run.scenario)
   const earlierRanges: (Range | undefined)[] = []
   const earlierTexts = new Set<string>()
   const sentences: RichText[] = []
@@ -63,7 +69,7 @@ function describeWaits(run: Run, variant: number): RichText[] {
     if (earlierTexts.has(toPlainText(partsText))) continue
     earlierTexts.add(toPlainText(partsText))
 
-    const { column } = measures[measureId]
+    const column = columnNameOf(run, measureId)
     const heading = reading.atLeast ? `${column}, until the run ends: ` : `${column}: `
     sentences.push([heading, ...partsText, '.'])
   }
@@ -83,7 +89,7 @@ export function describeDifference(run: Run, firstVariant: number, secondVariant
   const second = run.readings[secondVariant][measureId]
   if (!first || !second || isStopped(run, firstVariant) || isStopped(run, secondVariant)) return 'not comparable'
   // `atLeast` means that the run ends first, so the value is only a lower bound.
-  if (first.atLeast && second.atLeast) return 'open in both'
+  if (first.atLeast && second.atLeast) return 'still going on in both when the run ends'
 
   const compareMeasure = (id: string): number =>
     gradeDifference(run.readings[firstVariant][id], run.readings[secondVariant][id])

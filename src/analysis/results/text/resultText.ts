@@ -8,7 +8,7 @@ import { toPlainText } from '../../../base/core/text/richText.ts'
 import { styled, type TerminalScreen, withoutControls, wrapIndented } from '../../../base/core/text/terminal.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Advice, Explanation } from '../analysis.ts'
-import { chooseMainMeasure, formatMeasured, isProblem, shortResultsOf } from '../measures.ts'
+import { chooseMainMeasure, columnNameOf, formatMeasured, isProblem, shortResultsOf } from '../measures.ts'
 import { withOpenCounts } from '../notes/untested.ts'
 import type { Run } from '../run.ts'
 import { type Cell, type TableRow, tableOf } from '../table.ts'
@@ -68,7 +68,7 @@ function describeOtherOutcomes(run: Run, variant: number, cells: readonly Cell[]
   for (const { id, value, range } of cells) {
     if (id === mainId) continue
     if (range) {
-      sentences.push(`${measures[id].column}: ${value} (${range}).`)
+      sentences.push(`${columnNameOf(run, id)}: ${value} (${range}).`)
       continue
     }
     const reading = readings[id]
@@ -76,7 +76,7 @@ function describeOtherOutcomes(run: Run, variant: number, cells: readonly Cell[]
     // The details already have a wait that succeeds, with its parts. One that ends in an error (`fails`) or that outlasts
     // the run (`atLeast`) still needs its sentence.
     const isInDetails = !reading.fails && !reading.atLeast && measuredPartsOf(run, variant, id).length > 0
-    if (!isInDetails) sentences.push(`${measures[id].column}: ${value}.`)
+    if (!isInDetails) sentences.push(`${columnNameOf(run, id)}: ${value}.`)
   }
   return sentences
 }

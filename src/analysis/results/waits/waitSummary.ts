@@ -76,7 +76,7 @@ export function summarizeWait(wait: Wait, context: WaitContext, isEndless = fals
   if (limit) return { parts: summaryParts, limit: describeLimit(limit.key, Number(limit.value), waitedMs) }
   // A lab gives this rule to a part that no timer would end.
   const hasNoTimeout = isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
-  return { parts: summaryParts, limit: hasNoTimeout ? 'no timeout ends it' : undefined }
+  return { parts: summaryParts, limit: hasNoTimeout ? 'no timeout limits this wait' : undefined }
 }
 
 /** Returns the name and the value of the limit at which a wait fails: a setting, or the timeout argument of a call. */
@@ -94,7 +94,7 @@ function findLimit(wait: Wait, { scenario, variant }: WaitContext): { key: strin
  * puzzle after a wait of 40 s. So if the two differ, the clause names the setting instead.
  */
 function describeLimit(key: string, limitMs: number, waitedMs: number): string {
-  if (amountsDiffer(thresholds.shown, limitMs, waitedMs)) return `${withoutPrefix(key)} ends it`
+  if (amountsDiffer(thresholds.shown, limitMs, waitedMs)) return `then ${withoutPrefix(key)} expires`
   return `the limit is ${formatResultDuration(limitMs)}`
 }
 
@@ -111,10 +111,10 @@ export function describeWait(
   return limit ? [...sum, `; ${limit}`] : sum
 }
 
-/** Returns a sentence such as `The wait is 30 s request timeout + 1 s retry backoff.` Each time links to its event. */
+/** Returns a sentence such as `The wait consists of 30 s request timeout + 1 s retry backoff.` Each time links to its event. */
 export function waitSentenceOf(summary: WaitSummary | undefined): RichText {
   if (!summary || summary.parts.length === 0) return []
-  return ['The wait is ', ...describeWait(summary, summary.parts.length, linkedNumber), '.']
+  return ['The wait consists of ', ...describeWait(summary, summary.parts.length, linkedNumber), '.']
 }
 
 /** Returns the words that follow the time of a share, such as `request timeout` or `until the fault ends`. */

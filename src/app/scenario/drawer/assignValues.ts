@@ -39,7 +39,7 @@ export type AppliedValue = {
   readonly isChanged: boolean
 }
 
-export const NO_VARIANT_HAS_IT = 'No variant of this scenario has it.'
+export const NO_VARIANT_HAS_IT = 'The variants of this scenario do not have this setting.'
 
 /** Returns the scenario with all values that it accepts, a list of those, and a sentence for each of the others. */
 export function assignValues(

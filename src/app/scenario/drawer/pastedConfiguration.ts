@@ -170,7 +170,7 @@ function describeUnusedSettings(groups: readonly ClientGroup[], scenario: Scenar
 /** Returns the sentence that says why a setting is not used. The most specific reason is checked first. */
 function explainWhyUnused(account: SettingAccount, scenario: Scenario): string {
   const { given, key, fate } = account
-  if (fate === 'overridden') return 'Another value in the text overrides it.'
+  if (fate === 'overridden') return 'Another value in the pasted text overrides this one.'
   const isJavaOnly = settingKeys.includes(key) && isMissingInLibrdkafka(scenario, key) && !definitionOf(given.key)
   if (isJavaOnly) return 'librdkafka has no such setting.'
 
@@ -179,12 +179,15 @@ function explainWhyUnused(account: SettingAccount, scenario: Scenario): string {
   if (keysOfLab.includes(key)) {
     if (isForRightOwner(account, scenario) || !inputOf(scenario, key)) return NO_VARIANT_HAS_IT
     const owners = formatList(listOwners(scenario, key), 'or')
-    return `The text sets it for the ${given.roles[0]}, and this scenario has that of the ${owners}.`
+    return `The pasted text sets this for the ${given.roles[0]}, but this scenario simulates the setting only for the ${owners}.`
   }
 
   // The lab does not simulate it. It is then another real setting, or a typo.
   const exists = isRealSetting(key) || isRealSetting(given.key) || given.isLibrdkafka
-  if (exists) return couldChangeOutcome(key) ? 'Not simulated in this lab. A real run can differ.' : 'Not simulated.'
+  if (exists)
+    return couldChangeOutcome(key)
+      ? 'Not simulated in this lab, so real Kafka can behave differently.'
+      : 'Not simulated.'
   const similarKey = similarWord(key, keysOfLab)
   return similarKey ? `Kafka has no such setting. Did you mean ${similarKey}?` : 'Kafka has no such setting.'
 }

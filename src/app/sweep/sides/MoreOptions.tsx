@@ -52,7 +52,7 @@ function FaultChoice({ sides }: { readonly sides: Sides }) {
     <>
       <h3>Your faults</h3>
       <p>
-        The curve shows the wait if {failureClauseOf(sides)}. {switchFor('failure')}
+        The curve shows how long the wait lasts if {failureClauseOf(sides)}. {switchFor('failure')}
       </p>
       <p>
         A value is long enough if {withNonBreakingSpaces(describeSurvival(sides))}. {switchFor('delay')}

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react'
 import { headlineText } from '../../../analysis/results/headline/headline.ts'
+import { formatTestedTime } from '../../../analysis/sweep/rangeWords.ts'
 import type { Remark } from '../../../analysis/sweep/runs.ts'
 import { describePlace, type Suggestion } from '../../../analysis/sweep/sides/answer/values.ts'
-import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
 import { nextGesture } from '../../../drawing/timeline/editGesture.ts'
 import { SeeAlso } from '../../choose/SeeAlso.tsx'
 import { CopyButton } from '../../controls/CopyButton.tsx'
@@ -18,7 +18,7 @@ import { type ShownAnswer, useFinalAnswer, useShownSides } from './useShownSides
 export function SidesColumn() {
   const shown = useFinalAnswer()
   const hasProblem = useSweep((state) => state.problems.length > 0)
-  const waiting = hasProblem ? 'There is no result until the question is corrected.' : 'Testing values…'
+  const waiting = hasProblem ? 'There is no result until you correct the invalid field.' : 'Testing values…'
   return (
     <div className="sides-column">
       <p className="unseen" role="status">
@@ -64,7 +64,7 @@ function Parts({ sweep, answer }: ShownAnswer) {
         </Part>
       )}
       {ownValue !== undefined && own?.at !== ownValue && (
-        <Part heading={`With your value of ${readableDuration(ownValue)}`}>
+        <Part heading={`With your value of ${formatTestedTime(ownValue)}`}>
           <p className="quiet sides-awaited">Testing your value…</p>
         </Part>
       )}
@@ -86,7 +86,7 @@ const Part = ({ heading, children }: { readonly heading: string; readonly childr
 type SuggestedProps = { readonly suggestion: Suggestion; readonly isUsed: boolean; onUse(): void }
 
 function Suggested({ suggestion: { at, applied, remarks }, isUsed, onUse }: SuggestedProps) {
-  const value = withNonBreakingSpaces(readableDuration(at))
+  const value = withNonBreakingSpaces(formatTestedTime(at))
   return (
     <>
       <div className="sides-lines">

@@ -1,9 +1,9 @@
 // The chart of a timeout as a table. It lets the keyboard open the same runs as a click in the chart.
 
+import { formatTestedTime } from '../../../analysis/sweep/rangeWords.ts'
 import { formatLongestWait } from '../../../analysis/sweep/sides/answer/context.ts'
 import type { Zone } from '../../../analysis/sweep/sides/answer/zones.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type ChartedValue, sidesChartContentOf } from '../../../drawing/chart/sides/content.ts'
 import type { ShownAnswer } from './useShownSides.ts'
@@ -38,7 +38,7 @@ export function SidesTable({ sweep, answer, onOpen }: Props) {
                       disabled={!onOpen || !target.run}
                       onClick={() => open(target.run?.())}
                     >
-                      {readableDuration(at)}
+                      {formatTestedTime(at)}
                     </button>
                   </th>
                   <td>{nameZone(target.zone)}</td>

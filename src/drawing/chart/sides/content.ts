@@ -2,6 +2,7 @@
 
 import type { Span } from '../../../analysis/sweep/findRanges.ts'
 import type { Question } from '../../../analysis/sweep/question.ts'
+import { formatTestedTime } from '../../../analysis/sweep/rangeWords.ts'
 import { describeFailure, describeReading, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
 import type { SidesAnswer } from '../../../analysis/sweep/sides/answer/answer.ts'
 import { formatLongestWait } from '../../../analysis/sweep/sides/answer/context.ts'
@@ -14,7 +15,6 @@ import { statusOfTally } from '../../../analysis/trials/tally.ts'
 import { assert } from '../../../base/core/assert.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 
 /** The wait after the failure, with the best and the worst timing. If it is endless, `worst` is only the length of its run. */
@@ -75,7 +75,7 @@ export function sidesChartContentOf(sweep: Sweep, answer: SidesAnswer, ownValue 
 }
 
 function labelOwnValue({ defaultValue }: SidesAnswer, at: number): string {
-  return at === defaultValue ? `Default: ${readableDuration(at)}` : `Your value: ${readableDuration(at)}`
+  return at === defaultValue ? `Default: ${formatTestedTime(at)}` : `Your value: ${formatTestedTime(at)}`
 }
 
 /** Extends the first zone to the start of the axis if it is rejected or too short, because shorter values are no better. */

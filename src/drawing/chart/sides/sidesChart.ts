@@ -1,7 +1,7 @@
 // The chart for choosing a timeout: the wait after the failure for each value, in front of the zones too short, safe and too long.
 
+import { formatTestedTime } from '../../../analysis/sweep/rangeWords.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
-import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
 import type { Palette } from '../../svg/palette.ts'
 import { type Point, path, type Rect, type Shape } from '../../svg/shapes.ts'
 import { boxAround, marksPath, openPath, piecesOf, through } from '../curve.ts'
@@ -137,7 +137,7 @@ function labelsOf(content: SidesChartContent, pieces: CurvePieces, plot: SidesPl
   if (suggested !== undefined)
     labels.push({
       key: 'suggested',
-      text: `Suggested: ${readableDuration(suggested)}`,
+      text: `Suggested: ${formatTestedTime(suggested)}`,
       style: { size: LABEL_SIZE, isBold: true, color: palette.good },
       anchors: [dotOfSuggestion(suggested, pieces, plot)],
     })
@@ -187,7 +187,7 @@ function labelsOfCurve(dots: readonly CurveDot[], { box }: SidesPlot, { act }: P
       anchors: tooHigh.map(pointOf),
       isBelow: true,
     },
-    { key: 'band label', text: 'Best to worst timing', style, anchors: ofBand.map(pointOf), isOptional: true },
+    { key: 'band label', text: 'Best to worst run', style, anchors: ofBand.map(pointOf), isOptional: true },
   ]
 }
 
@@ -215,7 +215,7 @@ function pointsOf({ values }: SidesChartContent, plot: SidesPlot): ChartPoint[] 
   const positions = reachable.map(({ at }) => at)
   const edges = edgesOf(positions, x, box.x, box.x + box.width)
   return reachable.map((value, n) => ({
-    describe: () => `${readableDuration(value.at)}: ${value.target.describe()}`,
+    describe: () => `${formatTestedTime(value.at)}: ${value.target.describe()}`,
     run: () => value.target.run?.(),
     box: boxAround(x(value.at), dotOf(value, plot)?.worstY ?? box.height),
     area: { ...box, x: edges[n], width: edges[n + 1] - edges[n] },

@@ -136,7 +136,7 @@ function describeVariantWithoutWait(variant: LiveVariant, at: number): string {
   if (isFailing(variant, at)) return `With ${variant.name}, ${lowerFirst(describeActivities(variant, at))}.`
   const lastWait = formatLastWait(variant.activities, at)
   if (lastWait) return `With ${variant.name}, the last wait took ${lastWait}.`
-  return `With ${variant.name}, nothing waits.`
+  return `With ${variant.name}, nothing is waiting.`
 }
 
 /** Says that a variant's timeout keeps expiring, or that one has just expired. Returns undefined if neither is true. */
@@ -158,9 +158,9 @@ function announceNextTimeouts(
   }
   if (clauses.length === 0) return undefined
 
-  const sentence = `The next timeout is ${clauses.join(', and ')}.`
+  const sentence = `The next timeout expires ${clauses.join(', and ')}.`
   const unlimitedWait = waits.find((wait) => !wait.timer)
-  return unlimitedWait ? `${sentence} With ${unlimitedWait.variant.name}, none ends this wait.` : sentence
+  return unlimitedWait ? `${sentence} With ${unlimitedWait.variant.name}, no timeout limits this wait.` : sentence
 }
 
 /** Says how long the last wait took in each variant. With only one variant, it says so for each activity. */

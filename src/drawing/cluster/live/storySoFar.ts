@@ -16,7 +16,7 @@ import type { Activity } from '../cluster.ts'
 import { type Recovery, recoveriesUpTo } from './phases.ts'
 
 export type StepSoFar = ToldMilestone & {
-  /** `11 more like it`, if the step stands for several events. */
+  /** `11 more of the same kind`, if the step stands for several events. */
   readonly repeats: string | undefined
   /** The number of steps that are left out just before this one, minor ones aside. */
   readonly omitted: number
@@ -48,7 +48,7 @@ export class StorySoFar {
       const entry = this.entries[index]
       entry.told ??= tell(this.run, this.variant, entry)
       const more = upperBound(entry.repeatedAt, at)
-      const repeats = more > 0 ? `${formatNumber(more)} more like it` : undefined
+      const repeats = more > 0 ? `${formatNumber(more)} more of the same kind` : undefined
       const omitted = this.entries.slice((shown[n - 1] ?? -1) + 1, index).filter(({ isMinor }) => !isMinor).length
       return { ...entry.told, repeats, omitted }
     })

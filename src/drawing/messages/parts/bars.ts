@@ -41,10 +41,10 @@ export function timerBar(
   }
 }
 
-/** Returns the words at the end of a period: `Fetch timeout expires`, `Reset, with 300 ms left`, or none. */
+/** Returns the words at the end of a period: `Fetch timeout expires`, `Restarted with 300 ms left`, or none. */
 export function usualEndingOf(timer: Timer, { end, endedAt, deadline, peer }: TimerPeriod): Phrase[] {
   if (end === 'reset' && endedAt <= deadline)
-    return [{ text: `Reset, with ${formatDuration(deadline - endedAt)} left`, color: 'good', isBold: true }]
+    return [{ text: `Restarted with ${formatDuration(deadline - endedAt)} left`, color: 'good', isBold: true }]
   if (end !== 'expired') return []
   if (timer.isInterval) return [{ text: `${nameOf(timer)} expires`, color: 'ink2', isBold: true }]
   const isKernel = timer.owner === 'kernel' && peer !== undefined

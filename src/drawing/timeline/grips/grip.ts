@@ -67,7 +67,7 @@ export class TimerGrip {
       'aria-valuemin': Math.min(range[0], value),
       'aria-valuemax': Math.max(range[1], value),
       'aria-valuetext': spoken,
-      'aria-description': cap ? `${cap.says} Enter raises the cap.` : (raised ?? ''),
+      'aria-description': cap ? `${cap.says} Press Enter to raise the cap.` : (raised ?? ''),
     }
     for (const [key, text] of Object.entries(attributes))
       if (element.getAttribute(key) !== String(text)) element.setAttribute(key, String(text))

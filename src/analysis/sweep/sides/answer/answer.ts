@@ -1,9 +1,9 @@
 // The answer to "What should I set this timeout to?" for one variant. The page, the image, the Markdown and the command's
 // text all show this one answer.
 
-import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import { headlineText } from '../../../results/headline/headline.ts'
 import type { Headline } from '../../../results/result.ts'
+import { formatTestedTime } from '../../rangeWords.ts'
 import type { Remark } from '../../runs.ts'
 import type { Sweep, VariantSweep } from '../../sweep.ts'
 import { describeTestedSystem } from '../system.ts'
@@ -85,8 +85,8 @@ function marksOf(context: AnswerContext): SidesAnswer['marks'] {
   const { sideEffect } = tradeOff.words
   const sideEffectEnd = sideEffectEndOf(context)
   const marks = []
-  if (proposed !== undefined) marks.push({ at: proposed, label: `Proposed: ${readableDuration(proposed)}` })
+  if (proposed !== undefined) marks.push({ at: proposed, label: `Proposed: ${formatTestedTime(proposed)}` })
   if (sideEffect && sideEffectEnd !== undefined)
-    marks.push({ at: sideEffectEnd, label: sideEffect.endsAt(readableDuration(sideEffectEnd)) })
+    marks.push({ at: sideEffectEnd, label: sideEffect.endsAt(formatTestedTime(sideEffectEnd)) })
   return marks
 }

@@ -7,12 +7,12 @@
 import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { ceilToSeconds } from '../../../../base/core/time.ts'
 import type { Input } from '../../../../base/scenario/inputs/input.ts'
-import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import { realKeyOf } from '../../../results/applied.ts'
 import { ceilToStep } from '../../../trials/round.ts'
 import type { SweepAxis } from '../../axis.ts'
 import type { Span } from '../../findRanges.ts'
 import type { Question } from '../../question.ts'
+import { formatTestedTime } from '../../rangeWords.ts'
 import type { Sweep, VariantSweep } from '../../sweep.ts'
 import type { Sides } from '../tradeOff.ts'
 
@@ -50,9 +50,9 @@ export function hasOnlyLowerBound({ sides, variant, question }: AnswerContext): 
 /** Formats a safe range as `11 s to 27 s`, or as `11 s or more` if nothing bounds it from above. */
 export function formatSafeRange(context: AnswerContext, { from, to }: Span): string {
   const reachesEndOfAxis = to === context.axis.to
-  if (reachesEndOfAxis && hasOnlyLowerBound(context)) return `${readableDuration(from)} or more`
-  if (from === to) return readableDuration(from)
-  return `${readableDuration(from)} to ${readableDuration(to)}`
+  if (reachesEndOfAxis && hasOnlyLowerBound(context)) return `${formatTestedTime(from)} or more`
+  if (from === to) return formatTestedTime(from)
+  return `${formatTestedTime(from)} to ${formatTestedTime(to)}`
 }
 
 /** Returns the key that the variant's user writes in a configuration file to set an input. It depends on the client. */

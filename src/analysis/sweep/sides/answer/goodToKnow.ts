@@ -14,7 +14,7 @@
 import { formatPreciseDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
-import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
+import { formatTestedTime } from '../../rangeWords.ts'
 import { type Remark, scenarioOfRun } from '../../runs.ts'
 import { DELAY, FAILURE, SIDE_EFFECT } from '../sides.ts'
 import { hasUsualDelay } from '../situationWords.ts'
@@ -108,7 +108,7 @@ function explainFurtherSettings(context: AnswerContext): string | undefined {
   const timeoutKey = keyOfInput(variant, axis.input)
   const otherKeys = Object.keys(settingsForValue(context, suggestedMs)).filter((key) => key !== timeoutKey)
   if (otherKeys.length === 0) return undefined
-  return `Kafka rejects the suggested value unless you also change ${formatList(otherKeys)}. The lines to paste include that.`
+  return `Kafka rejects the suggested value unless you also change ${formatList(otherKeys)}. The suggested lines include that change.`
 }
 
 /** Lists the safe ranges besides the one that the headline names. */
@@ -120,12 +120,13 @@ function describeOtherRanges(context: AnswerContext): string | undefined {
   return `These values are safe too: ${formatList(formattedRanges)}.`
 }
 
-/** Says that the safe range ends only because the axis does. A range that already reads "or more" needs no such remark. */
+/** Says where the tested values end, if the safe range reaches that far. */
 function describeUntestedValues(context: AnswerContext): string | undefined {
   const { variant, axis } = context
   const reachesEndOfAxis = variant.safe.at(-1)?.to === axis.to
-  if (!reachesEndOfAxis || hasOnlyLowerBound(context)) return undefined
-  return `Values above ${readableDuration(axis.to)} were not tested. They may be safe too.`
+  if (!reachesEndOfAxis) return undefined
+  if (hasOnlyLowerBound(context)) return `Values above ${formatTestedTime(axis.to)} were not tested.`
+  return `Values above ${formatTestedTime(axis.to)} were not tested. They may be safe too.`
 }
 
 /** Explains why the range starts well above the delay, for example at 13 s for a pause of 10 s. */
@@ -155,7 +156,7 @@ function explainLongWait({ sides, variant }: AnswerContext): string | undefined 
 function describeSideEffect(context: AnswerContext): string | undefined {
   const endMs = sideEffectEndOf(context)
   if (endMs === undefined) return undefined
-  return context.sides.tradeOff.words.sideEffect?.explain(readableDuration(endMs))
+  return context.sides.tradeOff.words.sideEffect?.explain(formatTestedTime(endMs))
 }
 
 function describeChanceAtEnds({ variant }: AnswerContext): string | undefined {

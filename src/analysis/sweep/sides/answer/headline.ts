@@ -2,9 +2,9 @@
 
 import { formatPreciseDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { termWithArticle } from '../../../../base/core/timers.ts'
-import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import type { Headline } from '../../../results/result.ts'
 import type { Span } from '../../findRanges.ts'
+import { formatTestedTime } from '../../rangeWords.ts'
 import { allReasonsUntested, describeReading } from '../../runs.ts'
 import { bestCompromiseOf, isNothingTested } from '../../sweep.ts'
 import { DELAY, FAILURE } from '../sides.ts'
@@ -22,14 +22,14 @@ export function writeHeadline(context: AnswerContext): Headline {
   if (!range) return { sentence: [{ text: 'No value', tone: 'bad' }, ` of ${timeout} meets these limits`] }
   if (hasOnlyLowerBound(context) && range.to === context.axis.to) return writeLowerBound(context, range)
 
-  const [from, to] = [readableDuration(range.from), readableDuration(range.to)]
+  const [from, to] = [formatTestedTime(range.from), formatTestedTime(range.to)]
   if (from === to) return { sentence: [`For these limits, set ${timeout} to `, { text: from, tone: 'good' }] }
   return { sentence: [`For these limits, set ${timeout} between `, { text: `${from} and ${to}`, tone: 'good' }] }
 }
 
 function writeLowerBound({ sides }: AnswerContext, range: Span): Headline {
   const timeout = termWithArticle(sides.timer)
-  const bound = { text: `at least ${readableDuration(range.from)}`, tone: 'good' } as const
+  const bound = { text: `at least ${formatTestedTime(range.from)}`, tone: 'good' } as const
   if (sides.length === undefined) return { sentence: [`For this scenario, set ${timeout} to `, bound] }
   if (sides.length === 0) return { sentence: [`Even if nothing fails, ${timeout} must be `, bound] }
   const condition = delayWordsOf(sides).condition(formatPreciseDuration(sides.length))
@@ -57,17 +57,18 @@ function explainConflict({ sweep, question, sides, variant }: AnswerContext): st
   const best = bestCompromiseOf(sweep)
   if (best) {
     const recovery = sides.tradeOff.words.waitsUpTo(failureClauseOf(sides), formatLongestWait(best.wait))
-    return `The best value that is not too short is ${readableDuration(best.at)}. With it, ${recovery}.`
+    return `The best value that is not too short is ${formatTestedTime(best.at)}. With it, ${recovery}.`
   }
 
   const longest = variant.values.findLast(({ rejection }) => rejection === undefined)
   if (!longest) return `Kafka rejects each value that was tested. ${variant.values.at(0)?.rejection ?? ''}`.trim()
   const [reasonUntested] = allReasonsUntested(question, longest)
   if (reasonUntested) return reasonUntested
-  if (variant.spans[DELAY].length === 0) return `Even with ${readableDuration(longest.at)}, ${describeHarm(sides)}.`
+  if (variant.spans[DELAY].length === 0) return `Even with ${formatTestedTime(longest.at)}, ${describeHarm(sides)}.`
 
   const { reading } = longest.tallies[FAILURE].worst
-  if (!reading?.atLeast) return 'Each value that outlasts the delay misses your limit or one of your requirements.'
+  if (!reading?.atLeast)
+    return 'Each value that is long enough for the delay fails your limit or one of your requirements.'
   const outcome = describeReading(question, sides.tradeOff.failure.measure, reading, formatResultDuration)
   return `If ${failureClauseOf(sides)}, ${outcome} in the worst run.`
 }

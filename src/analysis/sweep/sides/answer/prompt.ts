@@ -16,7 +16,7 @@ export type SidesPrompt = {
 
 export function promptOf(sides: Sides): SidesPrompt {
   const { words } = sides.tradeOff
-  const withoutLength = `In this scenario, ${sides.ownFaultsClause}. The timeout must not expire because of that.`
+  const withoutLength = `In this scenario, ${sides.ownFaultsClause}. The timeout must be long enough for that.`
   return {
     purpose: words.purpose,
     delay: sides.length === undefined ? withoutLength : delayWordsOf(sides).ask,

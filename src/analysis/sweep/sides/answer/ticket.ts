@@ -1,9 +1,9 @@
 // The answer about both sides as somebody pastes it into a ticket: first the line to set, then the range, the reasons
 // for its two ends, and the system that it assumes. Each variant has its own answer, because its key can differ.
 
-import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import { type Block, heading, paragraph, type UrlOf } from '../../../export/document/blocks.ts'
 import { headlineText } from '../../../results/headline/headline.ts'
+import { formatTestedTime } from '../../rangeWords.ts'
 import { scenarioOfSweep } from '../../report.ts'
 import type { Remark } from '../../runs.ts'
 import { describeTests } from '../../scope.ts'
@@ -26,7 +26,7 @@ export function ticketSectionsOf(answer: SidesAnswer): TicketSection[] {
     { heading: ASSUMED, items: assumptions.map((text) => ({ text })) },
   ]
   if (suggestion && suggestion.at !== own?.at)
-    sections.push({ heading: `With the suggested ${readableDuration(suggestion.at)}`, items: suggestion.remarks })
+    sections.push({ heading: `With the suggested ${formatTestedTime(suggestion.at)}`, items: suggestion.remarks })
   if (own) sections.push({ heading: own.heading, items: own.remarks })
   sections.push({ heading: 'Good to know', items: goodToKnow })
   return sections.filter(({ items }) => items.length > 0)

@@ -3,10 +3,10 @@
 import { formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
 import type { Settings } from '../../../../base/kafka/verdicts/types.ts'
-import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { type Applied, appliedOf, type Owner, settingsOf, type ValueChange } from '../../../results/applied.ts'
 import { ownPositionOf } from '../../axis.ts'
+import { formatTestedTime } from '../../rangeWords.ts'
 import { describeReading, type Remark, scenarioOfRun } from '../../runs.ts'
 import type { ValueFindings } from '../findings.ts'
 import { DELAY, FAILURE } from '../sides.ts'
@@ -67,7 +67,7 @@ export function ownValueOf(context: AnswerContext): OwnValue | undefined {
 
 function headingOfOwnValue(context: AnswerContext, at: number): string {
   const { variant } = context
-  const value = readableDuration(at)
+  const value = formatTestedTime(at)
   const heading = at === defaultValueOf(context) ? `With the default of ${value}` : `With your value of ${value}`
   return variant.raised ? `${heading} and the longer ${keyOfInput(variant, variant.raised.input)}` : heading
 }
@@ -90,7 +90,7 @@ function describeDelayBound({ question, sides }: AnswerContext, { at, delayBound
   if (!outlasted) return { text: `${harm}.`, links: [{ label: SHOW_RUN, scenario }] }
   return {
     text: `${capitalize(describeSurvival(sides, outlasted))}.`,
-    links: [{ label: 'Show one that is too long', scenario }],
+    links: [{ label: 'Show a delay that is too long', scenario }],
   }
 }
 

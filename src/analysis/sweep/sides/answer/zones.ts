@@ -5,10 +5,10 @@
 
 import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
-import { readableDuration } from '../../../../base/scenario/inputs/readableValue.ts'
 import { formatRequirement } from '../../../trials/requirement.ts'
 import { statusOfTally } from '../../../trials/tally.ts'
 import type { Span } from '../../findRanges.ts'
+import { formatTestedTime } from '../../rangeWords.ts'
 import { allReasonsUntested } from '../../runs.ts'
 import type { TestedValue } from '../../sweep.ts'
 import { DELAY, FAILURE } from '../sides.ts'
@@ -115,7 +115,7 @@ export function describeZone(zone: Zone, zones: readonly Zone[]): string {
 }
 
 function formatZone(zone: Zone, zones: readonly Zone[]): string {
-  const [from, to] = [readableDuration(zone.from), readableDuration(zone.to)]
+  const [from, to] = [formatTestedTime(zone.from), formatTestedTime(zone.to)]
   if (zones.length === 1) return `from ${from} to ${to}`
   if (zone === zones[0]) return `below ${to}`
   if (zone === zones.at(-1)) return `above ${from}`
