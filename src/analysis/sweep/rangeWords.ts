@@ -42,7 +42,7 @@ export function formatRoundRange(axis: SweepAxis, span: Span): string {
 
 /** Returns `from 1381 ms` or `for acks=all`. A range that reaches an end of the axis is left open there, unless `isClosed`. */
 export function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false } = {}): string {
-  if (spans.length === 0) return 'for no tested value'
+  if (spans.length === 0) return 'for none of the tested values'
   const { list } = axis
   if (!list) return formatList(spans.map((span) => formatNumericSpan(axis, span, isClosed)))
 

@@ -1,4 +1,4 @@
-// The JSON reports of sweeps (docs/sweep.md). It imports nothing, because the library exports these types.
+// The JSON reports of sweeps (docs/reference-ranges.md). It imports nothing, because the library exports these types.
 
 /** A number in the input's unit, or a word. */
 export type SweepValue = number | string

@@ -14,7 +14,7 @@ export type Scenario = {
   readonly vary?: readonly string[]
   /** What must hold, such as `elections = 0`. */
   readonly requirements?: readonly string[]
-  /** A sweep tests both sides of this timeout (docs/sweep.md). Times are in ms. */
+  /** A sweep tests both sides of this timeout (docs/choose.md). Times are in ms. */
   readonly bothSides?: {
     readonly timeout: string
     readonly limit?: number

@@ -60,7 +60,7 @@ describe('sweep', () => {
 })
 
 describe('verify', () => {
-  const example = /```json\n(\{\n.*?)```/s.exec(readFileSync('docs/sweep.md', 'utf8'))[1]
+  const example = /```json\n(\{\n.*?)```/s.exec(readFileSync('docs/reference-ranges.md', 'utf8'))[1]
 
   test('passes the example of the docs', async () => {
     const { code, stdout } = await command('verify -', example)
