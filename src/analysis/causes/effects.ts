@@ -63,9 +63,9 @@ function compareInWords(scenario: Scenario, move: StatedMove): string {
   const is = move.is.hasNothingToCount ? { ...was, value: 0 } : move.is
   const results = { scenario, readings: [{ [id]: was }, { [id]: is }] }
   const [amountBefore, amountAfter] = [0, 1].map((side) => formatMeasureAmount(results, id, side))
-  const after = stateReading(scenario, is, amountAfter)
   const isTime = labOf(scenario).measures[id].unit === 'ms'
   const endsAlike = wordingIdOf(was) === wordingIdOf(is) && was.value > 0 && is.value > 0
-  if (isTime && endsAlike && hasAmount(scenario, is)) return `${after} instead of ${amountBefore}`
-  return `${after} (without the change, ${stateReading(scenario, was, amountBefore)})`
+  if (isTime && endsAlike && hasAmount(scenario, is))
+    return stateReading(scenario, is, `${amountAfter} instead of ${amountBefore}`)
+  return `${stateReading(scenario, is, amountAfter)} (without the change, ${stateReading(scenario, was, amountBefore)})`
 }

@@ -56,7 +56,7 @@ test('a change that ends a wait by failing the record is rejected', () => {
 test('the cost of a longer fetch timeout has the numbers of the run that it opens', () => {
   const { text, scenario } = costOf(fixWith(controllers([pause]), { [FETCH]: 4000 }).costs[0])
   const [before, after] = runScenario(scenario).readings.map(({ leaderless }) => leaderless.value)
-  expect(text).toBe(`Time without a leader: ${before} ms → ${after} ms if the leader is killed.`)
+  expect(text).toBe(`If the leader is killed, the quorum has no leader for ${after} ms instead of ${before} ms.`)
 })
 
 test('a cost that keeps growing states the length of its run', () => {
@@ -64,16 +64,18 @@ test('a cost that keeps growing states the length of its run', () => {
   const upgraded = { scenario: setKafkaRelease(scenario, 0, '4.0') }
   const baseline = perform(Baseline.of(runScenario(scenario).model, scenario, 4))
   const [counted] = perform(findFirstFix(baseline, [upgraded], {})).costs
-  expect(costOf(counted).text).toMatch(/^Fetch timeouts: \d+ → \d+ in a run of \d+ s\.$/)
+  expect(costOf(counted).text).toMatch(
+    /^In a run of \d+ s, the quorum has \d+ fetch timeouts \(without the change, the quorum has \d+ fetch timeouts?\)\.$/,
+  )
 })
 
 // biome-ignore format: a case is one line.
 test.each([
   ['duplicates-after-pause', { 'enable.idempotence': 'true' }, true, /^$/],
   ['slow-records', { 'max.poll.records': 150 }, true, /^$/],
-  ['consumer-pause', { 'session.timeout.ms': 10_000 }, false, /Timeouts: 0 → 1 if a consumer pauses for 10 s/],
-  ['killed-leader', { 'broker.session.timeout.ms': 6000 }, false, /Expired sessions: 0 → 1 if the leader pauses for 6 s/],
-  ['controller-crash', { [FETCH]: 1500 }, false, /Elections: 0 → 1 if the leader pauses for 1.4 s/],
+  ['consumer-pause', { 'session.timeout.ms': 10_000 }, false, /If a consumer pauses for 10 s, 1 consumer times out/],
+  ['killed-leader', { 'broker.session.timeout.ms': 6000 }, false, /If the leader pauses for 6 s, the cluster has 1 expired broker session/],
+  ['controller-crash', { [FETCH]: 1500 }, false, /If the leader pauses for 1.4 s, the quorum holds 1 (unnecessary )?election/],
   ['short-delivery-timeout', { 'delivery.timeout.ms': 15_000 }, true, /buffer.memory/],
 ])('the first entry for %s is %j', (name, set, avoids, cost) => {
   const scenario = parse(readFileSync(new URL(`answers/${name}.json`, import.meta.url), 'utf8'))
@@ -117,7 +119,7 @@ test('a request timeout that is too short for a Fetch returns to its default', (
   const [remedy] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
   expect(remedy).toMatchObject({
     change: 'Request timeout 2 s',
-    result: expect.stringMatching(/^Elections: \d+ → 0/),
+    result: expect.stringMatching(/^Benefit: .*the quorum holds no .*\(without the change, the quorum holds \d+ /),
     advice: expect.stringMatching(/^Verified(?!.*batches)/),
   })
 })

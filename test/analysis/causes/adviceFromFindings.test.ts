@@ -21,7 +21,7 @@ describe('causes', () => {
     expect(reason).toContain('already reconnecting to the old leader when its metadata request is due')
     expect(variants[0].changes[0]).toMatchObject({
       set: { 'reconnect.backoff.ms': 250 },
-      result: expect.stringContaining('→ 32 s'),
+      result: expect.stringContaining('32 s instead of'),
     })
   })
 
@@ -51,8 +51,10 @@ describe('advice', () => {
   test('a session that avoids an unnecessary removal is offered, with the longer wait as its cost', () =>
     expect(changesOf(read('long-consumer-pause'))[0]).toMatchObject({
       set: { 'session.timeout.ms': 30_000 },
-      result: expect.stringContaining('Processed twice: 38 → 0'),
-      cost: expect.stringContaining('Unread: 9.7 s → 14 s'),
+      result: expect.stringContaining(
+        'no records are processed twice (without the change, the group processes 38 records twice)',
+      ),
+      cost: expect.stringContaining('14 s instead of 9.7 s'),
     }))
 
   test.each([
@@ -62,7 +64,7 @@ describe('advice', () => {
     const world = { faults: [{ kind, node: 0 }], workload: { kind: 'admin', timeout } }
     const changes = changesOf(withWorld(read('health-check'), world))
     expect(changes.map((each) => each.set)).toEqual([set, { 'call.timeout': expect.any(Number) }])
-    expect(changes[0].result).toContain('→ succeeds after')
+    expect(changes[0].result).toMatch(/returns after .* \(without the change, .* fails after/)
   })
 
   test('a send() of 8 s gets a request timeout that fits, if its first broker does not respond', () => {
@@ -70,14 +72,14 @@ describe('advice', () => {
     const changes = changesOf({ lab: 'client', world, variants: [{ kafka: '3.8', config: { 'max.block.ms': 8000 } }] })
     expect(changes[0]).toMatchObject({
       set: { 'request.timeout.ms': 2000 },
-      result: expect.stringContaining('→ succeeds'),
+      result: expect.stringMatching(/succeeds after .* \(without the change, /),
     })
   })
 
   test('the release of another variant comes first if it does best', () => {
     const changes = changesOf(read('tls-stall'))
     expect(changes.map(({ set }) => set)).toEqual([{ kafka: '3.6' }, { 'connections.max.idle.ms': 30_000 }])
-    expect(changes[0].result).toContain('540 s → 10 s')
+    expect(changes[0].result).toContain('10 s instead of 540 s')
   })
 
   test.each([
@@ -103,25 +105,29 @@ describe('advice', () => {
     const faults = [{ kind: 'slow link', node: 2, at: '2 s', slower: 850 }]
     const [{ measures, changes }] = analyze({ lab: 'quorum', until: '40 s', world: { faults } }).variants
     expect(measures.elections.value).toBe(0)
-    expect(changes[0].result).toMatch(/^Fetch timeouts: \d+ → 0/)
+    expect(changes[0].result).toMatch(
+      /^Benefit: .*no fetch timer expires \(without the change, the quorum has \d+ fetch timeouts/,
+    )
   })
 
   test('in a run that does not settle, advice starts from the figure in the table', () => {
     const [{ measures, changes }] = analyze(read('slow-api')).variants
-    const start = `Lag per minute: ${measures.lagGrowth.value}`
-    expect(changes.map(({ result }) => result.split(' → ')[0])).toEqual([start, start])
-    expect(changes[0].result).toMatch(/in a run of 35 min$/)
+    const start = expect.stringContaining(`without the change, the group falls behind by ${measures.lagGrowth.value} `)
+    expect(changes.map(({ result }) => result)).toEqual([start, start])
+    expect(changes[0].result).toMatch(/^Benefit: in a run of 35 min, /)
   })
 })
 
 describe('sentences', () => {
   test('a change that is not verified has no claim about other timings', () =>
-    expect(textOf(read('wan-backlog'))).toMatch(/batch.size=131072 Failed: 736 → 0, [^.]+\. ==/))
+    expect(textOf(read('wan-backlog'))).toMatch(
+      /batch.size=131072 Benefit: no records fail \(without the change, [^)]*736 records\), and [^.]+\. ==/,
+    ))
 
   test('waits that differ by 6 ms in 90 s are a tie, and the text names the real difference', () => {
     const text = textOf(read('scale-out'))
     expect(text).toContain('KIP-848: about equal (Others stop: 79 s → 0')
-    expect(text).not.toMatch(/Chance decides|Better in|Others stop: decided by/)
+    expect(text).not.toMatch(/due to chance|Better in|Others stop: decided by/)
     const reasons = text.match(/Why: .*? Cause/g)
     expect(reasons.map((each) => each.match(/needs 90 s for one batch/g).length)).toEqual([1, 1])
   })

@@ -21,10 +21,14 @@ const adviceIn = (name: string) => analyzed(runScenario(read(name))).analysis.ad
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 test.each([
-  ['new-address', ['networkaddress.cache.ttl'], /^Connected after: 60 s → 30 s/],
-  ['nat-gateway', ['connections.max.idle.ms'], /30 s → 120 ms/],
-  ['advice-doubles-wait', ['kafka'], /^Writes stop: 30 s → 1\d s/],
-  ['slow-quorum', [FETCH, 'controller.quorum.request.timeout.ms'], /Elections: \d+ → 0/],
+  ['new-address', ['networkaddress.cache.ttl'], /^Benefit: the client .*connects to its leader .*30 s instead of 60 s/],
+  ['nat-gateway', ['connections.max.idle.ms'], /120 ms instead of 30 s/],
+  ['advice-doubles-wait', ['kafka'], /^Benefit: writes stop for 1\d s instead of 30 s/],
+  [
+    'slow-quorum',
+    [FETCH, 'controller.quorum.request.timeout.ms'],
+    /the quorum holds no .*\(without the change, the quorum holds \d+ /,
+  ],
 ])('the first change for %s sets %j', (name, ids, result) => {
   const [first] = adviceIn(name)
   expect([first.settings.map(({ id }) => id), first.result]).toEqual([ids, expect.stringMatching(result)])
@@ -35,8 +39,10 @@ test('a change that adds a setting for the same result is left out', () =>
 
 test('advice starts from the figure in the table, although its trials are reduced', () => {
   const run = analyzed(runScenario(read('power-loss')))
-  const starts = run.analysis.advice[0].map(({ result }) => result.split(' → ')[0])
-  expect([...new Set(starts)]).toEqual([`Reads stop: ${cellOf(run, 0, 'readGap').value}`])
+  const starts = run.analysis.advice[0].map(
+    ({ result }) => /^Benefit: reads stop for .*? instead of ([\d.]+ m?s)/.exec(result)?.[1],
+  )
+  expect([...new Set(starts)]).toEqual([cellOf(run, 0, 'readGap').value])
 })
 
 fullBudgetTest('a review names the bug that its changes work around, and the upgrade', () => {

@@ -109,6 +109,6 @@ test('the text and the Markdown card have the owner and the lines', async () => 
   const [text, card] = [await command(['run', file]), await command(['run', file, '--format', 'md'])]
   expect(text.stdout).toMatch(/1\. Controllers: broker session 9 s → 6 s\n +broker.session.timeout.ms=6000\n/)
   expect(card.stdout).toMatch(
-    /1\. Controllers: .*\n +```properties\n +broker.session.timeout.ms=6000\n +```\n +- [\w ]+: [\d.]+ s → /,
+    /1\. Controllers: .*\n +```properties\n +broker.session.timeout.ms=6000\n +```\n +- Benefit: [\w ]+ [\d.]+ s instead of /,
   )
 })

@@ -111,7 +111,10 @@ test('Kafka 0.8.2 is offered the request timeout of 0.9, and the kernel’s sett
 
 test('the upgrade is also offered if the broker is frozen, and Kafka 0.8.2 waits forever', () =>
   expect(changesFor(updateFault(linked('#c1.unanswered.1'), 0, { kind: 'pause' }))).toMatchObject([
-    { set: { kafka: '0.9' }, result: expect.stringContaining('never ends → fails after 30 s') },
+    {
+      set: { kafka: '0.9' },
+      result: expect.stringContaining('fails after 30 s (without the change, the record waits forever)'),
+    },
   ]))
 
 test('an upgrade is offered together with the setting that it adds', () => {

@@ -19,14 +19,14 @@ const SETUP = 'socket.connection.setup.timeout.ms'
 
 // biome-ignore format: a case is one line.
 test.each([
-  ['advice/brokers-replaced', { 'metadata.recovery.rebootstrap.trigger.ms': 30_000 }, /^Metadata wait: 301 s → 30 s/],
-  ['advice/full-buffer', { 'buffer.memory': 134_217_728 }, /^Failed: 130 → 0/],
-  ['advice/two-data-centers', { zones: 3 }, /^Failed: 246 → 0, Writes stop: 182 s → 33 s$/],
-  ['advice/frozen-broker-full-buffer', { 'request.timeout.ms': 10_000 }, /Writes stop: 40 s → 10 s/],
-  ['advice/killed-during-patching', { replicas: 4 }, /^Writes stop: 71 s → 9.1 s/],
-  ['advice/no-broker-runs', { 'max.block.ms': 15_000 }, /fails after 60 s → .*fails after 15 s$/],
-  ['untested/typically-6-ms', { [SETUP]: 3000 }, /: 9.5 s → 3 s/],
-  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /^Unread: 20 s → 2 s in such a run$/],
+  ['advice/brokers-replaced', { 'metadata.recovery.rebootstrap.trigger.ms': 30_000 }, /^Benefit: the client waits 30 s instead of 301 s for metadata/],
+  ['advice/full-buffer', { 'buffer.memory': 134_217_728 }, /^Benefit: no records fail \(without the change, .*130 records/],
+  ['advice/two-data-centers', { zones: 3 }, /^Benefit: no records fail \(.*246 records.*\), and writes stop for 33 s instead of 182 s$/],
+  ['advice/frozen-broker-full-buffer', { 'request.timeout.ms': 10_000 }, /writes stop for 10 s instead of 40 s/],
+  ['advice/killed-during-patching', { replicas: 4 }, /^Benefit: writes stop for 9.1 s instead of 71 s/],
+  ['advice/no-broker-runs', { 'max.block.ms': 15_000 }, /(fails|failed future) after 15 s instead of 60 s$/],
+  ['untested/typically-6-ms', { [SETUP]: 3000 }, / 3 s instead of 9.5 s/],
+  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /^Benefit: in such a run, reading stops for (up to )?2 s instead of 20 s on [^,]+$/],
 ])('the first entry for %s is %j', (name, set, result) => {
   const [first] = changesFor(file(name))
   expect(first.set).toEqual(set)
@@ -44,7 +44,7 @@ test('a group that cannot keep up gets more consumers, and the smallest number t
 test('the entries for a lucky run are about the other runs', () => {
   const changes = changesFor(file('untested/dead-bootstrap-server'))
   expect(changes.map(({ set }) => set)).toEqual([{ 'request.timeout.ms': 10_000 }, { [SETUP]: 3000 }])
-  expect(changes[0].result).toMatch(/: 30 s → 10 s in such a run$/)
+  expect(changes[0].result).toMatch(/^Benefit: in such a run, .* 10 s instead of 30 s/)
 })
 
 test('a consumer has no cost of a producer', () =>
@@ -57,7 +57,7 @@ test('a wait below 1 s is no cost', () => {
   const costs = reportOf(analyzedPreset(presetScenario('zone-with-consumers'))).variants[0].changes.map(
     ({ cost }) => cost,
   )
-  expect(costs.join(' ')).not.toMatch(/→ \d{1,3} ms/)
+  expect(costs.join(' ')).not.toMatch(/for \d{1,3} ms/)
 })
 
 test('acks=all in Kafka 0.8.1 says that records can still be lost', () =>
