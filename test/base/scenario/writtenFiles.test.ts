@@ -126,7 +126,7 @@ test.each([
   ['{title: "a,\nseed: 1}', /Line 1, column 12: .*Close the quote/],
   ['{“seed”: 1}', /Line 1, column 2: .*straight quotes/],
   ['{"seed": 1,\n', /Line 1, column 12: the text ends/],
-  ['{seed: 1}\n{seed: 2}', /Line 2, column 1: .*1 scenario/],
+  ['{seed: 1}\n{seed: 2}', /Line 2, column 1: .*only one scenario/],
   ['```\n{lab: "client"}\n```\n```\n{lab: "quorum"}\n```', /2 scenarios in code blocks/],
 ])('%j is refused with the cause', (text, cause) => {
   expect(problemsOf(text)).toEqual([expect.stringMatching(cause)])
