@@ -1,5 +1,5 @@
 // Writes the sentences about one known message of a log: who wrote it, which timer expired, and what a run has shown.
-// An example is "The timer is request.timeout.ms (by default 30 s). No certain value was read from the text."
+// An example is "The timer is request.timeout.ms (by default 30 s). The text does not show its value for certain."
 //
 // An occurrence stands for all lines with the same message. Several clients can use the same words. The text is then read
 // as the message of the first one, and `alternatives` has the same line as each of the others would mean it.
@@ -55,8 +55,8 @@ export function describeReadClients(occurrence: Occurrence): string {
 export function describeAmbiguity(occurrences: readonly Occurrence[]): string | undefined {
   const ambiguous = occurrences.find(needsChoiceOfClient)
   if (!ambiguous) return undefined
-  const fittingClients = fitsAnyClient(ambiguous) ? 'any client' : formatList(listClientNames(ambiguous))
-  return `The text fits ${fittingClients}. Choose your client, on the command line with --client.`
+  const fittingClients = fitsAnyClient(ambiguous) ? 'any client' : formatList(listClientNames(ambiguous), 'or')
+  return `The text can come from ${fittingClients}. Choose your client in the page, or with --client on the command line.`
 }
 
 /** Returns whether several clients fit a message. That does not matter if it fits all of them and has no timer. */
@@ -102,8 +102,8 @@ function listTimersOfClient(message: MessageFacts, values: ImpliedValues): RichT
 function describeMissingTimer({ timerNote, event }: MessageFacts): string {
   if (timerNote) return timerNote
   if (event === 'call-timeout')
-    return 'The timer is most likely the application’s own. The lines before the error can show another.'
-  return 'This message names no timeout setting.'
+    return 'The timeout is most likely one that the application set itself. The lines before the error may show that a different timeout expired.'
+  return 'This message does not name a timeout setting.'
 }
 
 /** Returns a sentence such as "The timer is request.timeout.ms (30 s)." */
@@ -126,7 +126,7 @@ function listTimerNotes({ settings, timerNote }: MessageFacts, values: ImpliedVa
   }
   if (timerNote) notes.push(` ${timerNote}`)
   const hasValue = settings.some((key) => key in values)
-  if (!hasValue) notes.push(' No certain value was read from the text.')
+  if (!hasValue) notes.push(' The text does not show its value for certain.')
   return notes
 }
 
@@ -141,7 +141,7 @@ function listTimers(keys: readonly string[], client: LoggingClient, values: Impl
 
 function describeValue({ min, max, likely }: ValueRange): string {
   const duration = formatPreciseDuration(likely)
-  if (min === 0 && max > WIDE_RANGE_MS) return ` (at most ${formatNumber(max)} ms; the runs take ${duration})`
+  if (min === 0 && max > WIDE_RANGE_MS) return ` (at most ${formatNumber(max)} ms, simulated as ${duration})`
   if (min === max) return ` (${duration})`
   return ` (most likely ${duration}, or between ${formatNumber(min)} and ${formatNumber(max)} ms)`
 }
@@ -168,18 +168,20 @@ export function describeCount({ count, first: firstTime, last: lastTime, line }:
 
 /** Returns what the run of a cause has shown, or why there is no run. */
 export function describeAttempt(attempt: ReproductionAttempt): string {
-  if (attempt === 'not simulated') return 'Not simulated.'
-  if (attempt === 'differs') return 'The simulation does not give this error for this cause. That does not rule it out.'
+  if (attempt === 'not simulated') return 'This cause is not simulated.'
+  if (attempt === 'differs')
+    return 'The simulation of this cause does not give this error, but the cause is still possible.'
   const time = formatPreciseDuration(attempt.at)
-  if (attempt.isStandIn) return `Simulated with the Java client in its place, at ${time}: ${attempt.sentence}`
-  return `Simulated, at ${time}: ${attempt.sentence}`
+  if (attempt.isStandIn)
+    return `In a simulation of this cause with the Java client instead of yours, this happens at ${time}: ${attempt.sentence}`
+  return `In a simulation of this cause, this happens at ${time}: ${attempt.sentence}`
 }
 
 /** Returns the note that explains the file CLIENT.properties, or undefined if no command that confirms a cause uses it. */
 export function noteOnCommands(shownCauses: readonly { readonly confirm: RichText }[]): string | undefined {
   const usesFile = shownCauses.some(({ confirm }) => toPlainText(confirm).includes('CLIENT.properties'))
   if (!usesFile) return undefined
-  return 'In the commands, CLIENT.properties has the TLS and SASL settings for Kafka’s own tools. Without either, it is an empty file.'
+  return 'In the commands, CLIENT.properties is a file with the TLS and SASL settings for Kafka’s own tools. If you use neither TLS nor SASL, use an empty file.'
 }
 
 /** Puts the first letter of a sentence in lower case, so that it can continue another. `TLS`, `ZooKeeper` and `Kafka` stay. */

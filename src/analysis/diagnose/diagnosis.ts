@@ -80,7 +80,7 @@ export type Diagnosis = Opening & {
 /** This many causes are shown at once. The others are listed on demand. */
 export const FIRST_CAUSES = 3
 
-const NO_MATCH = 'No known message of Kafka’s clients or servers was found'
+const NO_MATCH = 'The diagnosis does not recognize any Kafka message in this text'
 
 /** Returns the diagnosis of a log, without its runs. */
 export function diagnosisOf(log: Log): Diagnosis {
@@ -198,7 +198,7 @@ function describeCause(id: CauseId, occurrence: Occurrence, asksForHistory = fal
   // A cause has `excludedBy` if a client that has come far enough is unlikely to have it, as with a wrong address.
   const isMistakeInSetup = cause.excludedBy !== undefined
   if (asksForHistory && isMistakeInSetup && id !== 'bootstrap')
-    confirm.push(' This is typical if it has never worked, or after a change.')
+    confirm.push(' This cause is typical if the setup has never worked, or has just been changed.')
 
   // `longer` says whether a longer timeout helps, so it is left out if the message has no timer. If it is about one
   // timer only, the pattern `longerTimer` matches the names of that timer, and the message must have it.
@@ -224,7 +224,7 @@ function mergeCauses(order: readonly CauseId[], matches: readonly Match[]): List
     const entries = matches.flatMap((match) => match.causes).filter((cause) => cause.id === id)
     const [firstEntry] = entries
     const { attempt } = entries.find((entry) => isReproduced(entry.attempt)) ?? firstEntry
-    const evidence = firstEntry.evidence ?? `It can give the message “${firstMatch.message.title}”.`
+    const evidence = firstEntry.evidence ?? `This cause can lead to the message “${firstMatch.message.title}”.`
     merged.push(attempt ? { ...firstEntry, evidence, attempt } : { ...firstEntry, evidence })
   }
   return merged

@@ -230,16 +230,16 @@ function describeSupport(id: CauseId, { log, printedFindings, foundSigns }: LogC
 function describeExplainedErrors(id: CauseId, evidence: Evidence): string | undefined {
   const kinds = listExplainedKinds(id, evidence)
   const kindWithoutOtherCause = kinds.find((kind) => kind.causes.length === 1)
-  if (kindWithoutOtherCause) return `It is the usual cause of “${kindWithoutOtherCause.title}”.`
+  if (kindWithoutOtherCause) return `This is the usual cause of “${kindWithoutOtherCause.title}”.`
   const inner = evidence.innerExceptions.find((occurrence) => listCauses(occurrence, evidence)[0] === id)
-  if (inner) return `It is the most common cause of the inner exception in line ${inner.line}.`
+  if (inner) return `This is the most common cause of the inner exception in line ${inner.line}.`
 
   // The messages of one line are one error.
   const titleByLine = new Map(kinds.map(({ line, title }) => [line, `“${title}”`]))
   const titles = [...titleByLine.values()]
   if (titles.length < 2) return undefined
-  if (titles.length === 2) return `It fits both ${formatList(titles)}.`
-  return `It fits ${titles.length} of the ${evidence.errorKinds.length} kinds of errors.`
+  if (titles.length === 2) return `This cause fits both ${formatList(titles)}.`
+  return `This cause fits ${titles.length} of the ${evidence.errorKinds.length} kinds of errors in the text.`
 }
 
 /** Returns the reason why some causes of the log's messages have moved down, or undefined if none has. */
@@ -250,7 +250,7 @@ function describeWhyUnlikely(evidence: Evidence): string | undefined {
   const inference = evidence.inferences.find(({ excludes }) => excludes.some((id) => movedDown.includes(id)))
   if (!inference) return describeProgress(evidence.progress)
 
-  const conclusion = `${inference.excluded} is thus less likely.`
+  const conclusion = `${inference.excluded} is therefore less likely.`
   // The sentence for the first cause is shown anyway, so it is not repeated.
   const [firstCause] = sortByScore(listedCauses, evidence)
   const shownSentence = findSupportingInference(firstCause, evidence)?.sentence ?? describeSupport(firstCause, evidence)

@@ -15,7 +15,7 @@ function causeItems(cause: ListedCause, index: number): ListItem[] {
   const { text, evidence, confirm, helps, attempt } = cause
   return [
     { text: [strong(`Cause ${index + 1}: ${text}.`)] },
-    { text: [`Fits: ${evidence}`], depth: 1 },
+    { text: [`Why it fits: ${evidence}`], depth: 1 },
     { text: ['To confirm: ', ...confirm], depth: 1 },
     { text: [`What helps: ${helps}`], depth: 1 },
     ...(attempt ? [{ text: [describeAttempt(attempt)], depth: 1, links: linksTo(runOf(cause)?.scenario) }] : []),

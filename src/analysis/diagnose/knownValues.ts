@@ -49,7 +49,7 @@ export function findRetryLimit({ retriesLeft }: Log): number | undefined {
 function estimateFromRetries(occurrence: Occurrence, log: Log): ImpliedValues {
   const gapMs = retryGapOf(log, occurrence)
   if (!gapMs) return {}
-  const note = 'It follows from the time between the lines, which also has a backoff.'
+  const note = 'This value is estimated from the time between the lines, which also includes a backoff.'
   return { 'request.timeout.ms': { ...estimateFromElapsed(gapMs, Infinity), note } }
 }
 

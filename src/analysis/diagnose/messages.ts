@@ -36,7 +36,7 @@ const java: LoggingClient = {
   name: 'Java',
   marks:
     /org\.apache\.|\bo\.a\.k|springframework|\bjava\.[a-z]+\.|\.java:\d|clientId=|commit failed on partition|(?<!\w|System\.)TimeoutException/,
-  debug: 'For the client’s lines, log org.apache.kafka.clients.NetworkClient at the level INFO.',
+  debug: 'To see the client’s own messages, set the logger org.apache.kafka.clients.NetworkClient to the level INFO.',
   timers: {},
   specialCauses: [],
   messages: [

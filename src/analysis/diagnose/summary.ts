@@ -1,5 +1,5 @@
 // Writes the paragraph below the headline of a diagnosis. It gives the evidence for the first cause, or else says which
-// lines would tell the causes apart. It ends with what the log leaves open, such as "1 timeout is not known here (line 7)."
+// lines would tell the causes apart. It ends with what the log leaves open, such as "1 timeout message is not recognized (line 7)."
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
@@ -29,23 +29,28 @@ type Findings = {
   readonly shownCauseCount: number
 }
 
-export const NO_FAULT = 'A run without any fault has the same error.'
-const WHAT_TO_ADD = 'Try the whole stack trace with its “Caused by” lines, or the client’s log from before the error.'
+export const NO_FAULT = 'The simulation gives the same error even when the cluster is healthy.'
+const WHAT_TO_ADD =
+  'Try again with the whole stack trace, including its “Caused by” lines, or with the client’s log from before the error.'
 
 /** Returns the summary of a log with known messages. `isUndecided` means that nothing sets the best cause apart. */
 export function writeSummary(findings: Findings, best: RankedCause, isUndecided: boolean): string {
   const { log, ranking, matches } = findings
   const sentences: (string | undefined)[] = []
   if (log.mayBeOtherSoftware)
-    sentences.push('Any Go program can print this error. The answer holds only if it comes from a Kafka client.')
+    sentences.push(
+      'Any Go program can print this error. This answer applies only if the error comes from a Kafka client.',
+    )
   sentences.push(describeAmbiguity(matches), best.evidence)
   sentences.push(...ranking.findings.filter((sentence) => sentence !== best.evidence))
   sentences.push(ranking.whyUnlikely, ...describeUnlistedCauses(findings))
   if (isUndecided) sentences.push(...describeHowToDecide(findings))
   sentences.push(describeRetryLimit(log))
-  if (!isUndecided) sentences.push('A log alone proves no cause.')
+  if (!isUndecided) sentences.push('A log alone cannot prove the cause.')
   if (matches.some((match) => match.lacksSettings))
-    sentences.push('The list of settings ends early, so the runs use defaults for the rest.')
+    sentences.push(
+      'The list of settings in the log is cut off, so the simulations use the defaults for the missing settings.',
+    )
   sentences.push(describeUnknownTimeouts(log.unknown), ...substitutionNotesOf([log.kafka]))
   return joinSentences(sentences)
 }
@@ -80,8 +85,8 @@ function describeUnlistedCauses({ ranking, matches, shownCauseCount }: Findings)
 function describeUnlistedCause(line: FoundLine): string {
   const id = line.names?.[0] ?? 'bootstrap'
   const cause = lowerSentenceStart(wordForAnyClient(causes[id]).text)
-  if (line.isOfKafka) return `${describeLine(line)} Check this: ${cause}.`
-  return `${describeLine(line)} If it is about Kafka, check this: ${cause}.`
+  if (line.isOfKafka) return `${describeLine(line)} Check this possible cause: ${cause}.`
+  return `${describeLine(line)} If that line is about Kafka, check this possible cause: ${cause}.`
 }
 
 /** Returns the sentences that say why no cause stands out, and which lines would tell the first ones apart. */
@@ -90,10 +95,12 @@ function describeHowToDecide(findings: Findings): string[] {
   const [firstMatch] = matches
   const firstCauses = firstMatch.causes.slice(0, shownCauseCount).map(({ id }) => id)
   const sentences = [describeOrderOfCauses(findings)]
-  if (log.hasOtherLines) sentences.push('The text also has lines that are not known here, which may tell more.')
+  if (log.hasOtherLines)
+    sentences.push('The text also has lines that the diagnosis does not recognize, and they may tell you more.')
 
   const missingLines = listTellingLines(firstCauses).filter((description) => !isInLog(description, findings))
-  if (missingLines.length === 0) sentences.push('The check of the first cause confirms or excludes it.')
+  if (missingLines.length === 0)
+    sentences.push('Follow “To confirm” under the first cause to find out whether it applies.')
   else sentences.push(`To tell the first causes apart, look for these: ${missingLines.join('; ')}.`)
 
   // The text has only the application's error. `debug` is the sentence that says how to get the client's own log.
@@ -107,9 +114,10 @@ function describeOrderOfCauses({ ranking, matches }: Findings): string {
   const hasEvidence = matches.some((match) => match.causes.some(({ evidence }) => evidence))
   const hasFewerCauses = matches.some((match) => match.causes.length < match.message.causes.length)
   if (hasMovedDown || hasEvidence || hasFewerCauses)
-    return 'The text narrows the causes down, and the rest are in their usual order.'
-  if (matches.length > 1) return 'These messages alone cannot tell the causes apart, so they are in their usual order.'
-  return 'This message alone cannot tell the causes apart, so they are in their usual order.'
+    return 'The text makes some causes less or more likely. The others are listed with the most common first.'
+  if (matches.length > 1)
+    return 'These messages alone do not show which cause applies, so the most common cause is listed first.'
+  return 'This message alone does not show which cause applies, so the most common cause is listed first.'
 }
 
 /** Returns descriptions of the lines that would show these causes, each once. */
@@ -142,8 +150,8 @@ function describeRetryLimit(log: Log): string | undefined {
   if (retryLimit === undefined) return undefined
   const retries = formatCount(retryLimit, 'retry', 'retries')
   const hasUsedAll = log.retriesLeft?.fewest === 0
-  if (hasUsedAll) return `The producer has a limit of at least ${retries}, and a batch used its last one.`
-  return `The producer has a limit of at least ${retries}.`
+  if (hasUsedAll) return `The producer’s settings allow at least ${retries}, and a batch used its last retry.`
+  return `The producer’s settings allow at least ${retries}.`
 }
 
 /** Returns a sentence about the timeouts in unknown words. `lines` has only the first of their line numbers. */
@@ -151,5 +159,5 @@ function describeUnknownTimeouts({ count, lines }: Log['unknown']): string | und
   if (count === 0) return undefined
   const noun = lines.length > 1 ? 'lines' : 'line'
   const ellipsis = count > lines.length ? ', …' : ''
-  return `${formatCount(count, 'timeout is', 'timeouts are')} not known here (${noun} ${lines.join(', ')}${ellipsis}).`
+  return `${formatCount(count, 'timeout message is', 'timeout messages are')} not recognized (${noun} ${lines.join(', ')}${ellipsis}).`
 }

@@ -22,7 +22,7 @@ export function estimateFromElapsed(elapsedMs: number, defaultMs: number): Value
   const likelyMs = isJustAboveDefault ? defaultMs : findRoundTimeJustBelow(elapsedMs)
   if (likelyMs === undefined) {
     const note =
-      'The message has the elapsed time, which is not just above a usual value. So the client has probably noticed the expiry late.'
+      'The message gives the time that had passed, and that time is not just above a usual timeout value. So the client probably noticed the timeout late.'
     return noticedLate(elapsedMs, defaultMs, note)
   }
   const lowestUsualMs = Math.max(elapsedMs - USUAL_DELAY_MS, 0)
@@ -30,7 +30,7 @@ export function estimateFromElapsed(elapsedMs: number, defaultMs: number): Value
     min: Math.min(lowestUsualMs, likelyMs),
     max: elapsedMs,
     likely: likelyMs,
-    note: 'The message has the elapsed time, which is usually less than 1 s above the timeout, but more after a pause.',
+    note: 'The message gives the time that had passed. That is usually less than 1 s longer than the timeout, but can be much longer if the client was paused.',
   }
 }
 

@@ -26,7 +26,7 @@ const assumptionFields: readonly AssumptionField[] = [
   { key: 'handshake', label: 'TCP, TLS and SASL handshakes' },
   { key: 'idleLimit', label: 'Idle limit of a load balancer or NAT' },
   { key: 'timePerRecord', label: 'Processing time per record' },
-  { key: 'resendAfter', label: 'The application resends after' },
+  { key: 'resendAfter', label: 'Time until the application resends' },
 ]
 const bounds = { name: 'The time', unit: 'ms', min: 1, max: MAX_ASSUMED_MS } as const
 

@@ -47,7 +47,9 @@ export default function Doctor() {
           </p>
         )}
         <ReadSentence />
-        <p className="doctor-note">Nothing leaves your browser. Reports and links have no passwords or host names.</p>
+        <p className="doctor-note">
+          Your text stays in your browser. Reports and links do not contain passwords or host names.
+        </p>
       </div>
       <div id={RESULT_ID} className="doctor-result" aria-busy={busy}>
         {diagnosis && <DiagnosisView diagnosis={diagnosis} report={report} />}

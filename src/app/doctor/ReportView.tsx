@@ -142,7 +142,7 @@ function SectionView({ shown, report }: { readonly shown: SectionReport; readonl
             From Kafka {report.kafka} to {report.to}
           </h2>
           <UpgradeChanges changes={upgrade} />
-          {upgrade.length === 0 && report.complete && <p>Nothing changes for the checked settings.</p>}
+          {upgrade.length === 0 && report.complete && <p>The upgrade does not change any of the checked settings.</p>}
         </section>
       )}
       {problems.length > 0 && (

@@ -37,7 +37,7 @@ test('2 lines about 1 request are not 2 times', () => {
 
 test('the time in flight of a write starts when it is sent, which can be after its timer', () => {
   const { provenNote, timeline } = diagnose(native(SHORT))
-  expect(provenNote).toContain('can have waited before')
+  expect(provenNote).toContain('may have been waiting before')
   expect(layoutOf(timeline, 800).start.text).toBe('The request was sent here')
 })
 
@@ -83,7 +83,7 @@ test('a broker that cannot resolve its own name is known, and another program is
 test('a line in a record of Kafka’s own class is about Kafka', () => {
   const lookup = 'java.net.UnknownHostException: node-7'
   expect(diagnose(OF_BROKER, lookup).summary).toContain('host name. Check this')
-  expect(diagnose(lookup).summary).toContain('If it is about Kafka')
+  expect(diagnose(lookup).summary).toContain('If that line is about Kafka')
 })
 
 test('the text is read as a log of each client that fits', () => {

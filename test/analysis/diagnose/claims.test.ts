@@ -20,7 +20,7 @@ test.each([
   ['Kafka version: 2.1.0\nTimeout expired while fetching topic metadata', false],
 ])('for %j, the timer of older releases is named too: %s', (text, isNamed) => {
   expect(answerTo(text)).toContain('The timer is default.api.timeout.ms.')
-  expect(answerTo(text).includes('In an older client, it is request.timeout.ms')).toBe(isNamed)
+  expect(answerTo(text).includes('In an older client, the timer is request.timeout.ms')).toBe(isNamed)
 })
 
 const READ = 'read tcp 192.0.2.7:41000->192.0.2.1:9092: i/o timeout'

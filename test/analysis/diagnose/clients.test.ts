@@ -103,7 +103,7 @@ test.each(linesOf(bytesOf('reported.jsonl')))(
 test('a text that fits several clients says so, and has a timer once the client is chosen', () => {
   const text = 'read tcp 10.0.0.1:4711->10.0.0.2:9092: i/o timeout'
   expect(answerTo(text)).toMatchObject({
-    summary: expect.stringContaining('sarama, kafka-go and franz-go'),
+    summary: expect.stringContaining('sarama, kafka-go or franz-go'),
     matches: [{ settings: [] }],
   })
   expect(answerTo(text, 'sarama').matches).toMatchObject([{ clients: ['sarama'], settings: ['Net.ReadTimeout'] }])
@@ -111,7 +111,7 @@ test('a text that fits several clients says so, and has a timer once the client 
 })
 
 test('a bare timeout of a record says how to learn more', () =>
-  expect(answerTo('Local: Message timed out').summary).toMatch(/cannot tell the causes apart.*debug=broker/))
+  expect(answerTo('Local: Message timed out').summary).toMatch(/does not show which cause applies.*debug=broker/))
 
 test('the run for a KafkaJS handler sends no heartbeats, and its link says which client ran', async () => {
   const { matches } = await diagnose('The coordinator is not aware of this member', 'kafkajs')

@@ -162,7 +162,7 @@ test.each([131_877, 3_605_123, 3_607_123])(
 test('a timeout in unknown words is named by its line', () => {
   const text =
     '12:00:00 INFO started\n12:00:01 ERROR Read timed out\n12:00:02 ERROR Call timed out\nCaused by: Shrinking ISR'
-  expect(diagnosisOf(readLog(text)).summary).toContain('1 timeout is not known here (line 2).')
+  expect(diagnosisOf(readLog(text)).summary).toContain('1 timeout message is not recognized (line 2).')
 })
 
 test('the example of the page has a stopped broker as its first cause, with a run', async () => {
@@ -208,7 +208,7 @@ describe('the attempts that are left', () => {
 
   test('give the runs a limit on retries, and the summary says that it was reached', async () => {
     const { summary, matches } = await diagnose(logWith(2, 1, 0))
-    expect(summary).toContain('a limit of at least 3 retries, and a batch used its last one')
+    expect(summary).toContain('allow at least 3 retries, and a batch used its last retry')
     expect(Object.values(runsOf(matches[0])[0].scenario.variants[0].config)[0]).toMatchObject({ retries: 3 })
   })
 

@@ -38,12 +38,12 @@ test.each([
 })
 
 test('the evidence has the number of its line', () =>
-  expect(diagnose(NO_NODE, ...FILLER, BROKER_TLS).summary).toMatch(/^Line 32 has a failed TLS handshake/))
+  expect(diagnose(NO_NODE, ...FILLER, BROKER_TLS).summary).toMatch(/^Line 32 shows a failed TLS handshake/))
 
 test('a named cause is not added to a message that it cannot give, and the summary has it', () => {
   const lines = [POLL, 'java.net.UnknownHostException: kafka']
   expect(causesOf(...lines)).not.toContain('dns')
-  expect(diagnose(...lines).summary).toContain('Line 2 has a failed lookup')
+  expect(diagnose(...lines).summary).toContain('Line 2 shows a failed lookup')
 })
 
 test('a line about another system names no cause', () =>
@@ -63,12 +63,14 @@ test('each keyword of a line about a cause is found', () => {
 })
 
 test('the answer says that it cannot tell only if nothing has changed the order, and asks for particular lines', () => {
-  expect(diagnose(NO_NODE).summary).toMatch(/alone cannot tell.*node ID and address.*SSL handshake failed/)
-  expect(diagnose(NO_NODE).summary).not.toContain('not known here')
-  expect(diagnose(NO_NODE, 'INFO working').summary).toContain('not known here')
-  expect(diagnose(NO_NODE, 'Cluster ID: abc').summary).not.toContain('cannot tell')
+  expect(diagnose(NO_NODE).summary).toMatch(
+    /alone does not show which cause.*node ID and address.*SSL handshake failed/,
+  )
+  expect(diagnose(NO_NODE).summary).not.toContain('does not recognize')
+  expect(diagnose(NO_NODE, 'INFO working').summary).toContain('does not recognize')
+  expect(diagnose(NO_NODE, 'Cluster ID: abc').summary).not.toContain('not show which cause')
   expect(diagnose('timed out while waiting for producer to flush outstanding 1 messages').summary).not.toContain(
-    'cannot tell',
+    'not show which cause',
   )
 })
 

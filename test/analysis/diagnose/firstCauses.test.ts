@@ -51,7 +51,7 @@ test.each([
 ])('the timer of the kernel is named for “%s”', (line, sysctl) => {
   const [{ message, timer }] = diagnose([line]).matches
   expect(message.meaning).toContain(sysctl)
-  expect(timer.join('')).not.toContain('names no timeout setting')
+  expect(timer.join('')).not.toContain('does not name a timeout setting')
 })
 
 test('the evidence for a rebalance has the line of the session', () => {

@@ -86,7 +86,7 @@ test('a wrong address ranks lower after a connection to the same node, and is no
       const lines = logOf(incident, incident.proof(incident.node))
       expect(placeOf('advertised', lines)).toBeGreaterThan(placeOf('advertised', logOf(incident, 'INFO working')))
       for (const id of ['advertised', 'dns', 'bootstrap']) expect(ranked(lines).slice(0, 3)).not.toContain(id)
-      expect(diagnose(lines).summary).toContain('had a working connection in line 1')
+      expect(diagnose(lines).summary).toContain('had an open connection in line 1')
     }),
     RUNS,
   ))

@@ -167,12 +167,12 @@ test.each([
   [[`09:16:12.402 ERROR ${expiring(120_001)}`, `09:16:12.403 ERROR ${expiring(120_001)}`], 'A batch of 14 records failed at the delivery timeout. It had waited 120 s, since 09:14:12'],
   [[`09:14:42.031 INFO ${cancelled(30_004, 30_000)}`], 'A request got no response within the request timeout of 30 s. It had waited since 09:14:12'],
   [[cancelled(200, 30_000)], 'A connection closed before a request got its response'],
-  [['Topic t not present in metadata after 7300 ms.'], 'The producer got no metadata of the topic within max.block.ms of 7.3 s'],
+  [['Topic t not present in metadata after 7300 ms.'], 'The producer did not get the topic’s metadata within max.block.ms of 7.3 s'],
   [['TimeoutException: Timeout of 5000ms expired before successfully committing offsets'], 'A commit timed out after 5 s'],
   [['[Consumer clientId=c] consumer poll timeout has expired.'], 'The consumer did not poll within max.poll.interval.ms'],
   [['[Consumer clientId=c] Disconnecting from node 2147483646 due to request timeout.'], 'A request to the group coordinator timed out'],
   [[NO_CONNECTION], 'A connection to a node could not be established'],
-  [['Nothing is wrong'], 'No known message of Kafka’s clients or servers was found'],
+  [['Nothing is wrong'], 'The diagnosis does not recognize any Kafka message in this text'],
 ])('%j opens with “%s”', (lines, sentence) => expect(provenOf(...lines)).toBe(sentence))
 
 // biome-ignore format: a case is one line.

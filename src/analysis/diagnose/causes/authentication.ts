@@ -6,43 +6,46 @@ export const authenticationCauses = {
   'wrong-credentials': {
     text: 'The credentials are wrong or missing',
     shownBy: 'the reason after “Failed authentication” in the broker’s log',
-    confirm: `${tool('broker-api-versions')} fails with the same credentials. Look for quotes, spaces and variables that are not expanded.`,
+    confirm: `Check whether ${tool('broker-api-versions')} also fails with the same credentials. Look for extra quotation marks, spaces, and variables that were not expanded.`,
   },
   'unknown-user': {
     text: 'The broker does not have this user for this SASL mechanism or listener',
     confirm: `For SCRAM, ${tool('configs', '--describe --entity-type users')} lists each user with its mechanisms. For PLAIN, see the listener’s JAAS configuration.`,
   },
   'expiring-credentials': {
-    text: 'The client authenticates with credentials that have expired or are about to, because they are not refreshed in time',
+    text: 'The client’s credentials are not refreshed in time, so they have expired or are about to expire',
     confirm:
-      'It starts after the lifetime of a token or a role session, and a restart helps. The provider of the credentials must return new ones, and not those in its cache.',
+      'Check whether the errors start when the lifetime of a token or a role session ends, and whether a restart helps. The provider of the credentials must return new credentials, and not those in its cache.',
   },
   'rotated-credentials': {
     text: 'The password or key was changed or revoked while the client ran',
-    confirm: 'It starts up to 1 session after the change, and new connections fail too.',
+    confirm:
+      'Check whether the errors start at most one SASL session after the change, and whether new connections fail too.',
   },
   'changed-principal': {
-    text: 'The refreshed credentials have another principal than the first ones',
+    text: 'The refreshed credentials belong to a different principal than the first credentials',
     confirm:
-      'The broker’s full error has both names. With an AWS role, they often differ only in the session name. Then set a fixed one, as with `AWS_ROLE_SESSION_NAME`.',
+      'The broker’s full error message names both principals. With an AWS role, they often differ only in the session name. In that case, set a fixed session name, for example with `AWS_ROLE_SESSION_NAME`.',
   },
   'changed-mechanism': {
     text: 'The client or a proxy uses another SASL mechanism for the second login',
-    confirm: 'The broker’s full message has both mechanisms.',
+    confirm: 'The broker’s full error message names both mechanisms.',
   },
   'no-reauthentication': {
     text: 'The SASL session ended, and the client did not authenticate again',
     confirm:
-      'Connections end at the same age, and the broker’s `expired-connections-killed-count` grows. Re-authentication needs at least Java client 2.2 or librdkafka 2.2, and some other clients lack it.',
-    longer: 'A longer connections.max.reauth.ms on the broker makes it rarer.',
+      'Check whether the connections all end at the same age, and whether the broker’s metric `expired-connections-killed-count` grows. The Java client and librdkafka can authenticate again since their versions 2.2. Some other clients cannot.',
+    longer: 'With a longer connections.max.reauth.ms on the broker, the error happens less often.',
   },
   'requests-during-login': {
-    text: 'The client mixes re-authentication with other requests, or uses another version of the SASL handshake',
-    confirm: 'It happens at the end of a session, or with only this client. Try a newer version of the client.',
+    text: 'The client sends other requests while it authenticates again, or uses another version of the SASL handshake',
+    confirm:
+      'Check whether the error happens at the end of a SASL session, or only with this client. Try a newer version of the client.',
   },
   'listener-without-sasl': {
     text: 'The client uses SASL, but this listener does not',
-    confirm: 'The broker’s `listener.security.protocol.map` has PLAINTEXT or SSL for the listener on this port.',
+    confirm:
+      'Check whether the broker’s `listener.security.protocol.map` has PLAINTEXT or SSL for the listener on this port.',
   },
   'client-without-sasl': {
     text: 'A client without SASL connects to a listener that requires it',
@@ -52,48 +55,52 @@ export const authenticationCauses = {
   'mechanism-not-enabled': {
     text: 'The client’s SASL mechanism is not enabled on this listener',
     confirm:
-      'The broker’s `sasl.enabled.mechanisms` lacks it. The Java client and librdkafka use GSSAPI if none is set.',
+      'Check whether the broker’s `sasl.enabled.mechanisms` has the client’s mechanism. The Java client and librdkafka use GSSAPI unless you set a mechanism.',
   },
   'token-mismatch': {
-    text: 'The issuer, audience or signing key of the token is not one that the broker accepts',
+    text: 'The broker does not accept the issuer, the audience or the signing key of the token',
     shownBy: 'the reason after “Failed authentication” in the broker’s log',
     confirm: 'Compare `iss`, `aud` and `kid` in the token with the OAuth settings of the listener.',
   },
   'token-refused': {
-    text: 'The identity provider rejects the request for a token, or the settings for it are wrong',
-    confirm: 'A request with `curl` and the same URL, client ID, secret and scope gets an error too.',
+    text: 'The identity provider rejects the request for a token, or the settings for that request are wrong',
+    confirm:
+      'Request a token with `curl`, using the same URL, client ID, secret and scope. Check whether that request fails too.',
   },
   'token-endpoint': {
     text: 'The identity provider is down, slow or not reachable',
-    confirm: 'On the client’s host, `curl -v TOKEN_URL` hangs, or fails to connect or to verify the certificate.',
+    confirm:
+      'On the client’s host, check whether `curl -v TOKEN_URL` hangs, cannot connect, or cannot verify the certificate.',
   },
   'token-callback': {
     text: 'The application’s token callback fails, or does not run because the application does not poll',
-    confirm: 'A log line in the callback shows whether it runs, and which expiry time it returns.',
+    confirm: 'Add a log line to the callback, to see whether it runs and which expiry time it returns.',
   },
   'clock-skew': {
     text: 'The clocks of the client, the broker and the issuer of the credentials differ',
-    confirm: '`date -u` shows different times on these hosts.',
+    confirm: 'Run `date -u` on the hosts of the client, the broker and the issuer, and compare the times.',
   },
   'ticket-expired': {
     text: 'The Kerberos ticket has expired, or cannot be renewed any more',
-    confirm: '`klist` shows when it expires, and until when it can be renewed. A login with a keytab gets new tickets.',
+    confirm:
+      '`klist` shows when the ticket expires, and until when it can be renewed. A client that logs in with a keytab can get new tickets.',
   },
   'kerberos-login': {
     text: 'The client’s keytab, principal or Kerberos configuration is wrong',
-    confirm: 'On the client’s host, `kinit -kt KEYTAB PRINCIPAL` fails as the same user.',
+    confirm:
+      'On the client’s host, run `kinit -kt KEYTAB PRINCIPAL` as the user that runs the client, and check whether it fails.',
   },
   'broker-principal': {
     text: 'The broker’s host name or the service name does not match its Kerberos principal',
-    confirm: '`kvno SERVICE/HOST` fails for the name under which the client connects.',
+    confirm: 'Check whether `kvno SERVICE/HOST` fails for the host name that the client connects to.',
   },
   'iam-policy': {
     text: 'The IAM policy does not allow the connection, or the client uses another role than intended',
-    confirm: '`aws sts get-caller-identity` shows the role. It needs `kafka-cluster:Connect` for this cluster.',
+    confirm:
+      '`aws sts get-caller-identity` shows which role the client uses. That role needs `kafka-cluster:Connect` for this cluster.',
   },
   'many-logins': {
     text: 'Clients open new connections faster than the broker allows',
-    confirm:
-      'It happens when many clients start or reconnect at once. Reuse clients, and raise their reconnect backoff.',
+    confirm: 'Check whether the error happens when many clients start or reconnect at once.',
   },
 } satisfies { readonly [id: string]: UsualCause }

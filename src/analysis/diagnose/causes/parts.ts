@@ -34,8 +34,9 @@ export type CauseSetup = {
 }
 
 export type UsualCause = {
+  /** It is also the title of the cause's run, so it must fit `limits.titleLength`. */
   readonly text: string
-  /** A sentence with a command or a metric in backticks. */
+  /** How to check it, in sentences. Commands and metrics are in backticks. */
   readonly confirm: string
   /** The lines of a log that would show it, to follow "look for". It holds for every client. */
   readonly shownBy?: string
@@ -61,7 +62,7 @@ export const tool = (name: string, options = ''): string =>
   `\`kafka-${name}.sh --bootstrap-server HOST:PORT --command-config CLIENT.properties${options && ` ${options}`}\``
 export const topics = (option: string): string => tool('topics', `--describe ${option}`)
 export const group = (option: string): string => tool('consumer-groups', `--describe --group GROUP ${option}`)
-export const IF_LONGER = 'A longer timeout helps if it outlasts'
+export const IF_LONGER = 'A longer timeout helps if it lasts longer than'
 
 /** A fault of the first node. */
 export const fault = (kind: string, fields: object = {}): CauseSetup => ({ faults: [{ kind, node: 0, ...fields }] })

@@ -17,7 +17,7 @@ export const replicaCauses = {
     text: 'The leader changed before its last records were replicated',
     shownBy: 'the change of leader in the controller’s log',
     confirm:
-      'The former leader crashed, paused or was cut off just before, and `UncleanLeaderElectionsPerSec` stayed at 0. Check `acks` of each producer: only with `all` did it wait for the followers.',
+      'Check whether the old leader crashed, paused or lost its network just before, and whether the metric `UncleanLeaderElectionsPerSec` stayed at 0. Check the `acks` setting of each producer too, because only `acks=all` waits for the followers.',
     setups: ({ at }) => ({
       failover: [
         {
@@ -31,24 +31,24 @@ export const replicaCauses = {
     }),
   },
   'unclean-election': {
-    text: 'An unclean election chose a leader from outside the ISR',
+    text: 'An unclean election chose a leader that was not in sync',
     shownBy: '“UNCLEAN partition change” in the controller’s log',
-    confirm: `The controller’s \`UncleanLeaderElectionsPerSec\` rose. ${tool('configs', '--describe --all --topic TOPIC')} shows whether \`unclean.leader.election.enable\` allows it. An operator can also force one.`,
+    confirm: `Check whether the controller’s metric \`UncleanLeaderElectionsPerSec\` rose. ${tool('configs', '--describe --all --topic TOPIC')} shows whether \`unclean.leader.election.enable\` allows unclean elections. An operator can also force such an election.`,
     setups: ({ at }) => ({ failover: [lastReplicaCrashes(at, true)] }),
   },
   'unflushed-records': {
-    text: 'The leader came back without a part of its log, after a loss of power or of its disk',
+    text: 'The leader lost power or its disk, and came back without a part of its log',
     shownBy: 'the recovery of logs at the leader’s start',
     confirm:
-      'Its host restarted, or it has a new volume. It was the last replica in the ISR, or was back before it left the ISR.',
+      'Check whether the leader’s host restarted or got a new volume. Records can be lost this way if the leader was the last in-sync replica, or if it came back while it still counted as in sync.',
   },
   'isr-down': {
     text: 'All in-sync replicas of the partition are down',
-    confirm: `${topics('--unavailable-partitions')} lists it. Start the broker that led it last. An unclean election also ends the outage, but can lose acknowledged records.`,
+    confirm: `Check whether ${topics('--unavailable-partitions')} lists the partition. If so, start the broker that was its last leader.`,
     setups: ({ at }) => ({ failover: [lastReplicaCrashes(at, false)] }),
   },
   'starts-to-follow': {
     text: 'A replica starts to follow a leader, after a restart, an election or the creation of its topic',
-    confirm: 'The lines end within seconds. If they repeat, look for the reason why leaders change.',
+    confirm: 'Check that these messages stop within seconds. If they repeat, find out why the leaders keep changing.',
   },
 } satisfies { readonly [id: string]: UsualCause }

@@ -11,110 +11,118 @@ export const transactionCauses = {
   'transaction-log': {
     text: 'There are fewer brokers than transaction.state.log.replication.factor or transaction.state.log.min.isr',
     shownBy: 'errors about __transaction_state in the log of a broker',
-    confirm: `${STATE_LOG} finds nothing, or shows fewer replicas than its minimum. The defaults are 3 and 2, so a single broker needs 1 for both.`,
+    confirm: `Check whether ${STATE_LOG} finds the topic, and whether it has at least its minimum number of replicas. The defaults of the two settings are 3 and 2, so set both to 1 if you have a single broker.`,
   },
   'transaction-coordinator': {
     text: 'The transaction coordinator is down or still loading, or a partition that it writes to is not available',
-    confirm: `${STATE_LOG} shows a partition without a leader, or with too few in-sync replicas. Check the topics of the transaction too.`,
+    confirm: `Check whether ${STATE_LOG} shows a partition without a leader, or with too few in-sync replicas. Also check the topics that the transaction writes to.`,
     longer: `${IF_LONGER} the outage.`,
   },
   'transaction-log-lost': {
     text: 'The cluster was replaced, or has lost its transaction log',
-    confirm: `${TRANSACTION} finds nothing, although the ID was used recently.`,
+    confirm: `Check whether ${TRANSACTION} finds the transactional ID. With this cause, the ID is missing although it was used recently.`,
   },
   'long-transaction': {
     text: 'The transaction was open for longer than its timeout, so the coordinator aborted it',
     shownBy: '“Completed rollback of ongoing transaction” in the coordinator’s log',
-    confirm: `The coordinator logs \`Completed rollback of ongoing transaction\` for this ID. ${TRANSACTION} shows the timeout. Slow processing, a pause and a restart all count toward it.`,
+    confirm: `Look for \`Completed rollback of ongoing transaction\` with this transactional ID in the coordinator’s log. ${TRANSACTION} shows the timeout. Time spent on slow processing, a pause or a restart counts toward the timeout.`,
     longer: `A longer timeout helps, ${UP_TO_MAXIMUM} Consumers with read_committed then wait longer after a crash.`,
   },
   'stalled-transaction': {
     text: 'A broker failure or a rebalance kept the transaction open until its timeout',
-    confirm: 'The lines before the error have a request timeout, a change of leader or a rebalance.',
+    confirm: 'Look for a request timeout, a change of leader or a rebalance in the lines before the error.',
     longer: `${IF_LONGER} the interruption, ${UP_TO_MAXIMUM}`,
   },
   'same-transactional-id': {
     text: 'Another producer has the same transactional ID',
     shownBy: '“Initialized transactionalId” in the coordinator’s log',
     confirm:
-      'The coordinator logs `Initialized transactionalId` for this ID while this producer runs. Each instance needs its own ID, or its own prefix in a framework.',
+      'Check whether the coordinator logs `Initialized transactionalId` for this ID while this producer is running. Each instance of your application needs its own ID, or its own ID prefix if a framework creates the IDs.',
   },
   'transactional-id-expired': {
     text: 'The transactional ID was unused for longer than the broker’s transactional.id.expiration.ms',
-    confirm: `It is the first transaction after a long quiet time, or after a restore of old state. ${TRANSACTION} finds nothing.`,
-    longer: 'A longer expiration helps, and so does replacing an idle producer before it.',
+    confirm: `Check whether this is the first transaction after a long idle time, or after old state was restored. If the ID has expired, ${TRANSACTION} does not find it.`,
+    longer:
+      'A longer transactional.id.expiration.ms helps. You can also replace an idle producer before its ID expires.',
   },
   'above-transaction-maximum': {
     text: 'The producer’s transaction timeout is above the broker’s transaction.max.timeout.ms',
-    confirm: `${tool('configs', '--describe --all --broker ID')} shows the maximum. The Kafka sinks of Flink ask for 1 h by default.`,
+    confirm: `${tool('configs', '--describe --all --broker ID')} shows the broker’s maximum. The Kafka sinks of Flink ask for a timeout of 1 h by default.`,
     longer: 'Lower the producer’s timeout, or raise the maximum on all brokers.',
   },
   'long-commit-interval': {
     text: 'commit.interval.ms is above producer.transaction.timeout.ms',
-    confirm: 'The full message has both values. Streams compares only the timeout that has the prefix `producer.`.',
-    longer: `A longer timeout helps, ${UP_TO_MAXIMUM} So does a shorter interval.`,
+    confirm:
+      'The full error message has both values. For this check, Kafka Streams reads only the timeout that has the prefix `producer.`.',
+    longer: `A longer timeout helps, ${UP_TO_MAXIMUM} A shorter commit interval helps too.`,
   },
   'empty-transaction': {
-    text: 'The client commits or aborts a transaction in which it has sent nothing',
-    confirm: 'It happens only if no record and no offset was sent since the transaction began.',
+    text: 'The client commits or aborts a transaction in which it has not sent anything',
+    confirm:
+      'Check whether the error happens only for transactions in which the client sent neither records nor offsets.',
   },
   'shared-producer': {
     text: 'The application makes its calls in the wrong order, often from threads that share a producer',
-    confirm: 'A producer has 1 transaction at a time. It is initialized once, and then begins, sends and ends each.',
+    confirm:
+      'Check the order of the calls. A producer can have only one transaction at a time. Initialize the producer once. Then, for each transaction, begin it, send the records, and commit or abort it.',
   },
   'unfinished-transaction': {
     text: 'An earlier call failed or timed out, and the application continued with the same producer',
     shownBy: 'the first error of this producer',
     confirm:
-      'The log has an earlier error of this producer. Repeat a commit that timed out, abort after a failed send, and replace the producer after a fatal error.',
+      'Look for an earlier error of this producer in the log. The application must repeat a commit that timed out, abort after a failed send, and replace the producer after a fatal error.',
   },
   'no-transaction': {
     text: 'The application sends outside a transaction, but its producer factory has a transaction ID prefix',
-    confirm: 'The call is neither in `executeInTransaction` nor in a method with `@Transactional`.',
+    confirm:
+      'Check whether the application sends outside `executeInTransaction`, and outside any method with `@Transactional`.',
   },
   'transaction-error': {
     text: 'A record or an offset of the transaction could not be written',
     shownBy: 'the last “Caused by” line',
-    confirm: 'The log has `Transiting to abortable error state` or `Transiting to fatal error state`, with the reason.',
+    confirm:
+      'Look for `Transiting to abortable error state` or `Transiting to fatal error state` in the log. That line gives the reason.',
   },
   'completing-transaction': {
     text: 'The next request comes before the previous transaction is complete',
-    confirm: `It ends after a few retries. If it lasts, ${TRANSACTION} stays in PrepareCommit or PrepareAbort.`,
+    confirm: `Check that the error stops after a few retries. If it continues, check whether ${TRANSACTION} keeps showing PrepareCommit or PrepareAbort.`,
   },
   'transaction-acl': {
-    text: 'The principal has no ACL to write and describe this transactional ID',
-    confirm: `${tool('acls', '--list --transactional-id ID --resource-pattern-type match')} lacks it. An ID that a framework generates needs a prefixed ACL.`,
+    text: 'The ACLs do not allow the principal to write and describe this transactional ID',
+    confirm: `Check whether ${tool('acls', '--list --transactional-id ID --resource-pattern-type match')} lists ACLs for Write and Describe. If a framework generates the IDs, you need a prefixed ACL.`,
   },
   'open-transaction': {
-    text: 'A transaction with these offsets is still open, often that of a producer that has crashed',
-    confirm: `${tool('transactions', 'list')} shows it as Ongoing. A shorter transaction timeout ends it sooner.`,
+    text: 'A transaction with these offsets is still open, often because its producer has crashed',
+    confirm: `Check whether ${tool('transactions', 'list')} shows the transaction as Ongoing. With a shorter transaction timeout, the coordinator aborts such a transaction sooner.`,
   },
   'hanging-transaction': {
     text: 'A transaction hangs: it is open in a partition, but the coordinator no longer knows it',
-    confirm: `It lasts longer than any transaction timeout, and ${tool('transactions', 'find-hanging --broker-id ID')} lists it.`,
+    confirm: `Check whether the error lasts longer than any transaction timeout, and whether ${tool('transactions', 'find-hanging --broker-id ID')} lists the transaction.`,
   },
   'no-producer-ids': {
     text: 'The broker has just started, and still waits for producer IDs from the controller',
-    confirm: 'It ends within seconds, and the records are then delivered.',
+    confirm: 'Check that the error stops within seconds, and that the records are then delivered.',
   },
   'producer-records-deleted': {
     text: 'All records of this producer were deleted from the partition',
-    confirm: 'The topic has a short `retention.ms` or old timestamps, or is a repartition topic of Streams.',
+    confirm:
+      'Check whether the topic has a short `retention.ms`, has records with old timestamps, or is a repartition topic of Kafka Streams.',
   },
   'producer-id-expired': {
-    text: 'The producer wrote nothing to the partition for so long that the leader forgot it',
+    text: 'The producer did not write to the partition for so long that the leader forgot the producer’s ID',
     confirm:
-      'It is the first write after a quiet time of more than `producer.id.expiration.ms`, or before Kafka 3.4 `transactional.id.expiration.ms`.',
-    longer: 'A longer expiration on the brokers helps.',
+      'Check whether this is the producer’s first write after an idle time longer than `producer.id.expiration.ms`. Before Kafka 3.4, the setting is `transactional.id.expiration.ms`.',
+    longer: 'A longer expiration time on the brokers helps.',
   },
   'leader-lost-records': {
-    text: 'The partition has lost acknowledged records, as after an unclean election or a new topic of the same name',
-    confirm: 'The brokers log a change of leader and `Truncating`, or the deletion of the topic.',
+    text: 'The partition has lost acknowledged records, for example in an unclean election or because the topic was created again',
+    confirm: 'In the brokers’ logs, look for a change of leader with `Truncating`, or for the deletion of the topic.',
   },
   'earlier-batch-failed': {
-    text: 'An earlier batch failed or timed out, often during a change of leader, and later ones were already sent',
+    text: 'An earlier batch failed or timed out, often during a change of leader, when later batches were already sent',
     shownBy: 'the first error of this producer',
-    confirm: 'The lines before it have another error for the same partition. If the retries succeed, nothing is lost.',
+    confirm:
+      'Look for another error about the same partition in the lines before this message. If the retries succeed, the records are not lost.',
     setups: ({ at }) => ({
       failover: [
         { ...fault('cut link', { at, until: at + 15_000, way: 'to broker' }), config: SHORT_DELIVERY },
@@ -124,9 +132,9 @@ export const transactionCauses = {
     }),
   },
   'batch-overtaken': {
-    text: 'The leader rejected the producer’s first batch and accepted later ones, so its sequence number never fits',
+    text: 'The leader rejected the producer’s first batch and accepted later batches, so the first batch stays out of sequence',
     confirm:
-      'The producer is new to the partition, often of a new topic. After 1 other error, the batch gets `OUT_OF_ORDER_SEQUENCE_NUMBER` until it expires. `max.in.flight.requests.per.connection=1` prevents it, and lowers the throughput.',
+      'Check whether the producer has just begun to write to the partition, often in a new topic. The batch first gets one other error, and then gets `OUT_OF_ORDER_SEQUENCE_NUMBER` until it expires. `max.in.flight.requests.per.connection=1` prevents this problem, but lowers the throughput.',
     setups: () => ({
       requests: [
         {
@@ -143,6 +151,7 @@ export const transactionCauses = {
   },
   'unordered-batches': {
     text: 'The client gives its batches wrong sequence numbers, in parallel sends or in retries',
-    confirm: 'It stops if only 1 send is in progress at a time, or with a newer version of the client.',
+    confirm:
+      'Check whether the error stops if only one send is in progress at a time, or with a newer version of the client.',
   },
 } satisfies { readonly [id: string]: UsualCause }

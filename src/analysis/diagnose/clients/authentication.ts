@@ -8,7 +8,7 @@ const HANDSHAKE = ['handshake-closed']
 const replaces = [...HANDSHAKE, 'login-failed', 'reauthentication-failed']
 
 const SESSION =
-  'No timeout of the client expired. A SASL session ends after the broker’s connections.max.reauth.ms, or earlier if its credentials expire.'
+  'The cause is not a timeout of the client. A SASL session ends after the broker’s connections.max.reauth.ms, or earlier if its credentials expire.'
 
 export const authenticationErrors: readonly SharedMessage[] = [
   {
@@ -27,7 +27,8 @@ export const authenticationErrors: readonly SharedMessage[] = [
     event: 'other',
     words: { all: 'Cannot change principals during re-authentication' },
     title: 'Re-authentication changes the principal',
-    meaning: 'The client authenticates again on an open connection, under another name. The broker closes it.',
+    meaning:
+      'The client authenticates again on an open connection, but under a different name. The broker closes the connection.',
     timerNote: SESSION,
     causes: ['changed-principal'],
     shows: 'work',
@@ -38,7 +39,8 @@ export const authenticationErrors: readonly SharedMessage[] = [
     event: 'other',
     words: { all: 'is not supported for re-authentication of mechanism' },
     title: 'Re-authentication changes the SASL mechanism',
-    meaning: 'A connection must keep its first mechanism. The broker closes it.',
+    meaning:
+      'A connection must keep the SASL mechanism of its first login. The client changed the mechanism, so the broker closes the connection.',
     timerNote: SESSION,
     causes: ['changed-mechanism'],
     shows: 'work',
@@ -53,7 +55,7 @@ export const authenticationErrors: readonly SharedMessage[] = [
       'franz-go': 'sasl reauth failed',
     },
     title: 'Re-authentication fails',
-    meaning: 'The first login on this connection worked. The next one, for a new SASL session, did not.',
+    meaning: 'The first login on this connection worked, but the login for the next SASL session failed.',
     timerNote: SESSION,
     causes: ['expiring-credentials', 'rotated-credentials', 'changed-principal'],
     shows: 'work',
@@ -64,7 +66,7 @@ export const authenticationErrors: readonly SharedMessage[] = [
     event: 'other',
     words: { broker: 'Disconnecting expired channel' },
     title: 'The broker closes a connection whose SASL session has ended',
-    meaning: 'The client sent a request without authenticating again. It sees only a disconnect.',
+    meaning: 'The client sent a request without authenticating again. The client itself sees only a disconnect.',
     timerNote: SESSION,
     causes: ['no-reauthentication', 'expiring-credentials'],
   },
@@ -74,7 +76,7 @@ export const authenticationErrors: readonly SharedMessage[] = [
     words: { all: 'not valid given the current SASL state', librdkafka: 'not valid in current SASL state' },
     codes: ['ILLEGAL_SASL_STATE'],
     title: 'A request does not fit the state of the SASL login',
-    meaning: 'The broker got a SASL request when it expected none, or another request during a login.',
+    meaning: 'The broker got a SASL request that it did not expect, or got another kind of request during a login.',
     causes: ['listener-without-sasl', 'requests-during-login'],
     replaces,
   },
@@ -82,8 +84,8 @@ export const authenticationErrors: readonly SharedMessage[] = [
     id: 'sasl-not-expected',
     event: 'other',
     words: { java: 'Unexpected handshake request with client mechanism' },
-    title: 'The broker expects no SASL handshake',
-    meaning: 'It responds with ILLEGAL_SASL_STATE.',
+    title: 'The broker does not expect a SASL handshake',
+    meaning: 'The broker responds with ILLEGAL_SASL_STATE.',
     causes: ['listener-without-sasl'],
     replaces: [...replaces, 'sasl-state'],
   },
@@ -92,7 +94,7 @@ export const authenticationErrors: readonly SharedMessage[] = [
     event: 'other',
     words: { broker: 'kafka client configured with the wrong security protocol' },
     title: 'The broker cannot read the first request on a SASL listener',
-    meaning: 'The first bytes of the connection are no request of Kafka’s protocol, so the broker closes it.',
+    meaning: 'The first bytes on the connection are not a Kafka request, so the broker closes the connection.',
     causes: ['tls', 'client-without-sasl', 'versions'],
     replaces,
   },
@@ -100,7 +102,7 @@ export const authenticationErrors: readonly SharedMessage[] = [
     id: 'sasl-expected',
     event: 'other',
     words: { broker: ' during SASL handshake.' },
-    title: 'The broker gets another request in place of a SASL handshake',
+    title: 'The broker expects a SASL handshake, but gets another request',
     meaning: 'The listener requires SASL, so the broker closes the connection.',
     causes: ['client-without-sasl'],
     replaces: [...replaces, 'sasl-state'],
@@ -135,8 +137,8 @@ export const authenticationErrors: readonly SharedMessage[] = [
     words: {
       java: 'retrieving token from callback handler|reading the token endpoint response',
     },
-    title: 'The client gets no OAuth token',
-    meaning: 'It cannot log in without one. No broker takes part in this step.',
+    title: 'The client cannot get an OAuth token',
+    meaning: 'The client cannot log in without a token. The brokers are not involved in this step.',
     timerNote:
       'Kafka’s own token request is limited by sasl.login.connect.timeout.ms and sasl.login.read.timeout.ms, which have no default. Its retries end after sasl.login.retry.backoff.max.ms.',
     causes: ['token-refused', 'token-endpoint'],
@@ -149,8 +151,8 @@ export const authenticationErrors: readonly SharedMessage[] = [
       librdkafka:
         'Failed to acquire SASL OAUTHBEARER token|Failed to retrieve OIDC token|Failed to retrieve JWT token|because there is no token available',
     },
-    title: 'The client gets no OAuth token',
-    meaning: 'It cannot log in without one. No broker takes part in this step.',
+    title: 'The client cannot get an OAuth token',
+    meaning: 'The client cannot log in without a token. The brokers are not involved in this step.',
     causes: ['token-refused', 'token-endpoint', 'token-callback'],
     replaces,
   },
@@ -170,8 +172,9 @@ export const authenticationErrors: readonly SharedMessage[] = [
     event: 'other',
     words: { all: 'Clock skew too great', java: 'This may indicate a clock skew problem' },
     isGeneric: true,
-    title: 'The times of a token or a ticket do not fit the clock',
-    meaning: 'By the clock of the host that checks it, it is not valid now, or expires before its refresh.',
+    title: 'The validity period of a token or a ticket does not match the clock',
+    meaning:
+      'According to the clock of the host that checks it, the token or ticket is not valid now, or expires before it is due to be refreshed.',
     causes: ['clock-skew', 'expiring-credentials'],
     replaces,
   },
@@ -186,7 +189,7 @@ export const authenticationErrors: readonly SharedMessage[] = [
     isGeneric: true,
     title: 'The Kerberos ticket is missing, or is not renewed',
     meaning: 'Without a valid ticket, new connections and re-authentication fail.',
-    timerNote: 'No timeout of the client expired. The Kerberos server sets the lifetime of a ticket.',
+    timerNote: 'The cause is not a timeout of the client. The Kerberos server sets the lifetime of a ticket.',
     causes: ['ticket-expired', 'kerberos-login', 'clock-skew'],
     replaces,
   },
@@ -206,7 +209,7 @@ export const authenticationErrors: readonly SharedMessage[] = [
     words: { all: 'not found in Kerberos database' },
     isGeneric: true,
     title: 'Kerberos does not know a principal',
-    meaning: 'The full error says whether it is that of the server or of the client.',
+    meaning: 'The full error says whether the unknown principal is the server’s or the client’s.',
     causes: ['broker-principal', 'kerberos-login'],
     replaces,
   },
@@ -242,7 +245,7 @@ export const authenticationErrors: readonly SharedMessage[] = [
     // With these words, the connection failed during the login.
     unless: /Request failed: Local|Connection (?:error|timeout)|Closed connection|timed out/,
     title: 'A SASL login fails',
-    meaning: 'The client can send no other request on this connection.',
+    meaning: 'The client cannot send any other request on this connection.',
     causes: ['wrong-credentials', 'unknown-user', 'expiring-credentials'],
     replaces: HANDSHAKE,
   },

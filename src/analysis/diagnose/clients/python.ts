@@ -65,9 +65,9 @@ function requested(ms: number): ImpliedValues {
 const AFTER = 'timed out after'
 const AFTER_MS = /(?:>:?|Error:|Message:)(?: Request)? timed out after (\d+)[.\d]* ms/
 const afterMs = (context: string): RegExp => new RegExp(`(?:${context}).*?${AFTER_MS.source}`)
-const JOIN_IN_3 = `In 3.0, a JoinGroup has ${POLL} plus 5 s if that is longer.`
+const JOIN_IN_3 = `In kafka-python 3.0, the limit for a JoinGroup is ${POLL} plus 5 s, if that is longer.`
 const SETUP_IN_3 =
-  'After the bootstrap, a new connection of 3.0 has 10 s, and up to 30 s after failures. No setting changes that.'
+  'After the bootstrap, kafka-python 3.0 gives a new connection 10 s, and up to 30 s after failures. You cannot configure these limits.'
 
 // biome-ignore format: a row is one line.
 export const kafkaPython = defineClient({
@@ -88,7 +88,7 @@ export const kafkaPython = defineClient({
     'metadata-timeout': { durations: { limit: /after (?:%\S+ secs\.?['"], \(?)?(\d+(?:\.\d+)?)(?!\d| ?ms)()/ } },
     'batch-expired': { durations: { elapsed: /expired: (\d+(?:\.\d+)?) (s)econds/ } },
     'record-timeout': { durations: { elapsed: /(?<![\d,.])(\d+) ms has passed/ } },
-    'buffer-full': { proves: late('The producer found no room in its buffer') },
+    'buffer-full': { proves: late('The producer did not find room in its buffer') },
     'call-timeout': { durations: statedTimeout },
     'not-connected': { durations: { limit: /by time(?:stamp)?s in (\d+)(?:\.\d+)? ?ms/ } },
     'handshake-timeout': { durations: statedTimeout },
@@ -99,16 +99,16 @@ export const kafkaPython = defineClient({
     'poll-timeout': { durations: statedTimeout },
   },
 }, [
-  ['no-bootstrap', 'NoBrokersAvailable', [API_VERSION], { meaning: 'The client has not learned the version of any broker. If all refuse the connection, this comes at once.', causes: ['bootstrap', 'tls', 'slow-connect', 'advertised', 'dns', 'firewall', 'versions', 'broker-paused', 'empty-proxy', 'broker-down', 'credentials'] }],
+  ['no-bootstrap', 'NoBrokersAvailable', [API_VERSION], { meaning: 'The client has not learned the version of any broker. If all servers refuse the connection, this error comes at once.', causes: ['bootstrap', 'tls', 'slow-connect', 'advertised', 'dns', 'firewall', 'versions', 'broker-paused', 'empty-proxy', 'broker-down', 'credentials'] }],
   ['no-bootstrap', 'Unable to bootstrap from', [BOOTSTRAP], { unless: /from \[\(/ }],
   ['no-bootstrap', 'Unable to bootstrap from', [], { unless: /KafkaConnectionError/ }],
   ['metadata-timeout', 'Failed to update metadata after', [MAX_BLOCK], { pattern: /after %\S+ secs\.?['"], \(?(\d[\d.]*)/, number: 'seconds' }],
   ['metadata-timeout', 'Failed to update metadata after', [MAX_BLOCK], { pattern: /after (\S+) secs/, number: 'seconds' }],
-  ['batch-expired', 'seconds have passed since', [REQUEST], { pattern: /expired: (\S+) seconds/, values: (seconds) => ({ [REQUEST]: noticedLate(1000 * seconds, 30_000, 'The message has the age of the batch, which the client can check much later.') }) }],
+  ['batch-expired', 'seconds have passed since', [REQUEST], { pattern: /expired: (\S+) seconds/, values: (seconds) => ({ [REQUEST]: noticedLate(1000 * seconds, 30_000, 'The message gives the age of the batch, and the client may check that age long after the timeout.') }) }],
   ['record-timeout', 'ms has passed since', [DELIVERY], { pattern: /TopicPartition\(.*?(\d+) ms has passed/, number: 'elapsed', causes: ['advertised', 'too-fast', 'broker-down', 'broker-paused', 'idle-dropped', 'min-isr', 'firewall', 'no-leader', 'follower', 'dns', 'frozen-process'] }],
   ['buffer-full', 'within the configured max blocking time', [MAX_BLOCK], { unless: /blocking time \d/ }],
   ['call-timeout', 'Timeout after waiting for|Timeout waiting for future', [], { pattern: /secs|KafkaTimeoutError/, causes: ['advertised', 'forked', 'broker-down', 'too-fast', 'idle-dropped', 'broker-paused', 'firewall', 'tls'] }],
-  ['not-connected', 'Failed to get offsets by timestamps', [REQUEST], { pattern: /timestamps(?: in (\d+))?/, number: 'ms', title: 'The consumer gets no offsets', meaning: 'A leader did not return its offsets.', causes: ['advertised', 'no-topic', 'no-leader', 'broker-down', 'firewall', 'broker-paused'] }],
+  ['not-connected', 'Failed to get offsets by timestamps', [REQUEST], { pattern: /timestamps(?: in (\d+))?/, number: 'ms', title: 'The consumer does not get the offsets of its partitions', meaning: 'A leader did not return its offsets.', causes: ['advertised', 'no-topic', 'no-leader', 'broker-down', 'firewall', 'broker-paused'] }],
   ['handshake-timeout', AFTER, [API_VERSION], { pattern: /<checking_api_versions/, causes: ['tls', 'slow-connect', 'broker-paused', 'empty-proxy'] }],
   ['handshake-timeout', AFTER, [BOOTSTRAP], { ...generic, pattern: /\(initializing\)|Bootstrap connection|KafkaConnection node_id=bootstrap\S* broker_version=unknown/, timerNote: SETUP_IN_3 }],
   ['join-timeout', AFTER, [REQUEST, POLL], { ...generic, pattern: /JoinGroup/, timerNote: JOIN_IN_3 }],
@@ -132,7 +132,7 @@ export const kafkaPython = defineClient({
   ['handshake-closed', 'socket disconnected|Connection reset by peer|Connection reset during recv', [], { ...generic, pattern: /<(?:authenticating|handshake|checking_api_versions\w+)>/ }],
   ['closed', 'socket disconnected|Connection reset by peer|Connection reset during recv|Broken pipe', [], generic],
   ['closed', 'connection failed -- refreshing', [], { ...generic, title: 'A connection fails', meaning: 'An open connection has ended, or an attempt has failed. In the full log, the line before says which.', causes: ['broker-down', 'advertised', 'idle-closed', 'idle-dropped'] }],
-  ['closed', 'Closing idle connection', [], { pattern: /last active \d+ ms ago/, title: 'The client closes an idle connection', meaning: 'No request has used it for connections_max_idle_ms. The client connects again when it needs to.', causes: ['idle-closed'] }],
+  ['closed', 'Closing idle connection', [], { pattern: /last active \d+ ms ago/, title: 'The client closes an idle connection', meaning: 'The connection was idle for connections_max_idle_ms. The client connects again when it needs to.', causes: ['idle-closed'] }],
   ['not-connected', 'NodeNotReadyError', [], { unless: /Attempt to send a request/ }],
   ['not-connected', ' not ready after ', [], { ...generic, pattern: /Node \S+ not ready after \S+ ms/ }],
   ['session-timeout', 'Heartbeat session expired', [SESSION], { causes: ['consumer-paused', 'blocked-process', 'broker-paused', 'firewall', 'broker-down', 'frozen-process'] }],
@@ -174,13 +174,13 @@ export const aiokafka = defineClient({
   ['handshake-closed', UNABLE, [], { pattern: /closed|SSL|reset/ }],
   ['connect-timeout', UNABLE, [REQUEST], { unless: /Errno|\[Error \d/ }],
   ['join-timeout', 'RequestTimedOutError', [REQUEST], { pattern: /JoinGroup|SyncGroup/, unless: /timed out after/, timerNote: `It must be longer than ${REBALANCE}.` }],
-  ['not-connected', 'Failed to get offsets by times in', [REQUEST], { title: 'The consumer gets no offsets', meaning: 'A leader did not return its offsets.' }],
-  ['no-bootstrap', 'Unable to bootstrap from', [REQUEST], { pattern: /from \[\(/, causes: ['bootstrap', 'tls', 'versions', 'dns', 'firewall', 'broker-paused', 'empty-proxy', 'broker-down', 'credentials'], meaning: 'No bootstrap server gave a usable response. If all refuse the connection, this comes at once.' }],
+  ['not-connected', 'Failed to get offsets by times in', [REQUEST], { title: 'The consumer does not get the offsets of its partitions', meaning: 'A leader did not return its offsets.' }],
+  ['no-bootstrap', 'Unable to bootstrap from', [REQUEST], { pattern: /from \[\(/, causes: ['bootstrap', 'tls', 'versions', 'dns', 'firewall', 'broker-paused', 'empty-proxy', 'broker-down', 'credentials'], meaning: 'No bootstrap server gave a usable response. If all servers refuse the connection, this error comes at once.' }],
   ['not-connected', 'NodeNotReadyError|No connection to node with id', [REQUEST]],
   ['request-timeout', 'Unable to request metadata from node', [REQUEST], { pattern: /with id \d+:\s*(?:TimeoutError\(\)\s*)?$/, causes: ['idle-dropped', 'broker-paused', 'firewall', 'blocked-process'] }],
-  ['not-connected', 'Unable to update metadata from', [REQUEST], { title: 'The client cannot update its metadata', meaning: 'None of the brokers that it knows has returned metadata.' }],
+  ['not-connected', 'Unable to update metadata from', [REQUEST], { title: 'The client cannot update its metadata', meaning: 'The client did not get metadata from any broker that it knows.' }],
   ['closed', 'Connection at ', [], { ...generic, pattern: /Connection at \S+ (?:closed|broken)/ }],
-  ['buffer-full', 'KafkaTimeoutError', [REQUEST], { ...generic, unless: /KafkaTimeoutError(?:: (?!KafkaTimeoutError)\S|\(['"])|import |except |raise /, title: 'KafkaTimeoutError without a text', meaning: 'In aiokafka, send() raises it if it has waited too long for room in a batch. That record was not written.' }],
+  ['buffer-full', 'KafkaTimeoutError', [REQUEST], { ...generic, unless: /KafkaTimeoutError(?:: (?!KafkaTimeoutError)\S|\(['"])|import |except |raise /, title: 'KafkaTimeoutError without a text', meaning: 'In aiokafka, send() raises this error if it has waited too long for room in a batch. The record was not written.' }],
   ['not-enough-replicas', 'NotEnoughReplicasError|NotEnoughReplicasAfterAppendError', [REQUEST]],
   ['unknown-topic', 'UnknownTopicOrPartitionError', [], { pattern: /[Cc]onsumer|Got error produce/ }],
   ['metadata-timeout', 'UnknownTopicOrPartitionError', [REQUEST], { meaning: 'The client also reports this if it cannot reach any advertised address.' }],

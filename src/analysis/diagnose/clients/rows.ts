@@ -99,8 +99,8 @@ export const ofIpv6: RowOptions = {
 
 /** For a connection attempt that no timer of the client has ended. */
 export const ofKernel: RowOptions = {
-  meaning: `The operating system gave up the attempt, which got no response. On Linux, ${sysctlNames.synRetries} decides when, by default after about 2 min.`,
-  timerNote: 'The timer is that of TCP. If the client has a shorter connection timeout, it gives up sooner.',
+  meaning: `The connection attempt did not get a response, so the operating system gave up. On Linux, ${sysctlNames.synRetries} decides when it gives up, which by default is after about 2 min.`,
+  timerNote: 'The timer belongs to TCP. If the client has a shorter connection timeout, the client gives up sooner.',
 }
 
 /** For a connection that ends after the client has begun its SASL login. */
@@ -128,5 +128,5 @@ export const brokerTimeoutRows = (keyword: string, timer: string, options: RowOp
   ['admin-timeout', keyword, [], { ...options, pattern: /(?:[Cc]reat|[Dd]elet)(?:e|ing)[ _]?(?:[Tt]opic|[Pp]artition)/ }],
   ['leader-timeout', keyword, [timer], { ...options, pattern: /[Pp]roduce|[Dd]eliver|writ(?:e|ing) (?:err|mess)/ }],
   ['leader-timeout', keyword, [], { ...options, pattern: /[Cc]onsum/, process: 'consumer', meaning: 'For a commit, the coordinator gave up waiting for a follower of the offsets topic.', timerNote: `For a commit, the timer is ${COMMIT_TIMER}.` }],
-  ['leader-timeout', keyword, [timer], { timerNote: 'That holds for a write. The line does not name the request.', ...options }],
+  ['leader-timeout', keyword, [timer], { timerNote: 'This timer applies to a write, but the line does not say which kind of request timed out.', ...options }],
 ]

@@ -15,7 +15,7 @@ export const connectionEvents = {
   unresolved: {
     event: 'unresolved',
     title: 'A host name does not resolve',
-    meaning: 'The name is a bootstrap address, or one that a broker advertises.',
+    meaning: 'The name comes from the client’s bootstrap setting, or is a name that a broker advertises.',
     causes: ['dns', 'advertised', 'bootstrap'],
   },
   'connect-timeout': {
@@ -28,19 +28,20 @@ export const connectionEvents = {
   'handshake-timeout': {
     event: 'handshake-timeout',
     title: 'A new connection gets no response',
-    meaning: 'The host accepted the connection, but the handshake did not end in time.',
+    meaning: 'The host accepted the connection, but the handshake did not finish in time.',
     causes: ['broker-paused', 'empty-proxy', 'tls'],
   },
   'handshake-closed': {
     event: 'handshake-closed',
     title: 'A new connection fails in its handshake',
-    meaning: 'The host accepted the connection, which ended before it was ready for requests.',
+    meaning: 'The host accepted the connection, but the connection closed before it was ready for requests.',
     causes: ['tls', 'credentials', 'empty-proxy', 'versions', 'other-service'],
   },
   'new-closed': {
     event: 'new-closed',
     title: 'The other side closes a new connection',
-    meaning: 'It was not idle. A listener with SASL does this at the first request of a client that has not logged in.',
+    meaning:
+      'The connection was not idle. A listener with SASL closes a connection like this at the first request of a client that has not logged in.',
     causes: ['tls', 'versions', 'broker-down', 'empty-proxy'],
   },
   'bad-response': {
@@ -51,34 +52,35 @@ export const connectionEvents = {
   },
   'unsupported-version': {
     event: 'other',
-    title: 'The client finds no protocol version for a request',
-    meaning: 'The broker lacks the version that the client needs, or the client has not learned its versions.',
+    title: 'The client cannot find a protocol version for a request',
+    meaning:
+      'The broker does not support the version that the client needs, or the client has not learned which versions the broker supports.',
     causes: ['versions', 'tls'],
   },
   closed: {
     event: 'closed',
     title: 'A connection ends',
-    meaning: 'Usually the broker or the network has ended it. If requests were in flight, they have failed.',
+    meaning: 'Usually the broker or the network closed the connection. Any requests that were in flight have failed.',
     causes: ['broker-down', 'tls', 'idle-closed', 'idle-dropped', 'proxy-closed', 'versions', 'no-reauthentication'],
   },
   'connection-lost': {
     event: 'other',
     title: 'The operating system gives up a connection',
-    meaning: `Its packets got no response for a long time. On Linux, ${sysctlNames.dataRetries} limits the retransmissions, and ${sysctlNames.keepaliveIdle} decides when keepalive probes start.`,
-    timerNote: 'The timer is that of TCP, for retransmissions or for keepalive.',
+    meaning: `The other host did not answer any packet on this connection for a long time. On Linux, ${sysctlNames.dataRetries} limits the retransmissions, and ${sysctlNames.keepaliveIdle} decides when keepalive probes start.`,
+    timerNote: 'The timer belongs to TCP, and limits either retransmissions or keepalive probes.',
     causes: ['idle-dropped', 'firewall', 'frozen-process'],
   },
   'all-down': {
     event: 'all-down',
     title: 'The client has no connection to any broker',
     meaning:
-      'Each connection has failed or has ended. The brokers can still be running, as after a failed handshake or the close of idle connections.',
+      'Every connection has failed or closed. The brokers may still be running, for example if a handshake failed or if idle connections were closed.',
     causes: ['bootstrap', 'tls', 'idle-closed', 'broker-down', 'advertised', 'dns', 'firewall'],
   },
   'no-bootstrap': {
     event: 'other',
-    title: 'No broker returns metadata',
-    meaning: 'No address that the client tried gave a usable response.',
+    title: 'The client cannot get metadata from any broker',
+    meaning: 'The client did not get a usable response from any address that it tried.',
     isTimerOptional: true,
     causes: ['bootstrap', 'tls', 'dns', 'firewall', 'broker-paused', 'empty-proxy', 'broker-down', 'credentials'],
     isError: true,

@@ -9,9 +9,9 @@ const sessionEnds = { situation: 'group', endsIn: [{ kind: 'REMOVED', rule: 'ses
 export const consumerEvents = {
   'join-timeout': {
     event: 'join-timeout',
-    title: 'A request of a rebalance times out',
+    title: 'A request times out during a rebalance',
     meaning:
-      'The coordinator responds to JoinGroup after all members have joined, and to SyncGroup after the leader of the group has assigned the partitions.',
+      'The coordinator answers a JoinGroup request only after all members have joined. It answers a SyncGroup request only after the group’s leader has assigned the partitions.',
     causes: ['long-rebalance', 'broker-paused', 'firewall'],
     process: 'consumer',
   },
@@ -25,7 +25,7 @@ export const consumerEvents = {
   'commit-timeout': {
     event: 'commit-timeout',
     title: 'The coordinator responds to a commit with REQUEST_TIMED_OUT',
-    meaning: 'It gave up waiting for a follower of the offsets topic. The commit may still take effect.',
+    meaning: 'The coordinator gave up waiting for a follower of the offsets topic. The commit may still take effect.',
     timerNote: `The timer is ${COMMIT_TIMER}.`,
     causes: ['follower', 'broker-down', 'broker-paused'],
     process: 'consumer',
@@ -33,8 +33,9 @@ export const consumerEvents = {
   },
   'group-denied': {
     event: 'other',
-    title: 'The client may not use the group',
-    meaning: 'The broker has denied the request. A group needs its own ACL, besides that of the topic.',
+    title: 'The client is not allowed to use the group',
+    meaning:
+      'The broker has denied the request. The client needs an ACL for the group as well as an ACL for the topic.',
     causes: ['no-access'],
     isError: true,
   },
@@ -49,14 +50,15 @@ export const consumerEvents = {
   'mixed-group': {
     event: 'other',
     title: 'The coordinator rejects the protocols of a member',
-    meaning: 'The member has no assignor in common with the group, has another protocol type, or offers none.',
+    meaning:
+      'The member does not share an assignor with the group, has another protocol type, or does not offer any protocol.',
     causes: ['shared-group'],
     process: 'consumer',
   },
   'instance-fenced': {
     event: 'other',
     title: 'A static member is replaced',
-    meaning: 'The coordinator has another member with its instance ID.',
+    meaning: 'Another member of the group has the same instance ID.',
     causes: ['same-instance-id'],
     process: 'consumer',
     isError: true,
@@ -64,7 +66,8 @@ export const consumerEvents = {
   'coordinator-loading': {
     event: 'other',
     title: 'The coordinator is loading its state',
-    meaning: 'The broker has just become the coordinator, and rejects its requests until it has read its partition.',
+    meaning:
+      'The broker has just become the coordinator. It rejects requests for the coordinator until it has loaded the stored state.',
     causes: ['broker-down', 'leader-moved', 'large-offsets-topic'],
   },
   'no-coordinator': {
@@ -85,7 +88,8 @@ export const consumerEvents = {
   'session-timeout': {
     event: 'coordinator-session',
     title: 'The session of the consumer expires',
-    meaning: 'No heartbeat succeeded for a whole session, so the coordinator may have removed the consumer.',
+    meaning:
+      'The consumer did not get a successful heartbeat response for a whole session timeout, so the coordinator may have removed it from the group.',
     causes: ['slow-handler', 'consumer-paused', 'broker-paused', 'firewall', 'broker-down', 'frozen-process'],
     process: 'consumer',
     shows: 'work',
@@ -106,7 +110,7 @@ export const consumerEvents = {
     event: 'other',
     title: 'The membership of the consumer is out of date',
     meaning:
-      'The coordinator has removed it, or the group has begun a rebalance since it joined. Records that it has not committed can be processed again.',
+      'The coordinator has removed the consumer, or the group has begun a rebalance since the consumer joined. Records that the consumer has not committed may be processed again.',
     isTimerOptional: true,
     causes: ['slow-handler', 'slow-batch', 'late-rejoin', 'consumer-paused', 'commit-in-rebalance', 'broker-down'],
     process: 'consumer',
@@ -133,16 +137,16 @@ export const consumerEvents = {
   'fetch-paused': {
     event: 'other',
     title: 'The consumer stops fetching a partition',
-    meaning: 'It fetches again once the application has taken the buffered records. None is lost.',
+    meaning: 'The consumer fetches again when the application has taken the buffered records. No records are lost.',
     causes: ['slow-reader'],
     process: 'consumer',
     isMinor: true,
   },
   'coordinator-unreachable': {
     event: 'other',
-    title: 'The consumer gets no connection to its coordinator',
+    title: 'The consumer cannot connect to its coordinator',
     meaning:
-      'It first asks any broker for the address of the coordinator, and then connects to it. One of these steps has failed.',
+      'The consumer first asks any broker for the coordinator’s address, and then connects to the coordinator. One of these two steps has failed.',
     causes: ['broker-down', 'advertised', 'no-coordinator', 'bootstrap', 'tls'],
     isWrapper: true,
     process: 'consumer',
@@ -151,7 +155,7 @@ export const consumerEvents = {
   'not-coordinator': {
     event: 'other',
     title: 'The broker is not the coordinator',
-    meaning: 'It does not serve this group or transactional ID now.',
+    meaning: 'The broker is currently not the coordinator of this group or transactional ID.',
     causes: ['broker-down', 'leader-moved', 'shared-address', 'no-coordinator'],
   },
   'group-full': {
@@ -165,7 +169,7 @@ export const consumerEvents = {
     event: 'other',
     title: 'The coordinator asks for a member ID',
     meaning:
-      'Since Kafka 2.2, it responds to a first JoinGroup with this error and a new ID. The client then joins again.',
+      'Since Kafka 2.2, the coordinator answers a consumer’s first JoinGroup request with this error and a new member ID. The consumer then joins again with that ID.',
     causes: ['first-join'],
     process: 'consumer',
     isMinor: true,
@@ -174,20 +178,20 @@ export const consumerEvents = {
     event: 'other',
     title: 'The offset is out of range',
     meaning:
-      'The log of the partition starts after this offset, or ends before it. A reset can skip records or repeat them.',
+      'The partition’s log starts after this offset, or ends before it. If the consumer resets its position, it can skip records or read them twice.',
     causes: ['records-deleted', 'log-replaced', 'wrong-seek'],
   },
   'no-offset': {
     event: 'other',
     title: 'The consumer has no offset to start from',
-    meaning: 'It has no committed offset, and its settings allow no reset.',
+    meaning: 'The consumer has no committed offset, and its settings do not allow it to reset its position.',
     causes: ['never-committed'],
     process: 'consumer',
   },
   'no-stored-offset': {
     event: 'other',
     title: 'There is no offset to commit',
-    meaning: 'The client has sent no commit.',
+    meaning: 'The client did not send a commit.',
     causes: ['nothing-to-commit'],
     process: 'consumer',
     isMinor: true,
@@ -202,7 +206,7 @@ export const consumerEvents = {
   'handler-error': {
     event: 'other',
     title: 'A handler of the consumer fails',
-    meaning: 'The error has come out of eachMessage or eachBatch.',
+    meaning: 'The application’s eachMessage or eachBatch handler threw the error.',
     causes: ['handler-fails'],
     process: 'consumer',
     isMinor: true,

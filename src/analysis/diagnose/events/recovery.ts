@@ -7,7 +7,7 @@ export const recoveryEvents = {
     event: 'other',
     title: 'The consumer detects a truncated log',
     meaning:
-      'The leader lacks records that this consumer has already read. They are lost, even with acks=all, and other records can get their offsets.',
+      'The leader does not have some records that this consumer has already read. Those records are lost, even with acks=all, and new records can get their offsets.',
     causes: ['unclean-election', 'unflushed-records', 'log-replaced'],
     process: 'consumer',
     shows: 'work',
@@ -15,11 +15,11 @@ export const recoveryEvents = {
   },
   rebootstrap: {
     event: 'other',
-    title: 'The client rebootstraps',
+    title: 'The client goes back to its bootstrap servers',
     meaning:
-      'It reaches none of the brokers that it knows, or gets no metadata from them. So it returns to its bootstrap servers (metadata.recovery.strategy).',
+      'The client cannot reach any broker that it knows, or does not get metadata from them. So it starts again from its bootstrap servers, which Kafka calls a rebootstrap (metadata.recovery.strategy).',
     timerNote:
-      'It needs no timer if all connections have failed. Otherwise the timer is metadata.recovery.rebootstrap.trigger.ms.',
+      'If all connections have failed, the client does this without waiting for a timer. Otherwise the timer is metadata.recovery.rebootstrap.trigger.ms.',
     causes: ['broker-down', 'bootstrap', 'advertised', 'tls', 'firewall', 'old-address'],
     isMinor: true,
     run: {

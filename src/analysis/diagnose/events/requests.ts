@@ -8,27 +8,27 @@ export const requestEvents = {
     event: 'request-timeout',
     title: 'A request times out',
     meaning: 'No response arrived in time.',
-    noteOnWrite: 'If the request was a write, it may still be in the log.',
+    noteOnWrite: 'If the request was a write, its records may still be in the log.',
     causes: ['broker-paused', 'idle-dropped', 'follower', 'too-fast', 'firewall', 'blocked-process', 'frozen-process'],
     run: { situation: 'records', endsIn: requestTimesOut },
   },
   'late-response': {
     event: 'other',
-    title: 'A response belongs to no waiting request',
-    meaning: 'Usually the request has timed out or failed before.',
+    title: 'A response does not match any waiting request',
+    meaning: 'Usually the request had already timed out or failed when its response arrived.',
     causes: ['broker-paused', 'too-fast', 'blocked-process', 'frozen-process'],
     isMinor: true,
   },
   'queue-timeout': {
     event: 'queue-timeout',
     title: 'A request times out before it is sent',
-    meaning: 'It waited behind other requests, or for a connection.',
+    meaning: 'The request waited behind other requests, or waited for a connection.',
     causes: ['too-fast', 'broker-paused', 'broker-down', 'advertised'],
   },
   'call-timeout': {
     event: 'call-timeout',
     title: 'A call reaches its deadline',
-    meaning: 'The call did not end within its limit.',
+    meaning: 'The call did not finish within its time limit.',
     causes: [
       'advertised',
       'bootstrap',
@@ -44,13 +44,13 @@ export const requestEvents = {
   unflushed: {
     event: 'other',
     title: 'The producer ends with records that are not acknowledged',
-    meaning: 'Those that it has not sent are lost.',
+    meaning: 'The records that the producer has not sent yet are lost.',
     causes: ['closed-early', 'advertised', 'bootstrap', 'no-poll', 'tls', 'forked'],
     process: 'producer',
   },
   'metadata-timeout': {
     event: 'topic-not-in-metadata',
-    title: 'The producer gets no metadata of the topic',
+    title: 'The producer does not get the topic’s metadata',
     meaning: 'The record was not sent.',
     causes: ['no-topic', 'advertised', 'bootstrap', 'tls', 'forked', 'no-access', 'firewall', 'dns', 'idle-dropped'],
     process: 'producer',
@@ -64,7 +64,8 @@ export const requestEvents = {
   'record-timeout': {
     event: 'record-timeout',
     title: 'A record times out',
-    meaning: 'No leader acknowledged it in time. If it was ever sent, it may still be in the log.',
+    meaning:
+      'The leader did not acknowledge the record in time. If the producer ever sent the record, it may still be in the log.',
     causes: [
       'advertised',
       'broker-down',
@@ -88,7 +89,7 @@ export const requestEvents = {
   'batch-expired': {
     event: 'expiring-unsent',
     title: 'A batch expires in the buffer',
-    meaning: 'It waited too long to be sent.',
+    meaning: 'The batch waited too long to be sent.',
     causes: ['advertised', 'too-fast', 'broker-down', 'broker-paused', 'idle-dropped', 'no-leader', 'firewall', 'dns'],
     process: 'producer',
     isError: true,
@@ -105,7 +106,7 @@ export const requestEvents = {
   'leader-timeout': {
     event: 'leader-timeout',
     title: 'The broker responds with REQUEST_TIMED_OUT',
-    meaning: 'For a write, the leader has the records, and gave up waiting for a follower.',
+    meaning: 'If the request was a write, the leader has the records, but gave up waiting for a follower.',
     causes: ['follower', 'broker-down', 'broker-paused', 'quota'],
     shows: 'work',
   },
@@ -119,7 +120,7 @@ export const requestEvents = {
   'admin-timeout': {
     event: 'admin-timeout',
     title: 'The broker responds to an admin request with REQUEST_TIMED_OUT',
-    meaning: 'The change did not end in time. It may still take effect.',
+    meaning: 'The change did not finish in time, but it may still take effect.',
     timerNote: 'The timer is usually the timeout of the operation, which the client sends in the request.',
     causes: ['controller-paused', 'broker-down', 'no-majority'],
     process: 'admin',
@@ -127,7 +128,8 @@ export const requestEvents = {
   'not-enough-replicas': {
     event: 'not-enough-replicas',
     title: 'Too few replicas are in sync',
-    meaning: 'A write that needs all replicas fails. If the error came after the append, the record is in the log.',
+    meaning:
+      'A write with acks=all fails. If the error came after the leader appended the record, the record is in the log.',
     isTimerOptional: true,
     causes: ['min-isr', 'few-replicas', 'broker-down', 'follower'],
     process: 'producer',
@@ -136,26 +138,26 @@ export const requestEvents = {
   'unknown-topic': {
     event: 'unknown-topic',
     title: 'The topic or partition is not known',
-    meaning: 'The metadata of the broker or of the client does not have it.',
+    meaning: 'The topic or partition is missing from the broker’s or the client’s metadata.',
     isTimerOptional: true,
     causes: ['no-topic', 'new-topic', 'no-partition', 'topic-deleted'],
   },
   'no-leader': {
     event: 'other',
     title: 'The partition has no known leader',
-    meaning: 'It cannot be written or read until the client learns of one.',
+    meaning: 'The client cannot write to or read from the partition until it learns who the leader is.',
     causes: ['new-topic', 'broker-down', 'advertised', 'no-leader'],
   },
   'not-leader': {
     event: 'not-leader',
     title: 'The broker is not the leader of the partition',
-    meaning: 'The leader has changed, or the request has reached another broker than the client meant.',
+    meaning: 'The leader has changed, or the request reached a different broker than the client intended.',
     causes: ['broker-down', 'leader-moved', 'shared-address', 'new-topic', 'no-leader'],
   },
   'topic-denied': {
     event: 'other',
-    title: 'The client may not use the topic',
-    meaning: 'The broker has denied the request. It does so whether or not the topic exists.',
+    title: 'The client is not allowed to use the topic',
+    meaning: 'The broker has denied the request. It gives this error whether or not the topic exists.',
     causes: ['no-access'],
     isError: true,
   },
@@ -170,13 +172,13 @@ export const requestEvents = {
     event: 'other',
     title: 'The leader epochs differ',
     meaning:
-      'The sender and the receiver of a request do not yet agree on the latest change of the partition’s leader.',
+      'The partition’s leader has changed, and either the sender or the receiver of the request does not know that yet.',
     causes: ['broker-down', 'leader-moved', 'shared-address', 'controller-paused'],
   },
   'not-controller': {
     event: 'other',
     title: 'The node is not the active controller',
-    meaning: 'The controller has changed, or the request has reached another node than it was meant for.',
+    meaning: 'The controller has changed, or the request reached a different node than intended.',
     causes: ['broker-down', 'shared-address', 'no-majority'],
   },
   'cluster-denied': {

@@ -23,7 +23,7 @@ export const consumerMessages: readonly JavaMessage[] = [
       process: 'server',
       settings: [REBALANCE],
       meaning:
-        'The main thread of the worker was busy, so the worker left its group. A consumer’s poll settings have no effect on it.',
+        'The worker’s main thread was busy, so the worker left its group. The poll settings of consumers do not change this timeout.',
       causes: ['slow-connector', 'no-leader', 'client-paused'],
     }),
   ),
@@ -55,7 +55,7 @@ export const consumerMessages: readonly JavaMessage[] = [
       settings: [POLL, SESSION],
       isTimerOptional: true,
       meaning:
-        'The consumer is not a member of the current generation of its group. The next owner of its partitions reads the uncommitted records again.',
+        'The consumer is no longer a member of its group, or has missed a rebalance. The next owner of its partitions reads the uncommitted records again.',
       causes: ['slow-batch', 'consumer-paused', 'members-change', 'mixed-group', 'application-hangs'],
       run: { situation: 'group with commitSync()', endsIn: [{ kind: 'COMMIT_FAILED' }] },
     }),
@@ -69,7 +69,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     settings: [POLL, SESSION],
     isTimerOptional: true,
     meaning:
-      'The consumer did not send a commit. During a rebalance, such as a cooperative one, a RebalanceInProgressException follows, and it can still be a member. Otherwise it is out of its group, and a CommitFailedException follows.',
+      'The consumer did not send the commit. If a rebalance is in progress, such as a cooperative one, a RebalanceInProgressException follows, and the consumer may still be a member. Otherwise the consumer is no longer in its group, and a CommitFailedException follows.',
     causes: ['members-change', 'slow-batch', 'consumer-paused'],
   },
   {
@@ -80,7 +80,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     source: 'RetriableCommitFailedException',
     settings: [],
     meaning:
-      'A commit failed. The full stack trace has the reason after “Caused by”. A later commit that succeeds replaces it.',
+      'A commit failed, and the full stack trace gives the reason after “Caused by”. A later successful commit replaces the failed one.',
     causes: ['broker-down', 'broker-paused', 'no-coordinator', 'offsets-min-isr'],
     run: { situation: 'coordinator', endsIn: [{ kind: 'COORDINATOR_LOST' }] },
   },
@@ -93,7 +93,8 @@ export const consumerMessages: readonly JavaMessage[] = [
     title: 'Offset commit failed: The request timed out',
     source: 'ConsumerCoordinator',
     settings: [COMMIT],
-    meaning: 'The coordinator gave up waiting for a follower of the offsets topic. The setting is the broker’s.',
+    meaning:
+      'The coordinator gave up waiting for a follower of the offsets topic. This timeout is a setting of the broker.',
     causes: ['follower', 'broker-down', 'broker-paused'],
     run: { situation: 'coordinator', endsIn: [{ rule: 'commit-not-replicated' }] },
   },
@@ -108,7 +109,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     settings: [COMMIT],
     isTimerOptional: true,
     meaning:
-      'The coordinator could not complete the commit. Since Kafka 4.0, a broker also gives this error if it gave up waiting for a follower. The setting is the broker’s.',
+      'The coordinator could not complete the commit. Since Kafka 4.0, a broker also gives this error if it gave up waiting for a follower. This timeout is a setting of the broker.',
     causes: ['broker-down', 'follower', 'offsets-min-isr', 'no-coordinator'],
   },
   {
@@ -120,7 +121,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     source: 'Errors',
     settings: [],
     meaning:
-      'The broker does not serve this group or transactional ID now, so the client looks for its coordinator again.',
+      'The broker is currently not the coordinator of this group or transactional ID, so the client looks for its coordinator again.',
     causes: ['broker-down', 'leader-moved', 'no-coordinator'],
   },
   {
@@ -133,7 +134,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     source: 'ConsumerNetworkClient',
     settings: [POLL, REQUEST],
     meaning:
-      'The consumer could not send a request in time. A JoinGroup waits for the poll interval plus 5 s. Before Kafka 2.0, 305 s was the default request timeout.',
+      'The consumer could not send a request in time. The timeout of a JoinGroup request is the poll interval plus 5 s. Before Kafka 2.0, the default request timeout was 305 s.',
     causes: ['firewall', 'broker-paused', 'client-paused'],
   },
   {
@@ -145,7 +146,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     source: 'ConsumerCoordinator',
     settings: [],
     meaning:
-      'The commit met a rebalance. After its next poll(), the consumer can commit for the partitions that it still has.',
+      'The group was rebalancing when the consumer tried to commit. After its next poll(), the consumer can commit for the partitions that it still has.',
     causes: ['members-change', 'rebalance-waits'],
   },
   {
@@ -157,7 +158,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     source: 'Errors',
     settings: [],
     meaning:
-      'A broker responds, but no coordinator can serve the request. After a restart, that usually ends within seconds.',
+      'A broker responds, but says that the coordinator is not available. After a restart, this error usually stops within seconds.',
     causes: ['no-coordinator', 'broker-down', 'offsets-min-isr'],
     run: { situation: 'coordinator', endsIn: [{ word: 'COORDINATOR_NOT_AVAILABLE' }] },
   },
@@ -219,7 +220,8 @@ export const consumerMessages: readonly JavaMessage[] = [
     title: 'Group coordinator is unavailable: session timed out',
     source: 'AbstractCoordinator',
     settings: [SESSION],
-    meaning: 'The consumer got no heartbeat response for a whole session, and looks for its coordinator again.',
+    meaning:
+      'The consumer did not get a heartbeat response for a whole session timeout, and looks for its coordinator again.',
     causes: ['consumer-paused', 'broker-paused', 'no-coordinator', 'firewall'],
     run: {
       situation: 'coordinator',
@@ -251,7 +253,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     source: 'KafkaConsumer',
     settings: [API],
     values: called,
-    meaning: 'commitSync() got no result. The offsets may or may not be committed.',
+    meaning: 'commitSync() did not get a result in time. The offsets may or may not be committed.',
     causes: ['no-coordinator', 'broker-paused', 'offsets-min-isr', 'topic-deleted'],
     run: { situation: 'commitSync', endsIn: [...callTimesOut, { rule: 'commit-timeout' }] },
   },
@@ -265,7 +267,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     source: 'KafkaConsumer',
     settings: [API],
     values: called,
-    meaning: 'committed() got no offsets from the group coordinator.',
+    meaning: 'committed() did not get the offsets from the group coordinator in time.',
     causes: ['no-coordinator', 'bootstrap', 'advertised'],
     run: { situation: 'committed', endsIn: callTimesOut },
   },
@@ -290,7 +292,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     title: 'Timeout expired while fetching topic metadata',
     source: 'TopicMetadataFetcher',
     settings: [API],
-    meaning: 'A call such as partitionsFor() or listTopics() got no usable metadata.',
+    meaning: 'A call such as partitionsFor() or listTopics() did not get usable metadata in time.',
     causes: ['bootstrap', 'tls', 'firewall', 'versions', 'idle-dropped', 'dns'],
     run: { situation: 'partitionsFor', endsIn: callTimesOut },
   },
@@ -335,7 +337,7 @@ export const adminMessages: readonly JavaMessage[] = [
     source: 'KafkaAdminClient',
     settings: [REQUEST, API],
     meaning:
-      'The request was handed to an open connection. The connection closed, or the client closed it at a timeout.',
+      'The client handed the request to an open connection. Then the connection closed, or the client closed it after a timeout.',
     causes: ['broker-paused', 'no-majority', 'broker-down', 'idle-dropped'],
   },
   {

@@ -4,7 +4,7 @@ import type { JavaMessage } from '../types.ts'
 import { exactly } from '../values.ts'
 import { isOfBootstrap, SETUP, setupTimeout, withoutTimer } from './parts.ts'
 
-const ANY_JAVA_PROGRAM = 'Any Java program can log this, so check that the connection is one to Kafka.'
+const ANY_JAVA_PROGRAM = 'Any Java program can log this, so check that the connection goes to Kafka.'
 
 export const connectionMessages: readonly JavaMessage[] = [
   {
@@ -42,7 +42,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     source: 'NetworkClient',
     settings: [],
     meaning:
-      'A negative node ID is an entry of bootstrap.servers. The connection was refused, had no route, or timed out in the kernel.',
+      'A negative node ID stands for an entry of bootstrap.servers. The connection was refused, had no route, or timed out in the kernel.',
     causes: ['bootstrap', 'listener-address', 'firewall'],
     run: { situation: 'first send', endsIn: [{ kind: 'REFUSED' }] },
   },
@@ -55,7 +55,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     source: 'NetworkClient',
     settings: [],
     meaning:
-      'The address is from the metadata, or for a controller from the settings of the quorum. The connection was refused, had no route, or timed out in the kernel.',
+      'The address comes from a broker’s metadata or, for a controller, from the quorum’s settings. The connection was refused, had no route, or timed out in the kernel.',
     causes: ['advertised', 'broker-down', 'old-address'],
     run: { situation: 'records', endsIn: [{ kind: 'REFUSED' }] },
   },
@@ -79,7 +79,8 @@ export const connectionMessages: readonly JavaMessage[] = [
     title: 'Error connecting to node',
     source: 'NetworkClient',
     settings: [],
-    meaning: 'The connection attempt could not start. With an UnknownHostException, the name has no address.',
+    meaning:
+      'The connection attempt could not start. If the error is an UnknownHostException, the host name does not resolve.',
     causes: ['advertised', 'dns'],
   },
   {
@@ -103,7 +104,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     source: 'NetworkClient',
     settings: [SETUP],
     values: setupTimeout,
-    meaning: 'The client saw a connection attempt neither succeed nor fail in time.',
+    meaning: 'A connection attempt neither succeeded nor failed in time, so the client gave up.',
     causes: ['firewall', 'advertised', 'bootstrap', 'old-address', 'backlog', 'client-paused'],
     run: { situation: 'first send', endsIn: [{ rule: 'setup-timed-out' }] },
   },
@@ -114,7 +115,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     title: 'ConnectException: Connection timed out',
     source: 'Selector',
     settings: [sysctlNames.synRetries],
-    meaning: `The kernel got no response to any SYN of a connection attempt. ${ANY_JAVA_PROGRAM}`,
+    meaning: `The other host did not answer any packet of a connection attempt, so the kernel gave up. ${ANY_JAVA_PROGRAM}`,
     causes: ['firewall', 'advertised', 'bootstrap', 'old-address'],
     isFallback: true,
   },
@@ -125,7 +126,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     title: 'IOException: Connection timed out',
     source: 'Selector',
     settings: [sysctlNames.dataRetries, sysctlNames.keepaliveIdle],
-    meaning: `The kernel closed an open connection, because the other host acknowledged nothing. ${ANY_JAVA_PROGRAM}`,
+    meaning: `The kernel closed an open connection, because the other host stopped acknowledging packets. ${ANY_JAVA_PROGRAM}`,
     causes: ['idle-dropped', 'broker-down', 'firewall'],
     isFallback: true,
   },
@@ -139,7 +140,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     source: 'BootstrapResolutionException',
     settings: ['bootstrap.resolve.timeout.ms'],
     values: (ms) => ({ 'bootstrap.resolve.timeout.ms': exactly(ms) }),
-    meaning: 'No name in bootstrap.servers got an address in time.',
+    meaning: 'The client could not resolve any name in bootstrap.servers in time.',
     causes: ['dns'],
   },
   ...withoutTimer('Rebootstrapping with|due to client rebootstrap', {
@@ -147,7 +148,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     id: 'rebootstrap',
     event: 'other',
     source: 'Metadata, NetworkClient',
-    meaning: `${recoveryEvents.rebootstrap.meaning} It drops its metadata, so a producer’s send() blocks until a broker responds.`,
+    meaning: `${recoveryEvents.rebootstrap.meaning} The client also discards its metadata, so a producer’s send() blocks until a broker responds.`,
   }),
   ...withoutTimer('Rebootstrap requested by server', {
     id: 'cluster-mismatch',
@@ -156,7 +157,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     title: 'The client has reached another node or cluster than it expects',
     source: 'NetworkClient',
     meaning:
-      'The broker at this address has another node ID or cluster ID than the client’s metadata says, so the client rebootstraps (metadata.cluster.check.enable, KIP-1242).',
+      'The node ID or cluster ID of the broker at this address differs from the client’s metadata. So the client goes back to its bootstrap servers (metadata.cluster.check.enable, KIP-1242).',
     causes: ['wrong-node', 'cluster-replaced', 'old-address'],
     replaces: ['rebootstrap'],
   }),
@@ -185,7 +186,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     title: 'An idle connection is closed',
     source: 'Selector, NetworkClient',
     timerNote: 'The timer is connections.max.idle.ms of the client or broker that logs the line.',
-    meaning: 'No request has used the connection. The client connects again when it needs to.',
+    meaning: 'The connection was idle for too long. The client connects again when it needs to.',
     causes: ['idle-closed'],
     isMinor: true,
   }),
@@ -196,7 +197,7 @@ export const connectionMessages: readonly JavaMessage[] = [
     title: 'No resolvable bootstrap urls',
     source: 'ClientUtils',
     settings: [],
-    meaning: 'No name in bootstrap.servers has an address, so the client cannot be created.',
+    meaning: 'The client cannot resolve any name in bootstrap.servers, so it cannot be created.',
     causes: ['dns'],
   },
 ]

@@ -19,8 +19,8 @@ const alpakkaCommit = {
   title: 'Alpakka: A commit times out',
   source: 'KafkaConsumerActor',
   settings: ['akka.kafka.consumer.commit-timeout'],
-  timerNote: 'In Pekko, its name starts with pekko.',
-  meaning: 'The stream got no result of a commit in time. The commit may still take effect.',
+  timerNote: 'In Pekko, the name of the setting starts with “pekko”.',
+  meaning: 'The stream did not get the result of a commit in time. The commit may still take effect.',
   causes: ['broker-paused', 'rebalance-waits', 'broker-down', 'follower'],
 } as const
 
@@ -34,7 +34,7 @@ export const integrationMessages: readonly JavaMessage[] = [
     title: 'Quarkus or SmallRye: A record is not acknowledged in time',
     source: 'KafkaThrottledLatestProcessedCommit',
     settings: ['throttled.unprocessed-record-max-age.ms'],
-    timerNote: 'It includes the time that the record waits for its turn.',
+    timerNote: 'The time that the record waits for its turn counts toward this timeout.',
     meaning: 'The connector cannot commit past this record, and reports a failure of its channel.',
     causes: ['slow-records', 'never-acknowledged', 'application-hangs'],
   },

@@ -14,11 +14,11 @@ export const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 /** KAFKA-19294 changed it (BrokerServer.startup). */
 export const HEARTBEAT_WAIT =
-  'Since Kafka 3.9.2 and 4.0.1, a heartbeat waits for one heartbeat interval. In 4.0.0 and before 3.9.2, it waits for half of the session.'
+  'Since Kafka 3.9.2 and 4.0.1, a broker waits one heartbeat interval for the response to a heartbeat. In 4.0.0 and before 3.9.2, it waits for half of the session timeout.'
 
 export const blocked = (ms: number): ImpliedValues => ({ [MAX_BLOCK]: exactly(ms) })
 export const called = (ms: number): ImpliedValues => ({
-  [API]: exactly(ms, 'The application may have passed its own timeout.'),
+  [API]: exactly(ms, 'The application may have passed its own timeout to the call instead.'),
 })
 export const requested = (_: number, timeout: number): ImpliedValues => ({ [REQUEST]: exactly(timeout) })
 
@@ -26,7 +26,8 @@ export const requested = (_: number, timeout: number): ImpliedValues => ({ [REQU
 export function setupTimeout(ms: number): ImpliedValues {
   const [min, max] = [Math.floor(ms / 1.2), Math.ceil(ms / 0.8)]
   const fitsDefault = [10_000, 20_000, 30_000].some((each) => min <= each && each <= max)
-  const note = 'This range is for a first attempt. The timeout has 20% jitter, and doubles after each failure.'
+  const note =
+    'This range applies to a first connection attempt. Kafka varies the timeout at random by up to 20%, and doubles it after each failure.'
   return { [SETUP]: { min, max, likely: fitsDefault ? 10_000 : Number(ms.toPrecision(1)), note } }
 }
 
@@ -47,7 +48,7 @@ export function byRelease(since: string, message: JavaMessage): JavaMessage[] {
       settings: [REQUEST],
     },
     { ...message, applies: ({ isSince, text }) => isSince(since) || /Call: |tries=/.test(text) },
-    { ...message, timerNote: `That holds since Kafka ${since}. In an older client, it is ${REQUEST}.` },
+    { ...message, timerNote: `This timer applies since Kafka ${since}. In an older client, the timer is ${REQUEST}.` },
   ]
 }
 

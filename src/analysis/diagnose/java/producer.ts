@@ -19,7 +19,8 @@ export const producerMessages: readonly JavaMessage[] = [
     source: 'KafkaProducer',
     settings: [MAX_BLOCK],
     values: blocked,
-    meaning: 'The producer has the topic’s metadata. send() waited for a partition that is not in it.',
+    meaning:
+      'The producer has the topic’s metadata, but send() waited for a partition that the metadata does not list.',
     causes: ['no-partition'],
   },
   {
@@ -33,7 +34,7 @@ export const producerMessages: readonly JavaMessage[] = [
     settings: [MAX_BLOCK],
     values: blocked,
     meaning:
-      'send() got no metadata of the topic. This does not say that any broker responded. The record was not written. send() does not throw this error: its future and callback have it.',
+      'send() did not get the topic’s metadata. The message does not show whether any broker responded. The record was not written. send() does not throw this error, but reports it through its future and its callback.',
     causes: ['bootstrap', 'no-topic', 'tls', 'advertised', 'firewall', 'client-paused', 'metadata-dropped', 'dns'],
     run: { situation: 'first send', endsIn: metadataTimesOut, kafka: '3.9' },
   },
@@ -49,7 +50,8 @@ export const producerMessages: readonly JavaMessage[] = [
     settings: [METADATA_FETCH],
     values: (ms) => ({ [METADATA_FETCH]: exactly(ms) }),
     hasOtherValue: TIME_LEFT,
-    meaning: 'send() got no metadata of the topic. The number can be the time that was left.',
+    meaning:
+      'send() did not get the topic’s metadata. The number in the message can be the time that was left, and not the whole timeout.',
     causes: ['bootstrap', 'no-topic', 'advertised', 'firewall'],
     run: { situation: 'first send', endsIn: metadataTimesOut, kafka: '0.8.2' },
   },
@@ -65,7 +67,7 @@ export const producerMessages: readonly JavaMessage[] = [
     values: blocked,
     hasOtherValue: TIME_LEFT,
     meaning:
-      'send() got no metadata of the topic. Before Kafka 0.10.1, the number can be the time that was left. In 0.8.2, the setting is metadata.fetch.timeout.ms.',
+      'send() did not get the topic’s metadata. Before Kafka 0.10.1, the number in the message can be the time that was left, and not the whole timeout. In 0.8.2, the setting is metadata.fetch.timeout.ms.',
     causes: ['bootstrap', 'no-topic', 'advertised', 'tls', 'firewall', 'versions', 'dns'],
     run: { situation: 'first send', endsIn: metadataTimesOut, kafka: '2.2' },
   },
@@ -138,7 +140,7 @@ export const producerMessages: readonly JavaMessage[] = [
       ...(batch >= 0 && { 'batch.size': exactly(batch) }),
     }),
     meaning:
-      'buffer.memory was full, and send() waited for space. The record was not written. send() does not throw this error: its future and callback have it.',
+      'buffer.memory was full, and send() waited for space. The record was not written. send() does not throw this error, but reports it through its future and its callback.',
     causes: ['too-fast', 'broker-down', 'firewall', 'quota'],
     run: { situation: 'full buffer', endsIn: [{ rule: 'memory-timed-out' }] },
   },
@@ -178,7 +180,7 @@ export const producerMessages: readonly JavaMessage[] = [
     title: 'Error produce response: REQUEST_TIMED_OUT, disconnected',
     source: 'Sender',
     settings: [REQUEST],
-    meaning: 'No response arrived, so the producer closed the connection and retries.',
+    meaning: 'The response did not arrive in time, so the producer closed the connection. It will retry.',
     causes: ['idle-dropped', 'broker-paused', 'firewall', 'follower'],
     run: { situation: 'records', endsIn: [timedOut] },
   },
@@ -202,7 +204,7 @@ export const producerMessages: readonly JavaMessage[] = [
     source: 'Sender',
     settings: [REQUEST],
     meaning:
-      'The broker responded with this error, and the producer retries. A Kafka leader does so if it has written the batch, and gave up waiting for a follower.',
+      'The broker responded with this error, and the producer retries. A Kafka leader returns this error if it has written the batch, but gave up waiting for a follower.',
     causes: ['follower', 'broker-down'],
     run: { situation: 'records', endsIn: [{ kind: 'COMPLETED', word: 'REQUEST_TIMED_OUT' }] },
   },
@@ -232,7 +234,7 @@ export const producerMessages: readonly JavaMessage[] = [
       source: 'Partition',
       settings: [],
       meaning:
-        'The ISR shrank after the leader had appended the record. It is in the log, and a retry without idempotence adds a copy.',
+        'A follower left the in-sync replicas after the leader had appended the record. The record is in the log, so a retry without idempotence writes a duplicate.',
       causes: ['broker-down', 'follower'],
     }),
   ),
@@ -263,7 +265,7 @@ export const producerMessages: readonly JavaMessage[] = [
     settings: [REQUEST],
     isTimerOptional: true,
     meaning:
-      'The connection closed during a request. Before Kafka 3.5, a request timeout also gives this error. If the request was a write, it may be in the log.',
+      'The connection closed during a request. Before Kafka 3.5, a request timeout also gives this error. If the request was a write, its records may be in the log.',
     causes: ['idle-dropped', 'broker-down', 'broker-paused', 'proxy-closed', 'too-large', 'idle-closed'],
     run: { situation: 'records without retries', endsIn: [{ word: 'NetworkException' }], kafka: '2.7' },
   },
@@ -278,7 +280,7 @@ export const producerMessages: readonly JavaMessage[] = [
     settings: [REQUEST],
     isTimerOptional: true,
     meaning:
-      'The connection closed during a request. Before Kafka 3.5, a request timeout also gives this error. If the request was a write, it may be in the log.',
+      'The connection closed during a request. Before Kafka 3.5, a request timeout also gives this error. If the request was a write, its records may be in the log.',
     causes: ['idle-dropped', 'broker-down', 'broker-paused', 'proxy-closed', 'too-large', 'idle-closed'],
     run: { situation: 'records without retries', endsIn: [{ word: 'NetworkException' }], kafka: '2.8' },
   },

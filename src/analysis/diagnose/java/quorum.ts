@@ -11,7 +11,7 @@ const failedElection = {
   settings: ['controller.quorum.election.timeout.ms'],
   isTimerOptional: true,
   meaning:
-    'This controller did not get the votes of a majority. A single failure can be a split vote. While the quorum has no leader, no partition gets a new one.',
+    'This controller did not get the votes of a majority. If this happens only once, the votes may just have been split between candidates. While the controllers have no leader, partitions cannot get new leaders.',
   causes: ['no-majority', 'controller-address', 'controller-paused', 'controller-disk'],
   run: { situation: 'quorum', endsIn: [{ rule: 'election-timed-out' }, { rule: 'candidate-timed-out' }] },
 } as const
@@ -33,10 +33,10 @@ export const quorumMessages: readonly JavaMessage[] = [
     ...needsController,
     id: 'producer-id-block',
     event: 'other',
-    title: 'The broker gets no producer IDs from the controller',
+    title: 'The broker cannot get producer IDs from the controller',
     source: 'RPCProducerIdManager',
     meaning:
-      'Once the broker has no ID left, it cannot give one to a new idempotent producer. Producers that have an ID go on.',
+      'When the broker runs out of producer IDs, new idempotent producers cannot get an ID from it. Producers that already have an ID keep working.',
   }),
   ...withoutTimer('Unable to register the broker because the RPC', {
     ...needsController,
@@ -45,7 +45,7 @@ export const quorumMessages: readonly JavaMessage[] = [
     title: 'The broker cannot send its registration',
     source: 'BrokerLifecycleManager',
     meaning:
-      'The starting broker reaches no active controller. It tries again, and exits after initial.broker.registration.timeout.ms.',
+      'The broker is starting, and cannot reach an active controller. It keeps trying, and exits after initial.broker.registration.timeout.ms.',
   }),
   ...withoutTimer('channel manager timed out before sending', {
     ...needsController,
@@ -62,7 +62,7 @@ export const quorumMessages: readonly JavaMessage[] = [
     title: 'The metadata loader does not know the high watermark',
     source: 'MetadataLoader',
     meaning:
-      'The server waits for a leader of the quorum. Each start has a few of these lines, so they matter only if they go on.',
+      'The server waits until the controllers have a leader. Every start logs a few of these lines, so they matter only if they continue.',
     isMinor: true,
   }),
   ...withoutTimer('No controller appears to be active', {
@@ -71,7 +71,7 @@ export const quorumMessages: readonly JavaMessage[] = [
     event: 'other',
     title: 'No controller appears to be active',
     source: 'QuorumController',
-    meaning: 'This controller knows no leader of the quorum, so it rejects the request.',
+    meaning: 'This controller does not know which controller is the leader, so it rejects the request.',
   }),
   ...withoutTimer('Renouncing the leadership', {
     id: 'controller-renounces',
@@ -79,7 +79,7 @@ export const quorumMessages: readonly JavaMessage[] = [
     pattern: /metadata log event/,
     title: 'The active controller gives up its leadership',
     source: 'QuorumController',
-    meaning: 'It has resigned, or the quorum has a newer epoch.',
+    meaning: 'The controller has resigned, or a newer election has begun.',
     causes: ['controller-paused', 'no-majority', 'controller-stopped', 'controller-disk'],
     run: withoutActiveController,
   }),
@@ -90,7 +90,7 @@ export const quorumMessages: readonly JavaMessage[] = [
     title: 'A server truncates its metadata log',
     source: 'KafkaRaftClient',
     meaning:
-      'It removes metadata that a former leader of the quorum did not commit. No records of a topic are removed.',
+      'The server removes metadata that a former active controller did not commit. The records of your topics are not affected.',
     causes: ['controller-paused', 'controller-stopped'],
     isMinor: true,
   }),

@@ -49,7 +49,7 @@ export const rejectionMessages: readonly JavaMessage[] = [
     title: 'InvalidReceiveException',
     source: 'NetworkReceive',
     meaning:
-      'The first 4 bytes of a message are its size. This one is not allowed, so the receiver closes the connection.',
+      'The first 4 bytes of a message give its size. This size is not allowed, so the receiver closes the connection.',
     causes: ['tls', 'other-service', 'too-large'],
   }),
   ...withoutTimer('MemoryPool$1.tryAllocate', {
@@ -58,7 +58,7 @@ export const rejectionMessages: readonly JavaMessage[] = [
     title: 'No memory for a received message',
     source: 'NetworkReceive',
     meaning:
-      'The first 4 bytes of a message are its size. A client without TLS reads those of a TLS alert as about 350 MB.',
+      'The first 4 bytes of a message give its size. If a client without TLS receives a TLS alert, it reads those bytes as a size of about 350 MB.',
     causes: ['tls', 'memory', 'other-service'],
   }),
   ...withoutTimer('=TOPIC_AUTHORIZATION_FAILED|TopicAuthorizationException:|GroupAuthorizationException:', {
@@ -66,7 +66,7 @@ export const rejectionMessages: readonly JavaMessage[] = [
     event: 'other',
     title: 'Authorization failed',
     source: 'Errors',
-    meaning: 'A broker responds, and denies access to a topic or a group.',
+    meaning: 'A broker responds, but denies access to a topic or a group.',
     causes: ['no-access'],
   }),
   ...withoutTimer('ClusterAuthorizationException:', {
@@ -74,7 +74,7 @@ export const rejectionMessages: readonly JavaMessage[] = [
     event: 'other',
     title: 'Cluster authorization failed',
     source: 'Errors',
-    meaning: 'A broker responds, and denies an operation on the cluster.',
+    meaning: 'A broker responds, but denies an operation on the cluster.',
     causes: ['cluster-acl'],
   }),
   ...withoutTimer('Unable to register because the broker', {
@@ -83,7 +83,8 @@ export const rejectionMessages: readonly JavaMessage[] = [
     title: 'Unable to register because the broker does not support a feature',
     source: 'ClusterControlManager',
     process: 'server',
-    meaning: 'The cluster uses a level of a feature, such as metadata.version, that the broker’s release lacks.',
+    meaning:
+      'The cluster uses a feature level, such as a metadata.version, that the broker’s release does not support.',
     causes: ['feature-level'],
     replaces: ['unsupported-version'],
   }),
@@ -93,7 +94,8 @@ export const rejectionMessages: readonly JavaMessage[] = [
     title: 'The cluster IDs differ',
     source: 'KafkaServer, MetaPropertiesEnsemble, ClusterControlManager',
     process: 'server',
-    meaning: 'The cluster ID in the meta.properties of a server is not that of the cluster that it tries to join.',
+    meaning:
+      'The cluster ID in the server’s meta.properties differs from the ID of the cluster that the server tries to join.',
     causes: ['other-cluster-data', 'other-cluster'],
   }),
   ...withoutTimer('errors.UnsupportedVersionException:', {
@@ -101,7 +103,7 @@ export const rejectionMessages: readonly JavaMessage[] = [
     event: 'other',
     title: 'UnsupportedVersionException',
     source: 'NodeApiVersions',
-    meaning: 'One side does not support a request, or a feature that it needs.',
+    meaning: 'The client or the broker does not support a request, or a feature that the request needs.',
     causes: ['versions'],
   }),
   ...withoutTimer('RecordTooLargeException:', {
@@ -118,7 +120,7 @@ export const rejectionMessages: readonly JavaMessage[] = [
     event: 'other',
     title: 'UnknownTopicOrPartitionException',
     source: 'Errors',
-    meaning: 'A broker responds, and does not know the topic or the partition.',
+    meaning: 'A broker responds, but does not know the topic or the partition.',
     causes: ['no-topic', 'new-topic', 'topic-deleted'],
   }),
   ...withoutTimer('FencedInstanceIdException:|has been fenced by another instance', {
@@ -146,7 +148,7 @@ export const rejectionMessages: readonly JavaMessage[] = [
       source: 'KafkaProducer',
       process: 'producer',
       meaning:
-        'close() was called while a record was unfinished, or before a later call. Frameworks also close a producer after an error.',
+        'close() was called while a record was still being sent, or the application used the producer after close(). Frameworks also close a producer after an error.',
       causes: ['closed-early', 'advertised', 'broker-down'],
     },
   ),
@@ -158,7 +160,7 @@ export const rejectionMessages: readonly JavaMessage[] = [
     source: 'KafkaAdminClient',
     process: 'admin',
     meaning:
-      'The client was closed, or an error ended its thread. An OutOfMemoryError there usually comes from a TLS port.',
+      'The client was closed, or an error ended its thread. An OutOfMemoryError in that thread usually means that a client without TLS connected to a TLS port.',
     causes: ['closed-early', 'tls', 'bootstrap'],
     replaces: ['admin-deadline', 'admin-deadline-request'],
   }),

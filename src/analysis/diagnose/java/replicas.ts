@@ -21,7 +21,7 @@ export const replicaMessages: readonly JavaMessage[] = [
     source: 'UnifiedLog, ReplicaFetcherThread',
     process: 'server',
     meaning:
-      'The follower truncates its log, or in old releases exits to avoid that. Records below its high watermark were committed, so they are lost even with acks=all.',
+      'The follower removes the end of its log. Old releases exit instead. The records below the follower’s high watermark were already committed, so they are lost even with acks=all.',
     causes: detected.causes,
     replaces: ['log-truncated', 'truncation-point'],
     run: detected.run,
@@ -32,7 +32,7 @@ export const replicaMessages: readonly JavaMessage[] = [
     title: 'Truncating has no effect',
     source: 'UnifiedLog',
     process: 'server',
-    meaning: 'The replica has no record from that offset on, so it removes nothing.',
+    meaning: 'The replica has no records at or after that offset, so it does not remove anything.',
     causes: ['starts-to-follow'],
     replaces: ['truncation-point'],
     isMinor: true,
@@ -46,7 +46,7 @@ export const replicaMessages: readonly JavaMessage[] = [
     source: 'UnifiedLog',
     process: 'server',
     meaning:
-      'It removes its last records to match the leader. With acks=1 or 0, records that the producer took as written can be lost. With acks=all and a clean election, no acknowledged record is lost.',
+      'The replica removes its last records to match the leader. With acks=1 or acks=0, records that the producer counted as written can be lost. With acks=all and a clean election, all acknowledged records are kept.',
     causes: ['unreplicated-records', 'unclean-election', 'starts-to-follow'],
     replaces: ['truncation-point'],
     isMinor: true,
@@ -61,7 +61,7 @@ export const replicaMessages: readonly JavaMessage[] = [
       source: 'AbstractFetcherThread',
       process: 'server',
       meaning:
-        'It removes records only if “Truncating to offset” follows. Acknowledged records can then be lost with acks=1, or after an unclean election.',
+        'The follower removes records only if a line with “Truncating to offset” follows. Acknowledged records can then be lost with acks=1, or after an unclean election.',
       causes:
         n === 0
           ? ['unreplicated-records', 'starts-to-follow', 'unclean-election']

@@ -31,7 +31,8 @@ const cancelledByTimeout: JavaMessage = {
   settings: [REQUEST],
   values: requested,
   hasOtherValue: OTHER_TIMEOUT,
-  meaning: 'A request got no response, so the client closed the connection with all its requests.',
+  meaning:
+    'A request did not get a response in time, so the client closed the connection. All other requests on that connection fail too.',
   causes: ['idle-dropped', 'broker-paused', 'firewall', 'follower', 'client-paused'],
   run: { situation: 'records', endsIn: requestTimesOut },
 }
@@ -110,7 +111,7 @@ export const requestMessages: readonly JavaMessage[] = [
     process: 'consumer',
     settings: [REQUEST, POLL],
     meaning:
-      'A request to the coordinator got no response. Only a JoinGroup can wait longer than the request timeout: for the poll interval plus 5 s.',
+      'A request to the coordinator did not get a response in time. Only a JoinGroup request can wait longer than the request timeout. Its limit is the poll interval plus 5 s.',
     causes: ['broker-paused', 'firewall', 'consumer-paused', 'follower', 'rebalance-waits'],
   },
   {
@@ -223,7 +224,8 @@ export const requestMessages: readonly JavaMessage[] = [
     settings: [],
     values: requested,
     hasOtherValue: OTHER_TIMEOUT,
-    meaning: 'The connection ended after its first request. A SASL listener does that to a client without SASL.',
+    meaning:
+      'The connection closed after its first request. A SASL listener closes the connection like this if the client does not use SASL.',
     causes: ['tls', 'proxy-closed', 'broker-down', 'versions'],
   },
   {
@@ -234,7 +236,7 @@ export const requestMessages: readonly JavaMessage[] = [
     source: 'NetworkClient',
     settings: [],
     meaning:
-      'The client closes a connection itself, as a consumer does when it gives up its coordinator. In the full log, the lines before it have the reason.',
+      'The client closes a connection itself, for example when a consumer stops using its coordinator. In the full log, the lines before this message give the reason.',
     causes: ['consumer-paused', 'broker-paused', 'broker-down'],
     isMinor: true,
   },
@@ -255,7 +257,7 @@ export const requestMessages: readonly JavaMessage[] = [
     source: 'NetworkClient',
     settings: [BROKER_IDLE],
     meaning:
-      'A connection ended or could not be opened. The line does not say why. Up to Kafka 3.8, the client also logs it when it closes an idle connection itself. By default it does so after 9 min, or 5 min in the admin client, and the broker after 10 min.',
+      'A connection ended or could not be opened. The line does not say why. Up to Kafka 3.8, the client also logs this line when it closes an idle connection itself. By default, a client closes an idle connection after 9 min, an admin client after 5 min, and a broker after 10 min.',
     causes: ['idle-closed', 'broker-down', 'tls', 'proxy-closed'],
     isMinor: true,
     run: { situation: 'records', endsIn: [{ kind: 'DROPPED' }] },

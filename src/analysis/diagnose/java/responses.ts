@@ -21,7 +21,7 @@ export const responseMessages: readonly JavaMessage[] = [
     title: 'RecordTooLargeException',
     source: 'Errors',
     settings: [],
-    meaning: 'A record exceeds a limit of the client, the topic or the broker. No timeout changes that.',
+    meaning: 'A record is larger than the client, the topic or the broker allows. A longer timeout does not help.',
     causes: ['too-large'],
   },
   ...['NotLeaderOrFollowerException:', 'NotLeaderForPartitionException:'].map(
@@ -48,7 +48,7 @@ export const responseMessages: readonly JavaMessage[] = [
     settings: [REQUEST],
     meaning:
       'A broker responded with REQUEST_TIMED_OUT. For a write, the leader gave up waiting for a follower. For a commit, the limit is the broker’s offsets.commit.timeout.ms instead.',
-    timerNote: 'That holds for a write. An admin request has the time that is left of its call.',
+    timerNote: 'This timer applies to a write. For an admin request, the limit is the time that is left of the call.',
     causes: ['follower', 'broker-paused', 'controller-paused'],
     run: { situation: 'records with acks=all', endsIn: [{ kind: 'COMPLETED', word: 'REQUEST_TIMED_OUT' }] },
   },
@@ -61,7 +61,7 @@ export const responseMessages: readonly JavaMessage[] = [
     title: 'Metadata error: UNKNOWN_TOPIC_OR_PARTITION',
     source: 'NetworkClient',
     settings: [],
-    meaning: 'A broker responds, and does not know the topic. A new topic is usually known within seconds.',
+    meaning: 'A broker responds, but does not know the topic. A new topic is usually known within seconds.',
     causes: ['no-topic', 'new-topic'],
     run: { situation: 'first send', endsIn: [{ rule: 'topic-unknown' }] },
   },
@@ -74,7 +74,7 @@ export const responseMessages: readonly JavaMessage[] = [
     source: 'NetworkClient',
     settings: [],
     meaning:
-      'A broker responds, and knows no leader. With ZooKeeper, this also happens if the controller cannot reach an advertised address.',
+      'A broker responds, but does not know a leader for the partition. With ZooKeeper, this also happens if the controller cannot reach an advertised address.',
     causes: ['no-leader', 'advertised', 'new-topic'],
     run: { situation: 'records', endsIn: [{ rule: 'held-without-leader' }] },
   },
@@ -87,7 +87,7 @@ export const responseMessages: readonly JavaMessage[] = [
     source: 'NetworkClient',
     settings: [],
     meaning:
-      'A broker responds, and knows no address of the leader for the listener that the client uses. Either the leader is down, or it lacks that listener.',
+      'A broker responds, but does not know the leader’s address for the listener that the client uses. Either the leader is down, or the leader does not have that listener.',
     causes: ['no-leader', 'broker-down', 'advertised'],
   },
 ]

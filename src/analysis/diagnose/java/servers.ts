@@ -39,7 +39,8 @@ export const serverMessages: readonly JavaMessage[] = [
     source: 'ListenerInfo',
     process: 'server',
     settings: [],
-    meaning: 'The name of the host has no address. A server looks it up at startup if a listener has no host name.',
+    meaning:
+      'The server’s own host name does not resolve. A server looks that name up at startup if one of its listeners has no host name.',
     causes: ['dns'],
   },
   {
@@ -65,7 +66,7 @@ export const serverMessages: readonly JavaMessage[] = [
       source: 'BrokerLifecycleManager',
       process: 'server',
       settings: ['broker.session.timeout.ms'],
-      timerNote: 'It has not expired yet. The value of the controller counts.',
+      timerNote: 'That timer has not expired yet. The value in the controller’s configuration applies.',
       meaning: 'The controller still has a session of another process with this broker’s ID. The broker tries again.',
       causes: ['quick-restart', 'same-node-id'],
       run: { situation: 'cluster', endsIn: [{ word: 'DUPLICATE_BROKER_REGISTRATION' }] },
@@ -79,7 +80,8 @@ export const serverMessages: readonly JavaMessage[] = [
     source: 'EventPerformanceMonitor',
     process: 'server',
     settings: [],
-    meaning: 'The controller took long for 1 event. It handles no heartbeat or election of a leader in that time.',
+    meaning:
+      'The controller took a long time to process one event. During that time, it cannot handle heartbeats or elect partition leaders.',
     causes: ['controller-disk', 'controller-paused'],
   },
   {
@@ -90,8 +92,8 @@ export const serverMessages: readonly JavaMessage[] = [
     source: 'ConsoleConsumer',
     process: 'consumer',
     settings: [],
-    timerNote: 'If that is a TimeoutException without a text, the timer is the option --timeout-ms.',
-    meaning: 'The tool prints this for any exception, also when no record has arrived within its own time limit.',
+    timerNote: 'If the exception is a TimeoutException without a message, the timer is the option --timeout-ms.',
+    meaning: 'The tool prints this line for any exception, including when its own time limit passes without a record.',
     causes: ['tool-timeout', 'no-coordinator', 'advertised'],
     isMinor: true,
   },
@@ -104,7 +106,7 @@ export const serverMessages: readonly JavaMessage[] = [
       source: 'GroupMetadataManager',
       process: 'consumer',
       settings: ['group.consumer.session.timeout.ms'],
-      timerNote: 'It is a setting of the broker, and has not expired yet.',
+      timerNote: 'That timer is a setting of the broker, and has not expired yet.',
       meaning: 'The coordinator has another member with this instance ID, which must leave or time out first.',
       causes: ['static-member-killed', 'same-instance-id'],
       replaces: ['instance-fenced'],
@@ -120,7 +122,8 @@ export const serverMessages: readonly JavaMessage[] = [
       title: 'The coordinator removes a member whose session has expired',
       source: 'GroupMetadataManager',
       settings: [`group.${type}.session.timeout.ms`],
-      meaning: 'The coordinator got no heartbeat for a whole session. The setting is the broker’s.',
+      meaning:
+        'The coordinator did not get a heartbeat for a whole session timeout. This timeout is a setting of the broker.',
       causes: ['consumer-killed', 'consumer-paused'],
     }),
   ),
@@ -136,7 +139,7 @@ export const serverMessages: readonly JavaMessage[] = [
       title: 'The coordinator removes a member whose session has expired',
       source: 'GroupMetadataManager',
       settings: [n < 2 ? SESSION : 'group.consumer.session.timeout.ms'],
-      meaning: `The coordinator got no heartbeat from a member for a whole session. ${n < 2 ? 'Other clients than Java’s can have their own name for the setting.' : 'A share group has group.share.session.timeout.ms instead.'}`,
+      meaning: `The coordinator did not get a heartbeat from a member for a whole session timeout. ${n < 2 ? 'Clients other than the Java client may use another name for the setting.' : 'A share group has group.share.session.timeout.ms instead.'}`,
       causes: ['consumer-killed', 'consumer-paused'],
       run: {
         situation: n < 2 ? 'group' : 'group with the consumer protocol',
@@ -159,7 +162,7 @@ export const serverMessages: readonly JavaMessage[] = [
       source: 'GroupMetadataManager',
       settings: [POLL],
       meaning:
-        'A member did not join again or give up its partitions in time. The member sets this limit. A Java consumer sends its poll interval, and a Connect worker its rebalance.timeout.ms.',
+        'A member did not rejoin the group or give up its partitions in time. Each member tells the coordinator its own limit. A Java consumer uses its poll interval, and a Connect worker uses its rebalance.timeout.ms.',
       causes: ['slow-batch', 'application-hangs', 'consumer-killed'],
     }),
   ),
@@ -197,7 +200,7 @@ export const serverMessages: readonly JavaMessage[] = [
     title: 'Failed to connect within …',
     source: 'BrokerBlockingSender',
     settings: ['replica.socket.timeout.ms', 'controller.socket.timeout.ms'],
-    meaning: 'A follower or a ZooKeeper-based controller got no usable connection to a broker.',
+    meaning: 'A follower, or the controller of a ZooKeeper cluster, could not get a usable connection to a broker.',
     causes: ['firewall', 'broker-paused', 'advertised'],
   },
   ...['Session expired', 'Timed out waiting for connection while in state'].map(
@@ -209,8 +212,8 @@ export const serverMessages: readonly JavaMessage[] = [
       title: n === 0 ? 'The ZooKeeper session has expired' : 'Timed out waiting for a connection to ZooKeeper',
       source: 'ZooKeeperClient',
       settings: [n === 0 ? 'zookeeper.session.timeout.ms' : 'zookeeper.connection.timeout.ms'],
-      ...(n === 1 && { timerNote: 'That holds for a broker. A tool such as kafka-topics has a fixed timeout.' }),
-      meaning: 'The process has no session with ZooKeeper. If it is a broker, it cannot lead a partition without one.',
+      ...(n === 1 && { timerNote: 'This timer applies to a broker. A tool such as kafka-topics has a fixed timeout.' }),
+      meaning: 'The process has no session with ZooKeeper. A broker cannot lead a partition without such a session.',
       causes: n === 0 ? ['broker-paused', 'zookeeper'] : ['zookeeper', 'zookeeper-address', 'firewall', 'dns'],
       ...(n === 0 && {
         run: { situation: 'cluster', endsIn: [{ kind: 'SESSION', rule: 'zookeeper-session' }], kafka: '2.8' },
@@ -226,7 +229,7 @@ export const serverMessages: readonly JavaMessage[] = [
       title: 'ZooKeeper already has a broker with this ID',
       source: 'KafkaZkClient',
       settings: ['zookeeper.session.timeout.ms'],
-      timerNote: 'It has not expired yet.',
+      timerNote: 'That timer has not expired yet.',
       meaning: 'Another session still owns the registration, so this broker cannot register.',
       causes: ['quick-restart', 'same-node-id'],
     }),
@@ -239,7 +242,7 @@ export const serverMessages: readonly JavaMessage[] = [
     title: 'The name of a ZooKeeper server does not resolve',
     source: 'StaticHostProvider',
     settings: [],
-    meaning: 'The ZooKeeper client got no address for this server. It tries the next one.',
+    meaning: 'The ZooKeeper client could not resolve the name of this server, so it tries the next server.',
     causes: ['dns', 'zookeeper-address', 'zookeeper'],
   },
   {
@@ -252,7 +255,7 @@ export const serverMessages: readonly JavaMessage[] = [
     source: 'ClientCnxn',
     settings: ['zookeeper.session.timeout.ms'],
     meaning:
-      'A connected client tries another server after 2/3 of its session. The session can still survive. Other software that uses ZooKeeper logs this too.',
+      'A connected ZooKeeper client tries another server after two thirds of its session timeout. The session can still survive. Other software that uses ZooKeeper logs this line too.',
     causes: ['zookeeper', 'broker-paused'],
   },
   {
@@ -262,7 +265,7 @@ export const serverMessages: readonly JavaMessage[] = [
     title: 'Unable to register with the controller quorum',
     source: 'BrokerLifecycleManager',
     settings: ['initial.broker.registration.timeout.ms'],
-    meaning: 'No active controller accepted the starting broker, so it shuts down.',
+    meaning: 'The broker could not register with an active controller while it was starting, so it shuts down.',
     causes: ['controller-address', 'no-majority', 'dns'],
     run: { situation: 'cluster', endsIn: [{ rule: 'registration-timeout' }] },
   },
@@ -273,7 +276,8 @@ export const serverMessages: readonly JavaMessage[] = [
     title: 'Shrinking ISR',
     source: 'Partition',
     settings: ['replica.lag.time.max.ms'],
-    meaning: 'A follower has not caught up for too long. Writes with acks=all wait for it until it is out of the ISR.',
+    meaning:
+      'A follower has been behind the leader for too long. Writes with acks=all wait for that follower until it is removed from the in-sync replicas (ISR).',
     causes: ['follower', 'broker-paused', 'broker-down'],
     run: { situation: 'cluster', endsIn: [{ rule: 'follower-lags' }] },
   },
@@ -285,7 +289,8 @@ export const serverMessages: readonly JavaMessage[] = [
     title: 'Fencing broker … because its session has timed out',
     source: 'ReplicationControlManager',
     settings: ['broker.session.timeout.ms'],
-    meaning: 'The controller got no heartbeat from a broker for a whole session, and moves its leaders.',
+    meaning:
+      'The controller did not get a heartbeat from a broker for a whole session timeout. It takes the leadership of all partitions away from that broker.',
     causes: ['broker-down', 'broker-paused', 'controller-paused'],
     run: { situation: 'cluster', endsIn: [{ kind: 'SESSION', rule: 'broker-session', word: 'fenced' }] },
   },
@@ -308,7 +313,7 @@ export const serverMessages: readonly JavaMessage[] = [
     title: 'A controller starts an election due to fetch timeout',
     source: 'KafkaRaftClient',
     settings: [FETCH],
-    meaning: 'A follower got no Fetch response from the active controller.',
+    meaning: 'A follower controller did not get a Fetch response from the active controller in time.',
     causes: ['controller-stopped', 'controller-paused', 'controller-disk'],
     run: { situation: 'quorum', endsIn: [{ rule: 'fetch-timed-out' }] },
   },
@@ -322,7 +327,8 @@ export const serverMessages: readonly JavaMessage[] = [
     source: 'LeaderState',
     settings: [FETCH],
     values: (ms) => ({ [FETCH]: exactly(Math.ceil(ms / 1.5)) }),
-    meaning: 'The active controller resigns. It waits for 1.5 times the fetch timeout.',
+    meaning:
+      'The active controller resigns, because a majority of the controllers has not fetched from it for 1.5 times the fetch timeout.',
     causes: ['no-majority', 'controller-paused'],
     run: { situation: 'quorum', endsIn: [{ rule: 'check-quorum-expired' }] },
   },
@@ -368,7 +374,8 @@ export const frameworkMessages: readonly JavaMessage[] = [
     title: 'Kafka Connect: Joined group with a rebalance delay',
     source: 'DistributedHerder',
     settings: ['scheduled.rebalance.max.delay.ms'],
-    meaning: 'The group has lost a worker. Its tasks stay unassigned until this delay ends, even if it returns sooner.',
+    meaning:
+      'The group has lost a worker. That worker’s tasks stay unassigned until this delay ends, even if the worker returns sooner.',
     causes: ['members-change', 'client-paused', 'broker-paused'],
   },
   {
@@ -389,7 +396,7 @@ export const frameworkMessages: readonly JavaMessage[] = [
     source: 'ReplyingKafkaTemplate',
     settings: ['defaultReplyTimeout'],
     meaning:
-      'The template saw no reply with the correlation ID of its request. The limit is Spring’s, and a call can pass its own.',
+      'The template did not receive a reply with the correlation ID of its request in time. The timeout is a setting of Spring, and a call can pass its own timeout.',
     causes: ['no-reply', 'members-change'],
   },
   {
@@ -400,7 +407,8 @@ export const frameworkMessages: readonly JavaMessage[] = [
     title: 'Kafka Streams: Could not create topics',
     source: 'InternalTopicManager',
     settings: [POLL],
-    meaning: 'Streams tries to describe and create its internal topics for half of the poll interval.',
+    meaning:
+      'Kafka Streams keeps trying to describe and create its internal topics for half of the poll interval, and then gives up.',
     causes: ['broker-down', 'no-majority', 'advertised'],
   },
   {
@@ -421,7 +429,8 @@ export const frameworkMessages: readonly JavaMessage[] = [
     title: 'Kafka Connect: Commit of offsets timed out',
     source: 'WorkerSinkTask',
     settings: ['offset.flush.timeout.ms'],
-    meaning: 'A sink task saw no result of its commit in time. The time in the connector’s own calls counts too.',
+    meaning:
+      'A sink task did not get the result of its commit in time. Time spent in the connector’s own calls counts too.',
     causes: ['slow-sink', 'no-coordinator'],
   },
   {

@@ -23,14 +23,14 @@ const ofProducer: readonly JavaMessage[] = [
     pattern: /state in (\S+?) ?ms/,
     title: 'Timeout expired while initializing transactional state',
     source: 'KafkaProducer',
-    meaning: 'initTransactions() got no result from the transaction coordinator.',
+    meaning: 'initTransactions() did not get a result from the transaction coordinator in time.',
   },
   {
     ...call,
     keyword: 'caught trying to initialize transactions',
     title: 'Streams: Timeout while initializing transactions',
     source: 'StreamsProducer',
-    meaning: 'initTransactions() got no result from the transaction coordinator.',
+    meaning: 'initTransactions() did not get a result from the transaction coordinator in time.',
   },
   {
     id: 'transaction-uninitialized',
@@ -65,7 +65,7 @@ const ofProducer: readonly JavaMessage[] = [
     pattern: /Timeout expired after (\S+?) ?(?:ms|milliseconds) while awaiting/,
     title: 'Timeout expired while awaiting a transaction request',
     source: 'TransactionalRequestResult',
-    meaning: 'A call of a transactional producer got no result from the transaction coordinator.',
+    meaning: 'A call of a transactional producer did not get a result from the transaction coordinator in time.',
   },
   {
     id: 'transaction-offsets',
@@ -98,7 +98,7 @@ const stateLog = {
   event: 'other',
   title: 'The transaction log cannot be created',
   settings: [],
-  meaning: 'No transaction can start until enough brokers are up.',
+  meaning: 'Transactions cannot start until enough brokers are running.',
   causes: ['transaction-log'],
 } as const
 
@@ -135,7 +135,7 @@ const ofServers: readonly JavaMessage[] = [
     title: 'Rollback of a transaction due to timeout',
     source: 'TransactionCoordinator',
     settings: [TIMEOUT],
-    meaning: 'The coordinator has aborted a transaction. The setting is the producer’s.',
+    meaning: 'The coordinator has aborted a transaction. This timeout is a setting of the producer.',
     causes: ['long-transaction'],
   },
   {
@@ -158,8 +158,8 @@ const ofServers: readonly JavaMessage[] = [
     title: 'Streams: The transaction timeout is shorter than the commit interval',
     source: 'StreamsConfig',
     settings: [TIMEOUT],
-    timerNote: 'It has not expired. Streams only compares it with the interval.',
-    meaning: 'Each transaction would time out, so the application does not start.',
+    timerNote: 'That timer has not expired. Kafka Streams only compares its value with the commit interval.',
+    meaning: 'Every transaction would time out, so the application does not start.',
     causes: ['long-commit-interval'],
   },
 ]

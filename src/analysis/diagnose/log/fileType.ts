@@ -16,7 +16,7 @@ export const isGzip = ([first, second]: Uint8Array): boolean => first === 0x1f &
 export function whyNotText(bytes: Uint8Array): string | undefined {
   const start = String.fromCharCode(...bytes.subarray(0, 1024))
   const [archive] = archives.find(([, magic]) => start.startsWith(magic)) ?? []
-  if (archive) return `is ${archive} file. Unpack it first. Only gzip is read as it is.`
+  if (archive) return `is ${archive} file. Unpack it first. Only gzip files can be read without unpacking.`
   const text = utf16Of(bytes) ? textOfFile(bytes.subarray(0, 1024)) : start
   const controls = [...text].filter((each) => each < ' ' && !'\t\n\r\f\x1b'.includes(each))
   return controls.length > text.length / 20 ? 'has binary data. It must contain text.' : undefined

@@ -32,17 +32,17 @@ function* ofNodes({ nodes: { failing } }: Log): Generator<Inference> {
   const isAnyAddressUnconfirmed = failing.some(({ reached, lostName }) => !reached && !lostName)
   for (const node of failing.toSorted((a, b) => a.failed - b.failed)) {
     const { reached, failed, reachedAgain, lostName, listener } = node
-    const end = reachedAgain ? ` It works again in line ${reachedAgain}.` : ''
+    const end = reachedAgain ? ` Connections work again in line ${reachedAgain}.` : ''
     if (reached)
       yield {
-        sentence: `${nameOf(node)} had a working connection in line ${reached}, and a new one fails in line ${failed}.${end}`,
+        sentence: `${nameOf(node)} had an open connection in line ${reached}, and a new connection to it fails in line ${failed}.${end}`,
         supports: causesOfLoss(node),
         excludes: isAnyAddressUnconfirmed ? [] : WRONG_ADDRESS[listener],
         excluded: 'A wrong address or name',
       }
     else if (lostName)
       yield {
-        sentence: `${nameOf(node)} already fails in line ${lostName[0]}, where its name still resolves. The lookup fails only in line ${lostName[1]}.`,
+        sentence: `${nameOf(node)} is already unreachable in line ${lostName[0]}, where its name still resolves. The name lookup fails only later, in line ${lostName[1]}.`,
         supports: causesOfLoss(node).slice(0, 2),
         excludes: isAnyAddressUnconfirmed ? [] : ['dns'],
         excluded: 'A wrong name',
@@ -70,7 +70,7 @@ function* ofRegistration({ occurrences }: Log, lines: readonly FoundLine[]): Gen
   if (!outlasts && !end) return
   const length = outlasts ? `for ${formatPreciseDuration(span)}` : `until the broker gives up in line ${end?.line}`
   yield {
-    sentence: `From line ${line}, the ID stays registered ${length}. By default, the session of a killed broker ends after ${formatPreciseDuration(SESSIONS[message.id] ?? session)}.`,
+    sentence: `Starting at line ${line}, the ID stays registered ${length}. By default, the session of a killed broker ends after ${formatPreciseDuration(SESSIONS[message.id] ?? session)}.`,
     supports: ['same-node-id'],
     excludes: ['quick-restart'],
     excluded: 'A quick restart',
@@ -86,7 +86,7 @@ function* ofFailedConnection({ occurrences, nodes: { failing } }: Log): Generato
   )
   if (failed)
     yield {
-      sentence: `Line ${failed.line} has a failed connection attempt.`,
+      sentence: `Line ${failed.line} shows a failed connection attempt.`,
       supports: [],
       excludes: ['too-fast'],
       excluded: 'A producer that sends too fast',
@@ -102,7 +102,7 @@ function* ofUnopenedConnection({ occurrences }: Log): Generator<Inference> {
   )
   if (refused && !hasOpened)
     yield {
-      sentence: `The attempt in line ${refused.line} fails before a connection is open.`,
+      sentence: `The connection attempt in line ${refused.line} fails before TLS or SASL can begin.`,
       supports: [],
       excludes,
       excluded: 'A mistake in TLS or SASL',

@@ -101,7 +101,7 @@ export function isExcludedByFact(id: CauseId, fact: ClientFact | undefined): boo
 export function describeProgress({ fact, line, hasWorked }: ClientProgress): string {
   if (fact && line !== undefined) {
     if (hasWorked) return `Line ${line} shows that ${factWords[fact]}, so a mistake in the setup is less likely.`
-    return `Line ${line} shows that ${factWords[fact]}, so the bootstrap is less likely to be at fault.`
+    return `Line ${line} shows that ${factWords[fact]}, so a problem with the bootstrap servers is less likely.`
   }
   if (hasWorked)
     return 'The times suggest that a client has already worked with a broker, so a mistake in the setup is less likely.'

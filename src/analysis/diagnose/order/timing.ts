@@ -41,7 +41,7 @@ function* ofStatedTimes(log: Log, { message, settings, stated, line }: Occurrenc
   const { elapsed = Infinity, isSinceSend } = stated
   if (isSinceSend && elapsed < SHORT_FLIGHT && !hasSignOfDrop(log))
     yield supporting(
-      `The request in line ${line} was in flight for only ${formatPreciseDuration(elapsed)}. So its records had used up their time in the queue, or a timeout is very short.`,
+      `The request in line ${line} timed out only ${formatPreciseDuration(elapsed)} after it was sent. So its records had used up their time in the queue, or a timeout is very short.`,
       'too-fast',
       'too-short',
     )
@@ -88,7 +88,7 @@ function* ofRegularGaps(log: Log, occurrence: Occurrence): Generator<Inference> 
   const retryGap = retryGapOf(log, occurrence)
   if (retryGap)
     yield {
-      sentence: `From line ${line}, requests to one node time out every ${formatResultDuration(retryGap)}, each on a new connection.`,
+      sentence: `Starting at line ${line}, requests to one node time out every ${formatResultDuration(retryGap)}, each on a new connection.`,
       ...NOT_IDLE,
     }
   const gaps = message.causes.includes('idle-closed') ? gapsOf(log, occurrence) : []
@@ -96,7 +96,7 @@ function* ofRegularGaps(log: Log, occurrence: Occurrence): Generator<Inference> 
     gap > 2 * MINUTE && Math.abs(gap - MINUTE * Math.round(gap / MINUTE)) < SAME_MOMENT
   if (gaps.length > 2 && gaps.every(isWholeMinutes))
     yield supporting(
-      `From line ${line}, the disconnects are whole minutes apart, as if a timer closes the connection.`,
+      `Starting at line ${line}, the disconnects are whole minutes apart, as if a timer closed the connection.`,
       'idle-closed',
     )
 }
@@ -111,7 +111,7 @@ function* ofRepeatedFencing(log: Log, occurrence: Occurrence): Generator<Inferen
   const shortestGap = Math.min(...gapsOf(log, occurrence))
   if (shortestGap < BROKER_SESSION)
     yield {
-      sentence: `From line ${line}, broker ${stated.node} is fenced twice within ${formatResultDuration(shortestGap)}. It must have sent a heartbeat in between, so its session is even shorter than that.`,
+      sentence: `Starting at line ${line}, broker ${stated.node} is fenced twice within ${formatResultDuration(shortestGap)}. It must have sent a heartbeat in between, so its session is even shorter than that.`,
       supports: ['too-short'],
       excludes: ['broker-down'],
       excluded: 'A stopped broker',
@@ -131,7 +131,7 @@ function* ofAbortedHandshake({ occurrences }: Log): Generator<Inference> {
   const close = ofTimer.find(({ message }) => message.event === 'handshake-closed')
   if (timeout && close && followsAtOnce(timeout, close))
     yield {
-      sentence: `The handshake in line ${close.line} ends right after the timeout in line ${timeout.line}, at which the client closes the connection itself.`,
+      sentence: `The handshake in line ${close.line} ends right after the timeout in line ${timeout.line}. At that timeout, the client closes the connection itself.`,
       supports: ['slow-connect'],
       excludes: ['tls', 'credentials'],
       excluded: 'A mistake in TLS or SASL',
@@ -157,7 +157,7 @@ function* ofBothConsumerTimers(log: Log): Generator<Inference> {
     areWithin(session, poll, SAME_MOMENT)
   )
     yield {
-      sentence: `The session and the poll interval expire together, in lines ${session.line} and ${poll.line}. A slow batch does not stop heartbeats.`,
+      sentence: `The session and the poll interval expire together, in lines ${session.line} and ${poll.line}. A slow batch would not stop the heartbeats.`,
       supports: ['client-paused', 'consumer-paused'],
       excludes: ['slow-batch', 'application-hangs'],
       excluded: 'Slow processing',
@@ -179,7 +179,7 @@ function* ofTwoSilentPeers(log: Log): Generator<Inference> {
     areWithin(zookeeper, broker, 2 * MINUTE)
   )
     yield supporting(
-      `Both ZooKeeper and a broker are silent, in lines ${zookeeper.line} and ${broker.line}, and this process notices it on time.`,
+      `Both ZooKeeper and a broker are silent, in lines ${zookeeper.line} and ${broker.line}. This process notices its timeout on time, so it was probably not paused itself.`,
       'firewall',
     )
 }

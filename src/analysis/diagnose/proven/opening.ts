@@ -162,7 +162,7 @@ function writeNote(main: Candidate, candidates: readonly Candidate[]): string {
   if (event?.effect) sentences.push(event.effect)
 
   const { isTimerOptional, settings } = occurrence.message
-  if (isTimerOptional && settings.length > 0) sentences.push('It does not show whether a timer expired.')
+  if (isTimerOptional && settings.length > 0) sentences.push('The message does not show whether a timer expired.')
 
   const titles = new Set(candidates.map((candidate) => candidate.occurrence.message.title))
   const otherTitles = titles.size - 1
@@ -177,12 +177,12 @@ function describeWhereToLook({ occurrence, figures }: Candidate, candidates: rea
   if (!figures.start) return describeLines(occurrence)
   const earlierWait = findEarliestWaitBefore(figures.start.at - USUAL_DELAY_MS, candidates)
   if (earlierWait?.start) {
-    return `The wait in line ${earlierWait.line} began earlier, at ${earlierWait.start.text}. Look at what happened at these times.`
+    return `The wait in line ${earlierWait.line} began even earlier, at ${earlierWait.start.text}. Look at what happened at both times.`
   }
   if (figures.isSinceSend) {
-    return 'The request was sent then, and its records can have waited before. Look at the time up to then too.'
+    return 'The client sent the request at that time, but its records may have been waiting before. Look at what happened up to that time too.'
   }
-  return 'Look at what happened at about that time.'
+  return 'Look at what happened in your system at about that time.'
 }
 
 function describeLines(occurrence: Occurrence): string {

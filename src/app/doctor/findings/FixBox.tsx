@@ -2,8 +2,8 @@ import type { Fix } from '../../../analysis/doctor/check.ts'
 import { CopyButton } from '../../controls/CopyButton.tsx'
 
 export const verifications: Record<Fix['verifiedBy'], string> = {
-  run: 'The fix was verified by a run.',
-  verdict: 'The fix was verified against the validation rules, and not by a run.',
+  run: 'A simulation confirms that the fix works.',
+  verdict: 'The fix passes Kafka’s validation rules, but was not simulated.',
 }
 
 export function Diff({ text }: { readonly text: string }) {

@@ -12,7 +12,7 @@ export function Causes({ causes }: { readonly causes: readonly ListedCause[] }) 
     <section className="log-causes">
       <header className="log-part">
         <h2>What can cause it</h2>
-        <p className="log-note">A log alone proves no cause.</p>
+        <p className="log-note">A log alone cannot prove the cause.</p>
       </header>
       {causes.slice(0, FIRST_CAUSES).map((cause, index) => (
         <CauseView key={`${index} ${cause.id}`} cause={cause} isOpen={index === 0} />
@@ -39,7 +39,7 @@ function CauseView({ cause, isOpen = false }: { readonly cause: ListedCause; rea
         <dl className="log-facts">
           {evidence && (
             <>
-              <dt>Fits</dt>
+              <dt>Why it fits</dt>
               <dd>{evidence}</dd>
             </>
           )}
@@ -56,7 +56,7 @@ function CauseView({ cause, isOpen = false }: { readonly cause: ListedCause; rea
           )}
           {attempt && (
             <>
-              <dt>In the lab</dt>
+              <dt>Simulation</dt>
               <dd className="log-note">{describeAttempt(attempt)}</dd>
             </>
           )}

@@ -9,7 +9,9 @@ export function ExamplePicture({ causes }: { readonly causes: readonly ListedCau
     <section className="log-part">
       <header>
         <h2>An example, not your log</h2>
-        <p className="log-note">Your messages have no timestamps. This is a simulated run of one cause: {text}.</p>
+        <p className="log-note">
+          Your messages have no timestamps. The picture shows a simulation of one possible cause: {text}.
+        </p>
       </header>
       <RunPicture scenario={attempt.scenario} />
     </section>

@@ -33,7 +33,7 @@ export default function FileFigure({ figure, unused }: TimerFigure) {
         {!error && shown && headlineText(headlineOfFigure(shown.run, periods, shown.state.situation))}{' '}
         {Object.keys(state.values).length > 0 && (
           <button type="button" className="link" onClick={() => edit({ ...state, values: {} })}>
-            Reset to your file
+            Reset to your file’s values
           </button>
         )}
         {isStopped && (
@@ -57,7 +57,8 @@ export default function FileFigure({ figure, unused }: TimerFigure) {
           onOpenFault={() => root.current?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus()}
           caption={
             <p className="figure-system">
-              {contents.system} {shown.state.situation.note} It runs {nameOfRelease(state.kafka)} with your values
+              {contents.system} {shown.state.situation.note} The figure simulates {nameOfRelease(state.kafka)} with your
+              values
               {unused.length > 0 && ', except for '}
               {unused.map(({ keys, why }) => `${formatList(keys)} (${why})`).join(', ')}.
             </p>
