@@ -32,7 +32,9 @@ test('a click is 1 undo step, and the outcome and its moment wait for the run', 
   click('Raise the longer backoff to 7 s')
   expect(outcomes()).toEqual([''])
   act(() => respond())
-  expect(outcomes()).toEqual(['The client detects the setup timeout only at its next poll, after 14 s.'])
+  expect(outcomes()).toEqual([
+    'The client checks its timeouts less often, so it notices the setup timeout only after 14 s.',
+  ])
   const { variant, row } = appState().view.chosen.selected ?? expect.unreachable()
   expect([variant, Math.round(timeOfRow(shown().traces[variant], row) / 1000)]).toEqual([1, 14])
   act(undo)

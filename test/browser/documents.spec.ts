@@ -29,7 +29,9 @@ test('the claims of a KIP are 2 clicks from the first screen, and each shows its
 
   await page.getByRole('link', { name: /must be twice/ }).click()
   await expect(headline(page)).toContainText('at least twice')
-  await expect(page.locator('.answer-sentence')).toContainText('This holds only if the round trip is counted too.')
+  await expect(page.locator('.answer-sentence')).toContainText(
+    'This holds only if you add the round trip to the 500 ms.',
+  )
   await page.goBack()
   await expect(headline(page)).toContainText('3 unnecessary elections')
   await page.goBack()

@@ -41,5 +41,7 @@ export function exampleAt(address: DocumentAddress): Decoded {
   const scenario = entry && labOf(entry).presets.find((preset) => preset.id === entry.example)?.scenario
   return scenario
     ? { scenario }
-    : { problem: `${number} has no entry. These have one: ${formatList(documents.map((each) => each.number))}.` }
+    : {
+        problem: `The claims of ${number} are not tested here. Choose one of these documents: ${formatList(documents.map((each) => each.number))}.`,
+      }
 }

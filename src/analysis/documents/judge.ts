@@ -29,7 +29,7 @@ function conclusionOf(finding: ClaimFinding): string {
     case 'does not hold':
       return 'This does not hold.'
     case 'shipped differently':
-      return 'This holds for the proposal, but Kafka shipped something else.'
+      return 'This holds for the proposal, but the released Kafka works differently.'
     case 'holds only if':
       return finding.conclusion
   }

@@ -11,12 +11,12 @@ export const kafka1555: KafkaDocument = {
   example: 'before-and-after-min-isr',
   lesson: 'acknowledgment',
   reading:
-    'A partition has the replicas A, B and C, and A is the leader. Each case is one order of steps. In case 2, B and C swap roles, because Kafka 0.8.1 elects the first live replica in the ISR. The default of min.insync.replicas is still 1 in Kafka 4.4.',
+    'A partition has the replicas A, B and C, and A is the leader. We run each case of the ticket as a fixed sequence of steps. In case 2, we swap the roles of B and C, because Kafka 0.8.1 elects the first live replica among the in-sync replicas (ISR). The default of min.insync.replicas is still 1 in Kafka 4.4.',
   fixedInputs: ['acks', 'min.insync.replicas', 'unclean.leader.election.enable'],
   claims: [
     {
       title: 'No value of acks is both safe and available',
-      text: 'Three brokers should keep working if one is down, and lose nothing if two are. In Kafka 0.8.1, no value of acks achieves both.',
+      text: 'A cluster of three brokers should accept writes if one broker is down, and should not lose records if two are down. In Kafka 0.8.1, no value of acks achieves both.',
       preset: 'kafka-1555-requirements',
       inputs: ['acks'],
       picture: { compared: [2, 3], measure: 'lost', timers: [], moment: 'v4, ELECTED' },
@@ -24,17 +24,17 @@ export const kafka1555: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.lost > 0', 'v2.lost > 0', 'v3.blocked = 1', 'v4.lost > 0'],
-          text: 'If the followers fall behind, one crash is enough. acks=3 blocks writes, and even acks=all loses {v4.lost} acknowledged records.',
+          text: 'If the followers fall behind, a single crash causes a problem with each value of acks. acks=3 blocks writes, and even acks=all loses {v4.lost} acknowledged records.',
         },
       ],
       shipped: {
-        text: 'Kafka 0.8.2 added min.insync.replicas, and a setting that turns off unclean elections.',
+        text: 'Kafka 0.8.2 added min.insync.replicas, and a setting that stops a replica outside the ISR from becoming the leader (an unclean election).',
         source: 'KAFKA-1555; KAFKA-1028',
       },
     },
     {
       title: 'Case 1: acks=0, 1 and 3 all fail',
-      text: 'Case 1: acks=0, acks=1 and acks=3 each fail when one broker is down.',
+      text: 'Case 1: When one broker is down, acks=0, acks=1 and acks=3 each lose records or block writes.',
       preset: 'kafka-1555-case-1',
       inputs: ['acks'],
       picture: { compared: [1, 2], measure: 'lost', timers: [], moment: 'v2, ELECTED', allVariants: true },
@@ -58,7 +58,7 @@ export const kafka1555: KafkaDocument = {
           verdict: 'holds',
           when: ['v1.lost > 0', 'elected > 0', 'v3.acked = 0'],
           moments: { elected: 'v1, ELECTED, B' },
-          text: 'B is still in the ISR and is elected, so the record is lost. With acks=all and min.insync.replicas=2, the leader does not acknowledge the record before B has it.',
+          text: 'B does not have the record, but is still in the ISR and becomes the leader. So the record is lost. With acks=all and min.insync.replicas=2, the leader does not acknowledge the record before B has it.',
         },
         {
           verdict: 'does not hold',
@@ -79,7 +79,7 @@ export const kafka1555: KafkaDocument = {
           verdict: 'does not hold',
           when: ['refused > 0', 'v1.acked > 0', 'v1.lost = 0', 'v2.lost = 0'],
           moments: { refused: 'v1, STAYS_OUT' },
-          text: 'C stays out of the ISR, because it has not reached the leader’s high watermark. No acknowledged record is lost, in Kafka 0.8.1 and today.',
+          text: 'C stays out of the ISR, because it does not yet have all committed records (up to the leader’s high watermark). Neither Kafka 0.8.1 nor today’s Kafka loses an acknowledged record.',
         },
       ],
     },
@@ -94,7 +94,7 @@ export const kafka1555: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.lost > 0', 'v2.blocked = 1'],
-          text: 'An unclean election loses {v1.lost} acknowledged records. If unclean elections are off, writes are blocked instead.',
+          text: 'A replica outside the ISR becomes the leader (an unclean election), and {v1.lost} acknowledged records are lost. If unclean elections are off, writes are blocked instead.',
         },
       ],
       shipped: {
@@ -105,7 +105,7 @@ export const kafka1555: KafkaDocument = {
     {
       isOurs: true,
       title: 'acks=all can mean the leader alone',
-      text: 'With two brokers down, acks=all acknowledges a record that only the leader has, and can lose it.',
+      text: 'If two brokers are down, the leader acknowledges a record that no other broker has, even with acks=all. That record can be lost.',
       preset: 'kafka-1555-two-failures',
       inputs: ['min.insync.replicas'],
       picture: { compared: [0, 3], measure: 'lost', timers: [], moment: 'v1, ELECTED' },
@@ -113,7 +113,7 @@ export const kafka1555: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.lost > 0', 'v4.lost = 0', 'v4.acked = 0'],
-          text: 'Kafka 0.8.1 loses {v1.lost} acknowledged records when the leader crashes too. With min.insync.replicas=2, Kafka 4.4 acknowledges none of them.',
+          text: 'Kafka 0.8.1 loses {v1.lost} acknowledged records when the leader crashes too. With min.insync.replicas=2, Kafka 4.4 does not acknowledge these records.',
         },
       ],
     },
@@ -128,7 +128,7 @@ export const kafka1555: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.lost > 0', 'v2.lost = 0'],
-          text: 'The high watermark of a new leader is out of date, so a follower joins the ISR too early. Kafka 0.11 loses {v1.lost} acknowledged record, and Kafka 2.1 keeps it (KAFKA-7128).',
+          text: 'A new leader does not yet know how many records are committed (its high watermark is out of date). So it lets a follower join the ISR too early. Kafka 0.11 loses {v1.lost} acknowledged record, and Kafka 2.1 keeps it (KAFKA-7128).',
         },
       ],
     },

@@ -9,9 +9,9 @@ const EXAMPLE = 'short-fetch-timeout'
 const repeatsWithinRoundTrip = [`v1.${FETCH} > 999 ms`, `v1.${FETCH} < 1001 ms + 4 × v1.latency`, 'v1.repeats > 0']
 const roundTripCounts = {
   verdict: 'holds only if',
-  conclusion: 'This holds only if the round trip is counted too.',
+  conclusion: 'This holds only if you add the round trip to the 500 ms.',
 } as const
-const REPEATS = `The leader repeats BeginQuorumEpoch to a follower that has not fetched for half of the fetch timeout. With a latency of {v1.latency}, the number of repeats is {v1.repeats} at {v1.${FETCH}}, and {v2.repeats} at {v2.${FETCH}}.`
+const REPEATS = `The leader repeats BeginQuorumEpoch to a follower that has not fetched for half of the fetch timeout. With a latency of {v1.latency}, the number of repeats is {v1.repeats} if the timeout is {v1.${FETCH}}, and {v2.repeats} if it is {v2.${FETCH}}.`
 
 export const kip1236: KafkaDocument = {
   number: 'KIP-1236',
@@ -21,11 +21,11 @@ export const kip1236: KafkaDocument = {
   lesson: 'quorum',
   tradeOff: { question: 'Is 1000 ms the right minimum?', sides: { timeout: FETCH, delay: 0, proposed: 1000 } },
   reading:
-    'The KIP is about Kafka after KAFKA-16926, which is 4.2. We take the 500 ms fetch timer of its example as the fetch timeout, with 3 voters and a new leader. Nothing is written. The lost messages have the proposed 1000 ms, because at 500 ms the follower times out without any loss.',
+    'The KIP describes Kafka 4.2, the first release with KAFKA-16926. Its example has a fetch timer of 500 ms, which we take to be the fetch timeout. We simulate three voters (controllers) with a new leader and without any writes. The claim about lost messages uses the proposed timeout of 1000 ms, because with 500 ms the follower times out even if nothing is lost.',
   claims: [
     {
       title: 'A short timeout causes elections',
-      text: 'With a short fetch timeout, a follower starts an election although the leader works.',
+      text: 'With a short fetch timeout, a follower starts an election although the leader is healthy.',
       preset: EXAMPLE,
       inputs: [FETCH],
       picture: { compared: [0, 1], measure: 'elections', timers: ['fetch'], moment: 'v1, ROLE, Candidate' },
@@ -33,7 +33,7 @@ export const kip1236: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.elections > 0', 'v1.timeouts > 1', 'v1.nodes > 2'],
-          text: 'With {v1.nodes} voters, the number of elections is {v1.elections}. Pre-vote does not help, because the followers time out together and grant each other’s pre-vote.',
+          text: 'With {v1.nodes} voters, the number of elections is {v1.elections}. A follower first asks the others whether an election is needed (pre-vote). That does not help, because the followers time out together and agree with each other.',
         },
         {
           verdict: 'does not hold',
@@ -44,7 +44,7 @@ export const kip1236: KafkaDocument = {
     },
     {
       title: 'The timeout must be twice the wait of a Fetch',
-      text: 'To avoid unnecessary retries, the fetch timeout must be at least twice the 500 ms that a Fetch can wait.',
+      text: 'To avoid unnecessary retries, the fetch timeout must be at least twice the 500 ms that the leader can wait before it answers a Fetch.',
       preset: 'half-the-fetch-timeout',
       inputs: [FETCH, 'latency'],
       picture: {
@@ -67,12 +67,12 @@ export const kip1236: KafkaDocument = {
             'repeated - updated < 3 × v2.latency + 1 ms',
           ],
           moments: { updated: 'v2, SENT, UpdateRaftVoter', repeated: 'v2, SENT, BeginQuorumEpoch, after updated' },
-          text: `${REPEATS} The longer timeout allows for one round trip. But a follower also sends UpdateRaftVoter, which delays its next Fetch by another one.`,
+          text: `${REPEATS} The longer timeout allows for one round trip. But a follower also sends UpdateRaftVoter, which delays its next Fetch by a second round trip.`,
         },
         { ...roundTripCounts, when: repeatsWithinRoundTrip, text: REPEATS },
       ],
       shipped: {
-        text: 'Since Kafka 4.2, the leader repeats it only to voters that have not fetched for half the fetch timeout.',
+        text: 'Since Kafka 4.2, the leader repeats BeginQuorumEpoch only to voters that have not fetched for half the fetch timeout.',
         source: 'LeaderState.needToSendBeginQuorumRequests; KAFKA-16926',
       },
     },
@@ -104,8 +104,8 @@ export const kip1236: KafkaDocument = {
       ],
     },
     {
-      title: 'The leader repeats itself at 600 ms',
-      text: 'The leader has seen no Fetch by 600 ms, so it repeats BeginQuorumEpoch then.',
+      title: 'The leader repeats BeginQuorumEpoch at 600 ms',
+      text: 'The leader has not received a Fetch by 600 ms, so it sends BeginQuorumEpoch again at that time.',
       preset: EXAMPLE,
       inputs: [FETCH, 'latency'],
       picture: {
@@ -125,7 +125,7 @@ export const kip1236: KafkaDocument = {
             held: 'PARKED, n1',
             repeated: 'SENT, n1, BeginQuorumEpoch, after seen',
           },
-          text: 'The first Fetch reaches the leader at {seen}. If no message is lost, the leader repeats BeginQuorumEpoch only at {repeated}, after it has held a Fetch.',
+          text: 'The first Fetch reaches the leader at {seen}. If no message is lost, the leader repeats BeginQuorumEpoch only at {repeated}, after a Fetch has waited there for new records.',
         },
         {
           verdict: 'does not hold',
@@ -160,7 +160,7 @@ export const kip1236: KafkaDocument = {
             'expires - reset = 500 ms',
           ],
           moments: { reset: 'FETCH_TIMER, n2, #3', expires: 'ROLE, n2, Prospective', responds: 'UNPARKED, n1' },
-          text: 'In Kafka 4.2, a response resets it at {reset}, so it expires at {expires}. The leader holds the next Fetch until {responds}.',
+          text: 'In Kafka 4.2, a response resets the timer at {reset}, so the timer expires at {expires}. The leader does not answer the next Fetch until {responds}.',
         },
         {
           verdict: 'does not hold',
@@ -199,7 +199,7 @@ export const kip1236: KafkaDocument = {
             'v1.latency < 250 ms',
             'v2.latency > 249 ms',
           ],
-          text: 'A round trip comes on top of the 500 ms that the leader holds a Fetch. At {v1.latency}, a margin of {v1.margin} is left. At {v2.latency}, the follower times out.',
+          text: 'The leader waits 500 ms before it answers a Fetch, and the network adds a round trip. With a latency of {v1.latency}, the response arrives {v1.margin} before the timeout. With a latency of {v2.latency}, the follower times out.',
         },
         {
           verdict: 'holds',
@@ -228,7 +228,7 @@ export const kip1236: KafkaDocument = {
           verdict: 'holds',
           when: ['v1.timeouts > 0', 'v1.elections = 0'],
           moments: { expires: 'ROLE, n2, Prospective' },
-          text: 'The follower needs the leader’s pre-vote, and the leader rejects it. This run has Kafka 4.0, in which the timer expires at {expires}.',
+          text: 'Before it starts an election, the follower needs the leader to agree (pre-vote), and the leader refuses. This run uses Kafka 4.0, in which the timer expires at {expires}.',
         },
       ],
     },
@@ -263,7 +263,7 @@ export const kip1236: KafkaDocument = {
             expires: 'v2, ROLE, n2, Prospective',
             rejected: 'v2, pre-votes-rejected',
           },
-          text: 'After that loss, n2 times out at {expires}, but its pre-vote is rejected, so the leader stays. A lost BeginQuorumEpoch does not cause a timeout or an election.',
+          text: 'After its Fetch is lost, n2 times out at {expires}. The other voters do not agree to an election (pre-vote), so the leader does not change. A lost BeginQuorumEpoch does not cause a timeout or an election.',
         },
       ],
     },

@@ -9,7 +9,7 @@ export const kip19: KafkaDocument = {
   example: 'unanswered-request',
   lesson: 'record',
   reading:
-    'The proposal is the first draft of the KIP, which was never released. Kafka 0.8.2 is the client that it describes, and Kafka 0.9 is what shipped.',
+    '“The proposal” means the first draft of the KIP, which was never released. The problems that the KIP describes are those of Kafka 0.8.2. The final version of the KIP shipped in Kafka 0.9.',
   claims: [
     {
       title: 'A request waits until TCP gives up',
@@ -28,13 +28,13 @@ export const kip19: KafkaDocument = {
           verdict: 'does not hold',
           when: ['timeout > 0'],
           moments: { timeout: 'v1, request-timed-out' },
-          text: 'The client ends the request itself, at {timeout}.',
+          text: 'The client gives up on the request at {timeout}, without waiting for TCP.',
         },
       ],
     },
     {
       title: 'flush() and close() have no limit',
-      text: 'Without a request timeout, flush() and close() have no limit of their own.',
+      text: 'Without a request timeout, flush() and close() have no time limit of their own.',
       preset: 'until-tcp-gives-up',
       inputs: ['tcp_retries2'],
       picture: { compared: [0, 1], measure: 'blocked', timers: ['request', 'tcp-retries'], moment: 'v1, CLOSED' },
@@ -66,7 +66,7 @@ export const kip19: KafkaDocument = {
     },
     {
       title: 'A request times out and is retried',
-      text: 'With request.timeout.ms, the request times out. It is retried if a retry is left.',
+      text: 'A request without a response times out after request.timeout.ms. The producer sends it again if it has a retry left.',
       preset: 'mute-broker',
       inputs: ['request.timeout.ms', 'retries'],
       picture: {
@@ -92,7 +92,7 @@ export const kip19: KafkaDocument = {
         },
       ],
       shipped: {
-        text: 'Kafka 0.9 also closes the connection, which fails its other requests. The default of retries is 0 until 2.1.',
+        text: 'Kafka 0.9 also closes the connection, so the other requests on that connection fail too. Before Kafka 2.1, the default is retries=0.',
         source: 'NetworkClient.handleTimedOutRequests; ProducerConfig',
       },
     },
@@ -121,13 +121,13 @@ export const kip19: KafkaDocument = {
         },
       ],
       shipped: {
-        text: 'A request that times out gives NetworkException up to Kafka 3.4, and TimeoutException since 3.5.',
+        text: 'If a request times out, the producer reports NetworkException up to Kafka 3.4, and TimeoutException since Kafka 3.5.',
         source: 'Sender.handleProduceResponse',
       },
     },
     {
       title: 'Unsent batches do not time out',
-      text: 'The timeout does not cover batches that were not sent yet.',
+      text: 'The request timeout does not cover batches that were not sent yet.',
       preset: 'unsent-batch',
       inputs: ['request.timeout.ms'],
       picture: {
@@ -141,7 +141,7 @@ export const kip19: KafkaDocument = {
           verdict: 'shipped differently',
           when: ['held > -1', 'v1.pending > 0', 'v1.slowest > 2 × v1.request.timeout.ms'],
           moments: { held: 'v1, held-by-connection' },
-          text: 'With the proposal, a batch without a connection still waits when the run ends, although the timeout is {v1.request.timeout.ms}.',
+          text: 'With the proposal, a batch that cannot be sent is still waiting when the simulation ends, although the request timeout is {v1.request.timeout.ms}.',
         },
         {
           verdict: 'does not hold',
@@ -151,7 +151,7 @@ export const kip19: KafkaDocument = {
         },
       ],
       shipped: {
-        text: 'Kafka 0.9 also expires an unsent batch after request.timeout.ms. Since 2.1, delivery.timeout.ms does that (KIP-91).',
+        text: 'Kafka 0.9 also expires an unsent batch after request.timeout.ms. Since Kafka 2.1, the batch expires after delivery.timeout.ms instead (KIP-91).',
         source: 'RecordAccumulator.abortExpiredBatches; KIP-91',
       },
     },

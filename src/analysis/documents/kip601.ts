@@ -14,7 +14,7 @@ const DOUBLED_RETRIES = 6
 
 const formulaHoldsWith = (retries: number): ClaimFinding => ({
   verdict: 'holds only if',
-  conclusion: 'This holds only if each retry doubles the wait.',
+  conclusion: 'This holds only if the kernel doubles its wait after each retry.',
   when: [
     `v2.tcp_syn_retries = ${retries}`,
     `v3.tcp_syn_retries = ${retries}`,
@@ -22,7 +22,7 @@ const formulaHoldsWith = (retries: number): ClaimFinding => ({
     'new > old',
   ],
   moments: kernelTimeouts,
-  text: `Linux 3.7 to 6.4 doubles it for up to ${DOUBLED_RETRIES} retries, so an attempt takes {v2.attempt} here. Since Linux 6.5, the first waits do not double, and an attempt takes {v3.attempt}.`,
+  text: `Linux 3.7 to 6.4 doubles the wait for up to ${DOUBLED_RETRIES} retries, so an attempt takes {v2.attempt} here. Since Linux 6.5, the first waits do not double, and an attempt takes {v3.attempt}.`,
 })
 
 /** The events of Kafka 2.6 in `stale-connecting-node`. */
@@ -30,7 +30,7 @@ const staleAttempt = { timeout: 'v2, KERNEL_TIMEOUT', next: 'v2, CONNECT, #2' }
 
 /** In `setup-or-request-timeout`, only the second variant gives a connection attempt as long as a request. */
 const reusesRequestTimeout = [`v1.${DRAFT_KEY} < v1.request.timeout.ms`, `v2.${DRAFT_KEY} = v2.request.timeout.ms`]
-const METADATA_WAITS = `With a setup timeout of {v1.${DRAFT_KEY}}, metadata arrives after {v1.metadata}. With the request timeout’s {v2.${DRAFT_KEY}}, it takes {v2.metadata}.`
+const METADATA_WAITS = `With a setup timeout of {v1.${DRAFT_KEY}}, metadata arrives after {v1.metadata}. If the setup timeout is as long as the request timeout ({v2.${DRAFT_KEY}}), metadata arrives after {v2.metadata}.`
 
 export const kip601: KafkaDocument = {
   number: 'KIP-601',
@@ -43,11 +43,11 @@ export const kip601: KafkaDocument = {
     sides: { timeout: 'socket.connection.setup.timeout.ms', limit: 30_000, proposed: 10_000 },
   },
   reading:
-    'The proposal is the first draft of the KIP, which was never released. Kafka 2.6 is the client that it describes, and Kafka 2.7 is what shipped.',
+    '“The proposal” means the first draft of the KIP, which was never released. The problems that the KIP describes are those of Kafka 2.6. The final version of the KIP shipped in Kafka 2.7.',
   claims: [
     {
       title: 'The kernel gives up after 127 s',
-      text: 'The kernel ends a connection attempt after 2^(tcp_syn_retries+1) − 1 s, which is 127 s.',
+      text: 'The kernel gives up on a connection attempt after 2^(tcp_syn_retries+1) − 1 seconds, which is 127 s by default.',
       preset: 'old-kernel-new-kernel',
       inputs: ['tcp_syn_retries'],
       picture: { compared: [1, 2], measure: 'metadata', timers: ['syn-retries'], moment: 'v2, KERNEL_TIMEOUT' },
@@ -61,8 +61,8 @@ export const kip601: KafkaDocument = {
       ],
     },
     {
-      title: 'Each offline server costs 127 s',
-      text: 'Each offline bootstrap server can cost 127 s.',
+      title: 'Each offline broker costs 127 s',
+      text: 'Each offline bootstrap server can delay the client by 127 s.',
       preset: 'claim-127-times-m',
       inputs: ['offlineServers', 'tcp_syn_retries'],
       picture: {
@@ -75,19 +75,19 @@ export const kip601: KafkaDocument = {
         {
           verdict: 'holds',
           when: ['v1.attempts = v1.offlineServers', 'v1.metadata ~ v1.offlineServers × 127 s'],
-          text: 'Kafka 2.6 waits {v1.offlineServers} × {v1.attempt} = {v1.offlineServers × v1.attempt} if it tries each offline server once. It picks servers at random, so the wait can also be shorter or longer.',
+          text: 'Kafka 2.6 waits {v1.offlineServers} × {v1.attempt} = {v1.offlineServers × v1.attempt} if it tries each offline broker once. It picks brokers at random, so the wait can also be shorter or longer.',
         },
         {
           verdict: 'does not hold',
           when: ['v1.attempts = v1.offlineServers', 'v1.metadata < v1.offlineServers × 127 s'],
           moments: { arrival: 'v1, update-arrived' },
-          text: 'Kafka 2.6 tries each offline server, but has its metadata after {arrival}.',
+          text: 'Kafka 2.6 tries each offline broker, but has its metadata after {arrival}.',
         },
       ],
     },
     {
-      title: 'The last node in the list is chosen',
-      text: 'Among equal nodes, the client chooses the one with the largest index in its list.',
+      title: 'The client picks the last broker in its list',
+      text: 'If several brokers are equally good candidates, the client picks the one that comes last in its list.',
       preset: 'two-dead-of-three',
       inputs: ['nodes'],
       picture: {
@@ -102,13 +102,13 @@ export const kip601: KafkaDocument = {
           verdict: 'does not hold',
           when: ['v1.attempts > 1', 'arrival > 0'],
           moments: { arrival: 'v1, update-arrived' },
-          text: 'Kafka 2.6 starts each search at a random place in the list. Here it chooses an offline server {v1.attempts} times, and then a healthy one from the same list. This run has Linux 6.5 or later.',
+          text: 'Kafka 2.6 starts each search at a random place in the list. Here it picks an offline broker {v1.attempts} times, and then a healthy broker from the same list. This run uses Linux 6.5 or later.',
         },
       ],
     },
     {
-      title: 'A connecting node is chosen again',
-      text: 'A node that is still connecting is chosen again and again.',
+      title: 'The client keeps picking the broker that it is connecting to',
+      text: 'While the client is still connecting to a broker, it picks that broker again and again.',
       preset: 'stale-connecting-node',
       inputs: ['tcp_syn_retries'],
       picture: {
@@ -122,23 +122,23 @@ export const kip601: KafkaDocument = {
           verdict: 'holds',
           when: ['next > timeout', 'v2.metadata > timeout'],
           moments: staleAttempt,
-          text: 'Kafka 2.6 needs metadata, but tries no other server until the kernel ends the open attempt after {timeout}.',
+          text: 'Kafka 2.6 needs metadata, but does not try another broker until the kernel gives up on the first attempt, after {timeout}.',
         },
         {
           verdict: 'does not hold',
           when: ['next < timeout'],
           moments: staleAttempt,
-          text: 'Kafka 2.6 tries another server after {next}, while the first attempt is in progress.',
+          text: 'Kafka 2.6 tries another broker after {next}, while the first attempt is in progress.',
         },
       ],
       shipped: {
-        text: 'Kafka 2.7 still prefers a node that is connecting. Its setup timeout limits for how long.',
+        text: 'Kafka 2.7 still prefers a broker that it is connecting to, but only until the setup timeout expires.',
         source: 'NetworkClient.leastLoadedNode',
       },
     },
     {
-      title: 'A setup timeout ends the long waits',
-      text: 'A setup timeout of 10 s, and choosing the node with the fewest failures, end these long waits.',
+      title: 'A setup timeout prevents the long waits',
+      text: 'The client avoids the long waits if it has a setup timeout of 10 s, and picks the broker with the fewest failed attempts.',
       preset: 'claim-127-times-m',
       inputs: [DRAFT_KEY, 'offlineServers'],
       picture: {
@@ -158,7 +158,7 @@ export const kip601: KafkaDocument = {
             'v2.metadata < v1.metadata',
           ],
           moments: { timeout: 'v2, setup-timed-out-lazily', choice: 'v2, chosen-fewest-failures, after timeout' },
-          text: 'The proposed client gives up on each offline server after {v2.attempt}, and has its metadata after {v2.metadata} instead of {v1.metadata}.',
+          text: 'The proposed client gives up on each offline broker after {v2.attempt}, and has its metadata after {v2.metadata} instead of {v1.metadata}.',
         },
         {
           verdict: 'does not hold',
@@ -167,13 +167,13 @@ export const kip601: KafkaDocument = {
         },
       ],
       shipped: {
-        text: 'Kafka 2.7 calls the setting socket.connection.setup.timeout.ms. It chooses the node whose last attempt is the oldest.',
+        text: 'Kafka 2.7 calls the setting socket.connection.setup.timeout.ms. It picks the broker that it has not tried for the longest time.',
         source: 'CommonClientConfigs; NetworkClient.leastLoadedNode',
       },
     },
     {
-      title: 'The timeout is checked only when a node is chosen',
-      text: 'The client checks the timeout only when it chooses a node. A connection to a given node is left to the layer above.',
+      title: 'The client checks the timeout only when it picks a broker',
+      text: 'The client checks the setup timeout only when it picks one of several brokers. Code that needs one specific broker has to limit the wait by itself.',
       preset: 'dead-leader',
       inputs: [SETUP],
       picture: { compared: [1, 2], measure: 'leader', timers: ['setup'], moment: 'v3, setup-timed-out' },
@@ -182,7 +182,7 @@ export const kip601: KafkaDocument = {
           verdict: 'shipped differently',
           when: ['kernel > v2.connections.setup.timeout.ms', 'v2.leader ~ kernel', 'shipped < kernel'],
           moments: { kernel: 'v2, KERNEL_TIMEOUT', shipped: 'v3, setup-timed-out' },
-          text: 'This producer connects to a given node, which is its leader. So the proposed client never checks the timeout, and waits {v2.leader}. Kafka 2.7 ends the attempt with its setup timeout.',
+          text: 'This producer needs one specific broker, the leader of its partition. So the proposed client never checks the timeout, and waits {v2.leader}. Kafka 2.7 gives up sooner, because of its setup timeout.',
         },
       ],
       shipped: {
@@ -202,20 +202,20 @@ export const kip601: KafkaDocument = {
           verdict: 'holds',
           when: ['kernel > v2.connections.setup.timeout.ms', 'v2.leader ~ kernel'],
           moments: { kernel: 'v2, KERNEL_TIMEOUT' },
-          text: 'The KIP leaves this case out. A producer with fresh metadata does not choose a node, so nothing checks the timeout. It waits {v2.leader} for its leader, until the kernel (Linux 6.5 or later) stops retrying.',
+          text: 'The KIP leaves this case out. A producer with fresh metadata does not have to pick a broker, so it never checks the timeout. It waits {v2.leader} for its leader, until the kernel (Linux 6.5 or later) stops retrying.',
         },
         {
           verdict: 'does not hold',
           when: ['timeout ~ v2.connections.setup.timeout.ms'],
           moments: { timeout: 'v2, setup-timed-out-lazily' },
-          text: 'The proposal ends the attempt to reach the leader after {timeout}.',
+          text: 'The proposed client gives up on the connection to the leader after {timeout}.',
         },
       ],
     },
     {
       isOurs: true,
       title: 'A very slow connection never opens',
-      text: 'With one fixed timeout, a very slow connection never opens.',
+      text: 'If the setup timeout never grows, a very slow connection never opens.',
       preset: 'draft-against-shipped',
       inputs: [DRAFT_KEY, 'fault.1.slower'],
       picture: { compared: [0, 1], measure: 'metadata', timers: ['setup'], moment: 'v1, setup-timed-out-lazily, #2' },
@@ -239,8 +239,8 @@ export const kip601: KafkaDocument = {
       },
     },
     {
-      title: 'The request timeout cannot do this job',
-      text: 'request.timeout.ms cannot serve as the setup timeout. It limits requests, and a connection attempt should end sooner.',
+      title: 'The request timeout cannot replace the setup timeout',
+      text: 'request.timeout.ms cannot serve as the setup timeout. It is meant for requests, and a client should give up on a connection attempt sooner.',
       preset: 'setup-or-request-timeout',
       inputs: [DRAFT_KEY, 'offlineServers'],
       picture: {

@@ -57,7 +57,7 @@ function ClaimDetails({ claim, address, judgment }: ListedClaim & { readonly jud
             {judgment ? (
               <VerdictAndReason {...judgment} />
             ) : (
-              'Your edits have changed the case that the claim is about. Undo returns to it.'
+              'After your edits, this is no longer the situation that the claim describes. Undo them to see the verdict again.'
             )}
           </p>
         </>

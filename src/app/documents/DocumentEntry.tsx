@@ -29,7 +29,7 @@ export default function DocumentEntry({ number }: { readonly number: string | un
           <a href={`#${encode(withBothSides(example, tradeOff.sides))}`}>{BOTH_SIDES_LABEL}</a>
         </p>
       )}
-      <p>Each verdict comes from a run. Choose a claim to see that run and the reason.</p>
+      <p>We test each claim in a simulation. Choose a claim to see that simulation, and the reason for the verdict.</p>
       <ol className="claims" aria-label="Claims">
         {rowsOf(false)}
       </ol>
@@ -43,7 +43,7 @@ export default function DocumentEntry({ number }: { readonly number: string | un
       )}
       {reading && (
         <p>
-          <strong>How we read it:</strong> {withNonBreakingSpaces(reading)}
+          <strong>How we read the document:</strong> {withNonBreakingSpaces(reading)}
         </p>
       )}
       <a href={`#learn/${lesson}`}>Take the lesson</a>

@@ -18,8 +18,8 @@ export function NodeChoices({ variant }: { readonly variant: number }) {
   return (
     <section className="node-choices" aria-label="Choices of a node">
       <p>
-        <strong>Choices of {variantName(run.scenario, variant)}</strong>
-        <span>The candidates are in the order of its list.</span>
+        <strong>Brokers that {variantName(run.scenario, variant)} picks</strong>
+        <span>The candidates are in the order of the client’s list.</span>
         {choices.length > MAX_CHOICES && (
           <span>
             The first {MAX_CHOICES} of {choices.length} are shown.

@@ -25,7 +25,9 @@ export function EditableTimeline(props: ComponentProps<typeof LessonTimeline>) {
       <p className="lesson-edit" role="status">
         {edited && (
           <>
-            {error ? `Your values could not be run: ${error}.` : 'The picture has your values, and the text has ours.'}{' '}
+            {error
+              ? `Your values could not be run: ${error}.`
+              : 'The picture shows your values, but the text still describes the lesson’s values.'}{' '}
             <button type="button" className="link" onClick={() => setEdited(undefined)}>
               Reset
             </button>

@@ -115,11 +115,12 @@ function chooseMark(result: CheckResult | undefined) {
   return result.holds ? MARKS.passed : MARKS.failed
 }
 
-/** Returns the line below the checklist, such as `Solved. Tested in 200 runs. The picture shows one.` */
+/** Returns the line below the checklist, such as `Solved. Tested in 200 runs. The picture shows one of them.` */
 function summarize({ judgment, problem }: Verdict): string | undefined {
   if (!judgment) return problem ? undefined : 'Testing…'
   const status = isSolved(judgment) ? 'Solved.' : 'Not yet.'
-  const basis = judgment.runs > 1 ? `Tested in ${formatCount(judgment.runs, 'run')}. The picture shows one.` : ''
+  const basis =
+    judgment.runs > 1 ? `Tested in ${formatCount(judgment.runs, 'run')}. The picture shows one of them.` : ''
   return `${status} ${basis}`
 }
 

@@ -10,7 +10,7 @@ export const answers: PresetAnswers = {
         'v4.metadata < v3.metadata',
         'v4.metadata > v4.metadata.recovery.rebootstrap.trigger.ms',
       ],
-      text: 'The client finds the new brokers only if it returns to its bootstrap servers (rebootstrap). If the old brokers are offline, that needs Kafka 4.0 and takes {v4.metadata}.',
+      text: 'The client finds the new brokers only if it returns to its bootstrap servers (rebootstrap). If the old brokers are offline, the client returns only since Kafka 4.0, and gets metadata after {v4.metadata}.',
     },
   ],
   'claim-127-times-m': [

@@ -37,7 +37,7 @@ export const requestMeasures = {
   unwritten: { ...count('Records that succeed but are not in the log', 'Lost', 3), isLoss: true },
   pending: count('Records that are pending at the end', 'Pending'),
   duplicated: { ...measureNames.duplicated, place: 4, unit: 'count', better: 'less' },
-  slowest: time('Time of the slowest record', 'Slowest record', 1),
+  slowest: time('Time that the slowest record takes', 'Slowest record', 1),
   blocked: {
     ...time('Longest time that the caller is blocked', 'Caller blocks', 5),
     harm: 'the call or its future fails',

@@ -32,43 +32,43 @@ export const presetTexts: PresetTexts = {
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'bootstrap.servers', 'firewall'],
     background:
-      'A client tries one bootstrap server at a time. If the server drops its packets, the kernel repeats the SYN until tcp_syn_retries is used up. Since Kafka 2.7, the client closes the attempt after socket.connection.setup.timeout.ms and tries another server (KIP-601).',
+      'A client tries one bootstrap server at a time. If that broker is offline, the kernel repeats the SYN (the packet that opens a connection) until tcp_syn_retries is used up. Since Kafka 2.7, the client gives up after socket.connection.setup.timeout.ms and tries another broker (KIP-601).',
   },
   'offline-servers': {
     problem: problems.bootstrap,
     keywords: ['KIP-601'],
     background:
-      'An offline host sends no error, so only a timeout ends a connection attempt. Here both clients try the servers in their order. Kafka chooses at random, so a real wait can be shorter or longer.',
+      'An offline broker does not send an error, so the client has to wait for a timeout. Here both clients try the brokers in the listed order. A real client picks them at random, so its wait can be shorter or longer.',
   },
   'refused-or-silent': {
     problem: problems.bootstrap,
     keywords: ['firewall'],
     background:
-      'A host without a running broker responds to a SYN with a reset. A host without power sends nothing, and neither does a firewall that drops packets.',
+      'If a host is up but its broker is not running, the host refuses the connection at once. If a firewall drops the packets, the client does not get any answer. The same can happen if the host has no power.',
   },
   'claim-127-times-m': {
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, 'KIP-601', 'leastLoadedNode'],
     background:
-      'Without a setup timeout, each attempt on an offline server lasts until the kernel stops retrying. Kafka 2.6 chooses the next server at random, so it can skip an offline one or try it again. The KIP-601 draft and Kafka 2.7 prefer a server that they have not tried, so trying each once is their worst case.',
+      'Without a setup timeout, the client waits for an offline broker until the kernel stops retrying. Kafka 2.6 picks the next broker at random, so it can skip an offline broker or try it again. The KIP-601 draft and Kafka 2.7 prefer a broker that they have not tried yet. At worst, they try each offline broker once.',
   },
   'all-dead': {
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'leastLoadedNode'],
     background:
-      'The kernel or the setup timeout ends an attempt. The setup timeout doubles with each failure of the same server, up to socket.connection.setup.timeout.max.ms. Since Kafka 2.7, the client prefers the server whose last attempt is the oldest.',
+      'A connection attempt lasts until the kernel gives up or the setup timeout expires. The setup timeout doubles with each failed attempt on the same broker, up to socket.connection.setup.timeout.max.ms. Since Kafka 2.7, the client prefers the broker that it has not tried for the longest time.',
   },
   'dead-leader': {
     problem: problems.broker,
     keywords: [messages.setupTimeout, messages.kernelTimeout, messages.notEstablished, 'KIP-601', 'KAFKA-12762'],
     background:
-      'A client checks its timeouts only when a poll returns. With fresh metadata, a poll can last request.timeout.ms. Since Kafka 3.0.1, the setup timeout also limits it (KAFKA-12762).',
+      'A client does not check its timeouts while it waits for the network (a poll). If its metadata is up to date, one poll can last as long as request.timeout.ms. Since Kafka 3.0.1, the setup timeout also limits the length of a poll (KAFKA-12762).',
   },
   tick: {
     problem: problems.timeout,
     keywords: [messages.setupTimeout, 'KIP-601', 'poll loop'],
     background:
-      'A client checks the setup timeout only when a poll returns. While it needs metadata and a connection is in progress, each poll lasts reconnect.backoff.ms.',
+      'A client does not check the setup timeout while it waits for the network (a poll). While the client needs metadata and is still connecting, each poll lasts reconnect.backoff.ms.',
   },
   'refused-unreachable-black-hole': {
     problem: problems.broker,
@@ -79,43 +79,43 @@ export const presetTexts: PresetTexts = {
       'firewall DROP REJECT',
     ],
     background:
-      'A closed port responds with RST, and a router can report an unreachable host. Both end the attempt quickly. Dropped packets produce no error, so only a timeout ends the attempt.',
+      'A host refuses a connection to a closed port, and a router can report that a host is unreachable. In both cases, the client gets an error quickly. An offline broker does not send an error, so the client has to wait for a timeout.',
   },
   'old-kernel-new-kernel': {
     problem: problems.timeout,
     keywords: [...kernelTimeoutMessages, 'kernel', 'sysctl'],
     background:
-      'Without a setup timeout, the kernel’s SYN schedule decides how long an attempt lasts. That schedule and the default of tcp_syn_retries have changed between Linux versions.',
+      'Without a setup timeout, a connection attempt lasts as long as the kernel keeps repeating the SYN packet. The intervals between these retries and the default of tcp_syn_retries have changed between Linux versions.',
   },
   'syn-retries': {
     problem: problems.timeout,
     keywords: [...kernelTimeoutMessages, 'net.ipv4.tcp_syn_retries', 'sysctl'],
     background:
-      'Before Linux 6.5, the wait doubles after each lost SYN, so 1 retry fewer about halves the attempt. tcp_syn_retries applies to a whole network namespace.',
+      'Before Linux 6.5, the kernel doubles its wait after each lost SYN packet. So with one retry fewer, a connection attempt takes about half as long. tcp_syn_retries applies to all processes in a network namespace.',
   },
   'client-limit-kernel-limit': {
     problem: problems.timeout,
     keywords: [messages.setupTimeout, messages.kernelTimeout, 'KIP-601'],
     background:
-      'The setup timeout and the kernel’s SYN retries run independently. The one that expires first ends the attempt.',
+      'The setup timeout and the kernel’s SYN retries run independently. A connection attempt fails as soon as one of the two limits is reached.',
   },
   'three-addresses': {
     problem: problems.broker,
     keywords: [...kernelTimeoutMessages, 'KIP-302', 'KIP-602', 'use_all_dns_ips', 'load balancer'],
     background:
-      'With client.dns.lookup=use_all_dns_ips, each failed attempt moves on to the next address of the host (KIP-302). That is the default since Kafka 2.6 (KIP-602). The old default uses only the first address.',
+      'With client.dns.lookup=use_all_dns_ips, the client tries the next address of the host after each failed attempt (KIP-302). That is the default since Kafka 2.6 (KIP-602). With the old default, the client uses only the first address.',
   },
   'tls-stall': {
     problem: problems.timeout,
     keywords: [messages.noMetadata, messages.setupTimeout, 'KAFKA-13388', 'CHECKING_API_VERSIONS', 'SSL', 'SASL'],
     background:
-      'The kernel’s SYN retries end when TCP connects. Only the client can time out a stalled handshake. The setup timeout covers TLS and SASL since Kafka 3.0.1 and 3.1.1 (KAFKA-13388).',
+      'Once TCP has connected, the kernel’s limit for connecting no longer applies. So if the TLS handshake stalls, only a timeout of the client helps. The setup timeout covers TLS and SASL since Kafka 3.0.1 and 3.1.1 (KAFKA-13388).',
   },
   'stale-connecting-node': {
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'CONNECTING'],
     background:
-      'When a client needs metadata, it prefers a node that it is already connecting to. It tries another one only after that attempt has ended.',
+      'When a client needs metadata, it prefers a broker that it is already connecting to. It tries another broker only after that attempt has ended.',
   },
   'backoff-growth': {
     problem: problems.restart,
@@ -127,37 +127,37 @@ export const presetTexts: PresetTexts = {
     problem: problems.restart,
     keywords: [messages.refused, messages.notEstablished, 'Connection reset by peer', 'Node disconnected', 'upgrade'],
     background:
-      'A process that stops closes its connections, which the client detects at once. An idle client detects a cut link only through TCP keepalive or its next request.',
+      'When a broker’s process stops, its connections close, and the client notices that at once. If the network link is cut instead, an idle client notices only through TCP keepalive or when it sends its next request.',
   },
   unreachable: {
     problem: QUESTIONS,
     keywords: ['cannot connect', 'slow startup', 'bootstrap server down', 'firewall', 'connection timeout'],
     background:
-      'A client tries 1 bootstrap server at a time. If its packets are dropped, the setup timeout ends the attempt, and the client tries another server.',
+      'A client tries one bootstrap server at a time. If that broker is offline, the client gives up after the setup timeout and tries another broker.',
   },
   'setup-or-request-timeout': {
     problem: problems.bootstrap,
     keywords: ['KIP-601'],
     background:
-      'The request timeout starts when a request is sent, so it does not end a connection attempt. Each offline server costs one setup timeout, while max.block.ms keeps running.',
+      'The request timeout starts when a request is sent, so it does not limit a connection attempt. The client waits one setup timeout for each offline broker, and all of that time counts toward max.block.ms.',
   },
   'draft-against-shipped': {
     problem: problems.bootstrap,
     keywords: [messages.setupTimeout, 'KAFKA-9893', 'leastLoadedNode'],
     background:
-      'The first draft of KIP-601 had a fixed timeout, which the client checked only when it chose a node. The released client checks it in every poll, and doubles it after each failure.',
+      'The first draft of KIP-601 had a fixed timeout, which the client checked only when it picked a broker. The released client checks the timeout after each wait for the network, and doubles it after each failed attempt.',
   },
   starved: {
     problem: problems.bootstrap,
     keywords: [messages.noUpdate, messages.kernelTimeout, 'KAFKA-2459', 'starvation'],
     background:
-      'Kafka 0.8.2 always starts its node scan at the same node. If that one is unreachable, the client can retry it forever.',
+      'When Kafka 0.8.2 looks for a broker to connect to, it always starts with the same one. If that broker is offline, the client can retry it forever.',
   },
   'fan-out': {
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, 'KAFKA-4024', 'parallel connections'],
     background:
-      'Kafka 0.9 connects to another bootstrap server without waiting for the previous attempt. Since 0.10.2, a client waits until that attempt ends (KAFKA-4024).',
+      'Kafka 0.9 connects to another bootstrap server without waiting for the previous attempt. Since Kafka 0.10.2, a client waits until the previous attempt has ended (KAFKA-4024).',
   },
   rebootstrap: {
     problem: problems.restart,
@@ -170,11 +170,12 @@ export const presetTexts: PresetTexts = {
       'KIP-1102',
     ],
     background:
-      'A client uses bootstrap.servers only until it has metadata. With metadata.recovery.strategy=rebootstrap, it returns to them when no known broker is available (KIP-899). Since Kafka 4.0, it also does so after a time without metadata (KIP-1102).',
+      'A client uses bootstrap.servers only until it has metadata. With metadata.recovery.strategy=rebootstrap, it returns to the bootstrap servers when none of the brokers that it knows is available (KIP-899). Since Kafka 4.0, it also returns to them if it has not been able to get metadata for some time (KIP-1102).',
   },
   'sweep-setup-timeout': {
     problem: WHICH_VALUE,
     keywords: ['KIP-601', 'sweep'],
-    background: 'The setup timeout ends a slow attempt like one that gets no response. Kafka varies it by ±20%.',
+    background:
+      'The client cannot tell a slow broker from an offline one, so it gives up on both after the setup timeout. Kafka varies that timeout at random by up to 20%.',
   },
 }

@@ -9,20 +9,21 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set the setup timeout to 3 s',
       apply: set(SETUP, 3000),
-      outcome: 'Kafka 4.4 has metadata after {v2.metadata}. Kafka 2.6 lacks this setting and needs {v1.metadata}.',
+      outcome:
+        'Kafka 4.4 has metadata after {v2.metadata}. Kafka 2.6 does not have this setting and needs {v1.metadata}.',
       expected: ['v2.metadata < 4 s', 'v1.metadata ~ 262 s'],
     },
     {
       action: 'Set tcp_syn_retries=5',
       apply: set('tcp_syn_retries', 5),
       outcome:
-        'Kafka 2.6 now waits {v1.metadata}. Kafka 4.4 still waits {v2.metadata}, because its timeout expires first.',
+        'Kafka 2.6 now waits {v1.metadata}. Kafka 4.4 still waits {v2.metadata}, because its setup timeout expires before the kernel gives up.',
       expected: ['v1.metadata ~ 134 s', 'v2.metadata ~ 10 s'],
     },
   ],
   'offline-servers': [
     {
-      action: 'Take 7 servers offline',
+      action: 'Take 7 brokers offline',
       apply: set('offlineServers', 7),
       outcome: 'Kafka 4.4 waits {v2.metadata}, which is longer than max.block.ms.',
       expected: ['v2.metadata > v2.max.block.ms'],
@@ -32,21 +33,23 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Lower the setup timeout to 2 s',
       apply: set('socket.connection.setup.timeout.ms', 2000),
-      outcome: 'Dropped packets now cost {v2.metadata}.',
+      outcome: 'If the broker is offline, the client now waits only {v2.metadata}.',
       expected: ['v2.metadata < 3 s'],
     },
   ],
   'claim-127-times-m': [
     {
-      action: 'Let the client choose at random',
+      action: 'Let the client pick brokers at random',
       apply: all(set('inOrder', 'no'), set('firstBroker', '1'), seed(3)),
-      outcome: 'Kafka 2.6 chooses a failed server again. It waits {v1.metadata}, after {v1.attempts} failed attempts.',
+      outcome:
+        'Kafka 2.6 picks a broker that has already failed. It waits {v1.metadata}, after {v1.attempts} failed attempts.',
       expected: ['v1.attempts > 2'],
     },
     {
-      action: 'Take 7 servers offline',
+      action: 'Take 7 brokers offline',
       apply: set('offlineServers', 7),
-      outcome: 'With {v2.metadata}, even the draft needs longer than max.block.ms. Kafka 2.6 waits {v1.metadata}.',
+      outcome:
+        'Even the KIP-601 draft now waits {v2.metadata}, which is longer than max.block.ms. Kafka 2.6 waits {v1.metadata}.',
       expected: ['v2.metadata > v2.max.block.ms', 'v1.metadata ~ 7 × 127 s'],
     },
   ],
@@ -62,7 +65,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set request.timeout.ms=5000',
       apply: set('request.timeout.ms', 5000),
-      outcome: 'Kafka 2.7 polls more often, so it detects the setup timeout after {v3.leader}.',
+      outcome: 'Kafka 2.7 now checks its timeouts more often, so it notices the setup timeout after {v3.leader}.',
       expected: ['v3.leader ~ v4.leader'],
     },
   ],
@@ -70,7 +73,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Raise the longer backoff to 7 s',
       apply: set('reconnect.backoff.ms', 7000, [2]),
-      outcome: 'The client detects the setup timeout only at its next poll, after {closed}.',
+      outcome: 'The client checks its timeouts less often, so it notices the setup timeout only after {closed}.',
       moments: { closed: 'v2, CLOSE' },
       at: 'closed',
       expected: ['closed ~ 14 s'],
@@ -80,7 +83,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set the setup timeout to 5 s',
       apply: set(SETUP, 5000),
-      outcome: 'Only the wait with dropped packets changes. It falls to {v4.metadata}.',
+      outcome: 'Only the wait for the offline broker (dropped packets) changes. It falls to {v4.metadata}.',
       expected: ['v4.metadata < 6 s', 'v1.metadata < 1 s', 'v2.metadata < 1 s', 'v3.metadata ~ 3.1 s'],
     },
   ],
@@ -97,7 +100,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Use Linux 6.5',
       apply: set('kernel', '6.5'),
-      outcome: 'It sends extra SYNs before the interval doubles. With 3 retries, the wait grows to {v3.metadata}.',
+      outcome:
+        'Linux 6.5 sends extra SYN packets before it starts to double the interval. With 3 retries, the wait grows to {v3.metadata}.',
       expected: ['v3.metadata ~ 19 s'],
     },
   ],
@@ -105,7 +109,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set the setup timeout to 7 s',
       apply: set(SETUP, 7000, [2]),
-      outcome: 'With 2 SYN retries, both timeouts are equal. The kernel ends the attempt, at {ended}.',
+      outcome:
+        'With 2 SYN retries, the kernel’s limit equals the setup timeout. The kernel gives up first, at {ended}.',
       moments: { ended: 'v2, KERNEL_TIMEOUT' },
       at: 'ended',
       expected: ['ended = 7 s'],
@@ -131,7 +136,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set tcp_syn_retries=2',
       apply: set('tcp_syn_retries', 2),
-      outcome: 'The kernel now ends the attempt in every variant. Kafka 2.6 has metadata after {v2.metadata}.',
+      outcome:
+        'In every variant, the kernel now gives up on the first attempt. Kafka 2.6 has metadata after {v2.metadata}.',
       expected: ['v1.metadata < 10 s', 'v2.metadata < 10 s', 'v3.metadata < 10 s', 'v4.metadata < 10 s'],
     },
   ],
@@ -145,9 +151,9 @@ export const thingsToTry: ThingsToTry = {
   ],
   'rolling-restart': [
     {
-      action: 'Let broker 1 drop packets from 15 s to 25 s',
+      action: 'Take broker 1 offline from 15 s to 25 s',
       apply: (scenario) => addFault(scenario, { at: 15_000, until: 25_000, kind: 'black hole', node: 0, on: true }),
-      outcome: 'The kernel’s next SYN decides when the client reconnects: at {v1.leader}.',
+      outcome: 'The client reconnects at {v1.leader}, when the kernel next repeats its SYN packet.',
       expected: ['v1.leader > 25 s'],
     },
     {
@@ -161,21 +167,21 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Give the draft a timeout of 13 s',
       apply: set('connections.setup.timeout.ms', 13_000),
-      outcome: 'Its first attempt succeeds, and metadata arrives after {v1.metadata}.',
+      outcome: 'The draft’s first attempt now succeeds, and metadata arrives after {v1.metadata}.',
       expected: ['v1.attempts = 0', 'v1.metadata < v2.metadata'],
     },
   ],
   'setup-or-request-timeout': [
     {
-      action: 'Use only 1 offline server',
+      action: 'Take only one broker offline',
       apply: set('offlineServers', 1),
-      outcome: 'The longer timeout has metadata after {v2.metadata}, which is within max.block.ms.',
+      outcome: 'With the longer timeout, the client has metadata after {v2.metadata}, which is within max.block.ms.',
       expected: ['v2.metadata < v2.max.block.ms', 'v1.metadata < v2.metadata'],
     },
   ],
   starved: [
     {
-      action: 'Let the server refuse connections',
+      action: 'Let the broker refuse connections',
       apply: all(changeFault(1, { kind: 'refuse' }), untilKnown),
       outcome: 'Kafka 0.8.2 keeps trying the same closed port. Kafka 2.7 has metadata after {v3.metadata}.',
       expected: ['v1.attempts > 100', 'v1.metadata > 60 s', 'v3.metadata < 1 s'],
@@ -183,10 +189,10 @@ export const thingsToTry: ThingsToTry = {
   ],
   'fan-out': [
     {
-      action: 'Let broker 5 drop all packets too',
+      action: 'Take broker 5 offline too',
       apply: all((scenario) => addFault(scenario, { at: 0, kind: 'black hole', node: 4, on: true }), untilKnown),
       outcome:
-        'Kafka 0.9 tries all servers in parallel, so more attempts fail: {v1.attempts}, against {v2.attempts} in Kafka 2.6.',
+        'Kafka 0.9 tries all brokers in parallel, so it has {v1.attempts} failed attempts. Kafka 2.6 has only {v2.attempts}.',
       expected: ['v1.attempts > v2.attempts'],
     },
   ],
@@ -194,7 +200,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Reset reconnect.backoff.max.ms',
       apply: all(set('reconnect.backoff.max.ms', 1000, [2]), untilKnown),
-      outcome: 'The brokers are never all in backoff at once, so Kafka 3.9 does not rebootstrap.',
+      outcome:
+        'With this short backoff, the client always has an old broker left to try. So Kafka 3.9 does not return to its bootstrap servers.',
       expected: ['v2.metadata > 309 s'],
     },
   ],
@@ -202,7 +209,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Slow the link by 3 s',
       apply: set('fault.2.slower', 3000),
-      outcome: 'A slow connection now needs a longer setup timeout. The sweep shows whether any value still fits.',
+      outcome:
+        'A slow connection now needs a longer setup timeout. The sweep shows whether any value still meets both requirements.',
       expected: ['v1.fault.2.slower = 3 s'],
     },
   ],
@@ -210,7 +218,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set the setup timeout to 3 s',
       apply: set(SETUP, 3000),
-      outcome: 'The client tries the next server sooner, and has metadata after {v1.metadata}.',
+      outcome: 'The client tries the next broker sooner, and has metadata after {v1.metadata}.',
       expected: ['v1.metadata < 4 s'],
     },
   ],

@@ -22,9 +22,9 @@ export const connectionWordings = {
   }),
 
   'stays connected': {
-    clause: ({ amount }) => say`the client has a lasting connection to its leader after ${amount}`,
+    clause: ({ amount }) => say`the client has a stable connection to its leader after ${amount}`,
     pair: (a, b) =>
-      say`the client has a lasting connection to its leader after ${a.amount} ${a.variant}, and after ${b.amount} ${b.variant}`,
+      say`the client has a stable connection to its leader after ${a.amount} ${a.variant}, and after ${b.amount} ${b.variant}`,
   },
   connects: {
     clause: ({ amount }) => say`the client connects to its leader after ${amount}`,
@@ -44,7 +44,7 @@ export const connectionWordings = {
       say`the client reconnects to its leader at ${a.amount} ${a.variant}, and at ${b.amount} ${b.variant}`,
     pairWith: {
       'stays connected': (a, b) =>
-        say`the client reconnects to its leader at ${a.amount} ${a.variant}, and has a lasting connection to its leader after ${b.amount} ${b.variant}`,
+        say`the client reconnects to its leader at ${a.amount} ${a.variant}, and has a stable connection to its leader after ${b.amount} ${b.variant}`,
     },
   },
   'not reconnected': { clause: ({ amount }) => say`the client has not reconnected after ${amount}` },

@@ -125,7 +125,7 @@ test('a row of a review that loses records has no note that it loses none', () =
 
 test('a fault that hits only a metadata refresh is not said to have no effect', () => {
   const report = run(file('quiet-producer'))
-  expect(report.headline).toBe('Not tested: the fault affects no call')
+  expect(report.headline).toBe('Not tested: the fault does not affect any call')
   expect(JSON.stringify(report)).not.toContain('has no effect')
 })
 
@@ -137,7 +137,7 @@ test('faults that start too late leave the result in the headline, and share a w
   expect([headline, ...caveats]).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata, before any fault starts",
-      "The fault “broker 1 is offline from 20 s” affects no call, because the client is already done. Start it earlier, or add a later call.",
+      "The fault “broker 1 is offline from 20 s” does not affect any call, because the client is already done. Start it earlier, or add a later call.",
       "The same goes for 1 more fault.",
     ]
   `)

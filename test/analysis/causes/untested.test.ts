@@ -38,7 +38,7 @@ const idle = [
   ['the client is already done', 'failed = 0', withFaults('requests', [{ kind: 'stop', node: 0, at: 5000 }])],
   ['the client is already done', 'metadata < 1 s', withFaults('client', [{ kind: 'black hole', node: 0, at: 5000 }])],
   [
-    'broker 2 leads no partition that gets records',
+    'broker 2 does not lead a partition that gets records',
     'failed = 0',
     withFaults('requests', [{ kind: 'stop', node: 1, at: 2000 }], toFirstPartition),
   ],

@@ -115,7 +115,9 @@ test('a setting outlasts a release that lacks it, and the times of a fault stay 
   })
   expect(editedFigure(edited).scenario.world.faults[0]).toMatchObject({ at: 3000, until: 9000 })
   const old = withRelease(edited, '0.9')
-  expect(editedFigure(old).unused).toEqual({ [DELIVERY]: { why: 'Kafka 0.9 does not have it.', isRejected: false } })
+  expect(editedFigure(old).unused).toEqual({
+    [DELIVERY]: { why: 'Kafka 0.9 does not have this setting.', isRejected: false },
+  })
   const frozen = withSituation(withRelease(old, '2.1'), edited.figure.situations[2])
   expect(frozen.values).toEqual({ [DELIVERY]: 50_000 })
   expect(withValue(frozen, DELIVERY, 120_000).values).toEqual({})
@@ -131,7 +133,7 @@ test('a value follows its timer to librdkafka, and has that client’s name in t
   expect(scenario.variants).toMatchObject([
     { clients: { producer: 'librdkafka' }, config: { producer: { 'socket.timeout.ms': 7000 } } },
   ])
-  expect(unused['max.block.ms'].why).toBe('librdkafka does not have it.')
+  expect(unused['max.block.ms'].why).toBe('librdkafka does not have this setting.')
 })
 
 test.each([

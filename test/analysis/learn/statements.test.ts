@@ -89,6 +89,6 @@ test.each([3000, 8000, 10_000, 30_000])(
     expect(expired).toBeGreaterThan(elected)
     expect(resumed).toBeGreaterThan(expired)
     expect(resumed).toBeLessThan(expired + 1500)
-    expect(text).toContain('first expiry after the election')
+    expect(text).toContain('first expires after the election')
   },
 )

@@ -72,7 +72,7 @@ test.each(claims)('$address is the heading until an edit, and again after Undo',
 
 test('a verdict is not the heading of other variants than its own', async () => {
   await openPage('kip-19/3')
-  await screen.findByRole('heading', { level: 1, name: /It is retried/ })
+  await screen.findByRole('heading', { level: 1, name: /The producer sends it again/ })
   await act(async () => includeInCompared(1))
   expect(textOf(headline())).toContain('Kafka 0.9')
 })
@@ -87,7 +87,7 @@ test('the list has titles and verdicts, and the page states the open claim and i
 
   await act(async () => edit((before) => inputOf(before, 'latency').set(before, [0, 1], 90)))
   expect(timesShown(claim.text)).toBe(1)
-  expect(textOf(rows[1])).toMatch(/With your edits: This holds only if the round trip is counted too\. .* 90 ms/)
+  expect(textOf(rows[1])).toMatch(/With your edits: This holds only if you add the round trip to the 500 ms\. .* 90 ms/)
 })
 
 test('the address of a whole document keeps the headline of its example', async () => {

@@ -107,6 +107,6 @@ test('if variants try different servers first, the reason says that chance decid
 
 test('a leader that stops is not replaced, and the result refers to the lab that replaces it', async () => {
   const { stdout, stderr } = await runFile('leader-stops')
-  expect(stdout).toMatch(/No other broker takes over in this lab.*Broker failover lab/s)
+  expect(stdout).toMatch(/In this lab, no other broker takes over as the leader.*Broker failover lab/s)
   expect(stderr).toMatch(/broker.session.timeout.ms.*The Broker failover lab simulates it/)
 })

@@ -118,7 +118,7 @@ describe('the result for a leader is when the first attempt fails', () => {
       'refused attempts are skipped until one succeeds',
       { ...fault(1, 'refuse', 0, 1_000) },
       1_569,
-      'The client has a lasting connection to its leader after 1.6 s. The client has 5 failed attempts. | brokers: 2 | 5 refused, 2 open | lost SYNs: 0',
+      'The client has a stable connection to its leader after 1.6 s. The client has 5 failed attempts. | brokers: 2 | 5 refused, 2 open | lost SYNs: 0',
     ],
     [
       'no attempt succeeds',
@@ -177,7 +177,7 @@ describe('the result for a leader is when the first attempt fails', () => {
     const result = connectionResult(traceOf(scenario), scenario)
     expect(result).toMatchObject({ headline: 4 })
     expect(outcomeText(scenario)).toBe(
-      'The client has a lasting connection to its leader after 4 ms. | brokers: 1 | 1 open | lost SYNs: 0',
+      'The client has a stable connection to its leader after 4 ms. | brokers: 1 | 1 open | lost SYNs: 0',
     )
   })
 })
@@ -196,7 +196,7 @@ test.each<[string, Scenario, number, string]>([
   ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'still going on in both when the run ends | Broker 1 stalls the handshake.'],
   ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'still going on in both when the run ends | Broker 1 is offline.'],
   ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'still going on in both when the run ends | Broker 1 is offline. 2.7: The client checks its timeout late, because its network poll waits for request.timeout.ms=30000. This happens only in a longer run. 2.6: The kernel gives up on the attempt to connect (tcp_syn_retries=6). This happens only in a longer run.'],
-  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'still going on in both when the run ends | 2.6: No timeout ends the wait. send() blocks: the outage of broker 1. 2.7: Broker 1 is offline.'],
+  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'still going on in both when the run ends | 2.6: The client has no timeout for this wait. send() blocks: the outage of broker 1. 2.7: Broker 1 is offline.'],
   ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The client tries broker 1 first, which responds.'],
 ])('the difference and what decides it: %s', (_, scenario, first, expected) => expect(gap(scenario, first)).toBe(expected))
 

@@ -151,7 +151,7 @@ describe('results', () => {
       'a leader that is CONNECTED is ready',
       clientScenario(2, 100, [['0.9']], { workload: leads }),
       2,
-      'The client has a lasting connection to its leader after 2 ms. | brokers: 1 | 1 open | lost SYNs: 0',
+      'The client has a stable connection to its leader after 2 ms. | brokers: 1 | 1 open | lost SYNs: 0',
     ],
   ])('%s', (_, scenario, headline, says) => {
     const found = connectionResult(traceOf(scenario), scenario)
@@ -165,7 +165,7 @@ describe('differences', () => {
     [
       '0.9 has a request timeout, and 0.8.2 does not (KIP-19)',
       mute(100_000, ['0.8.2'], ['0.9']),
-      '0.8.2: No timeout ends the wait. send() blocks: broker 1 stops responding. 0.9: Broker 1 stops responding. Since KIP-19.',
+      '0.8.2: The client has no timeout for this wait. send() blocks: broker 1 stops responding. 0.9: Broker 1 stops responding. Since KIP-19.',
     ],
     [
       'the kernel ends the attempt in both',

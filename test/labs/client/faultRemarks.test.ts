@@ -94,7 +94,7 @@ describe('remarks on faults that affect records', () => {
   test.each<[string, Scenario, string[]]>([
     ['none for a leader change to an unreachable broker', asking({}, [hole, takesOver]), []],
     ['none for 2 partitions that move at once', asking({}, [takesOver, { ...takesOver, partition: 1 }]), []],
-    ['a scenario without records', withFaults([takesOver]), ['1: This fault has no effect, because it affects only records, and this scenario sends none. Use the Requests lab.']],
+    ['a scenario without records', withFaults([takesOver]), ['1: This fault has no effect, because it affects only records, and this scenario does not send any. Use the Requests lab.']],
     ['a partition that does not exist', asking({}, [{ ...takesOver, partition: 7 }]), ['1: This fault has no effect, because partition 7 does not exist. The scenario has 2 partitions, numbered from 0. Choose one of them, or add more.']],
     ['dropped packets hide an error', asking({}, [hole, fault('answer error', 5)]), ['2: This fault has no effect, because it is covered by fault 1 (is offline), which blocks both directions. Move or remove one of them.']],
     ['a broker that does not respond returns no error', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('answer error', 5)]), ['2: This fault has no effect, because it is covered by fault 1 (stops responding), which prevents responses to PRODUCE. Move or remove one of them.']],

@@ -24,7 +24,7 @@ const sending = (times: readonly number[], fault: object): object => ({
 const SENT_AT = 5000
 const afterConnecting = (fault: object): Omit<Situation, 'id' | 'label'> => ({
   measure: 'slowest',
-  note: 'The record is sent at 5 s. An earlier one has opened the connection. The Java client can also ask for metadata on its open bootstrap connection.',
+  note: 'The record is sent at 5 s. The connection is already open, because of an earlier record. The Java client can also ask for metadata on its open bootstrap connection.',
   world: sending([0, SENT_AT], { at: '2 s', ...fault }),
 })
 
@@ -33,7 +33,7 @@ const producer: Figure = {
   name: 'Producer',
   lab: 'requests',
   subject: 'The only broker',
-  system: 'A Java producer and 1 broker, on Linux before 6.5.',
+  system: 'A Java producer sends to one broker, on Linux before 6.5.',
   timers: ['max-block', 'delivery', 'linger', 'request', 'setup', 'retry-backoff', 'tcp-retries', 'syn-retries'],
   keys: {
     'max.block.ms': 'max-block',
@@ -52,7 +52,7 @@ const producer: Figure = {
   },
   others: othersOfProducer,
   inLibrdkafka: {
-    system: 'A producer of librdkafka 2.16 and 1 broker, on Linux before 6.5.',
+    system: 'A producer of librdkafka 2.16 sends to one broker, on Linux before 6.5.',
     brokers: NEWEST.kafka,
     timers: ['delivery', 'linger', 'request', 'setup', 'api-versions', 'retry-backoff', 'tcp-retries', 'syn-retries'],
     keys: {
@@ -106,7 +106,8 @@ const consumer: Figure = {
   name: 'Consumer',
   lab: 'groups',
   subject: 'One consumer',
-  system: 'A classic group reads 3 partitions. Its consumers call commitSync() after each batch.',
+  system:
+    'A consumer group with the classic protocol reads three partitions. Its consumers call commitSync() after each batch.',
   timers: ['poll', 'session', 'heartbeat', 'rebalance', 'commit'],
   keys: {
     'max.poll.interval.ms': 'poll',
@@ -161,7 +162,7 @@ const brokers: Figure = {
   name: 'Brokers',
   lab: 'failover',
   subject: 'In the cluster,',
-  system: 'A producer writes with acks=all to a partition with 3 replicas and min.insync.replicas=2.',
+  system: 'A producer writes with acks=all to a partition with three replicas and min.insync.replicas=2.',
   timers: ['broker-session', 'broker-heartbeat', 'replica-lag', 'request', 'delivery'],
   keys: {
     'broker.session.timeout.ms': 'broker-session',
@@ -216,7 +217,7 @@ const controllers: Figure = {
   name: 'Controllers',
   lab: 'quorum',
   subject: 'The leader',
-  system: '3 KRaft controllers, with 50 ms of latency between them. The followers fetch 100 ms apart.',
+  system: 'There are three KRaft controllers, with 50 ms of latency between them. The followers fetch 100 ms apart.',
   timers: ['fetch', 'election', 'check-quorum', 'request', 'begin-epoch', 'fetch-wait'],
   keys: {
     'controller.quorum.fetch.timeout.ms': 'fetch',

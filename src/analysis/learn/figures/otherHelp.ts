@@ -15,7 +15,7 @@ export const otherHelp: TimerHelps = {
     expiry:
       'The broker responds with REQUEST_TIMED_OUT, and the producer retries. The records stay in the leader’s log, so a retry without idempotence can write them twice.',
     relation:
-      'The producer sends its request.timeout.ms as this limit. Its own timer starts earlier, so it usually closes the connection first. A stuck follower leaves the ISR only after up to 1.5 × replica.lag.time.max.ms, which by default is longer than both.',
+      'The producer sends its request.timeout.ms as this limit. The producer’s own timer starts earlier, so the producer usually closes the connection before the broker responds. A stuck follower stays in the ISR for up to 1.5 × replica.lag.time.max.ms, which by default is longer than both timers.',
     default: '30 s',
     since: 'Kafka 0.8',
     source: 'Sender.sendProduceRequest; DelayedProduce',
@@ -24,7 +24,7 @@ export const otherHelp: TimerHelps = {
     starts: 'when the first partition is added to a transaction. Later records do not restart it.',
     stops: 'when the producer commits or aborts the transaction.',
     expiry:
-      'The coordinator aborts the transaction at its next check, which by default runs every 10 s. The producer can no longer commit it. Until then, consumers with read_committed cannot read past its first record.',
+      'The coordinator aborts the transaction at its next check, which by default runs every 10 s. After that, the producer can no longer commit it. Until the abort, consumers with read_committed cannot read past the transaction’s first record.',
     relation:
       'It must be at most the broker’s transaction.max.timeout.ms (15 min by default), or initTransactions() fails. By default, it is shorter than delivery.timeout.ms (120 s), so a transaction can be aborted while its records are still retried. max.block.ms limits only how long commitTransaction() blocks.',
     default: '60 s',
@@ -37,7 +37,7 @@ export const otherHelp: TimerHelps = {
     stops: 'as soon as there are records to return.',
     expiry: 'poll() returns no records, and does not throw. Fetch requests stay in flight.',
     relation:
-      'It limits the wait inside poll(), and max.poll.interval.ms the time between the calls. It can be shorter than fetch.max.wait.ms. default.api.timeout.ms does not apply to it. A rebalance listener can make poll() take longer.',
+      'This timeout limits the wait inside poll(), while max.poll.interval.ms limits the time between two calls. The timeout can be shorter than fetch.max.wait.ms. default.api.timeout.ms does not apply to poll(). A rebalance listener can make poll() take longer.',
     since: 'Kafka 2.0',
     kip: 'KIP-266',
     source: 'KafkaConsumer.poll',
@@ -47,17 +47,17 @@ export const otherHelp: TimerHelps = {
     stops: 'when the broker has that many bytes.',
     expiry: 'The broker responds with what it has, which can be nothing. The consumer fetches again.',
     relation:
-      'The consumer’s request.timeout.ms runs meanwhile and must be longer, or each fetch of an idle topic times out. It does not delay heartbeats, which have their own connection. poll() returns after its own timeout.',
+      'The consumer’s request.timeout.ms runs meanwhile and must be longer, or each fetch of an idle topic times out. A waiting fetch does not delay heartbeats, which have their own connection. poll() returns after its own timeout.',
     default: '500 ms',
     since: 'Kafka 0.9',
     source: 'DelayedFetch.tryComplete',
   },
   'request-of-consumer': {
-    starts: 'when the consumer sends a request, such as a fetch or a commit. Each retry has its own.',
+    starts: 'when the consumer sends a request, such as a fetch or a commit. Each retry has its own timer.',
     stops: 'when the response arrives.',
     expiry: 'The consumer closes the connection and retries. poll() does not throw.',
     relation:
-      'It must be longer than fetch.max.wait.ms. It limits 1 attempt, and default.api.timeout.ms a whole call such as commitSync(). It need not cover max.poll.interval.ms: a JoinGroup request waits for at least that interval plus 5 s.',
+      'It must be longer than fetch.max.wait.ms. It limits one attempt, while default.api.timeout.ms limits a whole call such as commitSync(). It can be shorter than max.poll.interval.ms, because a JoinGroup request has its own timeout of at least that interval plus 5 s.',
     default: '30 s',
     since: 'Kafka 0.9',
     source: 'NetworkClient.handleTimedOutRequests; AbstractCoordinator.sendJoinGroupRequest',
@@ -67,7 +67,7 @@ export const otherHelp: TimerHelps = {
     stops: 'only when it expires. By default, close() does not remove a static member from a classic group.',
     expiry: 'The coordinator removes the member and starts a rebalance. Until then, the member keeps its partitions.',
     relation:
-      'It is the usual session.timeout.ms. A member that restarts within it gets its partitions back without a rebalance, so it should cover a restart. After max.poll.interval.ms, a static member only stops its heartbeats, so its partitions wait for both timeouts.',
+      'This is the usual session.timeout.ms. A member that restarts within this time gets its partitions back without a rebalance, so the timeout should be longer than a restart. After max.poll.interval.ms, a static member only stops its heartbeats, so its partitions wait for both timeouts.',
     default: '45 s',
     since: 'Kafka 2.3',
     kip: 'KIP-345',
@@ -77,7 +77,7 @@ export const otherHelp: TimerHelps = {
     ...SESSION,
     expiry: 'The coordinator removes the member and starts a rebalance.',
     relation:
-      'These 2 settings of the broker are the range for session.timeout.ms in a classic group. A consumer with a value outside it cannot join, and poll() throws an InvalidSessionTimeoutException. They do not limit max.poll.interval.ms.',
+      'These two settings of the broker give the allowed range for session.timeout.ms in a classic group. A consumer with a value outside that range cannot join, and poll() throws an InvalidSessionTimeoutException. The two settings do not limit max.poll.interval.ms.',
     default: '6 s to 30 min',
     since: 'Kafka 0.9',
     source: 'GroupCoordinatorService.joinGroup',
@@ -86,7 +86,7 @@ export const otherHelp: TimerHelps = {
     ...SESSION,
     expiry: 'The coordinator removes the member, and assigns its partitions to the others.',
     relation:
-      'These 2 settings of the broker replace session.timeout.ms and heartbeat.interval.ms. A consumer that sets one of those does not start. A group can have its own session timeout, by default between 45 s and 60 s. max.poll.interval.ms stays a setting of the consumer.',
+      'These two settings of the broker replace session.timeout.ms and heartbeat.interval.ms. A consumer that still sets session.timeout.ms or heartbeat.interval.ms does not start. A group can have its own session timeout, by default between 45 s and 60 s. max.poll.interval.ms stays a setting of the consumer.',
     default: '45 s, with a heartbeat every 5 s',
     since: 'Kafka 4.0',
     kip: 'KIP-848',
@@ -94,7 +94,8 @@ export const otherHelp: TimerHelps = {
   },
   'replica-fetch-wait': {
     starts: 'when a follower’s Fetch request arrives, and the leader has less than replica.fetch.min.bytes for it.',
-    stops: 'when the leader has that many bytes. By default, any new record ends it, so it does not delay writes.',
+    stops:
+      'when the leader has that many bytes. By default, any new record is enough, so this wait does not delay writes.',
     expiry: 'The leader responds with what it has. The follower fetches again.',
     relation:
       'It must be at most replica.lag.time.max.ms and at most replica.socket.timeout.ms, or the broker does not start. Keep it well below both, so that the followers of a quiet partition stay in the ISR.',
@@ -107,7 +108,7 @@ export const otherHelp: TimerHelps = {
     stops: 'when the connection is ready.',
     expiry: 'The follower closes the connection. It fetches again after replica.fetch.backoff.ms.',
     relation:
-      'It must be at least replica.fetch.wait.max.ms. It does not limit a response. The broker’s request.timeout.ms does, which by default equals replica.lag.time.max.ms. So 1 lost response can cost a follower its place in the ISR.',
+      'It must be at least replica.fetch.wait.max.ms. It does not limit the wait for a response. That limit is the broker’s request.timeout.ms, which by default equals replica.lag.time.max.ms. So a follower can drop out of the ISR because of one lost response.',
     default: '30 s',
     since: 'Kafka 0.8',
     source: 'BrokerBlockingSender.sendRequest',
@@ -119,8 +120,9 @@ export const otherHelpOfLibrdkafka: TimerHelps = {
     starts: 'when the application calls flush(timeout). Queued records are then sent without waiting for linger.ms.',
     stops: 'when each record has been acknowledged or has failed.',
     expiry:
-      'The call returns, and the records stay in the queue. If the application exits now, those that were not sent are lost.',
-    relation: 'It does not shorten message.timeout.ms. Only a flush that lasts as long gets the result of each record.',
+      'The call returns, and the records stay in the queue. If the application exits now, the records that were not sent are lost.',
+    relation:
+      'It does not shorten message.timeout.ms. To be sure to get the result of each record, give flush() a timeout that is at least as long.',
     source: 'rd_kafka_flush',
   },
   'replica-wait': {
@@ -137,7 +139,7 @@ export const otherHelpOfLibrdkafka: TimerHelps = {
     stops: otherHelp.transaction.stops,
     expiry: otherHelp.transaction.expiry,
     relation:
-      'It must be at most the broker’s transaction.max.timeout.ms (15 min by default). With a transactional.id, it is the default and the maximum of message.timeout.ms, and the default of socket.timeout.ms is 100 ms less.',
+      'It must be at most the broker’s transaction.max.timeout.ms (15 min by default). With a transactional.id, this timeout is also the default and the maximum of message.timeout.ms. The default of socket.timeout.ms is then 100 ms less than this timeout.',
     default: '60 s',
     kip: 'KIP-98',
     source: 'rd_kafka_conf_finalize; rd_kafka_topic_conf_finalize',

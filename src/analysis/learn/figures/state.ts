@@ -116,8 +116,9 @@ function withOneValue(
   value: number | undefined,
 ): Scenario | UnusedValue {
   const input = figureInputOf(scenario, id)
-  if (!input && isFaultTime(id)) return { why: 'This situation has no such time.', isRejected: true }
-  if (!input) return { why: `${nameOfRelease(kafka)} does not have it.`, isRejected: false }
+  if (!input && isFaultTime(id))
+    return { why: 'The fault of this situation does not have that start or end.', isRejected: true }
+  if (!input) return { why: `${nameOfRelease(kafka)} does not have this setting.`, isRejected: false }
   const alone = variableInputsOf(scenario).find((each) => each.id === id) ?? input
   const parsed = parseInput(alone, scenario, 0, String(value ?? ''), nameOfKey(figure, kafka, id))
   return 'problem' in parsed ? { why: sentencesOf(parsed.problem), isRejected: true } : input.set(scenario, [0], value)

@@ -42,7 +42,7 @@ export const acknowledgment: Lesson = {
     {
       scene: healthy,
       at: 'start',
-      text: 'A partition has 3 copies, called replicas. A is the [leader|leads]. B and C are [followers|healthy].',
+      text: 'This partition has three copies, called replicas. A is the [leader|leads]. B and C are [followers|healthy].',
     },
     {
       scene: healthy,
@@ -61,7 +61,7 @@ export const acknowledgment: Lesson = {
       scene: healthy,
       at: 'acknowledged',
       messages: ['Produce'],
-      text: 'With `acks=all`, the default, the leader acknowledges m0 once it knows that the whole ISR has it. Its high watermark passes m0.',
+      text: 'With `acks=all`, the default, the leader acknowledges m0 once it knows that all in-sync replicas have it. Only then can consumers read m0.',
       expected: ['v1.acked = 1'],
     },
     {
@@ -86,24 +86,28 @@ export const acknowledgment: Lesson = {
         showsAt: 'acknowledged',
         choices: [
           {
-            label: 'No, all 3 replicas must have it',
+            label: 'No, all three replicas must have it',
             when: 'v1.acked = 0',
-            why: '“All” means all in-sync replicas. The leader removes followers that fall behind from the ISR, until only it is left.',
+            why: '“All” means all in-sync replicas. The leader removes followers that fall behind from the ISR, so the leader can be the only replica that is left.',
           },
           {
-            label: 'Yes, with only 1 copy',
+            label: 'Yes, with only one copy',
             when: 'v1.acked = 1',
-            why: 'The leader removes both followers from the ISR. Then the whole ISR has the record.',
+            why: 'The leader removes both followers from the ISR. Then the leader is the only in-sync replica, and it has the record.',
           },
           {
             label: 'No, a majority must have it',
             when: 'v1.acked = 0',
-            why: 'A partition does not count a majority. It waits for the ISR, which can shrink to the leader alone.',
+            why: 'The leader does not wait for a majority. It waits for the ISR, which can shrink to the leader alone.',
           },
         ],
       },
     },
-    { scene: behind, at: 'crash', text: 'A loses power. Kafka does not wait for the disk, so m0 is gone.' },
+    {
+      scene: behind,
+      at: 'crash',
+      text: 'A loses power. Kafka acknowledges a record before it is on disk, so m0 is gone.',
+    },
     {
       scene: behind,
       at: 'lost',
@@ -114,18 +118,18 @@ export const acknowledgment: Lesson = {
       scene: both,
       at: 'alone',
       messages: ['Produce'],
-      text: 'KAFKA-1555 added `min.insync.replicas`, by default 1. With 2, the leader alone cannot acknowledge m0. So no promise is broken if m0 is gone.',
+      text: 'KAFKA-1555 added `min.insync.replicas` (default 1). If it is 2, the leader alone cannot acknowledge m0. So the producer never believes that m0 is safe.',
       expected: ['v1.lost = 0', 'v1.acked = 0', 'v2.lost = 1'],
     },
     {
       scene: eligible,
-      text: 'Eligible leader replicas (KIP-966) let C take over. New clusters have them since 4.1. Without them, the empty A leads, and loses acknowledged records.',
+      text: 'In Kafka 3.9, A returns empty, leads again, and loses acknowledged records. Since 4.1, new clusters elect C instead (“eligible leader replicas”, KIP-966).',
       shows: ['empty log'],
       expected: ['v1.acked = 1', 'v1.lost = 0', 'v2.lost = 1'],
     },
     {
       scene: task,
-      text: 'Your turn. B stays down, and C falls behind. Then A loses power and returns. Keep the promise, and keep writing.',
+      text: 'Your turn. B stays down, and C falls behind. Then A loses power and returns. Choose settings that pass both checks.',
       task: {
         inputs: ['acks', MIN_ISR],
         checks: [
@@ -140,8 +144,8 @@ export const acknowledgment: Lesson = {
       text: '',
       summary: [
         '`acks=all` waits only for the ISR.',
-        'The ISR can shrink to the leader.',
-        'With 3 replicas, use `min.insync.replicas=2` and eligible leader replicas.',
+        'The ISR can shrink to the leader alone.',
+        'With three replicas, use `min.insync.replicas=2` and eligible leader replicas.',
       ],
     },
   ],

@@ -56,14 +56,14 @@ export const connecting: Lesson = {
       scene: healthy,
       at: 'syn + 25 ms',
       messages: ['SYN'],
-      text: 'It picks one broker and sends a SYN, the packet that opens a TCP connection.',
+      text: 'The client picks one broker and sends a SYN, the packet that opens a TCP connection.',
       shows: ['SYN'],
     },
     {
       scene: healthy,
       at: 'syn + 75 ms',
       messages: ['SYN'],
-      text: 'The client keeps a state for each connection. Until the response arrives, it is CONNECTING.',
+      text: 'The client keeps a state for each connection. Until the broker answers the SYN, the state is CONNECTING.',
       shows: ['CONNECTING'],
     },
     {
@@ -91,7 +91,7 @@ export const connecting: Lesson = {
       scene: fault,
       at: 'syn + 50 ms',
       messages: ['SYN'],
-      text: 'Now broker 1 [drops all packets|fault], as a firewall can. Not even an error returns.',
+      text: 'Now broker 1 [is offline|fault], or a firewall drops its packets. The client gets no answer, not even an error.',
       shows: ['Broker 1: offline'],
     },
     {
@@ -112,10 +112,10 @@ export const connecting: Lesson = {
           {
             label: 'After {v1.request.timeout.ms}, the request timeout',
             when: 'next ~ v1.request.timeout.ms',
-            why: 'A producer’s `request.timeout.ms` starts when a request is sent. Without a connection, no request has been sent. An admin client does limit its wait for a connection with it.',
+            why: 'A producer’s `request.timeout.ms` starts when a request is sent. Without a connection, no request has been sent. The admin client is different: there, `request.timeout.ms` also limits the wait for a connection.',
           },
           {
-            label: 'Right now, because it knows 2 more',
+            label: 'Right now, because it knows two more brokers',
             when: 'next < 3 s',
             why: 'A client asks only one broker at a time for metadata. Without an error, it cannot tell an unreachable broker from a slow one, so it waits.',
           },
@@ -128,14 +128,14 @@ export const connecting: Lesson = {
       timers: ['setup'],
       lanes: ['setup'],
       messages: ['SYN'],
-      text: 'Here is that attempt again. The [setup timeout|setting] has run since the first SYN.',
+      text: 'Here is that attempt again. The [setup timeout|setting] has been running since the first SYN.',
       shows: ['Setup timeout'],
     },
     {
       scene: before,
       at: 'repeated + 50 ms',
       messages: ['SYN'],
-      text: 'Kafka 2.6 had no setup timeout. `send()` waits {v1.max.block.ms} for metadata.',
+      text: 'Kafka 2.6 had no setup timeout. `send()` waits up to {v1.max.block.ms} for metadata.',
       prediction: {
         prompt: 'When does this client try another broker?',
         timer: 'syn-retries',
@@ -144,12 +144,12 @@ export const connecting: Lesson = {
           {
             label: 'After {failed}, when send() stops waiting',
             when: 'next ~ failed',
-            why: '`send()` returns then without an exception. Only its future and its callback have the error. The connection attempt continues in the background.',
+            why: 'At that time, `send()` returns without throwing. Only its future and its callback get the error. The connection attempt continues in the background.',
           },
           {
             label: 'After {next}, when the kernel gives up',
             when: 'next > 120 s',
-            why: 'Only the [kernel|kernel] ends the attempt. By then, the record has long failed. Linux 6.5 and later wait a few seconds longer.',
+            why: 'The client waits until the [kernel|kernel] gives up on the connection. The record has failed long before that. Linux 6.5 and later wait a few seconds longer.',
           },
           {
             label: 'Never',
@@ -162,16 +162,16 @@ export const connecting: Lesson = {
     {
       scene: both,
       messages: ['SYN'],
-      text: 'The same fault costs {v1.metadata} in Kafka 2.6 and {v2.metadata} today. Kafka 2.7 added the setup timeout (KIP-601).',
+      text: 'One offline broker delays the client by {v1.metadata} in Kafka 2.6, and by {v2.metadata} today. Kafka 2.7 added the setup timeout (KIP-601).',
       expected: ['v1.metadata > 120 s', 'v2.metadata < 11 s'],
     },
     {
       scene: task,
-      text: 'Your turn. Fail over sooner, but allow slow connections. Kafka varies this timeout by up to 20%, so that clients do not retry together.',
+      text: 'Your turn. Make the client skip offline brokers sooner, but still allow slow connections. Kafka varies this timeout at random by up to 20%.',
       task: {
         inputs: [SETUP],
         checks: [
-          ['With 2 unreachable brokers, metadata arrives within 10 s', 'metadata <= 10 s with faults 1 and 2'],
+          ['With two offline brokers, metadata arrives within 10 s', 'metadata <= 10 s with faults 1 and 2'],
           ['With a round trip of 900 ms, no attempt fails', 'attempts = 0 with fault 3'],
         ],
         solution: { [SETUP]: '2 s' },
@@ -182,9 +182,9 @@ export const connecting: Lesson = {
       text: '',
       sides: { timeout: SETUP, limit: 10_000, delay: 900 },
       summary: [
-        'Dropped packets cause no error.',
+        'An offline broker does not send an error.',
         'A producer’s request timeout does not cover connecting.',
-        'The setup timeout does, since Kafka 2.7.',
+        'Since Kafka 2.7, the setup timeout limits connecting.',
       ],
     },
   ],

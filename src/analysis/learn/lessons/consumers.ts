@@ -38,7 +38,7 @@ export const consumers: Lesson = {
     {
       scene: healthy,
       at: 'start',
-      text: 'Two consumers form a group with the classic protocol, the default. Each reads one partition. A coordinator tracks the members.',
+      text: 'Two consumers form a group with the classic protocol, the default. Each reads one partition. One broker, the coordinator, keeps track of the members.',
       shows: ['p0', 'p1'],
     },
     {
@@ -66,20 +66,20 @@ export const consumers: Lesson = {
     {
       scene: crash,
       at: 'removed',
-      text: 'Its session expires. The coordinator removes it, and starts a rebalance.',
+      text: 'The session of consumer 2 expires. The coordinator removes that consumer from the group, and starts a rebalance.',
       shows: ['Session of consumer 2: expired', 'PreparingRebalance'],
     },
     {
       scene: crash,
       at: 'stable + 1 s',
       messages: ['JoinGroup', 'SyncGroup'],
-      text: 'In the classic protocol, a consumer computes the new assignment. Consumer 1 now reads both partitions. One was unread for {v1.unread}.',
+      text: 'In the classic protocol, a consumer computes the new assignment. Consumer 1 now reads both partitions. One partition went unread for {v1.unread}.',
     },
     {
       scene: slow,
       at: 'fault + 2 s',
       messages: ['Heartbeat'],
-      text: 'Another fault: consumer 2 needs {v1.fault.1.length} for [one batch|fault], and does not call `poll()`.',
+      text: 'Now consumer 2 needs {v1.fault.1.length} to process [one batch|fault], and does not call `poll()` meanwhile.',
       prediction: {
         prompt: 'Does it stay in the group?',
         timer: 'poll',
@@ -98,7 +98,7 @@ export const consumers: Lesson = {
           {
             label: 'No, it misses 3 heartbeats',
             when: 'v1.removals > 0',
-            why: 'Heartbeats do not depend on `poll()`. The coordinator does not count missed ones either. It only runs the session timer.',
+            why: 'Heartbeats do not depend on `poll()`. The coordinator does not count missed heartbeats either. It only runs the session timer.',
           },
         ],
       },
@@ -108,14 +108,14 @@ export const consumers: Lesson = {
       at: 'fault + 200 s',
       lanes: ['poll'],
       timers: ['session', 'poll'],
-      text: 'What if it is stuck? A second timer, [`max.poll.interval.ms`|setting], limits the time between calls of `poll()`.',
+      text: 'What if your code is stuck? A second timer, [`max.poll.interval.ms`|setting], limits the time between calls of `poll()`.',
       shows: ['Max poll interval'],
     },
     {
       scene: stuck,
       at: 'stable + 1 s',
       messages: ['LeaveGroup'],
-      text: 'After {v1.max.poll.interval.ms}, the consumer leaves the group. Its records will be processed a second time.',
+      text: 'After {v1.max.poll.interval.ms}, the consumer leaves the group. Another consumer will process the records of the unfinished batch a second time.',
       expected: ['v1.removals = 1'],
     },
     {
@@ -126,16 +126,16 @@ export const consumers: Lesson = {
     },
     {
       scene: both,
-      text: 'KIP-62 separated the two timeouts. With `group.protocol=consumer` (KIP-848), the brokers set the session timeout and heartbeat interval. A consumer then rejects both settings.',
+      text: 'KIP-62 separated the two timeouts. With `group.protocol=consumer` (KIP-848), you set the session timeout and heartbeat interval on the brokers, not on the consumer.',
     },
     {
       scene: task,
-      text: 'Your turn, with the classic protocol. Allow batches of 6 minutes, but detect crashes quickly.',
+      text: 'Your turn. This group uses the classic protocol. Allow batches of 6 minutes, but detect crashes quickly.',
       task: {
         inputs: [SESSION, POLL],
         checks: [
           ['After a crash, the partition is read again within 20 s', 'unread <= 20 s with fault 1'],
-          ['A batch of 6 min removes no consumer', 'removals = 0 with fault 2', 480_000],
+          ['A consumer that needs 6 min for a batch stays in the group', 'removals = 0 with fault 2', 480_000],
         ],
         solution: { [SESSION]: '10 s', [POLL]: '7 min' },
       },

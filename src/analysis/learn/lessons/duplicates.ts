@@ -53,14 +53,14 @@ export const duplicates: Lesson = {
       scene: healthy,
       at: 'reached',
       messages: ['Produce'],
-      text: 'The broker appends the record to its log. It is now [written|healthy].',
+      text: 'The broker appends the record to its log. The record is now [written|healthy].',
       shows: ['1 written'],
     },
     {
       scene: healthy,
       at: 'reached + 25 ms',
       messages: ['Produce'],
-      text: 'Then it responds. Only this response tells the producer that the record is written.',
+      text: 'Then the broker responds. Only this response tells the producer that the record is written.',
       shows: ['response'],
     },
     {
@@ -79,12 +79,12 @@ export const duplicates: Lesson = {
         showsAt: 'timedOut',
         choices: [
           {
-            label: 'It can be',
+            label: 'Yes, that is possible',
             when: 'reached < timedOut',
-            why: 'Here it is, because only the response was lost. A lost request would look the same to the producer.',
+            why: 'Here the record is in the log, because only the response was lost. A lost request would look the same to the producer.',
           },
           {
-            label: 'No, it failed',
+            label: 'No, the record has failed',
             when: 'v1.failed = 0',
             why: 'The error says only that no response arrived. Here the request did arrive, and the broker wrote the record. Its response was lost.',
           },
@@ -100,7 +100,7 @@ export const duplicates: Lesson = {
       scene: noRetries,
       at: 'timedOut',
       messages: ['Produce'],
-      text: 'So after a timeout, the outcome is unknown. A producer that must not lose the record retries.',
+      text: 'So after a timeout, the producer does not know whether the record was written. To avoid losing the record, it has to retry.',
       expected: ['v1.failed = 1'],
     },
     {
@@ -116,7 +116,7 @@ export const duplicates: Lesson = {
           {
             label: 'The broker recognizes the record',
             when: 'v1.duplicated = 0',
-            why: 'The broker does not compare contents or keys. To it, a retry looks like a new record.',
+            why: 'The broker does not compare contents or keys. To the broker, a retry looks like a new record.',
           },
           {
             label: 'The log has the record twice',
@@ -135,7 +135,7 @@ export const duplicates: Lesson = {
       scene: idempotent,
       at: 'sent + 25 ms',
       messages: ['Produce'],
-      text: 'An idempotent producer gives each batch a sequence number, here seq 0. That is the default since Kafka 3.0.1, 3.1.1 and 3.2.0.',
+      text: 'An idempotent producer gives each batch a sequence number, here seq 0. Idempotence is the default since Kafka 3.0.1, 3.1.1 and 3.2.0.',
       shows: ['Produce, seq 0'],
     },
     {
@@ -148,13 +148,13 @@ export const duplicates: Lesson = {
     {
       scene: both,
       messages: ['Produce'],
-      text: 'The broker knows that number. It acknowledges the retry without writing it. Without idempotence, the log has a [duplicate|failed].',
+      text: 'The broker has already seen that sequence number, so it acknowledges the retry without writing it. Without idempotence, the log has a [duplicate|failed].',
       shows: ['1 retry ignored', '1 duplicate', 'seq 0'],
       expected: ['v1.duplicated = 1', 'v2.duplicated = 0', 'v2.failed = 0'],
     },
     {
       scene: both,
-      text: 'This covers only the producer’s own retries. If your application calls `send()` again, that is a new record.',
+      text: 'Idempotence covers only the producer’s own retries. If your application calls `send()` again, that is a new record.',
     },
     {
       scene: task,
@@ -172,8 +172,8 @@ export const duplicates: Lesson = {
       scene: both,
       text: '',
       summary: [
-        'After a timeout, the record may be written.',
-        'A plain retry can write it twice.',
+        'After a timeout, the record may still be in the log.',
+        'Without idempotence, a retry can duplicate it.',
         'Idempotence makes the producer’s retries safe.',
       ],
     },

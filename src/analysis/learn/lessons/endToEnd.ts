@@ -45,7 +45,7 @@ export const endToEnd: Lesson = {
     {
       scene: healthy,
       at: '4 s',
-      text: 'Broker 1 is the [leader|leads]. Consumers get the records that all in-sync replicas have.',
+      text: 'Broker 1 is the [leader|leads]. Consumers can read a record as soon as all in-sync replicas have it.',
       shows: ['Reads p0'],
     },
     {
@@ -65,12 +65,12 @@ export const endToEnd: Lesson = {
           {
             label: 'As soon as writes resume',
             when: 'v1.unread < 2 s',
-            why: 'Nothing tells the consumer what the producer has learned.',
+            why: 'The producer has found the new leader, but the consumer has to find that leader by itself.',
           },
           {
             label: 'After its own timeout',
             when: 'v1.unread > 2 s',
-            why: 'Its fetch waits at the frozen broker. Reads stop for {v1.readGap}, and writes only for {v1.outage}.',
+            why: 'The consumer still waits for the frozen broker to answer its Fetch request. Reads stop for {v1.readGap}, and writes only for {v1.outage}.',
           },
         ],
       },
@@ -78,19 +78,19 @@ export const endToEnd: Lesson = {
     {
       scene: frozen,
       at: 'found - 5 s',
-      text: 'Broker 2 has the new records. The consumer still waits for its own [`request.timeout.ms`|setting].',
+      text: 'Broker 2 has the new records. The consumer keeps waiting for broker 1 until its own [`request.timeout.ms`|setting] expires.',
       timers: ['consumer-request'],
       shows: ['Reads p0 (old leader)'],
     },
     {
       scene: both,
-      text: 'With the same timeout in both clients, reads stop for {v2.readGap}.',
+      text: 'If the consumer has the same short request timeout as the producer, reads stop for only {v2.readGap}.',
       expected: ['v2.readGap < v1.readGap - 10 s'],
     },
     {
       scene: zone,
       at: 'removed - 10 s',
-      text: 'A whole zone [fails|fault], with a consumer in it. That one keeps its partition until [`session.timeout.ms`|setting] expires.',
+      text: 'A whole zone [fails|fault], with a consumer in it. That consumer keeps its partition until [`session.timeout.ms`|setting] expires.',
       timers: ['session'],
       expected: ['v1.readGap > v1.outage + 20 s'],
     },
@@ -110,9 +110,9 @@ export const endToEnd: Lesson = {
       scene: zone,
       text: '',
       summary: [
-        'Each client finds a new leader alone.',
-        'A frozen broker costs each its `request.timeout.ms`.',
-        'A failed consumer costs a whole session.',
+        'Each client finds the new leader itself.',
+        'Clients wait for a frozen broker until `request.timeout.ms` expires.',
+        'A failed consumer’s partitions wait for `session.timeout.ms`.',
       ],
     },
   ],

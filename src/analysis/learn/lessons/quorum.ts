@@ -54,13 +54,13 @@ export const quorum: Lesson = {
     {
       scene: healthy,
       at: 'fetch',
-      text: 'In KRaft, a quorum of 3 controllers keeps the metadata. One is the [leader|leads], and 2 are followers.',
+      text: 'In KRaft, a group of controllers, the quorum, stores the cluster’s metadata. Here, one controller is the [leader|leads], and two are followers.',
     },
     {
       scene: healthy,
       at: 'fetch + 50 ms',
       messages: ['Fetch'],
-      text: 'Each follower sends a Fetch request to the leader, which asks for new metadata.',
+      text: 'Each follower asks the leader for new metadata, with a Fetch request.',
       shows: ['Fetch'],
     },
     {
@@ -68,14 +68,14 @@ export const quorum: Lesson = {
       at: 'waits + 250 ms',
       timers: ['fetch-wait'],
       messages: ['Fetch'],
-      text: 'Nothing is new, so the leader holds each Fetch for {response - waits}.',
+      text: 'There is no new metadata, so the leader waits {response - waits} before it answers each Fetch.',
     },
     {
       scene: healthy,
       at: 'response + 50 ms',
       timers: ['fetch'],
       messages: ['Fetch'],
-      text: 'Then it responds. Meanwhile, each follower’s [fetch timer|setting] has been running down.',
+      text: 'Then the leader responds. Meanwhile, each follower’s [fetch timer|setting] has been counting down.',
       shows: ['response'],
     },
     {
@@ -83,7 +83,7 @@ export const quorum: Lesson = {
       at: 'reset',
       timers: ['fetch'],
       messages: ['Fetch'],
-      text: 'The response resets that timer to the fetch timeout of {v1.controller.quorum.fetch.timeout.ms}. The leader is alive.',
+      text: 'The response shows that the leader is alive. So the follower resets its fetch timer to the full fetch timeout of {v1.controller.quorum.fetch.timeout.ms}.',
     },
     {
       scene: crash,
@@ -91,7 +91,7 @@ export const quorum: Lesson = {
       lanes: ['fetch'],
       timers: ['fetch'],
       messages: ['Fetch'],
-      text: 'Now n1 [stops|fault]. No response arrives, so nothing resets the [fetch timers|setting].',
+      text: 'Now the leader, n1, [is killed|fault]. No response arrives, so nothing resets the [fetch timers|setting].',
     },
     {
       scene: crash,
@@ -104,7 +104,7 @@ export const quorum: Lesson = {
       scene: crash,
       at: 'announced + 50 ms',
       messages: ['BeginQuorumEpoch'],
-      text: 'After a tie, one wins and announces itself with BeginQuorumEpoch. There was no leader for {v1.leaderless}.',
+      text: 'After a tie, one candidate wins and tells the others with a BeginQuorumEpoch request. There was no leader for {v1.leaderless}.',
       shows: ['BeginQuorumEpoch'],
     },
     {
@@ -117,19 +117,19 @@ export const quorum: Lesson = {
         showsAt: 'vote + 10 ms',
         choices: [
           {
-            label: 'Nothing, that is 3 round trips',
+            label: 'Nothing, the timeout allows three round trips',
             when: 'v1.elections = 0',
-            why: 'The leader also holds an idle Fetch for 500 ms. With the round trip, a response takes 700 ms, and the timer expires first.',
+            why: 'Without new metadata, the leader also waits 500 ms before it answers a Fetch. With the round trip, the response takes 700 ms, so the fetch timer expires first.',
           },
           {
             label: 'Nothing, the leader sends heartbeats',
             when: 'v1.timeouts = 0',
-            why: 'The leader does repeat BeginQuorumEpoch, but that does not reset a follower’s fetch timer. That takes a response from the leader, such as one to Fetch.',
+            why: 'The leader does repeat BeginQuorumEpoch, but that does not reset a follower’s fetch timer. Only a response from the leader resets it, such as the response to a Fetch.',
           },
           {
             label: 'The followers start an election',
             when: 'v1.elections > 0',
-            why: 'An idle Fetch takes 500 ms plus the round trip. The timer expires first, although the leader is healthy.',
+            why: 'Without new metadata, the response to a Fetch takes 500 ms plus the round trip. The fetch timer expires first, although the leader is healthy.',
           },
         ],
       },
@@ -138,13 +138,13 @@ export const quorum: Lesson = {
       scene: both,
       at: 'asks + 25 ms',
       messages: ['Vote'],
-      text: 'Since Kafka 4.0, a follower first asks whether the others still see the leader. Here, neither follower does.',
+      text: 'Since Kafka 4.0, a follower first asks the others whether they still hear from the leader. Here, both followers have timed out.',
       shows: ['PreVote'],
     },
     {
       scene: both,
       messages: ['Vote'],
-      text: 'This repeats without end. In 10 s, Kafka 3.9 holds {v1.elections} elections, and Kafka 4.4 holds {v2.elections}.',
+      text: 'The elections never stop. In 10 s, Kafka 3.9 holds {v1.elections} elections, and Kafka 4.4 holds {v2.elections}.',
       expected: ['v1.elections > 3', 'v2.elections > 3'],
     },
     {
@@ -153,11 +153,11 @@ export const quorum: Lesson = {
     },
     {
       scene: task,
-      text: 'Your turn. 1000 ms is too short for this garbage collection pause. Find a better timeout.',
+      text: 'Your turn. The leader pauses for garbage collection, and a fetch timeout of 1000 ms is too short for that. Find a better value.',
       task: {
         inputs: [FETCH],
         checks: [
-          ['A leader pause of 800 ms causes no election', 'elections = 0 with fault 1'],
+          ['A leader pause of 800 ms does not cause an election', 'elections = 0 with fault 1'],
           ['After a crash, there is a new leader within 12 s', 'leaderless <= 12 s with fault 2', 12_000],
         ],
         solution: { [FETCH]: '2 s' },
@@ -169,7 +169,7 @@ export const quorum: Lesson = {
       sides: { timeout: FETCH, limit: 12_000, delay: 800 },
       summary: [
         'The leader’s responses reset the fetch timer.',
-        'Allow 500 ms, a round trip and pauses.',
+        'The timeout must cover 500 ms, a round trip and any pause.',
         'A longer timeout delays each failover.',
       ],
     },

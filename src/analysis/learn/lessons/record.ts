@@ -73,39 +73,39 @@ export const record: Lesson = {
     {
       scene: onlyKernel,
       ...adding('tcp-retries'),
-      text: 'The broker [goes offline|fault]. Kafka 0.8.2 has no timeout for that. The kernel repeats the data until [`tcp_retries2`|kernel] ends the connection, after {v1.slowest}.',
+      text: 'The broker [goes offline|fault]. Kafka 0.8.2 has no request timeout. The kernel keeps resending the request, and gives up after {v1.slowest} ([`tcp_retries2`|kernel]).',
       expected: ['v1.failed = 1', 'v1.slowest > 900 s'],
     },
     {
       scene: withRequest,
       ...adding('request'),
-      text: 'Kafka 0.9 added [`request.timeout.ms`|setting] (KIP-19). It ends one attempt after {v1.request.timeout.ms}, and closes the connection.',
+      text: 'Kafka 0.9 added [`request.timeout.ms`|setting] (KIP-19). After {v1.request.timeout.ms} without a response, the producer gives up on the request and closes the connection.',
       expected: ['v1.slowest ~ v1.request.timeout.ms'],
     },
     {
       scene: withRetries,
       at: 'called + v1.request.timeout.ms + 5 s',
       ...adding('retry-backoff'),
-      text: 'Since Kafka 2.1, `retries` is practically unlimited by default. A retry waits [`retry.backoff.ms`|setting], and gets a new request timeout once it is sent.',
+      text: 'Since Kafka 2.1, `retries` is practically unlimited by default. The producer waits for [`retry.backoff.ms`|setting] before each retry. Each retry has its own request timeout.',
       expected: ['v1.retries > 1000000'],
     },
     {
       scene: withRetries,
       at: 'called + 95 s',
       ...adding('syn-retries'),
-      text: 'This retry first needs a new connection. The request timeout does not cover that, so the kernel decides again, with [`tcp_syn_retries`|kernel].',
+      text: 'This retry first needs a new connection. The request timeout does not cover connecting, so the producer waits until the kernel gives up ([`tcp_syn_retries`|kernel]).',
     },
     {
       scene: withSetup,
       at: 'called + 95 s',
       ...adding('setup'),
-      text: 'Kafka 2.7 added the [setup timeout|setting] (KIP-601). It starts at {v1.socket.connection.setup.timeout.ms}, and grows after failures.',
+      text: 'Kafka 2.7 added the [setup timeout|setting] (KIP-601), which limits each attempt to connect. It is {v1.socket.connection.setup.timeout.ms} at first, and grows after failed attempts.',
     },
     {
       scene: newest,
       at: 'called + 25 s',
       figure: { timers: upTo('setup') },
-      text: 'Now Kafka 4.4, with defaults. The broker stays [offline|fault].',
+      text: 'Now the producer is Kafka 4.4 with default settings. The broker stays [offline|fault].',
       prediction: {
         prompt: 'When does the next record fail?',
         timer: 'delivery',
@@ -114,7 +114,7 @@ export const record: Lesson = {
           {
             label: 'After {v1.request.timeout.ms}, the request timeout',
             when: 'v1.slowest ~ v1.request.timeout.ms',
-            why: 'The request timeout ends one attempt, not the record. The producer then tries again, and your application sees no error.',
+            why: 'The request timeout limits only one attempt to send the record. The producer then tries again, and your application sees no error.',
           },
           {
             label: 'After {v1.max.block.ms}, max.block.ms',
@@ -122,14 +122,14 @@ export const record: Lesson = {
             why: '`max.block.ms` limits only the call of `send()`. That call has already returned.',
           },
           {
-            label: 'After {v1.slowest}, when its own time is up',
+            label: 'After {v1.slowest}, the record’s own time limit',
             when: 'v1.slowest ~ v1.delivery.timeout.ms',
-            why: 'A record has its own limit, however many attempts it takes.',
+            why: 'Each record has a total time limit, which does not depend on the number of attempts.',
           },
           {
             label: 'Never, because retries are unlimited',
             when: 'v1.failed = 0',
-            why: 'The number of retries is practically unlimited by default. Their total time is not.',
+            why: 'The number of retries is practically unlimited by default, but their total time is limited.',
           },
         ],
       },
@@ -137,33 +137,33 @@ export const record: Lesson = {
     {
       scene: newest,
       ...adding('delivery'),
-      text: '[`delivery.timeout.ms`|setting] (Kafka 2.1, KIP-91) bounds all attempts, connections and backoffs together. It never starts over.',
+      text: '[`delivery.timeout.ms`|setting] (Kafka 2.1, KIP-91) limits the total time of all attempts, connections and backoffs. A retry does not restart it.',
       expected: ['v1.failed = 1', 'v1.slowest ~ v1.delivery.timeout.ms'],
     },
     {
       scene: newest,
       ...adding('linger'),
-      text: 'It also covers [`linger.ms`|setting], the wait for more records. So it must be at least `linger.ms` plus `request.timeout.ms`.',
+      text: 'The delivery timeout also covers [`linger.ms`|setting], the wait for more records. So the timeout must be at least `linger.ms` plus `request.timeout.ms`.',
     },
     {
       scene: newest,
       ...adding('max-block'),
-      text: '[`max.block.ms`|setting] comes before it. It limits how long `send()` waits for metadata or memory.',
+      text: '[`max.block.ms`|setting] limits how long `send()` waits for metadata or memory. The delivery timeout starts only after that wait.',
     },
     {
       scene: noMetadata,
       ...adding('max-block'),
-      text: 'Here the broker is [offline from the start|fault]. After {v1.slowest}, `send()` returns without an exception. Only its future and its callback have the error.',
+      text: 'Here the broker is [offline from the start|fault]. After {v1.slowest}, `send()` returns without throwing. Only its future and its callback get the error.',
       expected: ['v1.failed = 1', 'v1.slowest = v1.max.block.ms'],
     },
     {
       scene: both,
-      text: 'The limit has moved from the [kernel|kernel] to a [setting|setting]: from {v1.slowest} to {v2.slowest}.',
+      text: 'In Kafka 0.8.2, the record fails after {v1.slowest}, when the [kernel|kernel] gives up. Today, a [setting|setting] limits the wait to {v2.slowest}.',
       expected: ['v1.failed = 1', 'v2.slowest ~ v2.delivery.timeout.ms'],
     },
     {
       scene: task,
-      text: 'Your turn. Survive a short outage, but tell the application about a long one after at most a minute.',
+      text: 'Your turn. Records must survive a short outage. In a long outage, the application must get an error within a minute.',
       task: {
         inputs: ['delivery.timeout.ms', 'request.timeout.ms'],
         checks: [

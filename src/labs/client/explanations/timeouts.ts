@@ -194,7 +194,7 @@ export function keepaliveFindsDeadConnection({ trace, analysis, attempts }: Conn
   }
 }
 
-export const NO_TIMEOUT = 'No timeout ends the wait.'
+export const NO_TIMEOUT = 'The client has no timeout for this wait.'
 
 export function clientStillWaits({ trace, setback, parts, hasEnded }: ConnectionFacts): Explanation {
   if (hasEnded || setback?.end !== 'open') return undefined

@@ -121,7 +121,7 @@ export function nothingGoesWrong({
   )
   if (analysis.goal === 'connect' && earlyFaults.length === 0 && isSilenced && first.end === 'open')
     return {
-      text: 'The connection opens before the fault begins. The client gets no error on it afterwards, so it does not notice the fault.',
+      text: 'The connection opens before the fault begins. The client does not get an error on that connection afterward, so it does not notice the fault.',
     }
   if (analysis.goal === 'metadata' && earlyFaults.length > 0)
     return { text: `${describeFirstBroker(first.name)} So it does not have to wait for any other broker.` }

@@ -219,7 +219,7 @@ function chooseConnectingStyle(trace: Trace, state: ConnectionSnapshot, attempt:
   if (end === 'kernel') {
     // `isSetupTimeoutFirst` says that the setup timeout is shorter than the kernel’s. If the kernel still ends the
     // attempt, the client cannot have checked its own timeout.
-    const reason = isSetupTimeoutFirst(attempt) ? 'the setup timeout is not checked' : 'the kernel is first'
+    const reason = isSetupTimeoutFirst(attempt) ? 'the setup timeout is not checked' : 'the kernel gives up first'
     return chooseKernelStyle(attempt, reason)
   }
   if (end === 'setup timeout' || end === 'request timeout') return { tone: 'setting', label: 'connecting' }

@@ -39,9 +39,9 @@ function FaultFacts() {
   return (
     <>
       <p>
-        A fault affects 1 broker, or 1 of its addresses, for an interval. A packet in transit is subject to the faults
-        that are active when it arrives. Overlapping faults apply in this order: dropped packets, unreachable host,
-        refused connections or stop, full backlog, stalled handshake, no responses, pause, slow link.
+        A fault affects one broker, or one of its addresses, for some time. A packet is affected by the faults that are
+        active when it arrives. Overlapping faults apply in this order: dropped packets, unreachable host, refused
+        connections or stop, full backlog, stalled handshake, no responses, pause, slow link.
       </p>
       <table>
         <thead>

@@ -10,7 +10,7 @@ export const connectionPresets: readonly Preset[] = [
     id: 'two-dead-of-three',
     link: 'two-dead',
     revision: 3,
-    title: '2 of 3 bootstrap servers drop all packets',
+    title: 'Two of three bootstrap servers are offline',
     question: 'How long does a producer wait for its first metadata?',
     picture: { measure: 'metadata', timers: ['max-block', 'setup', 'syn-retries'] },
     inputs: ['nodes', 'latency', SETUP, 'tcp_syn_retries', 'firstBroker'],
@@ -26,7 +26,8 @@ export const connectionPresets: readonly Preset[] = [
     link: 'claim',
     revision: 3,
     title: 'The client tries each offline bootstrap server once',
-    question: 'KIP-601 says that each offline bootstrap server can cost 127 s. Is that so, and does its proposal help?',
+    question:
+      'KIP-601 says that each offline bootstrap server can delay a client by 127 s. Is that true, and does its proposal help?',
     picture: { measure: 'metadata', timers: ['setup', 'syn-retries'] },
     inputs: ['offlineServers', 'tcp_syn_retries', 'connections.setup.timeout.ms', SETUP, 'inOrder'],
     compare: [0, 1],
@@ -41,7 +42,8 @@ export const connectionPresets: readonly Preset[] = [
     id: 'offline-servers',
     link: 'offline',
     title: 'A client starts while bootstrap servers are offline',
-    question: 'The client tries each offline broker once. How long does it wait, before and since KIP-601?',
+    question:
+      'The client tries each offline broker once. How long does it wait with and without the connection timeout of KIP-601?',
     picture: { measure: 'metadata', timers: ['max-block', 'setup', 'syn-retries'] },
     sliders: [SETUP, 'tcp_syn_retries', 'offlineServers'],
     inputs: [SETUP, 'tcp_syn_retries', 'offlineServers', 'inOrder'],
@@ -55,8 +57,8 @@ export const connectionPresets: readonly Preset[] = [
     id: 'all-dead',
     link: 'all-dead',
     revision: 3,
-    title: 'All 3 bootstrap servers drop all packets',
-    question: 'In which order does a client try the servers, and how long does each attempt take?',
+    title: 'All three bootstrap servers are offline',
+    question: 'In which order does a client try the brokers, and how long does each attempt take?',
     inputs: [SETUP, SETUP_MAX, 'tcp_syn_retries', 'seed', 'firstBroker'],
     compare: [0, 2],
     measure: 'attempt',
@@ -93,7 +95,7 @@ export const connectionPresets: readonly Preset[] = [
     revision: 2,
     title: 'A long reconnect backoff delays the setup timeout',
     question:
-      'The client polls every reconnect.backoff.ms while it connects. How late does it detect a setup timeout of 10 s?',
+      'While it connects, the client checks its timeouts only every reconnect.backoff.ms. How late does it notice a setup timeout of 10 s?',
     inputs: ['reconnect.backoff.ms', SETUP, 'firstBroker'],
     // With this seed, both variants try the two unreachable servers before the healthy one.
     seed: 2,

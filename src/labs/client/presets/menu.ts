@@ -7,7 +7,7 @@ export const connectionQuestion: Preset = questionPreset({
   lab: 'client',
   id: 'unreachable',
   place: 5,
-  title: 'A server is unreachable',
+  title: 'A bootstrap server is offline',
   question: 'How long does a client wait to connect?',
   picture: { measure: 'metadata', timers: ['max-block', 'setup'] },
   inputs: ['nodes', SETUP, 'max.block.ms', 'firstBroker'],

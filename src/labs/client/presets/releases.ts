@@ -42,7 +42,8 @@ export const releasePresets: readonly Preset[] = [
     id: 'setup-or-request-timeout',
     link: 'reuse',
     title: 'A connection attempt may take as long as a request',
-    question: 'KIP-601 rejects request.timeout.ms as the limit of a connection attempt. What would its 30 s cost?',
+    question:
+      'KIP-601 decided against using request.timeout.ms (30 s) to limit a connection attempt. How long would a client wait with that limit?',
     measure: 'metadata',
     picture: { measure: 'metadata', timers: ['max-block', 'setup'] },
     inputs: [DRAFT_KEY, 'offlineServers', 'max.block.ms', 'inOrder'],
@@ -59,8 +60,9 @@ export const releasePresets: readonly Preset[] = [
     id: 'starved',
     link: 'starve',
     revision: 2,
-    title: 'An old client retries the same unreachable server forever',
-    question: 'A producer first tries the only unreachable one of 5 bootstrap servers. Does it ever try a healthy one?',
+    title: 'An old client retries the same offline broker forever',
+    question:
+      'One of five bootstrap servers is offline, and the producer tries that one first. Does it ever try a healthy broker?',
     inputs: ['retry.backoff.ms', SETUP, 'seed', 'firstBroker'],
     compare: [0, 1],
     // With this seed, all three variants try the unreachable server first.
@@ -74,9 +76,9 @@ export const releasePresets: readonly Preset[] = [
     id: 'fan-out',
     link: 'fan-out',
     revision: 2,
-    title: 'Kafka 0.9 connects to several servers at once',
+    title: 'Kafka 0.9 connects to several brokers at once',
     question:
-      '4 of 5 bootstrap servers are unreachable. Can an older client find the healthy one sooner than a newer client?',
+      'Four of five bootstrap servers are offline. Can an older client find the healthy one sooner than a newer client?',
     inputs: ['tcp_syn_retries', SETUP, 'seed', 'firstBroker'],
     compare: [0, 1],
     seed: 9,
@@ -90,7 +92,7 @@ export const releasePresets: readonly Preset[] = [
     link: 'reboot',
     title: 'All brokers that the client knows are replaced',
     question:
-      'The old brokers refuse connections or drop all packets. Does the client return to its bootstrap servers, and when?',
+      'The old brokers refuse connections or are offline. Does the client return to its bootstrap servers, and when?',
     inputs: ['metadata.recovery.strategy', 'reconnect.backoff.max.ms', 'metadata.recovery.rebootstrap.trigger.ms'],
     compare: [0, 1],
     seed: 1,

@@ -7,8 +7,9 @@ export const sweepPreset: Preset = preset({
   lab: 'client',
   id: 'sweep-setup-timeout',
   link: 'sweep-setup',
-  title: 'A setup timeout for slow links and unreachable servers',
-  question: 'Which setup timeout lets a slow connection open, but leaves an unreachable server in time?',
+  title: 'A setup timeout for slow links and offline brokers',
+  question:
+    'Which setup timeout is long enough for a slow connection, and short enough to skip an offline broker quickly?',
   inputs: [SETUP, 'firstBroker'],
   seed: 1,
   until: 15_000,

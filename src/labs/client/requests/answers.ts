@@ -9,7 +9,7 @@ export const answers: PresetAnswers = {
       text: 'Records fail after up to {v1.slowest}, and there are duplicates.',
     },
     { when: ['v1.failed > 0'], text: 'Records fail after up to {v1.slowest}, and there are no duplicates.' },
-    { when: ['v1.pending > 0'], text: 'Records wait without an end, and do not fail.' },
+    { when: ['v1.pending > 0'], text: 'Records are still waiting when the simulation ends, and have not failed.' },
     { when: ['v1.duplicated > 0'], text: 'No record fails, but there are duplicates.' },
     { when: [], text: 'No record fails, and there are no duplicates.' },
   ],

@@ -27,7 +27,7 @@ export const presetTexts: PresetTexts = {
     problem: CALL_TIMES_OUT,
     keywords: ['TimeoutException: Call(callName=listTopics) timed out after 1 attempt(s)', 'AdminClient', 'KIP-533'],
     background:
-      'Since Kafka 2.5, default.api.timeout.ms limits a whole admin call and request.timeout.ms limits each attempt (KIP-533). Before that, request.timeout.ms did both.',
+      'Since Kafka 2.5, default.api.timeout.ms limits a whole admin call and request.timeout.ms limits each attempt (KIP-533). Before that, request.timeout.ms limited both.',
   },
   'no-producer-id': {
     problem: RECORDS_TIME_OUT,
@@ -38,13 +38,13 @@ export const presetTexts: PresetTexts = {
       'KIP-679',
     ],
     background:
-      'An idempotent producer needs a producer ID before it can send. While it waits for that ID, it neither sends nor expires batches.',
+      'An idempotent producer needs a producer ID before it can send. While it waits for that ID, it does not send any batches, and the batches do not expire.',
   },
   'one-retry-in-flight': {
     problem: RECORDS_FAIL,
     keywords: [RETRYING, 'records out of order', 'slow retries', 'KIP-98'],
     background:
-      'To keep the order, an idempotent producer retries only 1 batch of a partition at a time. Without idempotence, several retries can be in flight and change order.',
+      'To keep the order, an idempotent producer retries only one batch of a partition at a time. Without idempotence, several retries can be in flight at once, which can change the order of the records.',
   },
   'wrong-advertised-address': {
     problem: RECORDS_TIME_OUT,
@@ -56,13 +56,13 @@ export const presetTexts: PresetTexts = {
     problem: RECORDS_TIME_OUT,
     keywords: ['AWS NLB', 'ELB', 'Azure', TIMED_OUT, 'NAT', 'firewall'],
     background:
-      'The client detects a dropped connection only when a request times out. It avoids the wait if connections.max.idle.ms closes the connection first.',
+      'The client detects a dropped connection only when a request times out. You avoid that wait if the client closes the idle connection first (connections.max.idle.ms).',
   },
   'broker-closes-idle': {
     problem: RECORDS_TIME_OUT,
     keywords: ['Node 1 disconnected', 'EOFException', 'connections.max.idle.ms'],
     background:
-      'A broker closes a connection after its own connections.max.idle.ms. The client is notified, and connects again when it needs to. A load balancer that drops the connection notifies neither side.',
+      'A broker closes a connection that has been idle for the broker’s connections.max.idle.ms. The client is notified, and connects again when it needs to. A load balancer that drops the connection does not tell the client or the broker.',
   },
   'broker-new-address': {
     problem: RECORDS_TIME_OUT,
@@ -74,19 +74,19 @@ export const presetTexts: PresetTexts = {
     problem: PRODUCER_BLOCKS,
     keywords: [NOT_PRESENT, 'UnknownTopicOrPartitionException'],
     background:
-      'The producer retries UNKNOWN_TOPIC_OR_PARTITION, because the topic may be created soon. Each send() blocks for its own max.block.ms. Since Kafka 3.9, the cause of the TimeoutException names the error.',
+      'The producer keeps asking after the error UNKNOWN_TOPIC_OR_PARTITION, because the topic may be created soon. Each call of send() blocks for the whole max.block.ms. Since Kafka 3.9, the cause of the TimeoutException names the error.',
   },
   'tls-mismatch': {
     problem: PRODUCER_BLOCKS,
     keywords: [NOT_PRESENT, 'Bootstrap broker disconnected', 'SSL handshake failed'],
     background:
-      'The broker closes each connection, and the client retries without a TLS error. A plaintext client also reads the TLS alert as the size of a response, about 350 MB. With a small heap, it gets an OutOfMemoryError, which is not simulated.',
+      'The broker closes each connection, and the client retries without reporting a TLS error. A client without TLS also mistakes the broker’s TLS alert for the start of a response of about 350 MB. With a small heap, the client then gets an OutOfMemoryError, which is not simulated.',
   },
   'fast-producer': {
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, 'slow broker', 'throughput'],
     background:
-      'A broker serves 1 request per connection at a time, and a request has 1 batch per partition. The time in the queue counts toward delivery.timeout.ms.',
+      'A broker serves one request per connection at a time, and a request has at most one batch per partition. The time that a record waits in the producer’s queue counts toward delivery.timeout.ms.',
   },
   'no-coordinator': {
     problem: CALL_TIMES_OUT,
@@ -95,43 +95,43 @@ export const presetTexts: PresetTexts = {
       'COORDINATOR_NOT_AVAILABLE',
     ],
     background:
-      'Commits and committed offsets need the coordinator, and fetches do not. There is none if __consumer_offsets cannot be created, for example with fewer brokers than offsets.topic.replication.factor.',
+      'A consumer needs its group’s coordinator to commit offsets or to read committed offsets, but not to fetch records. There is no coordinator if the topic __consumer_offsets cannot be created, for example if there are fewer brokers than offsets.topic.replication.factor.',
   },
   'no-response': {
     problem: QUESTIONS,
     keywords: ['producer hangs', 'producer stuck', 'producer timeout', 'network outage'],
     background:
-      'Each attempt ends after request.timeout.ms, and the producer retries until delivery.timeout.ms. A paused broker can still write a record that has failed. Here no other broker takes over.',
+      'The producer gives up on each attempt after request.timeout.ms, and retries until delivery.timeout.ms expires. When a frozen broker continues, it can still write a record that the producer has reported as failed. Here no other broker takes over.',
   },
   'mute-broker': {
     problem: RECORDS_TIME_OUT,
     keywords: [DISCONNECTED, 'KIP-19'],
     background:
-      'TCP does not notice a broker that reads requests but never responds. Kafka 0.8.2 has no client timeout for that. KIP-19 added request.timeout.ms, which closes the connection and fails its requests.',
+      'TCP does not notice a broker that reads requests but never responds. Kafka 0.8.2 has no client timeout for that. KIP-19 added request.timeout.ms. When it expires, the client closes the connection, and all requests on that connection fail.',
   },
   'unanswered-request': {
     problem: PRODUCER_BLOCKS,
     keywords: ['KIP-19'],
     background:
-      'The first record opens the connection, and the second is sent into it after the broker has gone. The kernel retransmits it until tcp_retries2 ends the connection.',
+      'The producer opens a connection for the first record. It sends the second record on that connection after the broker has gone offline. The kernel keeps resending the data until tcp_retries2 is used up.',
   },
   'until-tcp-gives-up': {
     problem: PRODUCER_BLOCKS,
     keywords: ['KIP-19', 'KIP-8', 'tcp_retries2'],
     background:
-      'The kernel retransmits unacknowledged data until tcp_retries2 ends the connection. flush() and close() wait for all requests, so without a request timeout they wait as long. Kafka 0.8.2 has no flush(), so one variant adds that call.',
+      'The kernel keeps resending lost data until tcp_retries2 is used up. flush() and close() wait for all requests, so without a request timeout they wait until the kernel gives up. Kafka 0.8.2 has no flush(), so one variant adds that call.',
   },
   'unsent-batch': {
     problem: RECORDS_TIME_OUT,
     keywords: ['TimeoutException: Batch Expired', 'KIP-19'],
     background:
-      'A batch stays in the accumulator until there is a connection to its leader. The first draft of KIP-19 started its timeout only when a request was sent. Kafka 0.9 also expires batches in the accumulator.',
+      'A batch stays in the producer’s buffer until there is a connection to its leader. The first draft of KIP-19 started its timeout only when a request was sent. Kafka 0.9 also expires batches that are still in the buffer.',
   },
   'exact-boundary': {
     problem: RECORDS_TIME_OUT,
     keywords: [TIMED_OUT, 'Disconnecting from node due to request timeout'],
     background:
-      'A request times out when it is strictly older than request.timeout.ms. A poll that returns exactly at the deadline finds nothing, and the next poll can last as long again.',
+      'A request times out only when it is older than request.timeout.ms. If the client checks exactly at the deadline, the request has not timed out yet. The next check can come a whole request timeout later.',
   },
   'late-answer': {
     problem: RECORDS_FAIL,
@@ -143,7 +143,7 @@ export const presetTexts: PresetTexts = {
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, RETRYING, 'NETWORK_EXCEPTION', 'KIP-91'],
     background:
-      'Each attempt has its own request.timeout.ms, and retry.backoff.ms lies between attempts. Since Kafka 2.1, delivery.timeout.ms limits their sum (KIP-91).',
+      'Each attempt has its own request.timeout.ms, and the producer waits for retry.backoff.ms between attempts. Since Kafka 2.1, delivery.timeout.ms limits the total time (KIP-91).',
   },
   'delivery-budget': {
     problem: RECORDS_TIME_OUT,
@@ -155,13 +155,13 @@ export const presetTexts: PresetTexts = {
     problem: RECORDS_TIME_OUT,
     keywords: [`${EXPIRING} plus linger time`, 'Batch Expired', 'LEADER_NOT_AVAILABLE', 'KIP-19', 'KIP-91'],
     background:
-      'From Kafka 0.9 to 2.0, request.timeout.ms also expires a batch that cannot be sent (KIP-19). Since 2.1, delivery.timeout.ms does that, counted from the creation of the batch (KIP-91).',
+      'From Kafka 0.9 to 2.0, a batch that cannot be sent expires after request.timeout.ms (KIP-19). Since Kafka 2.1, it expires after delivery.timeout.ms, counted from the creation of the batch (KIP-91).',
   },
   'dead-leader-record': {
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, 'Disconnecting from node due to socket connection setup timeout', 'KIP-91', 'KIP-601'],
     background:
-      'A record waits in the producer while there is no connection to its leader. It fails only when its batch expires. Kafka 0.8.2 has no expiry.',
+      'A record waits in the producer while there is no connection to its leader. It fails only when its batch expires. In Kafka 0.8.2, batches never expire.',
   },
   'refused-leader': {
     problem: RECORDS_TIME_OUT,
@@ -172,7 +172,7 @@ export const presetTexts: PresetTexts = {
       'KIP-144',
     ],
     background:
-      'A failed connection attempt does not fail a record, and uses none of its retries. The record stays in its batch until a connection opens or the batch expires.',
+      'A record does not fail when a connection attempt fails, and that attempt does not count as one of the record’s retries. The record stays in its batch until a connection opens or the batch expires.',
   },
   'leader-moves': {
     problem: RECORDS_FAIL,
@@ -213,7 +213,7 @@ export const presetTexts: PresetTexts = {
     problem: RECORDS_FAIL,
     keywords: [DISCONNECTED, TIMED_OUT, 'NETWORK_EXCEPTION', 'REQUEST_TIMED_OUT', 'KAFKA-14317'],
     background:
-      'A request timeout closes the connection. Before Kafka 3.5, the producer reports a NetworkException. Since then, it reports a TimeoutException (KAFKA-14317).',
+      'When a request times out, the client closes the connection. Before Kafka 3.5, the producer then reports a NetworkException. Since Kafka 3.5, it reports a TimeoutException (KAFKA-14317).',
   },
   duplicates: {
     problem: RECORDS_FAIL,
@@ -230,7 +230,7 @@ export const presetTexts: PresetTexts = {
       'KAFKA-3720',
     ],
     background:
-      'A batch holds its part of buffer.memory until it completes. When no memory is left, send() blocks for up to max.block.ms, and then returns a failed future. Kafka 0.8.2 blocks without a limit or throws, depending on block.on.buffer.full.',
+      'A batch uses a part of buffer.memory until it is delivered or fails. When no memory is left, send() blocks for up to max.block.ms, and then returns a failed future. Kafka 0.8.2 blocks without a limit or throws, depending on block.on.buffer.full.',
   },
   'sweep-delivery-timeout': {
     problem: WHICH_VALUE,
@@ -242,6 +242,6 @@ export const presetTexts: PresetTexts = {
     problem: TO_BREAK,
     keywords: ['playground', 'sandbox'],
     background:
-      'Each broker leads 1 partition, and no other broker takes it over in this lab. Kafka 0.8.2 has no request timeout, so only the kernel or the end of a fault ends its wait.',
+      'Each broker leads one partition, and no other broker takes it over in this lab. Kafka 0.8.2 has no request timeout, so it waits until the kernel gives up or the fault ends.',
   },
 }

@@ -43,13 +43,14 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let the leader recover at 60 s',
       apply: set('fault.1.end', 60_000),
-      outcome: 'The draft delivers the record after {v1.slowest}. Kafka 0.9 has failed it by then.',
+      outcome:
+        'The draft delivers the record after {v1.slowest}. With Kafka 0.9, the record has already failed by then.',
       expected: ['v1.failed = 0', 'v1.pending = 0', 'v2.failed = 1'],
     },
   ],
   'exact-boundary': [
     {
-      action: 'Let select() return 1 ms late',
+      action: 'Let each poll return 1 ms late',
       apply: (scenario) => setWorld(scenario, { selectOvershootMs: 1 }),
       outcome: 'Both variants detect the timeout at the first poll, after {v1.slowest}.',
       expected: ['v1.slowest ~ 30 s', 'v2.slowest ~ 30 s'],
@@ -57,7 +58,7 @@ export const thingsToTry: ThingsToTry = {
   ],
   'late-answer': [
     {
-      action: 'End the pause at 30 s',
+      action: 'End the freeze at 30 s',
       apply: set('fault.1.end', 30_000),
       outcome: 'No request times out. All records are delivered, the slowest after {v3.slowest}.',
       expected: ['v1.failed = 0', 'v2.failed = 0', 'v3.failed = 0', 'v3.pending = 0'],
@@ -125,7 +126,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let the faults never end',
       apply: all(...[1, 2, 3].map((fault) => changeFault(fault, { until: undefined }))),
-      outcome: 'Only max.block.ms ends the wait. With its default, send() returns a failed future after {v3.blocked}.',
+      outcome:
+        'send() now waits until max.block.ms expires. With the default value, send() returns a failed future after {v3.blocked}.',
       expected: ['v3.blocked = v3.max.block.ms', 'v3.failed = 1'],
     },
   ],
@@ -151,9 +153,10 @@ export const thingsToTry: ThingsToTry = {
   ],
   'buffer-full': [
     {
-      action: 'End the pause at 3 s',
+      action: 'End the freeze at 3 s',
       apply: set('fault.1.end', 3000),
-      outcome: 'The batches complete and free their memory. In Kafka 3.9, send() blocks for only {v4.blocked}.',
+      outcome:
+        'The batches are delivered, which frees their memory. In Kafka 3.9, send() blocks for only {v4.blocked}.',
       expected: ['v4.blocked < 3 s', 'v4.failed = 0', 'v4.pending = 0'],
     },
   ],
@@ -161,13 +164,14 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Use a producer that has been running',
       apply: (scenario) => setProduce(scenario, { newProducer: undefined }),
-      outcome: 'It already has its producer ID, so the record fails after {v1.slowest}.',
+      outcome:
+        'This producer already has its producer ID, so the delivery timeout applies. The record fails after {v1.slowest}.',
       expected: ['v1.failed = 1', 'v1.slowest ~ v1.delivery.timeout.ms'],
     },
   ],
   'one-retry-in-flight': [
     {
-      action: 'Allow 1 request in flight in Kafka 2.8',
+      action: 'Allow only one request in flight in Kafka 2.8',
       apply: set('max.in.flight.requests.per.connection', 1, [1]),
       outcome: 'Each batch now needs its own round trip. The slowest record takes {v1.slowest}.',
       expected: ['v1.slowest > 1.5 s'],
@@ -185,7 +189,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set request.timeout.ms=10000 in Kafka 2.7',
       apply: set(REQUEST, 10_000, [2]),
-      outcome: 'The client still makes {v2.attempts} attempt, because no poll detects the request timeout in time.',
+      outcome:
+        'The client still makes only {v2.attempts} attempt, because it does not check the request timeout before the whole call expires.',
       expected: ['v2.attempts = 1'],
     },
   ],
@@ -194,7 +199,7 @@ export const thingsToTry: ThingsToTry = {
       action: 'Send the record 2 s later',
       apply: set('call.1.at', 2000),
       outcome:
-        'The only metadata response lacks the topic. send() now returns a failed future after {v1.blocked}, because of max.block.ms.',
+        'The client now gets its only metadata response before it asks for the topic. So send() waits for max.block.ms, and returns a failed future after {v1.blocked}.',
       expected: ['v1.blocked ~ 60 s', 'v1.failed = 1', 'v2.failed = 0'],
     },
   ],
@@ -202,7 +207,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Lower the idle limit to 2 min',
       apply: set('fault.1.idleFor', 120_000),
-      outcome: 'Now the short idle timeout is too long as well, and its record takes {v2.slowest}.',
+      outcome:
+        'The load balancer now drops the connection even before the client’s short idle timeout expires. So the record takes {v2.slowest} in that variant too.',
       expected: ['v2.slowest > 20 s'],
     },
   ],
@@ -243,7 +249,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Make the outage last 60 s',
       apply: all(set('fault.1.length', 60_000), untilKnown),
-      outcome: 'The record now needs {v1.slowest}. A shorter delivery timeout would fail it.',
+      outcome: 'The record now needs {v1.slowest}. With a shorter delivery timeout than that, it would fail.',
       expected: ['v1.slowest > 59 s', 'v1.failed = 0', 'v1.pending = 0'],
     },
   ],
@@ -251,7 +257,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Let the client close connections after 1 min',
       apply: set('connections.max.idle.ms', 60_000),
-      outcome: 'The client closes first, so the load balancer does no harm either.',
+      outcome:
+        'The client now closes the idle connection before the load balancer can drop it, so the next record is not delayed.',
       expected: ['v2.slowest < 1 s'],
     },
   ],
@@ -259,7 +266,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Change Kafka 2.1.0 to 2.0',
       apply: release('2.0', 1),
-      outcome: 'This release resolves the name for each attempt, so no record fails.',
+      outcome: 'Kafka 2.0 looks up the broker’s name for each attempt, so no record fails.',
       expected: ['v1.failed = 0'],
     },
   ],

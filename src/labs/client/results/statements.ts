@@ -67,7 +67,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       found.push({
         suspects: [key],
         text: [
-          'the producer needs a broker for its ID, and waits for one that is unreachable until ',
+          'the producer has to ask a broker for its producer ID, and waits for an unreachable broker until ',
           value(key),
           ' expires',
         ],
@@ -84,7 +84,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   if (attempts.some(({ readyRow }) => overtakenBy(trace, readyRow).length > 0))
     found.push({
       suspects: [BACKOFF, 'retry.backoff.ms'],
-      text: [CONNECTS_IN_PARALLEL, ' The time between attempts follows from ', value(BACKOFF), '.'],
+      text: [CONNECTS_IN_PARALLEL, ' The time between attempts depends on ', value(BACKOFF), '.'],
     })
   if (connectsInParallel(run)) found.push({ suspects: ['nodeChoice'], text: [CONNECTS_IN_PARALLEL] })
   if (isUnbounded)
@@ -98,7 +98,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   if (isUnbounded && attempts.at(-1)?.stalled && setting(IDLE))
     found.push({
       suspects: [IDLE],
-      text: ['a stalled handshake never resumes, and in this release only ', value(IDLE), ' ends it'],
+      text: ['a stalled handshake never resumes, and in this release the client gives up only after ', value(IDLE)],
     })
   found.push(...aboutFirstBroker(trace))
   for (const wait of shares) {

@@ -28,7 +28,7 @@ export type Work = {
 }
 
 /** A fault that misses the application can still hit the client's own requests, such as a metadata refresh. */
-const NO_CALL = 'affects no call'
+const NO_CALL = 'does not affect any call'
 
 const LATE: NoEffect = {
   because: 'the client is already done',
@@ -66,12 +66,15 @@ export function unmetFaults(events: LabEvents, trace: Trace, { world }: Scenario
     const { name } = nodes[fault.node]
     if (missesRecords(trace, world, fault))
       return noEffect(
-        `${name} leads no partition that gets records`,
+        `${name} does not lead a partition that gets records`,
         'Choose another broker, or send records to a partition that it leads.',
       )
     return wasFaultEncountered(events, trace, faults.indexOf(fault))
       ? noNewConnection(nodes[fault.node])
-      : noEffect(`the client does not use ${name} while it lasts`, 'Change its time, its broker or the seed.')
+      : noEffect(
+          `the client does not use ${name} during the fault`,
+          'Change the fault’s time or broker, or the random seed.',
+        )
   })
 }
 

@@ -106,14 +106,17 @@ function findWhyImpossible({ node, address, at, kind, partition }: Fault, scenar
 
   const needsCoordinator = workload.kind === 'consumer' && workload.calls !== undefined
   if (kind === 'no coordinator' && !needsCoordinator)
-    return noEffect('only a consumer with a list of calls needs a coordinator', 'Use such a workload.')
+    return noEffect(
+      'only a consumer with a list of calls needs a coordinator',
+      'In the Requests lab, choose such a consumer under Application.',
+    )
   if (kind === 'wrong address' && workload.kind === 'send')
     return noEffect(
       'this run ends with the first metadata, before the client uses the address',
       'Use the Requests lab.',
     )
   if (REQUESTS_LAB_KINDS.includes(kind) && scenario.lab === 'client')
-    return noEffect('it affects only records, and this scenario sends none', 'Use the Requests lab.')
+    return noEffect('it affects only records, and this scenario does not send any', 'Use the Requests lab.')
   if (partition !== undefined && workload.kind === 'produce' && partition >= workload.partitions)
     return noTarget(`partition ${partition}`, `${formatCount(workload.partitions, 'partition')}, numbered from 0`)
   if (kind === 'forget connections' && at === 0) return noEffect('no connection exists at 0 s', 'Start it later.')

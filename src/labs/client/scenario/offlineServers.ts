@@ -44,7 +44,7 @@ export function offlineServerInputs({ world }: Scenario): Input[] {
     {
       id: 'offlineServers',
       label: LABELS_BY_KIND[findCountedKind(world)] ?? 'Offline brokers',
-      help: 'The brokers in bootstrap.servers that are offline. Changing it adds or removes brokers, so that the number of healthy ones stays the same.',
+      help: 'How many of the brokers in bootstrap.servers are offline. If you change this number, brokers are added or removed, so that the number of healthy brokers stays the same.',
       // All variants share the value, a list of changed values leaves it out, and a change adds or removes nodes.
       isShared: true,
       isImplied: true,

@@ -47,7 +47,7 @@ describe('a different outcome comes before a different time', () => {
 
   test('in the headline', () =>
     expect(headlineLine(scenario)).toBe(
-      'The producer fails to send 1 record (TimeoutException) in “2.0”, but no records fail in “3.9” | 2.0: The record cannot be sent within request.timeout.ms=20000, so it fails. 3.9: Broker 1 freezes from 10 s to 190 s. The result depends on the length of the fault. Changed by KIP-91. No other broker takes over in this lab, unless a fault makes it the leader. 3.9: Near miss: delivery.timeout.ms (120 s) is only just enough. If it is about 13 s lower, records fail in the worst run.',
+      'The producer fails to send 1 record (TimeoutException) in “2.0”, but no records fail in “3.9” | 2.0: The record cannot be sent within request.timeout.ms=20000, so it fails. 3.9: Broker 1 freezes from 10 s to 190 s. The result depends on the length of the fault. Changed by KIP-91. In this lab, no other broker takes over as the leader, unless you add that as a fault. 3.9: Near miss: delivery.timeout.ms (120 s) is only just enough. If it is about 13 s lower, records fail in the worst run.',
     ))
 
   test('in the difference', () => expect(describeDifference(runOf(scenario), 0, 1)).toBe('1 record fewer'))

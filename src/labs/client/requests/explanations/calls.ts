@@ -37,7 +37,7 @@ export function consumerOrAdminCall({ trace, scenario }: DrawnRun): WrittenExpla
   const obstacle = describeObstacle(trace, apiCall)
   if (status === 'ok') {
     if (obstacle) return { text: `${obstacle} ${apiCall.name} is delayed, but gets its response in the end.` }
-    return { text: `${apiCall.name} gets what it needs before any limit ends the call.` }
+    return { text: `${apiCall.name} gets what it needs before any timeout expires.` }
   }
 
   const { text, suspects: namedSettings } = describeCallLimit(scenario, trace, ONLY_VARIANT)

@@ -93,7 +93,7 @@ export function idleConnectionDoesNoHarm({ trace, scenario, status, setback }: R
   )
   if (dropsIdle && closesItself)
     return {
-      text: 'The producer closes its idle connection (connections.max.idle.ms), and opens a new one for the next record. So the load balancer does no harm.',
+      text: 'The producer closes its idle connection (connections.max.idle.ms), and opens a new one for the next record. So the load balancer’s idle limit does not affect that record.',
       timers: ['idle', 'idle-limit'],
     }
   if (staysInUse(trace, scenario, 0))

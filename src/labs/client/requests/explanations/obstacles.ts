@@ -93,7 +93,7 @@ export function recordSucceedsLate(facts: RecordFacts): WrittenExplanation | und
   if (status !== 'ok') return undefined
   if (mainInterval?.what === 'memory')
     return {
-      text: `The buffer is full (${keyFor(trace, 'buffer.memory')}), so send() blocks until earlier records have left it.`,
+      text: `The buffer is full (${keyFor(trace, 'buffer.memory')}), so send() blocks until earlier records free their memory.`,
       timers: ['max-block'],
     }
   const obstacle = describeObstacle(facts)

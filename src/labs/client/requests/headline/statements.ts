@@ -206,7 +206,7 @@ function aboutFailure(run: Explained): Statement {
 
 /** `isCollateral`: the timeout of another request closes the connection. */
 function describeFailedRequest(key: string, setting: TextPiece, isCollateral: boolean): TextPiece[] {
-  if (isCollateral) return ['An earlier request times out (', setting, '), which fails all requests on its connection.']
+  if (isCollateral) return ['An earlier request times out (', setting, '), so all requests on its connection fail.']
   if (key.endsWith('.ms')) return ['The request times out after ', setting, '.']
   return ['The kernel gives up on the connection (', setting, ').']
 }

@@ -65,7 +65,7 @@ export function partitionLane(
     about: [
       formatCount(timelines.length - unbatched, 'batch', 'batches'),
       unbatched > 0
-        ? `${formatCount(unbatched, 'record')} in none`
+        ? `${formatCount(unbatched, 'record')} without a batch`
         : `up to ${formatNumber(peakOverlap(spans))} at once`,
     ].join(', '),
     labels: labels.all,

@@ -97,7 +97,9 @@ export function Calls({ produce, client }: CallsProps) {
           </button>
         </span>
       </h3>
-      {calls.length === 0 && <p className="quiet">The application makes no calls, so it sends no records.</p>}
+      {calls.length === 0 && (
+        <p className="quiet">The application does not make any calls, so it does not send records.</p>
+      )}
       <ol className="faults calls">
         {listed.map((index, place) => {
           const call = calls[index]

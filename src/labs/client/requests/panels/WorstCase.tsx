@@ -25,7 +25,7 @@ export default function WorstCase({ run, variant }: { readonly run: Run; readonl
     each && `The limit for each attempt is ${formatTerm(each)}.`,
     needsProducerId && 'No record expires until the producer has its ID.',
     alone && 'A record that is queued behind others can take longer.',
-    ends && 'A timeout that is detected late adds its delay.',
+    ends && 'If the client notices a timeout late, the wait is longer.',
   ]
   return <p>{withNonBreakingSpaces(sentences.filter(Boolean).join(' '))}</p>
 }

@@ -29,7 +29,7 @@ export const idempotencePresets: readonly Preset[] = [
     id: 'one-retry-in-flight',
     link: 'ordered',
     title: 'An idempotent producer has one retry in flight at a time',
-    question: 'A broker restarts while 4 batches of a partition are in flight. How long do their retries take?',
+    question: 'A broker restarts while four batches of a partition are in flight. How long do their retries take?',
     inputs: [IDEMPOTENCE, 'max.in.flight.requests.per.connection', 'latency'],
     compare: [0, 1],
     until: 2400,

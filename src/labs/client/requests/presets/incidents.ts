@@ -56,7 +56,8 @@ export const incidentPresets: readonly Preset[] = [
     id: 'broker-closes-idle',
     link: 'idle-close',
     title: 'The broker closes an idle connection',
-    question: 'The client logs a disconnect. Does the next record wait, as it does after a drop by a load balancer?',
+    question:
+      'The client logs a disconnect. Is the next record delayed, as it is when a load balancer drops the connection?',
     inputs: ['fault.1.idleFor', 'call.2.at', IDLE],
     until: 320_000,
     world: produceWorld(1, produceWorkload([sendAt(), sendAt(240_000)]), [
@@ -94,7 +95,7 @@ export const incidentPresets: readonly Preset[] = [
     link: 'no-topic',
     revision: 2,
     title: 'The topic does not exist',
-    question: 'One thread sends 3 records to a topic that does not exist. How long does each send() block?',
+    question: 'One thread sends three records to a topic that does not exist. How long does each send() block?',
     measure: 'blocked',
     picture: { measure: 'blocked', timers: ['max-block'] },
     inputs: [MAX_BLOCK, 'call.1.count', 'fault.1.end'],

@@ -8,7 +8,8 @@ export const sweepPreset: Preset = requestPreset({
   id: 'sweep-delivery-timeout',
   link: 'sweep-retry',
   title: 'A delivery timeout for a broker that is down for 25 s',
-  question: 'Which delivery timeout survives an outage of 25 s, but fails a record within 1 min?',
+  question:
+    'With which delivery timeout does a record survive an outage of 25 s, but fail within 1 min if the broker stays down?',
   inputs: [DELIVERY, REQUEST],
   until: 35_000,
   world: produceWorld(

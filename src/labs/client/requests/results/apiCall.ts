@@ -34,7 +34,7 @@ export function apiCallResult(trace: Trace): VariantResult {
   const endEvent = findMainCallEnd(trace)
   const endAt = endEvent === NO_EVENT ? undefined : timeOfRow(trace, endEvent)
   if (findMainCallStart(trace) === NO_EVENT)
-    return { headline: endAt, row: endEvent, facts: [['The consumer makes no blocking call']] }
+    return { headline: endAt, row: endEvent, facts: [['The consumer does not make a blocking call']] }
   const facts = [describeCallEnd(trace, endEvent), describeAttempts(trace, endEvent)]
   return { headline: endAt, row: endEvent, facts }
 }
@@ -70,12 +70,12 @@ function describeAttempts(trace: Trace, endEvent: EventIndex): TextPiece[] {
 
 function describeDisconnected(count: number, attemptCount: number): string {
   if (count !== attemptCount) return `${formatCount(count, 'attempt ends', 'attempts end')} with a disconnect`
-  return count === 1 ? 'it ends with a disconnect' : 'each ends with a disconnect'
+  return count === 1 ? 'that attempt ends with a disconnect' : 'each attempt ends with a disconnect'
 }
 
 function describeUnsent(count: number, attemptCount: number): string {
   if (count !== attemptCount) return `${formatCount(count, 'attempt is', 'attempts are')} never sent`
-  return count === 1 ? 'it is never sent' : 'each is never sent'
+  return count === 1 ? 'the request is never sent' : 'none of the requests is sent'
 }
 
 type AttemptTally = {
@@ -118,7 +118,7 @@ export function describeCallLimit(scenario: Scenario, trace: Trace, variant: num
     return { suspects: [], text: ['The consumer has no partition until poll() has joined the group.'] }
   if (hasRule(trace, endEvent, API_RETURNS)) return { suspects: [], text: ['The broker responds immediately.'] }
   const stillBlocks = endEvent === NO_EVENT
-  if (stillBlocks && hasNoTimeout(trace, startEvent)) return { suspects: [], text: ['No timeout ends the call.'] }
+  if (stillBlocks && hasNoTimeout(trace, startEvent)) return { suspects: [], text: ['This call has no timeout.'] }
 
   // The rule of the event names the setting that limits the call. It names none if the call has its own timeout
   // argument.

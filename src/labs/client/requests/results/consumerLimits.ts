@@ -28,9 +28,9 @@ function describeOldRetryLoop(trace: Trace, kafka: string): RichText | undefined
     if (hasKind(trace, row, BLOCKED)) call = wordAt(trace, row, 'what')
     else if (call === 'endOffsets()' && wordAt(trace, row, 'outcome').startsWith('NOT_LEADER'))
       return [
-        'The run has the retry loop of Kafka 4.3. Before 2.4.1, a real ',
+        'The simulation retries as Kafka 4.3 does. Before Kafka 2.4.1, a real ',
         code(call),
-        ' can ask the old leader until it times out, because NOT_LEADER requests no metadata.',
+        ' can keep asking the old leader until the call times out, because the client does not update its metadata after a NOT_LEADER error.',
       ]
   }
   return undefined
@@ -51,6 +51,8 @@ function describeLongPoll(scenario: Scenario, variant: number): RichText | undef
   return [
     'In this run, the partition always has records. On a quiet topic, a Fetch waits for ',
     formatSettingAsCode(scenario, variant, FETCH_WAIT),
-    ...(delayed ? [', and ', code('endOffsets()'), ' waits behind it.'] : [', so it times out.']),
+    ...(delayed
+      ? [', and ', code('endOffsets()'), ' has to wait until that Fetch is answered.']
+      : [', so the Fetch times out.']),
   ]
 }

@@ -19,7 +19,11 @@ const hints: { readonly [kind: string]: RichText } = {
     code('bootstrap.servers'),
     '.',
   ],
-  'tls mismatch': ['The caller gets no TLS error. Compare ', code('security.protocol'), ' with the listener.'],
+  'tls mismatch': [
+    'Your application does not see a TLS error. Compare the client’s ',
+    code('security.protocol'),
+    ' with that of the broker’s listener.',
+  ],
   'no topic': ['Brokers report UNKNOWN_TOPIC_OR_PARTITION. Check the name of the topic.'],
   'no coordinator': ['Brokers report COORDINATOR_NOT_AVAILABLE. Check the topic ', code('__consumer_offsets'), '.'],
 }
@@ -41,9 +45,9 @@ const HARMLESS =
 const describeKeptOpen = (trace: Trace): RichText => [
   'Each metadata update (',
   code(keyFor(trace, 'metadata.max.age.ms')),
-  ') keeps only 1 connection in use. Those to other brokers can still be dropped, unless ',
+  ') keeps only one connection in use. The load balancer can still drop the connections to other brokers, unless ',
   code('connections.max.idle.ms'),
-  ' is below the idle limit.',
+  ' is below its idle limit.',
 ]
 
 /** Whether metadata updates keep a connection so busy that a load balancer does not drop it. */

@@ -37,7 +37,7 @@ export function leaderNotes(trace: Trace, scenario: Scenario, variant: number): 
   if (!leaderStaysDown(trace, scenario, variant)) return []
   return [
     {
-      text: ['No other broker takes over in this lab, unless a fault makes it the leader.'],
+      text: ['In this lab, no other broker takes over as the leader, unless you add that as a fault.'],
       action: { kind: 'lab', lab: 'failover' },
     },
   ]

@@ -113,7 +113,10 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
       }
     }
     case rules[producerRule.TOPIC_UNKNOWN]:
-      return { suspects: [], text: ['The client fails its records after 30 s without the topic in its metadata.'] }
+      return {
+        suspects: [],
+        text: ['The records fail when the topic has been missing from the client’s metadata for 30 s.'],
+      }
     case rules[producerRule.BATCH_TOO_LARGE]:
       return {
         suspects: ['batch.size', key],
