@@ -123,7 +123,7 @@ export const acknowledgment: Lesson = {
     },
     {
       scene: eligible,
-      text: 'In Kafka 3.9, A returns empty, leads again, and loses acknowledged records. Since 4.1, new clusters elect C instead (“eligible leader replicas”, KIP-966).',
+      text: 'In Kafka 3.9, A returns empty, leads again, and loses acknowledged records. With KIP-966 (“eligible leader replicas”, in new clusters since 4.1), C leads instead.',
       shows: ['empty log'],
       expected: ['v1.acked = 1', 'v1.lost = 0', 'v2.lost = 1'],
     },
