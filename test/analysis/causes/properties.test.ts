@@ -216,3 +216,16 @@ describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
       }
     }))
 })
+
+test('two faults that hide each other are both named, because ending only one of them would not help', () => {
+  const faults = [
+    { kind: 'mute', node: 1, at: 0, until: 49_700 },
+    { kind: 'mute', node: 1, at: 1000 },
+  ]
+  const workload = { partitions: 3, calls: [{ what: 'send', at: 1100, count: 4, every: 500 }] }
+  const variants = [{ kafka: '2.7', config: { 'request.timeout.ms': 4300, 'delivery.timeout.ms': 31_800 } }]
+  const { cause } = analysisIn(
+    parse({ lab: 'requests', seed: 78, until: 'auto', world: { faults, workload }, variants }),
+  )
+  expect(cause.inputs.filter((id) => id.startsWith('fault.'))).toHaveLength(2)
+})
