@@ -53,7 +53,7 @@ test.each([
 ] as const)('once $key is accepted, the user is no longer asked to settle it ($reason)', (open) => {
   const system = withOpenSettings(review.usualSystem, [open])
   const [[asked], [accepted]] = [system, { ...system, assume: [open.key] }].map(describeUnsimulated)
-  const request = /\. (Add|Correct|Write|Review|State|Check|List)\b/
+  const request = /\. (Add|Correct|Use|Replace|Make|Enter|Check|List)\b/
   expect(asked).toMatch(request)
   expect(accepted).not.toMatch(request)
   expect(asked).toContain(accepted)
